@@ -4,13 +4,13 @@ import react from '@vitejs/plugin-react';
 import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { compiledAhead } from './scripts/compiled-ahead.ts';
-import { launchOptions } from './scripts/find-browser.mjs';
-import { LongestFirst } from './scripts/longest-first.ts';
-import { oneFileWorkers } from './scripts/one-file-workers.ts';
-import { previews } from './scripts/previews-plugin.ts';
-import { serviceWorker } from './scripts/service-worker-plugin.ts';
-import { thirdParty } from './scripts/third-party.ts';
+import { compiledAhead } from './scripts/build/compiled-ahead.ts';
+import { previews } from './scripts/build/previews-plugin.ts';
+import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
+import { thirdParty } from './scripts/build/third-party.ts';
+import { launchOptions } from './scripts/testing/find-browser.mjs';
+import { LongestFirst } from './scripts/testing/longest-first.ts';
+import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
 
 /** Loading a module of these floors does nothing by itself: so what only a lazily loaded panel takes from a floor's index comes with that panel. */
 const FLOORS = /\/src\/(raft|wal|node|sim|scenario|session|view)\//;
@@ -102,7 +102,7 @@ export default defineConfig({
         test: {
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],
-          globalSetup: ['scripts/node-hashes.ts'],
+          globalSetup: ['scripts/testing/node-hashes.ts'],
           setupFiles: ['scripts/with-etcd.ts'],
           testTimeout: 180_000,
           hookTimeout: 60_000,

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { type Browser, chromium } from 'playwright';
 import { preview } from 'vite';
-import { launchOptions } from '../scripts/find-browser.mjs';
+import { launchOptions } from '../scripts/testing/find-browser.mjs';
 
 /** `dist`: where the page has been built; `address`: where it is served meanwhile. */
 export async function inBrowser<T>(root: string, dist: string, measure: (browser: Browser, address: string) => Promise<T>): Promise<T> {

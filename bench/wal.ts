@@ -6,7 +6,7 @@ import { chromium } from 'playwright';
 import { Disk, recover, WAL } from '#wal';
 import type { Harness } from '../e2e/harness/harness.ts';
 import { serveHarness } from '../e2e/harness/serve.ts';
-import { launchOptions } from '../scripts/find-browser.mjs';
+import { launchOptions } from '../scripts/testing/find-browser.mjs';
 
 declare global {
   interface Window {

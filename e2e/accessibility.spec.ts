@@ -1,11 +1,11 @@
 /** Nothing for axe to complain about and nothing too small to read, wherever one looks; and the main journey without a mouse. */
 import { EN } from '#view/text';
-import { expectNoViolation } from './axe.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { momentOfPreset, oneCrashed } from './moments.ts';
-import { smallTexts } from './small-texts.ts';
-import { type Look, lookAtTheDialogs, lookAtThePanels, lookAtTheStage, lookElsewhere } from './states.ts';
-import { expect, type Locator, test } from './test.ts';
+import { expectNoViolation } from './support/axe.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { momentOfPreset, oneCrashed } from './support/moments.ts';
+import { smallTexts } from './support/small-texts.ts';
+import { type Look, lookAtTheDialogs, lookAtThePanels, lookAtTheStage, lookElsewhere } from './support/states.ts';
+import { expect, type Locator, test } from './support/test.ts';
 
 /** In one language: colours know none, and view/text/zh.test.ts holds that no name is missing in the other. */
 const look: Look = async (state, page, part) => {

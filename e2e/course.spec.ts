@@ -1,7 +1,7 @@
 /** The course: lessons are taken, challenges solved, and nothing gives an answer away. */
-import { expectNoViolation } from './axe.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Page, test } from './test.ts';
+import { expectNoViolation } from './support/axe.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
 

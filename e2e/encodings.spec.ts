@@ -1,5 +1,5 @@
-import { ClusterPage } from './cluster-page.ts';
-import { expect, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, test } from './support/test.ts';
 
 test('what stands at nodes, messages, logs and the leader’s table', async ({ page }) => {
   const cluster = new ClusterPage(page);

@@ -2,8 +2,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 let folder: string;
 test.beforeEach(() => {

@@ -1,7 +1,7 @@
 /** Disks that fail, from the page: what can be done to them, what is then in force, and how a machine comes back or does not. */
-import { expectNoViolation } from './axe.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Locator, test } from './test.ts';
+import { expectNoViolation } from './support/axe.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Locator, test } from './support/test.ts';
 
 /** The panel of the node that is selected. */
 async function select(cluster: ClusterPage, node: number): Promise<void> {

@@ -1,7 +1,7 @@
 /** What there is can be found: scenarios in chapters and by everyday words, commands, panels, and a cluster of one's own. */
 import { decodeLink, presetScenario } from '#scenario';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 const gallery = (page: Page) => page.getByRole('dialog', { name: 'Scenarios' });
 

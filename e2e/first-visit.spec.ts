@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import type { Page } from 'playwright/test';
 import { measurePage } from '../bench/page-bytes.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, test } from './support/test.ts';
 
 /** Draws a line over the whole picture, below the two upper nodes. */
 async function cutAcross(page: Page): Promise<void> {

@@ -1,6 +1,6 @@
-import { ClusterPage } from './cluster-page.ts';
-import { momentOfPreset, votesFly } from './moments.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { momentOfPreset, votesFly } from './support/moments.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 /** A moment at which a candidate's requests are on their way, with the inboxes open. */
 async function asTheNetwork(page: Page): Promise<ClusterPage> {

@@ -1,7 +1,7 @@
 /** The whole keyboard map, key by key; the palette that lists it; and the switch for keys without Ctrl or Alt. */
 import { DEFAULT_KEYS } from '../src/ui/keys/default-keys.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 const frameIs = (page: Page, step: number) => expect(page.locator('[data-settled]')).toHaveAttribute('data-frame', String(step));
 

@@ -1,6 +1,6 @@
 /** The page in Chinese: by the browser's wish, by hand, and through the whole main journey. */
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Locator, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
 
 /** The verbs of ClusterPage that go by words, in Chinese. */
 class ChinesePage extends ClusterPage {

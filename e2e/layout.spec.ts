@@ -1,8 +1,8 @@
-import { ClusterPage } from './cluster-page.ts';
-import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './moments.ts';
-import { smallTexts } from './small-texts.ts';
-import { catalogueOf, type Look, lookAtTheDialogs, lookAtThePanels } from './states.ts';
-import { expect, type Locator, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
+import { smallTexts } from './support/small-texts.ts';
+import { catalogueOf, type Look, lookAtTheDialogs, lookAtThePanels } from './support/states.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
 
 const SCREENS = [
   { width: 1440, height: 900 },

@@ -1,7 +1,7 @@
 /** Where a person is never gets lost: the address follows, reload and back come back, a bad link does no harm, and there are many ways to send one. */
-import { ClusterPage } from './cluster-page.ts';
-import { letFall, readQr } from './handing.ts';
-import { expect, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { letFall, readQr } from './support/handing.ts';
+import { expect, test } from './support/test.ts';
 
 test('the back button comes back to the scenario that was open before, at its position, and forward to the next', async ({ page }) => {
   const cluster = new ClusterPage(page);

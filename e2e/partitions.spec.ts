@@ -1,6 +1,6 @@
-import { expectNoViolation } from './axe.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Page, test } from './test.ts';
+import { expectNoViolation } from './support/axe.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 interface Spot {
   readonly x: number;

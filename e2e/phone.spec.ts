@@ -1,6 +1,6 @@
 /** The whole main job with a finger on a phone: every touch is on something that is whole on the screen. */
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Locator, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Locator, test } from './support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

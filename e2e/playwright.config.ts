@@ -1,7 +1,7 @@
 /** Journeys in a real browser, on the built product. `npm test` builds it first; `npx playwright test -c e2e` alone needs dist/. */
 import { defineConfig } from 'playwright/test';
-import { launchOptions, windowlessOptions } from '../scripts/find-browser.mjs';
-import './scenario-text.mjs';
+import { launchOptions, windowlessOptions } from '../scripts/testing/find-browser.mjs';
+import './support/scenario-text.mjs';
 
 /** Fixed, because the server is started here; E2E_PORT where two runs share a machine. */
 const PORT = Number(process.env.E2E_PORT ?? 8_091);

@@ -1,9 +1,9 @@
 /** A demonstration in front of a room: beats, a clicker, drawing, the speaker's window, and back when it goes off the road. */
 import type { BrowserContext } from 'playwright/test';
-import { ClusterPage } from './cluster-page.ts';
-import { letFall, readQr } from './handing.ts';
-import { momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './moments.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { letFall, readQr } from './support/handing.ts';
+import { momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 const LINK = '#calm-election?step=5&mark=20:The%20vote%20%7C%20Ask%20who%20wins&mark=60:A%20leader&mark=90:Calm';
 

@@ -1,7 +1,7 @@
 /** The rulebook: what the rules decided, breaking one, and finding what goes wrong without it. */
 import type { Page } from 'playwright/test';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, test } from './support/test.ts';
 
 async function open(page: Page, fragment = ''): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);

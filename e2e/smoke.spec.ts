@@ -1,4 +1,4 @@
-import { expect, test } from './test.ts';
+import { expect, test } from './support/test.ts';
 
 test('the page opens and complains about nothing', async ({ page }) => {
   const complaints: string[] = [];

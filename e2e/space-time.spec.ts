@@ -1,7 +1,7 @@
 /** The space-time diagram beside the ring: one selection, one playhead, and the answer to "does A happen before B?". */
-import { expectNoViolation } from './axe.ts';
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Locator, type Page, test } from './test.ts';
+import { expectNoViolation } from './support/axe.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
 
 class SpaceTimePage extends ClusterPage {
   get diagram(): Locator {

@@ -1,5 +1,5 @@
-import { ClusterPage } from './cluster-page.ts';
-import { expect, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, test } from './support/test.ts';
 
 /** The middle of a node's shape on the screen. */
 async function middle(cluster: ClusterPage, id: number): Promise<{ x: number; y: number }> {

@@ -1,6 +1,6 @@
 /** Following an election without the picture: by the live region and the text view alone. */
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 const view = (page: Page) => page.getByRole('article', { name: 'State as text' });
 const section = (page: Page, name: string) => view(page).getByRole('region', { name });

@@ -1,7 +1,7 @@
 /** Moving through time: steps by kind, breakpoints, bookmarks, branches, speed. */
 
-import { ClusterPage } from './cluster-page.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 async function open(page: Page, fragment = ''): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);

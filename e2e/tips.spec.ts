@@ -1,7 +1,7 @@
 /** Every mark, code and letter of the picture says what it means: to the pointer, to a finger and to the keyboard. */
-import { ClusterPage } from './cluster-page.ts';
-import { clusterOf, momentOf, momentOfPreset, twoLeadersApart, votesFly } from './moments.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { clusterOf, momentOf, momentOfPreset, twoLeadersApart, votesFly } from './support/moments.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 const tip = (page: Page) => page.getByRole('tooltip');
 

@@ -10,10 +10,10 @@
  * two designs: a node that moved, a panel that went, or a colour that changed is red.
  */
 
-import { ClusterPage } from './cluster-page.ts';
-import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './moments.ts';
-import { smallPng } from './small-png.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
+import { smallPng } from './support/small-png.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 /** The sizes in a row are those of one window. */
 const SCREENS = {

@@ -4,9 +4,9 @@ import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP, type Frame, LocalRun } from '#sim';
 import { extendCausality } from '#view/frame';
 import { causeChain } from '#view/why';
-import { ClusterPage } from './cluster-page.ts';
-import { momentOf, momentOfPreset } from './moments.ts';
-import { expect, type Page, test } from './test.ts';
+import { ClusterPage } from './support/cluster-page.ts';
+import { momentOf, momentOfPreset } from './support/moments.ts';
+import { expect, type Page, test } from './support/test.ts';
 
 const narration = (page: Page) => page.getByRole('region', { name: 'What just happened' });
 const answer = (page: Page) => page.getByRole('region', { name: 'Answer' });

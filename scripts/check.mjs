@@ -21,7 +21,7 @@ const STEPS = [
     command: bin('biome'),
     args: ['ci', '--colors=off', '--diagnostic-level=warn', '--error-on-warnings', '--max-diagnostics=100'],
   },
-  { name: 'fence', command: process.execPath, args: ['scripts/run.mjs', 'scripts/fence-cli.ts'] },
+  { name: 'fence', command: process.execPath, args: ['scripts/run.mjs', 'scripts/checks/fence-cli.ts'] },
 ];
 
 function run({ command, args }) {

@@ -49,7 +49,7 @@ test('a run leaves nothing behind', () => {
 });
 
 test('a browser that is named but is not there is reported in one sentence', () => {
-  const { stderr, status } = node(['scripts/find-browser.mjs'], { FLOTILLA_CHROMIUM: '/no/such/browser' });
+  const { stderr, status } = node(['scripts/testing/find-browser.mjs'], { FLOTILLA_CHROMIUM: '/no/such/browser' });
   expect(status).toBe(1);
   expect(stderr).toMatch(/^FLOTILLA_CHROMIUM is \/no\/such\/browser, which is no program: [^\n]+\n$/);
 });

@@ -11,7 +11,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { ensureBrowser } from './find-browser.mjs';
+import { ensureBrowser } from './testing/find-browser.mjs';
 
 const root = resolve(import.meta.dirname, '..');
 const results = resolve(root, 'test-results');
@@ -64,7 +64,7 @@ function chosen() {
 
 /** Goes on beside the stages that need no engine. Gives what waits for its end, and prints what it said. */
 function installEngines() {
-  const [program, args] = node('scripts/find-engines.mjs');
+  const [program, args] = node('scripts/testing/find-engines.mjs');
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   const said = text(child.stdout);
   return async () => process.stdout.write(await said);

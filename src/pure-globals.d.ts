@@ -49,7 +49,7 @@ declare class CompressionStream {
   readonly writable: WritableStream<Uint8Array<ArrayBuffer>>;
 }
 
-/** A scenario file as its text: the bundler's way, and e2e/scenario-text.mjs in the journeys' own process. */
+/** A scenario file as its text: the bundler's way, and e2e/support/scenario-text.mjs in the journeys' own process. */
 declare module '*.raft?raw' {
   const text: string;
   // biome-ignore lint/style/noDefaultExport: what the bundler makes of a file.

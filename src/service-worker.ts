@@ -8,7 +8,7 @@
 export {};
 
 declare const self: ServiceWorkerGlobalScope;
-/** Put in by the build (scripts/service-worker-plugin.ts): its files, relative to the page, each with its SHA-256 in hex, and a digest of all of them. */
+/** Put in by the build (scripts/build/service-worker-plugin.ts): its files, relative to the page, each with its SHA-256 in hex, and a digest of all of them. */
 declare const BUILD_FILES: Readonly<Record<string, string>>;
 declare const BUILD_DIGEST: string;
 

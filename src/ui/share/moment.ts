@@ -16,7 +16,7 @@ export const LONG_LINK = 8_000;
 
 /**
  * In full, as people send it. `notes`: what who presents wants to say goes with it. `preview`: by way of the page that tells a chat what the
- * scenario is about (scripts/preview-pages.ts).
+ * scenario is about (scripts/build/preview-pages.ts).
  */
 export async function momentAddress(session: Session, view: View = {}, notes = false, preview = ''): Promise<string> {
   const url = new URL(preview + (await session.share(notes)), new URL('.', location.href));

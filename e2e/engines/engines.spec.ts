@@ -1,0 +1,173 @@
+/**
+ * The core journey and 50 scenarios in the other engines that are found here; one that is not found says so in one line. In Chromium
+ * phone.spec.ts and accessibility.spec.ts walk that journey, and session/machines/same-everywhere.browser.test.ts compares 200 scenarios.
+ */
+import { offerProgram } from '#node';
+import { decodeLink, encodeLink, PRESETS, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { expect, test } from '../support/test.ts';
+import { ENGINES, type Engine, MISSING, type Place, type Role, type Screen } from './engines.ts';
+
+/** Frames played of each scenario that is compared. */
+const FRAMES = 120;
+const COMPARED = 50;
+/** Milliseconds between two looks at the page. */
+const LOOKS = { intervals: [150] };
+
+/** The hash in Node of a frame of this scenario. */
+function inNode(scenario: Scenario, upTo: number): Omit<Place, 'link'> {
+  const { last } = runScenario(scenario, upTo);
+  return { frame: String(last.number), hash: last.hash.toString(16) };
+}
+
+/** Links to a frame of each, and that frame's hash in Node. */
+async function known(): Promise<readonly Place[]> {
+  offerProgram(async () => (await import('../../src/features/etcd/core/program.ts')).PROGRAM);
+  const places: Place[] = [];
+  for (const { id } of PRESETS.slice(0, COMPARED)) {
+    await preparePresets(id);
+    const scenario = presetScenario(id, undefined) as Scenario;
+    const there = inNode(scenario, FRAMES);
+    places.push({ ...there, link: await encodeLink({ scenario, step: Number(there.frame) }, presetScenario) });
+  }
+  return places;
+}
+
+const numberOf = (node = '') => Number(/^Node (\d+)/.exec(node)?.[1]);
+
+/** What a person does and sees, in whichever engine. */
+class Journey {
+  readonly #screen: Screen;
+
+  constructor(screen: Screen) {
+    this.#screen = screen;
+  }
+
+  async open(fragment = ''): Promise<void> {
+    // A page of its own, also when the one before differs in nothing but the fragment.
+    await this.#screen.goto('about:blank');
+    await this.#screen.goto(new URL(`./?layout=lab${fragment}`, test.info().project.use.baseURL).href);
+    await this.settled();
+  }
+
+  async settled(): Promise<void> {
+    await expect.poll(async () => (await this.#screen.marks()).settled, LOOKS).toBe('true');
+  }
+
+  async moment(): Promise<{ readonly frame: string; readonly hash: string }> {
+    const { frame, hash } = await this.#screen.marks();
+    return { frame, hash };
+  }
+
+  /** Waits until there is one; gives its whole name. */
+  async sees(role: Role, name: RegExp): Promise<string> {
+    let found: string | undefined;
+    const look = async () => {
+      found = await this.#screen.nameOf(role, name);
+      return found;
+    };
+    await expect.poll(look, { ...LOOKS, message: `${role} ${name}` }).toBeDefined();
+    return found as string;
+  }
+
+  async click(role: Role, name: RegExp): Promise<void> {
+    await this.sees(role, name);
+    await this.#screen.click(role, name);
+  }
+
+  /** Ten times faster than it opens. */
+  async hurry(): Promise<void> {
+    for (const key of '+++') await this.#screen.press(key);
+  }
+
+  /** Plays until there is a node called so, and pauses; gives its number. */
+  async playUntil(node: RegExp): Promise<number> {
+    await this.settled();
+    await this.click('button', /^Play$/);
+    const name = await this.sees('button', node);
+    await this.click('button', /^Pause$/);
+    await this.sees('button', /^Play$/);
+    await this.settled();
+    return numberOf(name);
+  }
+
+  press(key: string): Promise<void> {
+    return this.#screen.press(key);
+  }
+
+  /** Steps by this key until there is a node called so; gives its number. */
+  async stepUntil(key: string, node: RegExp): Promise<number> {
+    let name: string | undefined;
+    const step = async () => {
+      await this.settled();
+      name = await this.#screen.nameOf('button', node);
+      if (name === undefined) await this.press(key);
+      return name;
+    };
+    await expect.poll(step, LOOKS).toBeDefined();
+    return numberOf(name);
+  }
+
+  /** The fragment of the link that Share gives. */
+  async share(): Promise<string> {
+    await this.click('button', /^Share$/);
+    await this.sees('textbox', /^Link$/);
+    await expect.poll(() => this.#screen.valueOf(/^Link$/), LOOKS).toContain('#');
+    const address = await this.#screen.valueOf(/^Link$/);
+    return address.slice(address.indexOf('#'));
+  }
+}
+
+test('the engines that the journeys below run in', () => {
+  console.log(`engines: ${ENGINES.map(({ name }) => name).join(', ')}; not found here: ${MISSING.join(', ') || 'none'}`);
+  expect(ENGINES.length + MISSING.length).toBe(2);
+});
+
+for (const engine of ENGINES) test.describe(engine.name, () => journeys(engine));
+
+function journeys(engine: Engine): void {
+  let screen: Screen;
+  test.beforeAll(async () => {
+    screen = await engine.open();
+  });
+  test.afterAll(() => screen?.close());
+
+  test('elect, propose, partition, heal, crash and recover, share', async () => {
+    const journey = new Journey(screen);
+    await journey.open();
+    await journey.hurry();
+    const first = await journey.playUntil(/^Node \d+, leader, /);
+    await journey.press(String(first));
+    await journey.click('tab', /^Client$/);
+    await journey.click('button', /^Send$/);
+    await journey.stepUntil('}', new RegExp(`^Node ${first}, .* 2 committed`));
+
+    await journey.click('tab', /^Groups$/);
+    await journey.click('button', /^Isolate the leader$/);
+    const second = await journey.stepUntil('}', new RegExp(`^Node [^${first}], leader, `));
+    await journey.click('button', /^Heal all$/);
+    await journey.playUntil(new RegExp(`^Node ${first}, follower, `));
+
+    await journey.press(String(second));
+    await journey.press('k');
+    await journey.sees('button', new RegExp(`^Node ${second}, .*(crashed|down|off)`));
+    await journey.click('tab', /^Details$/);
+    await journey.click('button', /^Restart$/);
+    await journey.sees('button', new RegExp(`^Node ${second}, follower, `));
+    await journey.settled();
+
+    const moment = await journey.moment();
+    const link = await journey.share();
+    await journey.open(link);
+    expect(await journey.moment()).toEqual(moment);
+    const shared = await decodeLink(link, presetScenario);
+    expect(shared.ok && inNode(shared.value.scenario, Number(moment.frame))).toEqual(moment);
+    expect(await screen.breaches()).toEqual([]);
+  });
+
+  test(`${COMPARED} scenarios come to the very frame that they come to in Node`, async () => {
+    await new Journey(screen).open();
+    const places = await known();
+    expect(await screen.places(places)).toEqual(places);
+    expect(await screen.breaches()).toEqual([]);
+  });
+}

@@ -1,0 +1,155 @@
+/** A whole etcd on every node: people type at its members, and see what their stores keep. */
+import { resolve } from 'node:path';
+import { expectNoViolation } from '../support/axe.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { dragUntilSeen } from '../support/handing.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+const panelOf = (page: Page) => page.getByRole('region', { name: 'A whole etcd on every node' });
+
+class Terminals {
+  private readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  async at(node: number): Promise<void> {
+    await panelOf(this.page).getByText(`n${node}`).first().click();
+  }
+
+  /** Types a line at the member chosen, and waits until it has printed that. */
+  async type(line: string, answer: string): Promise<void> {
+    await this.page.getByRole('textbox', { name: /^Command at n/ }).fill(line);
+    await this.page.keyboard.press('Enter');
+    await this.prints(line, answer);
+  }
+
+  /** Something stands there after that line. */
+  async prints(line: string, answer: string): Promise<void> {
+    const log = this.page.getByRole('log');
+    await expect.poll(async () => (await log.innerText()).split(line).at(-1), { timeout: 30_000 }).toContain(answer);
+  }
+}
+
+/** A cluster of one's own, with a database that is full soon. */
+async function openCluster(page: Page): Promise<ClusterPage> {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await page.getByRole('button', { name: /^Scenario: / }).click();
+  await page.getByRole('button', { name: /^New cluster/ }).click();
+  const dialog = page.getByRole('dialog', { name: 'New cluster' });
+  await dialog.getByRole('spinbutton', { name: 'Voters' }).fill('3');
+  await dialog.getByRole('spinbutton', { name: 'Seed' }).fill('2');
+  await dialog.getByRole('checkbox', { name: 'A whole etcd on each node' }).check();
+  await dialog.getByRole('spinbutton', { name: 'Quota of the database, KiB' }).fill('128');
+  await dialog.getByRole('button', { name: 'Create' }).click();
+  await expect(panelOf(page)).toBeVisible();
+  await cluster.settled();
+  await cluster.faster();
+  await cluster.faster();
+  return cluster;
+}
+
+test('a database is filled, and brought back, by what is typed', async ({ page }) => {
+  await openCluster(page);
+  const terminals = new Terminals(page);
+  await terminals.type('for i in 1 2 3 4 5 6 7; do dd if=/dev/zero bs=1024 count=24 | etcdctl put big; done', 'database space exceeded');
+  await expect(panelOf(page)).toContainText('Alarm NOSPACE: all members refuse writes');
+  await terminals.at(2);
+  await terminals.type('etcdctl put other 1', 'database space exceeded');
+  await terminals.type('etcdctl compact 5', 'compacted revision 5');
+  await terminals.type('etcdctl defrag --cluster', 'Finished defragmenting');
+  await terminals.type('etcdctl alarm disarm', 'alarm:NOSPACE');
+  await terminals.type('etcdctl put other 1', 'OK');
+  await expect(panelOf(page).getByRole('row', { name: 'other' })).toContainText('1');
+  await expectNoViolation(page, ['light', 'dark'], 'etcd');
+});
+
+test('a watch at a member that is cut off ends, and a new one hears of what was put meanwhile; looking back shows what stood there', async ({
+  page,
+}) => {
+  const cluster = await openCluster(page);
+  const terminals = new Terminals(page);
+  await terminals.type('etcdctl put city Berlin', 'OK');
+  const leader = await cluster.leaderId();
+  const [watcher = 0, writer = 0] = [1, 2, 3].filter((id) => id !== leader);
+  await terminals.at(watcher);
+  await terminals.type('etcdctl watch city', '');
+  await cluster.node(watcher).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^Isolate/ }).click();
+  await terminals.prints('etcdctl watch city', 'watch was canceled (etcdserver: no leader)');
+  await terminals.at(writer);
+  await terminals.type('etcdctl put city Paris', 'OK');
+  await terminals.at(watcher);
+  await expect(page.getByRole('log')).not.toContainText('Paris');
+  const before = await cluster.frame();
+  await page.getByTitle('Heal all (Shift X)').click();
+  // A read is answered as soon as the member has a leader again.
+  await terminals.type('etcdctl get city', 'Paris');
+  await terminals.type('etcdctl watch city --rev=3', 'PUT\ncity\nParis');
+  // By keyboard alone: the command is ended, the one before comes back, and names are completed.
+  const input = page.getByRole('textbox', { name: /^Command at n/ });
+  await input.press('Control+c');
+  await terminals.prints('etcdctl watch city --rev=3', '^C');
+  await input.press('ArrowUp');
+  await expect(input).toHaveValue('etcdctl watch city --rev=3');
+  await input.fill('etcdctl endp');
+  await input.press('Tab');
+  await expect(input).toHaveValue('etcdctl endpoint ');
+  await cluster.button('Pause').click();
+  await cluster.open(`${await cluster.share()}`.replace(/step=\d+/, `step=${before}`));
+  await terminals.at(watcher);
+  await expect(page.getByRole('log')).toContainText('etcdctl watch city');
+  await expect(page.getByRole('log')).not.toContainText('Paris');
+});
+
+test('the log of a real etcd is dropped on the page as its folder, stepped through by keys, and handed on as a link', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [resolve('src/features/etcd/core/real/recorded')], dragOperationsMask: 1 };
+  const drag = (type: 'dragEnter' | 'dragOver' | 'drop') => browser.send('Input.dispatchDragEvent', { type, x: 600, y: 300, data });
+  await dragUntilSeen(page, async () => {
+    await drag('dragEnter');
+    await drag('dragOver');
+  });
+  await drag('drop');
+  const log = page.getByRole('region', { name: 'Opened log of a real etcd' });
+  await expect(log).toContainText('The store after entry 16, at revision 9');
+  await expect(log).toContainText('city = Bern, 城市 = 奥斯陆');
+  for (let i = 0; i < 6; i += 1) await page.keyboard.press('ArrowLeft');
+  await expect(log.getByRole('row', { name: /^10 2 Transaction/ })).toHaveAttribute('aria-current', 'step');
+  await expect(log).toContainText('city = Oslo, fruit = apple, lock/a = mine, 城市 = 奥斯陆');
+  await expectNoViolation(page, ['light', 'dark'], 'opened log');
+  await log.getByRole('button', { name: 'Revision 4', exact: true }).click();
+  await expect(log).toContainText('The store after entry 7, at revision 4');
+  await expect(log.getByRole('button', { name: /^m1/ })).toBeVisible();
+  await expect(log).toContainText('Entry 7, term 2: Put city = Paris. Proposed by m1');
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await log.getByRole('button', { name: 'Copy link' }).click();
+  await expect(log.getByText('The link contains the whole log.')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect(log).toContainText('The store after entry 7, at revision 4');
+  await log.getByRole('button', { name: 'Close the log' }).click();
+  const choosing = page.waitForEvent('filechooser');
+  await panelOf(page).getByRole('button', { name: 'Choose files…' }).click();
+  await (await choosing).setFiles({ name: 'db', mimeType: '', buffer: Buffer.from('no log') });
+  await expect(panelOf(page).getByRole('alert')).toContainText('None of these files is a part of etcd’s log');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('a run of etcd is opened, and takes a command by touch', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const cluster = new ClusterPage(page);
+    await cluster.open('#etcd-put?step=300', 'learn');
+    await page.getByRole('textbox', { name: /^Command at n/ }).fill('etcdctl put fruit apple');
+    await panelOf(page).getByRole('button', { name: 'Run' }).tap();
+    await new Terminals(page).prints('etcdctl put fruit apple', 'OK');
+    await expect(panelOf(page).getByRole('row', { name: 'fruit' })).toContainText('apple');
+  });
+});

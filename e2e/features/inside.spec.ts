@@ -1,0 +1,138 @@
+/** Looking into nodes: in by mouse, keyboard and touch, along a write through all of its steps, and out again on the same moment. */
+import { expectNoViolation } from '../support/axe.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { momentOfPreset } from '../support/moments.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+const inside = (page: Page, node: number | string = '\\d') => page.getByRole('region', { name: new RegExp(`^Inside node ${node}, `) });
+const steps = (page: Page) => page.getByRole('region', { name: 'Steps inside the node' });
+const written = () => momentOfPreset('inside-write', ({ calls }) => calls.length > 0);
+
+test('a write is followed through thirteen steps on three nodes, and told in words; out is where one came in', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open(await written(), 'learn');
+  const leader = await cluster.leaderId();
+  const [frame, hash] = [await cluster.frame(), await cluster.hash()];
+  await cluster.node(leader).dblclick();
+  await expect(inside(page, leader)).toBeVisible();
+  await expect(steps(page)).toContainText('Step 1 of 13');
+  await page.getByRole('tab', { name: 'Text' }).click();
+  const text = page.getByRole('article', { name: 'State as text' }).getByRole('region', { name: 'Inside node' });
+  await expect(text.getByRole('listitem')).toHaveCount(7);
+  // The arrows would go from tab to tab.
+  await inside(page).focus();
+
+  const seen: string[] = [];
+  for (let press = 0; press < 40 && !seen.at(-1)?.startsWith('13 1'); press += 1) {
+    await expect(steps(page)).toContainText(/Step \d+ of 13/);
+    const what = await steps(page).getByRole('heading').textContent();
+    const [, step] = /Step (\d+) of 13/.exec((await steps(page).textContent()) ?? '') ?? [];
+    const [, node] = /node (\d)/.exec((await inside(page).getAttribute('aria-label')) ?? '') ?? [];
+    seen.push(`${step} ${node} ${what}`);
+    await expect(steps(page).getByRole('status')).toContainText(`Step ${step} of 13. ${what}`);
+    await page.keyboard.press('ArrowRight');
+    await expect(steps(page).getByRole('heading')).not.toHaveText(what ?? '');
+    await cluster.settled();
+  }
+  const told = seen.map((each) => each.split(' ').slice(0, 2).join(' '));
+  expect([...new Set(told)]).toEqual([
+    '1 3',
+    '2 3',
+    '3 3',
+    '4 3',
+    '5 3',
+    '6 1',
+    '7 1',
+    '8 1',
+    '9 1',
+    '10 3',
+    '11 3',
+    '12 3',
+    '13 3',
+    '13 1',
+  ]);
+  expect(seen).toContain('5 3 The messages leave first.');
+  expect(seen).toContain('9 1 Only now the answer leaves.');
+
+  // The first step again, and out.
+  await steps(page).getByRole('button', { name: 'Step 1 of 13' }).click();
+  await expect(inside(page, leader)).toBeVisible();
+  await expectNoViolation(page, ['light', 'dark'], 'inside a node', '[data-part="middle"]');
+  await page.keyboard.press('Escape');
+  await expect(inside(page)).toHaveCount(0);
+  expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, hash]);
+
+  // By keyboard alone, and with the wheel.
+  await page.keyboard.press('i');
+  await expect(inside(page)).toBeVisible();
+  await page.keyboard.press('i');
+  await expect(inside(page)).toHaveCount(0);
+  await cluster.node(leader).focus();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Enter');
+  await expect(inside(page, leader)).toBeVisible();
+  await inside(page).hover();
+  await page.mouse.wheel(0, 200);
+  await expect(inside(page)).toHaveCount(0);
+  expect(await cluster.frame()).toBe(frame);
+});
+
+test('a lesson leads into nodes, and out again where one of them is the answer', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./?lesson=lessons/12b-inside-a-write');
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  await expect(lesson).toContainText('Now look inside the leader.');
+  await lesson.getByRole('button', { name: 'Go on' }).press('Enter');
+  await expect(inside(page, 3)).toBeVisible();
+  for (const step of [1, 2, 3, 4, 5]) {
+    await expect(lesson.getByRole('status')).toContainText(`Step ${step} of 13.`);
+    await page.keyboard.press('ArrowRight');
+  }
+  await lesson.getByRole('button', { name: "The leader's" }).click();
+  await expect(lesson).toContainText('Correct. One of three disks has the entry.');
+  await expect(inside(page)).toHaveCount(0);
+  await page.keyboard.press('ArrowRight');
+  await expect(lesson).toContainText('The message has reached node 1.');
+  await page.keyboard.press('ArrowRight');
+  await expect(inside(page, 1)).toBeVisible();
+  // The lesson tells it, and nothing else does.
+  await expect(steps(page)).toHaveCount(0);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('two taps or two fingers lead in, buttons from step to step, and a button or two fingers out', async ({ page }) => {
+    const cluster = new ClusterPage(page);
+    await cluster.open(await written(), 'learn');
+    const leader = await cluster.leaderId();
+    const frame = await cluster.frame();
+    const { x, y, width, height } = (await cluster.node(leader).boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+    const middle = { x: x + width / 2, y: y + height / 2 };
+    // Two that come too late after each other are two single ones: then again, as people do.
+    await expect(async () => {
+      await page.touchscreen.tap(middle.x, middle.y);
+      await page.touchscreen.tap(middle.x, middle.y);
+      await expect(inside(page, leader)).toBeVisible({ timeout: 1_000 });
+    }).toPass();
+    await expect(steps(page)).toContainText('Step 1 of 13');
+    await steps(page).getByRole('button', { name: 'Next step' }).tap();
+    await expect(steps(page)).toContainText('Step 2 of 13');
+    await page.getByRole('button', { name: 'All nodes' }).tap();
+    await expect(inside(page)).toHaveCount(0);
+
+    const fingers = await page.context().newCDPSession(page);
+    const pinch = async (from: number, to: number) => {
+      const touchPoints = (apart: number) => [-apart, apart].map((by) => ({ x: middle.x + by, y: middle.y }));
+      await fingers.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: touchPoints(from) });
+      for (const part of [0.25, 0.5, 0.75, 1])
+        await fingers.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: touchPoints(from + (to - from) * part) });
+      await fingers.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    };
+    await pinch(12, 50);
+    await expect(inside(page, leader)).toBeVisible();
+    await pinch(50, 12);
+    await expect(inside(page)).toHaveCount(0);
+    expect(await cluster.frame()).toBe(frame);
+  });
+});

@@ -1,0 +1,174 @@
+/** Many Raft groups on the same nodes: chosen by mouse, by keyboard and by touch, and all that they share in a real browser. */
+import { encodeLink, preparePlay, presetScenario, runScenario, type Scenario } from '#scenario';
+import { DEFAULT_SETUP } from '#sim';
+import { expectNoViolation } from '../support/axe.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, type Locator, type Page, test } from '../support/test.ts';
+
+/** Leaders of the first preset before anything fails: region 1 has node 1, region 2 has node 3. */
+const LED = '#two-regions?step=60';
+
+/** `r1` to `r16`, each on three of four nodes. */
+const SIXTEEN: Scenario = {
+  version: 1,
+  name: 'sixteen',
+  seed: 1,
+  cluster: {
+    ...DEFAULT_SETUP,
+    voters: 4,
+    regions: [...'abcdefghijklmnop'].map((from, at) => ({ from, on: [0, 1, 2].map((next) => ((at + next) % 4) + 1) })),
+  },
+  acts: [],
+};
+
+const region = (page: Page, name: RegExp) => page.getByRole('radiogroup', { name: 'Region shown' }).getByRole('radio', { name });
+
+test('sixteen regions on four nodes are one worker and one database a node, and come out as they do in Node', async ({ page }) => {
+  await preparePlay(SIXTEEN);
+  const cluster = new ClusterPage(page);
+  await cluster.open(await encodeLink({ scenario: SIXTEEN, step: 590 }, presetScenario));
+  for (let step = 0; step < 3; step += 1) {
+    await cluster.button('Next event').click();
+    await cluster.settled();
+  }
+  await expect.poll(() => page.workers().length).toBe(4);
+  const databases = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name ?? ''));
+  expect(databases.filter((name) => name.startsWith('flotilla/'))).toHaveLength(4);
+  await expect(region(page, /./)).toHaveCount(16);
+  // A step passes what happens in other regions.
+  // Both at once: a frame and its hash.
+  const { frame, hash } = await cluster.root.evaluate(({ dataset }: HTMLElement) => ({ ...dataset }));
+  const { last } = runScenario(SIXTEEN, Number(frame));
+  expect(hash).toBe(last.hash.toString(16));
+  expect(last.violations).toEqual([]);
+});
+
+test('a region that is chosen, by mouse or by keyboard, is what the whole page shows; a write goes to the region of its key', async ({
+  page,
+}) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open(LED);
+  await expect(region(page, /^Region 1, keys before m, leader: node 1$/)).toBeChecked();
+  await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
+  await expect(cluster.node(4)).toHaveAccessibleName(/no member here/);
+
+  await region(page, /^Region 2, keys from m, leader: node 3$/).click();
+  await expect(cluster.node(3)).toHaveAccessibleName(/^Node 3, leader, /);
+  await expect(cluster.node(2)).toHaveAccessibleName(/no member here/);
+  await page.keyboard.press('ArrowLeft');
+  await expect(region(page, /^Region 1/)).toBeChecked();
+  await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
+
+  await cluster.node(4).click();
+  await page.keyboard.press('k');
+  await expect(cluster.node(4)).toHaveAccessibleName(/crashed/);
+  await page.keyboard.press('k');
+  await expect(cluster.node(4)).toHaveAccessibleName(/no member here/);
+
+  await cluster.button('All regions').click();
+  const panel = page.getByRole('region', { name: 'Regions', exact: true });
+  await panel.getByRole('button', { name: /^Region 2 on node 4: follower, term 1, / }).click();
+  await expect(region(page, /^Region 2/)).toBeChecked();
+  await expect(cluster.node(4)).toHaveAttribute('aria-pressed', 'true');
+  await expect(panel.getByRole('region', { name: 'What the regions share on node 4' })).toContainText(
+    /Last second: \d+ syncs? for \d+ writes?\./,
+  );
+  await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'regions');
+
+  // Whoever is asked and whatever is shown: the key says which region it is.
+  await page.getByRole('tab', { name: 'Client', exact: true }).click();
+  await page.getByRole('textbox', { name: 'Key', exact: true }).fill('cat');
+  await cluster.button('Send').click();
+  await cluster.settled();
+  await expect(region(page, /^Region 1/)).toBeChecked();
+});
+
+test('a region is split on the page: the new one has a leader of its own, and undo takes the border away', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open(LED);
+  await cluster.button('All regions').click();
+  await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');
+  await page.keyboard.press('Enter');
+  await cluster.settled();
+  await cluster.button('Play').click();
+  await expect(region(page, /^Region 3, keys from g, before m, leader: node 1$/)).toBeVisible();
+  await cluster.pause();
+  await region(page, /^Region 3/).click();
+  await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, term 6, /);
+  await cluster.button('Undo').click();
+  await cluster.settled();
+  await expect(region(page, /./)).toHaveCount(2);
+  await expect(region(page, /^Region 1/)).toBeChecked();
+  // Another way for the heartbeats of all regions.
+  const heartbeats = page.getByRole('region', { name: 'Heartbeats', exact: true });
+  await expect(heartbeats).toContainText(/All nodes, last second: \d+ messages in \d+ packets\./);
+  await heartbeats.getByRole('combobox').selectOption('collected');
+  await cluster.settled();
+  await expect(heartbeats).toContainText('They wait for the next packet');
+});
+
+/** `press`: by mouse, by keyboard or by touch. */
+async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: Locator) => Promise<void>): Promise<void> {
+  await cluster.open('#region-epochs?step=62');
+  await press(cluster.node(2));
+  await press(page.getByRole('tab', { name: 'Details' }));
+  await press(cluster.button('Transfer leadership here'));
+  await cluster.settled();
+  for (const key of '+++') await page.keyboard.press(key);
+  await press(cluster.button('Play'));
+  await expect(region(page, /^Region 1, keys before t, leader: node 2$/)).toBeVisible();
+  await press(cluster.button('All regions'));
+  await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');
+  await press(cluster.button('Split'));
+  const steps = page.getByRole('region', { name: 'Move a member of region 1' });
+  await press(steps.getByRole('button', { name: 'Add node 4 as a learner' }));
+  for (const step of ['Promote node 4, demote node 3', 'Leave joint consensus', 'Remove node 3'])
+    await press(steps.getByRole('button', { name: step }));
+  await expect(page.getByRole('img', { name: 'Region 1 on node 3: the member was removed (tombstone)' })).toBeVisible();
+  await expect(region(page, /^Region 3, keys from g, before t, leader: node 2$/)).toBeVisible();
+}
+
+for (const [way, press] of [
+  ['mouse', (what: Locator) => what.click()],
+  ['keyboard', (what: Locator) => what.press('Enter')],
+] as const) {
+  test(`by ${way} a region is led elsewhere, split, and has a member moved step by step`, async ({ page }) => {
+    const cluster = new ClusterPage(page);
+    await leadSplitAndMove(page, cluster, press);
+    await expect(cluster.node(3)).toHaveAccessibleName(/no member here/);
+  });
+}
+
+test('placement tells what it does and why, and why it does no more; a person can have a node emptied', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#machine-gone?step=1175');
+  await cluster.button('All regions').click();
+  const placement = page.getByRole('region', { name: 'Placement', exact: true });
+  await expect(placement.getByRole('listitem').filter({ hasText: 'r1: node 2 → node 4' })).toContainText('Node 2 had been silent for 6 s.');
+  await expect(placement).toContainText('2 operators are under way, and no more are allowed.');
+  await expect(page.getByRole('region', { name: 'Writes by key and time' }).getByRole('img')).toBeVisible();
+  await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'placement');
+  await placement.getByRole('checkbox', { name: 'Empty node 3' }).click();
+  await cluster.settled();
+  await expect(placement.getByRole('checkbox', { name: 'Empty node 3' })).toBeChecked();
+
+  await cluster.open('#region-zones?step=60');
+  await expect(cluster.node(2)).toHaveAccessibleName(/^Node 2, no member here, zone 1, /);
+  await expect(cluster.node(2).getByText('zone 1', { exact: true })).toBeVisible();
+  await expect(cluster.node(3).getByText('follower, zone 2', { exact: true })).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('a region is chosen, led elsewhere, split and moved by touch', async ({ page }) => {
+    const cluster = new ClusterPage(page);
+    await cluster.open(LED, 'remembered');
+    await region(page, /^Region 2/).tap();
+    await expect(cluster.node(3)).toHaveAccessibleName(/^Node 3, leader, /);
+    await cluster.button('All regions').tap();
+    await page.getByRole('button', { name: /^r1 / }).tap();
+    await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
+    await leadSplitAndMove(page, cluster, (what) => what.tap());
+  });
+});

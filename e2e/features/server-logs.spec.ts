@@ -1,0 +1,168 @@
+/** Logs of a real cluster: the cause, the lines that show it, and the same faults in the simulator. */
+import { presetScenario, runScenario, type Scenario, writeTrace } from '#scenario';
+import { LEADER_KILLED } from '#testkit/features/server-logs/core/incident';
+import { LEADER_CRASHED } from '#testkit/features/server-logs/core/read/trace';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { letAllFall } from '../support/handing.ts';
+import { expect, type Locator, type Page, test } from '../support/test.ts';
+
+const FILES = Object.fromEntries(Object.entries(LEADER_KILLED).map(([name, lines]) => [name, lines.join('\n')]));
+const CAUSE = 'The process of the leader m1 ended at 12:00:10; m3 became leader after 1.5 s.';
+
+test('three dropped logs tell the cause with its lines, the simulator plays the same faults, and a link shows it to others', async ({
+  page,
+  browser,
+}) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await letAllFall(page, FILES);
+  const report = page.getByRole('dialog', { name: 'Server logs' });
+  await expect(report.getByText(CAUSE)).toBeVisible();
+  await expect(report.getByText('No leader for 1.5 s.')).toBeVisible();
+
+  const line = report.getByRole('button', { name: /^m2\.log:\d+ .*lost TCP streaming connection/ });
+  await line.press('Enter');
+  await expect(report.locator('[aria-current]')).toContainText('lost TCP streaming connection');
+
+  await report.getByRole('button', { name: 'Share', exact: true }).click();
+  const field = report.getByRole('textbox', { name: 'Link to this report' });
+  await expect(field).toHaveValue(/server-logs=/);
+  const link = await field.inputValue();
+
+  await report.getByRole('button', { name: 'Play it in the simulator' }).click();
+  await expect(report).toBeHidden();
+  const panel = page.getByRole('region', { name: 'Server logs' });
+  await expect(panel).toContainText('The simulator elects the same leaders as the cluster did.');
+  await panel.getByRole('button', { name: '12:00:20 m1 restarts' }).click();
+  await cluster.settled();
+  await expect(page.getByRole('button', { name: /^Node 3, leader/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Node 1, crashed/ })).toBeVisible();
+
+  const other = await (await browser.newContext()).newPage();
+  await other.goto(link);
+  const shared = other.getByRole('dialog', { name: 'Server logs' });
+  await expect(shared.getByText(CAUSE.replaceAll(/\bm(\d)/g, 'log-$1'))).toBeVisible();
+  await expect(shared.getByText('which does not hold the lines')).toBeVisible();
+  await other.context().close();
+});
+
+/** Opens the way in, and pastes into it. */
+async function pasteField(page: Page): Promise<(text: string) => Promise<void>> {
+  await page.getByRole('button', { name: /^Scenario:/ }).click();
+  await page.getByRole('button', { name: 'Open server logs' }).click();
+  const field = page.getByRole('textbox', { name: 'or paste lines of a log' });
+  return (text) =>
+    field.evaluate((element, content) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text', content);
+      element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, text);
+}
+
+test('on a phone a log is pasted; members without a log are named, and text that is no log is refused in a sentence', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('', 'learn');
+  const paste = await pasteField(page);
+  await paste('Dear all,\nno logs today.');
+  await expect(page.getByRole('alert').filter({ hasText: '2 lines read, but none is from etcd' })).toBeVisible();
+  await paste(FILES['m3.log'] ?? '');
+  const report = page.getByRole('dialog', { name: 'Server logs' });
+  await expect(report.getByText('The log of m1 and m2 is missing, so this may not be the whole story.')).toBeVisible();
+  expect(await report.evaluate((element) => element.scrollWidth <= element.clientWidth)).toBe(true);
+});
+
+test('the format of one’s own lab is described once, and known after a reload', async ({ page }) => {
+  const lab = [
+    '10:12:07.368 <0> term 1: election timeout, becomes candidate',
+    '10:12:07.369 <1> term 1: votes for server 0',
+    '10:12:07.370 <0> term 1: becomes leader',
+    '10:12:08.197 <2> term 2: election timeout, becomes candidate',
+    '10:12:08.198 <1> term 2: votes for server 2',
+    '10:12:08.199 <2> term 2: becomes leader',
+  ].join('\n');
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  let paste = await pasteField(page);
+  await paste(lab);
+  const format = page.getByRole('textbox', { name: 'Format of a line' });
+  await format.fill('{time} {member}');
+  await expect(page.getByText('The format needs {member} and {text}')).toBeVisible();
+  await format.fill('{time} ({member}) term {term}: {text}');
+  await paste(lab);
+  await expect(page.getByRole('alert').filter({ hasText: 'No line that fits your format' })).toBeVisible();
+  await format.fill('{time} <{member}> term {term}: {text}');
+  await page.reload();
+  await cluster.settled();
+  paste = await pasteField(page);
+  await expect(format).toHaveValue('{time} <{member}> term {term}: {text}');
+  await paste(lab);
+  const report = page.getByRole('dialog', { name: 'Server logs' });
+  await expect(report.getByText('S2 became leader in term 2')).toBeVisible();
+});
+
+test('the page’s own trace is opened as the run itself; one of Raft’s states is an incident whose steps show terms', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  const scenario = presetScenario('leader-crash', undefined) as Scenario;
+  const { frames } = runScenario(scenario, 40);
+  const paste = await pasteField(page);
+  await paste(writeTrace(scenario, frames));
+  await cluster.settled();
+  await expect.poll(() => cluster.frame()).toBe(40);
+  expect(await cluster.hash()).toBe(frames[40]?.hash.toString(16));
+
+  await letAllFall(page, { 'trace.ndjson': LEADER_CRASHED.join('\n') });
+  const report = page.getByRole('dialog', { name: 'Server logs' });
+  await expect(report.getByText(/^The process of the leader 2 ended at .*; 3 became leader/)).toBeVisible();
+  await report
+    .getByRole('button', { name: /^\d\d:\d\d:\d\d/ })
+    .first()
+    .click();
+  const real = page.getByRole('main', { name: 'The real cluster, as its logs tell it' });
+  await page.keyboard.press('End');
+  await expect(real.getByRole('button', { name: /^Node 3, leader, term 3, 3 entries, 3 committed/ })).toBeVisible();
+});
+
+/** Goes there as who has no mouse does. */
+async function tabTo(page: Page, target: Locator): Promise<void> {
+  await expect(target).toBeVisible();
+  for (let i = 0; i < 200 && !(await target.evaluate((element) => element === document.activeElement)); i++)
+    await page.keyboard.press('Tab');
+  await expect(target).toBeFocused();
+}
+
+test('by keyboard alone: logs are opened, the real cluster is seen step by step and cannot be changed, and the simulated run comes back', async ({
+  page,
+}) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await page.keyboard.press('a');
+  await tabTo(page, page.getByRole('button', { name: 'Open server logs' }));
+  await page.keyboard.press('Enter');
+  // The browser is told to hand the choice over; on a busy machine that takes longer than the key does.
+  const choosing = page.waitForEvent('filechooser');
+  await tabTo(page, page.getByRole('button', { name: 'Choose files' }));
+  await page.keyboard.press('Enter');
+  const files = Object.entries(FILES).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) }));
+  await (await choosing).setFiles(files);
+  const report = page.getByRole('dialog', { name: 'Server logs' });
+  await tabTo(page, report.getByRole('button', { name: '12:00:10' }).first());
+  await page.keyboard.press('Enter');
+
+  const real = page.getByRole('main', { name: 'The real cluster, as its logs tell it' });
+  const said = real.getByRole('region', { name: 'What just happened' });
+  await expect(said).toContainText('m1 ended without a last log line');
+  await expect(said.getByRole('button', { name: /^m2\.log:\d+ .*lost TCP/ })).toBeVisible();
+  await expect(real.getByRole('button', { name: 'm1: crashed, term 2' })).toBeVisible();
+  await expect(real, 'how far a log is committed is unknown').not.toContainText('c0/0');
+  await page.keyboard.press('ArrowRight');
+  await expect(said).toContainText('m3 has not heard from a leader and starts an election.');
+  await page.keyboard.press('f');
+  await expect(real.getByRole('alert')).toContainText('nothing can be changed');
+  await tabTo(page, real.getByRole('button', { name: 'Back to the simulator' }));
+  await page.keyboard.press('Enter');
+  await expect(real).toBeHidden();
+  await cluster.settled();
+  await expect(page.getByRole('button', { name: /^Node 5, / })).toBeVisible();
+});

@@ -1,0 +1,82 @@
+/** A part of the page that cannot be fetched costs that part alone, and comes when the network is back. */
+import { readdirSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+test.use({ savesData: false });
+
+const ASSETS = join(resolve(import.meta.dirname, '../..', process.env.E2E_DIST ?? 'dist'), 'assets');
+
+/**
+ * Every file that the build has made for later: all but what the page names itself, workers, the languages not read here, what writes films, and
+ * what only clusters of another kind need (many Raft groups, etcd servers and their logs).
+ */
+async function laterParts(page: Page): Promise<readonly string[]> {
+  const html = await (await page.request.get('./')).text();
+  return readdirSync(ASSETS).filter(
+    (file) =>
+      /\.(js|css)$/.test(file) &&
+      !/^(worker|search-worker|history-worker|zh|worker-room|src|many-groups|machine|program|raft|log-link)-|-worker-/.test(file) &&
+      !html.includes(file),
+  );
+}
+
+test('each part that comes later is refused once: the run goes on, and the second try works', async ({ page }) => {
+  const parts = await laterParts(page);
+  const asked = new Map<string, number>();
+  await page.route('**/assets/*', (route) => {
+    const file = basename(new URL(route.request().url()).pathname);
+    const times = (asked.get(file) ?? 0) + 1;
+    asked.set(file, times);
+    return times === 1 && parts.includes(file) ? route.abort() : route.continue();
+  });
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.playToLeader();
+  await expect.poll(() => parts.filter((file) => (asked.get(file) ?? 0) < 2), { timeout: 40_000 }).toEqual([]);
+  await expect(cluster.leader()).toBeVisible();
+  for (const name of ['Why', 'Disk', 'Space-time']) {
+    await page.getByRole('tab', { name, exact: true }).click();
+    await expect(page.getByRole('tabpanel', { name, exact: true })).not.toBeEmpty();
+  }
+  await expect(page.getByText('could not be loaded')).toBeHidden();
+});
+
+test('what only some runs need is refused once, too: another language, many groups, etcd servers; they open all the same', async ({
+  page,
+}) => {
+  const asked = new Map<string, number>();
+  await page.route(/\/assets\/(zh|many-groups|machine|program)-/, (route) => {
+    const file = basename(new URL(route.request().url()).pathname);
+    const times = (asked.get(file) ?? 0) + 1;
+    asked.set(file, times);
+    return times === 1 ? route.abort() : route.continue();
+  });
+  const cluster = new ClusterPage(page);
+  await page.goto('./?layout=lab&lang=zh#region-split');
+  await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
+  await expect(page.locator('[data-head="142"]')).toBeVisible();
+  await page.goto('./?layout=lab&lang=en#etcd-put');
+  await cluster.settled();
+  await expect(page.getByText('could not be loaded')).toBeHidden();
+  // By file: another part may begin with the same word.
+  const cameAgain = [...asked].flatMap(([file, times]) => (times > 1 ? [file.replace(/-.{8}\.js$/, '')] : []));
+  expect(cameAgain).toEqual(expect.arrayContaining(['machine', 'many-groups', 'program', 'zh']));
+});
+
+test('without a network a panel says so in its place, the run goes on, and a button fetches it when the network is back', async ({
+  page,
+}) => {
+  await page.route('**/assets/*', (route) => (/(index|runtime)-[^/]*$/.test(route.request().url()) ? route.continue() : route.abort()));
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await page.getByRole('tab', { name: 'Disk', exact: true }).click();
+  const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
+  await expect(said.first()).toBeVisible();
+  await cluster.button('Play').click();
+  await expect(cluster.leader()).toBeVisible();
+  await page.unroute('**/assets/*');
+  await said.first().getByRole('button', { name: 'Try again' }).click();
+  await expect(page.getByRole('button', { name: 'Download the directory' })).toBeVisible();
+});

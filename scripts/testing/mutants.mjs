@@ -1,0 +1,176 @@
+/**
+ * Mutation testing: the source is changed in thousands of small ways, one at a time, and the tests that reach the place run.
+ *
+ * `npm run mutants [-- --concurrency N] [--sample N [--seed S]] [PLACE…]`: PLACEs are names in src/raft (`config.ts`), or files and folders with their
+ * floor (`node/process.ts`, `sim/network`, `session`); default: all of src/raft. With --sample only N lines by chance are changed: five to fifteen
+ * minutes for 30 of them on a machine that does nothing else, where a whole floor takes hours. Says of each mutant that survives where it is as soon
+ * as it is known; at the end those that are not listed as equivalent in the floor's mutants.md, and the share killed; fails if there is such a
+ * survivor. No part of `npm run check`.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { Stryker } from '@stryker-mutator/core';
+
+const root = resolve(import.meta.dirname, '../..');
+const source = resolve(root, 'src');
+const temporary = resolve(root, '.stryker-tmp');
+const FLOORS = ['raft', 'node', 'wal', 'sim', 'scenario', 'proof', 'session'];
+/** Tested by runs of many clusters, or checks themselves, or tables: they are changed only if they are named. */
+const APART = /\/(?:groups|regions|conformance|check|presets|course)\//;
+const { values, positionals } = parseArgs({
+  options: {
+    concurrency: { type: 'string', default: '1' },
+    sample: { type: 'string', default: '0' },
+    seed: { type: 'string', default: '1' },
+  },
+  allowPositionals: true,
+});
+/** With their floor. */
+const files = positionals.length > 0 ? positionals.flatMap(named) : sourcesOf('raft');
+const places = Number(values.sample) > 0 ? linesByChance(Number(values.sample)) : files;
+
+function named(file) {
+  const inSource = file.replace(/^src\//, '').replace(/\/$/, '');
+  const found = FLOORS.includes(inSource) || inSource.includes('/') ? inSource : `raft/${inSource}`;
+  if (!FLOORS.includes(found.split('/')[0]) || !existsSync(resolve(source, found)))
+    throw new Error(`${file} is no file or folder of ${FLOORS.join(', ')}`);
+  return found.endsWith('.ts') ? found : sourcesOf(found);
+}
+
+/** With those in its rooms. Broken rules (breaks.ts) are mutants themselves. */
+function sourcesOf(folder) {
+  return readdirSync(resolve(source, folder), { recursive: true })
+    .filter((file) => file.endsWith('.ts') && !/\.(test|testkit)\.ts$/.test(file) && file !== 'breaks.ts')
+    .sort()
+    .map((file) => `${folder}/${file}`)
+    .filter((file) => APART.test(`${folder}/`) || !APART.test(file));
+}
+
+/** `FILE:LINE-LINE`: the same ones for the same seed, as long as the lines stay where they are. */
+function linesByChance(count) {
+  const rank = (place) => createHash('sha256').update(`${values.seed} ${place}`).digest('hex');
+  const all = files.flatMap((file) =>
+    readFileSync(resolve(source, file), 'utf8')
+      .split('\n')
+      .flatMap((line, i) => (canChange(line) ? [`${file}:${i + 1}-${i + 1}`] : [])),
+  );
+  return all.sort((a, b) => rank(a).localeCompare(rank(b))).slice(0, count);
+}
+
+/** No comment, import, type, nor a line without an operator, a condition or a word in quotes. */
+function canChange(line) {
+  if (/^\s*(\/?\*|\/\/|import |export \{|export type |type |interface |\||(readonly )?\w+\??: [^=]*;$)/.test(line)) return false;
+  return /[-+*%!?]|[^=]=== | [<>]=? |&&|\|\||'|`|\b(if|true|false)\b/.test(line);
+}
+
+/** One line, short, without the quotes that would end it in a list. */
+function inline(code) {
+  return code.replace(/\s+/g, ' ').replaceAll('`', "'").trim().slice(0, 90);
+}
+
+/** The lines of a floor's mutants.md, "- `code` → `replacement`: reason" under the file's heading, as keys. */
+function equivalents(floor) {
+  const list = resolve(source, floor, 'mutants.md');
+  if (!existsSync(list)) return new Set();
+  const keys = new Set();
+  let file = '';
+  for (const line of readFileSync(list, 'utf8').split('\n')) {
+    file = /^## (\S+\.ts)$/.exec(line)?.[1] ?? file;
+    const [, code, replacement] = /^- `(.*?)` → `(.*?)`: \S/.exec(line) ?? [];
+    if (code !== undefined) keys.add(keyOf(`${floor}/${file}`, code, replacement));
+  }
+  return keys;
+}
+
+function keyOf(file, code, replacement) {
+  return `${file}: \`${code}\` → \`${replacement}\``;
+}
+
+/** The code that a mutant replaces. */
+function codeAt(source, { start, end }) {
+  const lines = source.split('\n').slice(start.line, end.line + 1);
+  lines[lines.length - 1] = lines[lines.length - 1].slice(0, end.column);
+  lines[0] = lines[0].slice(start.column);
+  return lines.join('\n');
+}
+
+function describe(mutant) {
+  const file = relative(source, resolve(root, mutant.fileName)).replace(/^.*src\//, '');
+  const zeroBased = ({ line, column }) => ({ line: line - 1, column: column - 1 });
+  const code = codeAt(readFileSync(resolve(source, file), 'utf8'), {
+    start: zeroBased(mutant.location.start),
+    end: zeroBased(mutant.location.end),
+  });
+  return { file, line: mutant.location.start.line, key: keyOf(file, inline(code), inline(mutant.replacement)), code };
+}
+
+/** The end of a switch over a union: the compiler has proved that nothing comes there. */
+function isUnreachable(code) {
+  return /^default:\s*return assertNever\([^)]*\);$/.test(code.trim());
+}
+
+// The sandbox is two folders deeper than the project; from there, too, ../shared holds the transcripts.
+mkdirSync(temporary, { recursive: true });
+const shared = resolve(root, '../shared');
+if (existsSync(shared) && !existsSync(resolve(temporary, 'shared'))) symlinkSync(shared, resolve(temporary, 'shared'), 'dir');
+
+/** What became of the mutants of one floor's files. */
+async function mutantsOf(floor) {
+  const own = places.filter((place) => place.startsWith(`${floor}/`));
+  if (own.length === 0) return [];
+  // Read by mutants.vitest.ts, in processes of their own.
+  process.env.MUTANTS_FLOOR = floor;
+  return new Stryker({
+    testRunner: 'vitest',
+    plugins: ['@stryker-mutator/vitest-runner', resolve(import.meta.dirname, 'mutants-told.mjs')],
+    vitest: { configFile: 'scripts/testing/mutants.vitest.ts' },
+    coverageAnalysis: 'perTest',
+    // Their modules are loaded once for all tests: what is worked out then cannot be changed later.
+    ignoreStatic: floor !== 'raft',
+    mutate: own.map((file) => `src/${file}`),
+    ignorePatterns: ['**', '!package.json', '!scripts/testing/mutants.vitest.ts', '!scripts/with-etcd.ts', '!src/**'],
+    concurrency: Number(values.concurrency),
+    dryRunTimeoutMinutes: 60,
+    // Beside the time that the tests take: on a busy machine a mutant must not count as killed for being slow. One that never ends is known by
+    // how often it comes by.
+    timeoutMS: 300_000,
+    // A mutant that allocates without end must run out of heap, which is known as a kill, before it runs into a limit that is not.
+    testRunnerNodeArgs: ['--max-old-space-size=1024'],
+    reporters: ['told', process.stdout.isTTY ? 'progress' : 'progress-append-only'],
+    tempDirName: '.stryker-tmp',
+    allowConsoleColors: false,
+  }).runMutationTest();
+}
+
+const results = [];
+for (const floor of FLOORS) results.push(...(await mutantsOf(floor)));
+
+const listed = new Set(FLOORS.flatMap((floor) => [...equivalents(floor)]));
+const seen = new Set();
+const open = [];
+let [killed, timeouts, equivalent] = [0, 0, 0];
+for (const result of results) {
+  if (result.status === 'Killed' || result.status === 'Timeout') {
+    killed++;
+    if (result.status === 'Timeout') timeouts++;
+    continue;
+  }
+  if (result.status !== 'Survived' && result.status !== 'NoCoverage') continue;
+  const mutant = describe(result);
+  if (listed.has(mutant.key) || isUnreachable(mutant.code)) {
+    equivalent++;
+    seen.add(mutant.key);
+  } else open.push(mutant);
+}
+for (const { line, key } of open) console.log(`survives at line ${line}: ${key}`);
+for (const key of Number(values.sample) > 0 ? [] : listed) {
+  if (files.some((file) => key.startsWith(`${file}: `)) && !seen.has(key))
+    console.log(`listed as equivalent, but does not survive: ${key}`);
+}
+const share = ((100 * killed) / Math.max(1, killed + open.length)).toFixed(1);
+console.log(
+  `${killed} killed (${timeouts} of them by the clock), ${open.length} survive, ${equivalent} equivalent: ${share} % of what can be killed is killed`,
+);
+process.exitCode = open.length === 0 ? 0 : 1;
