@@ -226,3 +226,27 @@ test('speed says what one second shows, from a thousandth to ten times real time
   await expect(page.getByText('1 s shows 1 ms')).toBeVisible();
   await expect(cluster.button('Slower')).toBeDisabled();
 });
+
+test('a paused page asks for no animation frames, before play and after it', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  /** How many the page asks for while the browser draws ten. */
+  const asked = () =>
+    page.evaluate(async () => {
+      const request = window.requestAnimationFrame;
+      let count = 0;
+      window.requestAnimationFrame = (callback) => {
+        count += 1;
+        return request(callback);
+      };
+      for (let drawn = 0; drawn < 10; drawn += 1) await new Promise(request);
+      window.requestAnimationFrame = request;
+      return count;
+    });
+  await cluster.open();
+  await expect.poll(asked).toBe(0);
+  // By keyboard: a tip under the pointer follows its element frame by frame.
+  await page.keyboard.press('Space');
+  expect(await asked()).toBeGreaterThanOrEqual(10);
+  await cluster.pause();
+  await expect.poll(asked).toBe(0);
+});

@@ -33,9 +33,10 @@ export function animationFrames(tick: (realMillis: number) => void): () => void 
   let last = performance.now();
   let request = 0;
   const frame = (time: number) => {
+    // Before the tick, which may end play and cancel this request.
+    request = requestAnimationFrame(frame);
     tick(time - last);
     last = time;
-    request = requestAnimationFrame(frame);
   };
   request = requestAnimationFrame(frame);
   return () => cancelAnimationFrame(request);

@@ -9,6 +9,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
 import type { Frame, FrameNumber, Moment, VirtualTime } from '#sim';
 import type { Breakpoints } from './breakpoints.ts';
+import type { SessionEdges } from './edges.ts';
 import { type Film, isSame, type Telling } from './film.ts';
 import { advance, clampSpeed, pictureOf } from './playhead.ts';
 import type { Run } from './run.ts';
@@ -252,8 +253,25 @@ export class Player {
     this.#moved();
   }
 
+  /** Takes animation frames while it plays, and none while it is paused, so that the browser can rest. Returns how to stop. */
+  animateBy(animate: SessionEdges['animate']): () => void {
+    let end: (() => void) | undefined;
+    const follow = (playing: boolean) => {
+      if (playing) end ??= animate((realMillis) => this.#tick(realMillis));
+      else {
+        end?.();
+        end = undefined;
+      }
+    };
+    const unsubscribe = this.#store.subscribe(() => follow(this.#isPlaying()));
+    return () => {
+      unsubscribe();
+      follow(false);
+    };
+  }
+
   /** One animation frame of play: the playhead flows, but never past an event that has not happened yet; time waits for machines. */
-  tick(realMillis: number): void {
+  #tick(realMillis: number): void {
     const { status, speed, byMeaning, tempo } = this.#store.getState();
     if (!this.#isPlaying() || status !== 'ready') return;
     const reach = byMeaning ? this.#film.advance(this.cursor(), this.#now, pictureOf(realMillis) * tempo) : undefined;

@@ -56,7 +56,7 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     );
     this.store.setState({ status: 'ready', name, head: frames.head(), byMeaning: true, access: 'look' });
     this.#player.seek(0);
-    this.#end = animate((realMillis) => this.#player.tick(realMillis));
+    this.#end = this.#player.animateBy(animate);
   }
 
   frame(number: FrameNumber): Frame {

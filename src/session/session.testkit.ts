@@ -67,7 +67,9 @@ export function beginDesk(options: DeskOptions): Desk {
     room: options.room,
     animate: (callback) => {
       tick = callback;
-      return () => {};
+      return () => {
+        tick = () => {};
+      };
     },
     onHide: (listener) => {
       hide = listener;

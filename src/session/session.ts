@@ -60,7 +60,7 @@ export class Session {
     this.#futures = new Futures(this.#run, this.#player, this.store);
     this.#previewer = new Previewer(this.#run);
     this.#stops = [
-      edges.animate((realMillis) => this.#player.tick(realMillis)),
+      this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
       edges.address.onChange((fragment) => void this.#arrive(fragment)),
     ];
