@@ -10,6 +10,7 @@ import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
 import { thirdParty } from './scripts/build/third-party.ts';
 import { launchOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
+import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
 
 /** Loading a module of these floors does nothing by itself: so what only a lazily loaded panel takes from a floor's index comes with that panel. */
@@ -91,6 +92,7 @@ export default defineConfig({
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of
           // 160 files took as much processor time as the tests themselves.
           isolate: false,
+          execArgv: NODE_FLAGS,
           // Properties run thousands of worlds on machines that are also doing something else.
           testTimeout: 180_000,
           hookTimeout: 60_000,

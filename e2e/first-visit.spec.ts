@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Page } from 'playwright/test';
 import { measurePage } from '../bench/page-bytes.ts';
 import { ClusterPage } from './support/cluster-page.ts';
-import { expect, test } from './support/test.ts';
+import { expect, OFTEN, test } from './support/test.ts';
 
 /** Draws a line over the whole picture, below the two upper nodes. */
 async function cutAcross(page: Page): Promise<void> {
@@ -80,7 +80,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await page.goto('./');
   const story = page.getByRole('region', { name: 'The story' });
   const all = await listen(page);
-  const told = (what: RegExp) => expect.poll(all, { timeout: 60_000 }).toMatch(what);
+  const told = (what: RegExp) => expect.poll(all, { ...OFTEN, timeout: 60_000 }).toMatch(what);
   /** The way on is in sight on both; there it is taken. */
   const goOn = async (name: string | RegExp, there: typeof DESK) => {
     const button = story.getByRole('button', { name });

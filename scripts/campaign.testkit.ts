@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { emptyReport, PROBES, reportIn } from '#proof';
+import { NODE_FLAGS } from './testing/node-flags.ts';
 
 const IS_WHOLE = process.env.FLOTILLA_WHOLE_CAMPAIGNS !== undefined;
 const SHARE = IS_WHOLE ? 1 : 0.1;
@@ -98,8 +99,7 @@ export function dailyCampaignOfRegions(shard: number): void {
 
 /** A command in a process of its own, from one bundle: a fifth faster than module by module. Gives all that it says. */
 function saidBy(command: 'chaos' | 'regions-chaos', ...args: readonly string[]): Promise<string> {
-  // Frames outlive a small young generation: with a larger one those of many regions take an eighth less.
-  const child = spawn(process.execPath, ['--max-semi-space-size=64', 'scripts/run.mjs', `scripts/${command}.ts`, ...args], {
+  const child = spawn(process.execPath, [...NODE_FLAGS, 'scripts/run.mjs', `scripts/${command}.ts`, ...args], {
     cwd: resolve(import.meta.dirname, '..'),
   });
   let said = '';

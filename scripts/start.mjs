@@ -44,12 +44,17 @@ function open(address) {
   child.unref();
 }
 
-/** To compress for a browser on this same machine costs more than it saves. */
+/**
+ * To compress for a browser on this same machine costs more than it saves. What is in assets/ has its hash in its name, so a browser may
+ * keep it, and its compiled code, without asking again.
+ */
 const asItIs = {
   name: 'as-it-is',
   configurePreviewServer: ({ middlewares }) => {
-    middlewares.use(({ headers }, _answer, next) => {
+    middlewares.use(({ headers, url }, answer, next) => {
       delete headers['accept-encoding'];
+      if (/^\/assets\/[\w.-]+$/.test(url) && existsSync(resolve(root, `dist${url}`)))
+        answer.setHeader('Cache-Control', 'max-age=31536000, immutable');
       next();
     });
   },

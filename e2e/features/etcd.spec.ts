@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { dragUntilSeen } from '../support/handing.ts';
-import { expect, type Page, test } from '../support/test.ts';
+import { expect, OFTEN, type Page, test } from '../support/test.ts';
 
 const panelOf = (page: Page) => page.getByRole('region', { name: 'A whole etcd on every node' });
 
@@ -28,7 +28,7 @@ class Terminals {
   /** Something stands there after that line. */
   async prints(line: string, answer: string): Promise<void> {
     const log = this.page.getByRole('log');
-    await expect.poll(async () => (await log.innerText()).split(line).at(-1), { timeout: 30_000 }).toContain(answer);
+    await expect.poll(async () => (await log.innerText()).split(line).at(-1), { ...OFTEN, timeout: 30_000 }).toContain(answer);
   }
 }
 

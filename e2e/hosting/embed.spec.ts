@@ -1,6 +1,6 @@
 /** A run inside another page: what it shows, what it keeps, whom it obeys. */
-import { expect, type FrameLocator, type Page } from 'playwright/test';
-import { test } from '../support/test.ts';
+import type { FrameLocator, Page } from 'playwright/test';
+import { expect, test } from '../support/test.ts';
 
 const inside = (page: Page): FrameLocator => page.frameLocator('iframe').first();
 const shown = (page: Page) => inside(page).locator('[data-settled]');

@@ -1,5 +1,6 @@
 /** What a person does and sees on the page, by role and label. */
-import { expect, type Locator, type Page } from 'playwright/test';
+import type { Locator, Page } from 'playwright/test';
+import { expect, OFTEN } from './expect.ts';
 
 export class ClusterPage {
   readonly page: Page;
@@ -47,7 +48,7 @@ export class ClusterPage {
 
   async settled(): Promise<void> {
     // To count makes no description of the whole page at each look that comes too early.
-    await expect(this.page.locator('[data-settled="true"]')).toHaveCount(1);
+    await expect.poll(() => this.page.locator('[data-settled="true"]').count(), { ...OFTEN, message: 'the page is settled' }).toBe(1);
   }
 
   async frame(): Promise<number> {

@@ -3,9 +3,11 @@
  * never asks any other origin for anything.
  */
 // biome-ignore lint/style/noRestrictedImports: this is the file that all others take it from.
-import { type Browser, type BrowserContext, test as base, type Request } from 'playwright/test';
+import { type Browser, type BrowserContext, type BrowserContextOptions, test as base, type Request } from 'playwright/test';
+import { ReusedTab } from './reused-tab.ts';
 
-export { type BrowserContext, chromium, expect, type Locator, type Page } from 'playwright/test';
+export { type BrowserContext, chromium, type Locator, type Page } from 'playwright/test';
+export { expect, OFTEN } from './expect.ts';
 
 /** Of the test that is running. */
 let complaints: string[] = [];
@@ -18,7 +20,29 @@ interface Watch {
   readonly complaints: string[];
 }
 
-export const test = base.extend<Watch, { watched: null }>({
+interface Tabs {
+  /** Playwright's own fixture: all that the configuration and `test.use` say of a context. */
+  readonly _combinedContextOptions: BrowserContextOptions;
+  readonly tab: ReusedTab;
+}
+
+/** Tabs that wait for the next journey with the same options. E2E_NEW_TABS=yes: every journey has a new one. */
+const waiting = new Map<string, ReusedTab>();
+
+export const test = base.extend<Watch & Tabs, { watched: null }>({
+  tab: async ({ browser, savesData, _combinedContextOptions: options }, use, info) => {
+    const key = JSON.stringify([options, savesData]);
+    const tab = waiting.get(key) ?? (await ReusedTab.open(await browser.newContext(options), options));
+    waiting.delete(key);
+    await use(tab);
+    // After a failure Playwright describes the page as it is, and then ends this process with its browser.
+    if (info.status !== info.expectedStatus) return;
+    if (!process.env.E2E_NEW_TABS && (await tab.reset())) waiting.set(key, tab);
+    const kept = [...waiting.values()].map(({ page }) => page.context());
+    for (const context of browser.contexts()) if (!kept.includes(context)) await context.close();
+  },
+  context: ({ tab }, use) => use(tab.page.context()),
+  page: ({ tab }, use) => use(tab.page),
   watched: [
     async ({ browser }, use) => {
       watchEveryContext(browser);

@@ -102,7 +102,8 @@ function install() {
   if (process.getuid?.() === 0 && onPath(['apt-get'])) {
     // Some machines have a package list that is good enough although a part of the update fails: so the install decides.
     run('apt-get', ['update']);
-    if (run('apt-get', ['install', '-y', '--no-install-recommends', 'chromium'])) return;
+    const installs = (...packages) => run('apt-get', ['install', '-y', '--no-install-recommends', ...packages]);
+    if (installs('chromium', 'chromium-headless-shell') || installs('chromium')) return;
   }
   run(process.execPath, [resolve(import.meta.dirname, '../../node_modules/playwright/cli.js'), 'install', 'chromium']);
 }

@@ -152,7 +152,7 @@ function readNodeOption(
 
 function readReadOnly(value: string, options: Record<string, unknown>): string | undefined {
   if (value !== 'safe' && value !== 'lease-based') return `invalid read-only option ${JSON.stringify(value)}`;
-  options['readOnlyOption'] = value === 'safe' ? 'ReadOnlySafe' : 'ReadOnlyLeaseBased';
+  options.readOnlyOption = value === 'safe' ? 'ReadOnlySafe' : 'ReadOnlyLeaseBased';
   return undefined;
 }
 

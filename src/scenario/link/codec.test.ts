@@ -193,6 +193,6 @@ describe('a bad link gives one problem and never throws:', () => {
   test('a prototype in the link reaches nobody', async () => {
     const fragment = `#v1/${await deflate('{"n":"x","s":1,"c":{"__proto__":{"polluted":1}},"a":[],"__proto__":{"polluted":1}}')}`;
     await problemOf(fragment);
-    expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
+    expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   });
 });

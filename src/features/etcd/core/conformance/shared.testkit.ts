@@ -7,7 +7,7 @@ import { stepsOf } from './steps.ts';
 const FOLDER = '../shared/etcd/transcripts';
 
 export const isShared = existsSync(FOLDER);
-if (!isShared && env['CI'] !== undefined) throw new Error(`the transcripts of etcd are missing: ${FOLDER}`);
+if (!isShared && env.CI !== undefined) throw new Error(`the transcripts of etcd are missing: ${FOLDER}`);
 if (!isShared) console.warn(`skipped: the transcripts of etcd are not on this machine (${FOLDER})`);
 
 /** Name and text of each. */

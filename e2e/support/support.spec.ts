@@ -1,0 +1,63 @@
+/** What all journeys rely on: a reused tab is a first visit, and our `expect` fails where Playwright's does. */
+import { ClusterPage } from './cluster-page.ts';
+import { ReusedTab } from './reused-tab.ts';
+import { expect, type Page, test } from './test.ts';
+
+/** What a page of the product's origin finds when it comes. */
+async function foundBy(page: Page) {
+  await page.goto('./favicon.svg');
+  return page.evaluate(async () => ({
+    stored: [{ ...localStorage }, { ...sessionStorage }, document.cookie, await caches.keys(), await indexedDB.databases()],
+    tab: [history.length, window.name, innerWidth, innerHeight],
+    media: ['prefers-color-scheme: dark', 'prefers-reduced-motion', 'prefers-contrast', 'forced-colors'].filter(
+      (query) => matchMedia(`(${query})`).matches,
+    ),
+  }));
+}
+
+test('a page cannot tell a tab that was reset from a new one', async ({ browser, _combinedContextOptions: options }) => {
+  const tab = await ReusedTab.open(await browser.newContext(), options);
+  const { page } = tab;
+  const first = await foundBy(page);
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.elect();
+  await page.evaluate(async () => {
+    localStorage.setItem('flotilla/theme', 'dark');
+    window.name = 'used';
+    await caches.open('used');
+  });
+  await page.setViewportSize({ width: 500, height: 500 });
+  await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce', contrast: 'more', forcedColors: 'active' });
+  await expect.poll(() => tab.reset()).toBe(true);
+  expect(await foundBy(page)).toEqual(first);
+  await page.context().close();
+});
+
+test('a tab that was changed for good is not used again', async ({ browser, _combinedContextOptions: options }) => {
+  const changes: readonly ((page: Page) => unknown)[] = [
+    (page) => page.addInitScript(() => {}),
+    (page) => page.route('**/*.js', (route) => route.abort()),
+    (page) => page.on('dialog', () => {}),
+    (page) => page.context().grantPermissions(['clipboard-read']),
+    (page) => page.context().setOffline(true),
+    (page) => page.context().newPage(),
+  ];
+  for (const change of changes) {
+    const tab = await ReusedTab.open(await browser.newContext(), options);
+    await change(tab.page);
+    expect(await tab.reset(), String(change)).toBe(false);
+    await tab.page.context().close();
+  }
+});
+
+test('what is hidden, missing or there twice is not taken for visible', async ({ page }) => {
+  await page.setContent('<h1>shown</h1><h2 hidden>hidden</h2><p>one</p><p>two</p>');
+  await expect(page.locator('h1')).toBeVisible();
+  await expect(expect(page.locator('h1')).not.toBeVisible({ timeout: 100 })).rejects.toThrow('locator.waitFor: Timeout');
+  for (const unseen of [page.locator('h2'), page.locator('h3')]) {
+    await expect(unseen).not.toBeVisible();
+    await expect(expect(unseen).toBeVisible({ timeout: 100 })).rejects.toThrow('locator.waitFor: Timeout');
+  }
+  await expect(expect(page.locator('p')).toBeVisible()).rejects.toThrow('strict mode violation');
+});
