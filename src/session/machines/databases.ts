@@ -6,9 +6,6 @@ const PREFIX = 'flotilla/';
 /** How long a deletion may take; an open connection may hold it up, and a stuck database never answers. Milliseconds. */
 const DELETION_PATIENCE = 5_000;
 
-/** How long the browser may take to list its databases. Milliseconds. */
-const LISTING_PATIENCE = 1_000;
-
 export interface Identity {
   readonly id: string;
   /** True: the tab had this identity before it was loaded again, so disks of that name are its own. */
@@ -25,15 +22,6 @@ export function lockOf(id: string): string {
 /** `rotation`: how many names before this one were given up because their databases were stuck. */
 export function databaseName(identity: Identity, node: NodeId, rotation = 0): string {
   return `${PREFIX}${identity.id}/${node}${rotation === 0 ? '' : `+${rotation}`}`;
-}
-
-/** The newest name that the machine's disk had before the page was loaded again; 0 where the browser does not tell. */
-export async function lastRotation(identity: Identity, node: NodeId): Promise<number> {
-  if (!identity.returning) return 0;
-  const prefix = `${databaseName(identity, node)}+`;
-  const names = await Promise.race([listNames(), pause(LISTING_PATIENCE)]);
-  const rotations = (names ?? []).filter((name) => name.startsWith(prefix)).map((name) => Number(name.slice(prefix.length)));
-  return Math.max(0, ...rotations.filter(Number.isSafeInteger));
 }
 
 /** Deletes databases of sessions whose tabs are gone. Does nothing where the browser cannot tell. */
@@ -69,16 +57,13 @@ function tryDeleting(name: string, patience: number): Promise<'gone' | 'refused'
   });
 }
 
-async function listNames(): Promise<readonly string[]> {
+/** Of all databases of this origin; none where the browser refuses to tell. */
+export async function listNames(): Promise<readonly string[]> {
   try {
     return (await indexedDB.databases()).map(({ name = '' }) => name);
   } catch {
     return [];
   }
-}
-
-function pause(millis: number): Promise<undefined> {
-  return new Promise((resolve) => setTimeout(() => resolve(undefined), millis));
 }
 
 function sessionOf(database: string): string {

@@ -1,7 +1,7 @@
 /** Where machines run in a browser: a worker and a database for each, under this tab's identity. */
 import type { NodeConfig, NodeInput } from '#node';
 import type { NodeId } from '#raft';
-import { databaseName, deleteDatabase, type Identity, lastRotation } from './databases.ts';
+import { databaseName, deleteDatabase, type Identity, listNames } from './databases.ts';
 import type { DiskFiles, MachineHost, MachineRoom, Trouble } from './machines.ts';
 import { WorkerHost } from './worker-host.ts';
 
@@ -12,6 +12,9 @@ export function workerRoom(identity: Promise<Identity>, patience?: number): Mach
 
 /** Database names tried for one machine before its disk is kept in memory. */
 const NAMES_TRIED = 2;
+
+/** How long the browser may take to list its databases. Milliseconds. */
+const LISTING_PATIENCE = 1_000;
 
 class WorkerRoom implements MachineRoom {
   readonly #identity: Promise<Identity>;
@@ -99,4 +102,17 @@ class WorkerRoom implements MachineRoom {
     this.#storage = 'memory';
     this.#trouble = trouble;
   }
+}
+
+/** The newest name that the machine's disk had before the page was loaded again; 0 where the browser does not tell. */
+export async function lastRotation(identity: Identity, node: NodeId): Promise<number> {
+  if (!identity.returning) return 0;
+  const prefix = `${databaseName(identity, node)}+`;
+  const names = await Promise.race([listNames(), pause(LISTING_PATIENCE)]);
+  const rotations = (names ?? []).filter((name) => name.startsWith(prefix)).map((name) => Number(name.slice(prefix.length)));
+  return Math.max(0, ...rotations.filter(Number.isSafeInteger));
+}
+
+function pause(millis: number): Promise<undefined> {
+  return new Promise((resolve) => setTimeout(() => resolve(undefined), millis));
 }
