@@ -237,6 +237,8 @@ describe('the fence', () => {
     expect(found).toContain('src/raft/index.ts is missing: the public names stand there.');
     for (let i = 0; i < 51; i++) write(`src/view/full/a${i}.ts`, '');
     expect(complaintsAbout(root)).toContain('src/view/full has more than 50 files.');
+    for (let i = 0; i < 51; i++) write(`e2e/a${i}.spec.ts`, '');
+    expect(complaintsAbout(root)).toContain('e2e has more than 50 files.');
   });
 });
 

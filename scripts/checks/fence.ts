@@ -180,18 +180,25 @@ function wayBack(needs: ReadonlyMap<string, ReadonlyMap<string, string>>, room: 
 const FACES = ['raft', 'wal', 'node', 'sim', 'scenario', 'proof', 'session'];
 /** A newcomer should be able to look through a folder. */
 const MOST_FILES = 50;
+/** Folders beside src/ that this holds for, too. */
+const TOOLS = ['bench', 'e2e', 'scripts'];
+
+/** Source files in and below a folder, as paths from the root; none where it is missing. */
+function codeIn(root: string, folder: string): readonly string[] {
+  const files = existsSync(join(root, folder)) ? readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }) : [];
+  const code = files.filter((file) => /\.(tsx?|mjs)$/.test(file) && !file.endsWith('.d.ts'));
+  return code.map((file) => posix.join(folder, file.replaceAll('\\', '/'))).sort();
+}
 
 /** All complaints about a tree: imports, circles, missing tables of contents, folders that are too full. */
 export function complaintsAbout(root: string): readonly string[] {
-  const paths = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' }).map((file) =>
-    posix.join('src', file.replaceAll('\\', '/')),
-  );
-  const code = paths.filter((file) => /\.tsx?$/.test(file) && !file.endsWith('.d.ts')).sort();
+  const code = codeIn(root, 'src');
+  const counted = [...code, ...TOOLS.flatMap((folder) => codeIn(root, folder))];
   const sources = new Map(code.map((path) => [path, readFileSync(join(root, path), 'utf8')]));
   const rooms = new Set(code.filter((path) => /^src\/view\/[^/]+\//.test(path)).map(roomOf));
   const faces = [...FACES.map((floor) => `src/${floor}`), ...rooms].map((folder) => `${folder}/index.ts`);
-  const folders = [...new Set(code.map((path) => posix.dirname(path)))];
-  const filesIn = (folder: string) => code.filter((path) => posix.dirname(path) === folder && !isTest(path)).length;
+  const folders = [...new Set(counted.map((path) => posix.dirname(path)))];
+  const filesIn = (folder: string) => counted.filter((path) => posix.dirname(path) === folder && !isTest(path)).length;
   return [
     ...faces.filter((face) => !existsSync(join(root, face))).map((face) => `${face} is missing: the public names stand there.`),
     ...[...sources].flatMap(([path, source]) => complaints(path, source)),
