@@ -33,6 +33,7 @@ test('elect, propose, partition, heal, share: by keyboard alone', async ({ page 
   await cluster.open();
 
   // Elect.
+  for (const key of '++') await page.keyboard.press(key);
   await page.keyboard.press('Space');
   await expect(cluster.leader()).toBeVisible();
   await cluster.pause();

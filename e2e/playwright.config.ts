@@ -17,8 +17,8 @@ export default defineConfig({
   outputDir: '../test-results/journeys',
   // A journey that passes at the second try has found something.
   retries: 0,
-  // One more than two cores, since a journey often waits for a picture or a story; a journey waits for conditions, never for a time.
-  workers: 3,
+  // Two at a time, as two cores have it; a journey waits for conditions, never for a time.
+  workers: 2,
   // Of a whole journey, on a machine that also does something else; what does not come is told much sooner, by `expect`.
   timeout: 240_000,
   expect: { timeout: 15_000 },

@@ -119,6 +119,7 @@ test('an easy mutant is found, made small and opened one step before it shows', 
 
 test('the page plays and answers while a search is running, and cancelling it is at once', async ({ page }) => {
   const cluster = await open(page);
+  await cluster.faster();
   await searchForLong(page);
   await cluster.button('Play').click();
   await expect(cluster.button('Pause')).toBeVisible();

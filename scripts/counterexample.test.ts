@@ -8,6 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { type Raced, racedIn, raceText } from '#proof';
 import { decodeLink, presetScenario, runScenario } from '#scenario';
 import { counterexampleCommand } from './counterexample-command.ts';
+import { NODE_FLAGS } from './testing/node-flags.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-race-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -58,7 +59,7 @@ test('that all behaviours were looked at is said with the bound; of sound rules 
 });
 
 test('on two threads as much is looked at, and the same is said, as on one', async () => {
-  const command = ['scripts/run.mjs', 'scripts/counterexample.ts', 'sound', '--breadth', '12', '--states', '60000'];
+  const command = [...NODE_FLAGS, 'scripts/run.mjs', 'scripts/counterexample.ts', 'sound', '--breadth', '12', '--states', '60000'];
   const said = [1, 2].map(async (threads) => {
     const { stdout } = await promisify(execFile)(process.execPath, [...command, '--threads', String(threads)]);
     return stdout.replace(/\d+ states a second/, '');

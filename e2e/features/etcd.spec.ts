@@ -52,7 +52,7 @@ async function openCluster(page: Page): Promise<ClusterPage> {
 }
 
 test('a database is filled, and brought back, by what is typed', async ({ page }) => {
-  await openCluster(page);
+  const cluster = await openCluster(page);
   const terminals = new Terminals(page);
   await terminals.type('for i in 1 2 3 4 5 6 7; do dd if=/dev/zero bs=1024 count=24 | etcdctl put big; done', 'database space exceeded');
   await expect(panelOf(page)).toContainText('Alarm NOSPACE: all members refuse writes');
@@ -63,6 +63,7 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
   await terminals.type('etcdctl alarm disarm', 'alarm:NOSPACE');
   await terminals.type('etcdctl put other 1', 'OK');
   await expect(panelOf(page).getByRole('row', { name: 'other' })).toContainText('1');
+  await cluster.button('Pause').click();
   await expectNoViolation(page, ['light', 'dark'], 'etcd');
 });
 

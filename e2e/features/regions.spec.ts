@@ -90,6 +90,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
   await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');
   await page.keyboard.press('Enter');
   await cluster.settled();
+  await cluster.faster();
   await cluster.button('Play').click();
   await expect(region(page, /^Region 3, keys from g, before m, leader: node 1$/)).toBeVisible();
   await cluster.pause();

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
-import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
+import { type BrowserContext, expect, OFTEN, type Page, test } from '../support/test.ts';
 
 test.use({ serviceWorkers: 'allow', savesData: false });
 
@@ -140,6 +140,8 @@ const MAIN = /^assets\/index-.*\.js$/;
 
 /** The worker has tried to keep a copy, and none is there. */
 async function copyFailed(page: Page): Promise<void> {
+  // Before it has begun there is none either. The first page is asked for by the tab, and then by the worker.
+  await expect.poll(() => site.asked.filter((file) => file === 'index.html').length, OFTEN).toBeGreaterThan(1);
   await expect
     .poll(() =>
       page.evaluate(async () => {
@@ -166,6 +168,7 @@ test('a host that breaks a file gets no copy kept; the next visit keeps a whole 
   for (const [fault, begin] of FAULTS) {
     await test.step(`it ${fault}`, async () => {
       begin();
+      site.asked.length = 0;
       await page.goto(`${site.url}?layout=lab`);
       await new ClusterPage(page).settled();
       await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();

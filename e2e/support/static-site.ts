@@ -24,6 +24,8 @@ export class StaticSite {
   breaksOff: (file: string) => boolean = () => false;
   /** Everything that was asked for outside of the page's folder. */
   readonly strays: string[] = [];
+  /** The files that were asked for, in order. */
+  readonly asked: string[] = [];
   readonly #server: Server;
   readonly #path: string;
 
@@ -66,6 +68,7 @@ export class StaticSite {
       throw new Error('not ours');
     }
     const file = pathname.slice(this.#path.length) || 'index.html';
+    this.asked.push(file);
     const body = await readFile(join(DIST, file));
     const type = TYPES[extname(file)] ?? 'application/octet-stream';
     return { type, body: /text|json/.test(type) ? this.edit(file, body.toString()) : body, isWhole: !this.breaksOff(file) };
