@@ -34,6 +34,8 @@ export class ClusterPage {
             drawn();
           });
           seen.observe(root, { attributeFilter: ['data-settled'] });
+          // The address may be a second behind the page and still show this link; setting it again would tell the page nothing.
+          if (location.hash === link) history.replaceState(history.state, '', '#');
           location.hash = link;
         }),
       fragment,

@@ -61,3 +61,19 @@ test('what is hidden, missing or there twice is not taken for visible', async ({
   }
   await expect(expect(page.locator('p')).toBeVisible()).rejects.toThrow('strict mode violation');
 });
+
+test('a link is followed even when the address still shows it', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#split-vote?step=10');
+  await expect(cluster.node(1)).toBeVisible();
+  // As in a journey that is quicker than the page, which writes its address once a second.
+  await page.evaluate(() => {
+    const replace = history.replaceState.bind(history);
+    history.replaceState = (state, title, url) => String(url).endsWith('step=11') || replace(state, title, url);
+  });
+  await page.keyboard.press('ArrowRight');
+  await expect(cluster.root).toHaveAttribute('data-frame', '11');
+  await cluster.settled();
+  await cluster.follow('#split-vote?step=10');
+  expect(await cluster.frame()).toBe(10);
+});
