@@ -63,7 +63,16 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
   await terminals.type('etcdctl alarm disarm', 'alarm:NOSPACE');
   await terminals.type('etcdctl put other 1', 'OK');
   await expect(panelOf(page).getByRole('row', { name: 'other' })).toContainText('1');
-  await cluster.button('Pause').click();
+  await test.step('the terminal shows its newest line, but stays where it is scrolled to while nothing is printed', async () => {
+    const log = page.getByRole('log');
+    await expect.poll(() => log.evaluate((box) => box.scrollTop)).toBeGreaterThan(0);
+    await expect(log.getByText('OK', { exact: true })).toBeInViewport();
+    await log.evaluate((box) => box.scrollTo({ top: 0 }));
+    const shown = await cluster.frame();
+    await expect.poll(() => cluster.frame(), OFTEN).toBeGreaterThan(shown);
+    await cluster.button('Pause').click();
+    expect(await log.evaluate((box) => box.scrollTop)).toBe(0);
+  });
   await expectNoViolation(page, ['light', 'dark'], 'etcd');
 });
 

@@ -50,8 +50,9 @@ interface OutputProps {
 function Output({ parts, onExample }: OutputProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const box = useRef<HTMLDivElement>(null);
+  // The list is made anew at every event; only another last line is a reason to scroll away from what somebody is reading.
   // biome-ignore lint/correctness/useExhaustiveDependencies: what is new stands at the end.
-  useEffect(() => void box.current?.scrollTo({ top: box.current.scrollHeight }), [parts]);
+  useEffect(() => void box.current?.scrollTo({ top: box.current.scrollHeight }), [parts.length, parts.at(-1)?.frame]);
   if (parts.length === 0)
     return (
       <div className={styles.output}>
