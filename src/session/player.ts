@@ -37,6 +37,9 @@ const EVENTS_PER_REPORT = 50;
 /** Events made in one go before whoever else waits in the queue gets a turn. */
 const EVENTS_PER_TURN = 100;
 
+/** While play waits for the machines, panels are drawn at one of so many animation frames: every answer waits for the drawing (DECISIONS 136). */
+const PICTURES_BEHIND = 4;
+
 export class Player {
   readonly #run: Run;
   readonly #store: StoreApi<SessionState>;
@@ -48,6 +51,8 @@ export class Player {
   /** What `store.cursor` will be told at the next publishing; ahead of it within one tick. */
   #cursor: FrameNumber = 0;
   #extending = false;
+  /** Animation frames in a row at which the panels were told nothing. */
+  #leftOut = 0;
   /** Virtual time up to which play asks for events. */
   #wanted: VirtualTime = 0;
   /** Counts what a person has asked for; a search ends when something else is asked. */
@@ -272,16 +277,19 @@ export class Player {
 
   /** One animation frame of play: the playhead flows, but never past an event that has not happened yet; time waits for machines. */
   #tick(realMillis: number): void {
-    const { status, speed, byMeaning, tempo } = this.#store.getState();
+    const { status, speed, byMeaning, tempo, telling } = this.#store.getState();
     if (!this.#isPlaying() || status !== 'ready') return;
     const reach = byMeaning ? this.#film.advance(this.cursor(), this.#now, pictureOf(realMillis) * tempo) : undefined;
     if (reach !== undefined) this.#most = reach.most;
     const wanted = reach?.time ?? advance(this.#now, realMillis, speed);
     this.#flow(Math.min(wanted, this.#run.horizon()));
     if (reach !== undefined) this.#tell(this.#film.arrive(this.#cursor, reach));
+    const isBehind = this.#extending;
     if (wanted >= this.#run.horizon()) this.#extend(wanted);
     else if (this.#run.horizon() === Number.POSITIVE_INFINITY && this.isAtHead()) stop(this.#store, 'quiet');
-    this.#moved();
+    const isNews = !this.#isPlaying() || this.#store.getState().telling !== telling;
+    this.#leftOut = isBehind && !isNews ? (this.#leftOut + 1) % PICTURES_BEHIND : 0;
+    if (this.#leftOut === 0) this.#moved();
   }
 
   #tell(telling: Telling): void {

@@ -13,6 +13,8 @@ export interface Desk {
   readonly address: ReturnType<typeof memoryAddress>;
   /** Lets that much real time pass in animation frames of 16 ms, each after the work of the one before. */
   readonly pass: (realMillis: number) => Promise<void>;
+  /** One animation frame of 16 ms, whatever work is pending. */
+  readonly draw: () => void;
   /** The page goes away. */
   readonly hide: () => void;
 }
@@ -85,7 +87,7 @@ export function beginDesk(options: DeskOptions): Desk {
       await session.settled();
     }
   };
-  return { session, address, pass, hide: () => hide() };
+  return { session, address, pass, draw: () => tick(16), hide: () => hide() };
 }
 
 /** What the screen shows, as far as two runs can be compared. */

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import type { MachineRoom } from './machines/machines.ts';
+import { openDesk, testBreath, testRoom } from './session.testkit.ts';
+
+/** Plays at its fastest on machines that give one answer in each animation frame; `picture` lets one such frame pass. */
+async function playOnSlowMachines(byMeaning: boolean) {
+  const quick = testRoom();
+  const waiting: (() => void)[] = [];
+  const room: MachineRoom = {
+    ...quick,
+    bringUp: async (...what) => {
+      const host = (await quick.bringUp(...what)) ?? expect.unreachable();
+      return { ...host, handle: (input) => new Promise<void>((answer) => waiting.push(answer)).then(() => host.handle(input)) };
+    },
+  };
+  const { session, draw } = await openDesk({ room, breath: { ...testBreath, millis: () => 0 } });
+  session.setSpeed(10_000_000);
+  session.setPlay({ byMeaning, tempo: 100 });
+  session.play();
+  const picture = async () => {
+    waiting.shift()?.();
+    await testBreath.pause();
+    draw();
+    return session.store.getState();
+  };
+  return { session, picture };
+}
+
+test('while play waits for the machines, panels are drawn at every fourth animation frame; a pause shows the newest event', async () => {
+  const { session, picture } = await playOnSlowMachines(false);
+  const shown = new Set<number>();
+  for (let i = 0; i < 43; i++) shown.add((await picture()).cursor);
+  expect(shown.size).toBe(11);
+  session.pause();
+  expect(session.store.getState().cursor).toBeGreaterThan(Math.max(40, ...shown));
+  session.dispose();
+});
+
+test('a headline never comes before its event is drawn, however slow the machines are', async () => {
+  const { session, picture } = await playOnSlowMachines(true);
+  const told = new Set<number>();
+  for (let i = 0; i < 300; i++) {
+    const { cursor, telling } = await picture();
+    expect(telling.moment?.frame ?? 0).toBeLessThanOrEqual(cursor);
+    told.add(telling.moment?.frame ?? 0);
+  }
+  expect(told.size).toBeGreaterThan(3);
+  session.dispose();
+});
