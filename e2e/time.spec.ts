@@ -227,7 +227,7 @@ test('speed says what one second shows, from a thousandth to ten times real time
   await expect(cluster.button('Slower')).toBeDisabled();
 });
 
-test('a paused page asks for no animation frames, before play and after it', async ({ page }) => {
+test('a paused page asks for no animation frames, before play and after it, even with an open tip', async ({ page }) => {
   const cluster = new ClusterPage(page);
   /** How many the page asks for while the browser draws ten. */
   const asked = () =>
@@ -244,9 +244,10 @@ test('a paused page asks for no animation frames, before play and after it', asy
     });
   await cluster.open();
   await expect.poll(asked).toBe(0);
-  // By keyboard: a tip under the pointer follows its element frame by frame.
   await page.keyboard.press('Space');
   expect(await asked()).toBeGreaterThanOrEqual(10);
   await cluster.pause();
+  await cluster.node(1).hover();
+  await expect(page.getByRole('tooltip')).toBeVisible();
   await expect.poll(asked).toBe(0);
 });

@@ -12,23 +12,33 @@ export function Tips() {
   return asked === undefined ? null : <OpenTip key={asked.turn} element={asked.element} />;
 }
 
+/** Milliseconds between two looks at an element that stands still in a paused page. */
+const AT_REST = 100;
+
 function OpenTip({ element }: { readonly element: Element }) {
   const box = useRef<HTMLDivElement>(null);
   const tip = useTip(element);
+  const session = useSession();
   useLayoutEffect(() => {
     const own = box.current;
     if (own === null) return;
     own.showPopover?.();
     let handle = 0;
+    let timer: ReturnType<typeof setTimeout> | undefined;
     // What is in flight moves on.
     const follow = () => {
       own.hidden ||= !element.isConnected;
+      const before = own.style.translate;
       place(own, element);
-      handle = requestAnimationFrame(follow);
+      if (session.store.getState().playing || own.style.translate !== before) handle = requestAnimationFrame(follow);
+      else timer = setTimeout(follow, AT_REST);
     };
     follow();
-    return () => cancelAnimationFrame(handle);
-  }, [element]);
+    return () => {
+      cancelAnimationFrame(handle);
+      clearTimeout(timer);
+    };
+  }, [element, session]);
   return (
     <div ref={box} className={styles.tip} id="tip" role="tooltip" popover="manual" hidden={tip === undefined}>
       {tip?.title !== undefined && <strong className={styles.title}>{tip.title}</strong>}
