@@ -28,6 +28,8 @@ async function violationsIn({
   readonly part: string | undefined;
   readonly rules: string[] | undefined;
 }): Promise<readonly string[]> {
+  // The page hears of other colours at its next animation frame.
+  await new Promise(requestAnimationFrame);
   const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(part ?? document, {
     resultTypes: ['violations'],
     preload: false,
