@@ -8,10 +8,11 @@ import { compiledAhead } from './scripts/build/compiled-ahead.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
 import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
 import { thirdParty } from './scripts/build/third-party.ts';
-import { launchOptions } from './scripts/testing/find-browser.mjs';
+import { windowlessOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
+import { plainExports } from './scripts/testing/plain-exports.ts';
 
 /** Loading a module of these floors does nothing by itself: so what only a lazily loaded panel takes from a floor's index comes with that panel. */
 const FLOORS = /\/src\/(raft|wal|node|sim|scenario|session|view)\//;
@@ -83,6 +84,7 @@ export default defineConfig({
     projects: [
       {
         extends: true,
+        plugins: [plainExports()],
         test: {
           name: 'node',
           environment: 'node',
@@ -100,7 +102,7 @@ export default defineConfig({
       },
       {
         extends: true,
-        plugins: [oneFileWorkers()],
+        plugins: [oneFileWorkers(), plainExports()],
         test: {
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],
@@ -112,7 +114,7 @@ export default defineConfig({
             enabled: true,
             headless: true,
             screenshotFailures: false,
-            provider: playwright({ launchOptions: process.env.VITEST ? launchOptions() : {} }),
+            provider: playwright({ launchOptions: process.env.VITEST ? windowlessOptions() : {} }),
             instances: [{ browser: 'chromium' }],
           },
         },

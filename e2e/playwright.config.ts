@@ -1,6 +1,6 @@
 /** Journeys in a real browser, on the built product. `npm test` builds it first; `npx playwright test -c e2e` alone needs dist/. */
 import { defineConfig } from 'playwright/test';
-import { launchOptions, windowlessOptions } from '../scripts/testing/find-browser.mjs';
+import { launchOptions, shortLived, windowlessOptions } from '../scripts/testing/find-browser.mjs';
 import './support/scenario-text.mjs';
 
 /** Fixed, because the server is started here; E2E_PORT where two runs share a machine. */
@@ -34,8 +34,8 @@ export default defineConfig({
     viewport: { width: 1280, height: 800 },
   },
   projects: [
-    { name: 'chromium', grepInvert: WINDOWS, use: { browserName: 'chromium', launchOptions: windowlessOptions() } },
-    { name: 'windows', grep: WINDOWS, use: { browserName: 'chromium', launchOptions: launchOptions() } },
+    { name: 'chromium', grepInvert: WINDOWS, use: { browserName: 'chromium', launchOptions: shortLived(windowlessOptions()) } },
+    { name: 'windows', grep: WINDOWS, use: { browserName: 'chromium', launchOptions: shortLived(launchOptions()) } },
   ],
   webServer: {
     command: `node ../scripts/start.mjs --no-open --no-build --strict-port --port=${PORT}`,

@@ -127,7 +127,8 @@ test('the page’s own trace is opened as the run itself; one of Raft’s states
 /** Goes there as who has no mouse does. */
 async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(target).toBeVisible();
-  for (let i = 0; i < 200 && !(await target.evaluate((element) => element === document.activeElement)); i++)
+  const found = await target.evaluateHandle((element) => element);
+  for (let i = 0; i < 200 && !(await found.evaluate((element) => element === document.activeElement)); i++)
     await page.keyboard.press('Tab');
   await expect(target).toBeFocused();
 }

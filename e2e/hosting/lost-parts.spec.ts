@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { expect, type Page, test } from '../support/test.ts';
+import { expect, OFTEN, type Page, test } from '../support/test.ts';
 
 test.use({ savesData: false });
 
@@ -34,7 +34,7 @@ test('each part that comes later is refused once: the run goes on, and the secon
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.playToLeader();
-  await expect.poll(() => parts.filter((file) => (asked.get(file) ?? 0) < 2), { timeout: 40_000 }).toEqual([]);
+  await expect.poll(() => parts.filter((file) => (asked.get(file) ?? 0) < 2), { ...OFTEN, timeout: 40_000 }).toEqual([]);
   await expect(cluster.leader()).toBeVisible();
   for (const name of ['Why', 'Disk', 'Space-time']) {
     await page.getByRole('tab', { name, exact: true }).click();

@@ -48,7 +48,22 @@ const LAUNCH_ARGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  `--disable-features=${[...OFF_IN_PLAYWRIGHT, ...UNSEEN].join(',')}`,
+  without(),
+];
+
+function without(...features) {
+  return `--disable-features=${[...OFF_IN_PLAYWRIGHT, ...UNSEEN, ...features].join(',')}`;
+}
+
+/**
+ * For pages that live a few seconds (DECISIONS 135): only code that is very hot is optimised, a tab keeps its compositor from one document
+ * to the next, and no stand-in for a graphics card is started. Benchmarks run without these.
+ */
+const SHORT_LIVED_ARGS = [
+  '--js-flags=--invocation-count-for-maglev=10000 --invocation-count-for-turbofan=60000',
+  without('RenderDocument', 'ProactivelySwapBrowsingInstance'),
+  '--disable-software-rasterizer',
+  '--disable-gpu-compositing',
 ];
 
 function isExecutable(file) {
@@ -90,6 +105,11 @@ export function launchOptions() {
 export function windowlessOptions() {
   const shell = process.env.FLOTILLA_CHROMIUM ? undefined : onPath(['chromium-headless-shell']);
   return shell === undefined ? launchOptions() : { ...launchOptions(), executablePath: shell };
+}
+
+/** Either of the two, for journeys. */
+export function shortLived(options) {
+  return { ...options, args: [...options.args, ...SHORT_LIVED_ARGS] };
 }
 
 function run(command, args) {
