@@ -157,7 +157,7 @@ test.describe('on a phone', () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const cluster = new ClusterPage(page);
     await cluster.open('#etcd-put?step=300', 'learn');
-    await cluster.faster();
+    for (let i = 0; i < 2; i += 1) await cluster.button('Faster').tap();
     await page.getByRole('textbox', { name: /^Command at n/ }).fill('etcdctl put fruit apple');
     await panelOf(page).getByRole('button', { name: 'Run' }).tap();
     await new Terminals(page).prints('etcdctl put fruit apple', 'OK');

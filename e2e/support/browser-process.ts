@@ -3,9 +3,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Browser, chromium, type Page } from 'playwright/test';
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright/test';
 // biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
-import { launchOptions } from '../../scripts/testing/find-browser.mjs';
+import { launchOptions, shortLived } from '../../scripts/testing/find-browser.mjs';
 
 export class BrowserProcess {
   readonly page: Page;
@@ -20,13 +20,14 @@ export class BrowserProcess {
 
   /** Our own child and not the test runner's, so that it can be killed as a whole. */
   static async open(profile: string, url: string): Promise<BrowserProcess> {
-    const { executablePath = chromium.executablePath(), args } = launchOptions();
+    const { executablePath = chromium.executablePath(), args } = shortLived(launchOptions());
     // Root has no sandbox, and Chromium wants to be told.
     const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
     const flags = [...(args ?? []), ...asRoot, '--headless', '--remote-debugging-port=0', `--user-data-dir=${profile}`, 'about:blank'];
     const child = spawn(executablePath, flags, { detached: true, stdio: ['ignore', 'ignore', 'pipe'] });
     const browser = await chromium.connectOverCDP(await listening(child));
-    const page = await (browser.contexts()[0] as ReturnType<Browser['contexts']>[number]).newPage();
+    const context = browser.contexts()[0] as BrowserContext;
+    const page = context.pages()[0] ?? (await context.newPage());
     await page.goto(url);
     return new BrowserProcess(child, browser, page);
   }

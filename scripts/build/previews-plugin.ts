@@ -11,8 +11,11 @@ const OPENING = 's/calm-election.png';
 
 export function previews(): Plugin {
   const site = siteOf(process.env.SITE);
-  const pages = async () =>
-    (await runnerImport<typeof Pages>(resolve(import.meta.dirname, 'preview-pages.ts'), { configFile: false })).module;
+  let loaded: Promise<{ readonly module: typeof Pages }> | undefined;
+  const pages = async () => {
+    loaded ??= runnerImport<typeof Pages>(resolve(import.meta.dirname, 'preview-pages.ts'), { configFile: false });
+    return (await loaded).module;
+  };
   return {
     name: 'previews',
     async transformIndexHtml(html) {
