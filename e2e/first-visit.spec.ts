@@ -98,6 +98,8 @@ test('a newcomer is carried from the first election to a healed partition in six
   await goOn('Crash the leader', PHONE);
   await told(/The leader, node \d, crashes/);
   await told(/Now cut the network/);
+  // What the crash has lost is told under the crash, not under the headline after it.
+  expect(await all()).not.toMatch(/the timers run down.*had not reached the disk/);
   await goOn('Partition', PHONE);
   await cutAcross(page);
   await told(/Now write a value/);

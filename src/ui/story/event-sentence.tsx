@@ -12,7 +12,8 @@ const TOLD: ReadonlySet<Moment['type']> = new Set<Moment['type']>([
   ...(['candidate', 'crash', 'fault', 'heal', 'machine', 'partition', 'pause', 'resume', 'step-down', 'typed', 'win', 'write'] as const),
 ]);
 
-export function EventSentence() {
+/** `silent`: the headline has gone on to the missing heartbeats, and is about no event. */
+export function EventSentence({ silent }: { readonly silent: boolean }) {
   const session = useSession();
   const text = useText();
   const isTold = useSessionState(({ playing, byMeaning }) => playing && byMeaning);
@@ -20,7 +21,7 @@ export function EventSentence() {
   const held = isTold ? moment?.frame : undefined;
   const [frame, previous] = useTold(held);
   // What comes before the first scene is passed over too quickly to be read.
-  if (isTold && isPrelude) return <p className={styles.event} />;
+  if (isTold && (isPrelude || silent)) return <p className={styles.event} />;
   // Under an answer stands what was asked.
   const asked = isTold && moment !== null ? lineAsked(moment, session.moments(), (number) => session.frame(number)) : undefined;
   const { what, because, so } = narrate(frame, previous, text);

@@ -47,7 +47,7 @@ export function Strip() {
           <p className={styles.note}>{idea.text}</p>
         ) : (
           <Suspense fallback={<p className={styles.event} />}>
-            <EventSentence />
+            <EventSentence silent={silent} />
           </Suspense>
         )}
       </div>

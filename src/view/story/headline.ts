@@ -50,7 +50,7 @@ export function headline(text: Catalogue, moment: Moment, frameAt: (number: Fram
     case 'transfer':
       return words.transfer(first.command?.type === 'transfer-leader' ? first.command.to : node);
     case 'typed':
-      return first.command?.type === 'run' ? words.typed(node, oneLine(first.command.line)) : '';
+      return first.command?.type === 'run' ? words.typed(node, commandLine(first.command.line)) : '';
     case 'printed':
       return printed(text, last, frameAt);
     case 'writes': {
@@ -86,6 +86,10 @@ function oneLine(lines: string): string {
   const line = words.slice(0, ROOM.words).join(' ');
   return words.length > ROOM.words || line.length > ROOM.letters ? `${line.slice(0, ROOM.letters)}…` : line;
 }
+
+/** Where a line is too long, the options in front of etcdctl's subcommand are left out first. */
+const commandLine = (line: string): string =>
+  oneLine(oneLine(line) === line ? line : line.replace(/etcdctl( +--(endpoints |[\w-]+=)\S+)+/, 'etcdctl …'));
 
 function printed({ story }: Catalogue, { frame, node }: Happening, frameAt: (number: FrameNumber) => Frame): string {
   const fact = frameAt(frame).facts.find(({ type }) => type === 'Printed');

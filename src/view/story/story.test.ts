@@ -34,6 +34,11 @@ test('a fault and its end are told apart', () => {
   expect(faults.map(({ told }) => told(EN).replace(/\d/, 'N'))).toEqual(['Node N’s disk is full', 'Node N’s disk has room again']);
 });
 
+test('long options do not push a command out of its headline', () => {
+  const typed = momentsOf('etcd-endpoints').filter(({ type }) => type === 'typed');
+  expect(typed.slice(0, 2).map(({ told }) => told(EN))).toEqual(['At node 3: etcdctl … put city Berlin', 'At node 3: etcdctl … get city']);
+});
+
 test.each(PRESETS.map(({ id }) => id))('%s: every headline is short, in both languages', (id) => {
   for (const { told } of momentsOf(id)) {
     expect(told(EN)).not.toMatch(/undefined|NaN/);
