@@ -7,6 +7,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { presetLinkLengths, sessionLinkLengths } from '#scenario';
+import '../scripts/with-etcd.ts';
 import { measureCore, printCore } from './core.ts';
 import { measureRealStore, measureStore } from './etcd.ts';
 import { measureActs } from './first-act.ts';
