@@ -117,7 +117,7 @@ test('the table of groups parts the nodes by keyboard alone, in one act', async 
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.getByRole('tab', { name: 'Groups' }).click();
-  const row = (id: number) => page.getByRole('radiogroup', { name: `Group of node ${id}` });
+  const row = (id: number) => page.getByRole('radiogroup', { name: `Side of node ${id}` });
   const before = await cluster.frame();
   await row(1).focus();
   await page.keyboard.press('ArrowDown');
@@ -126,7 +126,7 @@ test('the table of groups parts the nodes by keyboard alone, in one act', async 
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await expect(row(3).getByRole('radio', { name: 'Group C' })).toBeChecked();
+  await expect(row(3).getByRole('radio', { name: 'Side C' })).toBeChecked();
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByText('Not applied yet.')).toBeVisible();
   expect(await cluster.frame()).toBe(before);
@@ -136,7 +136,7 @@ test('the table of groups parts the nodes by keyboard alone, in one act', async 
   await cluster.settled();
   expect(await cluster.frame()).toBe(before + 1);
   await expect(row(3)).toBeFocused();
-  await expect(row(3).getByRole('radio', { name: 'Group B' })).toBeChecked();
+  await expect(row(3).getByRole('radio', { name: 'Side B' })).toBeChecked();
   await expect(page.getByRole('row', { name: /^Node 3/ }).first()).toContainText('2 of 5');
   await expect(page.getByRole('row', { name: /^Node 4/ }).first()).toContainText('3 of 5 ✓');
 });
@@ -152,8 +152,8 @@ test('every shape is one press away, and the sentence says what comes of it', as
   const leader = await cluster.leaderId();
   const shapes = [
     ['Isolate the leader', new RegExp(`Network partition: \\{${leader}\\} and`), /Only nodes/],
-    ['Leader with the minority', /Network partition: \{\d, \d\} and/, /Only nodes \d, \d and \d can form a majority/],
-    ['Leader with the majority', /Network partition: \{\d, \d, \d\} and/, new RegExp(`Only nodes .*${leader}.* can form a majority`)],
+    ['Leader in the minority', /Network partition: \{\d, \d\} and/, /Only nodes \d, \d and \d can form a majority/],
+    ['Leader in the majority', /Network partition: \{\d, \d, \d\} and/, new RegExp(`Only nodes .*${leader}.* can form a majority`)],
     ['Leader can send but not receive', new RegExp(`Links are cut: (\\d → ${leader}(, )?){4}`), /Only nodes/],
     [
       'Bridge: one node on both sides',
@@ -246,7 +246,7 @@ test('a node’s menu opens by the right button and by Shift+F10, and does what 
   await expect(told(page)).toContainText(new RegExp(`Network partition: \\{${other}\\} and`));
   await choose('Reconnect');
   await expect(told(page)).toContainText('The network heals.');
-  await choose('Crash (loses its memory)');
+  await choose('Crash (loses volatile state)');
   await expect(cluster.node(other)).toHaveAccessibleName(/crashed/);
   await choose('Restart');
   await choose('Trigger election timeout');
@@ -286,7 +286,7 @@ test('groups, inboxes and menus are within reach of assistive technology', async
   await cluster.elect();
   const look = (state: string) => expectNoViolation(page, ['light'], state);
   await page.getByRole('tab', { name: 'Groups' }).click();
-  await cluster.button('Leader with the minority').click();
+  await cluster.button('Leader in the minority').click();
   await cluster.settled();
   await look('groups');
   await page.getByRole('tab', { name: 'Network' }).click();
@@ -296,7 +296,7 @@ test('groups, inboxes and menus are within reach of assistive technology', async
     await cluster.settled();
   }
   await ask.first().click();
-  await expect(page.getByText(/^all within/)).toBeVisible();
+  await expect(page.getByText(/^Processing time/)).toBeVisible();
   await look('an inbox');
   await link(page, 1, 2).focus();
   await page.keyboard.press('Enter');

@@ -55,7 +55,7 @@ test('why: a refused vote by its rule, a long chain of causes, and each step in 
     await cluster.button('Why did this happen? (W)').click();
     const rows = causes(page).getByRole('listitem');
     await expect(rows).toHaveCount(5);
-    await cluster.button(`${count - 4} more causes in between`).click();
+    await cluster.button(`${count - 4} intermediate causes`).click();
     await expect(rows).toHaveCount(count);
     await expect(rows.last()).toContainText(/Root cause:/);
   });
@@ -99,7 +99,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     await cluster.node(follower).click();
     await cluster.button(`Why not leader? Why is node ${follower} not the leader?`).click();
     await expect(page.getByRole('heading', { name: 'Why not?' })).toBeFocused();
-    await expect(answer(page)).toContainText(/It follows node \d, whose messages reset the timer/);
+    await expect(answer(page)).toContainText(/It follows node \d, whose heartbeats reset its election timer/);
     await expect(answer(page).getByRole('list', { name: 'The other voters' }).getByRole('listitem')).toHaveCount(5);
   });
   await test.step('why is this entry not committed: figure 8, an entry of an older term on a majority', async () => {
@@ -124,9 +124,9 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     await cluster.button('Crash').click();
     await cluster.settled();
     await page.keyboard.press('Shift+W');
-    await cluster.button(`Why does node ${leader} not send to node ${down}?`).click();
+    await cluster.button(`Why does node ${leader} not send entries to node ${down}?`).click();
     await expect(answer(page)).toContainText(`Node ${down} is down.`);
-    await expect(answer(page)).toContainText('The limit of messages in flight is not reached');
+    await expect(answer(page)).toContainText('The in-flight window is not full');
   });
   await test.step('read not served: a leader that is cut off has one confirmation of the three needed', async () => {
     const cluster = await openAt(page, await momentOfPreset('calm-election', ({ nodes }) => nodes.every((node) => node.commit === 1)));

@@ -77,7 +77,7 @@ describe('why something does not happen', () => {
       'answers-do-not-arrive',
       61,
       write('put a = 2'),
-      'Nodes 2 and 3 have it on disk, but their acknowledgements have not reached the leader.',
+      'Nodes 2 and 3 have persisted the entry, but their acknowledgements have not reached the leader.',
     ],
     ['read-while-leadership-moves', 136, write('get a'), 'the client has to retry'],
     [
@@ -86,16 +86,21 @@ describe('why something does not happen', () => {
       write('put a = 1'),
       'no node of the new configuration (0 of 2 needed) and nodes 1, 2 and 3 of the old one',
     ],
-    ['votes-slower-than-elections', 60, 'Why is node 1 not the leader?', 'Node 1 has voted, but its vote is still being written to disk'],
+    [
+      'votes-slower-than-elections',
+      60,
+      'Why is node 1 not the leader?',
+      'Node 1 has granted its vote, which counts only once it is persisted',
+    ],
     [
       'committed-and-never-answered',
       83,
       write('put a = 1'),
       'the client has to retry the same request. It is committed on nodes 1, 2 and 3.',
     ],
-    ['vote-of-a-reset-disk', 30, 'Why does node 2 not vote for node 1?', 'It did: node 2 voted for node 1 in term 1.'],
+    ['vote-of-a-reset-disk', 30, 'Why does node 2 not vote for node 1?', 'Node 2 did vote for node 1 in term 1.'],
     ['leaders-disk-hangs', 50, write('put x = 2'), 'It will never be committed'],
-    ['member-without-a-machine', 15, write('put a = 1'), 'Node 2 is a member, but does not exist yet.'],
+    ['member-without-a-machine', 15, write('put a = 1'), 'Node 2 is in the configuration, but has not been started.'],
   ])('%s, step %i: %s', (name, step, question, right) => {
     expect(answered(name, step, question)).toContain(right);
   });

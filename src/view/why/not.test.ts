@@ -87,7 +87,7 @@ describe('why is this entry not committed?', () => {
     until(world, ({ nodes }) => nodes.some((node) => node.id !== leader && node.commit >= 2));
     const answer = ask(world, committed(leader, 2, term));
     expect(answer.reason).toBe('superseded');
-    expect(answer.answer).toMatch(/^It will never be committed: another entry, of term \d, is committed at index 2\.$/);
+    expect(answer.answer).toMatch(/^It will never be committed: a different entry, from term \d, is already committed at index 2\.$/);
   });
 
   test('it is committed, and this follower has not heard of it', () => {
@@ -130,7 +130,7 @@ describe('why does this node not vote?', () => {
     const fact = world.head.facts.find((each) => each.type === 'VoteRejected') as { node: number; candidate: number; vote: number };
     const answer = ask(world, voting(fact.node, fact.candidate));
     expect(answer).toMatchObject({ reason: 'already-voted' });
-    expect(answer.answer).toBe(`In term 1 it had already voted for node ${fact.vote}; one vote per term.`);
+    expect(answer.answer).toBe(`In term 1 it had already voted for node ${fact.vote}; a node votes at most once per term.`);
     expect(checksOf(answer)).toEqual([true, true, true, false, true]);
     expect(ask(world, voting(1, 1)).reason).toBe('self');
     world.act({ type: 'crash', node: fact.node });
@@ -149,7 +149,9 @@ describe('why does this node not vote?', () => {
     const fact = world.head.facts.find((each) => each.type === 'VoteRejected') as { node: number };
     const answer = ask(world, voting(fact.node, behind));
     expect(answer.reason).toBe('log-behind');
-    expect(answer.answer).toMatch(/^Node \d’s log ends at entry 1 of term \d; its own ends at entry 2 of term \d, which is longer\.$/);
+    expect(answer.answer).toMatch(
+      /^Node \d’s log ends at entry 1 of term \d; its own ends at entry 2 of term \d, so its own is more up-to-date \(same last term, longer log\)\.$/,
+    );
     expect(answer.eyes[1]?.title).toBe(`What node ${behind}, the candidate, knows`);
   });
 
@@ -305,7 +307,7 @@ describe('why does the leader not send?', () => {
     pass(world, 5_000);
     const answer = ask(world, sending(leader, to));
     expect(answer.reason).toBe('probe-paused');
-    expect(answer.answer).toMatch(/^Its progress state is Probe: one append from entry 2 was sent/);
+    expect(answer.answer).toMatch(/^Its progress state is Probe, with nextIndex 2: the leader sends no further/);
     expect(answer.answer).toContain(`Node ${to} is down.`);
   });
 
@@ -319,7 +321,7 @@ describe('why does the leader not send?', () => {
     }
     const answer = ask(world, sending(leader, to));
     expect(answer.reason).toBe('window-full');
-    expect(answer.answer).toContain('2 of at most 2 appends are in flight');
+    expect(answer.answer).toContain('2 of at most 2 AppendEntries are unacknowledged');
     expect(answer.answer).toContain(`The link from node ${leader} to node ${to} is cut.`);
   });
 
@@ -356,7 +358,7 @@ describe('why does the leader not send?', () => {
     world.act({ type: 'report-unreachable', node: leader, peer: to });
     const answer = ask(world, sending(leader, to));
     expect(answer.reason).toBe('inactive');
-    expect(answer.answer).toMatch(/^The log starts at entry \d+; a snapshot is sent only to a follower that is recently active/);
+    expect(answer.answer).toMatch(/^The log starts at entry \d+; the leader sends a snapshot only to a follower that has replied recently/);
     expect(answer.answer).toContain(`Node ${to} is down.`);
   });
 
@@ -417,7 +419,7 @@ describe('why is this call not answered?', () => {
     world.act(get(fresh));
     const answer = ask(world, served(lastCall(world)));
     expect(answer.reason).toBe('no-commit-in-term');
-    expect(answer.answer).toContain('so it does not know yet which entries are committed');
+    expect(answer.answer).toContain('so its commit index may be out of date');
   });
 
   test('a read at a follower: on its way there, at a leader that leads no more, lost, and without a leader', () => {
@@ -448,7 +450,7 @@ describe('why is this call not answered?', () => {
     until(world, ({ calls }) => calls.at(-1)?.status === 'answered');
     expect(ask(world, served(lastCall(world)))).toMatchObject({
       reason: 'already',
-      answer: 'The client has its response: not set: the value is different.',
+      answer: 'The client has received its response: not set: the value is different.',
     });
   });
 

@@ -1,4 +1,4 @@
-/** English: partitions, links and messages by hand. */
+/** English: partitions, link menus, message inboxes and the delivery preview. */
 import type { Index, Message, NodeId, Term } from '#raft';
 import type { Quorum } from '../../network/reach.ts';
 import type { TopologyName } from '../../network/topology.ts';
@@ -13,14 +13,14 @@ const GROUP_NAMES = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const groupName = (place: number): string => GROUP_NAMES[place] ?? `${place + 1}`;
 
 export const NETWORK_EN = {
-  /** Of one that is chosen. */
+  /** Details of the selected message. */
   message: {
     term: 'Term',
     index: 'Index',
     entries: 'Entries',
-    commit: 'Commit',
-    reject: 'Reject',
-    hint: 'Hint',
+    commit: 'Commit index',
+    reject: 'Rejected',
+    hint: 'Rejection hint',
     snapshot: 'Snapshot',
     sent: 'Sent',
     due: 'Arrives',
@@ -34,14 +34,14 @@ export const NETWORK_EN = {
     tool: 'Partition',
     toolKey: 'Partition (X): draw a loop around nodes, or a line across links',
     oneWay: 'One way',
-    oneWayHint: 'One way: a line cuts only the direction from its left to its right',
+    oneWayHint: 'One way: cuts only messages that cross the line from left to right',
     heal: 'Heal all',
     healHint: 'Heal all (Shift X)',
     hint: 'Draw a loop around nodes to isolate them, or a line across links to cut them.',
-    parts: (inside: readonly NodeId[]) => (inside.length === 0 ? 'No node is inside yet' : `Isolates ${nodes(inside)}`),
-    partsNobody: 'This changes nothing',
+    parts: (inside: readonly NodeId[]) => (inside.length === 0 ? 'No nodes enclosed' : `Isolates ${nodes(inside)}`),
+    partsNobody: 'No change to the partition',
     cuts: (ways: number) => (ways === 1 ? 'Cuts 1 direction' : `Cuts ${ways} directions`),
-    cutsNothing: 'Crosses no open link yet',
+    cutsNothing: 'No open links crossed',
   },
 
   groupName,
@@ -50,13 +50,13 @@ export const NETWORK_EN = {
   cannot: (quorum: Quorum) => `${counted(quorum)}: cannot commit`,
   badgeShort: (quorum: Quorum, can: boolean) => `${counted(quorum)} ${can ? '✓' : '✗'}`,
 
-  /** The table of groups and the shapes. */
+  /** The Partitions panel: common topologies, and the table that assigns nodes to sides. */
   shapes: {
     title: 'Common partitions',
     name: {
       'isolate-leader': 'Isolate the leader',
-      'leader-in-minority': 'Leader with the minority',
-      'leader-in-majority': 'Leader with the majority',
+      'leader-in-minority': 'Leader in the minority',
+      'leader-in-majority': 'Leader in the majority',
       'one-way': 'Leader can send but not receive',
       bridge: 'Bridge: one node on both sides',
       ring: 'Ring: only neighbours are linked',
@@ -66,16 +66,16 @@ export const NETWORK_EN = {
     tooSmall: 'Too few nodes',
   },
   groups: {
-    title: 'Groups',
-    hint: 'Left and right move a node, up and down select one, Enter applies.',
+    title: 'Custom partition',
+    hint: 'Up and Down select a node, Left and Right move it to another side, Enter applies the partition.',
     node: 'Node',
-    reach: 'Reaches',
-    reachHint: 'Running voters linked to it in both directions; ✓: a majority',
-    rowName: (node: NodeId) => `Group of node ${node}`,
-    option: (place: number) => `Group ${groupName(place)}`,
+    reach: 'Reachable voters',
+    reachHint: 'Running voters that this node can exchange messages with, including itself; ✓ marks a quorum',
+    rowName: (node: NodeId) => `Side of node ${node}`,
+    option: (place: number) => `Side ${groupName(place)}`,
     apply: 'Apply',
     discard: 'Discard',
-    unchanged: 'Same as the current links.',
+    unchanged: 'Matches the current partition.',
     draft: 'Not applied yet.',
     reaches: (quorum: Quorum, can: boolean) => `${counted(quorum)}${can ? ' ✓' : ''}`,
   },
@@ -85,7 +85,7 @@ export const NETWORK_EN = {
     node: (id: NodeId) => `Node ${id}`,
     link: (a: NodeId, b: NodeId) => `Link ${a} – ${b}`,
     open: 'Show details',
-    crash: 'Crash (loses its memory)',
+    crash: 'Crash (loses volatile state)',
     restart: 'Restart',
     pause: 'Pause',
     resume: 'Resume',
@@ -144,13 +144,13 @@ export const NETWORK_EN = {
     append: (from: Index, to: Index, term: Term, commit: Index) =>
       `Replicates ${entries(from, to)} in term ${term}; commit index ${commit}.`,
     probe: (index: Index, logTerm: Term, commit: Index) =>
-      `Checks that the log has entry ${index} of term ${logTerm}; commit index ${commit}.`,
+      `No entries; consistency check with prevLogIndex ${index}, prevLogTerm ${logTerm}; commit index ${commit}.`,
     matches: (index: Index) => `Acknowledges entries up to ${index}.`,
-    rejects: (index: Index, hint: Index) => `Rejects: no matching entry ${index}; hint: entry ${hint}.`,
-    heartbeat: (term: Term, commit: Index) => `Heartbeat of the leader of term ${term}; commit index ${commit}.`,
+    rejects: (index: Index, hint: Index) => `Consistency check failed at index ${index}; the logs may match at index ${hint}.`,
+    heartbeat: (term: Term, commit: Index) => `Heartbeat from the leader of term ${term}; commit index ${commit}.`,
     heartbeatAnswer: () => 'Reply to a heartbeat.',
-    snapshot: (index: Index, term: Term) => `Snapshot up to entry ${index} of term ${term}.`,
-    timeoutNow: () => 'Tells the node to start an election at once.',
+    snapshot: (index: Index, term: Term) => `Installs a snapshot up to entry ${index} of term ${term}.`,
+    timeoutNow: () => 'Tells the node to start an election immediately.',
     proposal: (count: number) => (count === 1 ? 'Forwards a proposal to the leader.' : `Forwards ${count} proposals to the leader.`),
     transfer: () => 'Requests a leadership transfer.',
     read: () => 'Requests the read index.',
@@ -158,18 +158,26 @@ export const NETWORK_EN = {
     other: (type: Message['type']) => type,
   },
 
-  /** What would happen if. */
+  /** Preview of a message delivery. */
   whatIf: {
     ask: 'What if?',
     askFull: 'What would happen if it were delivered now?',
-    title: (id: NodeId) => `Delivered now, node ${id} …`,
-    running: 'Simulating on a copy …',
+    title: (id: NodeId) => `If node ${id} received it now`,
+    running: 'Simulating the delivery…',
     impossible: 'No preview: the receiver cannot process messages now.',
-    ignores: 'ignores it: nothing changes and nothing is sent.',
+    ignores: 'Its state would not change, and it would send nothing.',
     changes: 'State changes',
     sends: 'Messages sent',
-    within: (time: string) => `all within ${time}`,
-    field: { role: 'Role', term: 'Term', vote: 'Vote', lead: 'Leader', last: 'Last entry', commit: 'Commit', applied: 'Applied' },
+    within: (time: string) => `Processing time: ${time}`,
+    field: {
+      role: 'Role',
+      term: 'Term',
+      vote: 'Voted for',
+      lead: 'Leader',
+      last: 'Last entry',
+      commit: 'Commit index',
+      applied: 'Applied index',
+    },
     to: (before: string, after: string) => `${before} → ${after}`,
     sent: (type: string, to: NodeId, reject: boolean) => `${type} to node ${to}${reject ? ', rejected' : ''}`,
     close: 'Close',

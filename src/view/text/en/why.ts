@@ -1,4 +1,4 @@
-/** English: why something happened, and why something else did not. A `claim` is what must hold; its detail says what is, with the numbers. */
+/** English: the Why panel. Each why-not condition has a claim (what must hold) and details (the actual state). */
 import type { EntryId, Index, MessageType, NodeId, ProgressState, Term } from '#raft';
 import type { FrameNumber, VirtualTime } from '#sim';
 import type { CountText } from './reasons.ts';
@@ -18,27 +18,27 @@ export const WHY_EN = {
     timer: 'A timer fired; no earlier event caused this.',
     client: 'A client sent a request; no earlier event caused this.',
     person: 'This is a command; no earlier event caused it.',
-    start: 'This is the start of the run.',
+    start: 'This is a startup event; no earlier event caused it.',
   },
   root: {
     timer: 'Root cause: a timer',
     client: 'Root cause: a client request',
     person: 'Root cause: a command',
-    start: 'Root cause: a node start',
+    start: 'Root cause: node startup',
   },
   passage: {
     message: (type: string, from: NodeId, micros: VirtualTime) => `${type} from node ${from}, in flight for ${ms(micros)}`,
     act: (frame: FrameNumber) => `its delivery was changed at step ${frame}`,
     disk: (micros: VirtualTime) => `disk write, ${ms(micros)}`,
-    call: 'the client got no response',
-    transport: 'report of the transport',
+    call: 'the client received no response',
+    transport: 'status report from the transport',
   },
-  folded: (count: number) => `${count} more causes in between`,
+  folded: (count: number) => `${count} intermediate causes`,
   jump: (frame: FrameNumber, what: string) => `Go to step ${frame}: ${what}`,
   grounds: 'Rule and source',
   paper: (section: string) => (section.startsWith('figure') ? `paper, ${section}` : `paper §${section}`),
   thesis: (section: string) => `thesis §${section}`,
-  etcd: 'as in etcd',
+  etcd: 'etcd behaviour',
   tikv: (file: string) => `TiKV, ${file}`,
   code: (code: string, file: string) => `${code}() in src/${file}`,
   sources: 'Paper and thesis:',
@@ -46,13 +46,13 @@ export const WHY_EN = {
 
   not: {
     ask: 'Questions',
-    none: 'Select a node, a log entry or a link to see why something does not happen.',
+    none: 'Select a node, a log entry or a link to see questions about it.',
     answer: 'Answer',
     holds: 'yes',
     fails: 'no',
     short: {
       'not-committed': 'Why not committed?',
-      'not-voting': 'Why not voting?',
+      'not-voting': 'Why no vote?',
       'not-leader': 'Why not leader?',
       'not-sending': 'Why not sending?',
       'not-served': 'Why no response?',
@@ -61,7 +61,7 @@ export const WHY_EN = {
       committed: (id: EntryId) => `Why is ${entry(id)} not committed?`,
       voting: (node: NodeId, candidate: NodeId) => `Why does node ${node} not vote${candidate === 0 ? '' : ` for node ${candidate}`}?`,
       leader: (node: NodeId) => `Why is node ${node} not the leader?`,
-      sending: (from: NodeId, to: NodeId) => `Why does node ${from} not send to node ${to}?`,
+      sending: (from: NodeId, to: NodeId) => `Why does node ${from} not send entries to node ${to}?`,
       served: (what: string) => `Why is there no response to ${what}?`,
     },
     eyes: {
@@ -74,20 +74,20 @@ export const WHY_EN = {
       nobody: 'All nodes',
     },
 
-    // What several answers share.
+    // Conditions shared by several questions.
     up: (id: NodeId) => `Node ${id} is running`,
     isUp: (id: NodeId) => `Node ${id} is up.`,
     isDown: (id: NodeId) => `Node ${id} is down.`,
-    isAbsent: (id: NodeId) => `Node ${id} is a member, but does not exist yet.`,
+    isAbsent: (id: NodeId) => `Node ${id} is in the configuration, but has not been started.`,
     isPaused: (id: NodeId) => `Node ${id} is paused: messages to it are queued.`,
     someoneLeads: 'There is a leader',
     leads: (id: NodeId, term: Term) => `Node ${id} is the leader of term ${term}.`,
     noLeader: 'There is no leader, and only a leader commits entries.',
     thisLeads: (id: NodeId) => `Node ${id} is the leader`,
     doesNotLead: (id: NodeId, lead: NodeId) =>
-      `Node ${id} is not the leader${lead === 0 ? ' and knows no leader' : `; it follows node ${lead}`}. Only the leader sends entries.`,
+      `Node ${id} is not the leader${lead === 0 ? ' and knows no leader' : `; it follows node ${lead}`}. Only the leader sends AppendEntries.`,
     open: (from: NodeId, to: NodeId) => `The link from node ${from} to node ${to} is open`,
-    isOpen: 'It is open.',
+    isOpen: 'The link is open.',
     isCut: (from: NodeId, to: NodeId) => `The link from node ${from} to node ${to} is cut.`,
     isFiltered: (from: NodeId, to: NodeId, type: MessageType, lost: boolean) =>
       `The link from node ${from} to node ${to} ${lost ? 'drops' : 'holds'} every ${type}.`,
@@ -102,32 +102,32 @@ export const WHY_EN = {
       notLearned: (node: NodeId, commit: Index, ids: readonly NodeId[]) =>
         `It is committed on ${nodes(ids)}, but node ${node}’s commit index is still ${commit}.`,
       superseded: (index: Index, term: Term) =>
-        `It will never be committed: another entry, of term ${term}, is committed at index ${index}.`,
-      inLog: 'The leader has the entry',
-      isInLog: (id: NodeId, entryId: EntryId) => `Node ${id}’s log has ${entry(entryId)}.`,
+        `It will never be committed: a different entry, from term ${term}, is already committed at index ${index}.`,
+      inLog: 'The entry is in the leader’s log',
+      isInLog: (id: NodeId, entryId: EntryId) => `Node ${id}’s log contains ${entry(entryId)}.`,
       notInLog: (id: NodeId, last: EntryId, own: Term) =>
         own > 0
-          ? `Node ${id} has an entry of term ${own} at that index; a leader forces followers to duplicate its log, so this entry will be overwritten.`
-          : `Node ${id}’s log ${logEnd(last)}; a follower that has this entry will overwrite it when the leader appends another one.`,
+          ? `Node ${id} has a conflicting entry from term ${own} at that index. A leader commits only entries in its own log.`
+          : `Node ${id}’s log ${logEnd(last)}, so it lacks this entry. A leader commits only entries in its own log.`,
       majority: 'A majority has acknowledged it',
       storedOn: (halves: readonly CountText[]) => `It is acknowledged by ${counts(halves)}.`,
-      /** They have it on disk, and the leader does not know. */
+      /** Voters that have persisted the entry, but whose matchIndex on the leader is still lower. */
       unheard: (ids: readonly NodeId[]) =>
         ids.length === 1
-          ? `Node ${ids[0]} has it on disk, but its acknowledgement has not reached the leader.`
-          : `Nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)} have it on disk, but their acknowledgements have not reached the leader.`,
-      ownTerm: 'It is committed through the leader’s current term',
+          ? `Node ${ids[0]} has persisted the entry, but its acknowledgement has not reached the leader.`
+          : `Nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)} have persisted the entry, but their acknowledgements have not reached the leader.`,
+      ownTerm: 'It is from the current term, or a later entry from that term commits it',
       isOwnTerm: (term: Term) => `It is from the leader’s current term, ${term}.`,
       coveredBy: (index: Index, term: Term) =>
         `Entry ${index} from the leader’s current term ${term} follows it and commits it indirectly.`,
       olderTerm: (entryTerm: Term, term: Term, next: Index) =>
         `The entry is from term ${entryTerm}; a leader commits by counting replicas only for entries from its current term, ${term}.${next > 0 ? ` Once entry ${next} of term ${term} is on a majority, all preceding entries are committed too.` : ` Its log has no entry of term ${term} yet.`}`,
       has: (id: NodeId) => `Node ${id} has acknowledged it`,
-      hasDetail: (match: Index) => `Its match index is ${match}.`,
-      inMemory: (id: NodeId) => `Node ${id} has it only in memory; the disk write is not complete.`,
-      notThere: (id: NodeId, last: EntryId) => `Node ${id} does not have it; its log ${logEnd(last)}.`,
-      otherThere: (id: NodeId, term: Term) => `Node ${id} has another entry at that index, of term ${term}.`,
-      answerMissing: (id: NodeId) => `Node ${id} has it on disk, but its acknowledgement has not reached the leader.`,
+      hasDetail: (match: Index) => `Its matchIndex is ${match}.`,
+      inMemory: (id: NodeId) => `Node ${id} has the entry in memory, but has not persisted it yet.`,
+      notThere: (id: NodeId, last: EntryId) => `Node ${id} lacks the entry; its log ${logEnd(last)}.`,
+      otherThere: (id: NodeId, term: Term) => `Node ${id} has a conflicting entry from term ${term} at that index.`,
+      answerMissing: (id: NodeId) => `Node ${id} has persisted the entry, but its acknowledgement has not reached the leader.`,
       told: (id: NodeId) => `Node ${id} knows that it is committed`,
       toldUpTo: (id: NodeId, commit: Index) => `Node ${id}’s commit index is ${commit}.`,
     },
@@ -135,37 +135,37 @@ export const WHY_EN = {
     voting: {
       stands: 'There is a candidate',
       standsFor: (id: NodeId, term: Term, pre: boolean) => `Node ${id} is a ${pre ? 'pre-candidate' : 'candidate'} for term ${term}.`,
-      nobodyStands: 'There is no candidate, so no votes are requested.',
-      asked: (id: NodeId) => `The vote request has reached node ${id}`,
+      nobodyStands: 'There is no candidate, so no node sends RequestVote.',
+      asked: (id: NodeId) => `Node ${id} has received RequestVote`,
       askedAt: (frame: FrameNumber) => `It arrived at step ${frame}.`,
-      notAsked: (candidate: NodeId, node: NodeId) => `Node ${candidate} has not requested node ${node}’s vote.`,
+      notAsked: (candidate: NodeId, node: NodeId) => `Node ${candidate} has not sent RequestVote to node ${node}.`,
       self: (id: NodeId) => `Node ${id} is the candidate and votes for itself.`,
-      noLease: 'No lease of a current leader',
-      noLeaseDetail: 'It has not heard from a leader within the minimum election timeout.',
+      noLease: 'It has not heard from a leader recently (CheckQuorum)',
+      noLeaseDetail: 'No leader lease made it ignore the request.',
       leaseDetail: (remaining: number, lead: NodeId) =>
         `It heard from ${lead === 0 ? 'its leader' : `node ${lead}`} within the minimum election timeout; ${remaining} ${remaining === 1 ? 'tick is' : 'ticks are'} left.`,
-      currentTerm: 'The request is not from an old term',
+      currentTerm: 'The request’s term is not stale',
       currentTermDetail: (asked: Term, own: Term) => `The request was for term ${asked}; the node was in term ${own}.`,
       free: 'It has not voted for another candidate in that term',
       freeDetail: (term: Term) => `It had not voted in term ${term}.`,
-      preDetail: 'A pre-vote for a later term does not use up a vote.',
+      preDetail: 'A pre-vote for a later term does not depend on votedFor.',
       sameDetail: (candidate: NodeId) => `It had already voted for node ${candidate}.`,
       takenDetail: (term: Term, vote: NodeId, node: NodeId) =>
-        `In term ${term} it had already voted for ${vote === node ? 'itself' : `node ${vote}`}; one vote per term.`,
+        `In term ${term} it had already voted for ${vote === node ? 'itself' : `node ${vote}`}; a node votes at most once per term.`,
       leaderDetail: (term: Term) => `It already knew the leader of term ${term}.`,
       upToDate: 'The candidate’s log is at least as up-to-date',
       upToDateDetail: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
         `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)}.`,
       behindDetail: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-        `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)}, which is ${own.term === theirs.term ? 'longer' : 'of a later term'}.`,
-      already: (node: NodeId, candidate: NodeId, term: Term) => `It did: node ${node} voted for node ${candidate} in term ${term}.`,
-      durable: 'Its vote is on disk',
-      durableDetail: 'A vote is sent only once it is durable.',
-      writing: (node: NodeId) => `Node ${node} has voted, but the vote is still being written to disk; the reply is sent after that.`,
+        `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)}, so its own is more up-to-date (${own.term === theirs.term ? 'same last term, longer log' : 'later last term'}).`,
+      already: (node: NodeId, candidate: NodeId, term: Term) => `Node ${node} did vote for node ${candidate} in term ${term}.`,
+      durable: 'Its vote is persisted',
+      durableDetail: 'A node persists its vote before it replies.',
+      writing: (node: NodeId) => `Node ${node} has granted its vote, but must persist it before it replies.`,
       arrived: 'The reply has arrived',
       arrivedAt: (frame: FrameNumber) => `It arrived at step ${frame}.`,
       notArrived: (candidate: NodeId) => `Node ${candidate} has not received the reply.`,
-      votes: (candidate: NodeId) => `Node ${candidate} has enough votes`,
+      votes: (candidate: NodeId) => `Node ${candidate} has votes from a majority`,
       votesDetail: (halves: readonly CountText[]) => `It has votes from ${counts(halves)}.`,
       moved: (candidate: NodeId, state: string) => `Node ${candidate} is no longer a candidate; its state is now ${state}.`,
     },
@@ -173,19 +173,19 @@ export const WHY_EN = {
     leader: {
       already: (node: NodeId, term: Term) => `Node ${node} is the leader of term ${term}.`,
       stale: (node: NodeId, term: Term, other: NodeId, newer: Term) =>
-        `It is a stale leader, of term ${term}: node ${other} is the leader of term ${newer}, and node ${node} does not know that yet.`,
+        `It is a stale leader, of term ${term}: node ${other} is the leader of term ${newer}, and node ${node} has not seen that term yet.`,
       voter: 'It is a voting member',
       voterDetail: 'It is a voter in its own configuration.',
       learnerDetail: 'It is a learner; learners cannot vote or become leader.',
       strangerDetail: 'It is not a member of its own configuration.',
-      snapshotDetail: 'It is restoring a snapshot and cannot campaign until that is complete.',
+      snapshotDetail: 'It is installing a snapshot and cannot start an election until it has finished.',
       applied: 'All committed membership changes are applied',
       appliedDetail: 'No membership change is waiting to be applied.',
       unappliedDetail: (index: Index) => `Entry ${index}, a membership change, is committed but not applied yet.`,
       timer: 'Its election timeout has elapsed',
-      timerOut: 'It elapsed.',
+      timerOut: 'It has started an election.',
       follows: (lead: NodeId, left: VirtualTime) =>
-        `It follows node ${lead}, whose messages reset the timer; without them it would elapse in ${ms(left)}.`,
+        `It follows node ${lead}, whose heartbeats reset its election timer; without them the timeout would elapse in ${ms(left)}.`,
       counting: (left: VirtualTime) => `It knows no leader; its election timeout elapses in ${ms(left)}.`,
       frozenTimer: 'It is paused, and so is its election timer.',
       savingTimer: 'Its clock does not tick while it writes to disk.',
@@ -197,9 +197,9 @@ export const WHY_EN = {
       granted: (id: NodeId) => `Node ${id} has voted for it.`,
       self: 'It votes for itself.',
       writing: (id: NodeId, left: VirtualTime) =>
-        `Node ${id} has voted, but its vote is still being written to disk (${ms(left)} left) and counts only after that.`,
+        `Node ${id} has granted its vote, which counts only once it is persisted; its current disk write ends in ${ms(left)}.`,
       would: (id: NodeId, theirs: EntryId, own: EntryId) =>
-        `Node ${id}’s log ${logEnd(own)}; it could vote for a log that ${logEnd(theirs)}.`,
+        `Node ${id}’s log ${logEnd(own)}; a log that ${logEnd(theirs)} is at least as up-to-date.`,
       wouldNot: (id: NodeId, theirs: EntryId, own: EntryId) =>
         `Node ${id} would deny its vote: its log ${logEnd(own)}, which is more up-to-date than a log that ${logEnd(theirs)}.`,
       refused: (id: NodeId, because: string) => `Node ${id} denied its vote: ${because}`,
@@ -207,7 +207,7 @@ export const WHY_EN = {
     },
 
     sending: {
-      self: 'A node does not send to itself.',
+      self: 'A node does not send AppendEntries to itself.',
       member: 'The follower is a member',
       memberDetail: (id: NodeId) => `Node ${id} is in the leader’s configuration.`,
       strangerDetail: (id: NodeId) => `Node ${id} is not in the leader’s configuration.`,
@@ -218,21 +218,21 @@ export const WHY_EN = {
       notPaused: 'No probe is outstanding',
       notPausedDetail: 'The leader is not waiting for a reply.',
       pausedDetail: (next: Index) =>
-        `Its progress state is Probe: one append from entry ${next} was sent, and the next one waits for a reply to it or to a heartbeat.`,
-      window: 'The limit of messages in flight is not reached',
-      windowDetail: (inflight: number, most: number) => `${inflight} of at most ${most} appends are in flight.`,
+        `Its progress state is Probe, with nextIndex ${next}: the leader sends no further AppendEntries until the follower replies.`,
+      window: 'The in-flight window is not full',
+      windowDetail: (inflight: number, most: number) => `${inflight} of at most ${most} AppendEntries are unacknowledged.`,
       windowFull: (inflight: number, most: number) =>
-        `${inflight} of at most ${most} appends are in flight; the next one waits for an acknowledgement.`,
+        `${inflight} of at most ${most} AppendEntries are unacknowledged; further entries wait for an acknowledgement.`,
       entries: 'There are entries to send',
-      toSend: (from: Index, to: Index) => `${from === to ? `Entry ${from} is` : `Entries ${from} to ${to} are`} not sent yet.`,
-      nothing: (match: Index) => `The follower has all entries, up to ${match}.`,
-      allSent: (match: Index, sent: Index) => `All entries up to ${sent} are sent; the follower has acknowledged up to entry ${match}.`,
+      toSend: (from: Index, to: Index) => `${from === to ? `Entry ${from} has` : `Entries ${from} to ${to} have`} not been sent yet.`,
+      nothing: (match: Index) => `The follower is up to date: its matchIndex is ${match}, the leader’s last index.`,
+      allSent: (match: Index, sent: Index) => `All entries up to ${sent} have been sent; the follower’s matchIndex is ${match}.`,
       available: 'The entries are in the log, or a snapshot can be sent',
-      availableDetail: (next: Index) => `The log has entry ${next}.`,
+      availableDetail: (next: Index) => `The follower’s nextIndex, ${next}, has not been compacted.`,
       snapshotNeeded: (first: Index) => `The log starts at entry ${first}; the follower is active, so the leader sends a snapshot.`,
       inactive: (first: Index) =>
-        `The log starts at entry ${first}; a snapshot is sent only to a follower that is recently active, and this one is not.`,
-      disk: 'No message waits for the disk',
+        `The log starts at entry ${first}; the leader sends a snapshot only to a follower that has replied recently, and this one has not.`,
+      disk: 'The leader is not waiting for its disk',
       diskFree: 'The leader’s disk is idle.',
       diskBusy: (left: VirtualTime) => `The leader’s disk write takes ${ms(left)} more; new messages are sent after that.`,
       behindDisk: (id: NodeId, left: VirtualTime) => `Node ${id} sends it after its current disk write, in ${ms(left)}.`,
@@ -247,20 +247,20 @@ export const WHY_EN = {
     },
 
     served: {
-      already: (result: string) => `The client has its response: ${result}.`,
+      already: (result: string) => `The client has received its response: ${result}.`,
       gaveUp: 'The client has timed out.',
       soon: 'Nothing is missing: the response is due.',
       write: 'The response to a write is sent when its entry is committed and applied.',
       writeDropped: (id: NodeId, because: string) => `Node ${id} dropped the request. ${because}`,
-      knows: (id: NodeId) => `Node ${id} still knows the client`,
+      knows: (id: NodeId) => `Node ${id} still has the pending request`,
       stillKnows: 'It has been running since it received the request.',
       forgotten: (id: NodeId) =>
-        `Node ${id} has crashed since it received the request and no longer knows the client: the client has to retry the same request.`,
+        `Node ${id} crashed after it received the request, so it will not respond: the client has to retry the same request.`,
       executed: (id: NodeId) => `Node ${id} has applied the entry`,
       inSnapshot: (id: NodeId) =>
-        `Node ${id} received the entry in a snapshot, without executing it, so it does not know the result: the client has to retry the same request.`,
+        `Node ${id} installed a snapshot that covers the entry, so it never applied the entry and has no result to return: the client has to retry the same request.`,
       notExecuted: (index: Index, applied: Index) => `Entry ${index} is committed; the applied index is still ${applied}.`,
-      notInLog: 'No log has its entry: the request was lost before it reached the leader, or the entry was overwritten.',
+      notInLog: 'No log contains the request: it was lost before a leader appended it, or its entry was overwritten.',
       knowsLeader: (id: NodeId) => `Node ${id} knows a leader`,
       itLeads: (id: NodeId) => `Node ${id} is the leader.`,
       follows: (lead: NodeId) => `It follows node ${lead}.`,
@@ -272,9 +272,9 @@ export const WHY_EN = {
       committed: 'The leader has committed an entry from its current term',
       committedDetail: (commit: Index, term: Term) => `Its last committed entry, ${commit}, is from its current term ${term}.`,
       notCommitted: (commit: Index, entryTerm: Term, term: Term) =>
-        `Its last committed entry, ${commit}, is from term ${entryTerm}, not from its current term ${term}, so it does not know yet which entries are committed.`,
+        `Its last committed entry, ${commit}, is from term ${entryTerm}, not from its current term ${term}, so its commit index may be out of date.`,
       confirmed: 'A majority has confirmed its leadership',
-      leaseDetail: 'It relies on its lease.',
+      leaseDetail: 'It needs no heartbeat round: it holds a lease or is the only voter.',
       confirmedDetail: (halves: readonly CountText[]) => `A heartbeat sent after the read arrived was acknowledged by ${counts(halves)}.`,
       answered: (id: NodeId) => `The read index has reached node ${id}`,
       answeredAt: (frame: FrameNumber) => `It arrived at step ${frame}.`,
