@@ -56,7 +56,7 @@ test('elect, propose, partition, heal, share: by keyboard alone', async ({ page 
   await page.keyboard.press('x');
   await page.getByRole('checkbox', { name: `Select node ${leader}` }).focus();
   await page.keyboard.press('Space');
-  await cluster.button('Partition off').focus();
+  await cluster.button('Isolate selected').focus();
   await page.keyboard.press('Enter');
   await cluster.settled();
   await expect(page.getByText(/4 of 5: can elect and commit/).first()).toBeVisible();

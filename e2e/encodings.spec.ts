@@ -5,7 +5,7 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
   const cluster = new ClusterPage(page);
   await test.step('a candidate says how many votes it has; a node says that it has just learned a term and what it drew, for that step only', async () => {
     await cluster.open('#split-vote?step=10');
-    await expect(cluster.node(1)).toHaveAccessibleName(/1 of 3 votes needed/);
+    await expect(cluster.node(1)).toHaveAccessibleName(/1 vote, needs 3/);
     await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term/);
 
     await page.keyboard.press('ArrowRight');
@@ -106,7 +106,7 @@ test('many nodes', async ({ page }) => {
     await cluster.open('#fifty?step=700');
     await expect(page.getByText('×46 up to date')).toBeVisible();
     await expect(page.getByRole('img', { name: /^\d+ messages$/ })).not.toHaveCount(0);
-    await expect(page.getByRole('img', { name: /^Match indexes known to node 12: commit index 2, 10 followers behind it$/ })).toBeVisible();
-    await expect(page.getByRole('rowheader', { name: /^Nodes .* follower, equal logs/ })).not.toHaveCount(0);
+    await expect(page.getByRole('img', { name: /^matchIndex values on node 12: commit index 2, 10 followers behind it$/ })).toBeVisible();
+    await expect(page.getByRole('rowheader', { name: /^Nodes .* follower, identical logs/ })).not.toHaveCount(0);
   });
 });

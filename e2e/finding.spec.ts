@@ -71,7 +71,7 @@ const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
   ['tutorial', /^Help/],
   ['lesson', /^Help/],
   ['slow motion', /^Slower/],
-  ['quorum', /^Panel: Groups/],
+  ['quorum', /^Panel: Partitions/],
   ['presenter', /^Present/],
   ['present', /^Present/],
   ['pause node', /^Node \d: Pause/],
@@ -144,7 +144,7 @@ test('a new cluster runs as etcd does at one press', async ({ page }) => {
     .getByRole('button', { name: /^New cluster/ })
     .click();
   const form = page.locator('form');
-  await form.getByRole('button', { name: 'As etcd runs it' }).click();
+  await form.getByRole('button', { name: 'Use etcd’s defaults' }).click();
   await expect(form.getByRole('spinbutton', { name: 'Election timeout, ms' })).toHaveValue('1000');
   await expect(form.getByRole('spinbutton', { name: 'Heartbeat interval, ms' })).toHaveValue('100');
   for (const option of ['PreVote', 'CheckQuorum']) await expect(form.getByRole('checkbox', { name: option })).toBeChecked();
@@ -181,7 +181,7 @@ test('a link that is sent to a chat tells its title and has a picture, and opens
   await cluster.open('#leader-crash?step=60');
   const hash = await cluster.hash();
   await cluster.button('Share').click();
-  await page.getByRole('checkbox', { name: /in chats$/ }).check();
+  await page.getByRole('checkbox', { name: /in chat apps$/ }).check();
   const field = page.getByRole('textbox', { name: 'Link' });
   await expect(field).toHaveValue(/\/s\/leader-crash\.html#leader-crash\?step=60$/);
   const link = await field.inputValue();

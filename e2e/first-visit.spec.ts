@@ -64,7 +64,7 @@ test('the picture that comes with the page has its nodes where the run will have
 
 /** All sentences that the story has told. */
 async function listen(page: Page): Promise<() => Promise<string>> {
-  const told = await page.getByRole('region', { name: 'The story' }).evaluateHandle((story) => {
+  const told = await page.getByRole('region', { name: 'Narration' }).evaluateHandle((story) => {
     const sentences = [story.textContent];
     new MutationObserver(() => sentences.push(story.textContent)).observe(story, { subtree: true, childList: true, characterData: true });
     return sentences;
@@ -78,7 +78,7 @@ const PHONE = { width: 390, height: 844 };
 test('a newcomer is carried from the first election to a healed partition in six clicks, on a desk and on a phone', async ({ page }) => {
   await page.setViewportSize(DESK);
   await page.goto('./');
-  const story = page.getByRole('region', { name: 'The story' });
+  const story = page.getByRole('region', { name: 'Narration' });
   const all = await listen(page);
   const told = (what: RegExp) => expect.poll(all, { ...OFTEN, timeout: 60_000 }).toMatch(what);
   /** The way on is in sight on both; there it is taken. */
@@ -92,14 +92,14 @@ test('a newcomer is carried from the first election to a healed partition in six
     await button.click();
   };
   // Nobody has pressed anything: it plays by itself, and says what to do when all is quiet.
-  await told(/Node \d wins: \d of 5 votes/);
+  await told(/Node \d wins after counting \d of 5 votes/);
   for (const key of '++') await page.keyboard.press(key);
-  await told(/Five computers just agreed on a leader\. Crash it\./);
+  await told(/Five nodes have elected a leader\. Try crashing it\./);
   await goOn('Crash the leader', PHONE);
   await told(/The leader, node \d, crashes/);
-  await told(/Now cut the network/);
+  await told(/Now partition the network/);
   // What the crash has lost is told under the crash, not under the headline after it.
-  expect(await all()).not.toMatch(/the timers run down.*had not reached the disk/);
+  expect(await all()).not.toMatch(/election timers are running.*had not reached the disk/);
   await goOn('Partition', PHONE);
   await cutAcross(page);
   await told(/Now write a value/);

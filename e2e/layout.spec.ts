@@ -217,7 +217,7 @@ test('parts fold by key and are resized by keys and by hand; both are kept', asy
   await page.getByRole('navigation', { name: 'Actions and events' }).getByRole('button', { name: 'Events' }).click();
   await expect(events).toBeVisible();
 
-  const edge = page.getByRole('separator', { name: 'Width of the state' });
+  const edge = page.getByRole('separator', { name: 'Width of the state panels' });
   const width = async () => Number(await edge.getAttribute('aria-valuenow'));
   await expect.poll(width).toBeGreaterThan(300);
   const first = await width();
@@ -242,7 +242,7 @@ test('parts fold by key and are resized by keys and by hand; both are kept', asy
 test('a panel is pinned over the tabs, so that two show', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.button('Put Logs back among the tabs').click();
+  await cluster.button('Unpin Logs').click();
   await expect(page.getByRole('tab', { name: 'Logs', exact: true })).toBeVisible();
   await page.getByRole('tab', { name: 'Cluster' }).click();
   await cluster.button('Pin Cluster above the tabs').click();

@@ -30,7 +30,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.button('Send').tap();
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
-  await tab('Groups').tap();
+  await tab('Partitions').tap();
   await cluster.button('Isolate the leader').tap();
   const next = page.getByRole('button', { name: new RegExp(`^Node [^${leader}], leader, `) });
   await playUntil(() => expect(next).toBeVisible());

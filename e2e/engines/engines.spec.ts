@@ -141,7 +141,7 @@ function journeys(engine: Engine): void {
     await journey.click('button', /^Send$/);
     await journey.stepUntil('}', new RegExp(`^Node ${first}, .* 2 committed`));
 
-    await journey.click('tab', /^Groups$/);
+    await journey.click('tab', /^Partitions$/);
     await journey.click('button', /^Isolate the leader$/);
     const second = await journey.stepUntil('}', new RegExp(`^Node [^${first}], leader, `));
     await journey.click('button', /^Heal all$/);

@@ -14,7 +14,7 @@ test('a history that no order explains is called so, with the call and the reaso
   await expect(verdict).toContainText('put x = 1 by client 3 had completed at step 66, before');
 
   const calls = history.getByRole('group', { name: /^Calls by client over time/ });
-  const read = calls.getByRole('button', { name: /^get x, by client 1: .+ The first call that does not fit into any order\.$/ });
+  const read = calls.getByRole('button', { name: /^get x, by client 1: .+ The first call that cannot be linearized\.$/ });
   await read.click();
   await cluster.settled();
   expect(await cluster.frame()).toBe(67);
@@ -22,7 +22,7 @@ test('a history that no order explains is called so, with the call and the reaso
 
   await read.focus();
   await page.keyboard.press('ArrowDown');
-  await expect(calls.getByRole('button', { name: /^put x = 1, by client 3: .+ Number 1 in the order\.$/ })).toBeFocused();
+  await expect(calls.getByRole('button', { name: /^put x = 1, by client 3: .+ Position 1 in the linearization\.$/ })).toBeFocused();
   await page.keyboard.press('Enter');
   await cluster.settled();
   expect(await cluster.frame()).toBe(49);
@@ -32,9 +32,7 @@ test('a history that no order explains is called so, with the call and the reaso
   await expect(read).toBeFocused();
 
   await history.getByText('Show as a table').click();
-  await expect(
-    history.getByRole('row', { name: /^The first call that does not fit into any order\. client 1 get x step 67/ }),
-  ).toBeVisible();
+  await expect(history.getByRole('row', { name: /^The first call that cannot be linearized\. client 1 get x step 67/ })).toBeVisible();
 
   // The same calls under sound rules are answered otherwise, and checked anew.
   await page.getByRole('tab', { name: 'Rules', exact: true }).click();
@@ -43,5 +41,5 @@ test('a history that no order explains is called so, with the call and the reaso
   await page.getByRole('tab', { name: 'Calls', exact: true }).click();
   await expect(verdict).toContainText('Linearizable');
   await expect(verdict).not.toContainText('Not linearizable');
-  await expect(calls.getByRole('button', { name: /^put x = 1, by client 3: .+ Number 1 in the order\.$/ })).toBeVisible();
+  await expect(calls.getByRole('button', { name: /^put x = 1, by client 3: .+ Position 1 in the linearization\.$/ })).toBeVisible();
 });

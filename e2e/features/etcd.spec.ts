@@ -5,7 +5,7 @@ import { ClusterPage } from '../support/cluster-page.ts';
 import { dragUntilSeen } from '../support/handing.ts';
 import { expect, OFTEN, type Page, test } from '../support/test.ts';
 
-const panelOf = (page: Page) => page.getByRole('region', { name: 'A whole etcd on every node' });
+const panelOf = (page: Page) => page.getByRole('region', { name: 'An etcd server on every node' });
 
 class Terminals {
   private readonly page: Page;
@@ -20,7 +20,7 @@ class Terminals {
 
   /** Types a line at the member chosen, and waits until it has printed that. */
   async type(line: string, answer: string): Promise<void> {
-    await this.page.getByRole('textbox', { name: /^Command at n/ }).fill(line);
+    await this.page.getByRole('textbox', { name: /^Command on n/ }).fill(line);
     await this.page.keyboard.press('Enter');
     await this.prints(line, answer);
   }
@@ -41,8 +41,8 @@ async function openCluster(page: Page): Promise<ClusterPage> {
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   await dialog.getByRole('spinbutton', { name: 'Voters' }).fill('3');
   await dialog.getByRole('spinbutton', { name: 'Seed' }).fill('2');
-  await dialog.getByRole('checkbox', { name: 'A whole etcd on each node' }).check();
-  await dialog.getByRole('spinbutton', { name: 'Quota of the database, KiB' }).fill('128');
+  await dialog.getByRole('checkbox', { name: 'Run etcd on each node' }).check();
+  await dialog.getByRole('spinbutton', { name: 'Database quota, KiB' }).fill('128');
   await dialog.getByRole('button', { name: 'Create' }).click();
   await expect(panelOf(page)).toBeVisible();
   await cluster.settled();
@@ -99,7 +99,7 @@ test('a watch at a member that is cut off ends, and a new one hears of what was 
   await terminals.type('etcdctl get city', 'Paris');
   await terminals.type('etcdctl watch city --rev=3', 'PUT\ncity\nParis');
   // By keyboard alone: the command is ended, the one before comes back, and names are completed.
-  const input = page.getByRole('textbox', { name: /^Command at n/ });
+  const input = page.getByRole('textbox', { name: /^Command on n/ });
   await input.press('Control+c');
   await terminals.prints('etcdctl watch city --rev=3', '^C');
   await input.press('ArrowUp');
@@ -125,15 +125,15 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
     await drag('dragOver');
   });
   await drag('drop');
-  const log = page.getByRole('region', { name: 'Opened log of a real etcd' });
-  await expect(log).toContainText('The store after entry 16, at revision 9');
+  const log = page.getByRole('region', { name: 'WAL of a real etcd' });
+  await expect(log).toContainText('Store after entry 16, at revision 9');
   await expect(log).toContainText('city = Bern, 城市 = 奥斯陆');
   for (let i = 0; i < 6; i += 1) await page.keyboard.press('ArrowLeft');
   await expect(log.getByRole('row', { name: /^10 2 Transaction/ })).toHaveAttribute('aria-current', 'step');
   await expect(log).toContainText('city = Oslo, fruit = apple, lock/a = mine, 城市 = 奥斯陆');
   await expectNoViolation(page, ['light', 'dark'], 'opened log');
   await log.getByRole('button', { name: 'Revision 4', exact: true }).click();
-  await expect(log).toContainText('The store after entry 7, at revision 4');
+  await expect(log).toContainText('Store after entry 7, at revision 4');
   await expect(log.getByRole('button', { name: /^m1/ })).toBeVisible();
   await expect(log).toContainText('Entry 7, term 2: Put city = Paris. Proposed by m1');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -142,12 +142,12 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);
-  await expect(log).toContainText('The store after entry 7, at revision 4');
+  await expect(log).toContainText('Store after entry 7, at revision 4');
   await log.getByRole('button', { name: 'Close the log' }).click();
   const choosing = page.waitForEvent('filechooser');
   await panelOf(page).getByRole('button', { name: 'Choose files…' }).click();
   await (await choosing).setFiles({ name: 'db', mimeType: '', buffer: Buffer.from('no log') });
-  await expect(panelOf(page).getByRole('alert')).toContainText('None of these files is a part of etcd’s log');
+  await expect(panelOf(page).getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
 });
 
 test.describe('on a phone', () => {
@@ -158,7 +158,7 @@ test.describe('on a phone', () => {
     const cluster = new ClusterPage(page);
     await cluster.open('#etcd-put?step=300', 'learn');
     for (let i = 0; i < 2; i += 1) await cluster.button('Faster').tap();
-    await page.getByRole('textbox', { name: /^Command at n/ }).fill('etcdctl put fruit apple');
+    await page.getByRole('textbox', { name: /^Command on n/ }).fill('etcdctl put fruit apple');
     await panelOf(page).getByRole('button', { name: 'Run' }).tap();
     await new Terminals(page).prints('etcdctl put fruit apple', 'OK');
     await expect(panelOf(page).getByRole('row', { name: 'fruit' })).toContainText('apple');

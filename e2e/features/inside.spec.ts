@@ -51,8 +51,8 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
     '13 3',
     '13 1',
   ]);
-  expect(seen).toContain('5 3 The messages leave first.');
-  expect(seen).toContain('9 1 Only now the answer leaves.');
+  expect(seen).toContain('5 3 The messages are sent first.');
+  expect(seen).toContain('9 1 Only now is the reply sent.');
 
   // The first step again, and out.
   await steps(page).getByRole('button', { name: 'Step 1 of 13' }).click();

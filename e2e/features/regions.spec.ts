@@ -50,11 +50,11 @@ test('a region that is chosen, by mouse or by keyboard, is what the whole page s
   await cluster.open(LED);
   await expect(region(page, /^Region 1, keys before m, leader: node 1$/)).toBeChecked();
   await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
-  await expect(cluster.node(4)).toHaveAccessibleName(/no member here/);
+  await expect(cluster.node(4)).toHaveAccessibleName(/not a member/);
 
   await region(page, /^Region 2, keys from m, leader: node 3$/).click();
   await expect(cluster.node(3)).toHaveAccessibleName(/^Node 3, leader, /);
-  await expect(cluster.node(2)).toHaveAccessibleName(/no member here/);
+  await expect(cluster.node(2)).toHaveAccessibleName(/not a member/);
   await page.keyboard.press('ArrowLeft');
   await expect(region(page, /^Region 1/)).toBeChecked();
   await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
@@ -63,14 +63,14 @@ test('a region that is chosen, by mouse or by keyboard, is what the whole page s
   await page.keyboard.press('k');
   await expect(cluster.node(4)).toHaveAccessibleName(/crashed/);
   await page.keyboard.press('k');
-  await expect(cluster.node(4)).toHaveAccessibleName(/no member here/);
+  await expect(cluster.node(4)).toHaveAccessibleName(/not a member/);
 
   await cluster.button('All regions').click();
   const panel = page.getByRole('region', { name: 'Regions', exact: true });
   await panel.getByRole('button', { name: /^Region 2 on node 4: follower, term 1, / }).click();
   await expect(region(page, /^Region 2/)).toBeChecked();
   await expect(cluster.node(4)).toHaveAttribute('aria-pressed', 'true');
-  await expect(panel.getByRole('region', { name: 'What the regions share on node 4' })).toContainText(
+  await expect(panel.getByRole('region', { name: 'Resources shared by the regions on node 4' })).toContainText(
     /Last second: \d+ syncs? for \d+ writes?\./,
   );
   await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'regions');
@@ -105,7 +105,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
   await expect(heartbeats).toContainText(/All nodes, last second: \d+ messages in \d+ packets\./);
   await heartbeats.getByRole('combobox').selectOption('collected');
   await cluster.settled();
-  await expect(heartbeats).toContainText('They wait for the next packet');
+  await expect(heartbeats).toContainText('Heartbeats are queued');
 });
 
 /** `press`: by mouse, by keyboard or by touch. */
@@ -121,11 +121,11 @@ async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: 
   await press(cluster.button('All regions'));
   await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');
   await press(cluster.button('Split'));
-  const steps = page.getByRole('region', { name: 'Move a member of region 1' });
+  const steps = page.getByRole('region', { name: 'Move a replica of region 1' });
   await press(steps.getByRole('button', { name: 'Add node 4 as a learner' }));
   for (const step of ['Promote node 4, demote node 3', 'Leave joint consensus', 'Remove node 3'])
     await press(steps.getByRole('button', { name: step }));
-  await expect(page.getByRole('img', { name: 'Region 1 on node 3: the member was removed (tombstone)' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Region 1 on node 3: replica removed (tombstone)' })).toBeVisible();
   await expect(region(page, /^Region 3, keys from g, before t, leader: node 2$/)).toBeVisible();
 }
 
@@ -136,7 +136,7 @@ for (const [way, press] of [
   test(`by ${way} a region is led elsewhere, split, and has a member moved step by step`, async ({ page }) => {
     const cluster = new ClusterPage(page);
     await leadSplitAndMove(page, cluster, press);
-    await expect(cluster.node(3)).toHaveAccessibleName(/no member here/);
+    await expect(cluster.node(3)).toHaveAccessibleName(/not a member/);
   });
 }
 
@@ -145,16 +145,18 @@ test('placement tells what it does and why, and why it does no more; a person ca
   await cluster.open('#machine-gone?step=1175');
   await cluster.button('All regions').click();
   const placement = page.getByRole('region', { name: 'Placement', exact: true });
-  await expect(placement.getByRole('listitem').filter({ hasText: 'r1: node 2 → node 4' })).toContainText('Node 2 had been silent for 6 s.');
-  await expect(placement).toContainText('2 operators are under way, and no more are allowed.');
+  await expect(placement.getByRole('listitem').filter({ hasText: 'r1: node 2 → node 4' })).toContainText(
+    'Node 2 had not reported for 6 s.',
+  );
+  await expect(placement).toContainText('2 operators are running, which is the limit.');
   await expect(page.getByRole('region', { name: 'Writes by key and time' }).getByRole('img')).toBeVisible();
   await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'placement');
-  await placement.getByRole('checkbox', { name: 'Empty node 3' }).click();
+  await placement.getByRole('checkbox', { name: 'Drain node 3' }).click();
   await cluster.settled();
-  await expect(placement.getByRole('checkbox', { name: 'Empty node 3' })).toBeChecked();
+  await expect(placement.getByRole('checkbox', { name: 'Drain node 3' })).toBeChecked();
 
   await cluster.open('#region-zones?step=60');
-  await expect(cluster.node(2)).toHaveAccessibleName(/^Node 2, no member here, zone 1, /);
+  await expect(cluster.node(2)).toHaveAccessibleName(/^Node 2, not a member, zone 1, /);
   await expect(cluster.node(2).getByText('zone 1', { exact: true })).toBeVisible();
   await expect(cluster.node(3).getByText('follower, zone 2', { exact: true })).toBeVisible();
 });

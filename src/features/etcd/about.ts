@@ -9,5 +9,5 @@ export const ETCD = {
   dock: 'right',
   selects: true,
   option: 'etcd',
-  forClients: { en: 'Type etcdctl, see the store', zh: '输入 etcdctl，查看存储' },
+  forClients: { en: 'Run etcdctl and view the store', zh: '运行 etcdctl 并查看存储' },
 } as const satisfies Feature;

@@ -123,6 +123,7 @@ function SetupList() {
   const options = [
     setup.preVote ? words.preVote : '',
     setup.checkQuorum ? words.checkQuorum : '',
+    setup.leaseReads ? newCluster.leaseReads : '',
     setup.asyncStorageWrites ? newCluster.asyncOption : '',
   ].filter((option) => option !== '');
   return (
@@ -132,6 +133,7 @@ function SetupList() {
         <Fact name={words.heartbeat}>{screen.millis(setup.heartbeatTick * setup.tick)}</Fact>
         <Fact name={words.latency}>{between(setup.latency, setup.jitter)}</Fact>
         <Fact name={words.flush}>{between(setup.flushLatency, setup.flushJitter)}</Fact>
+        <Fact name={words.algorithm}>{words.algorithmName}</Fact>
         <Fact name={words.options}>{options.length === 0 ? words.plain : options.join(', ')}</Fact>
       </dl>
       <p className={styles.wide}>{words.storage[storage]}</p>

@@ -70,6 +70,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   return (
     <Dialog title={words.title} onClose={onClose}>
       <form onSubmit={(event) => void submit(event)}>
+        <p className={styles.algorithm}>{words.algorithm}</p>
         <div className={styles.etcd}>
           <Button onClick={() => choose(AS_ETCD)}>{words.asEtcd}</Button>
           <small>{words.asEtcdMeans}</small>

@@ -1,6 +1,7 @@
 /** The headline of a moment: what people would say of it, of what has happened up to the frame shown. */
 import type { Message, NodeId } from '#raft';
 import { type Command, type Frame, type FrameNumber, type Happening, type Moment, nodeOf } from '#sim';
+import { voteCount } from '../frame/election.ts';
 import { commandText } from '../log/cell-text.ts';
 import { groupsOf } from '../network/partition.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -22,6 +23,8 @@ export function headline(text: Catalogue, moment: Moment, frameAt: (number: Fram
       return first.property === undefined ? '' : words.violation(first.property, text.screen.property[first.property]);
     case 'win':
       return other > 0 ? words.twoLeaders(node) : words.win(node, first.have, first.of);
+    case 'vote':
+      return votes(text, shown, ids, frameAt(cursor));
     case 'crash':
       return other > 0 && ids.length === 1 ? words.leaderCrash(node) : words.crash(ids);
     case 'partition':
@@ -64,6 +67,18 @@ export function headline(text: Catalogue, moment: Moment, frameAt: (number: Fram
   }
 }
 
+/** While the candidate's tally is on the stage, the headline gives the same count and names the granted votes that it lacks. */
+function votes({ story }: Catalogue, parts: readonly Happening[], voters: readonly NodeId[], frame: Frame): string {
+  const { other, term } = parts[0] as Happening;
+  const candidate = nodeOf(frame.nodes, other);
+  const count = candidate?.term === term ? voteCount(frame, candidate) : undefined;
+  const [ring, outgoing] = count === undefined || count.pre ? [] : count.rings;
+  if (ring === undefined) return story.headline.vote(voters, other);
+  if (outgoing !== undefined) return story.headline.votesJoint(other);
+  const uncounted = ring.dots.filter(({ id, state }) => state !== 'granted' && voters.includes(id));
+  return story.headline.votesCounted(other, ring.granted, uncounted.length);
+}
+
 type Change = (command: Command, message: Message | undefined) => string;
 
 /** What was done to a disk, a clock, a link or a message. */
@@ -98,7 +113,7 @@ function printed({ story }: Catalogue, { frame, node }: Happening, frameAt: (num
 
 type Simple = Exclude<
   Moment['type'],
-  | ('violation' | 'win' | 'crash' | 'partition' | 'heal' | 'step-down' | 'write' | 'commit' | 'store')
+  | ('violation' | 'win' | 'crash' | 'partition' | 'heal' | 'step-down' | 'write' | 'commit' | 'store' | 'vote')
   | ('configuration' | 'fault' | 'network' | 'split' | 'transfer' | 'typed' | 'printed' | 'writes' | 'no-majority')
 >;
 
@@ -127,7 +142,6 @@ function simple({ story }: Catalogue, type: Simple, { ids, node, other, term }: 
     read: () => words.read(node),
     retry: () => words.retry(node),
     'gave-up': () => words.gaveUp,
-    vote: () => words.vote(ids, other),
     refusal: () => words.refusal(ids, other),
     'term-commit': () => words.termCommit(term),
     mismatch: () => words.mismatch(node),

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { framesOfActs, PRESETS, preparePresets, presetScenario } from '#scenario';
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { voteCount } from '../frame/election.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
@@ -86,11 +87,41 @@ test('a newcomer is led from the crash to the partition, the write and the heali
 test('what is said of a majority is true', () => {
   const { leader, state } = settled();
   const others = [1, 2, 3, 4, 5].filter((id) => id !== leader);
-  expect(state).toBe(`Node ${leader} leads the cluster.`);
-  expect(settled(partition([[leader], others])).state).toBe(`Node ${leader} leads, but cannot commit.`);
+  expect(state).toBe(`Node ${leader} is the leader.`);
+  expect(settled(partition([[leader], others])).state).toBe(`Node ${leader} is the leader but cannot commit.`);
   const apart = settled(partition([[leader, others[0] as number], others.slice(1, 3), others.slice(3)]));
   expect(apart.idea).toEqual({ act: 'heal', text: EN.story.try.healAll });
   expect(settled(crash(leader)).state).toBe(EN.story.state.silence);
   expect(settled(crash(leader), crash(others[0] as number), crash(others[1] as number)).state).toBe(EN.story.state.noLeader);
   expect(settled(...[1, 2, 3, 4, 5].map(crash)).state).toBe(EN.story.state.down);
+});
+
+test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: a headline about votes gives the same count as the tally', (id) => {
+  const scenario = presetScenario(id, undefined) ?? expect.unreachable();
+  const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
+  const moments = new Moments(scenario.cluster);
+  const seen: string[] = [];
+  for (const frame of frames.slice(1)) {
+    moments.add(frames[frame.number - 1] as Frame, frame);
+    const moment = moments.all().findLast((each) => each.frame <= frame.number);
+    const candidate = frame.nodes.find((node) => node.id === moment?.parts[0]?.other && node.term === moment.parts[0].term);
+    const ring = candidate && voteCount(frame, candidate)?.rings[0];
+    if (moment?.type !== 'vote' || candidate === undefined || ring === undefined) continue;
+    const [english = '', chinese] = [EN, ZH].map((text) => headline(text, moment, (number) => frames[number] as Frame, frame.number));
+    const [, tally, more = '0'] = /^Node \d: (\d votes?) counted(?:, (\d) more granted)?$/.exec(english) ?? [];
+    expect(EN.stage.node.votes(ring.granted, ring.needed)).toBe(`${tally}, needs ${ring.needed}`);
+    expect(chinese).toContain(ZH.stage.node.votes(ring.granted, ring.needed).split('，')[0]);
+    const supporters = frame.nodes.filter(({ term, vote }) => term === candidate.term && vote === candidate.id);
+    expect(ring.granted + Number(more)).toBeLessThanOrEqual(supporters.length);
+    seen.push(english);
+  }
+  expect(seen.length).toBeGreaterThan(0);
+  if (id === 'calm-election') expect(seen.join('\n')).toMatch(/1 vote counted, 4 more granted[\s\S]*2 votes counted, 3 more granted/);
+});
+
+test('scene counters and vote counts have different forms', () => {
+  expect([EN.story.scene(2, 5), EN.present.beat(2, 5)]).toEqual(['Scene 2/5', 'Scene 2/5']);
+  expect([ZH.story.scene(2, 5), ZH.present.beat(2, 5)]).toEqual(['场景 2/5', '场景 2/5']);
+  expect([0, 1].map((granted) => EN.stage.node.votes(granted, 3))).toEqual(['0 votes, needs 3', '1 vote, needs 3']);
+  expect(EN.textView.votes(2, 3, true)).toBe('2 pre-votes, needs 3');
 });

@@ -450,7 +450,7 @@ describe('why is this call not answered?', () => {
     until(world, ({ calls }) => calls.at(-1)?.status === 'answered');
     expect(ask(world, served(lastCall(world)))).toMatchObject({
       reason: 'already',
-      answer: 'The client has received its response: not set: the value is different.',
+      answer: 'The client has received its response: not set: the comparison failed.',
     });
   });
 

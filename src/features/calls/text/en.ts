@@ -22,8 +22,8 @@ export const HISTORY_EN = {
     failed: 'Not checked',
   },
   meanwhile: {
-    checking: 'Searching for a valid order in a worker.',
-    failed: 'The checking worker has stopped or is not available.',
+    checking: 'Searching for a valid linearization.',
+    failed: 'The checker has stopped or is not available.',
   },
   again: 'Check again',
   allPlaced: (placed: number, out: number): string =>
@@ -48,13 +48,13 @@ export const HISTORY_EN = {
 
   figure: 'Calls by client over time',
   hint: 'Arrow keys move between calls, Enter goes to the step.',
-  rest: 'Point at a call for details; click to go to its step. The numbers show a possible order of the calls.',
+  rest: 'Hover over a call for details; click to go to its step. The numbers show one valid linearization order.',
   asked: (op: string, client: NodeId, step: FrameNumber, time: string): string =>
     `${op}, by client ${client}: invoked at step ${step}, ${time}.`,
   ended: (answer: string, step: FrameNumber, time: string): string => `Response at step ${step}, ${time}: ${answer}.`,
   waits: 'No response yet.',
-  place: (place: number): string => `Number ${place} in the order.`,
-  noPlace: 'The first call that does not fit into any order.',
+  place: (place: number): string => `Position ${place} in the linearization.`,
+  noPlace: 'The first call that cannot be linearized.',
   unplaced: {
     answered: '',
     refused: 'It had no effect, so it is not part of the history.',
@@ -66,15 +66,15 @@ export const HISTORY_EN = {
     answered: (op: string, client: NodeId, step: FrameNumber, said: string): string =>
       `${op} by client ${client} (invoked at step ${step}) returned: ${said}.`,
     found: (value: string | null): string => (value === null ? 'no such key' : `the value is ${value}`),
-    replaced: (value: string | null): string => (value === null ? 'there was no such key before' : `the value before was ${value}`),
-    mismatched: (value: string | null): string => (value === null ? 'the key is there' : `the value is not ${value}`),
+    replaced: (value: string | null): string => (value === null ? 'the key did not exist' : `the previous value was ${value}`),
+    mismatched: (value: string | null): string => (value === null ? 'the key exists' : `the value is not ${value}`),
     meets: (placed: number, key: string, value: string | null): string =>
       `${placed === 0 ? 'No call can precede it, and initially' : `The longest valid order has ${placed} ${placed === 1 ? 'call' : 'calls'} before it, and then`} ${
         value === null ? `key ${key} does not exist` : `${key} is ${value}`
       }.`,
     over: (op: string, client: NodeId, ended: FrameNumber, asked: FrameNumber): string =>
       `${op} by client ${client} had completed at step ${ended}, before this call was invoked at step ${asked}.`,
-    placed: (op: string, client: NodeId, place: number): string => `This is the result of ${op} by client ${client}, number ${place}.`,
+    placed: (op: string, client: NodeId, place: number): string => `This is the result of ${op} by client ${client}, at position ${place}.`,
     nobody: (key: string): string => `None of them changed ${key}.`,
     none: 'No order explains all responses.',
   },

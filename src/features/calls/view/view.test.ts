@@ -64,7 +64,7 @@ test('labels are as short as in a paper, and say what a read found', () => {
 
 test('a sentence tells all of one call', () => {
   expect(callSentence(EN, STALE[1] as CallRecord, 2, false)).toBe(
-    'put x = 2, by client 2: invoked at step 30, 30 ms. Response at step 45, 45 ms: done, was 1. Number 2 in the order.',
+    'put x = 2, by client 2: invoked at step 30, 30 ms. Response at step 45, 45 ms: done, was 1. Position 2 in the linearization.',
   );
   expect(callSentence(EN, record(1, 1, get, 5), undefined, false)).toBe('get x, by client 1: invoked at step 5, 5.0 ms. No response yet.');
 });
@@ -77,7 +77,7 @@ test('why a call has no place is said with the calls and steps that leave it non
   const [first, second, third] = STALE as [CallRecord, CallRecord, CallRecord];
   const meanwhile = [first, { ...second, endedIn: 65 }, third];
   expect(reasonOf(meanwhile, ILLEGAL)).toMatchObject({ standing: meanwhile[1], place: 2, over: false, value: '2' });
-  expect(verdictText(EN, meanwhile, ILLEGAL)).toContain('This is the result of put x = 2 by client 2, number 2.');
+  expect(verdictText(EN, meanwhile, ILLEGAL)).toContain('This is the result of put x = 2 by client 2, at position 2.');
   expect(verdictText(EN, STALE, { ...ILLEGAL, order: [] })).toContain(
     'No call can precede it, and initially key x does not exist. None of them changed x.',
   );

@@ -15,9 +15,9 @@ test('every entry says what it asks for', async () => {
   const { en, zh } = ETCD_WORDS;
   expect(steps.map((step) => askedText(en.realLog, step))).toEqual([
     'Add member 1c358ac42401f744, http://127.0.0.1:31541',
-    'Empty: a new leader begins its term',
-    'Member 1c358ac42401f744 is called m1',
-    'The cluster’s version is 3.4.0',
+    'No-op: a new leader starts its term',
+    'Member 1c358ac42401f744 is named m1',
+    'Set the cluster version to 3.4.0',
     'Put city = Berlin',
     'Put fruit = apple',
     'Put city = Paris',
@@ -27,9 +27,9 @@ test('every entry says what it asks for', async () => {
     'Delete fruit',
     'Revoke lease 7744a2a3382f1909',
     'Compact up to revision 4',
-    'List the alarms',
+    'List alarms',
     'Put city = Bern',
-    'Delete all keys that begin with nothing',
+    'Delete all keys with prefix nothing',
   ]);
   expect(
     steps.filter((step) =>
@@ -65,7 +65,7 @@ test('the store after an entry is drawn from its last revisions as from the whol
 
 test('files that are no log are refused in a sentence', async () => {
   const { problem } = await readRealLog([new File(['hello'], 'db')]);
-  expect(problemText(ETCD_WORDS.en.realLog, problem ?? expect.unreachable())).toMatch(/^None of these files is a part of etcd’s log/);
+  expect(problemText(ETCD_WORDS.en.realLog, problem ?? expect.unreachable())).toMatch(/^None of these files is an etcd WAL segment/);
   const cut = await readRealLog([new File([FILE.slice(0, 0x350)], NAME)]);
-  expect(problemText(ETCD_WORDS.en.realLog, cut.problem ?? expect.unreachable())).toBe(`${NAME} ends early or is damaged at byte 832.`);
+  expect(problemText(ETCD_WORDS.en.realLog, cut.problem ?? expect.unreachable())).toBe(`${NAME} is truncated or corrupt at byte 832.`);
 });

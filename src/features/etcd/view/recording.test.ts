@@ -19,9 +19,9 @@ test('each entry is a frame: who belonged to the cluster, what was asked of whom
   const { setup, frames } = recordingOf(ETCD_WORDS.en.realLog, log, { from: 0, to: log.steps.length });
   expect(setup.logs?.members).toEqual(['n1', 'n2', 'n3', 'n4']);
   expect([4, 12, 14, 18].map((place) => frames[place]?.told)).toEqual([
-    'Entry 5, term 2: Member 3306b66a51490eae is called n3. Proposed by n3',
+    'Entry 5, term 2: Member 3306b66a51490eae is named n3. Proposed by n3',
     'Entry 13, term 2: Put city = Paris. Proposed by n2',
-    'Entry 15, term 3: Empty: a new leader begins its term',
+    'Entry 15, term 3: No-op: a new leader starts its term',
     'Entry 19, term 3: Add member 751b012b2918049e as a learner, http://127.0.0.1:32041. Proposed by n1',
   ]);
   // Whoever proposed the entry stands out.

@@ -21,16 +21,16 @@ test('a command that is typed goes through the etcd server, its core and its sto
     expect(said.filter(({ what }) => what === '')).toEqual([]);
     if (text.language === 'zh') continue;
     const whats = said.map(({ what }) => what);
-    const put = whats.indexOf('A client types: etcdctl put price 6');
-    const told = whats.slice(put).filter((what) => /types|etcd server|applied|watches|terminal/.test(what));
+    const put = whats.indexOf('A client runs: etcdctl put price 6');
+    const told = whats.slice(put).filter((what) => /runs:|etcd server|applied|Watchers|terminal/.test(what));
     expect(told.slice(0, 6)).toMatchInlineSnapshot(`
       [
-        "A client types: etcdctl put price 6",
+        "A client runs: etcdctl put price 6",
         "The etcd server proposes: put price = 6.",
         "Entry 14 is applied: put price = 6.",
         "The terminal shows: OK",
         "Entry 14 is applied: put price = 6.",
-        "The watches receive revision 7.",
+        "Watchers receive revision 7.",
       ]
     `);
   }

@@ -16,52 +16,54 @@ const COMPARED = {
 };
 
 const REASON: { readonly [Type in Reason['type']]: (reason: Of<Reason, Type>) => string } = {
-  silent: ({ node, silent }) => `Node ${node} had been silent for ${seconds(silent)}.`,
-  leaving: ({ node }) => `Node ${node} is to be emptied.`,
-  'too-few': ({ members, wanted }) => `It has ${members} voters and should have ${wanted}.`,
-  'too-many': ({ members, wanted }) => `It has ${members} voters and should have ${wanted}.`,
-  'left-over': ({ node }) => (node === 0 ? 'It was left in joint consensus.' : `A learner was left on node ${node}.`),
-  leaders: (difference) => `${COMPARED.leaders(difference)}, more than ${few(difference.tolerated)} apart.`,
-  sizes: (difference) => `${COMPARED.sizes(difference)}, more than ${few(difference.tolerated)} apart.`,
+  silent: ({ node, silent }) => `Node ${node} had not reported for ${seconds(silent)}.`,
+  leaving: ({ node }) => `Node ${node} is being drained.`,
+  'too-few': ({ members, wanted }) => `The region has ${members} voters and should have ${wanted}.`,
+  'too-many': ({ members, wanted }) => `The region has ${members} voters and should have ${wanted}.`,
+  'left-over': ({ node }) => (node === 0 ? 'The region was left in joint consensus.' : `A learner was left on node ${node}.`),
+  leaders: (difference) => `${COMPARED.leaders(difference)}. The difference exceeds ${few(difference.tolerated)}.`,
+  sizes: (difference) => `${COMPARED.sizes(difference)}. The difference exceeds ${few(difference.tolerated)}.`,
   zone: ({ node, other, zone }) => `Nodes ${node} and ${other} are both in zone ${zone}.`,
   'member-load': ({ from, to, high, low, mean }) =>
-    `Members on node ${from} had ${high} writes a report, on node ${to} ${low}; the mean was ${few(mean)}.`,
-  load: ({ from, to, high, low, mean }) => `Node ${from} had ${high} writes a report, node ${to} ${low}; the mean was ${few(mean)}.`,
+    `Writes per report to replicas on node ${from}: ${high}; on node ${to}: ${low}; mean: ${few(mean)}.`,
+  load: ({ from, to, high, low, mean }) => `Writes per report on node ${from}: ${high}; on node ${to}: ${low}; mean: ${few(mean)}.`,
 };
 
 const REFUSAL: { readonly [Type in Refusal['type']]: (refusal: Of<Refusal, Type>) => string } = {
   nothing: () => 'Nothing to do.',
   'not-yet': ({ node, silent, after }) =>
-    `Node ${node} has been silent for ${seconds(silent)}. Its members are replaced after ${seconds(after)}.`,
-  'no-place': ({ region }) => `Region ${region} has no place to go: no other node is free to take a member.`,
-  'no-leader': ({ region }) => `Region ${region} has no leader, so nobody can change its members.`,
-  operators: ({ most }) => `${most === 1 ? 'One operator is' : `${most} operators are`} under way, and no more are allowed.`,
-  'per-node': ({ node, most }) => `Node ${node} has just had ${most} members moved. It has to wait.`,
-  tolerated: (difference) => `${COMPARED[difference.of](difference)}. Up to ${few(difference.tolerated)} apart is fine.`,
-  'no-region': ({ from, to }) => `Nodes ${from} and ${to} are too far apart, but no region can move now.`,
-  'not-hot-yet': ({ region, reports, after }) => `Region ${region} was written to in ${reports} of ${after} reports in a row.`,
-  'hot-alone': ({ region, node }) => `Region ${region} makes most of the load of node ${node}. Moving it would only move the load.`,
+    `Node ${node} has not reported for ${seconds(silent)}. Its replicas are replaced after ${seconds(after)}.`,
+  'no-place': ({ region }) => `No other node is available for a replica of region ${region}.`,
+  'no-leader': ({ region }) => `Region ${region} has no leader, so its membership cannot be changed.`,
+  operators: ({ most }) => `${most === 1 ? 'One operator is' : `${most} operators are`} running, which is the limit.`,
+  'per-node': ({ node, most }) => `Node ${node} has reached its rate limit of ${most} replica moves.`,
+  tolerated: (difference) => `${COMPARED[difference.of](difference)}. A difference of up to ${few(difference.tolerated)} is tolerated.`,
+  'no-region': ({ from, to }) => `Nodes ${from} and ${to} are unbalanced, but no region can move now.`,
+  'not-hot-yet': ({ region, reports, after }) =>
+    `Region ${region} had writes in ${reports} consecutive reports; it counts as hot after ${after}.`,
+  'hot-alone': ({ region, node }) => `Region ${region} causes most of the load on node ${node}. Moving it would only move the hotspot.`,
 };
 
 export const PLACEMENT_EN = {
   title: 'Placement',
-  means: 'Placement (PD in TiKV) decides where members and leaders live. It only asks the leaders; they make the changes.',
+  means:
+    'The placement driver (PD in TiKV) decides where replicas and leaders go. It sends operators to the region leaders, which carry them out.',
   reach: 'Placement',
-  reaches: { on: 'works', slow: 'is slow', cut: 'is cut off', off: 'is off' } satisfies Record<PlacementReach, string>,
+  reaches: { on: 'running', slow: 'slow', cut: 'isolated', off: 'off' } satisfies Record<PlacementReach, string>,
 
   node: 'Node',
   zone: 'Zone',
-  heard: 'Last heard',
+  heard: 'Last report',
   now: 'now',
   ago: (micros: number): string => `${seconds(micros)} ago`,
-  risk: 'Stop without it',
+  risk: 'Regions at risk',
   none: 'none',
-  empty: 'Empty it',
-  emptyNode: (node: NodeId): string => `Empty node ${node}`,
+  empty: 'Drain',
+  emptyNode: (node: NodeId): string => `Drain node ${node}`,
   join: 'Add a node',
 
   operators: 'Operators',
-  idle: 'No operator is under way.',
+  idle: 'No operators are running.',
   goal: ({ region, goal: { add, remove, lead } }: Operator): string => {
     if (lead !== undefined) return `r${region}: leader to node ${lead}`;
     if (add === undefined) return remove === undefined ? `r${region}: leave joint consensus` : `r${region}: remove node ${remove}`;
@@ -77,41 +79,41 @@ export const PLACEMENT_EN = {
     joint: 'leave joint',
     remove: 'remove',
   } satisfies Record<StepName, string>,
-  ended: 'Ended lately',
+  ended: 'Recently finished',
   outcome: {
     done: 'done',
-    timeout: 'gave up: a step took too long',
-    changed: 'gave up: somebody else changed the region',
-    'node-down': 'gave up: the node is silent',
+    timeout: 'cancelled: a step timed out',
+    changed: 'cancelled: the region changed',
+    'node-down': 'cancelled: the node is not responding',
   } satisfies Record<Ended['outcome'], string>,
 
-  whyNot: 'Why not more?',
+  whyNot: 'What limits scheduling?',
   schedulers: {
     repair: 'Repair',
     'balance-leader': 'Balance leaders',
     'balance-region': 'Balance regions',
-    'hot-region': 'Spread hot regions',
+    'hot-region': 'Balance hot regions',
   } satisfies Record<Scheduler, string>,
   refusal: (refusal: Refusal): string => (REFUSAL[refusal.type] as (refusal: Refusal) => string)(refusal),
 
-  numbers: 'Numbers here and in PD',
+  numbers: 'Settings here and in PD',
   here: 'Here',
   pd: 'PD',
   long: (micros: number): string => (micros >= 60_000_000 ? `${micros / 60_000_000} min` : seconds(micros)),
   rules: {
-    down: 'Silent until members are replaced',
-    repairs: 'Repairs at once',
-    leaderMoves: 'Leader moves at once',
-    regionMoves: 'Region moves at once',
-    leaders: 'Leaders apart, tolerated',
-    regions: 'Average regions apart, tolerated',
-    perNode: 'Members added to a node',
-    hot: 'Reports until a region is hot',
+    down: 'Downtime before replicas are replaced',
+    repairs: 'Concurrent repairs',
+    leaderMoves: 'Concurrent leader transfers',
+    regionMoves: 'Concurrent region moves',
+    leaders: 'Tolerated leader imbalance',
+    regions: 'Tolerated imbalance, in average regions',
+    perNode: 'Replicas added per node',
+    hot: 'Reports before a region counts as hot',
   },
   each: (count: number, time: string): string => `${count} in ${time}`,
 
   heat: 'Writes by key and time',
-  heatMeans: 'Keys from top to bottom, time to the right. The darker, the more writes.',
+  heatMeans: 'Rows are key ranges; columns are time. Darker cells have more writes.',
   noWrites: 'No writes yet.',
   cell: (region: number, writes: number, from: number, to: number): string =>
     `r${region}: ${writes} ${writes === 1 ? 'write' : 'writes'}, ${seconds(from)} to ${seconds(to)}`,

@@ -208,9 +208,9 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     replaced: (who) => `${who} 的领导权立即转到另一个成员。`,
     started: (who) => `${who} 启动。`,
     ended: {
-      killed: (who) => `${who} 无声结束：崩溃或被终止。`,
+      killed: (who) => `${who} 无声结束：宕机或被终止。`,
       stopped: (who) => `${who} 被信号停止。`,
-      crashed: (who) => `${who} 崩溃。`,
+      crashed: (who) => `${who} 宕机。`,
       refused: (who) => `${who} 拒绝启动。`,
       removed: (who) => `${who} 停止：它已不是成员。`,
     },
@@ -294,7 +294,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     differs: (real, simulated) => `真实集群的领导者：${real}。模拟器中：${simulated}。选举超时是随机的，所以可能由另一个节点当选。`,
     shortened: '没有故障的较长时段已缩短。',
     fault: {
-      crash: (who) => `${who} 崩溃`,
+      crash: (who) => `${who} 宕机`,
       restart: (who) => `${who} 重启`,
       pause: (who) => `${who} 暂停`,
       resume: (who) => `${who} 恢复运行`,

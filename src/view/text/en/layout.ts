@@ -6,7 +6,7 @@ export const LAYOUT_EN = {
     events: 'Events',
     why: 'Why',
     client: 'Client',
-    groups: 'Groups',
+    groups: 'Partitions',
     network: 'Network',
     time: 'Time',
     logs: 'Logs',
@@ -24,7 +24,7 @@ export const LAYOUT_EN = {
   parts: { left: 'Actions and events', right: 'State', pinned: 'Pinned panel', below: 'Space-time' },
   sizeOf: {
     left: 'Width of actions and events',
-    right: 'Width of the state',
+    right: 'Width of the state panels',
     pinned: 'Height of the pinned panel',
     below: 'Height of the space-time diagram',
     sheet: 'Height of the panels',
@@ -33,7 +33,7 @@ export const LAYOUT_EN = {
   ask: { button: 'Why?', title: 'Why did this happen? (W)' },
   hide: (part: string) => `Hide: ${part}`,
   pin: (panel: string) => `Pin ${panel} above the tabs`,
-  unpin: (panel: string) => `Put ${panel} back among the tabs`,
+  unpin: (panel: string) => `Unpin ${panel}`,
 
   view: {
     title: 'View',
@@ -41,7 +41,7 @@ export const LAYOUT_EN = {
     layout: 'Layout',
     names: { learn: 'Simple', lab: 'Lab', debug: 'Debug' },
     means: {
-      learn: 'The cluster, a description, the logs.',
+      learn: 'The cluster, narration and logs.',
       lab: 'All controls and panels.',
       debug: 'Events and messages over time, next to the state.',
     },
@@ -58,20 +58,20 @@ export const LAYOUT_EN = {
   legend: {
     title: 'Legend',
     role: {
-      follower: 'responds to leader and candidates',
+      follower: 'responds to leaders and candidates',
       candidate: 'requests votes to become leader',
       leader: 'won a majority; replicates its log',
-      down: 'keeps only what is on its disk',
+      down: 'keeps only persisted state',
     },
     timer: 'timer',
-    timerMeans: 'runs out: an election begins',
+    timerMeans: 'on timeout, an election starts',
     kind: {
-      vote: 'requests a vote: yes or no',
-      append: 'copies entries to a follower',
-      heartbeat: 'the leader is still there',
+      vote: 'requests a vote from a peer',
+      append: 'replicates entries to a follower',
+      heartbeat: 'maintains the leader’s authority',
     },
     entry: 'entry',
-    entryMeans: 'what was written, in which term',
+    entryMeans: 'a command and its term',
     noop: 'a new leader’s first entry',
     config: 'a membership change',
   },

@@ -1,7 +1,7 @@
 /** English: sharing a moment, and embedding it in another page. */
 export const SHARE_EN = {
-  title: 'A link to this step',
-  text: 'It opens the same run at the same step.',
+  title: 'Share this step',
+  text: 'The link opens the same run at the same step.',
   link: 'Link',
   copy: 'Copy',
   copied: 'Copied to the clipboard.',
@@ -11,7 +11,7 @@ export const SHARE_EN = {
   qrTooLong: (length: number, most: number) =>
     `This link has ${length} characters; a QR code that phones can read has at most ${most}. Send the link or the file.`,
   send: 'Send …',
-  preview: 'Shows the title and a picture of this scenario in chats',
+  preview: 'Shows the scenario’s title and a preview image in chat apps',
   file: 'Save as a file',
   fileName: (scenario: string, step: number) => `${scenario}-${step}.flotilla.txt`,
   open: 'Open a file …',
@@ -21,14 +21,14 @@ export const SHARE_EN = {
     unknown: 'Flotilla cannot open this file. It opens links, scenarios, traces and server logs.',
     disk: 'This is the data directory of a node. Crash a node and drop the file on its Disk panel.',
   },
-  long: (length: number) => `${length} characters: some mail and chat programs truncate a link this long. Send the file instead.`,
+  long: (length: number) => `${length} characters: some email and chat apps truncate links this long. Send the file instead.`,
   panel: (name: string) => `Opens with the ${name} panel`,
   language: (name: string) => `Opens in ${name}, regardless of the browser’s language`,
   notes: 'Include speaker notes',
   tooLong: (length: number, most: number) =>
     `This run needs ${length} characters; a link has at most ${most}. Save it as a trace under Files and export instead.`,
   embed: 'Embed',
-  embedText: 'Shows this step in another page. It stores nothing and plays only when started.',
+  embedText: 'Embeds this step in another page. The embed stores nothing and does not autoplay.',
   embedCode: 'HTML code',
   oembed: 'oEmbed',
   oembedCode: 'oEmbed response (JSON)',

@@ -8,6 +8,11 @@ function list(ids: readonly NodeId[]): string {
   return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
 }
 
+/** A candidate's votes: "1 vote, needs 3". */
+export function tally(granted: number, needed: number, pre: boolean): string {
+  return `${granted} ${pre ? 'pre-vote' : 'vote'}${granted === 1 ? '' : 's'}, needs ${needed}`;
+}
+
 const CLASS: Record<LogClass, string> = {
   'in-step': 'up to date',
   behind: 'behind',
@@ -32,12 +37,12 @@ export const STAGE_EN = {
     learnedName: (before: Term, now: Term) => `just updated its term from ${before} to ${now}`,
     drew: (millis: number) => `timer ${millis} ms`,
     left: (millis: number) => `${millis} ms`,
-    votes: (granted: number, needed: number) => `${granted} of ${needed} votes needed`,
-    votesPre: (granted: number, needed: number) => `${granted} of ${needed} pre-votes`,
+    votes: (granted: number, needed: number) => tally(granted, needed, false),
+    votesPre: (granted: number, needed: number) => tally(granted, needed, true),
     votesJoint: (granted: number, needed: number, grantedOut: number, neededOut: number) =>
       `${granted}/${needed} new, ${grantedOut}/${neededOut} old`,
-    votesName: (granted: number, needed: number, pre: boolean) => `${granted} of ${needed} ${pre ? 'pre-votes' : 'votes'} needed`,
-    quorumClock: (left: number) => `checks its quorum in ${left} ms`,
+    votesName: tally,
+    quorumClock: (left: number) => `quorum check in ${left} ms`,
     timerName: (millis: number) => `election timeout in ${millis} ms`,
   },
   /** On a message, where the picture speaks in plain words: a few letters. */
@@ -67,7 +72,7 @@ export const STAGE_EN = {
   /** What stands in the cell of an entry that carries no command to show; a few letters. */
   cell: { empty: 'no-op', config: 'config', deleted: 'del ', unknown: '…', split: 'split' },
   log: {
-    rows: (ids: readonly NodeId[], role: string) => `Nodes ${list(ids)}, ${role}, equal logs`,
+    rows: (ids: readonly NodeId[], role: string) => `Nodes ${list(ids)}, ${role}, identical logs`,
     row: (id: NodeId, role: string) => `Node ${id}, ${role}`,
     times: (count: number) => `×${count}`,
     snapshots: 'compacted',
@@ -80,11 +85,11 @@ export const STAGE_EN = {
     lost: (index: Index, term: Term) => `Entry ${index}, missing: the entry of term ${term} was just deleted`,
     replaces: (term: Term) => `just replaced an entry of term ${term}`,
     earlier: (last: Index) => `… to ${last}`,
-    endsAt: (last: Index) => `Its last entry is ${last}, further left.`,
+    endsAt: (last: Index) => `Its last entry, ${last}, is further left.`,
     majority: 'on a majority',
-    majorityMeans: (index: Index) => `A majority has all entries up to ${index} on disk.`,
+    majorityMeans: (index: Index) => `All entries up to ${index} are stored on a majority.`,
     whyNot: 'Why not committed?',
-    whyNotTitle: (stable: Index, commit: Index) => `A majority has entry ${stable} on disk, but the commit index is ${commit}.`,
+    whyNotTitle: (stable: Index, commit: Index) => `Entry ${stable} is stored on a majority, but the commit index is ${commit}.`,
     markers: (stable: Index, commit: Index, applied: Index) =>
       `on disk up to ${stable}, committed up to ${commit}, applied up to ${applied}`,
   },
@@ -94,7 +99,7 @@ export const STAGE_EN = {
     sectorShort: (count: number) => `×${count}`,
     bundle: (count: number) => `${count} ${count === 1 ? 'message' : 'messages'}`,
     focus: 'In focus',
-    focusHint: 'Drawn large, with all their messages: the leader, the latest candidate, and the nodes you choose.',
+    focusHint: 'The leader, the latest candidate and the nodes you choose are drawn large, with all their messages.',
     keep: (id: NodeId) => `Keep node ${id} in focus`,
     letGo: (id: NodeId) => `Remove node ${id} from focus`,
   },
@@ -106,12 +111,12 @@ export const STAGE_EN = {
   },
   progress: {
     cutOff: 'This leader cannot reach a majority: new entries cannot be committed.',
-    paused: 'paused until a reply',
+    paused: 'paused until the next reply',
     full: 'paused: too many messages in flight',
     sending: (percent: number) => `sending, ${percent} %`,
     rejected: (id: NodeId, index: Index, last: Index, term: Term, next: Index) =>
-      `${id}: rejected ${index}; hint ${last}${term > 0 ? ` @t${term}` : ''}. Next index: ${next}.`,
-    machine: 'Progress states of a follower; the transition of this event is highlighted.',
+      `${id}: rejected ${index}; hint ${last}${term > 0 ? ` @t${term}` : ''}. nextIndex is now ${next}.`,
+    machine: 'Progress states of a follower. The current transition is highlighted.',
     reason: {
       ack: 'ack',
       reject: 'reject',
@@ -130,16 +135,16 @@ export const STAGE_EN = {
     vote: (from: NodeId, to: NodeId) => `${from} → ${to}`,
     entries: 'Entries',
     range: (from: Index, to: Index) => (from === to ? `${from}` : `${from}–${to}`),
-    toStart: (step: number) => `Go to its first step, ${step}`,
+    toStart: (step: number) => `Go to the start of the term (step ${step})`,
   },
   eventDetail: {
-    time: 'At',
+    time: 'Time',
     go: 'Go to this step',
   },
   histogram: {
-    title: (leader: NodeId) => `Followers by match index, as node ${leader} knows them; the line is the commit index`,
+    title: (leader: NodeId) => `Followers by matchIndex on node ${leader}; the line marks the commit index`,
     name: (leader: NodeId, commit: Index, behind: number) =>
-      `Match indexes known to node ${leader}: commit index ${commit}, ${behind === 0 ? 'no follower' : `${behind} ${behind === 1 ? 'follower' : 'followers'}`} behind it`,
+      `matchIndex values on node ${leader}: commit index ${commit}, ${behind === 0 ? 'no follower' : `${behind} ${behind === 1 ? 'follower' : 'followers'}`} behind it`,
     bar: (count: number, from: Index, to: Index) =>
       `${count} ${count === 1 ? 'follower matches' : 'followers match'} up to ${from === to ? from : `${from}–${to}`}`,
     laggards: 'Behind:',

@@ -4,7 +4,7 @@ import { EVERYDAY_EN } from './everyday.ts';
 
 export const TOP_EN = {
   safety: {
-    note: 'All are checked after every event.',
+    note: 'Every property is checked after each event.',
     holds: 'holds',
     broken: (frame: number) => `violated at step ${frame}`,
     showBroken: 'Go to this step',
@@ -14,27 +14,27 @@ export const TOP_EN = {
     find: 'Find a scenario',
     example: 'Try: two leaders, stale read, lost disk',
     count: (count: number) => (count === 0 ? 'No matching scenario' : count === 1 ? '1 scenario' : `${count} scenarios`),
-    open: 'Open now:',
-    present: 'Present it',
+    open: 'Currently open:',
+    present: 'Present',
   },
 
   /** What each panel shows, in the list of all panels and to be searched. */
   panels: {
-    events: 'Everything that has happened, step by step',
+    events: 'All events, step by step',
     why: 'Why something happened, or did not happen',
     client: 'Read and write values',
-    groups: 'Partitions, and who can reach a majority',
+    groups: 'Network partitions, and which nodes can reach a majority',
     network: 'Messages in flight to each node',
     time: 'Bookmarks, breakpoints and branches',
     logs: 'The log entries of every node',
     cluster: 'All nodes in a table, and membership changes',
-    details: 'What is selected: a node, a message, an entry',
+    details: 'The selected node, message or entry',
     leader: 'Replication progress of each follower',
     'space-time': 'Messages between nodes as a diagram over time',
     disk: 'The write-ahead log of a node, record by record',
-    text: 'The cluster in words, for screen readers',
+    text: 'The cluster state as text, for screen readers',
     legend: 'What the shapes and colours mean',
-    rules: 'The rules of Raft; break one and see what happens',
+    rules: 'Raft’s safety rules; break one to see what it prevents',
   },
 
   /** Commands that have no key. */
@@ -56,7 +56,7 @@ export const TOP_EN = {
     title: 'Help',
     what: 'What is this?',
     whatText:
-      'A cluster of real Raft nodes, running in this page. Raft keeps the logs of several computers identical, even if some of them crash or the network is partitioned.',
+      'A cluster of real Raft nodes, running in this page. Raft keeps a replicated log consistent across servers, even when some of them crash or the network is partitioned.',
     tryThis: 'Try this',
     crash: 'Crash the leader',
     write: 'Write a value',

@@ -8,7 +8,7 @@ const some = (node: string, any: string): string => (node === '0' ? any : `节�
 const message = (type: string): string => (type === '' ? '一条消息' : ` ${type}`);
 const way = (from: string, to: string): string => `${from === '0' ? '' : `从节点 ${from} `}${to === '0' ? '' : `到节点 ${to} `}`;
 
-const BECOMES: Record<string, string> = { down: '崩溃', stopped: '自行停止', off: '未启动' };
+const BECOMES: Record<string, string> = { down: '宕机', stopped: '自行停止', off: '未启动' };
 
 /** By the first word of the written form; the rest of it are the arguments. */
 const NAMES: Record<string, (a: string, b: string, c: string) => string> = {

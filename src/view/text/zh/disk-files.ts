@@ -16,7 +16,7 @@ export const DISK_FILES_ZH: Words<typeof DISK_FILES_EN> = {
   loadDirectory: '装入目录…',
   loadFiles: '装入文件或 .tar…',
   drop: (id) => `也可拖放到这里：它们将成为节点 ${id} 的磁盘。`,
-  mustBeDown: (id) => `要给节点 ${id} 换磁盘，请先让它崩溃：没有人会更换运行中机器的磁盘。`,
+  mustBeDown: (id) => `要给节点 ${id} 换磁盘，请先让它宕机：没有人会更换运行中机器的磁盘。`,
   isLost: (id) => `节点 ${id} 的磁盘已永久丢失。请改为添加一台机器。`,
   reading: '读取中…',
   loaded: (id, files, leftOut) => `${count(files)}现在是节点 ${id} 的磁盘。${left(leftOut)}重启该节点，看它如何处理。`,

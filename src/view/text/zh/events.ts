@@ -53,7 +53,7 @@ const ELECTIONS = {
   },
   campaignBlocked: '它的日志中有尚未应用的成员变更。',
   alreadyLeads: '它已经是领导者。',
-  stepsDownNoQuorum: (node) => `节点 ${node} 退回跟随者。`,
+  stepsDownNoQuorum: (node) => `节点 ${node} 退位。`,
   heartbeatsSent: (node, count) => `领导者节点 ${node} 发出 ${count} 个心跳。`,
   heartbeatsSo: () => '收到心跳的跟随者重新开始选举计时。',
   timer: (node) => `节点 ${node} 的时钟走了一格。`,
@@ -61,7 +61,7 @@ const ELECTIONS = {
 
   votes: (node, candidate, term) => `节点 ${node} 在任期 ${term} 投票给节点 ${candidate}。`,
   votesPre: (node, candidate, term) => `节点 ${node} 愿在任期 ${term} 投票给节点 ${candidate}。`,
-  votesSo: () => '选票先写入磁盘，响应才发出，因此崩溃也不会使它投两次票。',
+  votesSo: () => '选票先写入磁盘，响应才发出，因此宕机也不会使它投两次票。',
   refuses: (node, candidate) => `节点 ${node} 拒绝投票给节点 ${candidate}。`,
   ignoresVote: (node, candidate) => `节点 ${node} 不参与节点 ${candidate} 的选举。`,
   voteCounted: (node, from) => (node === from ? `节点 ${node} 投给自己的选票已落盘，计入票数。` : `节点 ${node} 收到节点 ${from} 的选票。`),
@@ -171,7 +171,7 @@ const REQUESTS = {
 } satisfies Partial<Events>;
 
 const ACTS = {
-  crash: (node) => `节点 ${node} 崩溃。`,
+  crash: (node) => `节点 ${node} 宕机。`,
   crashSo: (lost) => (lost === 0 ? '它写过的一切都已落盘。' : `${lost} 次写入还没到达磁盘，因而丢失。`),
   restart: (node) => `节点 ${node} 重启。`,
   pause: (node) => `节点 ${node} 暂停。`,

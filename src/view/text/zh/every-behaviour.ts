@@ -6,7 +6,7 @@ import { whole } from '../whole.ts';
 
 function bound({ campaigns, requests, crashes, flights }: BoundCounts): string {
   const messages = flights === undefined ? '途中消息数不限' : `途中同时最多 ${flights} 条消息`;
-  return `${campaigns} 次选举超时、${requests} 个请求、${crashes} 次崩溃、${messages}`;
+  return `${campaigns} 次选举超时、${requests} 个请求、${crashes} 次宕机、${messages}`;
 }
 
 export const EVERY_BEHAVIOUR_ZH: Words<typeof EVERY_BEHAVIOUR_EN> = {
@@ -14,10 +14,10 @@ export const EVERY_BEHAVIOUR_ZH: Words<typeof EVERY_BEHAVIOUR_EN> = {
   byChance: '随机，带故障',
   title: '界限以内的所有行为',
   intro:
-    '三个成员。下一步可能发生的一切都会试到，最短的行为先试：任意一条消息到达，或永不到达；某个成员超时、收到请求，或崩溃后重启。时间静止，所以没有心跳。',
+    '三个成员。下一步可能发生的一切都会试到，最短的行为先试：任意一条消息到达，或永不到达；某个成员超时、收到请求，或宕机后重启。时间静止，所以没有心跳。',
   timeouts: '选举超时',
   requests: '请求',
-  crashes: '崩溃',
+  crashes: '宕机',
   flights: '同时在途消息',
   anyFlights: '不限',
   states: '最多',

@@ -84,7 +84,7 @@ export const EXPORT_ZH: Exports = {
       '每个步骤占一行，立即执行，或在某一时刻执行：“at 200ms: …”、“after 20ms: …”、“when leader: …”、“step 120: …”。“past 20ms: …”是这段时间之后运行的第一步；“unless leader within 60ms: …”在条件成立时跳过。# 之后是注释。',
     nodes:
       '节点可写编号、leader、follower、follower(2)，或名字：先写“let old = leader”，再写“crash old”；它之后的节点写“let other = next(old)”；条件中可写“when nodes[old].term > 1: …”。消息可写编号、类型、类型与方向“MsgApp 1 -> 2”，或 copy。',
-    expect: '期望可以是此刻、在某时刻之前、或在一段时间之内：“expect term 2 by 2s”。节拍为某一刻命名：“beat "崩溃": 说明”。',
+    expect: '期望可以是此刻、在某时刻之前、或在一段时间之内：“expect term 2 by 2s”。节拍为某一刻命名：“beat "宕机": 说明”。',
     commands: '命令：',
     claims: '可以等待和期望的内容：',
     conditions: '以及断点的任何条件，例如 nodes[1].term > 4。',

@@ -41,7 +41,7 @@ const ELECTIONS = {
   LowerTermIgnored: ({ messageType, from, messageTerm, term }) =>
     `它忽略节点 ${from} 的 ${messageType}：任期 ${messageTerm} 已结束，它在任期 ${term}。`,
   LowerTermAppendIgnored: ({ messageType, messageTerm, term }) => `它忽略存储线程任期 ${messageTerm} 的 ${messageType}：它在任期 ${term}。`,
-  QuorumLost: () => '整整一个选举超时没有多数派响应，所以它退回跟随者。',
+  QuorumLost: () => '整整一个选举超时没有多数派响应，所以它退位。',
   TimeoutNowIgnored: ({ from }) => `它忽略节点 ${from} 让它参选的要求。`,
   TimeoutNowReceived: ({ from }) => `节点 ${from} 转移领导权，所以它立即参选。`,
   LeaderForgotten: ({ lead }) => `它忘记节点 ${lead} 是领导者。`,

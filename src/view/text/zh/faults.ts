@@ -60,8 +60,8 @@ const RECOVERY: Faults['recovery'] = {
 };
 
 const CRASH: Faults['crash'] = {
-  menu: '崩溃，并选择磁盘保留什么',
-  title: '崩溃可能留下什么',
+  menu: '宕机，并选择磁盘保留什么',
+  title: '宕机可能留下什么',
   pending: '仅在页缓存中的写入，从旧到新',
   keep: '磁盘保留',
   keepNone: '未刷盘的一概不留',
@@ -69,8 +69,8 @@ const CRASH: Faults['crash'] = {
   tear: '以及下一个的',
   tornBytes: (bytes, all) => (bytes === 0 ? '零字节' : `${bytes} 字节，共 ${all} 字节`),
   fate: { kept: '保留', torn: '残缺', lost: '丢失' },
-  crash: '就这样崩溃',
-  nothingPending: () => '它写过的一切都已落盘：此刻崩溃不会丢失任何内容。',
+  crash: '就这样宕机',
+  nothingPending: () => '它写过的一切都已落盘：此刻宕机不会丢失任何内容。',
   losesNothing: () => '丢失：无。磁盘碰巧全部保留。',
   loses: (gone) => `丢失：${gone.join('；')}。`,
   record: {
@@ -121,7 +121,7 @@ const MENU: Faults['menu'] = {
     stale: '放回旧副本',
     lose: '弄丢',
   },
-  bar: { 'in-force': '已生效。', 'node-is-up': '请先让节点崩溃：这只会发生在静置的磁盘上。', 'disk-is-lost': '磁盘已经没有了。' },
+  bar: { 'in-force': '已生效。', 'node-is-up': '请先让节点宕机：这只会发生在静置的磁盘上。', 'disk-is-lost': '磁盘已经没有了。' },
   clockRate: '一次滴答耗时',
   clockRates: (perMille) => `${perMille / 10} %${perMille > 1_000 ? '（慢）' : '（快）'}`,
   flushTime: '一次刷盘耗时',
@@ -205,8 +205,8 @@ const TOLD: Faults['told'] = {
   filterSo: () => '只针对从现在起发出的这些类型：其他消息照常通过。',
   crashKeeping: (node, kept, tornBytes) =>
     kept === 0
-      ? `节点 ${node} 在写入中途崩溃：其中 ${tornBytes} 字节已落盘。`
-      : `节点 ${node} 崩溃；${kept} 次未刷盘的写入仍到达磁盘${tornBytes === 0 ? '' : `，还有下一次的 ${tornBytes} 字节`}。`,
+      ? `节点 ${node} 在写入中途宕机：其中 ${tornBytes} 字节已落盘。`
+      : `节点 ${node} 宕机；${kept} 次未刷盘的写入仍到达磁盘${tornBytes === 0 ? '' : `，还有下一次的 ${tornBytes} 字节`}。`,
   restarts: (node, last, torn, setAside) =>
     `节点 ${node} 重启；${last === 0 ? '它的日志为空' : `它有到 ${last} 为止的条目`}${torn ? '，一条残缺的记录被截掉' : ''}${setAside === 0 ? '' : '，一个无法读取的快照被搁置'}。`,
   restartFails: (node) => `节点 ${node} 无法重启。`,

@@ -21,7 +21,7 @@ export const KEYS_ZH: Words<typeof KEYS_EN> = {
     bookmark: '给这一步加书签',
     fork: '去掉这一步之后的操作；比较两个未来',
     select: '选择一个节点',
-    crash: '让它崩溃或重启',
+    crash: '让它宕机或重启',
     timeout: '让它的选举计时器到期',
     freeze: '暂停它或让它继续',
     transfer: '让它成为领导者',

@@ -11,9 +11,9 @@ export const LIBRARY_ZH: Words<typeof LIBRARY_EN> = {
     snapshots: '快照',
     reads: '读操作',
     disks: '磁盘',
-    etcd: '完整的 etcd',
-    regions: '多个 Raft 组',
-    large: '大集群',
-    bugs: '重现真实的缺陷',
+    etcd: 'etcd 集群',
+    regions: '多 Raft 组（Multi-Raft）',
+    large: '大规模集群',
+    bugs: '真实缺陷复现',
   },
 };

@@ -62,7 +62,7 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   'not-kept': { text: () => '此浏览器不为本标签页保存任何内容，所以重新加载会从头开始。', wayOn: '“分享”会给你一个包含整个运行的链接。' },
   calm: {
     text: () => '集群稳定：接下来只有心跳。',
-    wayOn: '写入一个值，让领导者崩溃，或切断网络。',
+    wayOn: '写入一个值，让领导者宕机，或切断网络。',
   },
   'disk-gone': {
     text: (detail) => `浏览器删除了这次运行的日志（节点 ${detail}），可能是为了腾出空间，或是收到了指示。`,

@@ -37,7 +37,7 @@ export const PALETTE_ZH: Words<typeof PALETTE_EN> = {
     compare: '与另一个未来比较',
     undo: '撤销',
     redo: '重做',
-    crash: '让所选节点崩溃或重启',
+    crash: '让所选节点宕机或重启',
     timeout: '让所选节点的选举计时器到期',
     freeze: '暂停所选节点，或让它继续',
     transfer: '让所选节点成为领导者',

@@ -35,7 +35,7 @@ export const PROPERTIES_ZH: Words<typeof PROPERTIES_EN> = {
   'epochs-ordered': '成员的 epoch 从不减小；epoch 相同，Region 就相同。',
   'careful-placement': '调度器遵守自己的限制，任何一步都不会让 Region 失去多数派。',
   'commit-proved': '跟随者提交的不超过领导者消息所证实的。',
-  'quorum-heard': '启用 CheckQuorum 时，两个选举超时内听不到多数派的领导者会退回跟随者。',
+  'quorum-heard': '启用 CheckQuorum 时，两个选举超时内听不到多数派的领导者会退位。',
   'transfer-is-quiet': '领导者转移领导权期间不接受提案。',
   'joint-is-left': '领导者一到可以的时候，就自动退出联合共识。',
   'answers-are-heeded': '跟随者作出响应而又缺少条目，领导者就继续发送。',

@@ -34,8 +34,8 @@ const RULE: Rulebook['rule'] = {
   mayCampaign: { title: '只有成员能参选', says: '只有投票成员才参选，并且其配置须已应用。', no: '一个成员没有参选' },
   mayStayLeader: {
     title: '领导者需要多数派',
-    says: '启用 CheckQuorum 时，一个选举超时内得不到多数派响应的领导者会退回跟随者。',
-    no: '一个领导者退回跟随者',
+    says: '启用 CheckQuorum 时，一个选举超时内得不到多数派响应的领导者会退位。',
+    no: '一个领导者退位',
   },
   electionJitter: { title: '不要同时参选', says: '每个选举超时都加上随机的一段，使成员不至于一再同时参选。' },
   previousMatches: {
@@ -83,7 +83,7 @@ const RULE: Rulebook['rule'] = {
     says: '已提交的条目只应用到已交出的最后一条，即使已提交的更多。',
     no: '已提交的多于当时能应用的',
   },
-  savedState: { title: '记住任期和选票', says: '任期和选票写入磁盘，崩溃后仍在。' },
+  savedState: { title: '记住任期和选票', says: '任期和选票写入磁盘，宕机后仍在。' },
   waitsForDisk: { title: '先落盘，后承诺', says: '选票和确认所承诺的内容落盘之后才发出。', no: '一项承诺等待了磁盘' },
   isStableReport: {
     title: '只信仍然有效的写入',
@@ -127,7 +127,7 @@ const RULE: Rulebook['rule'] = {
   mayRead: { title: '先提交，后读取', says: '领导者在自己的任期提交过条目之后，才响应读操作。', no: '读操作等待该任期的第一次提交' },
   mayTrustLease: {
     title: '租约需要 CheckQuorum',
-    says: '只有领导者失去多数派时会退回跟随者，租约才成立。',
+    says: '只有领导者失去多数派时会退位，租约才成立。',
     no: '没有 CheckQuorum 的租约未被采用',
   },
   ackedReads: {
@@ -147,7 +147,7 @@ const RULE: Rulebook['rule'] = {
     title: '新 Region 的日志不从头开始',
     says: '新 Region 的日志如同已压缩到索引 5，因此错过分裂的节点会收到快照，连同其中的键。',
   },
-  isOneRecord: { title: '分裂是一次写入', says: '边界变动后的旧 Region 与带着键的新 Region 一起写入，因此崩溃后两者都在，或都不在。' },
+  isOneRecord: { title: '分裂是一次写入', says: '边界变动后的旧 Region 与带着键的新 Region 一起写入，因此宕机后两者都在，或都不在。' },
   firstTimeout: { title: '新 Region 立即选举', says: '新 Region 在领导者所在节点上的成员不等选举超时，因此一个往返之后这些键就有领导者。' },
   mayTakeKeys: {
     title: '不接受重叠的快照',
@@ -170,8 +170,8 @@ const RULE: Rulebook['rule'] = {
 
 const BREAK: Rulebook['break'] = {
   M01: { does: '不论任期，一律清点条目的副本（图 8）', who: 'bug 1：LogCabin 2013（logcabin#44）；bug 34：PySyncObj' },
-  M02: { does: '崩溃时忘记选票', who: 'bug 27：canonical/raft，任期 11 出现两个领导者（#386）' },
-  M03: { does: '崩溃时忘记任期' },
+  M02: { does: '宕机时忘记选票', who: 'bug 27：canonical/raft，任期 11 出现两个领导者（#386）' },
+  M03: { does: '宕机时忘记任期' },
   M04: { does: '候选人的日志再旧也接受' },
   M05: { does: '只看日志长短，不看任期' },
   M06: { does: '一个任期内投第二票', who: 'CCF（#5891）；bug 34：Xraft，一个任期两个领导者' },

@@ -1,6 +1,7 @@
 /** Chinese: the whole state as text, for who does not see the picture. */
 import type { Words } from '../catalogue.ts';
 import type { TEXT_VIEW_EN } from '../en/text-view.ts';
+import { tally } from './stage.ts';
 import { list } from './words.ts';
 
 export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
@@ -22,7 +23,7 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
   term: (term) => `任期 ${term}`,
   vote: (vote) => (vote === 0 ? '在本任期未投票' : `投票给节点 ${vote}`),
   follows: (lead) => (lead === 0 ? '不知道领导者' : `跟随节点 ${lead}`),
-  votes: (granted, needed, pre) => `需要 ${needed} 张${pre ? '预选票' : '选票'}，已有 ${granted} 张`,
+  votes: tally,
   voter: (id, state) => `节点 ${id}：${state}`,
   voteState: { asked: '没有消息', answering: '响应在途中', granted: '赞成', refused: '拒绝' },
   log: (count, last) => (count === 0 && last === 0 ? '日志：空' : `日志：${count} 个条目，最后一条是 ${last}`),
@@ -34,7 +35,7 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
   timer: (millis) => `${millis} ms 后超时`,
   noTimer: '它的选举计时器没有在走',
   disk: (last, term, vote) => `磁盘：条目到 ${last}，任期 ${term}，${vote === 0 ? '未投票' : `投给节点 ${vote}`}`,
-  unsynced: (count, bytes) => (count === 0 ? '此刻崩溃不会丢失任何内容' : `此刻崩溃会丢失 ${count} 次写入，${bytes} 字节`),
+  unsynced: (count, bytes) => (count === 0 ? '此刻宕机不会丢失任何内容' : `此刻宕机会丢失 ${count} 次写入，${bytes} 字节`),
   flushing: (millis) => `它的磁盘还要忙 ${millis}`,
   values: (pairs) => (pairs.length === 0 ? '键值表：空' : `键值表：${pairs.map(([key, value]) => `${key} = ${value}`).join('、')}`),
   believes: '它眼中的其他节点',

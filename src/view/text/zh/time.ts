@@ -26,7 +26,7 @@ export const TIME_ZH: Words<typeof TIME_EN> = {
   kind: KINDS,
   means: {
     event: '发生的任何事',
-    moment: '值得一提的事：投票、胜出、提交、崩溃',
+    moment: '值得一提的事：投票、胜出、提交、宕机',
     delivery: '一条消息送达',
     node: '在所选节点上',
     role: '节点换了角色、停止或启动',

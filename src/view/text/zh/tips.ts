@@ -31,7 +31,7 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
     heartbeat: '心跳计时器',
     heartbeatLeft: (millis) => `领导者在 ${millis} ms 后发送下一次心跳。`,
     quorum: '多数派检查',
-    quorumMeans: '计时结束时，如果没有收到多数派的响应，领导者就退回跟随者。',
+    quorumMeans: '计时结束时，如果没有收到多数派的响应，领导者就退位。',
   },
   vote: {
     title: (voter) => `节点 ${voter} 的选票`,
