@@ -17,7 +17,7 @@ test('another seed has the beats of the same run, as far as the file’s expecta
   expect(other.scenario).toEqual(presetScenario('leader-crash', 19));
   expect(other.beats.map(({ name }) => name)).toEqual(beatsOf('leader-crash').beats.map(({ name }) => name));
   // By luck one of them leads before two seconds are over.
-  expect(beatsOf('equal-timeouts', 19).beats.map(({ name }) => name)).toEqual(['All at once', 'And again']);
+  expect(beatsOf('equal-timeouts', 19).beats.map(({ name }) => name)).toEqual(['Five candidates', 'The next term']);
 });
 
 test('what is no preset has no preset', () => {

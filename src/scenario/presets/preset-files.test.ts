@@ -118,9 +118,14 @@ test('every preset has the name of its file, a title, a summary, and a place of 
   expect(new Set(places).size).toBe(places.length);
 });
 
+test('titles and summaries contain no internal code of a broken rule', () => {
+  const texts = PRESETS.flatMap(({ id }) => ['en', 'zh'].map((language) => presetWords(id, language)));
+  expect(texts.filter((words) => /\bM\d\d\b|\bbug \d/.test(`${words?.title} ${words?.summary}`))).toEqual([]);
+});
+
 test('a preset is listed in the language asked for; what is no preset has no words', () => {
   expect(presetWords('leader-crash', 'en')?.title).toBe('Leader crash');
-  expect(presetWords('leader-crash', 'zh')?.title).toBe('领导者崩溃');
+  expect(presetWords('leader-crash', 'zh')?.title).toBe('领导者宕机');
   expect(['My run', 'toString', ''].map((id) => presetWords(id, 'en'))).toEqual([undefined, undefined, undefined]);
 });
 
@@ -159,6 +164,8 @@ describe.each(PRESETS)('$id', ({ id, text, chapter }) => {
     for (const { name, note } of beats) {
       expect(name.length).toBeLessThanOrEqual(35);
       expect(note.length).toBeGreaterThan(20);
+      // The note is the second line of a slide.
+      expect(note.length, note).toBeLessThanOrEqual(180);
     }
     // One a frame and within the limits of bookmarks: nothing is joined or cut when the file is played and opened.
     expect(beats.length).toBeLessThanOrEqual(BOOKMARKS_KEPT);

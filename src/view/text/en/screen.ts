@@ -11,7 +11,7 @@ export const SCREEN_EN = {
   /** Sentences that follow one another. */
   sentences: (all: readonly string[]) => all.join(' '),
   untitled: 'Untitled scenario',
-  opening: 'Calm election',
+  opening: 'Leader election',
   openingMeans: 'Five nodes elect a leader.',
   close: 'Close',
   dismiss: 'Dismiss',

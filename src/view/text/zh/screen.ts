@@ -120,7 +120,7 @@ export const SCREEN_ZH: Screen = {
   pageTitle: 'Flotilla · Raft 实验室',
   sentences: (all) => all.join(''),
   untitled: '未命名场景',
-  opening: '平静的选举',
+  opening: '领导者选举',
   openingMeans: '五个节点选出一个领导者。',
   close: '关闭',
   dismiss: '关闭提示',
