@@ -25,6 +25,18 @@ describe('the course', () => {
     if (also !== undefined) expect(PRESETS.map((each) => each.id)).toContain(also);
   });
 
+  test('lessons are numbered from 1 in the order of the list, and each leads to the following one', () => {
+    const lessons = COURSE.filter(({ kind }) => kind === 'lessons');
+    const heads = lessons.map(({ text }) => read(text).course);
+    expect(heads.map(({ lesson }) => lesson)).toEqual(lessons.map((_, i) => `${i + 1}`));
+    expect(heads.map(({ next }) => next)).toEqual([...lessons.slice(1).map(({ id }) => id), undefined]);
+    expect(heads.filter(({ goal }) => !goal?.startsWith('Learn '))).toEqual([]);
+  });
+
+  test('a lesson number with a letter is still valid', () => {
+    expect(read('lesson: 8b\nscenario: x\n').course.lesson).toBe('8b');
+  });
+
   test('every text has its Chinese, and no other is there', () => {
     for (const { id, text } of COURSE) {
       const { title, steps, course, zh } = read(text);
