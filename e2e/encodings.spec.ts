@@ -23,10 +23,10 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
   });
   await test.step('messages tell their kind and the field that matters, and their place where they queue', async () => {
     await cluster.open('#split-vote?step=10');
-    await expect(cluster.button('MsgVote from node 1 to node 2, V t1 (0,t0)')).toHaveCount(1);
+    await expect(cluster.button('RequestVote from node 1 to node 2, V t1 (0,t0)')).toHaveCount(1);
     await cluster.open('#follower-far-behind?step=230');
-    await expect(cluster.button(/^MsgAppResp from node 5 to node 2, OK \d+, 2nd of \d in flight on this link$/)).toHaveCount(1);
-    await expect(cluster.button(/^MsgApp from node 2 to node \d, A 12 c9/)).not.toHaveCount(0);
+    await expect(cluster.button(/^AppendEntries reply from node 5 to node 2, OK \d+, 2nd of \d in flight on this link$/)).toHaveCount(1);
+    await expect(cluster.button(/^AppendEntries from node 2 to node \d, A 12 c9/)).not.toHaveCount(0);
   });
   await test.step('the log is a grid: the leader first, every cell with its state in words, gaps and overwritten entries too', async () => {
     await cluster.open('#minority-partition?step=132');

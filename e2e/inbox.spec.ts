@@ -23,7 +23,7 @@ function told(page: Page) {
 async function whoAsksWhom(page: Page): Promise<{ from: number; to: number }> {
   const name =
     (await page
-      .getByRole('button', { name: /^Deliver now: MsgVote/ })
+      .getByRole('button', { name: /^Deliver now: RequestVote from/ })
       .first()
       .getAttribute('aria-label')) ?? '';
   const [, from, to] = /from node (\d) to node (\d)/.exec(name) ?? [];
@@ -36,7 +36,7 @@ test('each message can be held, released, delayed, duplicated, dropped and deliv
   const box = inbox(page, to);
   const act = async (word: string) => {
     await box
-      .getByRole('button', { name: `${word}: MsgVote from node ${from} to node ${to}` })
+      .getByRole('button', { name: `${word}: RequestVote from node ${from} to node ${to}` })
       .first()
       .click();
     await cluster.settled();
@@ -68,7 +68,7 @@ test('while every message is held nothing arrives but what is delivered by hand'
   const { from } = await whoAsksWhom(page);
   await hold.click();
   await expect(told(page)).toContainText('From now on every message is held.');
-  const answers = inbox(page, from).getByRole('listitem').filter({ hasText: 'MsgVoteResp' });
+  const answers = inbox(page, from).getByRole('listitem').filter({ hasText: 'RequestVote reply' });
   for (let i = 0; i < 30 && (await answers.count()) < 2; i++) {
     await cluster.button('Next event').click();
     await cluster.settled();
@@ -93,17 +93,17 @@ test('what would happen if: a copy answers, the run stays as it is, and doing it
   const cluster = await asTheNetwork(page);
   const { from, to } = await whoAsksWhom(page);
   const at = { frame: await cluster.frame(), head: await cluster.head(), hash: await cluster.hash() };
-  await cluster.button(`What if?: MsgVote from node ${from} to node ${to}`).click();
+  await cluster.button(`What if?: RequestVote from node ${from} to node ${to}`).click();
   const answer = page.getByRole('region', { name: 'What would happen if it were delivered now?' });
   await expect(answer).toContainText(`Node ${to} votes for node ${from} in term 1.`);
   await expect(answer).toContainText('0 → 1');
   await expect(answer).toContainText(`none → Node ${from}`);
-  await expect(answer).toContainText(`MsgVoteResp to node ${from}`);
+  await expect(answer).toContainText(`RequestVote reply to node ${from}`);
   await cluster.settled();
   expect({ frame: await cluster.frame(), head: await cluster.head(), hash: await cluster.hash() }).toEqual(at);
 
   await inbox(page, to)
-    .getByRole('button', { name: /^Deliver now: MsgVote/ })
+    .getByRole('button', { name: /^Deliver now: RequestVote from/ })
     .click();
   await cluster.settled();
   await cluster.button('Next event').click();
@@ -112,7 +112,7 @@ test('what would happen if: a copy answers, the run stays as it is, and doing it
   await expect(cluster.node(to)).toHaveAccessibleName(new RegExp(`term 1, .*voted for ${from}`));
   const answers = inbox(page, from)
     .getByRole('listitem')
-    .filter({ hasText: 'MsgVoteResp' })
+    .filter({ hasText: 'RequestVote reply' })
     .filter({ hasText: `from ${to}` });
   for (let i = 0; i < 10 && (await answers.count()) === 0; i++) {
     await cluster.button('Next event').click();

@@ -44,9 +44,11 @@ test('an election: its votes, its messages, what happened before what, by mouse,
   await test.step('an election is seen as votes that go out and come back, and a click shows the moment on the ring', async () => {
     const leader = await cluster.leaderId();
     for (const id of [1, 2, 3, 4, 5].filter((each) => each !== leader)) {
-      await expect(cluster.event(new RegExp(`^Message: MsgVote from node ${leader} to node ${id}, arrives in step \\d+$`))).toHaveCount(1);
+      await expect(cluster.event(new RegExp(`^Message: RequestVote from node ${leader} to node ${id}, arrives in step \\d+$`))).toHaveCount(
+        1,
+      );
     }
-    await expect(cluster.event(new RegExp(`^Message: MsgVoteResp from node \\d to node ${leader}, arrives`)).first()).toBeVisible();
+    await expect(cluster.event(new RegExp(`^Message: RequestVote reply from node \\d to node ${leader}, arrives`)).first()).toBeVisible();
 
     const stands = cluster.event(STANDS);
     const name = (await stands.getAttribute('aria-label')) ?? '';
@@ -61,8 +63,10 @@ test('an election: its votes, its messages, what happened before what, by mouse,
     await page.keyboard.press('End');
     await cluster.settled();
     const leader = await cluster.leaderId();
-    await cluster.choose(cluster.event(new RegExp(`^Message: MsgVote from node ${leader} to node`)).first());
-    await expect(page.getByRole('button', { name: new RegExp(`^MsgVote from node ${leader} to node \\d`), pressed: true })).toHaveCount(1);
+    await cluster.choose(cluster.event(new RegExp(`^Message: RequestVote from node ${leader} to node`)).first());
+    await expect(page.getByRole('button', { name: new RegExp(`^RequestVote from node ${leader} to node \\d`), pressed: true })).toHaveCount(
+      1,
+    );
 
     await page.keyboard.press('j');
     const chosen = page.getByRole('button', { name: /^Msg\w+ from node \d to node \d/, pressed: true });
@@ -124,7 +128,7 @@ test('a partition: its band, its lost messages, quiet time, and moments that a c
   const cluster = await withDiagram(page, '#minority-partition?step=80');
   await test.step('a partition is a band with its groups, and the messages that it stops are told as lost', async () => {
     await expect(cluster.diagram.getByText(/^\d \d {2}\| {2}\d \d \d$|^\d \d \d {2}\| {2}\d \d$/).first()).toBeAttached();
-    await expect(cluster.event(/^Message: MsgVote from node \d to node \d, lost$/).first()).toBeAttached();
+    await expect(cluster.event(/^Message: RequestVote from node \d to node \d, lost$/).first()).toBeAttached();
   });
   await test.step('a click beside the events goes to the moment there', async () => {
     const picture = cluster.diagram.getByRole('group', { name: /^Events by time and node/ });
@@ -168,7 +172,7 @@ test('a partition: its band, its lost messages, quiet time, and moments that a c
   await test.step('quiet time is cut short and says what it hides; heartbeats are shown when they are asked for', async () => {
     await cluster.follow('#minority-partition?step=120');
     await expect(cluster.diagram.getByText(/^… \d+ ms, \d+ heartbeats?$/).first()).toBeAttached();
-    const beat = cluster.event(/^Message: MsgHeartbeatResp/);
+    const beat = cluster.event(/^Message: Heartbeat reply/);
     await expect(beat).toHaveCount(0);
     await page.keyboard.press('h');
     await expect(beat.first()).toBeAttached();

@@ -52,7 +52,7 @@ test('an election can be followed by what is spoken and what is written', async 
   expect(said.at(-1)).toContain(`Node ${candidate}`);
   await expect(section(page, 'Nodes')).toContainText(`Node ${candidate} is the leader of term`);
   await expect(section(page, 'Nodes')).toContainText('Follower progress');
-  await expect(section(page, 'Messages in flight')).toContainText(/MsgApp: .*Arrives in/);
+  await expect(section(page, 'Messages in flight')).toContainText(/AppendEntries: .*Arrives in/);
 });
 
 test('it says as much as the picture: each node and each message stands in it', async ({ page }) => {

@@ -55,7 +55,7 @@ test('whatever is written or drawn at a busy moment answers to the pointer with 
 test('a tip lies beside what it explains, follows it, and goes with Escape', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open(await momentOfPreset('calm-election', votesFly));
-  const message = page.getByRole('button', { name: /^MsgVote from/ }).first();
+  const message = page.getByRole('button', { name: /^RequestVote from/ }).first();
   await message.hover();
   await expect(tip(page)).toContainText(/^RequestVote from node \d to node \d.*\.$/);
   const [own, of] = [await tip(page).boundingBox(), await message.boundingBox()];

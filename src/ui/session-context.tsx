@@ -1,13 +1,14 @@
 /** What every panel can ask for: the session, what panels share, the frame shown, and the words. */
 
 import type { ReactNode } from 'react';
-import { createContext, useContext, useEffect } from 'react';
+import { createContext, useContext, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
-import type { Catalogue } from '#view/text';
+import { type Catalogue, withMessageNames } from '#view/text';
 import { CATALOGUE, LATER_WORDS } from './catalogue.ts';
 import { useCatalogue } from './language.ts';
+import { useMessageNaming } from './message-naming.ts';
 
 export const SessionContext = createContext<Session | null>(null);
 const TextContext = createContext<Catalogue>(CATALOGUE);
@@ -18,7 +19,9 @@ export function WithWords({ children }: { readonly children: ReactNode }) {
   useEffect(() => {
     if (catalogue === CATALOGUE) void LATER_WORDS.fetch();
   }, [catalogue]);
-  return catalogue === undefined ? null : <TextContext value={catalogue}>{children}</TextContext>;
+  const naming = useMessageNaming();
+  const text = useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
+  return text === undefined ? null : <TextContext value={text}>{children}</TextContext>;
 }
 
 export function useSession(): Session {

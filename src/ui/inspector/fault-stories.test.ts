@@ -122,7 +122,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'answers that are lost by their type',
     'answers-lost',
     [
-      'Link 2 → 1 drops MsgAppResp\\. This applies to new messages of these types; all others pass\\.',
+      'Link 2 → 1 drops AppendEntries reply\\. This applies to new messages of these types; all others pass\\.',
       'Link 2 → 1 has no message filter\\.',
       'All message filters are removed\\.',
     ],

@@ -23,7 +23,7 @@ interface LinkFilterProps {
 
 export function LinkFilter({ a, b, frame }: LinkFilterProps) {
   const session = useSession();
-  const words = useText().filter;
+  const { filter: words, messageName } = useText();
   const [scope, setScope] = useState<FilterScope>('there');
   const title = useId();
   const link = filteredWay(frame, scope, a, b);
@@ -49,7 +49,7 @@ export function LinkFilter({ a, b, frame }: LinkFilterProps) {
           const fate = filterFate(link, type);
           return (
             <label key={type} className={styles.row} data-fate={fate}>
-              <span>{type}</span>
+              <span>{messageName(type)}</span>
               <select
                 value={fate}
                 onChange={(event) => {

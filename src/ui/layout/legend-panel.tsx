@@ -7,12 +7,13 @@ import styles from './legend-panel.module.css';
 
 const ROLES = ['follower', 'candidate', 'leader', 'down'] as const satisfies readonly Role[];
 const KINDS = ['vote', 'append', 'heartbeat'] as const satisfies readonly MessageKind[];
+const TYPES = { vote: 'MsgVote', append: 'MsgApp', heartbeat: 'MsgHeartbeat' } as const;
 
 /** What stands in the sample of an entry, and on that of its copy. */
 const WRITTEN = 'x=7';
 
 export function LegendPanel() {
-  const { layout, screen, stage } = useText();
+  const { layout, screen, stage, messageName } = useText();
   const { legend } = layout;
   const signs = { vote: stage.says.vote, append: WRITTEN, heartbeat: '♥' };
   return (
@@ -33,7 +34,7 @@ export function LegendPanel() {
           </svg>
         </Row>
         {KINDS.map((kind) => (
-          <Row key={kind} name={screen.kind[kind].toLowerCase()} means={legend.kind[kind]}>
+          <Row key={kind} name={messageName(TYPES[kind])} means={legend.kind[kind]}>
             <Sign kind={kind}>{signs[kind]}</Sign>
           </Row>
         ))}

@@ -48,7 +48,7 @@ export function InboxItem({ flight, asked, onAsk }: InboxItemProps) {
 
 function Acts({ flight, asked, onAsk }: InboxItemProps) {
   const session = useSession();
-  const { network } = useText();
+  const { network, messageName } = useText();
   const { inbox: words, whatIf } = network;
   const { id, message, status } = flight;
   const waiting = status === 'waiting';
@@ -57,7 +57,7 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
       type="button"
       className={styles.act}
       disabled={disabled}
-      aria-label={words.actOn(word, message.type, message.from, message.to)}
+      aria-label={words.actOn(word, messageName(message.type), message.from, message.to)}
       onClick={() => void session.act(command)}
     >
       {word}
@@ -74,7 +74,7 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
         type="button"
         className={styles.act}
         aria-expanded={asked}
-        aria-label={words.actOn(whatIf.ask, message.type, message.from, message.to)}
+        aria-label={words.actOn(whatIf.ask, messageName(message.type), message.from, message.to)}
         onClick={() => onAsk(asked ? 0 : id)}
       >
         {whatIf.ask}

@@ -17,7 +17,7 @@ type Quantity = 'latency' | 'jitter' | 'loss' | 'duplicate';
 export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly title: string; readonly items: readonly MenuItem[] } {
   const session = useSession();
   const setup = useSetup();
-  const { network, filter } = useText();
+  const { network, filter, messageName } = useText();
   const { menu } = network;
   const cut = (from: NodeId, to: NodeId) => linkOf(frame, from, to)?.cut === true;
   const [ab, ba] = [cut(a, b), cut(b, a)];
@@ -46,7 +46,7 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly titl
       label: filter.loses(from, to),
       value: lost.length === 0 ? filter.nothing : lost.length === 1 ? `${lost[0]}` : `${lost.length}`,
       options: [undefined, ...FILTER_TYPES].map((type) => ({
-        label: type ?? filter.nothing,
+        label: type === undefined ? filter.nothing : messageName(type),
         chosen: type === undefined ? lost.length === 0 : lost.includes(type),
         run: () => void session.act(dropOnly(frame, from, to, type)),
       })),

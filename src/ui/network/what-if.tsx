@@ -50,7 +50,7 @@ function usePreview(flight: Flight, frame: Frame): readonly Frame[] | undefined 
 }
 
 function Told({ outcome }: { readonly outcome: Outcome }) {
-  const { network, screen } = useText();
+  const { network, screen, messageName } = useText();
   const { whatIf: words } = network;
   const { node, told, changes, sends, within } = outcome;
   return (
@@ -83,7 +83,7 @@ function Told({ outcome }: { readonly outcome: Outcome }) {
           <h4 className={styles.part}>{words.sends}</h4>
           <ul className={styles.sends}>
             {sends.map((message) => (
-              <li key={`${message.type} ${message.to}`}>{words.sent(message.type, message.to, message.reject)}</li>
+              <li key={`${message.type} ${message.to}`}>{words.sent(messageName(message.type), message.to, message.reject)}</li>
             ))}
           </ul>
         </>

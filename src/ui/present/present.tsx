@@ -5,6 +5,7 @@ import { headline, stateText } from '#view/story';
 import { languageOfAddress } from '../language.ts';
 import { later } from '../later.ts';
 import { stepReached } from '../lesson/progress.ts';
+import { namingParameter } from '../message-naming.ts';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { momentAddress } from '../share/moment.ts';
 import { usePresetBeats } from '../story/preset-beats.ts';
@@ -84,7 +85,7 @@ function MomentCode() {
   useEffect(() => {
     let wanted = true;
     const lang = languageOfAddress();
-    void momentAddress(session, lang && { lang }).then((address) => {
+    void momentAddress(session, { ...(lang && { lang }), ...namingParameter() }).then((address) => {
       if (wanted) setLink(address);
     });
     return () => {

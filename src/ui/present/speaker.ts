@@ -6,6 +6,7 @@ import { narrate } from '#view/narrate';
 import type { Catalogue } from '#view/text';
 import { languageOfAddress } from '../language.ts';
 import { nextTitleOf, titleOf } from '../lesson/titles.ts';
+import { namingParameter } from '../message-naming.ts';
 import { useSession, useText } from '../session-context.tsx';
 import { onPresetBeats } from '../story/preset-beats.ts';
 import { type HallScene, hallScene, onHall } from './hall.ts';
@@ -34,7 +35,7 @@ export function useSpeaker(show: Show): { readonly open: () => void; readonly bl
   const open = () => {
     const url = new URL(location.href);
     const lang = languageOfAddress();
-    url.search = new URLSearchParams({ ...(lang && { lang }), speaker: id }).toString();
+    url.search = new URLSearchParams({ ...(lang && { lang }), ...namingParameter(), speaker: id }).toString();
     url.hash = '';
     setBlocked(window.open(url.href, `speaker-${id}`, 'popup,width=760,height=620') === null);
   };

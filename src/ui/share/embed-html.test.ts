@@ -23,3 +23,7 @@ test('the oEmbed answer has all that the type `rich` must have, with the same el
     height: 480,
   });
 });
+
+test('the embed code keeps the message names of the link', () => {
+  expect(embedHtml('https://example.org/?names=etcd#figure-8', 'Figure 8')).toContain('&amp;names=etcd#figure-8"');
+});

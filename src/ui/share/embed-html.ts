@@ -7,8 +7,8 @@ const WIDTH = 640;
 
 export function embedHtml(link: string, title: string): string {
   const url = new URL(link);
-  const lang = url.searchParams.get('lang');
-  url.search = new URLSearchParams({ embed: '1', controls: 'step,scrub,play', ...(lang !== null && { lang }) }).toString();
+  const kept = [...url.searchParams].filter(([name]) => name === 'lang' || name === 'names');
+  url.search = new URLSearchParams({ embed: '1', controls: 'step,scrub,play', ...Object.fromEntries(kept) }).toString();
   const attributes = [
     ['src', url.href],
     ['title', title],

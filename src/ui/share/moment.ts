@@ -9,6 +9,8 @@ export interface View {
   readonly tab?: string;
   /** In which its words are, whatever the reader's browser prefers. */
   readonly lang?: string;
+  /** The message names to show: the paper's or etcd's. */
+  readonly names?: string;
 }
 
 /** Mail and chat programs carry links of this many characters whole. */

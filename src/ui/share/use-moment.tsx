@@ -12,6 +12,8 @@ import styles from './share.module.css';
 
 export type Said = 'copied' | 'by-hand';
 
+import { useMessageNaming } from '../message-naming.ts';
+
 interface Moment {
   readonly link: string;
   readonly said: Said | null;
@@ -20,13 +22,14 @@ interface Moment {
   readonly options: ReactNode;
 }
 
-const NOTHING = { layout: false, tab: false, lang: false, notes: true, preview: false };
+const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: true, preview: false };
 type Part = keyof typeof NOTHING;
 
 export function useMoment(): Moment {
   const session = useSession();
   const layout = useLayout((state) => state.name);
   const lang = useLanguage();
+  const names = useMessageNaming();
   const tab = lastTab();
   const [chosen, setChosen] = useState(NOTHING);
   const [link, setLink] = useState('');
@@ -34,7 +37,12 @@ export function useMoment(): Moment {
   useEffect(() => {
     let wanted = true;
     const offer = async () => {
-      const view = { ...(chosen.layout && { layout }), ...(chosen.tab && { tab }), ...(chosen.lang && { lang }) };
+      const view = {
+        ...(chosen.layout && { layout }),
+        ...(chosen.tab && { tab }),
+        ...(chosen.lang && { lang }),
+        ...(chosen.names && { names }),
+      };
       const preview = chosen.preview ? previewPage(session.scenario().name, lang) : '';
       const address = await momentAddress(session, view, chosen.notes, preview);
       const copied = await copyText(address);
@@ -46,7 +54,7 @@ export function useMoment(): Moment {
     return () => {
       wanted = false;
     };
-  }, [session, chosen, layout, tab, lang]);
+  }, [session, chosen, layout, tab, lang, names]);
   const choose = (part: Part) => setChosen((now) => ({ ...now, [part]: !now[part] }));
   return { link, said, say, options: <Options chosen={chosen} onChoose={choose} /> };
 }
@@ -56,12 +64,14 @@ function Options({ chosen, onChoose }: { readonly chosen: Readonly<Record<Part, 
   const { layout: words, share } = text;
   const layout = useLayout((state) => state.name);
   const lang = useLanguage();
+  const naming = useMessageNaming();
   const hasNotes = useSessionState((state) => state.bookmarks.some(({ note }) => note !== undefined));
   const isPreset = useSessionState(({ name }) => PRESETS.some(({ id }) => id === name));
   const labels: readonly (readonly [Part, string])[] = [
     ['layout', words.view.inLink(words.view.names[layout])],
     ['tab', share.panel(tabTitle(text, lastTab()))],
     ['lang', share.language(words.language.names[lang])],
+    ['names', words.messageNames.command(words.messageNames.names[naming])],
     ...(hasNotes ? ([['notes', share.notes]] as const) : []),
     ...(isPreset ? ([['preview', share.preview]] as const) : []),
   ];

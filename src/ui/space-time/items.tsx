@@ -60,12 +60,12 @@ interface ArrowProps {
 }
 
 const Arrow = memo(function Arrow({ arrow, ahead, part, selected }: ArrowProps) {
-  const { spaceTime } = useText();
+  const { spaceTime, messageName } = useText();
   const { story, messages, to } = arrow;
   const { type, from, to: receiver } = story.flight.message;
   const fate = story.end === 'arrived' ? spaceTime.fate.arrived(to[0] ?? 0) : spaceTime.fate[story.end];
   const more = messages.length > 1 ? spaceTime.fate.several(messages.length) : '';
-  const name = spaceTime.message(type, from, receiver, fate + more);
+  const name = spaceTime.message(messageName(type), from, receiver, fate + more);
   const line = arrow.shapes[0];
   return (
     // biome-ignore lint/a11y/useSemanticElements: a button cannot stand in a picture.

@@ -31,9 +31,9 @@ export function Breakpoints() {
 
 function Row({ listed }: { readonly listed: ListedBreakpoint }) {
   const { breakpoints } = useSession();
-  const { breakpoints: words } = useText();
+  const { breakpoints: words, messageName } = useText();
   const { id, on, once, hits } = listed;
-  const name = words.name(writeBreakpoint(listed.breakpoint));
+  const name = words.name(writeBreakpoint(listed.breakpoint), messageName);
   return (
     <li className={styles.row} data-on={on}>
       <label className={styles.name}>

@@ -56,15 +56,15 @@ export function NodeField({ label, value, onChange }: FieldProps<number>) {
   );
 }
 
-/** etcd's names; '' = any. */
+/** The empty value stands for any message. */
 export function MessageField({ label, value, onChange }: FieldProps<BreakpointDraft['message']>) {
-  const { breakpoints } = useText();
+  const { breakpoints, messageName } = useText();
   return (
     <Choice label={label} value={value} onChange={(wanted) => onChange(MESSAGES_OFFERED.find((each) => each === wanted) ?? '')}>
       <option value="">{breakpoints.anyMessage}</option>
       {MESSAGES_OFFERED.map((each) => (
         <option key={each} value={each}>
-          {each}
+          {messageName(each)}
         </option>
       ))}
     </Choice>

@@ -4,6 +4,7 @@ import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import { type Command as Act, leaderOf } from '#sim';
 import type { Catalogue } from '#view/text';
+import { MESSAGE_NAMINGS } from '#view/text';
 import { setTheme, THEMES } from '../controls/theme.ts';
 import { ACTS } from '../keys/acts.ts';
 import { useWrittenKey } from '../keys/bindings.ts';
@@ -11,6 +12,7 @@ import { KEY_ACTS } from '../keys/default-keys.ts';
 import { LANGUAGE_CHOICES, setLanguage } from '../language.ts';
 import { LAYOUTS, setLayout } from '../layout/layout.ts';
 import { listedScenarios } from '../library.ts';
+import { setMessageNaming } from '../message-naming.ts';
 import { nodeActs } from '../network/node-menu.ts';
 import { openDialog } from '../page-dialogs.ts';
 import { useSession, useText } from '../session-context.tsx';
@@ -52,7 +54,7 @@ export function useCommands(): readonly Command[] {
 
 function ofThePage(text: Catalogue, session: Session): readonly Command[] {
   const { palette, layout, newCluster, top, screen } = text;
-  const { view, language } = layout;
+  const { view, language, messageNames } = layout;
   /** In the reader's language; on the page each is called by its own name. */
   const called = new Intl.DisplayNames(text.language, { type: 'language' });
   return [
@@ -65,6 +67,7 @@ function ofThePage(text: Catalogue, session: Session): readonly Command[] {
     }),
     ...LAYOUTS.map((name) => free(palette.layout(view.names[name]), () => setLayout(name), view.means[name])),
     ...THEMES.map((theme) => free(palette.theme(view.themes[theme]), () => setTheme(theme))),
+    ...MESSAGE_NAMINGS.map((naming) => free(messageNames.command(messageNames.names[naming]), () => setMessageNaming(naming))),
     ...LANGUAGE_CHOICES.map((choice) =>
       free(top.command.language(language.names[choice]), () => void setLanguage(choice), choice === 'system' ? '' : called.of(choice)),
     ),

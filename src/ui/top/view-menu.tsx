@@ -9,6 +9,7 @@ import { isOpen, LAYOUTS, partsOf, setLayout, togglePart, useLayout } from '../l
 import { openDialog } from '../page-dialogs.ts';
 import { useText } from '../session-context.tsx';
 import { LanguageChoice } from './language-choice.tsx';
+import { MessageNamesChoice } from './message-names-choice.tsx';
 import { Seed } from './seed.tsx';
 import styles from './view-menu.module.css';
 
@@ -44,6 +45,7 @@ export function ViewMenu() {
           {!narrow && <Layouts />}
           {!narrow && <Parts />}
           <Themes />
+          <MessageNamesChoice />
           <LanguageChoice />
           {(narrow || name === 'learn') && <Seed />}
         </div>

@@ -59,11 +59,12 @@ function CauseLink({ link, root }: { readonly link: ChainLink; readonly root: Ch
 }
 
 function usePassage(passage: Passage): string {
-  const { passage: words } = useText().why;
+  const { why, messageName } = useText();
+  const words = why.passage;
   switch (passage.type) {
     case 'message': {
       const { message, micros, act } = passage;
-      const told = words.message(message.type, message.from, micros);
+      const told = words.message(messageName(message.type), message.from, micros);
       return act === 0 ? told : `${told}; ${words.act(act)}`;
     }
     case 'disk':

@@ -46,7 +46,7 @@ function deafReason(scene: Scene, message: Message): Narration | undefined {
     const so = before?.state === 'StateLeader' ? text.reasons.stepsDown(after.term) : text.reasons.newerSo();
     return say(t.newerTerm(id, after.term), newer, so);
   }
-  const told = t.receives(id, message.type, message.from);
+  const told = t.receives(id, scene.text.messageName(message.type), message.from);
   if (factOf(scene, 'NoProgress') !== undefined) return say(told, text.reasons.notMember(message.from), text.reasons.nothingChanges());
   if (before?.state !== 'StateLeader') return say(told, text.reasons.notLeading(), text.reasons.nothingChanges());
   const known = before.progress.some((peer) => peer.id === message.from);

@@ -26,7 +26,11 @@ function narrateRejected(scene: Scene, message: Message): Narration {
     ownTerm === 0 ? reasons.missing(message.index, last) : reasons.mismatch(message.index, ownTerm, rejected?.logTerm ?? message.logTerm);
   const answer = sentNow(frame, id).find((flight) => flight.message.reject)?.message;
   const so = answer === undefined ? undefined : reasons.hint(answer.rejectHint, answer.logTerm);
-  return say(t.rejectsAppend(id, message.from), sentences(scene, because, leaderReason(scene, message)), so);
+  return say(
+    t.rejectsAppend(id, message.from, scene.text.messageName('MsgApp')),
+    sentences(scene, because, leaderReason(scene, message)),
+    so,
+  );
 }
 
 function narrateAccepted(scene: Scene, message: Message): Narration {

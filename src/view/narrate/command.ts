@@ -89,9 +89,9 @@ function changesOf({ before }: Scene, changes: readonly ConfChangeSingle[]): rea
   });
 }
 
-function messageText({ frame, previous, t }: Scene, id: MessageId): string {
+function messageText({ frame, previous, t, text }: Scene, id: MessageId): string {
   const flight = previous?.flights.find((each) => each.id === id) ?? frame.flights.find((each) => each.id === id);
-  return flight === undefined ? t.messageGone() : t.message(flight.message.type, flight.message.from, flight.message.to);
+  return flight === undefined ? t.messageGone() : t.message(text.messageName(flight.message.type), flight.message.from, flight.message.to);
 }
 
 export function commandText(scene: Scene, command: Command): string {
@@ -175,9 +175,9 @@ function networkText(scene: Scene, command: NetworkCommand): string {
     case 'link':
       return t.link(command.from, command.to, command.both, command);
     case 'filter':
-      return text.faults.told.filter(command.from, command.to, command.both, command);
+      return text.faults.told.filter(command.from, command.to, command.both, command, text.messageName);
     case 'filter-all':
-      return text.faults.told.filterAll(command);
+      return text.faults.told.filterAll(command, text.messageName);
     case 'delay':
       return t.delay(messageText(scene, command.message), command.micros);
     case 'drop':

@@ -35,5 +35,5 @@ export function narrateDelivery(scene: Scene, message: Message): Narration {
   const stopped = factOf(scene, 'Stopped');
   if (stopped !== undefined) return say(t.stopped(id), failureText(scene.text, stopped.failure));
   const tell = TELL[message.type];
-  return narrateStale(scene, message) ?? tell?.(scene, message) ?? say(t.receives(id, message.type, message.from));
+  return narrateStale(scene, message) ?? tell?.(scene, message) ?? say(t.receives(id, scene.text.messageName(message.type), message.from));
 }

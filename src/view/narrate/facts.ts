@@ -1,6 +1,7 @@
 /** Everything that a node noticed in one step, fact by fact: what the story in short leaves out. */
 
 import type { Catalogue } from '../text/catalogue.ts';
+import type { MessageNamer } from '../text/message-names.ts';
 import { failureText } from './failure.ts';
 import { recoverySteps } from './recovery.ts';
 import type { AnyFact } from './scene.ts';
@@ -24,6 +25,6 @@ function sentencesOf(text: Catalogue, fact: AnyFact): readonly string[] {
       return [repeated(fact.index, fact.first, opText(text, fact.op))];
     default:
       // Each kind has a function of its own kind of fact: TypeScript cannot follow the pair through the index.
-      return [(text.facts[fact.type] as (fact: AnyFact) => string)(fact)];
+      return [(text.facts[fact.type] as (fact: AnyFact, nameOf: MessageNamer) => string)(fact, text.messageName)];
   }
 }

@@ -80,7 +80,8 @@ export function narrateFeedback(scene: Scene, event: Extract<Frame['event'], { r
   const { t, after, text } = scene;
   if (event.lost !== undefined) {
     const told = text.faults.told.unreachable(event.node, event.peer);
-    if (factOf(scene, 'WokeUp') !== undefined) return say(told, text.reasons.notHeard(), text.facts.WokeUp({ type: 'WokeUp' }));
+    if (factOf(scene, 'WokeUp') !== undefined)
+      return say(told, text.reasons.notHeard(), text.facts.WokeUp({ type: 'WokeUp' }, text.messageName));
     return say(told, text.reasons.connectionLost(), reportSo(scene));
   }
   const progress = (factOf(scene, 'SnapshotSucceeded') ?? factOf(scene, 'SnapshotFailed'))?.progress;

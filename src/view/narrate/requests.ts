@@ -35,7 +35,7 @@ function dropReason(scene: Scene): string | undefined {
 export function narrateRead(scene: Scene, { from }: Message): Narration {
   const { t, id, before, frame, text } = scene;
   const { reasons } = text;
-  const what = t.read(id, from);
+  const what = t.read(id, from, scene.text.messageName('MsgReadIndex'));
   if (before === undefined || factOf(scene, 'ReadDroppedNoLeader') !== undefined)
     return say(what, reasons.dropsNoLeader(), reasons.nothingChanges());
   if (before.state !== 'StateLeader') {

@@ -18,7 +18,7 @@ export function narrateVoteRequest(scene: Scene, message: Message): Narration {
     return say(t.ignoresVote(id, message.from), text.reasons.inLease(ignored.remaining), text.reasons.inLeaseSo(ignored.term));
   }
   const rejected = factOf(scene, 'VoteRejected');
-  if (rejected === undefined) return say(t.receives(id, message.type, message.from));
+  if (rejected === undefined) return say(t.receives(id, scene.text.messageName(message.type), message.from));
   return say(t.refuses(id, message.from), refusalReason(scene, rejected, message), sentences(scene, movesOn(scene), tally(scene, message)));
 }
 
@@ -111,7 +111,7 @@ export function narrateVoteAnswer(scene: Scene, message: Message): Narration {
 /** MsgTimeoutNow. */
 export function narrateTimeoutNow(scene: Scene, { from }: Message): Narration {
   const { t, id, text } = scene;
-  const told = t.timeoutNow(id, from);
+  const told = t.timeoutNow(id, from, scene.text.messageName('MsgTimeoutNow'));
   if (factOf(scene, 'TimeoutNowIgnored') !== undefined) return say(told, text.reasons.timeoutNowIgnored(), text.reasons.nothingChanges());
   if (factOf(scene, 'TimeoutNowReceived') === undefined) return say(told, t.alreadyLeads, text.reasons.nothingChanges());
   const campaign = narrateCampaign(scene);

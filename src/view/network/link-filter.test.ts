@@ -45,7 +45,7 @@ test('the picture has a sign for it, the text says which types, and a wrong cloc
   const { head: frame } = world;
   const sections = textView({ frame, previous: undefined, upcoming: undefined, now: frame.time, setup, text: EN });
   const told = sections.flatMap(({ lines }) => lines.map(({ text }) => text));
-  expect(told).toContain('From node 1 to node 2: drops MsgVoteResp, holds MsgSnap, MsgApp');
+  expect(told).toContain('From node 1 to node 2: drops RequestVote reply, holds InstallSnapshot, AppendEntries');
   expect(told.find((text) => text.startsWith('Node 3,'))).toContain('slow clock');
 });
 
@@ -64,7 +64,7 @@ test('why an entry is not committed names the type that is lost, once the messag
     const question = { type: 'not-committed', node: leader, index: 2, term } as const;
     return JSON.stringify(whyNot(question, { frame: world.head, frameAt, setup: world.setup, text: EN }));
   };
-  for (const id of rest) expect(told()).toContain(`The link from node ${id} to node ${leader} drops every MsgAppResp.`);
+  for (const id of rest) expect(told()).toContain(`The link from node ${id} to node ${leader} drops every AppendEntries reply.`);
   lose('MsgVoteResp');
   expect(told()).not.toContain('drops every');
 });

@@ -48,15 +48,15 @@ test.each<readonly [Command, string]>([
   [{ ...link, duplicate: 100 }, 'Messages from node 2 to 1 may arrive twice'],
   [{ ...link, reorder: true }, 'Messages from node 2 to 1 may be reordered'],
   [{ ...link, jitter: 9_000 }, 'Delays from node 2 to 1 vary'],
-  [{ ...link, type: 'filter', ...responses }, 'Heartbeat responses from node 2 to 1 are dropped'],
-  [{ ...link, type: 'filter', ...several }, 'Some messages from node 2 to 1 are held'],
-  [{ ...link, type: 'filter', ...none }, 'All messages from node 2 to 1 pass again'],
-  [{ type: 'filter-all', ...responses }, 'Heartbeat responses between all nodes are dropped'],
-  [{ type: 'filter-all', ...none }, 'All messages pass again'],
+  [{ ...link, type: 'filter', ...responses }, 'Link 2 → 1 drops every Heartbeat reply'],
+  [{ ...link, type: 'filter', ...several }, 'Link 2 → 1 holds some message types'],
+  [{ ...link, type: 'filter', ...none }, 'Link 2 → 1 delivers all messages again'],
+  [{ type: 'filter-all', ...responses }, 'All links drop every Heartbeat reply'],
+  [{ type: 'filter-all', ...none }, 'All links deliver all messages again'],
   [{ type: 'hold-all', on: true }, 'From now on every message is held'],
   [{ type: 'hold-all', on: false }, 'All held messages are released'],
-  [{ type: 'drop', message: flight.id }, `A vote response to node ${flight.message.to} is dropped`],
-  [{ type: 'deliver', message: flight.id }, `A vote response to node ${flight.message.to} arrives at once`],
+  [{ type: 'drop', message: flight.id }, `RequestVote reply to node ${flight.message.to} is dropped`],
+  [{ type: 'deliver', message: flight.id }, `RequestVote reply to node ${flight.message.to} arrives at once`],
   [{ type: 'duplicate', message: 0 }, 'A message is duplicated'],
 ])('%o', (command, words) => {
   expect(told(EN, command)).toBe(words);
@@ -68,5 +68,5 @@ test.each<readonly [Command, string]>([
 
 test('the same on all links to one node is told once', () => {
   const filters = [2, 3].map((from): Command => ({ type: 'filter', from, to: 1, both: false, ...responses }));
-  expect(told(EN, ...filters)).toBe('Heartbeat responses to node 1 are dropped');
+  expect(told(EN, ...filters)).toBe('Links to node 1 drop every Heartbeat reply');
 });

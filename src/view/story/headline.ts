@@ -5,6 +5,7 @@ import { voteCount } from '../frame/election.ts';
 import { commandText } from '../log/cell-text.ts';
 import { groupsOf } from '../network/partition.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import type { MessageNamer } from '../text/message-names.ts';
 
 /** Letters of a client's command that a headline has room for. */
 const MOST = 20;
@@ -79,10 +80,10 @@ function votes({ story }: Catalogue, parts: readonly Happening[], voters: readon
   return story.headline.votesCounted(other, ring.granted, uncounted.length);
 }
 
-type Change = (command: Command, message: Message | undefined) => string;
+type Change = (command: Command, message: Message | undefined, nameOf: MessageNamer) => string;
 
 /** What was done to a disk, a clock, a link or a message. */
-function changed({ changes }: Catalogue, parts: readonly Happening[], frameAt: (number: FrameNumber) => Frame): string {
+function changed({ changes, messageName }: Catalogue, parts: readonly Happening[], frameAt: (number: FrameNumber) => Frame): string {
   const { command, frame } = parts.at(-1) as Happening;
   if (command === undefined) return '';
   // The same on all links to one node is one thing.
@@ -90,7 +91,7 @@ function changed({ changes }: Catalogue, parts: readonly Happening[], frameAt: (
   const isShared = parts.length > 1 && parts.every((part) => isSame(part.command));
   const told = (isShared ? { ...command, from: 0 } : command) as Command;
   const message = 'message' in command ? frameAt(frame - 1).flights.find(({ id }) => id === command.message)?.message : undefined;
-  return (changes as Partial<Record<Command['type'], Change>>)[command.type]?.(told, message) ?? '';
+  return (changes as Partial<Record<Command['type'], Change>>)[command.type]?.(told, message, messageName) ?? '';
 }
 
 /** Words and letters of a command or an answer that a headline has room for. */

@@ -43,7 +43,7 @@ describe('an election', () => {
   test('requests for votes are told on their ways, with when they arrive', () => {
     const messages = told(asks)('messages');
     expect(messages.some((line) => /^From node \d to node \d$/.test(line))).toBe(true);
-    expect(messages.some((line) => /^MsgVote: .*Arrives in [\d.]+ ms\.$/.test(line))).toBe(true);
+    expect(messages.some((line) => /^RequestVote: .*Arrives in [\d.]+ ms\.$/.test(line))).toBe(true);
   });
 
   test('a leader is told with its log and what it believes', () => {

@@ -88,7 +88,7 @@ function messages({ frame, now, text }: TextScene): readonly TextLine[] {
     const { type, from, to } = flight.message;
     const way = ways.get(`${from} ${to}`) ?? { from, to, lines: [] };
     ways.set(`${from} ${to}`, way);
-    way.lines.push(line(words.message(type, messageSentence(flight.message, text), when(flight, now, text))));
+    way.lines.push(line(words.message(text.messageName(type), messageSentence(flight.message, text), when(flight, now, text))));
   }
   if (ways.size === 0) return [line(words.noMessages)];
   return [...ways.values()].sort((a, b) => a.from - b.from || a.to - b.to).map(({ from, to, lines }) => line(words.way(from, to), lines));
@@ -117,7 +117,11 @@ function network({ frame, setup, text }: TextScene): readonly TextLine[] {
   return [...sides, ...links];
 }
 
-function waysOf(link: Frame['links'][number], setup: ClusterSetup, { screen, textView: { ways } }: Catalogue): readonly string[] {
+function waysOf(
+  link: Frame['links'][number],
+  setup: ClusterSetup,
+  { screen, messageName, textView: { ways } }: Catalogue,
+): readonly string[] {
   const delayed = link.latency !== setup.latency || link.jitter !== setup.jitter;
   return [
     ...(link.cut ? [ways.cut] : []),
@@ -126,8 +130,8 @@ function waysOf(link: Frame['links'][number], setup: ClusterSetup, { screen, tex
     ...(link.loss === setup.loss ? [] : [ways.loss(link.loss / 10)]),
     ...(link.duplicate === setup.duplicate ? [] : [ways.duplicate(link.duplicate / 10)]),
     ...(link.reorder && !setup.reorder ? [ways.reorder] : []),
-    ...(link.drops.length === 0 ? [] : [ways.drops(link.drops)]),
-    ...(link.holds.length === 0 ? [] : [ways.holds(link.holds)]),
+    ...(link.drops.length === 0 ? [] : [ways.drops(link.drops.map(messageName))]),
+    ...(link.holds.length === 0 ? [] : [ways.holds(link.holds.map(messageName))]),
   ];
 }
 

@@ -11,7 +11,7 @@ test.each([
   ['committed:5', 'entry 5 is committed'],
   ['probe:0', 'a follower returns to Probe'],
   ['snapshot:3', 'node 3 needs a snapshot'],
-  ['sent:MsgApp:1:3', 'MsgApp from node 1 to node 3 is sent'],
+  ['sent:MsgApp:1:3', 'AppendEntries from node 1 to node 3 is sent'],
   ['delivered::0:0', 'a message is delivered'],
   ['commit:0', 'the commit index of any node advances'],
   ['when:a:b == 1', 'when a:b == 1'],

@@ -34,5 +34,5 @@ export function noticeText(text: Catalogue, code: string, detail: string): { rea
   const key = kept ? code.slice('kept.'.length) : code;
   const entry = Object.hasOwn(known, key) ? known[key] : undefined;
   const { text: sentence, wayOn } = entry ?? text.noticeFallback;
-  return { text: sentence(detail), wayOn: kept ? text.share.kept : wayOn };
+  return { text: sentence(detail, text.messageName), wayOn: kept ? text.share.kept : wayOn };
 }

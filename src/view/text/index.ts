@@ -4,3 +4,5 @@ export { LANGUAGES, languageFor, noticeText } from './catalogue.ts';
 export { EN_FIRST } from './en/first.ts';
 export { EN } from './en.ts';
 export { fetchChinese, fetchLaterText } from './later.ts';
+export type { MessageNamer, MessageNaming } from './message-names.ts';
+export { MESSAGE_NAMINGS, withMessageNames } from './message-names.ts';

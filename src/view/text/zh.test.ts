@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { languageFor } from './catalogue.ts';
 import { EN } from './en.ts';
+import type { MessageNamer } from './message-names.ts';
 import { ZH } from './zh.ts';
 
 /** Where one text takes an entry's id another takes a number by the same name: this is both. */
@@ -215,17 +216,18 @@ function takes(text: Text): readonly string[] {
   const head = /^(?:function \w+)?\s*\(([^)]*)\)|^(\w+)\s*=>/.exec(source);
   const names = head?.[1] ?? head?.[2] ?? '';
   const parts = names.startsWith('{') ? ['{', ...names.slice(names.indexOf('}') + 1).split(',')] : names.split(',');
-  return parts.flatMap((name) => (name.trim() === '' ? [] : [name.trim().replace(/^_/, '')]));
+  return parts.flatMap((name) => (name.trim() === '' ? [] : [name.trim().replace(/^_| = .*/g, '')]));
 }
 
 /** What the text says, given the first and the second sample of everything. */
-function said(path: string, text: Text, names: readonly string[]): readonly unknown[] {
+function said(path: string, text: Text, names: readonly string[], nameOf: MessageNamer): readonly unknown[] {
   if (typeof text === 'string') return [text];
   return [0, 1].map((turn) => {
-    if (path.startsWith('changes.')) return text(COMMANDS[turn], { type: 'MsgApp', from: 1, to: 2 });
-    if (path.startsWith('facts.')) return text({ ...FACTS[turn], reason: REASONS[path.slice('facts.'.length)] });
+    if (path.startsWith('changes.')) return text(COMMANDS[turn], { type: 'MsgApp', from: 1, to: 2 }, nameOf);
+    if (path.startsWith('facts.')) return text({ ...FACTS[turn], reason: REASONS[path.slice('facts.'.length)] }, nameOf);
     return text(
       ...names.map((name) => {
+        if (name === 'nameOf') return nameOf;
         if (name === '{') return turn === 0 ? LAST : NONE;
         return (BY_PATH[path]?.[name] ?? SAMPLES[name] ?? [3, 1])[turn];
       }),
@@ -238,7 +240,7 @@ const chinese = new Map(textsOf(ZH));
 const told = [...english].map(([path, text]) => {
   const names = takes(text);
   const zh = chinese.get(path);
-  return { path, en: said(path, text, names), zh: zh === undefined ? [] : said(path, zh, names) };
+  return { path, en: said(path, text, names, EN.messageName), zh: zh === undefined ? [] : said(path, zh, names, ZH.messageName) };
 });
 
 test('both catalogues have the same texts', () => {
@@ -262,7 +264,7 @@ const HAN = /\p{Script=Han}/u;
 const NOTATION = /^(?:[^\p{L}]|µ|[tcFCPLNSAVX@]|ms|s|KiB|Alt|Shift|GET|put|get|del|delete|cas|true|false)*$/u;
 /** Texts that are names in every language. */
 const NAMES =
-  /^(language$|layout\.language\.names\.en$|screen\.name$|followerProgress\.(state|columns)\.|network\.(groupName|wall|says\.other)$|rulebook\.break\.M\d+\.who$|breakpoints\.fields\.example$|disk\.record\.crc$|share\.(embedTitle|oembed)$|why\.(sourcesName|code)|.*[pP]reVote$|.*[cC]heckQuorum$|.*fileName$|exports\..*name$)/;
+  /^(language$|messageName$|layout\.messageNames\.names\.etcd$|layout\.language\.names\.en$|screen\.name$|followerProgress\.(state|columns)\.|network\.(groupName|wall|says\.other)$|rulebook\.break\.M\d+\.who$|breakpoints\.fields\.example$|disk\.record\.crc$|share\.(embedTitle|oembed)$|why\.(sourcesName|code)|.*[pP]reVote$|.*[cC]heckQuorum$|.*fileName$|exports\..*name$)/;
 
 test('Chinese texts are Chinese, but for names and signs', () => {
   const bad = told.flatMap(({ path, en, zh }) =>

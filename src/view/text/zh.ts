@@ -17,6 +17,7 @@ import { KEYS_ZH } from './zh/keys.ts';
 import { LAYOUT_ZH } from './zh/layout.ts';
 import { LIBRARY_ZH } from './zh/library.ts';
 import { MEMBERS_ZH } from './zh/members.ts';
+import { MESSAGE_NAME_ZH } from './zh/messages.ts';
 import { NETWORK_ZH } from './zh/network.ts';
 import { NOTICE_FALLBACK_ZH, NOTICES_ZH } from './zh/notices.ts';
 import { OFFLINE_ZH } from './zh/offline.ts';
@@ -41,6 +42,7 @@ import { WHY_ZH } from './zh/why.ts';
 
 export const ZH: Catalogue = {
   language: 'zh',
+  messageName: MESSAGE_NAME_ZH,
   screen: SCREEN_ZH,
   events: EVENTS_ZH,
   time: TIME_ZH,

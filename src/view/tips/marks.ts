@@ -2,11 +2,11 @@
  * What the marks of the picture mean, in a sentence each: for whoever points at one. A mark says its kind and, where it needs one, a
  * number: `vote 3`, `message 12`. The node that it belongs to comes from around it.
  */
-import type { MessageType, NodeId } from '#raft';
+import type { NodeId } from '#raft';
 import type { ClusterSetup, Flight, Frame, NodeView, VirtualTime } from '#sim';
 import { lastIndexOf, nodeOf } from '#sim';
 import { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis, voteCount } from '../frame/election.ts';
-import { messageKind, messageShape, roleOf } from '../frame/looks.ts';
+import { roleOf } from '../frame/looks.ts';
 import { cellText } from '../log/cell-text.ts';
 import { opText, resultText } from '../narrate/scene.ts';
 import { messageSentence } from '../network/inbox.ts';
@@ -78,27 +78,11 @@ function messageTip(id: number, { frame, text }: Seen): Tip | undefined {
   return flight && flightTip(flight, text);
 }
 
-/** Names of the Raft paper and of etcd, the same in every language. */
-const NAMES: Partial<Record<MessageType, string>> = {
-  MsgApp: 'AppendEntries',
-  MsgAppResp: 'AppendEntries',
-  MsgVote: 'RequestVote',
-  MsgVoteResp: 'RequestVote',
-  MsgPreVote: 'PreVote',
-  MsgPreVoteResp: 'PreVote',
-  MsgSnap: 'InstallSnapshot',
-  MsgTimeoutNow: 'TimeoutNow',
-  MsgReadIndex: 'ReadIndex',
-  MsgReadIndexResp: 'ReadIndex',
-  gRPC: 'gRPC',
-};
-
 export function flightTip({ message, status }: Flight, text: Catalogue): Tip {
   const { tips, screen } = text;
   const { type, from, to, entries } = message;
   const written = entries.map((entry) => cellText(text, entry)).join(', ');
-  const name = NAMES[type] ?? screen.kind[messageKind(type)];
-  const title = screen.stage.messageName(messageShape(type) === 'reply' ? tips.reply(name) : name, from, to, written);
+  const title = screen.stage.messageName(text.messageName(type), from, to, written);
   const says = messageSentence(message, text);
   return { title, text: status === 'flying' ? says : screen.sentences([says, tips.status[status]]) };
 }

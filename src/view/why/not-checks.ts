@@ -79,7 +79,7 @@ export function wayCheck({ frame, text }: WhyNotContext, from: NodeId, to: NodeI
   const link = frame.links.find((each) => each.from === from && each.to === to);
   const filtered = types.find((type) => filterFate(link, type) !== 'through');
   if (link !== undefined && !link.cut && !link.hold && filtered !== undefined) {
-    const detail = words.isFiltered(from, to, filtered, filterFate(link, filtered) === 'lost');
+    const detail = words.isFiltered(from, to, text.messageName(filtered), filterFate(link, filtered) === 'lost');
     return check(false, 'filtered', words.open(from, to), detail);
   }
   const detail = link?.cut === true ? words.isCut(from, to) : link?.hold === true ? words.isHeld(from, to) : words.isOpen;
@@ -89,7 +89,8 @@ export function wayCheck({ frame, text }: WhyNotContext, from: NodeId, to: NodeI
 /** What has become of a message: where it is, in words. */
 export function flightText({ frame, text }: WhyNotContext, flight: Flight): { readonly reason: string; readonly detail: string } {
   const words = text.why.not;
-  const { type, from } = flight.message;
+  const { from } = flight.message;
+  const type = text.messageName(flight.message.type);
   switch (flight.status) {
     case 'held':
       return { reason: 'held', detail: words.held(type, from) };

@@ -18,7 +18,7 @@ interface PacketProps {
 
 export function Packet({ bundle, isOpen, onOpen }: PacketProps) {
   const session = useSession();
-  const { regions: words } = useWords(REGIONS_WORDS);
+  const { regions: words, messageName } = useWords(REGIONS_WORDS);
   const shown = useSessionState(({ region }) => region);
   return (
     <span className={styles.packet} data-open={isOpen}>
@@ -28,8 +28,8 @@ export function Packet({ bundle, isOpen, onOpen }: PacketProps) {
           type="button"
           data-shown={region === shown}
           data-status={flight.status}
-          title={`${words.region(region)}: ${flight.message.type}`}
-          aria-label={`${words.region(region)}: ${flight.message.type}`}
+          title={`${words.region(region)}: ${messageName(flight.message.type)}`}
+          aria-label={`${words.region(region)}: ${messageName(flight.message.type)}`}
           onClick={() => {
             onOpen();
             session.pause();

@@ -59,8 +59,8 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
   const kind = messageKind(message.type);
   const closed = isBead(props) ? 'bead' : kind === 'heartbeat' && !heartbeats ? 'tick' : 'pill';
   const look = open ? 'pill' : closed;
-  const words = useWords(flight, layout.terse && !open);
-  const usual = useWords(flight, layout.terse);
+  const words = useWords(flight, layout.terse && !open, open);
+  const usual = useWords(flight, layout.terse, false);
   // What is looked at closely stays where it is, however wide it becomes.
   const wide = closed === 'pill' ? usual.width / 2 : BEAD;
   const curve = useMemo(
@@ -131,8 +131,8 @@ function rims(layout: StageLayout, { message: { from, to } }: Flight, curve: Lin
 
 /** All that the picture says of it, its state last. */
 function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
-  const { screen, stage } = useText();
-  const parts = [screen.stage.messageName(message.type, message.from, message.to, ''), messageGlyph(message)];
+  const { screen, stage, messageName } = useText();
+  const parts = [screen.stage.messageName(messageName(message.type), message.from, message.to, ''), messageGlyph(message)];
   if (of > 1) parts.push(stage.message.place(place, of));
   if (overtakes) parts.push(stage.message.overtakes);
   if (screen.status[status] !== '') parts.push(screen.status[status]);
@@ -150,13 +150,14 @@ interface PillWords {
   readonly width: number;
 }
 
-/** `terse`: of a code its kind alone. */
-function useWords({ message }: Flight, terse: boolean): PillWords {
+/** `terse`: the stage has no room for names and fields. `open`: the message is hovered or selected, so its code starts with its name. */
+function useWords({ message }: Flight, terse: boolean, open: boolean): PillWords {
   const text = useText();
   const plain = usePlainWords();
-  const whole = plain ? messageWords(message, text) : messageGlyph(message);
+  const whole = plain ? messageWords(message, text, !terse) : messageGlyph(message);
   const cut = plain ? -1 : whole.indexOf(' ');
-  const kind = cut < 0 ? whole : whole.slice(0, cut);
+  const code = cut < 0 ? whole : whole.slice(0, cut);
+  const kind = open && !plain && messageShape(message.type) !== 'reply' ? text.messageName(message.type) : code;
   const field = terse || cut < 0 ? '' : whole.slice(cut);
   return { kind, field, width: pillWidth(kind + field) };
 }

@@ -1,14 +1,17 @@
 /** English: where play stops, in words, and what can be wrong with a condition of a person's own. */
+import type { MessageType } from '#raft';
+import type { MessageNamer } from '../message-names.ts';
+import { MESSAGE_NAME_EN } from './messages.ts';
 import { SCREEN_EN } from './screen.ts';
 
 const some = (node: string, any: string): string => (node === '0' ? any : `node ${node}`);
-const message = (type: string): string => (type === '' ? 'a message' : type);
+const message = (type: string, nameOf: MessageNamer): string => (type === '' ? 'a message' : nameOf(type as MessageType));
 const way = (from: string, to: string): string => `${from === '0' ? '' : ` from node ${from}`}${to === '0' ? '' : ` to node ${to}`}`;
 
 const BECOMES: Record<string, string> = { down: 'crashes', stopped: 'stops itself', off: 'is not started' };
 
 /** By the first word of the written form; the rest of it are the arguments. */
-const NAMES: Record<string, (a: string, b: string, c: string) => string> = {
+const NAMES: Record<string, (a: string, b: string, c: string, nameOf: MessageNamer) => string> = {
   election: () => 'an election starts',
   'split-vote': () => 'a vote is split',
   role: (role, node) => {
@@ -23,18 +26,18 @@ const NAMES: Record<string, (a: string, b: string, c: string) => string> = {
   commit: (node) => `the commit index of ${some(node, 'any node')} advances`,
   probe: (node) => `${some(node, 'a follower')} returns to Probe`,
   snapshot: (node) => `${some(node, 'a follower')} needs a snapshot`,
-  sent: (type, from, to) => `${message(type)}${way(from, to)} is sent`,
-  delivered: (type, from, to) => `${message(type)}${way(from, to)} is delivered`,
+  sent: (type, from, to, nameOf) => `${message(type, nameOf)}${way(from, to)} is sent`,
+  delivered: (type, from, to, nameOf) => `${message(type, nameOf)}${way(from, to)} is delivered`,
   heal: () => 'a partition heals',
   violation: () => 'a safety property is violated',
   'two-leaders': () => 'there are two leaders',
 };
 
 /** A breakpoint in words, from the form in which a link carries it: `role:leader:2`. */
-export function breakpointName(written: string): string {
+export function breakpointName(written: string, nameOf: MessageNamer = MESSAGE_NAME_EN): string {
   const [type = '', a = '', b = '', c = ''] = written.split(':');
   if (type === 'when') return `when ${written.slice('when:'.length)}`;
-  return Object.hasOwn(NAMES, type) ? (NAMES[type]?.(a, b, c) ?? written) : written;
+  return Object.hasOwn(NAMES, type) ? (NAMES[type]?.(a, b, c, nameOf) ?? written) : written;
 }
 
 const PROBLEMS = {

@@ -1,6 +1,7 @@
 /** English: the headlines of what is changed on a node's disk, clock or transport, and in the network. At most nine words each. */
 import type { Message, MessageType } from '#raft';
 import { type Command, type Filter, LIMITS, TICK_PER_MILLE } from '#sim';
+import type { MessageNamer } from '../message-names.ts';
 
 type Of<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
 type Way = Pick<Of<'link'>, 'from' | 'to' | 'both'>;
@@ -10,31 +11,17 @@ const ms = (micros: number): string => `${Math.round(micros / 100) / 10} ms`;
 const way = ({ from, to, both }: Way): string =>
   from === 0 ? `to node ${to}` : both ? `between nodes ${from} and ${to}` : `from node ${from} to ${to}`;
 
-const NAMES: Partial<Record<MessageType, string>> = {
-  MsgApp: 'append message',
-  MsgAppResp: 'acknowledgement',
-  MsgVote: 'vote request',
-  MsgVoteResp: 'vote response',
-  MsgPreVote: 'pre-vote request',
-  MsgPreVoteResp: 'pre-vote response',
-  MsgHeartbeat: 'heartbeat',
-  MsgHeartbeatResp: 'heartbeat response',
-  MsgSnap: 'snapshot',
-};
-const one = (message: Message | undefined): string => {
-  const name = (message && NAMES[message.type]) ?? 'message';
-  return `${/^a/.test(name) ? 'An' : 'A'} ${name}${message === undefined ? '' : ` to node ${message.to}`}`;
-};
-const many = (types: readonly MessageType[]): string => {
-  const name = types.length === 1 && types[0] !== undefined ? NAMES[types[0]] : undefined;
-  return name === undefined ? 'Some messages' : `${name[0]?.toUpperCase()}${name.slice(1)}s`;
-};
-const filtered = ({ drop, hold }: Filter, where: string): string =>
+const one = (message: Message | undefined, nameOf: MessageNamer): string =>
+  message === undefined ? 'A message' : `${nameOf(message.type)} to node ${message.to}`;
+const many = ([type, ...others]: readonly MessageType[], nameOf: MessageNamer): string =>
+  type === undefined || others.length > 0 ? 'some message types' : `every ${nameOf(type)}`;
+/** `links`: the subject of the sentence; `s`: its verb's ending. */
+const filtered = ({ drop, hold }: Filter, links: string, s: string, nameOf: MessageNamer): string =>
   drop.length > 0
-    ? `${many(drop)} ${where} are dropped`
+    ? `${links} drop${s} ${many(drop, nameOf)}`
     : hold.length > 0
-      ? `${many(hold)} ${where} are held`
-      : `All messages ${where} pass again`;
+      ? `${links} hold${s} ${many(hold, nameOf)}`
+      : `${links} deliver${s} all messages again`;
 
 export const CHANGES_EN = {
   'flush-latency': ({ node, micros }: Of<'flush-latency'>) => `An fsync on node ${node} now takes ${ms(micros)}`,
@@ -62,14 +49,16 @@ export const CHANGES_EN = {
     if (reorder !== undefined) return `Messages ${way(link)} ${reorder ? 'may be reordered' : 'keep their order'}`;
     return `Delays ${way(link)} vary`;
   },
-  filter: (link: Of<'filter'>) => filtered(link, way(link)),
-  'filter-all': (filter: Of<'filter-all'>) =>
-    filter.drop.length + filter.hold.length === 0 ? 'All messages pass again' : filtered(filter, 'between all nodes'),
+  filter: (link: Of<'filter'>, _: Message | undefined, nameOf: MessageNamer) =>
+    link.from === 0
+      ? filtered(link, `Links to node ${link.to}`, '', nameOf)
+      : filtered(link, `Link ${link.from} ${link.both ? '⇄' : '→'} ${link.to}`, 's', nameOf),
+  'filter-all': (filter: Of<'filter-all'>, _: Message | undefined, nameOf: MessageNamer) => filtered(filter, 'All links', '', nameOf),
   'hold-all': ({ on }: Of<'hold-all'>) => (on ? 'From now on every message is held' : 'All held messages are released'),
-  drop: (_: Of<'drop'>, message: Message | undefined) => `${one(message)} is dropped`,
-  hold: (_: Of<'hold'>, message: Message | undefined) => `${one(message)} is held`,
-  release: (_: Of<'release'>, message: Message | undefined) => `${one(message)} is released`,
-  deliver: (_: Of<'deliver'>, message: Message | undefined) => `${one(message)} arrives at once`,
-  delay: (_: Of<'delay'>, message: Message | undefined) => `${one(message)} is delayed`,
-  duplicate: (_: Of<'duplicate'>, message: Message | undefined) => `${one(message)} is duplicated`,
+  drop: (_: Of<'drop'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is dropped`,
+  hold: (_: Of<'hold'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is held`,
+  release: (_: Of<'release'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is released`,
+  deliver: (_: Of<'deliver'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} arrives at once`,
+  delay: (_: Of<'delay'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is delayed`,
+  duplicate: (_: Of<'duplicate'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is duplicated`,
 };

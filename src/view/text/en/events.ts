@@ -112,7 +112,7 @@ export const EVENTS_EN = {
     `Entry ${index} conflicts: its term is ${own} here and ${leaders} on the leader. The leader’s log wins.`,
   agrees: (node: NodeId, leader: NodeId, index: Index) =>
     `Node ${node}’s log matches node ${leader}’s${index > 0 ? ` up to entry ${index}` : ''}.`,
-  rejectsAppend: (node: NodeId, leader: NodeId) => `Node ${node} rejects AppendEntries from node ${leader}.`,
+  rejectsAppend: (node: NodeId, leader: NodeId, name: string) => `Node ${node} rejects ${name} from node ${leader}.`,
   learnsRejection: (node: NodeId, from: NodeId, index: Index) =>
     `Node ${node} learns that node ${from}’s log has no matching entry ${index}.`,
   acked: (node: NodeId, from: NodeId, index: Index) => {
@@ -139,7 +139,7 @@ export const EVENTS_EN = {
   snapshotNeeded: (node: NodeId, to: NodeId) => `Node ${node} will send node ${to} a snapshot.`,
   snapshotSent: (node: NodeId, to: NodeId, index: Index) => `Node ${node} sends node ${to} a snapshot up to entry ${index}.`,
 
-  timeoutNow: (node: NodeId, from: NodeId) => `Node ${from} tells node ${node} to start an election at once (TimeoutNow).`,
+  timeoutNow: (node: NodeId, from: NodeId, name: string) => `Node ${from} tells node ${node} to start an election at once (${name}).`,
   transferStarts: (node: NodeId, to: NodeId) => `Node ${node} transfers leadership to node ${to}.`,
   askedToTransfer: (node: NodeId, target: NodeId) => `Node ${node} receives a request to transfer leadership to node ${target}.`,
   transferSo: () => 'Until the transfer is complete, it accepts no proposals.',
@@ -159,7 +159,7 @@ export const EVENTS_EN = {
     TransferToLearnerIgnored: 'A learner cannot become leader.',
     TransferToSelfIgnored: 'It is already the leader.',
   },
-  read: (node: NodeId, from: NodeId) => `Node ${node} receives a ReadIndex request from node ${from}.`,
+  read: (node: NodeId, from: NodeId, name: string) => `Node ${node} receives a ${name} request from node ${from}.`,
   readAnswer: (node: NodeId, index: Index) => `Node ${node} can serve the read once entry ${index} is applied.`,
 
   stored: (node: NodeId) => `Node ${node} completes a disk write.`,

@@ -1,10 +1,11 @@
 /** English: one sentence for every fact that a Raft core or its node reports. */
 import type { ConfState, EntryId, NodeId } from '#raft';
 import type { AnyFact, FactOf } from '../../narrate/scene.ts';
+import type { MessageNamer } from '../message-names.ts';
 
 /** These are told with sentences of the catalogue; see fact-sentences.ts. */
 export type ToldElsewhere = 'Recovered' | 'Stopped' | 'Applied' | 'RequestRepeated';
-type Told = { readonly [T in Exclude<AnyFact['type'], ToldElsewhere>]: (fact: FactOf<T>) => string };
+type Told = { readonly [T in Exclude<AnyFact['type'], ToldElsewhere>]: (fact: FactOf<T>, nameOf: MessageNamer) => string };
 
 const place = ({ term, index }: EntryId): string => (index === 0 ? 'the start of the log' : `entry ${index} of term ${term}`);
 const ids = (list: readonly NodeId[]): string => (list.length === 0 ? 'none' : list.join(', '));
@@ -75,15 +76,16 @@ const ELECTIONS: Pick<
     `It rejected the ${pre(voteType)} request of node ${candidate}; its log ends at ${place(last)}, the candidate’s at ${place(candidateLast)}.`,
   VoteIgnored: ({ candidate, remaining }) =>
     `It ignored the vote request of node ${candidate}: the leader’s lease is valid for ${remaining} more ${remaining === 1 ? 'tick' : 'ticks'}.`,
-  HigherTermReceived: ({ messageType, from, messageTerm, term }) =>
-    `It received ${messageType} from node ${from} with a higher term: ${messageTerm}, own term ${term}.`,
-  LowerTermIgnored: ({ messageType, from, messageTerm, term }) =>
-    `It ignored ${messageType} from node ${from} with a lower term: ${messageTerm}, own term ${term}.`,
-  LowerTermAppendIgnored: ({ messageType, messageTerm, term }) =>
-    `It ignored ${messageType} from its storage with a lower term: ${messageTerm}, own term ${term}.`,
+  HigherTermReceived: ({ messageType, from, messageTerm, term }, nameOf) =>
+    `It received ${nameOf(messageType)} from node ${from} with a higher term: ${messageTerm}, own term ${term}.`,
+  LowerTermIgnored: ({ messageType, from, messageTerm, term }, nameOf) =>
+    `It ignored ${nameOf(messageType)} from node ${from} with a lower term: ${messageTerm}, own term ${term}.`,
+  LowerTermAppendIgnored: ({ messageType, messageTerm, term }, nameOf) =>
+    `It ignored ${nameOf(messageType)} from its storage with a lower term: ${messageTerm}, own term ${term}.`,
   QuorumLost: () => 'It stepped down: the quorum was not active for an election timeout.',
-  TimeoutNowIgnored: ({ from }) => `It ignored MsgTimeoutNow from node ${from}.`,
-  TimeoutNowReceived: ({ from }) => `It received MsgTimeoutNow from node ${from} and starts an election to get leadership.`,
+  TimeoutNowIgnored: ({ from }, nameOf) => `It ignored ${nameOf('MsgTimeoutNow')} from node ${from}.`,
+  TimeoutNowReceived: ({ from }, nameOf) =>
+    `It received ${nameOf('MsgTimeoutNow')} from node ${from} and starts an election to get leadership.`,
   LeaderForgotten: ({ lead }) => `It forgot its leader, node ${lead}.`,
   ForgetLeaderRefused: () => 'It did not forget its leader, because reads are lease-based.',
 };
@@ -120,11 +122,12 @@ const REQUESTS: Pick<
   TransferReplaced: ({ transferee }) => `It aborted the previous leadership transfer to node ${transferee}.`,
   TransferToSelfIgnored: () => 'It ignored the leadership transfer: it is already the leader.',
   TransferStarted: ({ transferee }) => `It started a leadership transfer to node ${transferee}.`,
-  TimeoutNowAtOnce: ({ transferee }) => `It sent MsgTimeoutNow to node ${transferee}, whose log is already up to date.`,
-  TimeoutNowAfterCatchUp: ({ transferee }) => `It sent MsgTimeoutNow to node ${transferee}, whose log has caught up.`,
+  TimeoutNowAtOnce: ({ transferee }, nameOf) =>
+    `It sent ${nameOf('MsgTimeoutNow')} to node ${transferee}, whose log is already up to date.`,
+  TimeoutNowAfterCatchUp: ({ transferee }, nameOf) => `It sent ${nameOf('MsgTimeoutNow')} to node ${transferee}, whose log has caught up.`,
   TransferDroppedNoLeader: () => 'It dropped the leadership transfer: no leader.',
   ReadDroppedNoLeader: () => 'It dropped the read: no leader.',
-  ReadAnswerMalformed: ({ from }) => `It ignored an invalid MsgReadIndexResp from node ${from}.`,
+  ReadAnswerMalformed: ({ from }, nameOf) => `It ignored an invalid ${nameOf('MsgReadIndexResp')} from node ${from}.`,
 };
 
 const REPLICATION: Pick<
@@ -143,8 +146,8 @@ const REPLICATION: Pick<
   | 'SnapshotSucceeded'
   | 'SnapshotFailed'
 > = {
-  AppendRejected: ({ index, logTerm, ownTerm, from }) =>
-    `It rejected MsgApp from node ${from}: no match at entry ${index} of term ${logTerm}; ${ownTerm === 0 ? 'it has no such entry' : `its own has term ${ownTerm}`}.`,
+  AppendRejected: ({ index, logTerm, ownTerm, from }, nameOf) =>
+    `It rejected ${nameOf('MsgApp')} from node ${from}: no match at entry ${index} of term ${logTerm}; ${ownTerm === 0 ? 'it has no such entry' : `its own has term ${ownTerm}`}.`,
   ConflictFound: ({ index, existingTerm, conflictingTerm }) =>
     existingTerm === 0
       ? `Entry ${index} is new.`

@@ -1,9 +1,10 @@
 /** English: why nodes stop, how they recover, and the faults of disks, clocks and transport. */
-import type { EntryId, Index, MessageType, NodeId, Term } from '#raft';
+import type { EntryId, Index, NodeId, Term } from '#raft';
 import type { Filter, NodeView } from '#sim';
 import type { WriteFate } from '../../inspector/crash-loss.ts';
 import type { FaultBadge } from '../../inspector/fault-badges.ts';
 import type { DamagePlace, FaultBar, FaultOffer } from '../../inspector/faults.ts';
+import type { MessageNamer } from '../message-names.ts';
 
 type LogFailure = Extract<NodeView['failure'], { readonly code: 'log-damaged' }>;
 
@@ -242,9 +243,9 @@ const THREADS_EN = {
   done: (time: string) => `done in ${time}`,
 };
 
-const types = (names: readonly MessageType[], verb: string): string => (names.length === 0 ? '' : `${verb} ${names.join(', ')}`);
-const filterText = ({ drop, hold }: Filter): string =>
-  [types(drop, 'drops'), types(hold, 'holds')].filter((part) => part !== '').join(' and ');
+const types = (names: readonly string[], verb: string): string => (names.length === 0 ? '' : `${verb} ${names.join(', ')}`);
+const filterText = ({ drop, hold }: Filter, nameOf: MessageNamer): string =>
+  [types(drop.map(nameOf), 'drops'), types(hold.map(nameOf), 'holds')].filter((part) => part !== '').join(' and ');
 
 /** Commands for clocks, disks and message filters, as the event list tells them. */
 const TOLD_EN = {
@@ -254,9 +255,10 @@ const TOLD_EN = {
       : `Node ${node}’s clock runs ${perMille > 1_000 ? 'slow' : 'fast'}: a tick takes ${perMille / 10} % of its normal time.`,
   tickPeriodSo: (slow: boolean) =>
     slow ? 'Its timeouts take longer, and so does its lease as a leader.' : 'Its timeouts are shorter: it may start an election too early.',
-  filter: (from: NodeId, to: NodeId, both: boolean, filter: Filter) =>
-    `Link ${from} ${both ? '⇄' : '→'} ${to} ${filterText(filter) || 'has no message filter'}.`,
-  filterAll: (filter: Filter) => (filterText(filter) === '' ? 'All message filters are removed.' : `Every link ${filterText(filter)}.`),
+  filter: (from: NodeId, to: NodeId, both: boolean, filter: Filter, nameOf: MessageNamer) =>
+    `Link ${from} ${both ? '⇄' : '→'} ${to} ${filterText(filter, nameOf) || 'has no message filter'}.`,
+  filterAll: (filter: Filter, nameOf: MessageNamer) =>
+    filterText(filter, nameOf) === '' ? 'All message filters are removed.' : `Every link ${filterText(filter, nameOf)}.`,
   filterSo: () => 'This applies to new messages of these types; all others pass.',
   crashKeeping: (node: NodeId, kept: number, tornBytes: number) =>
     kept === 0

@@ -1,5 +1,6 @@
 /** English, what the first picture says: it comes with the page. A text that no first visit shows belongs into text-en-later.ts. */
 import { LAYOUT_EN } from './layout.ts';
+import { MESSAGE_NAME_EN } from './messages.ts';
 import { SCREEN_EN } from './screen.ts';
 import { SIGNS_EN } from './signs.ts';
 import { STAGE_EN } from './stage.ts';
@@ -9,6 +10,7 @@ import { TIMELINE_EN } from './timeline.ts';
 
 export const EN_FIRST = {
   language: 'en',
+  messageName: MESSAGE_NAME_EN,
   screen: SCREEN_EN,
   time: TIME_EN,
   stage: STAGE_EN,

@@ -55,6 +55,12 @@ export const LAYOUT_EN = {
   /** A language is called by its own name, and the word for it stands in both. */
   language: { title: 'Language · 语言', names: { system: 'Same as browser', en: 'English', zh: '中文' } },
 
+  messageNames: {
+    title: 'Message names',
+    names: { paper: 'Paper (RequestVote)', etcd: 'etcd (MsgVote)' },
+    command: (name: string) => `Message names: ${name}`,
+  },
+
   legend: {
     title: 'Legend',
     role: {

@@ -2,7 +2,7 @@
 
 import type { Index, NodeId, Term } from '#raft';
 import type { FlightStatus, LossReason, PropertyName, VirtualTime } from '#sim';
-import type { MessageKind, Role } from '../../frame/looks.ts';
+import type { Role } from '../../frame/looks.ts';
 import { whole } from '../whole.ts';
 
 export const SCREEN_EN = {
@@ -41,15 +41,6 @@ export const SCREEN_EN = {
   outside: 'not a member',
   frozen: 'paused',
   zone: (zone: number) => `zone ${zone}`,
-  kind: {
-    vote: 'Vote',
-    append: 'Append',
-    heartbeat: 'Heartbeat',
-    snapshot: 'Snapshot',
-    read: 'Read',
-    transfer: 'Transfer',
-    proposal: 'Proposal',
-  } satisfies Record<MessageKind, string>,
   node: (id: NodeId) => `Node ${id}`,
   nobody: 'none',
   none: 'none',

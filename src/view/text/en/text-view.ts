@@ -1,5 +1,5 @@
 /** English: the whole state as text, for readers who do not see the picture. */
-import type { Index, MessageType, NodeId, Term } from '#raft';
+import type { Index, NodeId, Term } from '#raft';
 import { tally } from './stage.ts';
 
 export const TEXT_VIEW_EN = {
@@ -63,8 +63,8 @@ export const TEXT_VIEW_EN = {
     loss: (percent: number): string => `loses ${percent} %`,
     duplicate: (percent: number): string => `duplicates ${percent} %`,
     reorder: 'reorders messages',
-    drops: (types: readonly MessageType[]): string => `drops ${types.join(', ')}`,
-    holds: (types: readonly MessageType[]): string => `holds ${types.join(', ')}`,
+    drops: (types: readonly string[]): string => `drops ${types.join(', ')}`,
+    holds: (types: readonly string[]): string => `holds ${types.join(', ')}`,
   },
   noCalls: 'No requests yet.',
   call: (op: string, node: NodeId, answer: string): string => `${op}, sent to node ${node}: ${answer}`,

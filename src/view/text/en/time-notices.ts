@@ -1,4 +1,5 @@
 /** English: what is said once about searches through time, breakpoints and bookmarks. */
+import type { MessageNamer } from '../message-names.ts';
 import { breakpointName } from './breakpoints.ts';
 import { looked } from './time.ts';
 
@@ -7,7 +8,10 @@ export const TIME_NOTICES_EN = {
     text: (name: string) => `No ${looked(name)} within 60 s of virtual time.`,
     wayOn: 'Step again to search further, or change something first.',
   },
-  breakpoint: { text: (written: string) => `Breakpoint: ${breakpointName(written)}.`, wayOn: 'Press Play to continue.' },
+  breakpoint: {
+    text: (written: string, nameOf: MessageNamer) => `Breakpoint: ${breakpointName(written, nameOf)}.`,
+    wayOn: 'Press Play to continue.',
+  },
   'limit-breakpoints': { text: (most: string) => `There are already ${most} breakpoints.`, wayOn: 'Remove one first.' },
   'limit-bookmarks': { text: (most: string) => `There are already ${most} bookmarks.`, wayOn: 'Remove one first.' },
   'link.left-out': {

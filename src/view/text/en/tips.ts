@@ -4,7 +4,6 @@ import type { Role } from '../../frame/looks.ts';
 import type { EntryState } from '../../log/rows.ts';
 
 export const TIPS_EN = {
-  reply: (name: string) => `Reply to ${name}`,
   status: {
     held: 'It is held until it is released.',
     waiting: 'It waits until the node is resumed.',

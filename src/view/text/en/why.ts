@@ -1,5 +1,5 @@
 /** English: the Why panel. Each why-not condition has a claim (what must hold) and details (the actual state). */
-import type { EntryId, Index, MessageType, NodeId, ProgressState, Term } from '#raft';
+import type { EntryId, Index, NodeId, ProgressState, Term } from '#raft';
 import type { FrameNumber, VirtualTime } from '#sim';
 import type { CountText } from './reasons.ts';
 import { counts, logEnd, nodes } from './reasons.ts';
@@ -89,7 +89,7 @@ export const WHY_EN = {
     open: (from: NodeId, to: NodeId) => `The link from node ${from} to node ${to} is open`,
     isOpen: 'The link is open.',
     isCut: (from: NodeId, to: NodeId) => `The link from node ${from} to node ${to} is cut.`,
-    isFiltered: (from: NodeId, to: NodeId, type: MessageType, lost: boolean) =>
+    isFiltered: (from: NodeId, to: NodeId, type: string, lost: boolean) =>
       `The link from node ${from} to node ${to} ${lost ? 'drops' : 'holds'} every ${type}.`,
     isHeld: (from: NodeId, to: NodeId) => `Messages from node ${from} to node ${to} are held.`,
     flying: (type: string, from: NodeId, micros: VirtualTime) => `${type} from node ${from} is in flight and arrives in ${ms(micros)}.`,

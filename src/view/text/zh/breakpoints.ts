@@ -1,17 +1,21 @@
 /** Chinese: where play stops, in words, and what can be wrong with a condition of a person's own. */
 
+import type { MessageType } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { BREAKPOINTS_EN } from '../en/breakpoints.ts';
+import type { MessageNamer } from '../message-names.ts';
+import { MESSAGE_NAME_ZH } from './messages.ts';
 import { SCREEN_ZH } from './screen.ts';
+import { tight } from './words.ts';
 
 const some = (node: string, any: string): string => (node === '0' ? any : `节点 ${node} `);
-const message = (type: string): string => (type === '' ? '一条消息' : ` ${type}`);
+const message = (type: string, nameOf: MessageNamer): string => (type === '' ? '一条消息' : ` ${nameOf(type as MessageType)}`);
 const way = (from: string, to: string): string => `${from === '0' ? '' : `从节点 ${from} `}${to === '0' ? '' : `到节点 ${to} `}`;
 
 const BECOMES: Record<string, string> = { down: '宕机', stopped: '自行停止', off: '未启动' };
 
 /** By the first word of the written form; the rest of it are the arguments. */
-const NAMES: Record<string, (a: string, b: string, c: string) => string> = {
+const NAMES: Record<string, (a: string, b: string, c: string, nameOf: MessageNamer) => string> = {
   election: () => '选举开始',
   'split-vote': () => '选票被瓜分',
   role: (role, node) => {
@@ -26,18 +30,18 @@ const NAMES: Record<string, (a: string, b: string, c: string) => string> = {
   commit: (node) => `${some(node, '任一节点')}的提交索引前移`,
   probe: (node) => `${some(node, '某个跟随者')}退回 Probe`,
   snapshot: (node) => `${some(node, '某个跟随者')}需要快照`,
-  sent: (type, from, to) => `${way(from, to)}发出${message(type)}`,
-  delivered: (type, from, to) => `${way(from, to)}送达${message(type)}`,
+  sent: (type, from, to, nameOf) => tight(`${way(from, to)}发出${message(type, nameOf)}`),
+  delivered: (type, from, to, nameOf) => tight(`${way(from, to)}送达${message(type, nameOf)}`),
   heal: () => '分区恢复',
   violation: () => '安全性质被破坏',
   'two-leaders': () => '同时存在两个领导者',
 };
 
 /** A breakpoint in words, from the form in which a link carries it: `role:leader:2`. */
-export function breakpointNameZh(written: string): string {
+export function breakpointNameZh(written: string, nameOf: MessageNamer = MESSAGE_NAME_ZH): string {
   const [type = '', a = '', b = '', c = ''] = written.split(':');
   if (type === 'when') return `当 ${written.slice('when:'.length)}`;
-  return Object.hasOwn(NAMES, type) ? (NAMES[type]?.(a, b, c) ?? written) : written;
+  return Object.hasOwn(NAMES, type) ? (NAMES[type]?.(a, b, c, nameOf) ?? written) : written;
 }
 
 type Problem = Parameters<typeof BREAKPOINTS_EN.problem>[0];

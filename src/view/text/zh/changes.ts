@@ -3,27 +3,25 @@ import type { Message, MessageType } from '#raft';
 import { type Filter, LIMITS, TICK_PER_MILLE } from '#sim';
 import type { Words } from '../catalogue.ts';
 import type { CHANGES_EN } from '../en/changes.ts';
+import type { MessageNamer } from '../message-names.ts';
+import { tight } from './words.ts';
 
 const ms = (micros: number): string => `${Math.round(micros / 100) / 10} ms`;
 const way = ({ from, to, both }: { readonly from: number; readonly to: number; readonly both: boolean }): string =>
   from === 0 ? `发往节点 ${to} 的` : both ? `节点 ${from} 与 ${to} 之间的` : `节点 ${from} 发往 ${to} 的`;
 
-const NAMES: Partial<Record<MessageType, string>> = {
-  MsgApp: '追加消息',
-  MsgAppResp: '确认',
-  MsgVote: '投票请求',
-  MsgVoteResp: '投票响应',
-  MsgPreVote: '预投票请求',
-  MsgPreVoteResp: '预投票响应',
-  MsgHeartbeat: '心跳',
-  MsgHeartbeatResp: '心跳响应',
-  MsgSnap: '快照',
-};
-const one = (message: Message | undefined): string =>
-  message === undefined ? '一条消息' : `发往节点 ${message.to} 的${NAMES[message.type] ?? '消息'}`;
-const many = (types: readonly MessageType[]): string => (types.length === 1 && types[0] && NAMES[types[0]]) || '部分消息';
-const filtered = ({ drop, hold }: Filter, where: string): string =>
-  drop.length > 0 ? `${where}${many(drop)}被丢弃` : hold.length > 0 ? `${where}${many(hold)}被拦截` : `${where}消息恢复通过`;
+const one = (message: Message | undefined, nameOf: MessageNamer, fate: string): string =>
+  tight(`${message === undefined ? '一条消息' : `发往节点 ${message.to} 的 ${nameOf(message.type)}`} ${fate}`);
+const many = ([type, ...others]: readonly MessageType[], nameOf: MessageNamer): string =>
+  type === undefined || others.length > 0 ? '部分消息' : nameOf(type);
+const filtered = ({ drop, hold }: Filter, where: string, nameOf: MessageNamer): string =>
+  tight(
+    drop.length > 0
+      ? `${where} ${many(drop, nameOf)} 被丢弃`
+      : hold.length > 0
+        ? `${where} ${many(hold, nameOf)} 被拦截`
+        : `${where}消息恢复正常投递`,
+  );
 
 export const CHANGES_ZH: Words<typeof CHANGES_EN> = {
   'flush-latency': ({ node, micros }) => `节点 ${node} 刷盘一次现在需要 ${ms(micros)}`,
@@ -48,13 +46,13 @@ export const CHANGES_ZH: Words<typeof CHANGES_EN> = {
     if (reorder !== undefined) return `${messages}${reorder ? '可能乱序' : '保持顺序'}`;
     return `${messages}延迟不定`;
   },
-  filter: (link) => filtered(link, way(link)),
-  'filter-all': (filter) => filtered(filter, '所有节点之间的'),
+  filter: (link, _, nameOf) => filtered(link, way(link), nameOf),
+  'filter-all': (filter, _, nameOf) => filtered(filter, '所有节点之间的', nameOf),
   'hold-all': ({ on }) => (on ? '从现在起拦截所有消息' : '放行所有被拦截的消息'),
-  drop: (_, message) => `${one(message)}被丢弃`,
-  hold: (_, message) => `${one(message)}被拦截`,
-  release: (_, message) => `${one(message)}被放行`,
-  deliver: (_, message) => `${one(message)}立即送达`,
-  delay: (_, message) => `${one(message)}被延迟`,
-  duplicate: (_, message) => `${one(message)}被复制`,
+  drop: (_, message, nameOf) => one(message, nameOf, '被丢弃'),
+  hold: (_, message, nameOf) => one(message, nameOf, '被拦截'),
+  release: (_, message, nameOf) => one(message, nameOf, '被放行'),
+  deliver: (_, message, nameOf) => one(message, nameOf, '立即送达'),
+  delay: (_, message, nameOf) => one(message, nameOf, '被延迟'),
+  duplicate: (_, message, nameOf) => one(message, nameOf, '被复制'),
 };

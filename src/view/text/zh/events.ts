@@ -2,7 +2,7 @@
 import type { ConfChangeTransition, NodeId } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { EVENTS_EN, MemberChange } from '../en/events.ts';
-import { entries, entry, list, ms } from './words.ts';
+import { entries, entry, list, ms, tight } from './words.ts';
 
 type Events = Words<typeof EVENTS_EN>;
 
@@ -57,7 +57,7 @@ const ELECTIONS = {
   heartbeatsSent: (node, count) => `领导者节点 ${node} 发出 ${count} 个心跳。`,
   heartbeatsSo: () => '收到心跳的跟随者重新开始选举计时。',
   timer: (node) => `节点 ${node} 的时钟走了一格。`,
-  receives: (node, type, from) => `节点 ${node} 收到节点 ${from} 的 ${type}。`,
+  receives: (node, type, from) => tight(`节点 ${node} 收到节点 ${from} 的 ${type}。`),
 
   votes: (node, candidate, term) => `节点 ${node} 在任期 ${term} 投票给节点 ${candidate}。`,
   votesPre: (node, candidate, term) => `节点 ${node} 愿在任期 ${term} 投票给节点 ${candidate}。`,
@@ -81,7 +81,7 @@ const REPLICATION = {
   replaces: (node, from) => `节点 ${node} 从条目 ${from} 起替换自己的日志。`,
   replacesBecause: (index, own, leaders) => `它的条目 ${index} 属于任期 ${own}，领导者的属于任期 ${leaders}；以领导者的日志为准。`,
   agrees: (node, leader, index) => `节点 ${node} 的日志与节点 ${leader} ${index > 0 ? `到条目 ${index} 为止` : ''}一致。`,
-  rejectsAppend: (node, leader) => `节点 ${node} 拒绝节点 ${leader} 发来的条目。`,
+  rejectsAppend: (node, leader, name) => `节点 ${node} 拒绝节点 ${leader} 的 ${name}。`,
   learnsRejection: (node, from, index) => `节点 ${node} 得知节点 ${from} 没有条目 ${index}。`,
   acked: (node, from, index) => {
     const upTo = index === 1 ? '日志条目 1' : `到 ${index} 为止的日志条目`;
@@ -107,7 +107,7 @@ const REPLICATION = {
 } satisfies Partial<Events>;
 
 const REQUESTS = {
-  timeoutNow: (node, from) => `节点 ${from} 让节点 ${node} 立即发起选举。`,
+  timeoutNow: (node, from, name) => `节点 ${from} 通知节点 ${node} 立即发起选举（${name}）。`,
   transferStarts: (node, to) => `节点 ${node} 把领导权转移给节点 ${to}。`,
   askedToTransfer: (node, target) => `节点 ${node} 被要求把领导权转移给节点 ${target}。`,
   transferSo: () => '完成之前它不接受提案。',
@@ -126,7 +126,7 @@ const REQUESTS = {
     TransferToLearnerIgnored: '学习者不能成为领导者。',
     TransferToSelfIgnored: '它已经是领导者。',
   },
-  read: (node, from) => `节点 ${node} 收到节点 ${from} 的 ReadIndex 请求。`,
+  read: (node, from, name) => `节点 ${node} 收到节点 ${from} 的 ${name} 请求。`,
   readAnswer: (node, index) => `节点 ${node} 应用到条目 ${index} 之后就可以读。`,
 
   stored: (node) => `节点 ${node} 的磁盘完成一次写入。`,
@@ -242,12 +242,12 @@ const ACTS = {
     ];
     return `链路 ${from} ${both ? '⇄' : '→'} ${to}：${set.length === 0 ? '没有变化' : set.join('，')}。`;
   },
-  drop: (message) => `${message}被丢弃。`,
-  hold: (message) => `${message}被拦截。`,
-  release: (message) => `${message}被放行。`,
-  deliver: (message) => `${message}立即投递。`,
-  delay: (message, micros) => `${message}延迟 ${ms(micros)}。`,
-  duplicate: (message) => `${message}被复制。`,
+  drop: (message) => tight(`${message} 被丢弃。`),
+  hold: (message) => tight(`${message} 被拦截。`),
+  release: (message) => tight(`${message} 被放行。`),
+  deliver: (message) => tight(`${message} 被立即投递。`),
+  delay: (message, micros) => tight(`${message} 被延迟 ${ms(micros)}。`),
+  duplicate: (message) => tight(`${message} 被复制。`),
   request: (what, node) => `客户端向节点 ${node} 发送 ${what}。`,
   note: {
     'no-such-node': '什么也没发生：没有这个节点。',
@@ -272,8 +272,7 @@ export const EVENTS_ZH: Events = {
   ...REPLICATION,
   ...REQUESTS,
   ...ACTS,
-  // The type is Latin, and Chinese follows.
-  message: (type, from, to) => `从节点 ${from} 到节点 ${to} 的 ${type} `,
+  message: (type, from, to) => tight(`从节点 ${from} 到节点 ${to} 的 ${type}`),
   messageGone: () => '一条消息',
   lost: {
     chance: '随机丢失',

@@ -2,7 +2,7 @@
 import type { ConfState, EntryId, NodeId } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { FACTS_EN } from '../en/facts.ts';
-import { entry, list } from './words.ts';
+import { entry, list, tight } from './words.ts';
 
 type Facts = Words<typeof FACTS_EN>;
 
@@ -36,14 +36,15 @@ const ELECTIONS = {
   VoteRejected: ({ voteType, candidate, last, candidateLast }) =>
     `它拒绝给节点 ${candidate} ${pre(voteType)}；它的日志结束于${place(last)}，候选人的结束于${place(candidateLast)}。`,
   VoteIgnored: ({ candidate, remaining }) => `它不响应节点 ${candidate}：其领导者的租约还剩 ${remaining} 个 tick。`,
-  HigherTermReceived: ({ messageType, from, messageTerm, term }) =>
-    `节点 ${from} 的 ${messageType} 属于任期 ${messageTerm}，比它自己的 ${term} 新。`,
-  LowerTermIgnored: ({ messageType, from, messageTerm, term }) =>
-    `它忽略节点 ${from} 的 ${messageType}：任期 ${messageTerm} 已结束，它在任期 ${term}。`,
-  LowerTermAppendIgnored: ({ messageType, messageTerm, term }) => `它忽略存储线程任期 ${messageTerm} 的 ${messageType}：它在任期 ${term}。`,
+  HigherTermReceived: ({ messageType, from, messageTerm, term }, nameOf) =>
+    tight(`它收到节点 ${from} 的 ${nameOf(messageType)}，其任期 ${messageTerm} 高于自己的任期 ${term}。`),
+  LowerTermIgnored: ({ messageType, from, messageTerm, term }, nameOf) =>
+    tight(`它忽略节点 ${from} 的 ${nameOf(messageType)}：其任期 ${messageTerm} 低于自己的任期 ${term}。`),
+  LowerTermAppendIgnored: ({ messageType, messageTerm, term }, nameOf) =>
+    tight(`它忽略存储线程的 ${nameOf(messageType)}：其任期 ${messageTerm} 低于自己的任期 ${term}。`),
   QuorumLost: () => '整整一个选举超时没有多数派响应，所以它退位。',
-  TimeoutNowIgnored: ({ from }) => `它忽略节点 ${from} 让它参选的要求。`,
-  TimeoutNowReceived: ({ from }) => `节点 ${from} 转移领导权，所以它立即参选。`,
+  TimeoutNowIgnored: ({ from }, nameOf) => `它忽略节点 ${from} 的 ${nameOf('MsgTimeoutNow')}。`,
+  TimeoutNowReceived: ({ from }, nameOf) => `它收到节点 ${from} 的 ${nameOf('MsgTimeoutNow')}，立即发起选举以接任领导者。`,
   LeaderForgotten: ({ lead }) => `它忘记节点 ${lead} 是领导者。`,
   ForgetLeaderRefused: () => '它不忘记领导者：读操作依赖租约。',
 } satisfies Partial<Facts>;
@@ -61,16 +62,16 @@ const REQUESTS = {
   TransferReplaced: ({ transferee }) => `它放弃把领导权转移给节点 ${transferee}。`,
   TransferToSelfIgnored: () => '它已经是领导者。',
   TransferStarted: ({ transferee }) => `它开始把领导权转移给节点 ${transferee}。`,
-  TimeoutNowAtOnce: ({ transferee }) => `节点 ${transferee} 已有全部内容，被告知立即参选。`,
-  TimeoutNowAfterCatchUp: ({ transferee }) => `节点 ${transferee} 已追上，被告知现在参选。`,
+  TimeoutNowAtOnce: ({ transferee }, nameOf) => `节点 ${transferee} 的日志已是最新，它向其发送 ${nameOf('MsgTimeoutNow')}。`,
+  TimeoutNowAfterCatchUp: ({ transferee }, nameOf) => `节点 ${transferee} 的日志已追平，它向其发送 ${nameOf('MsgTimeoutNow')}。`,
   TransferDroppedNoLeader: () => '它丢弃更换领导者的要求：不知道该问谁。',
   ReadDroppedNoLeader: () => '它丢弃读操作：不知道领导者。',
-  ReadAnswerMalformed: ({ from }) => `节点 ${from} 对读操作的响应没有意义。`,
+  ReadAnswerMalformed: ({ from }, nameOf) => `它忽略节点 ${from} 发来的无效 ${nameOf('MsgReadIndexResp')}。`,
 } satisfies Partial<Facts>;
 
 const REPLICATION = {
-  AppendRejected: ({ index, logTerm, ownTerm, from }) =>
-    `节点 ${from} 要接在任期 ${logTerm} 的条目 ${index} 之后，它不能追加：${ownTerm === 0 ? '它在该处没有条目' : `它自己的属于任期 ${ownTerm}`}。`,
+  AppendRejected: ({ index, logTerm, ownTerm, from }, nameOf) =>
+    `它拒绝节点 ${from} 的 ${nameOf('MsgApp')}：任期 ${logTerm} 的条目 ${index} 不匹配，${ownTerm === 0 ? '它没有该条目' : `它的条目属于任期 ${ownTerm}`}。`,
   ConflictFound: ({ index, existingTerm, conflictingTerm }) =>
     existingTerm === 0 ? `条目 ${index} 是新的。` : `任期 ${existingTerm} 的条目 ${index} 让位于任期 ${conflictingTerm} 的一条。`,
   AppendRejectionReceived: ({ from, index, hint }) => `节点 ${from} 没有条目 ${index}；它提示${place(hint)}。`,

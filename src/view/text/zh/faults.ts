@@ -3,7 +3,8 @@
 import type { Filter } from '#sim';
 import type { Words } from '../catalogue.ts';
 import type { FAULTS_EN } from '../en/faults.ts';
-import { entries, entry, list } from './words.ts';
+import type { MessageNamer } from '../message-names.ts';
+import { entries, entry, list, tight } from './words.ts';
 
 type Faults = Words<typeof FAULTS_EN>;
 
@@ -189,9 +190,10 @@ const REPLACE: Faults['replace'] = {
   },
 };
 
-const filterText = ({ drop, hold }: Filter): string =>
-  [drop.length === 0 ? '' : `丢弃 ${drop.join('、')}`, hold.length === 0 ? '' : `拦截 ${hold.join('、')}`]
+const filterText = ({ drop, hold }: Filter, nameOf: MessageNamer): string =>
+  [drop.length === 0 ? '' : `丢弃 ${drop.map(nameOf).join('、')}`, hold.length === 0 ? '' : `拦截 ${hold.map(nameOf).join('、')}`]
     .filter((part) => part !== '')
+    .map(tight)
     .join('，');
 
 const TOLD: Faults['told'] = {
@@ -200,8 +202,8 @@ const TOLD: Faults['told'] = {
       ? `节点 ${node} 的时钟恢复正确。`
       : `节点 ${node} 的时钟走${perMille > 1_000 ? '慢' : '快'}：一次滴答耗时为正常的 ${perMille / 10} %。`,
   tickPeriodSo: (slow) => (slow ? '它要等更久才行动；它的租约比别人计算的更长。' : '它等得更短：可能过早发起选举。'),
-  filter: (from, to, both, filter) => `链路 ${from} ${both ? '⇄' : '→'} ${to} ${filterText(filter) || '没有消息过滤'}。`,
-  filterAll: (filter) => `所有链路${filterText(filter) || '没有消息过滤'}。`,
+  filter: (from, to, both, filter, nameOf) => `链路 ${from} ${both ? '⇄' : '→'} ${to} ${filterText(filter, nameOf) || '没有消息过滤'}。`,
+  filterAll: (filter, nameOf) => `所有链路${filterText(filter, nameOf) || '没有消息过滤'}。`,
   filterSo: () => '只针对从现在起发出的这些类型：其他消息照常通过。',
   crashKeeping: (node, kept, tornBytes) =>
     kept === 0

@@ -50,6 +50,12 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
 
   language: { title: '语言 · Language', names: { system: '跟随浏览器', en: 'English', zh: '中文' } },
 
+  messageNames: {
+    title: '消息名称',
+    names: { paper: '论文（RequestVote）', etcd: 'etcd（MsgVote）' },
+    command: (name) => `消息名称：${name}`,
+  },
+
   legend: {
     title: '图例',
     role: {

@@ -149,7 +149,6 @@ export const SCREEN_ZH: Screen = {
   outside: '非成员',
   frozen: '已暂停',
   zone: (zone) => `可用区 ${zone}`,
-  kind: { vote: '投票', append: '追加', heartbeat: '心跳', snapshot: '快照', read: '读', transfer: '转移', proposal: '提案' },
   node: (id) => `节点 ${id}`,
   nobody: '无',
   none: '无',

@@ -2,7 +2,7 @@
 import type { Words } from '../catalogue.ts';
 import type { TEXT_VIEW_EN } from '../en/text-view.ts';
 import { tally } from './stage.ts';
-import { list } from './words.ts';
+import { list, tight } from './words.ts';
 
 export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
   title: '全部状态（文字）',
@@ -59,8 +59,8 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
     loss: (percent) => `丢失 ${percent} %`,
     duplicate: (percent) => `重复 ${percent} %`,
     reorder: '消息可能乱序',
-    drops: (types) => `丢弃 ${types.join('、')}`,
-    holds: (types) => `拦截 ${types.join('、')}`,
+    drops: (types) => tight(`丢弃 ${types.join('、')}`),
+    holds: (types) => tight(`拦截 ${types.join('、')}`),
   },
   noCalls: '还没有请求。',
   call: (op, node, answer) => `${op}，请求节点 ${node}：${answer}`,

@@ -71,7 +71,7 @@ export const TIME_ZH: Words<typeof TIME_EN> = {
 
 export const TIME_NOTICES_ZH: Words<typeof TIME_NOTICES_EN> = {
   'not-within': { text: (name) => `虚拟时间 60 s 内没有：${looked(name)}。`, wayOn: '再走一步可继续寻找，或先做点什么。' },
-  breakpoint: { text: (written) => `断点：${breakpointNameZh(written)}。`, wayOn: '按播放继续。' },
+  breakpoint: { text: (written, nameOf) => `断点：${breakpointNameZh(written, nameOf)}。`, wayOn: '按播放继续。' },
   'limit-breakpoints': { text: (most) => `已有 ${most} 个断点。`, wayOn: '请先删除一个。' },
   'limit-bookmarks': { text: (most) => `已有 ${most} 个书签。`, wayOn: '请先删除一个。' },
   'link.left-out': { text: () => '此链接中有些断点或书签在这里无法读取。', wayOn: '它们被略去；运行仍是对方发来的那一次。' },

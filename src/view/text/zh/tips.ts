@@ -3,7 +3,6 @@ import type { Words } from '../catalogue.ts';
 import type { TIPS_EN } from '../en/tips.ts';
 
 export const TIPS_ZH: Words<typeof TIPS_EN> = {
-  reply: (name) => `${name} 的响应`,
   status: {
     held: '它被拦截，直到有人放行。',
     waiting: '它在排队，等节点恢复运行。',

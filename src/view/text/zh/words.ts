@@ -10,6 +10,9 @@ export const nodes = (ids: readonly NodeId[]): string => (ids.length === 0 ? '�
 export const logEnd = (last: EntryId): string => (last.index === 0 ? '为空' : `结束于${entry(last)}`);
 export const ms = (micros: VirtualTime): string => `${Math.round(micros / 100) / 10} ms`;
 
+/** Removes spaces between Chinese characters. Sentences put spaces around a message name, which only a Latin name needs. */
+export const tight = (sentence: string): string => sentence.replace(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '');
+
 const count = ({ have, needed }: CountText): string =>
   `${nodes(have)}（${have.length < needed ? `需要 ${needed} 个，已有 ${have.length} 个` : '已是多数派'}）`;
 /** In joint consensus there are two halves. */

@@ -1,0 +1,20 @@
+/** Switches message names between the paper's and etcd's. */
+import { MESSAGE_NAMINGS } from '#view/text';
+import { setMessageNaming, useMessageNaming } from '../message-naming.ts';
+import { useText } from '../session-context.tsx';
+import styles from './language-choice.module.css';
+
+export function MessageNamesChoice() {
+  const { messageNames } = useText().layout;
+  const current = useMessageNaming();
+  return (
+    <fieldset className={styles.group}>
+      <legend>{messageNames.title}</legend>
+      {MESSAGE_NAMINGS.map((naming) => (
+        <button key={naming} type="button" aria-pressed={naming === current} onClick={() => setMessageNaming(naming)}>
+          {messageNames.names[naming]}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
