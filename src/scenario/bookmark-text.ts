@@ -18,14 +18,18 @@ function cutTo(length: number, text: string): string {
   return plainOf(text.trim().slice(0, length));
 }
 
-/** Beats of a file, one a frame: what two of them say at the same frame is said in one. As many as are kept. */
-export function bookmarksOf(beats: readonly Required<Bookmark>[]): readonly Bookmark[] {
-  const byFrame = new Map<FrameNumber, { readonly names: string; readonly notes: string }>();
-  for (const { frame, name, note } of beats) {
-    const before = byFrame.get(frame) ?? { names: '', notes: '' };
-    byFrame.set(frame, { names: join(before.names, name, ', '), notes: join(before.notes, note, ' ') });
+/** Turns the scenes of a file into bookmarks, as many as are kept. Scenes at the same frame become one, with the view of the last. */
+export function bookmarksOf(beats: readonly (Bookmark & { readonly note: string })[]): readonly Bookmark[] {
+  const byFrame = new Map<FrameNumber, Bookmark & { readonly note: string }>();
+  for (const beat of beats) {
+    const before = byFrame.get(beat.frame) ?? { name: '', note: '' };
+    byFrame.set(beat.frame, { ...beat, name: join(before.name, beat.name, ', '), note: join(before.note, beat.note, ' ') });
   }
-  const all = [...byFrame].map(([frame, { names, notes }]) => bookmarkOf(frame, `${names}${NOTE_AFTER}${notes}`));
+  const all = [...byFrame.values()].map(({ frame, name, note, view, region }) => ({
+    ...bookmarkOf(frame, `${name}${NOTE_AFTER}${note}`),
+    ...(view && { view }),
+    ...(region !== undefined && { region }),
+  }));
   return all.sort((a, b) => a.frame - b.frame).slice(0, BOOKMARKS_KEPT);
 }
 

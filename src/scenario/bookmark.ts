@@ -3,6 +3,7 @@
  * `name | note` (bookmark-text.ts); how a link carries them is bookmark-link.ts.
  */
 import type { FrameNumber } from '#sim';
+import type { StageView } from './stage-view.ts';
 
 export const BOOKMARKS_KEPT = 50;
 /** UTF-16 units of a bookmark's name, and of its note: what can be said in half a minute. */
@@ -13,6 +14,10 @@ export const NOTE_LENGTH = 400;
 export interface Bookmark {
   readonly frame: FrameNumber;
   readonly name: string;
-  /** For who presents alone. Absent: none. */
+  /** The second line of the scene. Absent: none. */
   readonly note?: string;
+  /** Absent: the view of the scene before. */
+  readonly view?: StageView;
+  /** The region that the scene is about. Absent: the first. */
+  readonly region?: number;
 }

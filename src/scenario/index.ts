@@ -40,7 +40,7 @@ export { decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS } from './link/code
 export { deflate, inflate } from './link/deflate.ts';
 export { plainOf } from './plain-text.ts';
 export type { ChapterName, Preset, PresetWords } from './presets/library.ts';
-export { CHAPTERS, PRESETS, preparePresets, presetScenario, presetWords, realBugOf } from './presets/library.ts';
+export { CHAPTERS, PRESETS, preparePresets, presetScenario, presetStart, presetView, presetWords, realBugOf } from './presets/library.ts';
 export { openingScenario } from './presets/opening.ts';
 export { playPresetBeats } from './presets/preset-beats.ts';
 export { fileOfRun } from './presets/preset-file.ts';
@@ -54,3 +54,5 @@ export { presetLinkLengths, sessionLinkLengths } from './sample/link-length.ts';
 export { randomScenario } from './sample/random.ts';
 export type { Act, Scenario } from './scenario.ts';
 export { fromCompact, toCompact } from './schema.ts';
+export type { StageView, ViewName } from './stage-view.ts';
+export { defaultView, formatView, isViewAvailable, parseView, VIEW_NAMES } from './stage-view.ts';

@@ -36,6 +36,7 @@ export { writeTar } from './disk/tar.ts';
 export type { SessionEdges } from './edges.ts';
 export { openEmbeddedSession } from './embed.ts';
 export { whenIdle } from './idle.ts';
+export { randomName } from './machines/databases.ts';
 export { Part, type PartState } from './part.ts';
 export type { Errand, FrameTest } from './player.ts';
 export type { SpeakerAct, SpeakerLine, SpeakerNews } from './presenter-channel.ts';

@@ -39,8 +39,8 @@ const TEXT = 2_000;
 const ANSWERS = 20;
 const NAME = /^[\w-]{1,40}$/;
 
-/** The presenting page's end. */
-export function presenterLine(id: string, onAct: (act: SpeakerAct) => void): SpeakerLine<SpeakerNews> {
+/** The presenting page's end. It sends null when the presentation ends. */
+export function presenterLine(id: string, onAct: (act: SpeakerAct) => void): SpeakerLine<SpeakerNews | null> {
   return line(id, (data) => {
     const act = SPEAKER_ACTS.find((each) => each === data);
     if (act !== undefined) onAct(act);
@@ -48,9 +48,9 @@ export function presenterLine(id: string, onAct: (act: SpeakerAct) => void): Spe
 }
 
 /** The speaker's end. */
-export function speakerLine(id: string, onNews: (news: SpeakerNews) => void): SpeakerLine<SpeakerAct> {
+export function speakerLine(id: string, onNews: (news: SpeakerNews | null) => void): SpeakerLine<SpeakerAct> {
   return line(id, (data) => {
-    if (isNews(data)) onNews(data);
+    if (data === null || isNews(data)) onNews(data);
   });
 }
 

@@ -93,6 +93,9 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     this.store.setState({ tempo: play.tempo ?? 1 });
   }
 
+  /** A recording has only the cluster view. */
+  chooseView(): void {}
+
   setSpeed(microsPerSecond: number): void {
     this.store.setState({ speed: clampSpeed(microsPerSecond) });
   }

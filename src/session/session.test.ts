@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { encodeLink, PRESETS, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import {
+  encodeLink,
+  PRESETS,
+  preparePresets,
+  presetScenario,
+  readScenarioFile,
+  runScenario,
+  runScenarioFile,
+  type Scenario,
+} from '#scenario';
 import { LIMITS } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { memoryStorage, openDesk, shown, testRoom } from './session.testkit.ts';
@@ -158,24 +167,22 @@ test('another seed is another run of the same preset, and undo goes back to the 
   const { session } = await openDesk({ fragment: '#leader-crash?step=30' });
   const before = shown(session);
   await session.reseed(12_345);
-  expect(session.store.getState()).toMatchObject({ seed: 12_345, name: 'leader-crash', cursor: 5 });
+  expect(session.store.getState()).toMatchObject({ seed: 12_345, name: 'leader-crash', isAtStart: true });
   expect(session.frame(6).hash).toBe(runScenario(presetScenario('leader-crash', 12_345) as never, 6).last.hash);
   await session.undo();
   expect(shown(session)).toEqual(before);
 });
 
-test.each(PRESETS.map(({ id }) => id))('preset %s opens before its first election with its whole story ahead', async (id) => {
+test.each(PRESETS.map(({ id }) => id))('preset %s opens at its first scene with the rest of its story ahead', async (id) => {
   const { session } = await openDesk();
   await session.openPreset(id);
   const scenario = presetScenario(id, undefined);
   const { cursor, head, name, acts } = session.store.getState();
   expect({ name, acts }).toEqual({ name: id, acts: scenario?.acts.length });
-  const founded = (number: number) => {
-    const frame = session.frame(number);
-    const groups = frame.regions ?? [frame];
-    return frame.nodes.every(({ id }) => groups.some(({ nodes }) => nodes.some((node) => node.id === id && node.incarnation > 0)));
-  };
-  expect([founded(cursor - 1), founded(cursor)]).toEqual([false, true]);
+  const read = readScenarioFile(PRESETS.find((preset) => preset.id === id).text);
+  const steps = read.file.steps.slice(0, read.file.steps.findIndex(({ action }) => action.type === 'beat') + 1);
+  expect(cursor).toBe(runScenarioFile({ ...read.file, steps }).beats[0].frame);
+  expect(session.store.getState().isAtStart).toBe(true);
   expect(session.frame(head).hash).toBe(playedOnce(scenario as Scenario, head).last.hash);
 });
 
@@ -456,8 +463,9 @@ test('next in a quiet world says that nothing will happen', async () => {
   expect(session.store.getState()).toMatchObject({ cursor: 10, notice: { code: 'quiet' } });
 });
 
-test('a preset whose story begins before the machines start opens when all of them have', async () => {
-  const { session } = await openDesk({ fragment: '#split-vote' });
+test('a link without a step whose commands begin before the nodes start opens when all of them have', async () => {
+  const scenario = { ...presetScenario('split-vote', undefined), name: 'Not a preset' };
+  const { session } = await openDesk({ fragment: await encodeLink({ scenario, step: undefined }, presetScenario) });
   const frame = session.frame(session.store.getState().cursor);
   expect(frame.nodes.map(({ incarnation }) => incarnation)).toEqual([1, 1, 1, 1]);
   expect(frame.nodes.every(({ term }) => term === 0)).toBe(true);

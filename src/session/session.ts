@@ -9,7 +9,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { type DirectoryFile, type DiskPicture, directoryOf } from '#node';
 import type { NodeId } from '#raft';
-import { type LinkContent, openingScenario, type Scenario } from '#scenario';
+import { openingScenario, type Scenario, type StageView } from '#scenario';
 import { type ClusterSetup, type Command, type Frame, type FrameNumber, LIMITS, type Moment, type Upcoming, type VirtualTime } from '#sim';
 import { limitReached } from './act-limits.ts';
 import { Bookmarks } from './bookmarks.ts';
@@ -19,8 +19,9 @@ import type { SessionEdges } from './edges.ts';
 import { Film } from './film.ts';
 import { Futures } from './futures.ts';
 import { Keeper } from './keep/keeper.ts';
-import { codecIsHere, decodePlace, encodeLink, NotFetched, presetScenario } from './keep/links.ts';
+import { codecIsHere, decodePlace, encodeLink, NotFetched, presetScenario, presetStart } from './keep/links.ts';
 import type { Saved } from './keep/saved.ts';
+import { applyLinkContent, linkContentOf } from './link-state.ts';
 import type { DiskFiles } from './machines/machines.ts';
 import { type Errand, Player } from './player.ts';
 import { clampSpeed } from './playhead.ts';
@@ -48,6 +49,8 @@ export class Session {
   readonly #previewer: Previewer;
   /** Counts what was asked to be opened. */
   #opened = 0;
+  /** The frame at which the run opened by itself, until the playhead leaves it. */
+  #start: FrameNumber | undefined;
 
   constructor(edges: SessionEdges) {
     this.#edges = edges;
@@ -205,7 +208,7 @@ export class Session {
     return frames;
   }
 
-  /** The same cluster and preset with another seed (32-bit unsigned), before its first election. Undo goes back. */
+  /** The same cluster and preset with another seed (32-bit unsigned), from its start. Undo goes back. */
   reseed(seed: number): Promise<void> {
     return this.#openNext(async () => {
       const scenario = this.#run.scenario();
@@ -244,9 +247,7 @@ export class Session {
 
   /** The fragment (with `#`) that opens this scenario at the frame shown, with its breakpoints and bookmarks; those with their notes, or without. */
   share(notes = true): Promise<string> {
-    const { breakpoints, bookmarks: all } = this.store.getState();
-    const bookmarks = notes ? all : all.map(({ frame, name }) => ({ frame, name }));
-    return encodeLink({ scenario: this.#run.scenario(), step: this.#player.cursor(), region: this.#run.region, breakpoints, bookmarks });
+    return encodeLink(linkContentOf(this, this.#player.cursor(), notes));
   }
 
   select(selection: Selection | null): void {
@@ -259,6 +260,12 @@ export class Session {
     this.store.setState({ region: this.#run.region, selection: null });
     // It has moments of its own.
     this.#player.show(this.#player.cursor(), this.now());
+  }
+
+  /** Sets the main view of the stage, which the link keeps. Null leaves the choice to the scenario. */
+  chooseView(view: StageView | null): void {
+    this.store.setState({ view });
+    this.#publish();
   }
 
   dismissNotice(): void {
@@ -372,9 +379,10 @@ export class Session {
     if (link?.ok === true) {
       this.#run.begin(link.value.scenario);
       await this.#open(link.value.scenario, link.value.step);
-      return this.#setAids(link.value);
+      return applyLinkContent(this, link.value);
     }
-    await this.#open(openingScenario(), undefined);
+    await this.#open(openingScenario(), lastBoot(openingScenario()));
+    this.#start = this.#player.cursor();
     this.store.setState({ isFirst: link === undefined });
     if (link?.ok === false) notify(this.store, `link.${link.problem.code}`, link.problem.detail);
   }
@@ -396,7 +404,7 @@ export class Session {
     if (run === undefined) return true;
     this.#run.take(run);
     this.store.setState({ speed: clampSpeed(saved.speed) });
-    this.#setAids(link.value);
+    applyLinkContent(this, link.value);
     await this.#futures.comeBack(saved.branches ?? []);
     this.#keepRest(scenario, saved.head);
     if (saved.live) await this.#run.comeBack();
@@ -419,15 +427,7 @@ export class Session {
     const link = await decodePlace(fragment, this.#edges.slot.runs);
     if (!link.ok) return notify(this.store, `kept.link.${link.problem.code}`, link.problem.detail);
     await this.#replace(link.value.scenario, link.value.step, turns);
-    this.#setAids(link.value);
-  }
-
-  /** A link without breakpoints leaves a person's own. */
-  #setAids({ region = 1, breakpoints, bookmarks = [], leftOut }: LinkContent): void {
-    this.chooseRegion(region);
-    if (breakpoints !== undefined) this.breakpoints.replace(breakpoints);
-    this.bookmarks.replace(bookmarks);
-    if (leftOut === true) notify(this.store, 'link.left-out', '');
+    applyLinkContent(this, link.value);
   }
 
   /** Another scenario takes the place of this one; undo brings this one back. */
@@ -439,7 +439,7 @@ export class Session {
       if (turns) await this.#keeper.turnPage();
       // Each opens at its own pace; the same with another seed keeps the one chosen.
       this.chooseRegion(1);
-      this.store.setState({ selection: null, bookmarks: [], ...(isOther && { speed: SPEED.initial, tempo: 1 }) });
+      this.store.setState({ selection: null, bookmarks: [], ...(isOther && { speed: SPEED.initial, tempo: 1, view: null }) });
       this.#run.restLocally();
       this.#futures.leave(before);
     };
@@ -447,18 +447,21 @@ export class Session {
   }
 
   /**
-   * Shows a scenario at a step, or when its machines have booted; then nothing happens until the first election, so the playhead stands
+   * Shows a scenario at a step. Without one, a preset opens at its first scene and any other run when its machines have booted; then nothing happens until the first election, so the playhead stands
    * just before it. Machines stay local until somebody plays or acts. `leave`: what must be done before the run that is open goes. False: the
    * new one took long, and something else is wanted now.
    */
-  async #open(scenario: Scenario, step: FrameNumber = lastBoot(scenario), leave?: () => Promise<void>): Promise<boolean> {
+  async #open(scenario: Scenario, wanted: FrameNumber | undefined, leave?: () => Promise<void>): Promise<boolean> {
+    const step = wanted ?? (await presetStart(scenario)) ?? lastBoot(scenario);
     const run = await this.#run.make(scenario, step, 'partly');
     if (run === undefined) return false;
     await leave?.();
     this.#run.take(run);
     this.#keepRest(scenario, step);
     const frame = this.frame(step);
+    this.#start = undefined;
     this.#player.show(frame.number, frame.time);
+    if (wanted === undefined) this.#start = frame.number;
     const next = this.upcoming();
     if (frame.event.type === 'boot' && next !== undefined) this.#player.show(frame.number, next.time - LEAD_IN);
     return true;
@@ -477,7 +480,9 @@ export class Session {
     this.chooseRegion(this.#run.region);
     const head = this.#run.head();
     const cursor = this.#player.cursor();
+    if (cursor !== this.#start || this.store.getState().playing) this.#start = undefined;
     update(this.store, {
+      isAtStart: this.#start !== undefined,
       cursor,
       head,
       canUndo: this.#futures.canUndo(),
@@ -486,19 +491,9 @@ export class Session {
       seed: scenario.seed,
       acts: scenario.acts.length,
     });
-    const { speed, breakpoints, bookmarks } = this.store.getState();
-    this.#keeper.note({
-      scenario,
-      region: this.#run.region,
-      cursor,
-      head,
-      now: this.now(),
-      speed,
-      live: this.#run.isLive(),
-      breakpoints,
-      bookmarks,
-      branches: this.branches(),
-    });
+    const { speed, region, view, breakpoints, bookmarks } = this.store.getState();
+    const link = { scenario, region, view: view ?? undefined, breakpoints, bookmarks };
+    this.#keeper.note({ ...link, cursor, head, now: this.now(), speed, live: this.#run.isLive(), branches: this.branches() });
   }
 
   #finish(): void {

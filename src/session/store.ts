@@ -5,7 +5,7 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Index, NodeId, Term } from '#raft';
-import type { Bookmark } from '#scenario';
+import type { Bookmark, StageView } from '#scenario';
 import type { FrameNumber, MessageId } from '#sim';
 import type { ListedBreakpoint } from './breakpoints.ts';
 import { NOTHING_TOLD, type Telling } from './film.ts';
@@ -56,6 +56,10 @@ export interface SessionState {
   readonly selection: Selection | null;
   /** Of many Raft groups on the same machines the one that is looked at, from 1. */
   readonly region: number;
+  /** The main view that the user has chosen; null: the scenario decides. */
+  readonly view: StageView | null;
+  /** The run rests where it opened by itself: nothing has been played, and no step was asked for. */
+  readonly isAtStart: boolean;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   readonly name: string;
@@ -91,6 +95,8 @@ export function createSessionStore(): StoreApi<SessionState> {
     telling: NOTHING_TOLD,
     selection: null,
     region: 1,
+    view: null,
+    isAtStart: false,
     canUndo: false,
     canRedo: false,
     name: '',

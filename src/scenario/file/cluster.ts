@@ -4,11 +4,13 @@ import { type ClusterSetup, DEFAULT_SETUP, type FrameNumber, LIMITS, NEW_CLUSTER
 import { NOTE_LENGTH } from '../bookmark.ts';
 import { isPlain } from '../plain-text.ts';
 import { fromCompact } from '../schema.ts';
+import type { StageView } from '../stage-view.ts';
 import { FILE_VERBS } from './command.ts';
 import { type CourseHead, HIDDEN, readGoal } from './lesson.ts';
-import { microsOf, unquoted, writeTime } from './line.ts';
+import { LineReader, microsOf, unquoted, writeTime } from './line.ts';
 import { meantBy } from './meant.ts';
 import { FileTrouble } from './problem.ts';
+import { readViewSetting } from './view.ts';
 import { writeText } from './write.ts';
 
 /** UTF-16 units of a scenario's name, as in a link. */
@@ -18,6 +20,7 @@ export interface Header {
   name?: string;
   seed?: number;
   show?: FrameNumber;
+  view?: StageView;
   title?: string;
   summary?: string;
   chapter?: Chapter;
@@ -39,6 +42,7 @@ export const SETTINGS: Record<Setting, true> = {
   chapter: true,
   seed: true,
   show: true,
+  view: true,
   lesson: true,
   challenge: true,
   goal: true,
@@ -62,6 +66,7 @@ export function readHeader(header: Header, key: string, value: string, at: numbe
     header.chapter = { name, place: Number(place) };
   } else if (key === 'seed') header.seed = wholeOf(value, 0xffff_ffff, at);
   else if (key === 'show') header.show = wholeOf(value, LIMITS.frames, at);
+  else if (key === 'view') header.view = readViewSetting(new LineReader(value, at, new Set()));
   else header.course = { ...header.course, [key]: courseValue(key as keyof CourseHead, value, at, line) };
 }
 

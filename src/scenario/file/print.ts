@@ -2,6 +2,7 @@
 import type { FrameNumber } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
 import type { Act, Scenario } from '../scenario.ts';
+import { formatView, type StageView } from '../stage-view.ts';
 import { writeOptions } from './cluster.ts';
 import { writeTime } from './line.ts';
 import type { Beat } from './run.ts';
@@ -11,22 +12,25 @@ export interface Printed {
   readonly scenario: Scenario;
   /** The frame to open at. */
   readonly show?: FrameNumber | undefined;
+  /** The user's choice. It is printed only if no scene names a view. */
+  readonly view?: StageView | undefined;
   /** Become beats. */
   readonly bookmarks?: readonly Bookmark[];
 }
 
-export function printScenarioFile({ scenario, show, bookmarks = [] }: Printed): string {
+export function printScenarioFile({ scenario, show, view, bookmarks = [] }: Printed): string {
   const { name, seed, cluster, acts } = scenario;
   const options = writeOptions(cluster, acts.length > 0);
   const beats = beatsOf(bookmarks);
   const steps = [
     ...acts.map((act) => ({ frame: act.after, order: 1, text: actLine(act) })),
-    ...beats.map((beat) => ({ frame: beat.frame, order: 0, text: beatLine(beat) })),
+    ...beats.map((beat) => ({ frame: beat.frame, order: 0, text: sceneLines(beat).join('\n  ') })),
   ].sort((a, b) => a.frame - b.frame || a.order - b.order);
   return [
     `scenario: ${freeText(name)}`,
     `seed: ${seed}`,
     ...(show === undefined ? [] : [`show: ${show}`]),
+    ...(view === undefined || beats.some((beat) => beat.view) ? [] : [`view: ${viewWords(view)}`]),
     ...(options.length === 0 ? [] : ['cluster:', ...options.map((line) => `  ${line}`)]),
     ...(steps.length === 0 ? [] : ['steps:', ...steps.map(({ text }) => `  ${text}`)]),
     '',
@@ -34,17 +38,29 @@ export function printScenarioFile({ scenario, show, bookmarks = [] }: Printed): 
 }
 
 export function beatsOf(bookmarks: readonly Bookmark[]): readonly Beat[] {
-  return bookmarks.map(({ frame, name, note = '' }) => ({ frame, name: name === '' ? `${frame}` : name, note }));
+  return bookmarks.map(({ frame, name, note = '', ...shown }) => ({ frame, name: name === '' ? `${frame}` : name, note, ...shown }));
 }
 
 /** Lines that may stand at the end of any file with steps. */
 export function stepLines(beats: readonly Beat[]): string {
-  return beats.map((beat) => `  ${beatLine(beat)}\n`).join('');
+  return beats
+    .flatMap(sceneLines)
+    .map((line) => `  ${line}\n`)
+    .join('');
 }
 
 function actLine({ after, command, at }: Act): string {
   return `step ${after}${at === undefined ? '' : ` at ${writeTime(at)}`}: ${writeCommand(command)}`;
 }
+
+/** Commands are printed with their own region, so the scene's region is reset after it. */
+function sceneLines(beat: Beat): readonly string[] {
+  const { view, region } = beat;
+  const viewLines = view === undefined ? [] : [`view ${viewWords(view)}`];
+  return [...viewLines, ...(region === undefined ? [beatLine(beat)] : [`region ${region}`, beatLine(beat), 'region 1'])];
+}
+
+const viewWords = (view: StageView): string => formatView(view).replace(':', ' ');
 
 function beatLine({ frame, name, note }: Beat): string {
   return `step ${frame}: beat ${JSON.stringify(name)}${note === '' ? '' : `: ${freeText(note)}`}`;

@@ -31,6 +31,9 @@ export type FileProblemCode =
   | 'condition'
   | 'too-many-steps'
   | 'too-many-beats'
+  /** A view that the cluster does not have (`found` is its name), or a `view` step that no scene follows. */
+  | 'no-such-view'
+  | 'unused-view'
   | 'bad-files';
 
 export interface FileProblem {

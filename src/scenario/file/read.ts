@@ -24,12 +24,14 @@ import type { ClusterSetup, FrameNumber, VirtualTime } from '#sim';
 import { LIMITS } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, NOTE_LENGTH } from '../bookmark.ts';
 import { isPlain } from '../plain-text.ts';
+import { isViewAvailable, type StageView, type ViewName } from '../stage-view.ts';
 import { type Chapter, type Header, readHeader, readOptions, SETTINGS } from './cluster.ts';
 import { type Making, readCommand } from './command.ts';
 import { type Claim, readClaim } from './expect.ts';
 import { type Ask, type CourseHead, type FileChoice, type InsideRef, readAsk, readChoice, readInside, readYou } from './lesson.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
+import { readViewStep, type ViewStep } from './view.ts';
 
 /** UTF-16 units: 2,000 acts and their notes fit well; a disk loaded into the run may not. */
 export const FILE_LIMIT = 262_144;
@@ -60,6 +62,7 @@ export type Action =
   | { readonly type: 'beat'; readonly name: string; readonly note: string; readonly inside?: InsideRef }
   | { readonly type: 'let'; readonly name: string; readonly node: NodeRef }
   | Ask
+  | ViewStep
   /** The next command is the learner's to give. */
   | { readonly type: 'you'; readonly text: string }
   | { readonly type: 'point'; readonly at: PointRef }
@@ -87,6 +90,8 @@ export interface ScenarioFile {
   readonly cluster: ClusterSetup;
   /** The frame to open at; undefined = the last. */
   readonly show: FrameNumber | undefined;
+  /** The view that the scenario opens with; absent: the default of its cluster. */
+  readonly view?: StageView;
   readonly steps: readonly FileStep[];
   /** What stands in the library's list. */
   readonly title: string;
@@ -132,6 +137,10 @@ class FileReader {
   #asked: { readonly ask: Ask; readonly choices: FileChoice[]; readonly line: Line } | undefined;
   readonly #names = new Set<string>();
   readonly #seen = new Set<string>();
+  /** Every view that the file names. They are checked once the cluster is known. */
+  readonly #views: { readonly name: ViewName; readonly line: Line }[] = [];
+  /** The last `view` step, until a scene uses it. */
+  #unusedView: Line | undefined;
 
   read(text: string): ReadScenarioFile {
     let part: Part;
@@ -152,10 +161,25 @@ class FileReader {
     this.#try(this.#asked?.line.number ?? 1, () => this.#endQuestion(false));
     const recorded = this.#steps.some(({ moment, action }) => moment.type === 'step' && action.type === 'command');
     const cluster = this.#try(1, () => readOptions(this.#options, recorded || this.#header.chapter !== undefined));
+    if (cluster !== undefined) this.#checkViews(cluster);
     if (this.#header.name === undefined && this.#problems.length === 0) this.#tell(1, new FileTrouble('missing', 1, 'scenario'));
     if (this.#problems.length > 0 || cluster === undefined) return { ok: false, problems: this.#problems.sort((a, b) => a.line - b.line) };
-    const { name = '', seed = 1, show, title = name, summary = '', chapter, course = {} } = this.#header;
-    return { ok: true, file: { name, seed, cluster, show, steps: this.#steps, title, summary, chapter, course, zh: this.#zh } };
+    const { name = '', seed = 1, show, view, title = name, summary = '', chapter, course = {} } = this.#header;
+    return {
+      ok: true,
+      file: { name, seed, cluster, show, ...(view && { view }), steps: this.#steps, title, summary, chapter, course, zh: this.#zh },
+    };
+  }
+
+  #checkViews(cluster: ClusterSetup): void {
+    for (const { name, line } of this.#views) {
+      if (!isViewAvailable(name, cluster)) this.#tell(line.number, new FileTrouble('no-such-view', line.at, name));
+    }
+    this.#rejectUnusedView();
+  }
+
+  #rejectUnusedView(): void {
+    if (this.#unusedView !== undefined) this.#tell(this.#unusedView.number, new FileTrouble('unused-view', this.#unusedView.at));
   }
 
   #try<T>(line: number, read: () => T): T | undefined {
@@ -180,6 +204,7 @@ class FileReader {
     if (key !== 'cluster' && key !== 'steps' && key !== 'zh') {
       if (!Object.hasOwn(SETTINGS, key)) throw new FileTrouble('unknown-key', line.at, key);
       readHeader(this.#header, key, value, at, line.number);
+      if (key === 'view' && this.#header.view !== undefined) this.#views.push({ name: this.#header.view.name, line });
       return undefined;
     }
     if (value !== '') throw new FileTrouble('unexpected', at, value);
@@ -207,6 +232,11 @@ class FileReader {
     const { moment, rest } = this.#moment(line);
     const action = this.#action(rest);
     if (action.type === 'beat' && ++this.#beats > BOOKMARKS_KEPT) throw new FileTrouble('too-many-beats', rest.at, `${BOOKMARKS_KEPT}`);
+    if (action.type === 'view') {
+      this.#rejectUnusedView();
+      this.#views.push({ name: action.name, line: rest });
+      this.#unusedView = rest;
+    } else if (action.type === 'beat') this.#unusedView = undefined;
     this.#steps.push({ line: line.number, text: line.text, moment, action });
   }
 
@@ -249,6 +279,7 @@ class FileReader {
     if (first === 'ask') return this.#question(line, more, at);
     if (first === 'you') return { type: 'you', text: readYou(more, at) };
     const reader = new LineReader(line.text, line.at, this.#names);
+    if (first === 'view' && reader.has(first)) return readViewStep(reader);
     if (first === 'start' || first === 'point') {
       reader.take(first);
       const action: Action = first === 'start' ? { type: first } : { type: first, at: readPoint(reader) };

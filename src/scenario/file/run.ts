@@ -8,11 +8,13 @@ import type { Command, Frame, FrameNumber, MessageId, VirtualTime } from '#sim';
 import { LIMITS, LocalRun, leaderOf, nodeOf, prepareWorld, regionFrame } from '#sim';
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
+import type { StageView } from '../stage-view.ts';
 import type { Cast, MessageRef } from './command.ts';
 import type { Claim } from './expect.ts';
 import { type Ask, answered, GoalWatch, type InsideRef, type Question } from './lesson.ts';
 import type { NodeRef } from './line.ts';
 import type { Action, FileStep, Moment, PointedPanel, PointRef, ScenarioFile } from './read.ts';
+import type { ViewStep } from './view.ts';
 
 export type RunTroubleCode =
   /** What a step waits for does not come within PATIENCE frames, or never. */
@@ -63,6 +65,10 @@ export interface Beat {
   readonly frame: FrameNumber;
   readonly name: string;
   readonly note: string;
+  /** Absent: the file names no view up to this scene. */
+  readonly view?: StageView;
+  /** The region that the scene is about. Absent: the first. */
+  readonly region?: number;
 }
 
 /** A scene of a lesson: what is said, then what the learner does, then what is asked; each only where there is one. */
@@ -131,6 +137,13 @@ export function runCommands(file: ScenarioFile): FileRun {
   return runScenarioFile({ ...file, steps: file.steps.slice(0, last + 1) });
 }
 
+/** Returns the frame of the first scene, or undefined if the file has none or its run ends before it. */
+export function firstSceneFrame(file: ScenarioFile): FrameNumber | undefined {
+  const first = file.steps.findIndex(({ action }) => action.type === 'beat');
+  const { beats, expectations } = runScenarioFile({ ...file, steps: file.steps.slice(0, first + 1) });
+  return expectations.every(({ ok }) => ok) ? beats[0]?.frame : undefined;
+}
+
 /** What it does, as acts. */
 export const scenarioOfFile = (file: ScenarioFile): Scenario => runCommands(file).scenario;
 
@@ -150,6 +163,10 @@ class FilePlayer implements Cast {
   #start: { readonly frame: FrameNumber; readonly acts: number } | undefined;
   /** The one that steps are about, where there are many. */
   #region = 1;
+  /** The view of the scenes that follow. */
+  #view: StageView | undefined;
+  /** A `point` step that comes before the first scene belongs to that scene. */
+  #earlyPoint: Point | undefined;
   readonly #names = new Map<string, NodeId>();
   /** The newest acts with nothing in between: the frame that the first follows, and the one that the last has made. */
   #row: { readonly first: FrameNumber; readonly last: FrameNumber } = { first: 0, last: 0 };
@@ -158,6 +175,7 @@ class FilePlayer implements Cast {
 
   constructor(file: ScenarioFile) {
     this.#file = file;
+    this.#view = file.view;
     this.#run = new LocalRun(file.cluster, file.seed);
   }
 
@@ -180,7 +198,7 @@ class FilePlayer implements Cast {
     if (!checked.ok) trouble ??= { line: 1, code: 'no-run', frame: this.#head.number, found: checked.problem.detail };
     const scenario = checked.ok ? checked.value : { ...made, acts: [] };
     const scenes = this.#steps.filter(({ inside }) => inside === undefined);
-    const beats = scenes.map(({ frame, name: called, note }) => ({ frame, name: called, note }));
+    const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
     const start = this.#start?.frame;
     return { scenario, expectations: this.#expectations, beats, steps: this.#steps, start, trouble, frames: this.#run.frames };
   }
@@ -318,7 +336,11 @@ class FilePlayer implements Cast {
       case 'you':
         return this.#addToStep({ you: { text: action.text, frame: this.#head.number } });
       case 'point':
+        if (this.#steps.length === 0) this.#earlyPoint = this.#pointed(action.at);
         return this.#addToStep({ point: this.#pointed(action.at) });
+      case 'view':
+        this.#view = this.#resolveView(action);
+        return;
       case 'start':
         this.#start = { frame: this.#head.number, acts: this.#acts.length };
         return;
@@ -331,7 +353,23 @@ class FilePlayer implements Cast {
 
   /** A beat at a frame of its own needs no run up to there: what comes later makes it. */
   #beatAt({ name, note }: Action & { type: 'beat' }, frame: FrameNumber): void {
-    this.#steps.push({ frame, name, note });
+    const point = this.#steps.length === 0 ? this.#earlyPoint : undefined;
+    const [view, region] = [this.#sceneView(), this.#region];
+    this.#steps.push({ frame, name, note, ...(view && { view }), ...(region > 1 && { region }), ...(point !== undefined && { point }) });
+  }
+
+  /** The inside view without a node looks into the node of the scene's event. */
+  #sceneView(): StageView | undefined {
+    if (this.#view?.name !== 'inside' || this.#view.target !== undefined) return this.#view;
+    const { event } = this.#head;
+    return { name: 'inside', target: (event.type === 'origin' ? NONE : event.node) || 1 };
+  }
+
+  #resolveView({ name, target }: ViewStep): StageView {
+    if (target === undefined) return { name };
+    if (typeof target === 'number') return { name, target };
+    const node = this.node(target);
+    return nodeOf(this.#head.nodes, node) === undefined ? giveUp('no-machine', `${node}`) : { name, target: node };
   }
 
   /** Runs up to the moment; gives the time of a command there, if it is not that of the newest frame. */

@@ -1,7 +1,8 @@
-/** Bookmarks in a link: `mark=120:name` for each, or all of them packed as JSON in `beats=` when one has a note. */
+/** Bookmarks in a link: `mark=120:name` for each, or all of them packed as JSON in `beats=` when one has a note, a view or a region. */
 import { LIMITS } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
 import { bookmarkOf, NOTE_AFTER } from '../bookmark-text.ts';
+import { formatView, parseView } from '../stage-view.ts';
 import { deflate, inflate } from './deflate.ts';
 import { readJson } from './json.ts';
 
@@ -9,15 +10,15 @@ import { readJson } from './json.ts';
 export async function writeBookmarks(
   bookmarks: readonly Bookmark[],
 ): Promise<readonly (readonly [name: 'mark' | 'beats', text: string])[]> {
-  if (bookmarks.some(({ note }) => note !== undefined)) {
-    return [
-      [
-        'beats',
-        await deflate(JSON.stringify(bookmarks.map(({ frame, name, note }) => [frame, name, ...(note === undefined ? [] : [note])]))),
-      ],
-    ];
-  }
+  const packed = bookmarks.map(packBookmark);
+  if (packed.some(({ length }) => length > 2)) return [['beats', await deflate(JSON.stringify(packed))]];
   return bookmarks.map(({ frame, name }) => ['mark', `${frame}:${name}`]);
+}
+
+/** Returns `[frame, name, note, view, region]` without the empty fields at its end. */
+function packBookmark({ frame, name, note = '', view, region }: Bookmark): readonly (number | string)[] {
+  const optional = [note, view === undefined ? '' : formatView(view), region ?? ''];
+  return [frame, name, ...optional.slice(0, optional.findLastIndex((field) => field !== '') + 1)];
 }
 
 export interface ReadBookmarks {
@@ -44,9 +45,13 @@ function readBeats(packed: string): readonly unknown[] {
 
 function readBeat(raw: unknown): Bookmark | undefined {
   if (!Array.isArray(raw)) return undefined;
-  const [frame, name, note = ''] = raw as readonly unknown[];
+  const [frame, name, note = '', viewText = '', region] = raw as readonly unknown[];
   if (typeof frame !== 'number' || typeof name !== 'string' || typeof note !== 'string') return undefined;
-  return within(frame, name, note);
+  const bookmark = within(frame, name, note);
+  // A scene is still worth showing when its view or region cannot be read.
+  const view = typeof viewText === 'string' ? parseView(viewText) : undefined;
+  const hasRegion = typeof region === 'number' && Number.isInteger(region) && region > 1 && region <= LIMITS.regions;
+  return bookmark && { ...bookmark, ...(view && { view }), ...(hasRegion && { region }) };
 }
 
 function readMark(text: string): Bookmark | undefined {

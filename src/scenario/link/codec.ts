@@ -4,8 +4,9 @@
  *   #leader-crash?seed=7&step=120     a preset as it is in the library
  *   #v1/<payload>?step=120            any other run; payload = base64url(deflate-raw(JSON))
  *   …&region=2                        of many Raft groups the one that is shown
+ *   …&view=logs                       the view that the user has chosen, in place of the scene's
  *   …&bp=role:leader:0&mark=120:crash breakpoints and bookmarks, one parameter each
- *   …&beats=<payload>                 all bookmarks, when one of them has a note
+ *   …&beats=<payload>                 all bookmarks, when one of them has a note, a view or a region
  *
  * The fragment never goes to a server. Every link of a released form opens for ever: a new form gets a new `v`.
  */
@@ -15,6 +16,7 @@ import { BREAKPOINTS_KEPT, readSet, type SetBreakpoint, writeSet } from '../cond
 import { type Decoded, problem } from '../problem.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
+import { formatView, isViewAvailable, parseView, type StageView } from '../stage-view.ts';
 import { readBookmarks, writeBookmarks } from './bookmarks.ts';
 import { deflate, INFLATED_LIMIT, inflate } from './deflate.ts';
 import { readJson } from './json.ts';
@@ -42,10 +44,12 @@ export interface LinkContent {
   readonly step: number | undefined;
   /** Of many Raft groups on the same nodes the one to show, from 1; absent: the first. */
   readonly region?: number;
+  /** The user's choice. Absent: the scenario decides. */
+  readonly view?: StageView | undefined;
   /** Absent: none. */
   readonly breakpoints?: readonly SetBreakpoint[];
   readonly bookmarks?: readonly Bookmark[];
-  /** Some breakpoints or bookmarks of the link could not be read and are left out. */
+  /** The view, or some breakpoints or bookmarks of the link could not be read and are left out. */
   readonly leftOut?: boolean;
 }
 
@@ -53,9 +57,9 @@ export interface LinkContent {
 export type PresetLookup = (id: string, seed: number | undefined) => Scenario | undefined;
 
 export async function encodeLink(content: LinkContent, presets: PresetLookup): Promise<string> {
-  const { scenario, step, region = 1 } = content;
+  const { scenario, step, region = 1, view } = content;
   const shown = [...(step === undefined ? [] : [`step=${step}`]), ...(region === 1 ? [] : [`region=${region}`])];
-  const place = [...shown, ...(await aids(content))];
+  const place = [...shown, ...(view === undefined ? [] : [`view=${formatView(view)}`]), ...(await aids(content))];
   const original = presets(scenario.name, scenario.seed);
   if (original !== undefined && JSON.stringify(original) === JSON.stringify(scenario)) {
     const own = presets(scenario.name, undefined)?.seed === scenario.seed;
@@ -77,7 +81,15 @@ export function decodeLink(fragment: string, presets: PresetLookup, limits: Link
   const region = numberOf(parameters, 'region', LIMITS.regions);
   const shown = typeof region === 'number' && region > 1 ? { region } : {};
   const scenario = scenarioOf(path, seed, presets, limits);
-  return scenario.ok ? { ok: true, value: { scenario: scenario.value, step, ...shown, ...readAids(parameters) } } : scenario;
+  if (!scenario.ok) return scenario;
+  const view = readView(parameters.get('view'), scenario.value);
+  return { ok: true, value: { scenario: scenario.value, step, ...shown, ...readAids(parameters), ...view } };
+}
+
+function readView(text: string | null, { cluster }: Scenario): Pick<LinkContent, 'view' | 'leftOut'> {
+  if (text === null) return {};
+  const view = parseView(text);
+  return view !== undefined && isViewAvailable(view.name, cluster) ? { view } : { leftOut: true };
 }
 
 async function aids({ breakpoints = [], bookmarks = [] }: LinkContent): Promise<readonly string[]> {

@@ -5,9 +5,11 @@
  * `npm run scenario -- src/scenario/presets/*.raft` asks whether each still tells what it says.
  */
 import type { BreakId } from '#raft';
+import type { FrameNumber } from '#sim';
 import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
-import { preparePlay, scenarioOfFile } from '../file/run.ts';
+import { firstSceneFrame, preparePlay, scenarioOfFile } from '../file/run.ts';
 import type { Scenario } from '../scenario.ts';
+import type { StageView } from '../stage-view.ts';
 import { TEXTS } from './texts.ts';
 
 /** In the order in which they are listed. */
@@ -83,6 +85,20 @@ export function presetWords(id: string, language: string): PresetWords | undefin
 function beatNames(id: string): readonly string[] {
   const { text = '' } = PRESETS.find((preset) => preset.id === id) ?? {};
   return [...text.matchAll(/^ {2}(?:\w.*: )?beat "([^"]*)"/gm)].map(([, name = '']) => name);
+}
+
+/** Returns the view in the head of a preset. The page shows it until the scenes are known. */
+export function presetView(id: string): StageView | undefined {
+  return presetHead(id)?.view;
+}
+
+/** Returns the frame at which a preset opens: its first scene. Undefined if the scenario is not that preset, or has no scene. */
+export function presetStart(scenario: Scenario): FrameNumber | undefined {
+  const { name, seed } = scenario;
+  const file = presetFile(name);
+  if (file === undefined || JSON.stringify(presetScenario(name, seed === file.seed ? undefined : seed)) !== JSON.stringify(scenario))
+    return undefined;
+  return firstSceneFrame({ ...file, seed });
 }
 
 /** The bug that an implementation has really had by breaking that rule, as a run with this one rule broken. */

@@ -1,5 +1,5 @@
 /** Keeps the address bar and the save in step with what the session shows, without spamming either. */
-import type { Bookmark, Scenario, SetBreakpoint } from '#scenario';
+import type { Bookmark, Scenario, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
 import type { Branch } from '../branches.ts';
 import type { AddressBar } from './address.ts';
@@ -11,6 +11,7 @@ export interface Place {
   readonly scenario: Scenario;
   /** The one that is shown, of many Raft groups. */
   readonly region: number;
+  readonly view?: StageView | undefined;
   readonly cursor: FrameNumber;
   readonly head: FrameNumber;
   readonly now: VirtualTime;
@@ -114,13 +115,15 @@ export class Keeper {
   }
 
   async #encode(place: Place): Promise<void> {
-    const { scenario, region, breakpoints, bookmarks } = place;
+    const { scenario, region, view, breakpoints, bookmarks } = place;
     // While the codec cannot be fetched there is no address to keep; the run goes on.
     const at = this.#turns(place) ? '' : (this.#link?.fragment ?? this.#address.read());
-    const fragment = await encodePlace({ scenario, step: undefined, region, breakpoints, bookmarks }, this.#slot.runs, at).catch(() => {
-      void codecIsHere().then(() => (this.#place === place ? this.#encode(place) : undefined));
-      return null;
-    });
+    const fragment = await encodePlace({ scenario, step: undefined, region, view, breakpoints, bookmarks }, this.#slot.runs, at).catch(
+      () => {
+        void codecIsHere().then(() => (this.#place === place ? this.#encode(place) : undefined));
+        return null;
+      },
+    );
     if (fragment === null || this.#place === undefined || !sameLink(place, this.#place)) return;
     this.#tell(fragment === undefined);
     if (fragment === undefined) return;
@@ -149,7 +152,13 @@ export class Keeper {
 
 /** All that a link holds but the step. */
 function sameLink(a: Place, b: Place): boolean {
-  return a.scenario === b.scenario && a.region === b.region && a.breakpoints === b.breakpoints && a.bookmarks === b.bookmarks;
+  return (
+    a.scenario === b.scenario &&
+    a.region === b.region &&
+    a.view === b.view &&
+    a.breakpoints === b.breakpoints &&
+    a.bookmarks === b.bookmarks
+  );
 }
 
 function withStep(fragment: string, step: FrameNumber): string {

@@ -3,6 +3,7 @@
  * first visit needs none.
  */
 import type { Decoded, LinkContent, Scenario } from '#scenario';
+import type { FrameNumber } from '#sim';
 import type { Lease } from '../machines/lease.ts';
 import { Part } from '../part.ts';
 import type { RunStore } from './kept-runs.ts';
@@ -62,4 +63,9 @@ export async function openSaveLine(own: SaveSlot, lease: Lease): Promise<((saved
 /** `seed` undefined: the preset's own. Undefined: there is no such preset. */
 export async function presetScenario(id: string, seed: number | undefined): Promise<Scenario | undefined> {
   return (await codec(id)).presetScenario(id, seed);
+}
+
+/** Returns the frame of a preset's first scene; undefined for any other scenario. */
+export async function presetStart(scenario: Scenario): Promise<FrameNumber | undefined> {
+  return (await codec()).presetStart(scenario);
 }

@@ -4,8 +4,8 @@ import type { Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
 
 export function currentRun(session: Session): LinkContent {
-  const { cursor, bookmarks } = session.store.getState();
-  return { scenario: session.scenario(), step: cursor, bookmarks };
+  const { cursor, view, bookmarks } = session.store.getState();
+  return { scenario: session.scenario(), step: cursor, view: view ?? undefined, bookmarks };
 }
 
 /** A scenario that was read within its limits. Its beats become bookmarks, as many as are kept. Undo goes back. */

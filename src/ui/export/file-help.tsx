@@ -1,5 +1,5 @@
 /** How a scenario file is written, on one folded page. */
-import { FILE_CLAIMS, FILE_VERBS } from '#scenario';
+import { FILE_CLAIMS, FILE_VERBS, VIEW_NAMES } from '#scenario';
 import { useText } from '../session-context.tsx';
 import styles from './export.module.css';
 
@@ -11,6 +11,9 @@ export function FileHelp() {
       <p>{help.moments}</p>
       <p>{help.nodes}</p>
       <p>{help.expect}</p>
+      <p>
+        {help.views} <Words words={VIEW_NAMES} />
+      </p>
       <p>
         {help.commands} <Words words={FILE_VERBS} />
       </p>

@@ -34,8 +34,8 @@ export function FileSection() {
     setContent(next);
   };
   const write = async () => {
-    const { scenario, step, bookmarks = [] } = currentRun(session);
-    const written = fileOfRun({ scenario, show: step, bookmarks });
+    const { scenario, step, view, bookmarks = [] } = currentRun(session);
+    const written = fileOfRun({ scenario, show: step, view, bookmarks });
     if (written.length > FILE_LIMIT) return say(words.tooLarge(FILE_LIMIT / 1_024), true);
     show(written);
   };

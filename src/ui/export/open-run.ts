@@ -18,6 +18,8 @@ export async function openScenarioFile(session: Session, text: Catalogue, file: 
   else {
     const step = file.show ?? frames.length - 1;
     await openRun(session, scenario, step, beats);
+    // Scenes carry their own views.
+    session.chooseView(beats.length === 0 ? (file.view ?? null) : null);
     say(words.opened(step));
   }
   return played;

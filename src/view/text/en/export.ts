@@ -26,6 +26,8 @@ const PROBLEMS = {
   condition: (said: string) => said,
   'too-many-steps': (most: string) => `A file has at most ${most} steps.`,
   'too-many-beats': (most: string) => `A file has at most ${most} scenes (beats).`,
+  'no-such-view': (name: string) => `This cluster has no “${name}” view. It needs the cluster option “${name}”.`,
+  'unused-view': (_found: string) => 'No scene uses this view. Write “view” before its scene, or “view:” in the head of the file.',
   'bad-files': (path: string) => `“${path}” is not a log file, its content is not base64, or it is too large.`,
 };
 
@@ -90,6 +92,8 @@ export const EXPORT_EN = {
       'A node is given by its number, as leader, follower or follower(2), or by a name: “let old = leader”, then “crash old”, “let other = next(old)” for the next node, or “when nodes[old].term > 1: …”. A message is given by its number, its type, its type and link “MsgApp 1 -> 2”, or copy.',
     expect:
       'An expectation is checked now, by a time, or within a time: “expect leader not old by 2s”. A beat names a scene: “beat "the crash": a note”.',
+    views:
+      '“view: logs” in the head sets the main view; “view logs” before a scene sets it from that scene on. “view logs 10” highlights index 10; “view etcd 2” and “view inside 2” show node 2. Views:',
     commands: 'Commands:',
     claims: 'Conditions for when and expect:',
     conditions: 'and any breakpoint condition, such as nodes[1].term > 4.',

@@ -30,6 +30,8 @@ const PROBLEMS: Exports['problem'] = {
   condition: (said) => said,
   'too-many-steps': (most) => `一个文件最多 ${most} 步。`,
   'too-many-beats': (most) => `一个文件最多有 ${most} 个节拍，这里多出了一个。`,
+  'no-such-view': (name) => `此集群没有“${name}”视图，需要设置集群选项“${name}”。`,
+  'unused-view': () => '没有场景使用这个视图。请把“view”写在场景之前，或在文件头部写“view:”。',
   'bad-files': (path) => `“${path}”不是日志文件，或内容不是 base64，或太大。`,
 };
 
@@ -85,6 +87,8 @@ export const EXPORT_ZH: Exports = {
     nodes:
       '节点可写编号、leader、follower、follower(2)，或名字：先写“let old = leader”，再写“crash old”；它之后的节点写“let other = next(old)”；条件中可写“when nodes[old].term > 1: …”。消息可写编号、类型、类型与方向“MsgApp 1 -> 2”，或 copy。',
     expect: '期望可以是此刻、在某时刻之前、或在一段时间之内：“expect term 2 by 2s”。节拍为某一刻命名：“beat "宕机": 说明”。',
+    views:
+      '文件头部的“view: logs”设置主视图；场景之前的“view logs”从该场景起切换视图。“view logs 10”高亮索引 10；“view etcd 2”和“view inside 2”显示节点 2。视图：',
     commands: '命令：',
     claims: '可以等待和期望的内容：',
     conditions: '以及断点的任何条件，例如 nodes[1].term > 4。',

@@ -1,0 +1,42 @@
+/** The main view of the stage, as scenario files and links name it. */
+import { type ClusterSetup, LIMITS } from '#sim';
+
+/** Part of the file and link formats: names are only ever added. */
+export const VIEW_NAMES = ['cluster', 'logs', 'space-time', 'etcd', 'regions', 'inside'] as const;
+export type ViewName = (typeof VIEW_NAMES)[number];
+
+export interface StageView {
+  readonly name: ViewName;
+  /** The log index to highlight (`logs`), the member whose terminal is shown (`etcd`), or the node to look into (`inside`). */
+  readonly target?: number;
+}
+
+/** The views that accept a target, and the largest one that each accepts. */
+export const MAX_TARGET: Readonly<Partial<Record<ViewName, number>>> = {
+  logs: 999_999_999,
+  etcd: LIMITS.machines,
+  inside: LIMITS.machines,
+};
+
+/** Reads `logs` or `inside:3`. Returns undefined for an unknown name, or a target that the view does not accept. */
+export function parseView(text: string): StageView | undefined {
+  const [, word, digits] = /^([a-z-]+)(?::(\d{1,9}))?$/.exec(text) ?? [];
+  const name = VIEW_NAMES.find((each) => each === word);
+  if (name === undefined || digits === undefined) return name && { name };
+  const target = Number(digits);
+  return target >= 1 && target <= (MAX_TARGET[name] ?? 0) ? { name, target } : undefined;
+}
+
+export function formatView({ name, target }: StageView): string {
+  return target === undefined ? name : `${name}:${target}`;
+}
+
+/** The etcd view needs an etcd cluster, and the Regions view a cluster with regions. */
+export function isViewAvailable(name: ViewName, { etcd, regions }: ClusterSetup): boolean {
+  return name === 'etcd' ? etcd : name !== 'regions' || regions.length > 0;
+}
+
+/** The view of a run whose file names none. */
+export function defaultView(cluster: ClusterSetup): StageView {
+  return { name: (['etcd', 'regions'] as const).find((name) => isViewAvailable(name, cluster)) ?? 'cluster' };
+}
