@@ -4,7 +4,7 @@ import type { PortableFile } from '#node';
 import type { Entry, NodeId } from '#raft';
 import { decodeLink, encodeLink, presetScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP, type Frame, LocalRun, lastIdOf, prepareWorld } from '#sim';
-import { committedTo, extendCommits } from '#view/log';
+import { logAxis } from '#view/log';
 import { Disk, decodeMetadata, directoryOf, encodeMetadata, packFile, recover, SharedLog, saveSnapshotFile, WAL } from '#wal';
 import { openDesk } from '../src/session/session.testkit.ts';
 
@@ -146,8 +146,8 @@ test.each([
   disk.sync();
   const frame = load(run, 2, directoryOf(disk.image()).map(packFile));
   expect(frame.nodes[1]).toMatchObject(expected);
-  const commits = extendCommits(undefined, (number) => run.frames[number] ?? expect.unreachable(), frame.number);
-  expect(committedTo(commits, frame.number)).toBe(Math.max(...frame.nodes.map(({ commit }) => commit)));
+  // The log grid makes columns for entries, not for every index up to the snapshot.
+  expect(logAxis(frame).columns).toBeLessThan(100);
 });
 
 test('a disk that says of a region what is not so leaves keys that nobody has; who asks for one is refused, and the run goes on', async () => {

@@ -39,7 +39,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/[^/]+\/ui\//, may: [...UI, '#ui/'] },
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
-  { of: /^features\//, may: ['#ui/', 'react'] },
+  { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },
   { of: /^main\.tsx$/, may: ['#node', '#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
 ];
 

@@ -1,9 +1,20 @@
 /** What the page knows of a feature before anybody opens it: `about.ts` of its folder. All else is fetched with its panel. */
 
+import type { ViewName } from '#scenario';
+
 /** By language. */
 export interface Label {
   readonly en: string;
   readonly zh: string;
+}
+
+export interface FeatureView {
+  readonly name: ViewName;
+  readonly title: Label;
+  /** A path in a square of 20. */
+  readonly icon: string;
+  /** The logs are shown beside the view where there is room. */
+  readonly withLogs: boolean;
 }
 
 export interface Feature<Id extends string = string> {
@@ -16,14 +27,16 @@ export interface Feature<Id extends string = string> {
   readonly dock: 'left' | 'right';
   /** Things are selected in its panel, so details do not come to the front of it. */
   readonly selects?: true;
-  /** An option of clusters: runs that have it bring the panel with them, and over the picture its screen's `OnStage`. */
+  /** A cluster option: runs that have it draw the screen's `OnStage` over the ring. */
   readonly option?: string;
   /** A button that leads to it from where values are written. */
   readonly forClients?: Label;
   /** It opens files from outside: a button beside the scenarios. Its screen has `takeFiles`. */
   readonly opensFiles?: Label;
-  /** Its screen has an `Inside`: it lies over the stage while somebody looks into a node. */
-  readonly showsInside?: true;
+  /** A main view of the stage, drawn by the screen's `View`. */
+  readonly view?: FeatureView;
+  /** A button on the first screen. It opens the named preset, or else the feature's panel. */
+  readonly entry?: { readonly title: Label; readonly preset?: string };
   /** Its screen has a `Picture`: what there is to see in it. */
   readonly picture?: Label;
 }

@@ -8,9 +8,9 @@ export interface Screen {
   readonly Panel: ComponentType;
   /** Buttons that save its view as a picture. */
   readonly Picture?: ComponentType<TakeProps>;
-  /** The node that is looked into, over the stage. */
-  readonly Inside?: ComponentType;
-  /** The same in words, for the text view. */
+  /** The feature's main view. It fills the stage. */
+  readonly View?: ComponentType;
+  /** The inside of a node in words, for the text view. */
   readonly Told?: ComponentType<{ readonly number: number }>;
   /** Stands over the stage in clusters that the feature is about. */
   readonly Bar?: ComponentType;

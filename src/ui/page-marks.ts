@@ -15,7 +15,7 @@ export function useMarks(session: Session): RefObject<HTMLElement | null> {
       const now = ++turn;
       Object.assign(element.dataset, { frame: cursor, head, hash: session.frame(cursor).hash.toString(16), settled: false });
       if (playing || status !== 'ready') return;
-      void Promise.all([session.settled(), keysAreHere()]).then(() => {
+      void Promise.all([session.settled(), keysAreHere(), scenesAreKnown(session)]).then(() => {
         if (now === turn) element.dataset.settled = 'true';
       });
     };
@@ -23,4 +23,9 @@ export function useMarks(session: Session): RefObject<HTMLElement | null> {
     return session.store.subscribe(mark);
   }, [session]);
   return root;
+}
+
+/** Also resolves when the code that plays the scenes cannot be fetched. */
+function scenesAreKnown(session: Session): Promise<void> {
+  return import('./soon.ts').then(({ loadPresetBeats }) => loadPresetBeats(session)).catch(() => undefined);
 }

@@ -8,8 +8,6 @@ interface ScenarioWords {
   /** Undefined until the library is here. */
   readonly title: string | undefined;
   readonly summary: string;
-  /** The one that the page begins with; its words come with the page. */
-  readonly isOpening: boolean;
 }
 
 export function useScenario(): ScenarioWords {
@@ -17,7 +15,7 @@ export function useScenario(): ScenarioWords {
   const name = useSessionState((state) => state.name);
   const isOpening = name === 'calm-election';
   const library = useLibrary(!isOpening);
-  if (isOpening) return { title: text.screen.opening, summary: text.screen.openingMeans, isOpening };
+  if (isOpening) return { title: text.screen.opening, summary: text.screen.openingMeans };
   const { title, summary = '' } = library?.scenarioWords(text, name) ?? {};
-  return { title, summary, isOpening };
+  return { title, summary };
 }

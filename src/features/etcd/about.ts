@@ -1,13 +1,17 @@
 /** A whole etcd on every node: a terminal at each, and the picture of its store. */
 import type { Feature } from '../feature.ts';
 
+const ICON = 'M3 4.500h14v11H3zM5.500 8l2.500 2-2.500 2M10 12.500h4';
+
 export const ETCD = {
   id: 'etcd',
   title: { en: 'etcd', zh: 'etcd' },
-  icon: 'M3 4.500h14v11H3zM5.500 8l2.500 2-2.500 2M10 12.500h4',
+  icon: ICON,
   opensFiles: { en: 'Open an etcd WAL', zh: '打开 etcd WAL' },
   dock: 'right',
   selects: true,
   option: 'etcd',
+  view: { name: 'etcd', title: { en: 'etcd', zh: 'etcd' }, icon: ICON, withLogs: true },
+  entry: { title: { en: 'etcd', zh: 'etcd' }, preset: 'etcd-put' },
   forClients: { en: 'Run etcdctl and view the store', zh: '运行 etcdctl 并查看存储' },
 } as const satisfies Feature;

@@ -6,5 +6,10 @@ export const INSIDE_NODE = {
   title: { en: 'Source', zh: '源代码' },
   icon: 'M7 5 2 10l5 5M13 5l5 5-5 5',
   dock: 'right',
-  showsInside: true,
+  view: {
+    name: 'inside',
+    title: { en: 'Inside', zh: '节点内部' },
+    icon: 'M8.500 3a5.500 5.500 0 1 0 .01 0ZM12.500 12.500 17 17M6.500 6.500h4v4h-4z',
+    withLogs: false,
+  },
 } as const satisfies Feature;

@@ -1,10 +1,14 @@
 /** Many Raft groups on the same nodes: who leads where, and what they share. */
 import type { Feature } from '../feature.ts';
 
+const ICON = 'M3 4h14v12H3zM3 8h14M3 12h14M8 4v12M13 4v12';
+
 export const REGIONS = {
   id: 'regions',
   title: { en: 'Regions', zh: 'Region' },
-  icon: 'M3 4h14v12H3zM3 8h14M3 12h14M8 4v12M13 4v12',
+  icon: ICON,
   dock: 'right',
   selects: true,
+  view: { name: 'regions', title: { en: 'Regions', zh: 'Region' }, icon: ICON, withLogs: true },
+  entry: { title: { en: 'Multi-Raft', zh: 'Multi-Raft' }, preset: 'two-regions' },
 } as const satisfies Feature;

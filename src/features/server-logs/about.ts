@@ -7,4 +7,5 @@ export const SERVER_LOGS = {
   icon: 'M4 3h12v5H4zM4 12h12v5H4zM7 5.500h.01M7 14.500h.01M10 5.500h3M10 14.500h3',
   dock: 'right',
   opensFiles: { en: 'Open server logs', zh: '打开服务器日志' },
+  entry: { title: { en: 'Log analysis', zh: '日志分析' } },
 } as const satisfies Feature;

@@ -1,21 +1,20 @@
-/** A run inside another page: the picture, its sentence, and what its address asks for to move it. */
+/** A run inside another page: the stage, its caption, and the controls that the address asks for. */
 import { useEffect, useMemo } from 'react';
 import type { Session } from '#session';
 import { LATER_WORDS } from '../catalogue.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useKeyboard } from '../keyboard.ts';
-import { Columns } from '../layout/columns.tsx';
-import { useMarks } from '../page-marks.ts';
+import { later } from '../later.ts';
+import { Workspace } from '../layout/workspace.tsx';
+import { useLesson } from '../open-lesson.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { momentAddress } from '../share/moment.ts';
 import { Shell } from '../shell.tsx';
-import { Stage } from '../stage/stage.tsx';
-import { Narration } from '../text/narration.tsx';
-import { NoticeBar } from '../text/notice-bar.tsx';
 import styles from './embed.module.css';
 import { type Control, embedOptions, originOf } from './options.ts';
 import { talkToParent } from './talk.ts';
+
+const Aids = later(async () => (await import('../soon.ts')).Aids, 'nowhere');
 
 export function EmbedApp({ session }: { readonly session: Session }) {
   return (
@@ -28,7 +27,6 @@ export function EmbedApp({ session }: { readonly session: Session }) {
 function Screen({ session }: { readonly session: Session }) {
   const text = useText();
   const { controls, height, layout, origin } = useMemo(() => embedOptions(location.search), []);
-  useKeyboard(session);
   useEffect(() => {
     let stop = () => {};
     let gone = false;
@@ -40,39 +38,27 @@ function Screen({ session }: { readonly session: Session }) {
       stop();
     };
   }, [session, text, origin]);
-  const root = useMarks(session);
+  const { open: lesson } = useLesson();
+  // A lesson moves its run by itself.
+  const shown = lesson === null || lesson.kind === 'challenges' ? controls : [];
   return (
-    <main ref={root} className={styles.embed} style={height === undefined ? undefined : { height }} aria-label={text.share.frame.label}>
-      <h1 className="hidden-text">{text.share.frame.label}</h1>
-      {layout === undefined ? (
-        <Picture />
-      ) : (
-        <div className={styles.columns}>
-          <Columns />
-        </div>
-      )}
-      <Foot controls={controls} />
-    </main>
-  );
-}
-
-function Picture() {
-  return (
-    <div className={styles.picture}>
-      <div className={styles.stage}>
-        <Stage />
-        <NoticeBar />
-      </div>
-      <Narration />
-    </div>
+    <Workspace
+      mode={layout === undefined ? 'bare' : 'panels'}
+      embed={{ label: text.share.frame.label, height, hasControls: controls.length > 0 }}
+      header={<h1 className="hidden-text">{text.share.frame.label}</h1>}
+      footer={<Foot controls={shown} />}
+    >
+      <Aids />
+    </Workspace>
   );
 }
 
 function Foot({ controls }: { readonly controls: readonly Control[] }) {
   const session = useSession();
   const { screen, share } = useText();
+  const { open: lesson } = useLesson();
   const open = async () => {
-    const address = await momentAddress(session);
+    const address = await momentAddress(session, lesson === null ? {} : { lesson: `${lesson.kind}/${lesson.id}` });
     window.open(address, '_blank', 'noopener');
   };
   return (

@@ -1,5 +1,6 @@
 /** What the address of an embedded page asks for. What it does not understand it leaves out. */
 
+const LAYOUTS = ['learn', 'lab', 'debug'] as const;
 const CONTROLS = ['step', 'scrub', 'play'] as const;
 export type Control = (typeof CONTROLS)[number];
 
@@ -8,7 +9,7 @@ export interface EmbedOptions {
   readonly controls: readonly Control[];
   /** Pixels; undefined: all that the frame has. */
   readonly height: number | undefined;
-  /** Undefined: the picture and its sentence only. */
+  /** Undefined: the stage and its caption, without panels. */
   readonly layout: string | undefined;
   /** The page around, if it says who it is: messages go to it alone, and are taken from it alone. */
   readonly origin: string | undefined;
@@ -24,7 +25,7 @@ export function embedOptions(search: string): EmbedOptions {
   return {
     controls: asked === undefined ? CONTROLS : CONTROLS.filter((control) => asked.includes(control)),
     height: /^\d{1,4}$/.test(height) ? Math.max(HEIGHTS.least, Math.min(HEIGHTS.most, Number(height))) : undefined,
-    layout: parameters.get('layout') ?? undefined,
+    layout: LAYOUTS.find((name) => name === parameters.get('layout')),
     origin: originOf(parameters.get('origin')),
   };
 }

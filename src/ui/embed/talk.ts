@@ -102,6 +102,7 @@ class Talk {
         return undefined;
       }
       case 'play':
+        session.setPlay({ byMeaning: false });
         if (command.speed !== undefined) session.setSpeed(command.speed);
         session.play();
         return undefined;

@@ -1,6 +1,5 @@
 /** What each act of the keyboard map and of the palette does. */
 
-import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import type { Flight, Frame, NodeView } from '#sim';
 import { leaderOf, nodeOf } from '#sim';
@@ -11,24 +10,17 @@ import { togglePart, turnLayout } from '../layout/layout.ts';
 import { openDialog } from '../page-dialogs.ts';
 import { present } from '../present/presenting.ts';
 import { toggleDrawingTool } from '../stage/network/drawing-tool.ts';
-import { lookInside, nodeInside, walkInside } from '../stage/zoom/inside.ts';
+import { leaveInside, lookInside, nodeInside, nodeToLookInto, walkInside } from '../stage/zoom/inside.ts';
 import { fit } from '../stage/zoom/zoom.ts';
 import { addBreakpointHere, toggleBookmark } from '../time/marking.ts';
 import { chosenKind, stepBy } from '../time/step-kind.ts';
 import { nearestSpeed, SPEEDS, TEMPOS } from '../timeline/speeds.ts';
+import { switchToNextView } from '../views/view-switch.tsx';
 import { askWhy, askWhyNot } from '../why/asking.ts';
 import type { KeyAct } from './default-keys.ts';
 import { showTab } from './show-tab.ts';
-import { nextView } from './views.ts';
 
 type Act = (session: Session) => void;
-
-/** The one selected, else the one in which something has just happened. */
-function nodeToLookInto(session: Session): NodeId {
-  const { event, nodes } = shown(session);
-  const selected = selectedNode(session)?.id ?? 0;
-  return selected || (event.type === 'origin' ? 0 : event.node) || (nodes[0]?.id ?? 0);
-}
 
 export const ACTS: Readonly<Record<KeyAct, Act>> = {
   play: (session) => (isGoing(session) ? session.pause() : session.play()),
@@ -82,10 +74,10 @@ export const ACTS: Readonly<Record<KeyAct, Act>> = {
   hold: onMessage(({ id, status }) => ({ type: status === 'held' ? 'release' : 'hold', message: id })),
   why: () => askWhy(),
   whyNot: () => askWhyNot(),
-  views: () => nextView(),
+  views: switchToNextView,
   heartbeats: () => toggleHeartbeats(),
   fit: () => fit(),
-  inside: (session) => lookInside(nodeInside() > 0 ? 0 : nodeToLookInto(session)),
+  inside: (session) => (nodeInside(session) > 0 ? leaveInside(session) : lookInside(session, nodeToLookInto(session))),
   scenarios: () => openDialog('scenarios'),
   present: () => present(),
   layouts: () => turnLayout(1),
@@ -97,7 +89,7 @@ export const ACTS: Readonly<Record<KeyAct, Act>> = {
   palette: () => openDialog('palette'),
   help: () => openDialog('help'),
   deselect: (session) => {
-    if (nodeInside() > 0) return lookInside(0);
+    if (nodeInside(session) > 0) return leaveInside(session);
     if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
     session.select(null);
   },

@@ -1,11 +1,8 @@
-/** What keys open and say: the page's own dialogs, and which view was brought to the front. And where files are let fall. */
+/** The page's dialogs, and the drop zone for files. */
 import { type ComponentType, Suspense, useEffect, useState } from 'react';
 import { later } from '../later.ts';
 import { closeDialog, type PageDialog, usePageDialog } from '../page-dialogs.ts';
-import { useText } from '../session-context.tsx';
 import { keepDrops } from '../share/early-drop.ts';
-import styles from './aids.module.css';
-import { forgetViewSaid, useViewSaid, type View } from './views.ts';
 
 interface DialogProps {
   readonly onClose: () => void;
@@ -36,7 +33,6 @@ export function Aids() {
   return (
     <>
       <Suspense>{Dialog !== null && <Dialog part={part} onClose={() => closeDialog(open)} />}</Suspense>
-      <ViewSaid />
       <Drops />
     </>
   );
@@ -54,25 +50,4 @@ function Drops() {
     return () => removeEventListener('dragenter', drag);
   }, []);
   return <Suspense>{dropping && <DropZone />}</Suspense>;
-}
-
-/** Milliseconds that a sentence stays in sight. */
-const SHOWN = 2_500;
-
-function ViewSaid() {
-  const { view, times } = useViewSaid();
-  return (
-    <div className={styles.said} role="status" data-shown={view !== null}>
-      {view !== null && <Sentence key={times} view={view} />}
-    </div>
-  );
-}
-
-function Sentence({ view }: { readonly view: View | 'all' }) {
-  const { views } = useText().keys;
-  useEffect(() => {
-    const timer = setTimeout(forgetViewSaid, SHOWN);
-    return () => clearTimeout(timer);
-  }, []);
-  return view === 'all' ? views.all : views.shown(views.names[view]);
 }

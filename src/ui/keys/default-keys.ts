@@ -68,5 +68,7 @@ export const OTHER_KEYS: Readonly<Record<Chord, KeyAct>> = {
   '.': 'next',
   ',': 'previous',
   '=': 'faster',
+  // The start button of a presenter remote.
+  F5: 'present',
   'Ctrl Shift z': 'redo',
 };

@@ -2,34 +2,25 @@
  * The parts of the screen side by side, in the order of the layout chosen. The stage is one element in all of them: it is never
  * made anew, and its box changes only when a person changes a part's size, never by itself.
  */
-import { type ReactNode, Suspense } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { later } from '../later.ts';
-import { MayWait } from '../not-loaded.tsx';
+import { useView } from '../current-view.ts';
 import { useLesson } from '../open-lesson.ts';
-import { useSetup, useText } from '../session-context.tsx';
-import { RegionBar } from '../stage/region-bar.tsx';
-import { Stage } from '../stage/stage.tsx';
-import { Leap, StageActs } from '../story/stage-acts.tsx';
-import { Strip } from '../story/strip.tsx';
+import { useText } from '../session-context.tsx';
 import type { TabName } from '../tabs.ts';
 import { TABS, tabTitle, useTab } from '../tabs.ts';
-import { NoticeBar } from '../text/notice-bar.tsx';
-import { UpdateNotice } from '../text/update-notice.tsx';
+import { Caption } from '../views/caption.tsx';
+import { Stage } from '../views/stage.tsx';
+import { StageBar } from '../views/stage-bar.tsx';
 import styles from './columns.module.css';
 import type { LayoutState, Part } from './layout.ts';
-import { isOpen, openPart, pin, useLayout } from './layout.ts';
+import { isOpen, openPart, openSheet, pin, useLayout } from './layout.ts';
 import { LegendPanel } from './legend-panel.tsx';
-import { PANEL_NAMES, PANELS, Place } from './panels.tsx';
-import { usePaper } from './print.ts';
+import { PANEL_NAMES, Place } from './panels.tsx';
 import { Rail } from './rail.tsx';
 import { Separator } from './separator.tsx';
 import { Tabbed } from './tabbed.tsx';
-
-const Narration = later(async () => (await import('../text/narration.tsx')).Narration);
-const Lesson = later(async () => (await import('../lesson/lesson.tsx')).Lesson);
-const RulesBanner = later(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
 
 /** The panels of the left and the right place; what is pinned or has a place of its own is not among them. */
 function useNames(): { readonly left: readonly TabName[]; readonly right: readonly TabName[] } {
@@ -53,47 +44,46 @@ export function Columns() {
   return name === 'lab' ? [left, middle, right] : [middle, left, right];
 }
 
-/** The one place of a phone for all panels, under the transport. */
+/** The one place of a phone for all panels, under the transport. Beside the larger views it shows only its tabs until one is opened. */
 export function Sheet() {
+  const { name } = useView();
+  const isOpened = useLayout((state) => state.isSheetOpened);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every view begins with the whole stage.
+  useEffect(() => () => openSheet(false), [name]);
+  const isFolded = name !== 'cluster' && !isOpened;
   return (
-    <div className={styles.sheet} data-part="sheet">
-      <Separator part="sheet" edge="top" />
-      <Tabbed dock="all" names={PANEL_NAMES} />
+    <div className={styles.sheet} data-part="sheet" data-folded={isFolded}>
+      {!isFolded && <Separator part="sheet" edge="top" />}
+      <Tabbed dock="all" names={PANEL_NAMES} isFolded={isFolded} tools={name !== 'cluster' && !isFolded && <FoldSheet />} />
     </div>
   );
 }
 
-function Middle() {
-  const sentence = !useLayout(hasSentenceBesideEvents);
-  const below = useLayout((state) => isOpen(state, 'below'));
-  const paper = usePaper();
+function FoldSheet() {
+  const { layout } = useText();
+  return (
+    <Button kind="icon" label={layout.hide(layout.docks.all)} onClick={() => openSheet(false)}>
+      <Icon name="close" size={16} />
+    </Button>
+  );
+}
+
+/** The stage with its caption. Without panels, the stage shows the logs itself and offers no commands. */
+export function Middle({ hasPanels = true, hasBar = true }: { readonly hasPanels?: boolean; readonly hasBar?: boolean | undefined }) {
+  const view = useView().name;
+  const hasCaption = !useLayout(hasSentenceBesideEvents);
+  const below = useLayout((state) => isOpen(state, 'below')) && view !== 'space-time';
   const learn = useLayout((state) => state.name === 'learn');
   const { open: lesson } = useLesson();
+  const withCommands = hasPanels && (!learn || lesson === null || lesson.kind === 'challenges');
   return (
     <div className={styles.middle} data-part="middle">
-      <BrokenRules />
-      <RegionBar />
-      <div ref={paper} className={styles.stage} data-part="stage">
-        <Stage />
-        {learn && <Leap />}
-        {learn && (lesson === null || lesson.kind === 'challenges') && <StageActs />}
-        <NoticeBar />
-        <UpdateNotice />
-      </div>
-      {learn ? (
-        <div className={styles.sentence} data-part="sentence">
-          {lesson === null ? (
-            <Strip />
-          ) : (
-            <Suspense>
-              <Lesson key={lesson.id} open={lesson} />
-            </Suspense>
-          )}
-        </div>
-      ) : (
-        sentence && <Sentence />
-      )}
-      {below && PANELS['space-time'] !== undefined && (
+      <Stage
+        bar={hasBar && <StageBar commands={!withCommands ? 'none' : learn ? 'simple' : 'full'} />}
+        withLogs={!hasPanels || (learn && view !== 'cluster')}
+      />
+      {hasCaption && <Caption tells={learn ? 'story' : 'events'} />}
+      {below && (
         <div className={styles.below} data-part="below">
           <Separator part="below" edge="top" />
           <Place name="space-time" />
@@ -103,30 +93,9 @@ function Middle() {
   );
 }
 
-/** Only where there is something to say: its words come later than the first picture. */
-function BrokenRules() {
-  const { brokenRules } = useSetup();
-  return brokenRules.length === 0 ? null : (
-    <Suspense>
-      <RulesBanner />
-    </Suspense>
-  );
-}
-
 /** In Debug the sentence stands under the table of events, where that is open. */
 function hasSentenceBesideEvents(state: LayoutState): boolean {
   return state.name === 'debug' && state.shape === 'wide' && isOpen(state, 'left');
-}
-
-/** As high as its layout makes it, however much there is to say. */
-function Sentence() {
-  return (
-    <div className={styles.sentence} data-part="sentence">
-      <MayWait>
-        <Narration />
-      </MayWait>
-    </div>
-  );
 }
 
 function Left() {
@@ -144,7 +113,7 @@ function Left() {
           <Tabbed dock="left" names={left} tools={<Fold part="left" />} />
         </div>
       )}
-      {sentence && <Sentence />}
+      {sentence && <Caption tells="events" />}
       {open && !floats && <Separator part="left" edge={debug ? 'left' : 'right'} />}
     </div>
   );
@@ -154,8 +123,12 @@ function Right() {
   const { right } = useNames();
   const learn = useLayout((state) => state.name === 'learn');
   const pinned = useLayout((state) => state.pinned);
-  const stacked = useLayout((state) => isOpen(state, 'pinned')) && pinned !== null;
+  const view = useView().name;
+  // The stage shows the same already: as its main view, or in the Simple layout as the logs beside it.
+  const isOnStage = view !== 'cluster' && (pinned === view || (learn && pinned === 'logs'));
+  const stacked = useLayout((state) => isOpen(state, 'pinned')) && pinned !== null && !isOnStage;
   const open = useLayout((state) => isOpen(state, 'right'));
+  if (learn && view !== 'cluster' && !stacked && !open) return null;
   if (!learn && !stacked && !open) {
     return (
       <div className={styles.right} data-part="right" data-open={false}>

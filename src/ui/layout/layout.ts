@@ -5,7 +5,7 @@
 import { create } from 'zustand';
 import { FEATURES } from '#features';
 import type { TabName } from '../tabs.ts';
-import { broughtFor, isInFront, lastTab, onOpenTab, openTab, TABS } from '../tabs.ts';
+import { broughtFor, onOpenTab, openTab, TABS } from '../tabs.ts';
 import { speakPlainly } from '../wording.ts';
 
 /** Learn: the stage, the sentence, the logs. Lab: everything. Debug: messages over time, the table of events, state. */
@@ -40,6 +40,8 @@ interface Kept {
 
 export interface LayoutState extends Kept {
   readonly shape: Shape;
+  /** On a phone: a panel was opened since the main view last changed. */
+  readonly isSheetOpened: boolean;
 }
 
 const KEY = 'flotilla/layout';
@@ -47,11 +49,14 @@ const FIRST: Kept = { name: 'learn', pinned: 'logs', open: {}, sizes: {} };
 const WIDE = matchMedia('(min-width: 1200px)');
 const NARROW = matchMedia('(max-width: 899px)');
 
-const store = create<LayoutState>(() => ({ ...remembered(), shape: shapeNow() }));
+const store = create<LayoutState>(() => ({ ...remembered(), shape: shapeNow(), isSheetOpened: false }));
 speakPlainly(store.getState().name === 'learn');
 store.subscribe(({ name }) => speakPlainly(name === 'learn'));
 for (const query of [WIDE, NARROW]) query.addEventListener('change', () => store.setState({ shape: shapeNow() }));
-onOpenTab((tab) => openPart(partOf(tab, store.getState()), true));
+onOpenTab((tab) => {
+  openPart(partOf(tab, store.getState()), true);
+  openSheet(true);
+});
 for (const { id } of FEATURES) if (broughtFor(id) !== null) openTab(id);
 
 export function useLayout<T>(selector: (state: LayoutState) => T): T {
@@ -101,6 +106,11 @@ export function togglePart(part: Part): void {
 /** Learn shows details for as long as there is something to show; the other layouts keep a place for them. */
 export function openInLearn(open: boolean): void {
   if (store.getState().name === 'learn') openPart('right', open);
+  openSheet(open);
+}
+
+export function openSheet(isSheetOpened: boolean): void {
+  if (store.getState().isSheetOpened !== isSheetOpened) store.setState({ isSheetOpened });
 }
 
 /** `undefined`: as the layout is made. */
@@ -114,15 +124,6 @@ export function setSize(part: Sized, size: number | undefined): void {
 export function pin(tab: TabName | null): void {
   change({ pinned: tab });
   if (tab !== null) openPart('pinned', true);
-}
-
-/** Whether a panel can be seen: its place is open, and it is in front there. */
-export function isInSight(tab: TabName): boolean {
-  const state = store.getState();
-  const part = partOf(tab, state);
-  if (state.shape === 'narrow') return lastTab() === tab;
-  if (!isOpen(state, part) || part === 'pinned' || part === 'below') return isOpen(state, part);
-  return state.name === 'learn' ? lastTab() === tab : isInFront(tab);
 }
 
 /** Where a panel shows; Learn has one place for all. */

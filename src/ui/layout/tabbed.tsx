@@ -18,6 +18,8 @@ interface TabbedProps {
   readonly names: readonly TabName[];
   /** Buttons at the end of the row. */
   readonly tools?: ReactNode;
+  /** Only the tabs are shown. */
+  readonly isFolded?: boolean;
 }
 
 /** Its row shows, whatever the width; the page itself stays where it was scrolled to. */
@@ -44,7 +46,7 @@ function askFor(name: TabName, tab: HTMLElement): void {
   tab.closest('[data-part="sheet"]')?.scrollIntoView({ block: 'nearest' });
 }
 
-export function Tabbed({ dock, names, tools }: TabbedProps) {
+export function Tabbed({ dock, names, tools, isFolded = false }: TabbedProps) {
   const text = useText();
   const wanted = useTab(dock);
   const chosen = names.includes(wanted) ? wanted : names[0];
@@ -72,7 +74,7 @@ export function Tabbed({ dock, names, tools }: TabbedProps) {
               type="button"
               role="tab"
               className={styles.tab}
-              aria-selected={name === chosen}
+              aria-selected={name === chosen && !isFolded}
               aria-controls={box}
               tabIndex={name === chosen ? 0 : -1}
               onClick={({ currentTarget }) => askFor(name, currentTarget)}
@@ -87,11 +89,17 @@ export function Tabbed({ dock, names, tools }: TabbedProps) {
         </Button>
         {tools}
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
-      <div id={box} className={styles.panel} role="tabpanel" tabIndex={0} aria-labelledby={`tab-${chosen}`} data-bare={panel.bare}>
-        <Suspense>
-          <panel.Body />
-        </Suspense>
+      <div
+        id={box}
+        hidden={isFolded}
+        className={styles.panel}
+        role="tabpanel"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
+        tabIndex={0}
+        aria-labelledby={`tab-${chosen}`}
+        data-bare={panel.bare}
+      >
+        <Suspense>{!isFolded && <panel.Body />}</Suspense>
       </div>
     </div>
   );

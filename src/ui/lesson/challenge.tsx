@@ -8,6 +8,7 @@ import { openDialog } from '../page-dialogs.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { Announcer } from '../text/announcer.tsx';
 import styles from './lesson.module.css';
+import { useStepView } from './mark.ts';
 import { reach } from './progress.ts';
 
 export function Challenge({ run }: { readonly run: CourseRun }) {
@@ -15,6 +16,7 @@ export function Challenge({ run }: { readonly run: CourseRun }) {
   const { course: words, language } = useText();
   const { of, file, scenario, start = 0 } = run;
   const { goal = '', hint = '', best = 0, challenge } = file.course;
+  useStepView(file, true);
   const [isHinted, setHinted] = useState(false);
   const begin = useMemo(() => ({ ...scenario, acts: scenario.acts.filter(({ after }) => after < start) }), [scenario, start]);
   const again = () => void session.openScenario(begin, start);

@@ -1,11 +1,14 @@
 /** What the course shows on the picture: a ring around nodes, and what has not been explained yet is hidden. */
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import type { NodeId } from '#raft';
-import type { LessonStep, Point } from '#scenario';
+import { formatView, type LessonStep, type Point, parseView } from '#scenario';
+import { setLessonView } from '../current-view.ts';
 import { openInLearn, useLayout } from '../layout/layout.ts';
 import { setAsking } from '../open-lesson.ts';
+import { useSession } from '../session-context.tsx';
 import { leadInside } from '../stage/zoom/inside.ts';
 import { chooseTab, lastTab, openTab } from '../tabs.ts';
+import { endViewChoice } from '../views/follow-scenes.ts';
 import './mark.css';
 
 export function useGuess(node: NodeId | undefined): void {
@@ -26,12 +29,36 @@ export function usePoint(point: Point | undefined): void {
   useOnPage('point', panel !== undefined ? 'panel' : point === 'log' ? 'log' : '');
 }
 
-/** Into the node that a scene speaks of; and out of it where the picture is asked about. */
-export function useLeadInside({ inside, question }: Partial<LessonStep> = {}, isAsked = question !== undefined): void {
-  const isOut = inside === undefined || (isAsked && question?.choices.some(({ node }) => node !== 0));
-  const led = isOut ? undefined : inside;
-  useEffect(() => leadInside(led), [led]);
-  useEffect(() => () => leadInside(undefined), []);
+/**
+ * Shows the view of a lesson step. A step inside a node shows that node, except while the run moves on to the next step (`isHere` is false)
+ * and while a question is answered by clicking a node.
+ */
+export function useStepView(
+  step: Pick<LessonStep, 'view' | 'inside' | 'question'> | undefined,
+  isHere: boolean,
+  isAsked = step?.question !== undefined,
+): void {
+  const session = useSession();
+  const asksForNode = isAsked && step?.question?.choices.some(({ node }) => node !== 0);
+  const inside = isHere && !asksForNode ? step?.inside : undefined;
+  const view = inside === undefined ? step?.view : ({ name: 'inside', target: inside.node } as const);
+  const key = step === undefined ? undefined : view === undefined ? '' : formatView(view);
+  useEffect(() => leadInside(inside), [inside]);
+  const shown = useRef(key);
+  useEffect(() => {
+    // The end of a lesson keeps the view of its last step.
+    if (key === undefined) return;
+    setLessonView(parseView(key));
+    if (shown.current !== undefined && shown.current !== key) endViewChoice(session);
+    shown.current = key;
+  }, [session, key]);
+  useEffect(
+    () => () => {
+      leadInside(undefined);
+      setLessonView(undefined);
+    },
+    [],
+  );
 }
 
 const nodeMark = (node: NodeId) => `[data-mark="node"][data-node="${node}"]`;

@@ -13,7 +13,7 @@ import { Announcer } from '../text/announcer.tsx';
 import { End } from './end.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
 import styles from './lesson.module.css';
-import { useAsking, useGuess, useHidden, useLeadInside, useOnPage, usePoint } from './mark.ts';
+import { useAsking, useGuess, useHidden, useOnPage, usePoint, useStepView } from './mark.ts';
 import { Next } from './next.tsx';
 import { answerKept } from './progress.ts';
 import { titleOf } from './titles.ts';
@@ -22,7 +22,7 @@ import { useTaking } from './use-taking.ts';
 
 export function Steps({ run }: { readonly run: CourseRun }) {
   const { steps, file, of, next } = run;
-  const { course: words } = useText();
+  const { course: words, views } = useText();
   const taking = useTaking(run);
   const { place, state, goOn, goTo } = taking;
   const isHere = state === 'here';
@@ -34,8 +34,7 @@ export function Steps({ run }: { readonly run: CourseRun }) {
   const wanted = isHere ? wantedAct(run, place)?.command : undefined;
   const question = isHere && wanted === undefined ? step?.question : undefined;
   useAsking(question !== undefined);
-  // On the way to the next scene what moves between the nodes is to be seen.
-  useLeadInside(isHere ? step : undefined);
+  useStepView(step, isHere);
   const point = wanted !== undefined && 'node' in wanted ? wanted.node : step?.point;
   usePoint(point);
   useGuess(place.guess?.node || undefined);
@@ -80,7 +79,7 @@ export function Steps({ run }: { readonly run: CourseRun }) {
             ) : (
               state !== 'coming' && (
                 <GoOn
-                  label={wanted === undefined ? words.goOn : words.doIt}
+                  label={wanted !== undefined ? words.doIt : shown === 0 && isHere ? views.start : words.goOn}
                   text={goesOnAlone ? step.note : undefined}
                   onGoOn={() => proceed()}
                   onStay={() => setStaying(true)}
@@ -174,6 +173,7 @@ function Said({ run: { steps, of }, step, wanted, place: { guess, step: number, 
             </Button>
             <Button
               kind="plain"
+              data-needs-page=""
               onClick={() => {
                 onStay();
                 openTab('why');

@@ -20,7 +20,7 @@ export function useLessonKeys(ways: Ways): void {
       if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isElsewhere(target)) return;
       const { playing, selection } = session.store.getState();
       const { onGoOn, onBack } = now.current;
-      if (key === 'Escape' && selection === null && nodeInside() === 0) leaveLesson();
+      if (key === 'Escape' && selection === null && nodeInside(session) === 0) leaveLesson();
       else if (key === 'ArrowRight' || key === 'ArrowLeft') {
         const step = key === 'ArrowRight' ? 1 : -1;
         if (!focusChoice(target, step)) (step === 1 ? onGoOn : onBack)?.();

@@ -16,15 +16,13 @@ interface CellProps {
   readonly column: number;
   readonly selected: boolean;
   readonly lit: boolean;
-  /** Some node knows that it is committed. */
-  readonly committed: boolean;
   /** A broken property is about it. */
   readonly broken: boolean;
   readonly onSelect: (index: number, term: number) => void;
 }
 
 export const LogCellView = memo(
-  function LogCellView({ id, cell, left, column, selected, lit, committed, broken, onSelect }: CellProps) {
+  function LogCellView({ id, cell, left, column, selected, lit, broken, onSelect }: CellProps) {
     const text = useText();
     const name = useCellName(cell);
     if (cell.type !== 'entry') {
@@ -61,7 +59,8 @@ export const LogCellView = memo(
         title={name}
         data-state={cell.state}
         data-stable={cell.stable}
-        data-committed={committed}
+        data-index={cell.index}
+        data-committed={cell.state === 'committed' || cell.state === 'applied'}
         data-broken={broken}
         data-striped={look.striped}
         data-lit={lit}
@@ -80,7 +79,6 @@ export const LogCellView = memo(
     a.left === b.left &&
     a.selected === b.selected &&
     a.lit === b.lit &&
-    a.committed === b.committed &&
     a.broken === b.broken &&
     a.id === b.id &&
     a.onSelect === b.onSelect &&
@@ -92,7 +90,7 @@ export const LogCellView = memo(
         a.cell.struck === b.cell.struck &&
         a.cell.arrived === b.cell.arrived &&
         a.cell.fresh === b.cell.fresh
-      : a.cell.index === b.cell.index),
+      : a.cell.index === b.cell.index && (a.cell.type === 'missing' && a.cell.lost) === (b.cell.type === 'missing' && b.cell.lost)),
 );
 
 function useCellName(cell: LogCell): string {

@@ -1,40 +1,41 @@
 /** One row of the log grid: who, its snapshot, its cells, and the flags for stable, commit and applied on a rail under them. */
 
 import { useCallback } from 'react';
-import type { EntryId, Index, NodeId } from '#raft';
+import type { Index, NodeId } from '#raft';
 import type { NodeView } from '#sim';
 import type { Lit } from '#view/frame';
 import { isLit, roleOf } from '#view/frame';
-import type { LogAxis, LogRow } from '#view/log';
+import type { AppendCheck, LogAxis, LogGeometry, LogRow } from '#view/log';
 import { columnOf } from '#view/log';
 import { useIsAsking } from '../open-lesson.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
-import { COLUMN } from './columns.ts';
 import { LogCellView } from './log-cell.tsx';
-import styles from './log-panel.module.css';
+import styles from './log-grid.module.css';
+import { LogProgress } from './log-progress.tsx';
 import { cellId } from './use-walk.ts';
 
 interface LogRowViewProps {
+  readonly gridId: string;
   readonly row: LogRow;
   /** From 1; the header is the first. */
   readonly place: number;
   readonly axis: LogAxis;
-  /** Pixels before the first column. */
-  readonly left: number;
+  readonly geometry: LogGeometry;
   readonly lit: Lit;
-  readonly isCommitted: (entry: EntryId) => boolean;
   readonly isBroken: (node: NodeId, index: Index) => boolean;
-  readonly flags: boolean;
+  readonly leader: NodeView | undefined;
+  readonly check: AppendCheck | undefined;
   /** It leads a term that is over. */
   readonly stale: boolean;
   /** The first index in sight. */
   readonly seenFrom: Index;
 }
 
-export function LogRowView({ row, place, axis, left, lit, isCommitted, isBroken, flags, stale, seenFrom }: LogRowViewProps) {
+export function LogRowView({ gridId, row, place, axis, geometry, lit, isBroken, leader, check, stale, seenFrom }: LogRowViewProps) {
   const session = useSession();
   const { node, members } = row;
+  const left = geometry.names + geometry.snapshots;
   const chosen = useSessionState((state) => (state.selection?.type === 'entry' ? state.selection : undefined));
   const select = useCallback(
     (index: number, term: number) => session.select({ type: 'entry', node: node.id, term, index }),
@@ -52,32 +53,32 @@ export function LogRowView({ row, place, axis, left, lit, isCommitted, isBroken,
       data-lit={members.some((id) => lit.nodes.includes(id))}
     >
       <Name row={row} stale={stale} />
-      {axis.snapshots && <Snapshot node={node} />}
+      {axis.snapshots && <Snapshot node={node} isCompact={geometry.isCompact} />}
       {row.cells.map((cell) => (
         <LogCellView
           key={cell.index}
-          id={cellId(node.id, cell.index)}
+          id={cellId(gridId, node.id, cell.index)}
           cell={cell}
           column={cell.column + (axis.snapshots ? 3 : 2)}
-          left={left + cell.column * COLUMN}
+          left={left + cell.column * geometry.column}
           selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
           lit={cell.type === 'entry' && isLit(lit, cell)}
-          committed={cell.type === 'entry' && isCommitted(cell)}
           broken={isBroken(node.id, cell.index)}
           onSelect={select}
         />
       ))}
-      {row.last < seenFrom && node.log.length > 0 && <Earlier last={row.last} left={left} />}
-      {flags && <Flags node={node} axis={axis} left={left} last={row.last} />}
+      {row.last < seenFrom && node.log.length > 0 && <Earlier last={row.last} />}
+      {geometry.showsFlags && <Flags node={node} axis={axis} geometry={geometry} last={row.last} />}
+      {geometry.stats > 0 && <LogProgress node={node} leader={leader} check={check} axis={axis} geometry={geometry} />}
     </div>
   );
 }
 
 /** Where all that a node has lies left of what is seen, its row would look empty. */
-function Earlier({ last, left }: { readonly last: Index; readonly left: number }) {
+function Earlier({ last }: { readonly last: Index }) {
   const { log } = useText().stage;
   return (
-    <span className={styles.earlier} aria-hidden="true" title={log.endsAt(last)} style={{ left }}>
+    <span className={styles.earlier} aria-hidden="true" title={log.endsAt(last)}>
       {log.earlier(last)}
     </span>
   );
@@ -100,6 +101,7 @@ function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean })
       className={styles.name}
       role="rowheader"
       tabIndex={-1}
+      data-many={members.length > 1}
       aria-label={`${name}: ${flags}`}
       title={`${name}: ${flags}`}
       onClick={() => session.select({ type: 'node', node: node.id })}
@@ -113,14 +115,14 @@ function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean })
 }
 
 /** What this node has only in its snapshot: a band of one width, however long. */
-function Snapshot({ node }: { readonly node: NodeView }) {
+function Snapshot({ node, isCompact }: { readonly node: NodeView; readonly isCompact: boolean }) {
   const { log } = useText().stage;
   const { index, term } = node.log.snapshot;
   const name = index > 0 ? log.snapshotName(index, term) : log.noSnapshot;
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid.
     <span className={styles.snapshot} role="gridcell" tabIndex={-1} aria-colindex={2} aria-label={name} title={name}>
-      {index > 0 && <span className={styles.band}>{log.snapshot(index, term)}</span>}
+      {index > 0 && <span className={styles.band}>{isCompact ? `…${index}` : log.snapshot(index, term)}</span>}
     </span>
   );
 }
@@ -128,14 +130,14 @@ function Snapshot({ node }: { readonly node: NodeView }) {
 interface FlagsProps {
   readonly node: NodeView;
   readonly axis: LogAxis;
-  readonly left: number;
+  readonly geometry: LogGeometry;
   readonly last: number;
 }
 
 const FLAGS = ['stable', 'commit', 'applied'] as const;
 
 /** S, C and A under the index they stand at; those that fall together stack in that order. The row's header says them in words. */
-function Flags({ node, axis, left, last }: FlagsProps) {
+function Flags({ node, axis, geometry, last }: FlagsProps) {
   const { markers } = useText().screen.log;
   const at = new Map<number, (typeof FLAGS)[number][]>();
   for (const flag of FLAGS) {
@@ -143,7 +145,12 @@ function Flags({ node, axis, left, last }: FlagsProps) {
     if (column >= 0) at.set(column, [...(at.get(column) ?? []), flag]);
   }
   return [...at].map(([column, flags]) => (
-    <span key={column} className={styles.flags} aria-hidden="true" style={{ left: left + column * COLUMN }}>
+    <span
+      key={column}
+      className={styles.flags}
+      aria-hidden="true"
+      style={{ left: geometry.names + geometry.snapshots + column * geometry.column }}
+    >
       {flags.map((flag) => (
         <i key={flag} data-mark={flag}>
           {markers[flag]}

@@ -1,61 +1,58 @@
 /**
- * The line behind the last index that a majority of the voters has on disk. The commit index follows it, or does not (5.4.2): the gap
- * between them leads to the first entry that is not committed.
+ * The line after the last index that is stored on a majority of the voters. It is a fact about the cluster that no single node need know,
+ * and it does not mean committed (section 5.4.2): the gap to the highest commit index is shaded.
  */
-import type { Frame } from '#sim';
-import { entryAt, leaderOf } from '#sim';
-import type { LogAxis } from '#view/log';
-import { columnOf, majorityStable } from '#view/log';
+import { entryAt, type Frame, leaderOf } from '#sim';
+import { columnOf, type LogAxis, type LogGeometry, majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
 import { useIsAsking } from '../open-lesson.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { askWhyNot } from '../why/asking.ts';
-import { usePlainWords } from '../wording.ts';
-import { COLUMN } from './columns.ts';
-import styles from './log-panel.module.css';
+import styles from './log-grid.module.css';
 
 interface QuorumLineProps {
   readonly frame: Frame;
   readonly axis: LogAxis;
-  readonly left: number;
+  readonly geometry: LogGeometry;
+  /** The part of the grid that is in sight. */
+  readonly view: { readonly left: number; readonly width: number };
 }
 
-export function QuorumLine({ frame, axis, left }: QuorumLineProps) {
-  const { log } = useText().stage;
-  const playing = useSessionState((state) => state.playing);
-  const plain = usePlainWords();
+/** Upper bounds for the width of the label, and of the label with the "Why not committed?" link. */
+const LABEL_WIDTH = { alone: 136, withLink: 290 };
+
+export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
+  const { stage, views } = useText();
+  const isPaused = useSessionState((state) => !state.playing);
   const isAsking = useIsAsking();
   const index = majorityStable(frame.nodes, configurationOf(frame));
-  const column = columnOf(axis, index);
   const commit = Math.max(...frame.nodes.map((node) => node.commit));
-  // Who learns sees one thing happen when a majority has an entry: that it is committed.
-  if (column < 0 || (playing && plain)) return null;
-  const at = left + (column + 1) * COLUMN - 2;
-  const from = left + (columnOf(axis, commit) + 1) * COLUMN - 2;
-  const asks = commit < index && !playing && !isAsking;
+  const endOf = (last: number) => geometry.names + geometry.snapshots + (columnOf(axis, last) + 1) * geometry.column - 2;
+  const at = endOf(index);
+  if (columnOf(axis, index) < 0 || at - view.left < geometry.names || at > view.left + view.width) return null;
+  const hasLink = commit < index && isPaused && !isAsking && view.width > LABEL_WIDTH.withLink;
+  const needed = hasLink ? LABEL_WIDTH.withLink : LABEL_WIDTH.alone;
+  const fitsBefore = at - view.left > needed;
+  const fitsAfter = view.left + view.width - at > needed;
+  const place = fitsBefore ? { right: `calc(100% - ${at - 4}px)` } : { left: fitsAfter ? at + 6 : view.left + 4 };
   return (
     <>
-      {commit < index && <span className={styles.gap} style={{ left: from, width: at - from }} aria-hidden="true" />}
-      <span className={styles.majority} style={{ left: at }} title={log.majorityMeans(index)} aria-hidden="true">
-        {!asks && <span className={styles.majorityWord}>{log.majority}</span>}
+      {commit < index && <span className={styles.gap} style={{ left: endOf(commit), width: at - endOf(commit) }} />}
+      <span
+        className={styles.majority}
+        style={{ left: at, bottom: fitsBefore || fitsAfter ? 0 : 18 }}
+        title={stage.log.majorityMeans(index)}
+        data-majority={index}
+      />
+      <span className={styles.majorityWord} style={place}>
+        {view.width > LABEL_WIDTH.alone && views.logs.majority}
+        {hasLink && <WhyNotCommitted frame={frame} index={index} commit={commit} />}
       </span>
-      {asks && <WhyNot frame={frame} index={index} commit={commit} at={at} />}
     </>
   );
 }
 
-interface WhyNotProps {
-  readonly frame: Frame;
-  readonly index: number;
-  readonly commit: number;
-  /** Pixels of the line. */
-  readonly at: number;
-}
-
-/** Pixels of the button at the line. */
-const BUTTON = 166;
-
-function WhyNot({ frame, index, commit, at }: WhyNotProps) {
+function WhyNotCommitted({ frame, index, commit }: { readonly frame: Frame; readonly index: number; readonly commit: number }) {
   const session = useSession();
   const { log } = useText().stage;
   const holder = leaderOf(frame) ?? frame.nodes.find((node) => entryAt(node.log, commit + 1) !== undefined);
@@ -66,12 +63,12 @@ function WhyNot({ frame, index, commit, at }: WhyNotProps) {
       type="button"
       className={styles.whyNot}
       data-low=""
-      style={{ left: Math.max(4, at - BUTTON) }}
+      data-needs-page=""
       title={log.whyNotTitle(index, commit)}
       onClick={() => {
-        const { term, index: first } = entry;
-        session.select({ type: 'entry', node: holder.id, term, index: first });
-        askWhyNot({ type: 'not-committed', node: holder.id, term, index: first });
+        const asked = { node: holder.id, term: entry.term, index: entry.index };
+        session.select({ type: 'entry', ...asked });
+        askWhyNot({ type: 'not-committed', ...asked });
       }}
     >
       {log.whyNot}

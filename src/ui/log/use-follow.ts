@@ -1,45 +1,54 @@
-/** What is seen of the logs, and the habit of staying at their end until a person scrolls away from it. */
+/** Tracks the visible part of the log grid, and keeps it at the end of the logs until the user scrolls away. */
+import { type RefObject, type UIEvent, useEffect, useRef, useState } from 'react';
 
-import { type UIEvent, useEffect, useRef, useState } from 'react';
-import { COLUMN } from './columns.ts';
-
-interface Window {
+interface Viewport {
   readonly left: number;
   readonly width: number;
+  readonly height: number;
 }
 
-const seen =
-  ({ scrollLeft: left, clientWidth: width }: HTMLElement) =>
-  (old: Window) =>
-    old.left === left && old.width === width ? old : { left, width };
+/** Scrolling to within this many pixels of the end resumes following. */
+const NEAR_END = 16;
 
-/** `box` scrolls, and its one child is as wide as the logs. */
-export function useFollow() {
+const measure =
+  ({ scrollLeft: left, clientWidth: width, offsetHeight: height }: HTMLElement) =>
+  (old: Viewport): Viewport =>
+    old.left === left && old.width === width && old.height === height ? old : { left, width, height };
+
+interface Follow {
+  /** The element that scrolls. Its first child is as wide as the logs. */
+  readonly box: RefObject<HTMLDivElement | null>;
+  readonly view: Viewport;
+  readonly following: boolean;
+  readonly follow: () => void;
+  readonly onScroll: (event: UIEvent<HTMLElement>) => void;
+}
+
+export function useFollow(): Follow {
   const box = useRef<HTMLDivElement>(null);
-  const [view, setView] = useState<Window>({ left: 0, width: 600 });
+  const [view, setView] = useState<Viewport>({ left: 0, width: 400, height: 260 });
   const [following, setFollowing] = useState(true);
-  /** Where following has brought it. */
   const end = useRef(0);
   useEffect(() => {
     const element = box.current;
     if (element === null) return;
-    // Longer logs and another panel's width are answered when the browser has laid them out: to look earlier would have the page laid out twice.
+    // The observer runs after layout. Reading the sizes any earlier would force a second layout.
     const observer = new ResizeObserver(() => {
       if (following) {
         element.scrollLeft = element.scrollWidth;
         end.current = element.scrollLeft;
       }
-      setView(seen(element));
+      setView(measure(element));
     });
     for (const each of [element, ...element.children]) observer.observe(each);
     return () => observer.disconnect();
   }, [following]);
   const onScroll = ({ currentTarget }: UIEvent<HTMLElement>) => {
     const { scrollLeft, clientWidth, scrollWidth } = currentTarget;
-    // Logs that have grown meanwhile are no reason to stay behind, only a person who scrolls back is.
-    if (scrollLeft + clientWidth >= scrollWidth - COLUMN) setFollowing(true);
+    // Logs that grew in the meantime do not stop following; only scrolling back does.
+    if (scrollLeft + clientWidth >= scrollWidth - NEAR_END) setFollowing(true);
     else if (scrollLeft < end.current) setFollowing(false);
-    setView(seen(currentTarget));
+    setView(measure(currentTarget));
   };
   return { box, view, following, follow: () => setFollowing(true), onScroll };
 }

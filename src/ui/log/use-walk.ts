@@ -2,28 +2,38 @@
 
 import type { KeyboardEvent } from 'react';
 import { useEffect } from 'react';
-import type { LogAxis, LogRow } from '#view/log';
+import type { LogAxis, LogGeometry, LogRow } from '#view/log';
 import { columnOf } from '#view/log';
 import { useSession, useSessionState } from '../session-context.tsx';
-import { COLUMN } from './columns.ts';
 
 /** The id of a cell's element, for `aria-activedescendant`. */
-export function cellId(node: number, index: number): string {
-  return `log-${node}-${index}`;
+export function cellId(gridId: string, node: number, index: number): string {
+  return `${gridId}-${node}-${index}`;
 }
 
-export function useWalk(rows: readonly LogRow[], axis: LogAxis, left: number, box: React.RefObject<HTMLDivElement | null>) {
+/** Scrolls the grid just far enough to show a column. */
+export function revealColumn(box: HTMLElement | null, column: number, geometry: LogGeometry): void {
+  if (box === null) return;
+  const start = column * geometry.column;
+  const end = geometry.names + geometry.snapshots + start + geometry.column + geometry.stats;
+  if (start < box.scrollLeft) box.scrollLeft = Math.max(0, start);
+  else if (end > box.scrollLeft + box.clientWidth) box.scrollLeft = end - box.clientWidth;
+}
+
+export function useWalk(
+  gridId: string,
+  rows: readonly LogRow[],
+  axis: LogAxis,
+  geometry: LogGeometry,
+  box: React.RefObject<HTMLDivElement | null>,
+) {
   const session = useSession();
   const selection = useSessionState((state) => state.selection);
   const chosen = selection?.type === 'entry' ? selection : undefined;
   const row = chosen === undefined ? -1 : rows.findIndex((each) => each.members.includes(chosen.node));
   // biome-ignore lint/correctness/useExhaustiveDependencies: what is newly selected is brought into view, and only then.
   useEffect(() => {
-    const element = box.current;
-    if (chosen === undefined || element === null) return;
-    const at = columnOf(axis, chosen.index) * COLUMN;
-    if (at < element.scrollLeft) element.scrollLeft = Math.max(0, at);
-    else if (at + left + COLUMN > element.scrollLeft + element.clientWidth) element.scrollLeft = at + left + COLUMN - element.clientWidth;
+    if (chosen !== undefined) revealColumn(box.current, columnOf(axis, chosen.index), geometry);
   }, [selection]);
   const press = (event: KeyboardEvent) => {
     const step = { ArrowLeft: [0, -1], ArrowRight: [0, 1], ArrowUp: [-1, 0], ArrowDown: [1, 0] }[event.key];
@@ -38,6 +48,6 @@ export function useWalk(rows: readonly LogRow[], axis: LogAxis, left: number, bo
     const term = log.buffer[index - log.snapshot.index - 1]?.term;
     if (term !== undefined && index <= next.last) session.select({ type: 'entry', node: id, term, index });
   };
-  const active = chosen === undefined ? undefined : cellId(rows[row]?.node.id ?? chosen.node, chosen.index);
+  const active = chosen === undefined ? undefined : cellId(gridId, rows[row]?.node.id ?? chosen.node, chosen.index);
   return { press, active };
 }

@@ -7,13 +7,15 @@ import { leaderOf, nodeOf } from '#sim';
 import { isolateCommand, machineIn } from '#view/network';
 import type { Catalogue } from '#view/text';
 import { useSession, useText } from '../session-context.tsx';
+import { lookInside } from '../stage/zoom/inside.ts';
 import { openTab } from '../tabs.ts';
 import type { MenuItem } from './context-menu.tsx';
 
 export function useNodeMenu(frame: Frame, id: NodeId): { readonly title: string; readonly items: readonly MenuItem[] } {
   const session = useSession();
-  const { menu } = useText().network;
-  return { title: menu.node(id), items: nodeActs(session, menu, frame, id) };
+  const { network, views } = useText();
+  const inside: MenuItem = { type: 'act', label: views.lookInside, run: () => lookInside(session, id) };
+  return { title: network.menu.node(id), items: [...nodeActs(session, network.menu, frame, id), inside] };
 }
 
 export function nodeActs(session: Session, menu: Catalogue['network']['menu'], frame: Frame, id: NodeId): readonly MenuItem[] {

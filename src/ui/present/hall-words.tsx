@@ -1,6 +1,6 @@
-/** What a hall reads during a lesson: the name of the scene, or a question with its choices. What is said about them is the speaker's. */
+/** The text of a presented lesson: a scene with its note, or a question with its choices. */
 import { type CourseRun, type HallAnswer, saidIn } from '#scenario';
-import { useAsking, useHidden, useLeadInside, useOnPage } from '../lesson/mark.ts';
+import { useAsking, useHidden, useOnPage, useStepView } from '../lesson/mark.ts';
 import { nextTitleOf, titleOf } from '../lesson/titles.ts';
 import { useText } from '../session-context.tsx';
 import { Announcer } from '../text/announcer.tsx';
@@ -15,7 +15,7 @@ export function HallWords() {
   useOnPage('lesson', lesson?.kind ?? '');
   useHidden(scene?.run.file.course.hide ?? []);
   useAsking(scene?.step?.question !== undefined);
-  useLeadInside(scene?.step, scene?.isAsked);
+  useStepView(scene?.step ?? (scene?.isEnd ? undefined : scene?.run.steps[0]), true, scene?.isAsked);
   return (
     <section className={styles.words} aria-label={screen.narration.label} data-lesson="">
       {scene !== undefined && (scene.isAsked ? <Asked {...scene} /> : <Told {...scene} />)}
@@ -62,12 +62,13 @@ function Told({ run, step, isEnd, answers }: HallScene) {
   return (
     <>
       <p className={styles.title}>{title}</p>
+      {step !== undefined && <p className={styles.place}>{present.beat(steps.indexOf(step) + 1, steps.length)}</p>}
       {right.length > 0 && (
         <div className={styles.answer}>
           {present.answer} <Answers of={right} />
         </div>
       )}
-      {step !== undefined && <p className={styles.place}>{present.beat(steps.indexOf(step) + 1, steps.length)}</p>}
+      {step !== undefined && <p className={styles.sentence}>{step.note}</p>}
       <Announcer text={title} step={0} />
     </>
   );

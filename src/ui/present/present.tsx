@@ -1,24 +1,19 @@
 /** The run for a room: the picture and one sentence, and controls that go when nobody moves. Fetched when somebody presents. */
 import { type ReactNode, Suspense, useEffect, useState } from 'react';
-import { narrate } from '#view/narrate';
-import { headline, stateText } from '#view/story';
 import { languageOfAddress } from '../language.ts';
 import { later } from '../later.ts';
 import { stepReached } from '../lesson/progress.ts';
 import { namingParameter } from '../message-naming.ts';
-import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { momentAddress } from '../share/moment.ts';
-import { usePresetBeats } from '../story/preset-beats.ts';
-import { Announcer } from '../text/announcer.tsx';
-import { useTold } from '../told-frame.ts';
 import { STOPS, useHall, usePresentedLesson } from './hall.ts';
+import { HallStage } from './hall-stage.tsx';
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
-import { Picture } from './picture.tsx';
 import styles from './present.module.css';
 import { PresenterControls } from './presenter-controls.tsx';
-import { stopPresenting } from './presenting.ts';
-import { BEATS, beatsOf, currentBeat } from './show.ts';
+import { SceneWords } from './scene-words.tsx';
+import { BEATS } from './show.ts';
 import { useSpeaker } from './speaker.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
@@ -33,43 +28,17 @@ export function Present() {
   const show = useShow(lesson === null ? BEATS : STOPS, beginsWithCard);
   const speaker = useSpeaker(show);
   usePresenterKeys(show, speaker.open);
-  useFullscreenEnd();
   useContrast(show.contrast);
   const still = useStill();
   return (
     <section className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
-      {lesson === null ? <Words /> : <HallWords />}
-      <Picture />
+      {lesson === null ? <SceneWords isStepping={show.isStepping} /> : <HallWords />}
+      <HallStage />
       <Ink key={show.page} on={show.ink} />
       <Laser />
       <PresenterControls show={show} still={still} onSpeaker={speaker.open} blocked={speaker.blocked} />
       {show.qr && (lesson === null ? <MomentCode /> : <CardCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}
-    </section>
-  );
-}
-
-/** What the room reads first: the title of the scene, or else the headline of the moment; under it the sentence of the event. */
-function Words() {
-  const text = useText();
-  const { present } = text;
-  const session = useSession();
-  const frame = useFrame();
-  const { what } = narrate(...useTold(), text);
-  useSessionState((state) => state.bookmarks);
-  usePresetBeats();
-  const beats = beatsOf(session);
-  const beat = currentBeat(session);
-  const place = beats.findIndex(({ frame: at }) => at === beat?.frame) + 1;
-  const moment = session.moments().findLast(({ frame: at }) => at <= frame.number);
-  const told = moment && headline(text, moment, (number) => session.frame(number), frame.number);
-  const title = beat?.name ?? told ?? stateText(text, frame);
-  return (
-    <section className={styles.words} aria-label={text.screen.narration.label}>
-      <p className={styles.title}>{title}</p>
-      <p className={styles.sentence}>{what}</p>
-      {beat !== undefined && <p className={styles.place}>{present.beat(place, beats.length)}</p>}
-      <Announcer text={what} step={frame.number} />
     </section>
   );
 }
@@ -131,17 +100,6 @@ function Code({ link, title, children }: CodeProps) {
       <p>{children}</p>
     </div>
   );
-}
-
-/** In full screen the browser keeps Esc for itself: leaving it is leaving the presentation. */
-function useFullscreenEnd(): void {
-  useEffect(() => {
-    const changed = () => {
-      if (document.fullscreenElement === null) stopPresenting();
-    };
-    document.addEventListener('fullscreenchange', changed);
-    return () => document.removeEventListener('fullscreenchange', changed);
-  }, []);
 }
 
 /** The page's own high contrast, for as long as the presentation wants it. */

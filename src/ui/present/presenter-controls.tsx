@@ -3,7 +3,9 @@ import { Button } from '../controls/button.tsx';
 import type { IconName } from '../controls/icon.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSessionState, useText } from '../session-context.tsx';
+import { ViewSwitch } from '../views/view-switch.tsx';
 import styles from './present.module.css';
+import { toggleFullScreen } from './presenting.ts';
 import type { Show } from './use-show.ts';
 
 interface PresenterControlsProps {
@@ -15,7 +17,7 @@ interface PresenterControlsProps {
 }
 
 export function PresenterControls({ show, still, onSpeaker, blocked }: PresenterControlsProps) {
-  const { present, screen } = useText();
+  const { present, screen, views } = useText();
   const playing = useSessionState((state) => state.playing);
   return (
     <div className={styles.controls} role="toolbar" aria-label={present.controls} data-still={still}>
@@ -31,6 +33,10 @@ export function PresenterControls({ show, still, onSpeaker, blocked }: Presenter
       <Tool icon="stop" label={present.blank} on={show.dark} onClick={() => show.turn('dark')} />
       <Tool icon="look" label={present.speaker} onClick={onSpeaker} />
       <Tool icon="close" label={present.leave} onClick={show.leave} />
+      <div className={styles.views}>
+        <ViewSwitch iconsOnly={true} />
+      </div>
+      <Tool icon="present" label={views.fullScreen} onClick={toggleFullScreen} />
       <p className={styles.hint} role="status">
         {blocked ? present.noPopup : present.laser}
       </p>

@@ -1,4 +1,4 @@
-/** Whether this page presents. Of this screen alone: neither replayed nor shared. */
+/** Whether this page presents. Full screen is separate: the browser may end it at any time, and the presentation continues. */
 import { create } from 'zustand';
 
 const store = create<{ readonly on: boolean }>(() => ({ on: false }));
@@ -7,13 +7,31 @@ export function usePresenting(): boolean {
   return store((state) => state.on);
 }
 
-/** In full screen, where the browser allows it. */
 export function present(): void {
   store.setState({ on: true });
-  void document.documentElement.requestFullscreen?.().catch(() => undefined);
+  enterFullScreen();
 }
 
 export function stopPresenting(): void {
   store.setState({ on: false });
-  if (document.fullscreenElement !== null) void document.exitFullscreen().catch(() => undefined);
+  leaveFullScreen();
+}
+
+export function toggleFullScreen(): void {
+  if (document.fullscreenElement) leaveFullScreen();
+  else enterFullScreen();
+}
+
+/** The Keyboard Lock API, which only some browsers have. */
+const { keyboard } = navigator as { readonly keyboard?: { lock?(keys: readonly string[]): Promise<void>; unlock?(): void } };
+
+function enterFullScreen(): void {
+  void document.documentElement.requestFullscreen?.().catch(() => undefined);
+  // With the lock, Esc reaches the page and can close an overlay without ending full screen.
+  void keyboard?.lock?.(['Escape']).catch(() => undefined);
+}
+
+function leaveFullScreen(): void {
+  keyboard?.unlock?.();
+  if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined);
 }

@@ -96,6 +96,7 @@ const KEYS: Readonly<Record<string, SpeakerAct>> = {
   PageUp: 'previous',
   ArrowDown: 'event',
   '.': 'blank',
+  b: 'blank',
   r: 'reset',
 };
 

@@ -1,7 +1,7 @@
 /** The presenting page's side of the speaker's window: opens it, tells it where the demonstration is, does what it asks. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { saidIn } from '#scenario';
-import { presenterLine, type Session, type SpeakerAct, type SpeakerNews } from '#session';
+import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerNews } from '#session';
 import { narrate } from '#view/narrate';
 import type { Catalogue } from '#view/text';
 import { languageOfAddress } from '../language.ts';
@@ -17,7 +17,7 @@ export function useSpeaker(show: Show): { readonly open: () => void; readonly bl
   const session = useSession();
   const text = useText();
   const [blocked, setBlocked] = useState(false);
-  const { id, since } = useMemo(() => ({ id: crypto.randomUUID(), since: Date.now() }), []);
+  const { id, since } = useMemo(() => ({ id: channelId(), since: Date.now() }), []);
   const latest = useRef(show);
   latest.current = show;
   const tell = useRef(() => {});
@@ -27,6 +27,7 @@ export function useSpeaker(show: Show): { readonly open: () => void; readonly bl
     const stops = [session.store.subscribe(() => tell.current()), onPresetBeats(() => tell.current()), onHall(() => tell.current())];
     return () => {
       for (const stop of stops) stop();
+      line.send(null);
       line.close();
     };
   }, [session, text, id, since]);
@@ -40,6 +41,20 @@ export function useSpeaker(show: Show): { readonly open: () => void; readonly bl
     setBlocked(window.open(url.href, `speaker-${id}`, 'popup,width=760,height=620') === null);
   };
   return { open, blocked };
+}
+
+const CHANNEL_KEY = 'flotilla/speaker';
+let channel: string | undefined;
+
+/** Returns one id for the life of the tab, so that an open speaker window reconnects to the next presentation, even after a reload. */
+function channelId(): string {
+  try {
+    channel ??= sessionStorage.getItem(CHANNEL_KEY) ?? randomName();
+    sessionStorage.setItem(CHANNEL_KEY, channel);
+  } catch {
+    channel ??= randomName();
+  }
+  return channel;
 }
 
 function obey(act: SpeakerAct, show: Show, tell: () => void): void {

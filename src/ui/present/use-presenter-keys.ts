@@ -1,5 +1,6 @@
 /** The keys of a presenter and of a clicker. They come before the keys of the page, which go on for all that is not named here. */
 import { useEffect, useRef } from 'react';
+import { toggleFullScreen } from './presenting.ts';
 import type { Show } from './use-show.ts';
 
 export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
@@ -8,7 +9,8 @@ export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
       if (event.altKey || event.ctrlKey || event.metaKey || document.querySelector('dialog[open]') !== null) return;
-      const act = actOf(event.key, now.current.show, now.current.openSpeaker);
+      // Shift+F5 is "start from the current slide" on a remote: the presentation stays where it is.
+      const act = event.key === 'F5' && event.shiftKey ? () => {} : actOf(event.key, now.current.show, now.current.openSpeaker);
       if (act === undefined || leavesToControl(event)) return;
       event.preventDefault();
       event.stopPropagation();
@@ -21,8 +23,13 @@ export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
 
 const REPEATS: ReadonlySet<string> = new Set(['ArrowDown', 'ArrowUp']);
 
+const REMOTE_KEYS: ReadonlySet<string> = new Set(['PageDown', 'PageUp', 'F5', 'Escape']);
+
 function leavesToControl({ key, target }: KeyboardEvent): boolean {
-  return key === ' ' && target instanceof HTMLElement && target.closest('button') !== null;
+  if (!(target instanceof HTMLElement)) return false;
+  // In the etcd terminal the presenter types. The keys of a remote still turn the scenes.
+  if (target.closest('textarea, input[type="text"]') !== null) return !REMOTE_KEYS.has(key);
+  return key === ' ' && target.closest('button') !== null;
 }
 
 function actOf(key: string, show: Show, openSpeaker: () => void): (() => void) | undefined {
@@ -32,6 +39,7 @@ function actOf(key: string, show: Show, openSpeaker: () => void): (() => void) |
       return show.next;
     case 'ArrowLeft':
     case 'PageUp':
+    case 'Backspace':
       return show.previous;
     case 'ArrowDown':
       return show.event;
@@ -48,6 +56,10 @@ function actOf(key: string, show: Show, openSpeaker: () => void): (() => void) |
       return show.leave;
   }
   switch (key.toLowerCase()) {
+    case 'b':
+      return () => show.turn('dark');
+    case 'f':
+      return toggleFullScreen;
     case 'r':
       return show.reset;
     case 'i':

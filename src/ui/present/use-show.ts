@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Session } from '#session';
 import { currentRun } from '../export/current.ts';
 import { useSession } from '../session-context.tsx';
+import { walkInside } from '../stage/zoom/inside.ts';
 import { stopPresenting } from './presenting.ts';
 import type { Road } from './show.ts';
 
@@ -16,6 +17,8 @@ export interface Show {
   readonly contrast: boolean;
   /** Counts the beats gone to; what is drawn over the picture goes with each. */
   readonly page: number;
+  /** The presenter's last move was a single event. */
+  readonly isStepping: boolean;
   readonly next: () => void;
   readonly previous: () => void;
   readonly first: () => void;
@@ -37,6 +40,13 @@ export function useShow(road: Road, qr: boolean): Show {
   const session = useSession();
   const [over, setOver] = useState({ ...NOTHING, contrast: false, qr });
   const [page, setPage] = useState(0);
+  const [isStepping, setStepping] = useState(false);
+  useEffect(() => {
+    // Without the keyboard lock, the browser takes Esc to end full screen and the page gets no key.
+    const closeOverlays = () => !document.fullscreenElement && setOver((now) => ({ ...now, ...NOTHING }));
+    document.addEventListener('fullscreenchange', closeOverlays);
+    return () => document.removeEventListener('fullscreenchange', closeOverlays);
+  }, []);
   const beat = useBeatStart(session, page);
   const acts = useMemo(() => {
     let wishes = Promise.resolve();
@@ -51,6 +61,7 @@ export function useShow(road: Road, qr: boolean): Show {
     const toBeat = (move: () => Promise<void> | void) =>
       calmly(async () => {
         setOver((now) => ({ ...now, ...NOTHING }));
+        setStepping(false);
         await move();
         setPage((old) => old + 1);
       });
@@ -59,9 +70,19 @@ export function useShow(road: Road, qr: boolean): Show {
       previous: toBeat(() => road.previous(session)),
       first: toBeat(() => road.first(session)),
       reset: toBeat(() => road.reset(session, beat.current)),
-      event: () => void session.next(),
-      back: () => session.previous(),
-      play: () => (session.store.getState().playing ? session.pause() : session.play()),
+      event: () => {
+        setStepping(true);
+        if (!walkInside(1)) void session.next();
+      },
+      back: () => {
+        setStepping(true);
+        if (!walkInside(-1)) session.previous();
+      },
+      play: () => {
+        setStepping(false);
+        if (session.store.getState().playing) session.pause();
+        else session.play();
+      },
       turn: (what: Overlay) => {
         const change = () => setOver((now) => ({ ...now, [what]: !now[what] }));
         return what === 'dark' || what === 'contrast' ? calmly(change)() : change();
@@ -72,7 +93,7 @@ export function useShow(road: Road, qr: boolean): Show {
     if (over.dark || over.ink || over.qr) setOver((now) => ({ ...now, ...NOTHING }));
     else stopPresenting();
   };
-  return { ...over, page, ...acts, leave };
+  return { ...over, page, isStepping, ...acts, leave };
 }
 
 /** The run as it was when the beat was gone to, whatever has been done to it since. */

@@ -16,7 +16,7 @@ export function RulesBanner() {
       <p className={styles.words}>
         <strong>{banner.title}</strong> {brokenText(text, brokenRules)}
       </p>
-      <Button kind="plain" className={styles.show} onClick={() => openTab('rules')}>
+      <Button kind="plain" className={styles.show} data-needs-page="" onClick={() => openTab('rules')}>
         {banner.show}
       </Button>
     </section>

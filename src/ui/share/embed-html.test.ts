@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { embedHtml, oembedJson } from './embed-html.ts';
 
-const LINK = 'https://example.org/lab/?layout=lecture&lang=zh#figure-8?step=120';
+const LINK = 'https://example.org/lab/?other=1&lang=zh#figure-8?step=120';
 
 test('the element shows the moment in the reader’s language, and nothing in a title ends it early', () => {
   const html = embedHtml(LINK, '"><b>');
@@ -26,4 +26,10 @@ test('the oEmbed answer has all that the type `rich` must have, with the same el
 
 test('the embed code keeps the message names of the link', () => {
   expect(embedHtml('https://example.org/?names=etcd#figure-8', 'Figure 8')).toContain('&amp;names=etcd#figure-8"');
+});
+
+test('the layout, panel and lesson of a link apply to its embed, which is then higher', () => {
+  const html = embedHtml('https://example.org/?layout=lab&tab=leader&lesson=lessons%2F04-log#figure-8', 'Title');
+  expect(html).toContain('&amp;layout=lab&amp;tab=leader&amp;lesson=lessons%2F04-log#figure-8"');
+  expect(html).toContain('height="720"');
 });

@@ -5,15 +5,25 @@ const HEIGHT = 480;
 /** Pixels that it needs in a row, for systems that ask: the column of an article. It takes what it gets. */
 const WIDTH = 640;
 
+/** Pixels of an embed with panels or a lesson. */
+const TALL = 720;
+/** The parameters of a link that also apply to an embed. */
+const KEPT_PARAMETERS = ['lang', 'names', 'layout', 'tab', 'lesson'];
+
+function heightOf(link: string): number {
+  const { searchParams } = new URL(link);
+  return searchParams.has('layout') || searchParams.has('lesson') ? TALL : HEIGHT;
+}
+
 export function embedHtml(link: string, title: string): string {
   const url = new URL(link);
-  const kept = [...url.searchParams].filter(([name]) => name === 'lang' || name === 'names');
-  url.search = new URLSearchParams({ embed: '1', controls: 'step,scrub,play', ...Object.fromEntries(kept) }).toString();
+  const kept = [...url.searchParams].filter(([name]) => KEPT_PARAMETERS.includes(name));
+  url.search = new URLSearchParams([['embed', '1'], ['controls', 'step,scrub,play'], ...kept]).toString();
   const attributes = [
     ['src', url.href],
     ['title', title],
     ['width', '100%'],
-    ['height', String(HEIGHT)],
+    ['height', String(heightOf(link))],
     ['style', 'border:0'],
     ['loading', 'lazy'],
     ['referrerpolicy', 'origin'],
@@ -32,7 +42,7 @@ export function oembedJson(link: string, title: string): string {
     provider_url: new URL('.', link).href,
     html: embedHtml(link, title),
     width: WIDTH,
-    height: HEIGHT,
+    height: heightOf(link),
   };
   return JSON.stringify(answer, undefined, 2);
 }

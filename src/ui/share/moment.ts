@@ -7,6 +7,8 @@ import type { Language } from '#view/text';
 export interface View {
   readonly layout?: string;
   readonly tab?: string;
+  /** As in `lessons/04-log`. */
+  readonly lesson?: string;
   /** In which its words are, whatever the reader's browser prefers. */
   readonly lang?: string;
   /** The message names to show: the paper's or etcd's. */

@@ -3,8 +3,8 @@ import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { ClusterView } from './cluster-view.tsx';
 import styles from './recorded-stage.module.css';
-import { Stage } from './stage.tsx';
 
 /** `refusal`: what to say then. */
 export function RecordedStage({ refusal }: { readonly refusal: string }) {
@@ -18,7 +18,7 @@ export function RecordedStage({ refusal }: { readonly refusal: string }) {
   };
   return (
     <div className={styles.stage} onContextMenuCapture={refuse}>
-      <Stage />
+      <ClusterView />
       {isRefused && (
         <div className={styles.refusal} role="alert">
           <p>{refusal}</p>

@@ -1,6 +1,7 @@
 /** What the buttons on the stage do, and whether they can. */
 import type { Session } from '#session';
 import { type Command, type Frame, leaderOf } from '#sim';
+import { isolateCommand } from '#view/network';
 import { isDown, type StageAct } from '#view/story';
 import { dropDrawingTool, toggleDrawingTool } from '../stage/network/drawing-tool.ts';
 
@@ -18,8 +19,10 @@ export function commandOf(act: StageAct, frame: Frame, done: readonly Command[])
     }
     case 'crash':
       return leader && { type: 'crash', node: leader.id };
+    case 'isolate':
+      return leader && isolateCommand(frame, leader.id);
     case 'heal':
-      return frame.links.some(({ cut }) => cut) ? { type: 'heal-all' } : undefined;
+      return frame.links.length > 0 ? { type: 'heal-all' } : undefined;
     case 'restart': {
       const down = frame.nodes.find(isDown);
       return down && { type: 'restart', node: down.id };
@@ -33,13 +36,12 @@ export function isPossible(act: StageAct, frame: Frame): boolean {
   return act === 'partition' ? frame.nodes.length > 1 : commandOf(act, frame, []) !== undefined;
 }
 
-export function doAct(session: Session, act: StageAct): void {
+export function doAct(session: Session, act: StageAct, playsOn = true): void {
   if (act === 'partition') return toggleDrawingTool();
   dropDrawingTool();
   const command = commandOf(act, session.frame(session.store.getState().cursor), commandsOf(session));
   if (command === undefined) return;
-  // Who acts wants to see what comes of it.
-  void session.act(command).then(() => session.play());
+  void session.act(command).then(() => playsOn && session.play());
 }
 
 export function commandsOf(session: Session): readonly Command[] {

@@ -39,6 +39,7 @@ export function EventSentence({ silent }: { readonly silent: boolean }) {
           <button
             type="button"
             className={styles.why}
+            data-needs-page=""
             title={text.layout.ask.title}
             onClick={() => {
               if (held !== undefined) session.seek(frame.number);

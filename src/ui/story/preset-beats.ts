@@ -5,7 +5,8 @@ import { type Bookmark, bookmarksOf, playPresetBeats, type Scenario } from '#sce
 import { lastCommonFrame, type Session, whenIdle } from '#session';
 import { type Road, roadOf } from '#view/time';
 import { inPieces } from '../export/in-pieces.ts';
-import { useSessionState, useText } from '../session-context.tsx';
+import { currentCatalogue } from '../language.ts';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 
 /** Its beats one a frame, in the language of the page. */
 interface Known {
@@ -14,26 +15,38 @@ interface Known {
 }
 
 const store = create<{ readonly preset: Known | undefined }>(() => ({ preset: undefined }));
-let coming: Promise<void> = Promise.resolve();
+/** The preset that is being played, or was played last. */
+let loading = { key: '', stop: new AbortController(), done: Promise.resolve() };
 
 /** Milliseconds that this waits at most until what is on the screen has been drawn and can be used. */
-const BEGINS_AFTER = 500;
+const BEGINS_AFTER = 100;
 
 /** Plays whatever preset is shown; its beats are there a moment later. Who calls it is drawn anew when they are. */
 export function usePresetBeats(): void {
+  const session = useSession();
   const { language } = useText();
-  const name = useSessionState((state) => state.name);
-  const seed = useSessionState((state) => state.seed);
+  const run = useSessionState(({ name, seed }) => `${name} ${seed}`);
   store();
-  useEffect(() => {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run or language has other scenes.
+  useEffect(() => void loadPresetBeats(session), [session, run, language]);
+}
+
+/** Plays the open preset in the background, once for each seed and language. Resolves when its scenes are known. */
+export function loadPresetBeats(session: Session): Promise<void> {
+  const { name, seed } = session.store.getState();
+  const { language } = currentCatalogue();
+  const key = `${name} ${seed} ${language}`;
+  if (loading.key !== key) {
+    loading.stop.abort();
     const stop = new AbortController();
-    coming = learn(name, seed, language, stop.signal);
-    return () => stop.abort();
-  }, [name, seed, language]);
+    loading = { key, stop, done: learn(name, seed, language, stop.signal) };
+  }
+  return loading.done;
 }
 
 async function learn(name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
   await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
+  if (stop.aborted) return;
   const played = await inPieces(playPresetBeats(name, seed, language), () => {}, stop);
   if (stop.aborted) return;
   store.setState({ preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
@@ -41,7 +54,7 @@ async function learn(name: string, seed: number, language: string, stop: AbortSi
 
 /** Resolves when the beats of what is shown are known. */
 export function beatsKnown(): Promise<void> {
-  return coming;
+  return loading.done;
 }
 
 /** Calls back when beats have come. Returns how to stop. */

@@ -1,21 +1,21 @@
-/** What of the story comes after the first picture. The preset that is open is played in the background, to know its scenes. */
-import { useEffect } from 'react';
+/** Publishes the scenes of the open scenario: its bookmarks, or the scenes of its preset, which is played in the background. */
+import { useLayoutEffect } from 'react';
+import { presetView } from '#scenario';
+import { setScenes } from '../scene.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { roadNow, usePresetBeats } from './preset-beats.ts';
-import { setScenes } from './scene.ts';
-import { WaysOn } from './ways-on.tsx';
 
 export function SceneLoader() {
   const session = useSession();
-  // Both change where the preset's story ends.
-  useSessionState((state) => `${state.acts} ${state.name}`);
+  const { name } = useSessionState(() => session.scenario());
+  useSessionState((state) => state.bookmarks);
   usePresetBeats();
   const { beats, tells } = roadNow(session);
-  const known = JSON.stringify([beats, tells]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the text says all that is in them.
-  useEffect(() => {
-    setScenes({ scenes: beats, tells });
+  const key = JSON.stringify([name, beats, tells]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all of them.
+  useLayoutEffect(() => {
+    setScenes({ scenes: beats, tells, openingView: presetView(name) });
     session.setPlay({ from: beats[0]?.frame ?? 0 });
-  }, [known]);
-  return <WaysOn />;
+  }, [key]);
+  return null;
 }

@@ -4,25 +4,27 @@ import { actText, headline, stateText, suggestion } from '#view/story';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { later } from '../later.ts';
+import { useScene } from '../scene.ts';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { Announcer } from '../text/announcer.tsx';
 import { commandsOf, doAct } from './acts.ts';
-import { useScene } from './scene.ts';
+import { StartButton } from './start-button.tsx';
 import styles from './story.module.css';
 
-// Sentences about single events, and the scenes of presets, come after the first picture.
+// Sentences about single events come after the first picture.
 const EventSentence = later(async () => (await import('../soon.ts')).EventSentence);
-const SceneLoader = later(async () => (await import('../soon.ts')).SceneLoader);
+const WaysOn = later(async () => (await import('../soon.ts')).WaysOn, 'nowhere');
 
 export function Strip() {
   const session = useSession();
   const text = useText();
   const { story } = text;
   const frame = useFrame();
-  const { moment, isPast, isPrelude, calm } = useSessionState((state) => state.telling);
+  const { moment, leap, isPast, isPrelude, calm } = useSessionState((state) => state.telling);
   const playing = useSessionState((state) => state.playing);
   const { scene, place, of, next } = useScene(frame.number);
   const isAtScene = !playing && scene?.frame === frame.number;
+  const isAtStart = useSessionState((state) => state.isAtStart && !playing) || (isAtScene && place === 1);
   const silent = isPast && frame.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
   const told = isPrelude
     ? story.state.prelude
@@ -32,12 +34,16 @@ export function Strip() {
         ? stateText(text, frame)
         : headline(text, moment, (number) => session.frame(number), frame.number);
   const idea = calm ? suggestion(text, frame, commandsOf(session)) : undefined;
+  const position = [
+    ...(scene === undefined ? [] : [story.scene(place, of), ...(isAtScene ? [] : [scene.name])]),
+    ...(leap > 0 ? [story.state.later(text.screen.millis(leap))] : []),
+  ];
   return (
     <section className={styles.strip} aria-label={story.label}>
       <div className={styles.told}>
-        {scene !== undefined && of > 0 && (
+        {position.length > 0 && (
           <p className={styles.scene} data-is-here={isAtScene}>
-            {isAtScene ? story.scene(place, of) : `${scene.name} · ${story.scene(place, of)}`}
+            {position.join(' · ')}
           </p>
         )}
         <h2 className={styles.headline}>{isAtScene ? scene.name : told}</h2>
@@ -52,19 +58,20 @@ export function Strip() {
         )}
       </div>
       {idea?.act !== undefined && (
-        <Button kind="strong" onClick={() => idea.act && doAct(session, idea.act)}>
+        <Button kind="strong" data-moves-run="" onClick={() => idea.act && doAct(session, idea.act)}>
           {actText(text, idea.act, frame)}
         </Button>
       )}
-      {next !== undefined && idea === undefined && (
-        <Button kind="strong" label={story.nextHint} onClick={() => session.play(next.frame)}>
+      {isAtStart && <StartButton />}
+      {next !== undefined && idea === undefined && !isAtStart && (
+        <Button kind="strong" data-moves-run="" label={story.nextHint} onClick={() => session.play(next.frame)}>
           {story.next}
           <Icon name="forward" size={18} />
         </Button>
       )}
       <Announcer text={isAtScene ? `${scene.name}. ${scene.note ?? ''}` : told} step={moment?.frame ?? 0} />
       <Suspense>
-        <SceneLoader />
+        <WaysOn />
       </Suspense>
     </section>
   );

@@ -15,7 +15,7 @@ export function WaysOn() {
   if (left !== null) return <Button onClick={() => openLesson(left)}>{text.screen.top.backToLesson}</Button>;
   if (!calm || suggestion(text, frame, commandsOf(session)).act !== undefined) return null;
   return (
-    <Button kind="strong" onClick={() => openDialog('course')}>
+    <Button kind="strong" data-needs-page="" onClick={() => openDialog('course')}>
       {text.course.all}
     </Button>
   );

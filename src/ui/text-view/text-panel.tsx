@@ -11,7 +11,7 @@ import styles from './text-panel.module.css';
 
 /** What happens inside a node. */
 const NOTHING: ComponentType<{ readonly number: FrameNumber }> = () => null;
-const INSIDES = FEATURES.filter((feature) => 'showsInside' in feature).map(({ id }) =>
+const INSIDES = FEATURES.filter(({ view }) => view?.name === 'inside').map(({ id }) =>
   later(async () => (await fetchScreen(id)).Told ?? NOTHING),
 );
 

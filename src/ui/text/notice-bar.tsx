@@ -1,4 +1,5 @@
 /** Something to tell people, as plain text, with a way on. */
+import type { ReactNode } from 'react';
 import type { Notice, Opening } from '#session';
 import { noticeText } from '#view/text';
 import { Button } from '../controls/button.tsx';
@@ -24,19 +25,28 @@ function Told({ code, detail }: Notice) {
   const text = useText();
   const { text: sentence, wayOn } = noticeText(text, code, detail);
   return (
+    <NoticeRow code={code} onDismiss={() => session.dismissNotice()}>
+      <p>
+        <strong>{sentence}</strong> {wayOn}
+      </p>
+      {code === 'other-tab' && <Button onClick={() => void session.takeCopy()}>{text.screen.takeCopy}</Button>}
+    </NoticeRow>
+  );
+}
+
+interface NoticeRowProps {
+  readonly code: string;
+  readonly onDismiss: () => void;
+  readonly children: ReactNode;
+}
+
+export function NoticeRow({ code, onDismiss, children }: NoticeRowProps) {
+  const { screen } = useText();
+  return (
     <div className={styles.bar} role="alert" data-code={code}>
       <Icon name="alert" />
-      <div className={styles.words}>
-        <p>
-          <strong>{sentence}</strong> {wayOn}
-        </p>
-        {code === 'other-tab' && (
-          <Button className={styles.deed} onClick={() => void session.takeCopy()}>
-            {text.screen.takeCopy}
-          </Button>
-        )}
-      </div>
-      <Button kind="icon" label={text.screen.dismiss} onClick={() => session.dismissNotice()}>
+      <div className={styles.words}>{children}</div>
+      <Button kind="icon" label={screen.dismiss} onClick={onDismiss}>
         <Icon name="close" size={16} />
       </Button>
     </div>

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useText } from '../session-context.tsx';
-import styles from './update-bar.module.css';
+import styles from './notice-bar.module.css';
 
 export function UpdateBar({ onLoad }: { readonly onLoad: () => void }) {
   const { offline } = useText();
@@ -15,9 +15,7 @@ export function UpdateBar({ onLoad }: { readonly onLoad: () => void }) {
         <p>
           <strong>{offline.updateReady}</strong> {offline.updateWayOn}
         </p>
-        <Button className={styles.deed} onClick={onLoad}>
-          {offline.loadUpdate}
-        </Button>
+        <Button onClick={onLoad}>{offline.loadUpdate}</Button>
       </div>
       <Button kind="icon" label={offline.later} onClick={() => setPut(true)}>
         <Icon name="close" size={16} />

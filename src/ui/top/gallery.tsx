@@ -1,5 +1,5 @@
 /** All scenarios in chapters, to be looked through or searched; and the way to a cluster of one's own. */
-import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { FEATURES, type Feature, type FeatureId } from '#features';
 import { CHAPTERS } from '#scenario';
 import type { Language } from '#view/text';
@@ -11,6 +11,7 @@ import { openDialog } from '../page-dialogs.ts';
 import { present } from '../present/presenting.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
+import { EntryPoints } from './entry-points.tsx';
 import styles from './gallery.module.css';
 import { ScenarioPicture } from './scenario-picture.tsx';
 import { everydayWords, find } from './search.ts';
@@ -55,21 +56,6 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
       className={styles.gallery}
       tools={
         <div className={styles.own}>
-          {FEATURES.map(
-            ({ id, icon, opensFiles }: Feature<FeatureId>) =>
-              opensFiles && (
-                <Button
-                  key={id}
-                  onClick={() => {
-                    onClose();
-                    openTab(id);
-                  }}
-                >
-                  <Icon path={icon} size={16} />
-                  {opensFiles[text.language as Language]}
-                </Button>
-              ),
-          )}
           <Button title={newCluster.openMeans} onClick={() => openDialog('cluster')}>
             <Icon name="plus" size={16} />
             {newCluster.open}
@@ -77,6 +63,29 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
         </div>
       }
     >
+      <nav className={styles.entries} aria-label={text.views.entries.label}>
+        <Button onClick={() => openDialog('course')}>
+          <Icon name="course" size={16} />
+          {text.screen.top.course}
+        </Button>
+        <EntryPoints kind="quiet" onOpen={onClose} />
+        {FEATURES.map(
+          ({ id, icon, entry, opensFiles }: Feature<FeatureId>) =>
+            opensFiles &&
+            entry?.preset !== undefined && (
+              <Button
+                key={id}
+                onClick={() => {
+                  onClose();
+                  openTab(id);
+                }}
+              >
+                <Icon path={icon} size={16} />
+                {opensFiles[text.language as Language]}
+              </Button>
+            ),
+        )}
+      </nav>
       <input
         ref={field}
         className={styles.find}
@@ -89,11 +98,12 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
         onKeyDown={press}
       />
       <OpenOne onClose={onClose} />
+      {typed.trim() === '' && <ChapterIndex list={list} />}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: arrows walk from card to card; each card is a button. */}
       <div ref={list} className={styles.list} onKeyDown={walk}>
         {typed.trim() === ''
           ? CHAPTERS.map((chapter) => (
-              <section key={chapter} aria-label={library.chapters[chapter]}>
+              <section key={chapter} data-chapter={chapter} aria-label={library.chapters[chapter]}>
                 <h3>{library.chapters[chapter]}</h3>
                 {cards(found.filter((each) => each.chapter === chapter))}
               </section>
@@ -104,6 +114,25 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
         </p>
       </div>
     </Dialog>
+  );
+}
+
+/** Links to the chapters of the list. */
+function ChapterIndex({ list }: { readonly list: RefObject<HTMLDivElement | null> }) {
+  const { library, views } = useText();
+  const goTo = (chapter: string) => {
+    const section = list.current?.querySelector(`[data-chapter="${chapter}"]`);
+    section?.scrollIntoView({ block: 'start' });
+    section?.querySelector('button')?.focus({ preventScroll: true });
+  };
+  return (
+    <nav className={styles.chapters} aria-label={views.entries.chapters}>
+      {CHAPTERS.map((chapter) => (
+        <Button key={chapter} kind="plain" onClick={() => goTo(chapter)}>
+          {library.chapters[chapter]}
+        </Button>
+      ))}
+    </nav>
   );
 }
 

@@ -7,6 +7,7 @@ import { openLesson, useLesson } from '../open-lesson.ts';
 import { openDialog } from '../page-dialogs.ts';
 import { present } from '../present/presenting.ts';
 import { useText } from '../session-context.tsx';
+import { EntryPoints } from './entry-points.tsx';
 import { SafetyMenu } from './safety-menu.tsx';
 import { ScenarioButton } from './scenario-button.tsx';
 import { Seed } from './seed.tsx';
@@ -14,7 +15,7 @@ import styles from './top-bar.module.css';
 import { ViewMenu } from './view-menu.tsx';
 
 export function TopBar({ onHelp }: { readonly onHelp: () => void }) {
-  const { screen } = useText();
+  const { screen, views } = useText();
   const narrow = useLayout((state) => state.shape === 'narrow');
   const learn = useLayout((state) => state.name === 'learn');
   return (
@@ -25,6 +26,9 @@ export function TopBar({ onHelp }: { readonly onHelp: () => void }) {
       </h1>
       <ScenarioButton />
       <CourseButton />
+      <nav className={styles.entries} aria-label={views.entries.label} data-paper="no" data-simple={learn}>
+        <EntryPoints kind="plain" />
+      </nav>
       {!narrow && !learn && <Seed />}
       <span className={styles.space} />
       <SafetyMenu />
@@ -54,9 +58,14 @@ function CourseButton() {
   const { open, left } = useLesson();
   const words = left === null || open !== null ? screen.top.course : screen.top.backToLesson;
   return (
-    <Button label={words} onClick={() => (open === null && left !== null ? openLesson(left) : openDialog('course'))}>
+    <Button
+      className={styles.course}
+      label={words}
+      onClick={() => (open === null && left !== null ? openLesson(left) : openDialog('course'))}
+    >
       <Icon name="course" />
       <span className={styles.word}>{words}</span>
+      <span className={styles.short}>{screen.top.course}</span>
     </Button>
   );
 }

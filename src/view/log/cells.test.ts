@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import { entryAt } from '#sim';
-import { run, settledRun, until } from '#testkit/sim/run';
+import { settledRun } from '#testkit/sim/run';
 import { lettersOf } from '../drawing/letters.ts';
 import { EN } from '../text/index.ts';
 import { brokenAt } from './broken.ts';
 import { cellText } from './cell-text.ts';
-import { committedTo, extendCommits, isCommitted } from './committed.ts';
 
 /** What the cell says in the leader's log after this request. */
 function written(op: Parameters<typeof put>[0]): string {
@@ -32,37 +31,6 @@ test('a cell says what was written, and never more letters than it has room for'
       for (const type of ['put', 'delete'] as const) expect(lettersOf(written({ type, key: word, value: other }))).toBeLessThanOrEqual(6);
     }
   }
-});
-
-test('an entry is committed in all logs from the moment at which the leader knows, and stays so when the leader crashes', () => {
-  const { world, leader } = settledRun();
-  world.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: '7' } });
-  const frame = until(world, ({ nodes }) => nodes[leader - 1]?.commit === 2);
-  expect(frame.nodes.filter(({ commit }) => commit === 2)).toHaveLength(1);
-  const entry = { term: frame.nodes[leader - 1]?.term ?? 0, index: 2 };
-  world.act({ type: 'crash', node: leader });
-  const commits = extendCommits(undefined, (number) => world.frames[number] ?? world.head, world.head.number);
-  expect(committedTo(commits, frame.number - 1)).toBe(1);
-  expect(committedTo(commits, frame.number)).toBe(2);
-  expect(committedTo(commits, world.head.number)).toBe(2);
-  expect(isCommitted(commits, 2, entry)).toBe(true);
-  expect(isCommitted(commits, 1, entry)).toBe(false);
-  expect(isCommitted(commits, 2, { ...entry, term: entry.term + 1 })).toBe(false);
-});
-
-test('what is known of commits grows with the run, and begins anew when the run went another way', () => {
-  const { world, leader } = settledRun();
-  const frameAt = (number: number) => world.frames[number] ?? world.head;
-  const before = extendCommits(undefined, frameAt, world.head.number);
-  expect(extendCommits(before, frameAt, world.head.number)).toBe(before);
-  world.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: '7' } });
-  until(world, ({ nodes }) => nodes.every(({ commit }) => commit === 2));
-  const after = extendCommits(before, frameAt, world.head.number);
-  expect(after).toEqual(extendCommits(undefined, frameAt, world.head.number));
-  const other = run({}, 9);
-  other.runTo(200);
-  const anew = extendCommits(after, (number) => other.frames[number] ?? other.head, 200);
-  expect(anew).toEqual(extendCommits(undefined, (number) => other.frames[number] ?? other.head, 200));
 });
 
 test('a broken property marks the cell that is missing or wrong, and the committed ones that it contradicts', () => {

@@ -1,5 +1,4 @@
 /** The logs of all nodes at one frame as a picture: every row and every column, whatever the panel shows of them now. */
-import type { Index } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import type { Box, Drawing } from '../drawing/drawing.ts';
 import { hatching, headed, layer, MARGIN, rectangle, widthOf } from '../drawing/drawing.ts';
@@ -34,7 +33,7 @@ export function logDrawing(frame: Frame, previous: Frame | undefined, text: Cata
   const { legend, legendWidth } = legendOf(text, INDEXES + rows.length * ROW + 36);
   const shapes = [
     ...columns.map((each) => indexWord(each, left)),
-    ...rows.flatMap((row, i) => rowShapes(row, axis, left, INDEXES + i * ROW, text, Math.max(...frame.nodes.map(({ commit }) => commit)))),
+    ...rows.flatMap((row, i) => rowShapes(row, axis, left, INDEXES + i * ROW, text)),
     ...majority(frame, axis, left, rows.length, text),
     ...legend,
   ];
@@ -47,10 +46,10 @@ function indexWord(column: ReturnType<typeof axisColumns>[number], left: number)
   return word(x, 13, 'index' in column ? `${column.index}` : '…', 'ink-muted');
 }
 
-function rowShapes(row: LogRow, axis: LogAxis, left: number, top: number, text: Catalogue, commit: Index): readonly Shape[] {
+function rowShapes(row: LogRow, axis: LogAxis, left: number, top: number, text: Catalogue): readonly Shape[] {
   const { node } = row;
   const off = node.health !== 'up';
-  const cells = row.cells.flatMap((cell) => cellShapes(cell, { x: left + cell.column * COLUMN, y: top + 1, ...CELL }, text, commit));
+  const cells = row.cells.flatMap((cell) => cellShapes(cell, { x: left + cell.column * COLUMN, y: top + 1, ...CELL }, text));
   return [
     ...nameShapes(row, top, text),
     ...(axis.snapshots ? snapshotShapes(node, top, text) : []),
@@ -110,8 +109,7 @@ function compacted(box: Box): readonly Shape[] {
   return [filled(rectangle(box), 'surface-sunk', { stroke: 'line-strong', width: 1 }), stroke(hatching(box, 7), 'line', 2)];
 }
 
-/** `commit`: the highest commit index of any node. */
-function cellShapes(cell: LogCell, box: Box, text: Catalogue, commit: Index): readonly Shape[] {
+function cellShapes(cell: LogCell, box: Box, text: Catalogue): readonly Shape[] {
   const { x, y, width, height } = box;
   const middle = x + width / 2;
   if (cell.type === 'compacted') return compacted(box);
@@ -120,7 +118,7 @@ function cellShapes(cell: LogCell, box: Box, text: Catalogue, commit: Index): re
     return cell.lost === undefined ? [frame] : [frame, ...struckTerm(middle, y + height / 2 + 4.5, cell.lost)];
   }
   const { slot, striped } = termLook(cell.term);
-  const done = cell.index <= commit;
+  const done = cell.state === 'committed' || cell.state === 'applied';
   const ink = done ? `term-${slot}-ink` : 'ink';
   return [
     filled(rectangle(box), 'surface'),
@@ -165,7 +163,7 @@ function majority(frame: Frame, axis: LogAxis, left: number, rows: number, text:
   if (column < 0) return [];
   const x = left + (column + 1) * COLUMN - 2;
   const bottom = INDEXES + rows * ROW + 14;
-  const words = text.stage.log.majority;
+  const words = text.views.logs.majority;
   const near = x - widthOf(words) > left;
   return [
     stroke(`M${x} ${INDEXES - 4}V${bottom}`, 'good', 2, { dash: '5 4' }),

@@ -4,7 +4,7 @@ import { lastTwo, run, settledRun, until } from '#testkit/sim/run';
 import { configurationOf } from '../network/reach.ts';
 import { axisColumns, columnOf, logAxis } from './columns.ts';
 import type { LogCell } from './rows.ts';
-import { logRows, majorityStable, rowOrder } from './rows.ts';
+import { logRows, majorityStable } from './rows.ts';
 
 const put = { type: 'put', key: 'x', value: '1' } as const;
 
@@ -38,11 +38,13 @@ test('the leader’s empty entry and an ordinary command have different glyphs',
   expect(cellsOf(world.head, leader).map((cell) => cell.type === 'entry' && cell.glyph)).toEqual(['empty', 'none']);
 });
 
-test('the leader’s row is the first; what a node does not have yet is a gap in its row', () => {
+test('rows stand in node order, whoever leads; what a node does not have yet is a gap in its row', () => {
   const { world, leader } = settledRun();
   world.act({ type: 'request', node: leader, op: put });
-  expect(rowOrder(world.head)[0]?.id).toBe(leader);
-  const [first, ...others] = rowsOf(world.head);
+  const rows = rowsOf(world.head);
+  expect(leader).not.toBe(1);
+  expect(rows.map(({ node }) => node.id)).toEqual([1, 2, 3, 4, 5]);
+  const [first, others] = [rows[leader - 1], rows.filter(({ node }) => node.id !== leader)];
   expect(first?.cells.map((cell) => cell.type)).toEqual(['entry', 'entry']);
   for (const row of others) expect(row.cells.map((cell) => cell.type)).toEqual(['entry', 'missing']);
 });
@@ -104,7 +106,7 @@ test('of many nodes those with equal logs share a row; the leader and those that
   const frame = until(world, ({ nodes }) => nodes.every(({ id, applied }) => id === slow || id === gone || applied === 2));
   const rows = rowsOf(frame, true);
   expect(rows.map((row) => row.members.length).sort((a, b) => b - a)).toEqual([14, 1, 1, 1]);
-  expect(rows[0]?.members).toEqual([leader]);
+  expect(rows.map((row) => row.members)).toContainEqual([leader]);
   expect(rows.flatMap((row) => row.members).sort((a, b) => a - b)).toEqual(frame.nodes.map((node) => node.id));
 });
 

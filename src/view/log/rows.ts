@@ -1,5 +1,5 @@
 /**
- * The logs of all nodes under one another, by index, the leader's first. Only the columns of a window are made, so long logs cost
+ * The logs of all nodes under one another, by index, in node order. Only the columns of a window are made, so long logs cost
  * nothing; of many nodes, those whose logs look alike share a row.
  */
 import type { Entry, Index, NodeId, Term } from '#raft';
@@ -78,24 +78,27 @@ function cellOf(node: NodeView, before: NodeView | undefined, { column, index }:
   return { type: 'entry', column, index, term, entry, state, stable, glyph: entryGlyph(entry), struck, arrived, fresh };
 }
 
-/** The nodes in the order of their rows: who leads, then all others by id. */
-export function rowOrder(frame: Frame): readonly NodeView[] {
+/**
+ * Returns the nodes of each row, in node order. `folded`: nodes share a row if their logs, indexes, health and progress are equal.
+ * The leader always has a row of its own.
+ */
+export function rowMembers(frame: Frame, folded: boolean): readonly (readonly NodeId[])[] {
+  if (!folded) return frame.nodes.map(({ id }) => [id]);
   const leader = leaderOf(frame);
-  return leader === undefined ? frame.nodes : [leader, ...frame.nodes.filter((node) => node !== leader)];
-}
-
-/** The rows of a window. `folded`: nodes whose logs, flags and health are alike share one row; the leader never does. */
-export function logRows(frame: Frame, previous: Frame | undefined, columns: readonly AxisColumn[], folded: boolean): readonly LogRow[] {
-  const order = rowOrder(frame);
-  const leader = leaderOf(frame);
+  const progress = new Map(leader?.progress.map(({ id, next, match, state }) => [id, `${next} ${match} ${state}`]));
   const rows = new Map<string, NodeId[]>();
-  for (const node of order) {
-    const key = folded && node !== leader ? looks(node) : String(node.id);
+  for (const node of frame.nodes) {
+    const key = node === leader ? 'leader' : `${looks(node)} ${progress.get(node.id)}`;
     const row = rows.get(key);
     if (row === undefined) rows.set(key, [node.id]);
     else row.push(node.id);
   }
-  return [...rows.values()].map((members) => {
+  return [...rows.values()];
+}
+
+/** Returns the rows with their cells in the given columns. */
+export function logRows(frame: Frame, previous: Frame | undefined, columns: readonly AxisColumn[], folded: boolean): readonly LogRow[] {
+  return rowMembers(frame, folded).map((members) => {
     const node = frame.nodes[(members[0] as NodeId) - 1] as NodeView;
     const before = nodeOf(previous?.nodes, node.id);
     const cells = columns.flatMap((column) => ('index' in column ? cellOf(node, before, column) : []));

@@ -19,7 +19,7 @@ export {
   curvePath,
   curvePoint,
   detailOf,
-  freeCorner,
+  insetLayout,
   LETTER,
   letterAt,
   linkCurve,

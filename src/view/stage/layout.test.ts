@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Box } from './layout.ts';
-import { curvePoint, freeCorner, linkCurve, linkPairs, nodesInside, ringLayout, wordsBox, wordsPlace } from './layout.ts';
+import { curvePoint, insetLayout, linkCurve, linkPairs, nodesInside, ringLayout, wordsBox, wordsPlace } from './layout.ts';
 
 const SIZES = [
   [740, 680],
@@ -49,22 +49,18 @@ function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-test('on a phone the tools have a corner without a node or its words', () => {
-  const [width, height, button] = [390, 272, 52];
-  for (let count = 2; count <= 7; count++) {
-    const layout = ringLayout(count, width, height);
-    const top = freeCorner(layout) === 'top' ? 0 : height - button;
-    const tools = { left: width - button, right: width, top, bottom: top + button };
-    layout.places.forEach(({ x, y }, i) => {
-      const words = wordsBox(layout, i + 1);
-      // Most words are half as wide as the most that there is room for.
-      const said = { left: x + words.left / 2, right: x + words.right / 2, top: y + words.top, bottom: y + words.bottom };
-      const node = { left: x - layout.radius, right: x + layout.radius, top: y - layout.radius, bottom: y + layout.radius };
-      expect(
-        [said, node].some((box) => overlap(box, tools)),
-        `node ${i + 1} of ${count}`,
-      ).toBe(false);
-    });
+test.each([
+  [150, 150],
+  [290, 290],
+  [390, 104],
+])('an inset of %i by %i holds up to seven nodes whole and apart', (width, height) => {
+  for (let count = 1; count <= 7; count++) {
+    const { places, radius, detail } = insetLayout(count, width, height);
+    expect(detail).toBe('small');
+    for (const [i, { x, y }] of places.entries()) {
+      expect(Math.min(x, y, width - x, height - y)).toBeGreaterThan(radius);
+      for (const other of places.slice(i + 1)) expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThanOrEqual(2 * radius);
+    }
   }
 });
 

@@ -27,6 +27,8 @@ export interface StageLayout {
   readonly detail: Detail;
   /** Where a node's words stand: outside the ring, where no message passes, or over and under the nodes on a stage too narrow for that. */
   readonly words: 'beside' | 'under';
+  /** The ring is drawn small beside another view, without words. */
+  readonly isInset?: true;
   /** Messages carry the sign of their kind alone. */
   readonly terse: boolean;
   /** Radius of most nodes' shapes. */
@@ -126,6 +128,32 @@ export function ringLayout(count: number, width: number, height: number, seen: n
   return { width, height, centre, level, detail, words, terse, radius, reach, places, large: new Map(), sectors: [], walls: undefined };
 }
 
+/** Space between the edge of an inset and its nodes, for their timers and votes. */
+const INSET_MARGIN = 9;
+
+/** A ring that fills a small box. Its nodes become dots where they would touch. */
+export function insetLayout(count: number, width: number, height: number): StageLayout {
+  const ring = Array.from(
+    { length: count },
+    (_, i) => (count === 1 ? [0, 0] : ringPoint((i / count) * 2 * Math.PI, 1)) as [number, number],
+  );
+  const lowest = Math.max(...ring.map(([, y]) => y));
+  const widest = Math.max(0.01, ...ring.map(([x]) => x));
+  const fit = (detail: Detail): StageLayout => {
+    const radius = RADIUS[detail];
+    const margin = radius + INSET_MARGIN;
+    const ry = Math.max(1, Math.min((height - 2 * margin) / Math.max(1, 1 + lowest), width / 2));
+    const rx = Math.max(1, Math.min((width / 2 - margin) / widest, ry * 4));
+    const centre = { x: width / 2, y: height / 2 + (count === 1 ? 0 : ((1 - lowest) * ry) / 2) };
+    const places = ring.map(([x, y]): Point => ({ x: Math.round(centre.x + x * rx), y: Math.round(centre.y + y * ry) }));
+    const shared = { width, height, centre, detail, radius, places, large: new Map(), sectors: [], walls: undefined };
+    return { ...shared, level: 'compact', words: 'under', isInset: true, terse: true, reach: radius + 6 };
+  };
+  const small = fit('small');
+  const touches = small.places.some((a, i) => small.places.some((b, j) => j > i && Math.hypot(a.x - b.x, a.y - b.y) < 2 * small.radius));
+  return touches ? fit('dot') : small;
+}
+
 /** How far left of the middle of a node, and below it, the letter of its role stands, and the radius of its disc. */
 export const letterAt = (radius: number) => radius * 0.82;
 export const LETTER = 8.5;
@@ -180,12 +208,6 @@ export function wordsBox(layout: StageLayout, node: NodeId): Box {
   const left = x + ((side - 1) * width) / 2;
   const top = y + ((grows - 1) * height) / 2;
   return { left, right: left + width, top, bottom: top + height };
-}
-
-/** Which corner at the right is the farther from every node, for what lies over a small picture. */
-export function freeCorner({ places, width, height }: StageLayout): 'top' | 'bottom' {
-  const near = (corner: number) => Math.min(...places.map(({ x, y }) => Math.hypot(x - width, y - corner)));
-  return near(height) > near(0) ? 'bottom' : 'top';
 }
 
 /** Words at the left of the picture begin at their place, those at the right end there, so that all stand inside the arc. */

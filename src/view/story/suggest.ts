@@ -5,7 +5,7 @@ import { reachOf } from '../network/reach.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 /** The acts that are always on the stage. */
-export type StageAct = 'write' | 'crash' | 'partition' | 'heal' | 'restart';
+export type StageAct = 'write' | 'crash' | 'isolate' | 'partition' | 'heal' | 'restart';
 
 export interface Suggestion {
   readonly act: StageAct | undefined;
@@ -35,7 +35,8 @@ function hasMajority(frame: Frame): boolean {
 }
 
 /** What the button of an act says. */
-export function actText({ story }: Catalogue, act: StageAct, { nodes }: Frame): string {
+export function actText({ story, views }: Catalogue, act: StageAct, { nodes }: Frame): string {
+  if (act === 'isolate') return views.isolate;
   return act === 'restart' ? story.acts.restart(nodes.find(isDown)?.id ?? 0) : story.acts[act];
 }
 

@@ -38,6 +38,7 @@ import { TIME_ZH } from './zh/time.ts';
 import { TIMELINE_ZH } from './zh/timeline.ts';
 import { TIPS_ZH } from './zh/tips.ts';
 import { TOP_ZH } from './zh/top.ts';
+import { VIEWS_ZH } from './zh/views.ts';
 import { WHY_ZH } from './zh/why.ts';
 
 export const ZH: Catalogue = {
@@ -53,6 +54,7 @@ export const ZH: Catalogue = {
   layout: LAYOUT_ZH,
   network: NETWORK_ZH,
   signs: SIGNS_ZH,
+  views: VIEWS_ZH,
   reasons: REASONS_ZH,
   breakpoints: BREAKPOINTS_ZH,
   changes: CHANGES_ZH,

@@ -4,7 +4,7 @@ import type { FrameNumber } from '#sim';
 export interface Beat {
   readonly frame: FrameNumber;
   readonly name: string;
-  /** For who presents alone. Absent: none. */
+  /** The second line of the scene. Absent: none. */
   readonly note?: string;
 }
 

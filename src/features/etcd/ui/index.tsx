@@ -25,6 +25,8 @@ useOpenedLog.subscribe(({ log }, before) => {
   if ((log === undefined) !== (before.log === undefined)) showInstead(log && RealRun);
 });
 
+export const View = Panel;
+
 export function Panel() {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();

@@ -81,10 +81,11 @@ function Body({ shown: { frame, previous, steps, at }, way, walk }: CaptionProps
 
 /** Into the node in which it happens. */
 function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
+  const session = useSession();
   const { inside: words } = useWords(INSIDE_WORDS);
   if (event.type === 'origin' || event.node === 0) return null;
   return (
-    <button type="button" className={styles.there} onClick={() => lookInside(event.node)}>
+    <button type="button" className={styles.there} onClick={() => lookInside(session, event.node)}>
       {words.goThere(event.node)}
     </button>
   );

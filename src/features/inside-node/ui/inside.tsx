@@ -3,10 +3,8 @@ import { useEffect, useMemo } from 'react';
 import { leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { openInLearn, useLayout } from '#ui/layout/layout.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
-import { lookInside, useInside, useLed } from '#ui/stage/zoom/inside.ts';
-import { lastTab, openTab } from '#ui/tabs.ts';
+import { leaveInside, useInside, useLed } from '#ui/stage/zoom/inside.ts';
 import { roleOf } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { type InsideScene, insideScene } from '../view/index.ts';
@@ -17,13 +15,13 @@ import { Logs } from './logs.tsx';
 import { Peers } from './peers.tsx';
 import { usePlay, useShown, useTypedAt, useWalk, useWay } from './place.ts';
 import { Stations } from './stations.tsx';
-import { useAround } from './use-around.ts';
 import { Ways } from './ways.tsx';
 
 /** Pixels of the wheel that lead out. */
 const OUT = 100;
 
 export function Inside() {
+  const session = useSession();
   const node = useInside();
   const { inside: words, screen } = useWords(INSIDE_WORDS);
   const [box, size] = useBox<HTMLElement>();
@@ -39,23 +37,21 @@ export function Inside() {
   );
   const now = nodeOf(frame.nodes, node);
   useEffect(() => {
-    if (now === undefined) lookInside(0);
-  }, [now]);
+    if (now === undefined) leaveInside(session);
+  }, [session, now]);
   const isLed = useLed() !== undefined;
   useEffect(() => {
     if (!isLed) box.current?.focus({ preventScroll: true });
   }, [box, isLed]);
   const roomy = scene?.places.roomy ?? true;
-  useAround(box, 'inside', roomy ? 'roomy' : 'tight');
   useWheelOut(box);
-  useSourceBeside();
   if (now === undefined) return null;
   const role = screen.role[roleOf(now)];
   return (
     <section ref={box} className={styles.inside} aria-label={words.label(node, role, now.term)} tabIndex={-1} data-roomy={roomy}>
       {scene !== undefined && <Picture scene={scene} turn={`${frame.number} ${at}`} title={words.tab(node, role, now.term)} node={node} />}
       {scene?.places.roomy && <Client scene={scene} node={node} />}
-      <button type="button" className={styles.out} title={words.outHint} aria-label={words.out} onClick={() => lookInside(0)}>
+      <button type="button" className={styles.out} title={words.outHint} aria-label={words.out} onClick={() => leaveInside(session)}>
         {scene?.places.roomy ? (
           <>
             {words.out} <kbd>{words.outKey}</kbd>
@@ -72,6 +68,7 @@ export function Inside() {
 
 /** The wheel leads out, and leaves the picture of the cluster as near as it was. */
 function useWheelOut(box: React.RefObject<HTMLElement | null>): void {
+  const session = useSession();
   useEffect(() => {
     const element = box.current;
     let turned = 0;
@@ -79,26 +76,11 @@ function useWheelOut(box: React.RefObject<HTMLElement | null>): void {
       event.preventDefault();
       event.stopPropagation();
       turned = event.deltaY > 0 ? turned + event.deltaY : 0;
-      if (turned >= OUT) lookInside(0);
+      if (turned >= OUT) leaveInside(session);
     };
     element?.addEventListener('wheel', wheel, { passive: false });
     return () => element?.removeEventListener('wheel', wheel);
-  }, [box]);
-}
-
-/** In Learn the place beside the stage shows the source for as long as somebody is inside. */
-function useSourceBeside(): void {
-  const session = useSession();
-  const isThere = useLayout(({ name, shape }) => name === 'learn' && shape !== 'narrow');
-  useEffect(() => {
-    if (!isThere) return;
-    openTab('inside-node');
-    return () => {
-      if (lastTab() !== 'inside-node') return;
-      if (session.store.getState().selection === null) openInLearn(false);
-      else openTab('details');
-    };
-  }, [isThere, session]);
+  }, [session, box]);
 }
 
 interface PictureProps {

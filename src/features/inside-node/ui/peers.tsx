@@ -1,5 +1,6 @@
 /** The other nodes at the edge, as they look on the stage, and messages between them and this one. */
 import { useWords } from '#ui/feature-text.ts';
+import { useSession } from '#ui/session-context.tsx';
 import { pill } from '#ui/stage/flight/flight-shape.ts';
 import { NodeShape } from '#ui/stage/node/node-shape.tsx';
 import { lookInside } from '#ui/stage/zoom/inside.ts';
@@ -12,6 +13,7 @@ import styles from './inside.module.css';
 import { Loads } from './ways.tsx';
 
 export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
+  const session = useSession();
   const { inside: words, screen } = useWords(INSIDE_WORDS);
   const { peers, places, more, travelling } = scene;
   const last = peers.at(-1)?.at;
@@ -28,11 +30,11 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
             role="button"
             tabIndex={0}
             aria-label={words.enter(node.id, screen.role[role])}
-            onClick={() => lookInside(node.id)}
+            onClick={() => lookInside(session, node.id)}
             onKeyDown={(event) => {
               if (event.key !== 'Enter') return;
               event.stopPropagation();
-              lookInside(node.id);
+              lookInside(session, node.id);
             }}
           >
             <NodeShape role={role} radius={places.radius} paused={node.paused} />

@@ -135,7 +135,7 @@ export function follow(follows: boolean): void {
 
 export function goToStop(session: Session, { frame, node, at }: Stop): void {
   goToStep(frame, at);
-  lookInside(node);
+  lookInside(session, node);
   session.seek(frame);
 }
 

@@ -3,9 +3,9 @@
 import { memo } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
-import { openTab } from '#ui/tabs.ts';
 import { REGIONS } from '../about.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import type { Region } from '../view/index.ts';
@@ -15,6 +15,7 @@ import { useCalmFrame } from './use-calm-frame.ts';
 import { useRegions } from './use-regions.ts';
 
 export function Bar() {
+  const session = useSession();
   const { regions: words } = useWords(REGIONS_WORDS);
   const shown = useSessionState((state) => state.region);
   const regions = useRegions(useCalmFrame());
@@ -25,7 +26,7 @@ export function Bar() {
           <Segment key={region} region={region} from={from} to={to} leader={leader} isShown={region === shown} />
         ))}
       </div>
-      <Button kind="icon" label={words.all} onClick={() => openTab(REGIONS.id)}>
+      <Button kind="icon" label={words.all} onClick={() => chooseView(session, { name: 'regions' })}>
         <Icon path={REGIONS.icon} />
       </Button>
     </section>

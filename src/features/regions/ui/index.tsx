@@ -16,6 +16,8 @@ import { useRegions } from './use-regions.ts';
 
 export { Bar } from './bar.tsx';
 
+export const View = Panel;
+
 export function Panel() {
   const session = useSession();
   const { regions: words } = useWords(REGIONS_WORDS);

@@ -10,8 +10,8 @@ import { curvePoint, flightPose, linkCurve, placeOf, wallPart } from '#view/stag
 import { useColours } from '../../controls/theme.ts';
 import { useLit } from '../../lit.ts';
 import { useText } from '../../session-context.tsx';
+import styles from '../cluster-view.module.css';
 import { usePainter } from '../motion.ts';
-import styles from '../stage.module.css';
 
 interface FlightCanvasProps {
   readonly flights: readonly Flight[];

@@ -1,41 +1,64 @@
-/** Which node is looked into, and who goes through its small steps. Of this screen alone, like the zoom: neither replayed nor shared. */
+/** Entering and leaving the "Inside a node" view, and stepping through the small steps that it shows. */
 import { create } from 'zustand';
 import type { NodeId } from '#raft';
-import type { LessonStep } from '#scenario';
+import type { LessonStep, StageView } from '#scenario';
+import type { Session } from '#session';
+import { chooseView, currentView, useView } from '../../current-view.ts';
+import { useSessionState } from '../../session-context.tsx';
 
-/** A small step that a lesson speaks of. */
+/** A small step that a lesson explains. */
 export type InsideStep = NonNullable<LessonStep['inside']>;
 
-/** 0: none. `led`: a lesson shows it, and says what there is to say. */
-const store = create<{ readonly node: NodeId; readonly led: InsideStep | undefined }>(() => ({ node: 0, led: undefined }));
+const useLessonStep = create<{ readonly step: InsideStep | undefined }>(() => ({ step: undefined }));
 
-/** False: there is no step that way. */
+/** Moves one small step. Returns false if there is none in that direction. */
 type Walk = (by: 1 | -1) => boolean;
 let walk: Walk | undefined;
 
+/** The view to return to. */
+let outside: StageView = { name: 'cluster' };
+
+const nodeOfView = ({ name, target = 1 }: StageView): NodeId => (name === 'inside' ? target : 0);
+
+/** Returns the node that the stage looks into, or 0. */
 export function useInside(): NodeId {
-  return store(({ node }) => node);
+  return nodeOfView(useView());
 }
 
-export function nodeInside(): NodeId {
-  return store.getState().node;
+export function nodeInside(session: Session): NodeId {
+  return nodeOfView(currentView(session));
 }
 
+/** Returns the small step that a lesson shows, unless the user has chosen another view or node. */
 export function useLed(): InsideStep | undefined {
-  return store(({ led }) => led);
+  const { step } = useLessonStep();
+  return useSessionState(({ view }) => view === null) ? step : undefined;
 }
 
-export function lookInside(node: NodeId): void {
-  store.setState({ node, led: undefined });
+export function leadInside(step: InsideStep | undefined): void {
+  useLessonStep.setState({ step });
 }
 
-/** Undefined: back to all nodes, if a lesson had led into one. */
-export function leadInside(led: InsideStep | undefined): void {
-  if (led !== undefined) store.setState({ node: led.node, led });
-  else if (store.getState().led !== undefined) lookInside(0);
+export function lookInside(session: Session, node: NodeId): void {
+  if (nodeInside(session) === 0) outside = currentView(session);
+  chooseView(session, { name: 'inside', target: node });
 }
 
-/** From now on; gives how to stop. */
+export function leaveInside(session: Session): void {
+  chooseView(session, outside);
+  // The view that was left may belong to a cluster of another kind.
+  if (nodeInside(session) > 0) chooseView(session, { name: 'cluster' });
+  outside = { name: 'cluster' };
+}
+
+/** Returns the selected node, else the node of the current event, else the first. */
+export function nodeToLookInto(session: Session): NodeId {
+  const { cursor, selection } = session.store.getState();
+  const { event } = session.frame(cursor);
+  return (selection?.type === 'node' ? selection.node : 0) || (event.type === 'origin' ? 0 : event.node) || 1;
+}
+
+/** Registers the handler of the arrow keys. Returns a function that removes it. */
 export function walkWith(steps: Walk): () => void {
   walk = steps;
   return () => {
@@ -43,6 +66,7 @@ export function walkWith(steps: Walk): () => void {
   };
 }
 
+/** Returns false if no node is open, or it has no step in that direction. */
 export function walkInside(by: 1 | -1): boolean {
-  return store.getState().node > 0 && walk?.(by) === true;
+  return walk?.(by) === true;
 }

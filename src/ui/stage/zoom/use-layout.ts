@@ -5,28 +5,30 @@ import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { leaderOf } from '#sim';
 import type { ArcOrder, StageLayout } from '#view/stage';
-import { arcLayout, FOCUS_ABOVE, focusOf, levelOf, movedLayout, ringLayout, sectorsOf } from '#view/stage';
+import { arcLayout, FOCUS_ABOVE, focusOf, insetLayout, levelOf, movedLayout, ringLayout, sectorsOf } from '#view/stage';
 import { useSessionState } from '../../session-context.tsx';
 import { useChosen } from './focus.ts';
-import { useLook } from './zoom.ts';
+import { FIT, useLook } from './zoom.ts';
 
 interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-export function useStageLayout(frame: Frame, { width, height }: Size): StageLayout {
-  const { zoom, offset } = useLook();
+export function useStageLayout(frame: Frame, { width, height }: Size, isInset = false): StageLayout {
+  const look = useLook();
+  const { zoom, offset } = isInset ? FIT : look;
   const focus = useFocus(frame);
   const count = frame.nodes.length;
   const level = levelOf(count, zoom, Math.min(width, height));
   const grown = Math.max(1, zoom);
-  const order = useOrder(frame, level === 'arc' || level === 'field', focus);
+  const order = useOrder(frame, !isInset && (level === 'arc' || level === 'field'), focus);
   const layout = useMemo(() => {
+    if (isInset) return insetLayout(count, width, height);
     const [wide, high] = [width * grown, height * grown];
     if (order === undefined) return ringLayout(count, wide, high, level === 'ring' ? Math.min(7, count) : Math.max(8, Math.min(15, count)));
     return arcLayout(order, level === 'field' ? 'field' : 'arc', wide, high);
-  }, [order, level, count, width, height, grown]);
+  }, [isInset, order, level, count, width, height, grown]);
   // What is drawn outside stays outside: the picture's own size is the stage's.
   return useMemo(() => ({ ...movedLayout(layout, { x: -offset.x, y: -offset.y }), width, height }), [layout, offset, width, height]);
 }

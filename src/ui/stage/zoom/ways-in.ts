@@ -4,13 +4,21 @@
  */
 import { useEffect } from 'react';
 import type { NodeId } from '#raft';
-import { lookInside, nodeInside } from './inside.ts';
+import { useSession } from '../../session-context.tsx';
+import { leaveInside, lookInside, nodeInside } from './inside.ts';
 import { useLook, ZOOM } from './zoom.ts';
 
 /** Milliseconds between two clicks that belong together, and pixels: the first may move the picture, but not the pointer. */
 const TWICE = { within: 500, near: 16 };
 
-export function useWaysIn(): void {
+export function InsideGestures(): null {
+  useWaysIn();
+  usePinch();
+  return null;
+}
+
+function useWaysIn(): void {
+  const session = useSession();
   const isNearest = useLook().zoom >= ZOOM.most;
   useEffect(() => {
     let last = { at: 0, x: 0, y: 0, node: 0 };
@@ -19,7 +27,7 @@ export function useWaysIn(): void {
       const isTwice = at - last.at < TWICE.within && Math.hypot(x - last.x, y - last.y) < TWICE.near;
       if (last.node > 0 && isTwice) {
         event.stopPropagation();
-        lookInside(last.node);
+        lookInside(session, last.node);
       }
       last = { at, x, y, node: isTwice ? 0 : nodeAt(target) };
     };
@@ -28,10 +36,10 @@ export function useWaysIn(): void {
       if (event.key !== 'Enter' || node === 0 || (event.target as Element).getAttribute('aria-pressed') !== 'true') return;
       event.stopPropagation();
       event.preventDefault();
-      lookInside(node);
+      lookInside(session, node);
     };
     const wheel = ({ deltaY, target }: WheelEvent) => {
-      if (isNearest && deltaY < 0 && nodeAt(target) > 0) lookInside(nodeAt(target));
+      if (isNearest && deltaY < 0 && nodeAt(target) > 0) lookInside(session, nodeAt(target));
     };
     // Before the page's own, which would select the node once more.
     const early = { capture: true, passive: false };
@@ -43,14 +51,15 @@ export function useWaysIn(): void {
       removeEventListener('keydown', press, early);
       removeEventListener('wheel', wheel, { capture: true });
     };
-  }, [isNearest]);
+  }, [session, isNearest]);
 }
 
 /** How much farther apart two fingers must be than at first, or nearer. */
 const PINCH = 1.35;
 
 /** Two fingers on a node lead into it, and together again out. All others are the browser's, which makes the page larger. */
-export function usePinch(): void {
+function usePinch(): void {
+  const session = useSession();
   useEffect(() => {
     const stage = document.querySelector<HTMLElement>('[data-part="stage"]');
     let first: { readonly apart: number; readonly node: NodeId } | undefined;
@@ -60,13 +69,13 @@ export function usePinch(): void {
       const apart = Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY);
       if (event.type === 'touchstart') {
         const under = document.elementFromPoint((a.clientX + b.clientX) / 2, (a.clientY + b.clientY) / 2);
-        first = { apart, node: nodeInside() === 0 ? nodeAt(under) : 0 };
+        first = { apart, node: nodeInside(session) === 0 ? nodeAt(under) : 0 };
       }
       if (first === undefined) return;
       if (first.node > 0) event.preventDefault();
       const isLarger = (visualViewport?.scale ?? 1) > 1.01;
-      if (first.node > 0 && apart > first.apart * PINCH) lookInside(first.node);
-      else if (nodeInside() > 0 && !isLarger && apart * PINCH < first.apart) lookInside(0);
+      if (first.node > 0 && apart > first.apart * PINCH) lookInside(session, first.node);
+      else if (nodeInside(session) > 0 && !isLarger && apart * PINCH < first.apart) leaveInside(session);
       else return;
       first = undefined;
     };
@@ -77,7 +86,7 @@ export function usePinch(): void {
       stage?.removeEventListener('touchstart', pinch);
       stage?.removeEventListener('touchmove', pinch);
     };
-  }, []);
+  }, [session]);
 }
 
 /** 0: it is no node of the stage. */

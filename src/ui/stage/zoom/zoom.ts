@@ -9,7 +9,7 @@ interface Look {
   readonly offset: Point;
 }
 
-const FIT: Look = { zoom: 1, offset: { x: 0, y: 0 } };
+export const FIT: Look = { zoom: 1, offset: { x: 0, y: 0 } };
 const store = create<Look>(() => FIT);
 
 export const ZOOM = { least: 0.5, most: 4, step: 1.25 } as const;

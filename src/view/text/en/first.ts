@@ -7,6 +7,7 @@ import { STAGE_EN } from './stage.ts';
 import { STORY_EN } from './story.ts';
 import { TIME_EN } from './time.ts';
 import { TIMELINE_EN } from './timeline.ts';
+import { VIEWS_EN } from './views.ts';
 
 export const EN_FIRST = {
   language: 'en',
@@ -18,4 +19,5 @@ export const EN_FIRST = {
   timeline: TIMELINE_EN,
   layout: LAYOUT_EN,
   signs: SIGNS_EN,
+  views: VIEWS_EN,
 };

@@ -32,7 +32,7 @@ export const KEYS_EN = {
     why: 'why did this happen; why not',
     scenarios: 'all scenarios',
     heartbeats: 'heartbeats in the event list',
-    views: 'switch between logs, progress and space-time',
+    views: 'switch the main view',
     layouts: 'next or previous layout',
     parts: 'hide or show a panel area',
     stage: 'move between nodes',
@@ -59,11 +59,6 @@ export const KEYS_EN = {
     swap: 'Swap the two keys',
   },
   /** A key that brings another view of the run says which. */
-  views: {
-    names: { logs: 'Logs', leader: 'Progress', 'space-time': 'Space-time' },
-    shown: (view: string) => `Now showing: ${view}`,
-    all: 'Logs, progress and space-time are all visible.',
-  },
   compare: {
     none: 'This run has no other branch yet.',
     how: 'Go back and change something: the previous future is kept as a branch, and both can be compared here.',

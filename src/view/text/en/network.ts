@@ -30,13 +30,9 @@ export const NETWORK_EN = {
   },
   /** Drawing on the stage. */
   draw: {
-    tools: 'Drawing tools',
-    tool: 'Partition',
-    toolKey: 'Partition (X): draw a loop around nodes, or a line across links',
     oneWay: 'One way',
     oneWayHint: 'One way: cuts only messages that cross the line from left to right',
     heal: 'Heal all',
-    healHint: 'Heal all (Shift X)',
     hint: 'Draw a loop around nodes to isolate them, or a line across links to cut them.',
     parts: (inside: readonly NodeId[]) => (inside.length === 0 ? 'No nodes enclosed' : `Isolates ${nodes(inside)}`),
     partsNobody: 'No change to the partition',

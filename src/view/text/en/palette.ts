@@ -49,7 +49,7 @@ export const PALETTE_EN = {
     hold: 'Hold or release the selected message',
     why: 'Why did this happen?',
     whyNot: 'Why not?',
-    views: 'Next view: logs, progress, space-time',
+    views: 'Next main view: cluster, logs, space-time…',
     heartbeats: 'Heartbeats in the event list',
     fit: 'Fit the cluster',
     inside: 'Look inside the selected node',

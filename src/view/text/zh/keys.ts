@@ -34,7 +34,7 @@ export const KEYS_ZH: Words<typeof KEYS_EN> = {
     why: '为什么发生；为什么没发生',
     scenarios: '全部场景',
     heartbeats: '事件列表中的心跳',
-    views: '依次显示日志、复制进度、时空图',
+    views: '切换主视图',
     layouts: '下一种或上一种布局',
     parts: '收起或展开一个区域',
     stage: '在节点间移动',
@@ -58,11 +58,6 @@ export const KEYS_ZH: Words<typeof KEYS_EN> = {
     refused: (key) => `这里不能用 ${key}。请按另一个键，或按 Esc。`,
     taken: (key, act) => `${key} 已用于：${act}。`,
     swap: '交换这两个按键',
-  },
-  views: {
-    names: { logs: '日志', leader: '复制进度', 'space-time': '时空图' },
-    shown: (view) => `当前显示：${view}`,
-    all: '日志、复制进度和时空图都已显示。',
   },
   compare: {
     none: '这次运行还没有另一个未来。',

@@ -75,13 +75,9 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
     inTime: (time) => `${time} 后`,
   },
   draw: {
-    tools: '绘图工具',
-    tool: '分区',
-    toolKey: '分区（X）：圈住节点，或画线穿过链路',
     oneWay: '单向',
     oneWayHint: '单向：画线只切断从线的左侧到右侧的消息',
     heal: '全部恢复',
-    healHint: '全部恢复（Shift X）',
     hint: '圈住节点可将其隔离，画线穿过链路可将其切断。',
     parts: (inside) => (inside.length === 0 ? '圈内还没有节点' : `隔离节点 ${list(inside)}`),
     partsNobody: '网络分区不变',

@@ -9,15 +9,14 @@ import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, partitionWalls } from '#view/stag
 import { magnified } from '../controls/magnified.ts';
 import { useBox } from '../controls/use-box.ts';
 import { later } from '../later.ts';
-import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
+import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
+import styles from './cluster-view.module.css';
 import { Motion, MotionContext } from './motion.ts';
 import { useDrawing } from './network/lasso.ts';
 import { LinkLayer } from './network/link-layer.tsx';
 import { Nodes } from './node/nodes.tsx';
-import styles from './stage.module.css';
 import { VoteLines } from './vote-lines.tsx';
-import { WatchButton } from './watch-button.tsx';
 import { useChosen } from './zoom/focus.ts';
 import { useFocus, useStageLayout } from './zoom/use-layout.ts';
 
@@ -28,36 +27,33 @@ const FlightCanvas = later(async () => (await import('./flight/flight-canvas.tsx
 const GroupLayer = later(async () => (await import('./network/group-layer.tsx')).GroupLayer, 'nowhere');
 const GroupBadges = later(async () => (await import('./network/group-layer.tsx')).GroupBadges, 'nowhere');
 const FocusBar = later(async () => (await import('./zoom/focus-bar.tsx')).FocusBar);
-const RulesStamp = later(async () => (await import('../rulebook/rules-stamp.tsx')).RulesStamp, 'nowhere');
 const ManyLayer = later(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');
 const DrawingMark = later(async () => (await import('../soon.ts')).DrawingMark, 'nowhere');
-const StageTools = later(async () => (await import('../soon.ts')).StageTools, 'nowhere');
 const StageMenus = later(async () => (await import('../soon.ts')).StageMenus, 'nowhere');
 const Above = later(async () => (await import('../soon.ts')).Above, 'nowhere');
 const SectorWords = later(async () => (await import('./many-layer.tsx')).SectorWords, 'nowhere');
 
-export function Stage() {
+/** `isInset`: another view fills the stage, and the ring is drawn small, without words or zoom. */
+export function ClusterView({ isInset = false }: { readonly isInset?: boolean }) {
   const session = useSession();
   const { screen } = useText();
-  // The picture that the page comes with lies where the stage will be: so the run is drawn at once.
+  // The static picture of the first visit lies where the ring will be, so its size lets the ring be drawn at once.
   const [box, size] = useBox<HTMLElement>(document.getElementById('first-picture'));
   const motion = useMemo(() => new Motion(session), [session]);
   useEffect(() => motion.start(), [motion]);
   const [frame] = useTold();
-  const layout = useStageLayout(frame, size);
+  const layout = useStageLayout(frame, size, isInset);
   return (
-    <section ref={box} className={styles.stage} aria-label={screen.stage.label}>
+    <section ref={box} className={styles.cluster} aria-label={screen.stage.label} data-inset={isInset}>
       <MotionContext.Provider value={motion}>{size.width > 0 && <Picture layout={layout} />}</MotionContext.Provider>
-      <WatchButton layout={layout} />
-      <StageTools layout={layout} />
-      {frame.nodes.length > FOCUS_ABOVE && (
+      {!isInset && frame.nodes.length > FOCUS_ABOVE && (
         <Suspense>
           <FocusBar frame={frame} />
         </Suspense>
       )}
       <StageMenus />
       <Suspense>
-        <Above box={box} size={size} nodes={frame.nodes.length} />
+        <Above box={box} layout={layout} />
       </Suspense>
     </section>
   );
@@ -66,7 +62,6 @@ export function Stage() {
 function Picture({ layout }: { readonly layout: StageLayout }) {
   const session = useSession();
   const { screen } = useText();
-  const { brokenRules } = useSetup();
   const [frame, previous] = useTold();
   const selection = useSessionState((state) => state.selection);
   const dots = useRef<ReadonlyMap<number, { readonly x: number; readonly y: number }>>(new Map());
@@ -108,11 +103,6 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
       >
         <Hatch />
         <rect className={styles.ground} width={width} height={height} {...drawing.handlers} />
-        {brokenRules.length > 0 && (
-          <Suspense>
-            <RulesStamp brokenRules={brokenRules} width={width} height={height} />
-          </Suspense>
-        )}
         {crowd ? (
           <Suspense>
             <ManyLayer frame={frame} layout={layout} hub={hub} selected={chosenLink} onSelect={selectLink} />
@@ -141,12 +131,12 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
             <Flights frame={frame} walls={walls} layout={layout} onSelect={selectMessage} />
           </Suspense>
         )}
-        {crowd && (
+        {crowd && !layout.isInset && (
           <Suspense>
             <SectorWords layout={layout} />
           </Suspense>
         )}
-        {groups.length > 1 && (
+        {groups.length > 1 && !layout.isInset && (
           <Suspense>
             <GroupBadges groups={groups} walls={walls} layout={layout} />
           </Suspense>

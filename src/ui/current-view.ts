@@ -1,0 +1,43 @@
+/** Decides which view fills the stage: the user's choice, else the lesson's, the scene's, or the default of the cluster. */
+import { useMemo } from 'react';
+import { create } from 'zustand';
+import { defaultView, formatView, isViewAvailable, parseView, type StageView } from '#scenario';
+import type { Session } from '#session';
+import type { FrameNumber } from '#sim';
+import { sceneViewAt, useScenes } from './scene.ts';
+import { useSession, useSessionState } from './session-context.tsx';
+
+const useLessonView = create<{ readonly view: StageView | undefined }>(() => ({ view: undefined }));
+
+/** Returns the view that the lesson or the scenario asks for at a frame, whatever the user has chosen. */
+export function scriptedView(session: Session, frame: FrameNumber = session.store.getState().cursor): StageView {
+  const view = useLessonView.getState().view ?? sceneViewAt(frame);
+  return view !== undefined && isViewAvailable(view.name, session.setup()) ? view : defaultView(session.setup());
+}
+
+export function currentView(session: Session): StageView {
+  const { view } = session.store.getState();
+  // Undo can return to a cluster that lacks the chosen view.
+  return view !== null && isViewAvailable(view.name, session.setup()) ? view : scriptedView(session);
+}
+
+/** Returns the current view. The object changes only when the view does. */
+export function useView(): StageView {
+  const session = useSession();
+  useScenes();
+  useLessonView();
+  const text = useSessionState(() => formatView(currentView(session)));
+  return useMemo(() => parseView(text) ?? { name: 'cluster' }, [text]);
+}
+
+/** Switches to a view. Choosing the scenario's own view clears the choice, which keeps it out of the link. */
+export function chooseView(session: Session, view: StageView): void {
+  const scripted = scriptedView(session);
+  const isScripted = view.name === scripted.name && (view.target ?? scripted.target) === scripted.target;
+  session.chooseView(isScripted ? null : view);
+}
+
+/** Sets the view of the current lesson step; undefined when the step names none or the lesson closes. */
+export function setLessonView(view: StageView | undefined): void {
+  useLessonView.setState({ view });
+}

@@ -1,0 +1,74 @@
+/** The frame of the page and of embeds: the stage with its caption and panels, between a header and a footer. */
+import { type CSSProperties, type ReactNode, useEffect } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Session } from '#session';
+import { currentView } from '../current-view.ts';
+import { useKeyboard } from '../keyboard.ts';
+import { MayWait } from '../not-loaded.tsx';
+import { useLesson } from '../open-lesson.ts';
+import { useMarks } from '../page-marks.ts';
+import { useSession } from '../session-context.tsx';
+import { chooseTab, isSelectedIn, lastTab } from '../tabs.ts';
+import { Columns, Middle, Sheet } from './columns.tsx';
+import { openInLearn, setLayout, sizeStyle, useLayout } from './layout.ts';
+import styles from './workspace.module.css';
+
+interface WorkspaceProps {
+  readonly header: ReactNode;
+  readonly footer: ReactNode;
+  /** `bare`: the stage and its caption without panels. `hidden`: nothing but the children, which cover the screen. */
+  readonly mode: 'panels' | 'bare' | 'hidden';
+  /** Settings of an embed: its label, its height in pixels, and whether readers can move the run. */
+  readonly embed?: { readonly label: string; readonly height: number | undefined; readonly hasControls: boolean };
+  readonly children?: ReactNode;
+}
+
+export function Workspace({ header, footer, mode, embed, children }: WorkspaceProps) {
+  const session = useSession();
+  useKeyboard(session);
+  useDetailsOnSelect(session);
+  const root = useMarks(session);
+  const { open: lesson } = useLesson();
+  useEffect(() => {
+    if (lesson !== null) setLayout('learn');
+  }, [lesson]);
+  const name = useLayout((state) => state.name);
+  const shape = useLayout((state) => state.shape);
+  useEffect(() => session.setPlay({ byMeaning: name === 'learn' }), [session, name]);
+  const sizes: CSSProperties = useLayout(useShallow(sizeStyle));
+  const isShown = mode !== 'hidden';
+  return (
+    <main
+      ref={root}
+      className={mode === 'bare' ? styles.bare : styles.app}
+      style={embed?.height === undefined ? sizes : { ...sizes, height: embed.height, minHeight: 0 }}
+      aria-label={embed?.label}
+      data-shape={shape}
+      data-layout={name}
+      data-lesson={lesson?.kind}
+      data-mode={mode}
+      data-embed={embed === undefined ? undefined : embed.hasControls ? 'controls' : 'still'}
+    >
+      <MayWait>{isShown && header}</MayWait>
+      <MayWait>{mode === 'bare' ? <Middle hasPanels={false} hasBar={embed?.hasControls} /> : isShown && <Columns />}</MayWait>
+      <MayWait>{isShown && footer}</MayWait>
+      <MayWait>{mode === 'panels' && shape === 'narrow' && <Sheet />}</MayWait>
+      {children}
+    </main>
+  );
+}
+
+/** Shows the details of a selection. The Simple layout opens its panel for as long as something is selected. */
+function useDetailsOnSelect(session: Session): void {
+  useEffect(
+    () =>
+      session.store.subscribe(({ selection }, before) => {
+        if (selection === before.selection) return;
+        // Events are selected in the space-time diagram to see their causes, which needs its full width.
+        if (selection?.type === 'event' && currentView(session).name === 'space-time') return;
+        if (selection !== null && !isSelectedIn()) chooseTab('details');
+        if (selection !== null || lastTab() === 'details') openInLearn(selection !== null);
+      }),
+    [session],
+  );
+}

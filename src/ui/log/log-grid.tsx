@@ -1,0 +1,173 @@
+/** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
+import { type CSSProperties, type RefObject, useEffect, useId, useMemo } from 'react';
+import type { Index } from '#raft';
+import { type Frame, leaderOf } from '#sim';
+import { successorOf } from '#view/frame';
+import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#view/log';
+import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, rowMembers } from '#view/log';
+import { useView } from '../current-view.ts';
+import { useLit } from '../lit.ts';
+import { useText } from '../session-context.tsx';
+import { usePlainWords } from '../wording.ts';
+import { FOLD_FROM } from './columns.ts';
+import styles from './log-grid.module.css';
+import { LogRowView } from './log-row.tsx';
+import { QuorumLine } from './quorum-line.tsx';
+import { revealColumn, useWalk } from './use-walk.ts';
+
+/** Columns rendered beyond each edge of the viewport. */
+const SPARE = 6;
+
+interface LogGridProps {
+  readonly frame: Frame;
+  readonly previous: Frame | undefined;
+  readonly place: LogPlace;
+  readonly checks: readonly AppendCheck[];
+  readonly view: { readonly left: number; readonly width: number; readonly height: number };
+  /** The element that scrolls. */
+  readonly box: RefObject<HTMLDivElement | null>;
+}
+
+export function LogGrid({ frame, previous, place, checks, view, box }: LogGridProps) {
+  const { screen } = useText();
+  const id = useId();
+  const lit = useLit();
+  const isBroken = useMemo(() => brokenAt(frame), [frame]);
+  const axis = useMemo(() => logAxis(frame), [frame]);
+  const isFolded = frame.nodes.length >= FOLD_FROM;
+  const geometry = logGeometry(place, view, {
+    columns: axis.columns,
+    rows: rowMembers(frame, isFolded).length,
+    hasSnapshots: axis.snapshots,
+    highestTerm: Math.max(...frame.nodes.map(({ term }) => term)),
+    lastIndex: axis.last,
+    wantsFlags: !usePlainWords(),
+  });
+  const { column, names, snapshots, stats, width } = geometry;
+  const columns = axisColumns(
+    axis,
+    Math.max(0, Math.floor(view.left / column) - SPARE),
+    Math.ceil((view.left + view.width) / column) + SPARE,
+  );
+  const rows = logRows(frame, previous, columns, isFolded);
+  const { press, active } = useWalk(id, rows, axis, geometry, box);
+  const pointed = usePointedIndex(place, axis, geometry, box);
+  const firstSeen = columns.find((each) => 'index' in each && each.column * column >= view.left);
+  const leader = leaderOf(frame);
+  const sizes = { '--names': `${names}px`, '--snapshots': `${snapshots}px`, '--column': `${column}px`, '--stats': `${stats}px` };
+  const heights = { '--row': `${geometry.row}px`, '--cell': `${geometry.cell}px` };
+  return (
+    <div
+      className={styles.sheet}
+      style={{ ...sizes, ...heights, width: width + padding(width - view.width, column) } as CSSProperties}
+      data-place={place}
+      data-compact={geometry.isCompact}
+      data-content={!geometry.showsCommands ? 'term' : geometry.cell < 29 ? 'line' : 'both'}
+    >
+      {/* biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are not seen. */}
+      <div
+        className={styles.rows}
+        role="grid"
+        aria-label={screen.log.caption}
+        aria-colcount={axis.columns + (axis.snapshots ? 2 : 1)}
+        aria-rowcount={rows.length + 1}
+        aria-activedescendant={active}
+        tabIndex={0}
+        data-asked={frame.event.type === 'command' && frame.event.command.type === 'request'}
+        onKeyDown={press}
+      >
+        <IndexRow axis={axis} columns={columns} geometry={geometry} pointed={pointed} />
+        {rows.map((row, i) => (
+          <LogRowView
+            key={row.node.id}
+            gridId={id}
+            row={row}
+            place={i + 2}
+            axis={axis}
+            geometry={geometry}
+            lit={lit}
+            isBroken={isBroken}
+            leader={leader}
+            check={checks.find(({ node }) => node === row.node.id)}
+            stale={successorOf(frame, row.node) !== undefined}
+            seenFrom={firstSeen !== undefined && 'index' in firstSeen ? firstSeen.index : 0}
+          />
+        ))}
+      </div>
+      {pointed !== undefined && <span className={styles.pointed} style={{ left: names + snapshots + columnOf(axis, pointed) * column }} />}
+      <QuorumLine frame={frame} axis={axis} geometry={geometry} view={view} />
+      {axis.columns === 0 && !axis.snapshots && view.width > 240 && (
+        <p className={styles.empty} style={{ width: Math.min(320, (place === 'main' ? width - stats : view.width) - names - 12) }}>
+          {screen.log.empty}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Returns the space to add after the last column, so that the names cut no column when the grid is scrolled to its end. */
+function padding(hidden: number, column: number): number {
+  return hidden <= 0 ? 0 : (column - (hidden % column)) % column;
+}
+
+/** Returns the index that the scene highlights, if a log has it, and scrolls to it. */
+function usePointedIndex(place: LogPlace, axis: LogAxis, geometry: LogGeometry, box: LogGridProps['box']): Index | undefined {
+  const { target = 0 } = useView();
+  const index = place === 'main' && axis.spans.some(({ from, to }) => from <= target && target <= to) ? target : undefined;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the user may scroll away afterwards.
+  useEffect(() => {
+    if (index !== undefined) revealColumn(box.current, columnOf(axis, index), geometry);
+  }, [index, geometry.column]);
+  return index;
+}
+
+interface IndexRowProps {
+  readonly axis: LogAxis;
+  readonly columns: readonly AxisColumn[];
+  readonly geometry: LogGeometry;
+  readonly pointed: Index | undefined;
+}
+
+function IndexRow({ axis, columns, geometry, pointed }: IndexRowProps) {
+  const { screen, stage, views } = useText();
+  const { names, snapshots, column: width, stats, labelEvery, isCompact } = geometry;
+  const first = axis.snapshots ? 3 : 2;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: part of the grid above.
+    <div className={styles.indexes} role="row" tabIndex={-1} aria-rowindex={1}>
+      {/* biome-ignore lint/a11y/useSemanticElements: the same. */}
+      <span className={styles.corner} role="columnheader" tabIndex={-1}>
+        {screen.log.index}
+      </span>
+      {axis.snapshots && (
+        // biome-ignore lint/a11y/useSemanticElements: the same.
+        <span className={styles.snapshotHead} role="columnheader" tabIndex={-1} aria-colindex={2} aria-label={stage.log.snapshots}>
+          {isCompact ? views.logs.shortStates.StateSnapshot : stage.log.snapshots}
+        </span>
+      )}
+      {columns.map((column) => (
+        // biome-ignore lint/a11y/useSemanticElements: the same.
+        <span
+          key={column.column}
+          className={styles.index}
+          role="columnheader"
+          tabIndex={-1}
+          aria-colindex={column.column + first}
+          aria-label={'index' in column ? `${column.index}` : undefined}
+          title={'hole' in column ? stage.log.hole(column.hole.from, column.hole.to) : undefined}
+          data-pointed={'index' in column && column.index === pointed}
+          style={{ left: names + snapshots + column.column * width }}
+        >
+          {'hole' in column ? '…' : column.index % labelEvery === 0 && column.index}
+        </span>
+      ))}
+      {stats > 0 && (
+        <span className={styles.stats} aria-hidden="true">
+          {Object.values(views.logs.columns).map((title) => (
+            <span key={title}>{title}</span>
+          ))}
+        </span>
+      )}
+    </div>
+  );
+}

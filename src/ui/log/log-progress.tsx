@@ -1,0 +1,64 @@
+/** The parts of a log row that only the main view shows: the node's commit index, the leader's progress entry, and the AppendEntries check. */
+import type { NodeView } from '#sim';
+import { type AppendCheck, columnOf, type LogAxis, type LogGeometry } from '#view/log';
+import { useText } from '../session-context.tsx';
+import styles from './log-grid.module.css';
+import { NextSign } from './log-legend.tsx';
+
+interface LogProgressProps {
+  readonly node: NodeView;
+  readonly leader: NodeView | undefined;
+  readonly check: AppendCheck | undefined;
+  readonly axis: LogAxis;
+  readonly geometry: LogGeometry;
+}
+
+export function LogProgress({ node, leader, check, axis, geometry }: LogProgressProps) {
+  const { logs: words } = useText().views;
+  const { names, snapshots, column, isCompact } = geometry;
+  const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
+  const leftOf = (index: number) => names + snapshots + (index > axis.last ? axis.columns : columnOf(axis, index)) * column;
+  const hasColumn = (index: number) => index === axis.last + 1 || axis.spans.some(({ from, to }) => from <= index && index <= to);
+  const label = [
+    words.commitIndex(node.id, node.commit),
+    ...(progress && leader ? [words.progress(leader.id, node.id, progress.next, progress.match, words.states[progress.state])] : []),
+  ].join('; ');
+  return (
+    <>
+      {progress !== undefined && <span className={styles.match} style={{ width: (columnOf(axis, progress.match) + 1) * column }} />}
+      {progress !== undefined && hasColumn(progress.next) && <NextSign className={styles.next} left={leftOf(progress.next)} />}
+      {check !== undefined && hasColumn(check.prevLogIndex) && (
+        <span
+          className={styles.check}
+          data-check={check.result}
+          data-index={check.prevLogIndex}
+          style={{ left: leftOf(check.prevLogIndex) }}
+        >
+          <CheckSign result={check.result} />
+        </span>
+      )}
+      {/* biome-ignore lint/a11y/useSemanticElements: part of the grid. */}
+      <span className={styles.stats} role="gridcell" tabIndex={-1} aria-label={label} title={label}>
+        <b>{node.commit}</b>
+        <span>{progress?.next}</span>
+        <span>{progress?.match}</span>
+        <span>{progress && (isCompact ? words.shortStates[progress.state] : words.states[progress.state])}</span>
+      </span>
+    </>
+  );
+}
+
+const SIGNS: Readonly<Record<AppendCheck['result'], string>> = {
+  pending: 'M4.200 4.600a1.800 1.800 0 1 1 2.600 1.600C6.200 6.500 6 6.800 6 7.200M6 9.200v.01',
+  passed: 'm3.200 6.200 2 2 3.600-4.200',
+  failed: 'm3.800 3.800 4.400 4.400m0-4.400L3.800 8.200',
+};
+
+function CheckSign({ result }: { readonly result: AppendCheck['result'] }) {
+  return (
+    <svg viewBox="0 0 12 12" aria-hidden="true">
+      <circle cx="6" cy="6" r="6" fill="currentColor" />
+      <path d={SIGNS[result]} fill="none" stroke="var(--surface)" strokeWidth="1.500" strokeLinecap="round" />
+    </svg>
+  );
+}

@@ -1,0 +1,36 @@
+/** The title and the second line of a presented scenario. */
+import { narrate } from '#view/narrate';
+import { headline, stateText } from '#view/story';
+import { useScene } from '../scene.ts';
+import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { Announcer } from '../text/announcer.tsx';
+import { useTold } from '../told-frame.ts';
+import styles from './present.module.css';
+
+/**
+ * The second line is the scene's note. It gives way to the latest key event once one follows the scene, and to the event's own sentence
+ * only while the presenter steps through single events.
+ */
+export function SceneWords({ isStepping }: { readonly isStepping: boolean }) {
+  const text = useText();
+  const session = useSession();
+  const frame = useFrame();
+  const [told, previous] = useTold();
+  const isPlaying = useSessionState((state) => state.playing);
+  const { scene, place, of } = useScene(frame.number);
+  const moment = session.moments().findLast(({ frame: at }) => at <= frame.number);
+  const keyEvent = moment && headline(text, moment, (number) => session.frame(number), frame.number);
+  const title = scene?.name ?? keyEvent ?? stateText(text, frame);
+  const showsEvent = isStepping && !isPlaying && frame.number !== scene?.frame;
+  const isPastScene = scene !== undefined && moment !== undefined && moment.frame > scene.frame;
+  const sceneLine = scene === undefined ? undefined : isPastScene ? keyEvent : (scene.note ?? keyEvent);
+  const line = showsEvent ? narrate(told, previous, text).what : (sceneLine ?? (keyEvent === undefined ? '' : stateText(text, frame)));
+  return (
+    <section className={styles.words} aria-label={text.screen.narration.label}>
+      <p className={styles.title}>{title}</p>
+      {scene !== undefined && <p className={styles.place}>{text.present.beat(place, of)}</p>}
+      <p className={styles.sentence}>{line}</p>
+      <Announcer text={line || title} step={frame.number} />
+    </section>
+  );
+}

@@ -1,0 +1,44 @@
+/** The scenes of the open scenario, as far as they are known. */
+import { create } from 'zustand';
+import type { Bookmark, StageView } from '#scenario';
+import type { FrameNumber } from '#sim';
+
+interface Scenes {
+  readonly scenes: readonly Bookmark[];
+  /** The last frame that the scenes describe. After it the user's commands have changed the run. */
+  readonly tells: FrameNumber;
+  /** The view in the head of the preset's file. */
+  readonly openingView: StageView | undefined;
+}
+
+const store = create<Scenes>(() => ({ scenes: [], tells: -1, openingView: undefined }));
+
+export function useScenes(): Scenes {
+  return store();
+}
+
+export function setScenes(scenes: Scenes): void {
+  store.setState(scenes);
+}
+
+/** Returns the view of the last scene that names one. Before the first scene, its view applies. */
+export function sceneViewAt(frame: FrameNumber): StageView | undefined {
+  const { scenes, openingView } = store.getState();
+  return scenes.findLast((scene, i) => (i === 0 || scene.frame <= frame) && scene.view !== undefined)?.view ?? openingView;
+}
+
+interface ScenePosition {
+  readonly scene: Bookmark | undefined;
+  /** From 1; 0 before the first scene. */
+  readonly place: number;
+  readonly of: number;
+  readonly next: Bookmark | undefined;
+}
+
+/** Returns the scene that a frame belongs to, and the one after it. */
+export function useScene(frame: FrameNumber): ScenePosition {
+  const { scenes, tells } = store();
+  if (frame > tells) return { scene: undefined, place: 0, of: 0, next: undefined };
+  const place = scenes.findLastIndex((scene) => scene.frame <= frame) + 1;
+  return { scene: scenes[place - 1], place, of: scenes.length, next: scenes[place] };
+}

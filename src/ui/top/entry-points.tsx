@@ -1,0 +1,37 @@
+/** The buttons that lead to the features: in the top bar where it has room, and at the top of the scenario list. */
+import { FEATURES } from '#features';
+import type { Language } from '#view/text';
+import { Button } from '../controls/button.tsx';
+import { Icon } from '../controls/icon.tsx';
+import { leaveLesson } from '../open-lesson.ts';
+import { useSession, useText } from '../session-context.tsx';
+import { openTab } from '../tabs.ts';
+
+interface EntryPointsProps {
+  readonly kind: 'plain' | 'quiet';
+  /** Called before a feature opens. */
+  readonly onOpen?: () => void;
+}
+
+export function EntryPoints({ kind, onOpen }: EntryPointsProps) {
+  const session = useSession();
+  const language = useText().language as Language;
+  return FEATURES.map(
+    ({ id, icon, entry }) =>
+      entry && (
+        <Button
+          key={id}
+          kind={kind}
+          onClick={() => {
+            onOpen?.();
+            leaveLesson();
+            if (entry.preset === undefined) openTab(id);
+            else void session.openPreset(entry.preset);
+          }}
+        >
+          <Icon path={icon} size={16} />
+          {entry.title[language]}
+        </Button>
+      ),
+  );
+}

@@ -1,0 +1,32 @@
+/** The text under the stage: the open lesson, the story of the run, or the narration of single events. */
+import { Suspense } from 'react';
+import { later } from '../later.ts';
+import { MayWait } from '../not-loaded.tsx';
+import { useLesson } from '../open-lesson.ts';
+import { useSessionState } from '../session-context.tsx';
+import { Strip } from '../story/strip.tsx';
+import styles from './caption.module.css';
+
+const Narration = later(async () => (await import('../text/narration.tsx')).Narration);
+const Lesson = later(async () => (await import('../lesson/lesson.tsx')).Lesson);
+
+/** The layout sets its height (`--sentence`), so that the stage keeps its size however long the text is. */
+export function Caption({ tells }: { readonly tells: 'story' | 'events' }) {
+  const { open: lesson } = useLesson();
+  const isAtStart = useSessionState((state) => state.isAtStart && !state.playing);
+  return (
+    <div className={styles.caption} data-part="sentence">
+      {tells === 'story' && lesson !== null ? (
+        <Suspense>
+          <Lesson key={lesson.id} open={lesson} />
+        </Suspense>
+      ) : tells === 'story' || isAtStart ? (
+        <Strip />
+      ) : (
+        <MayWait>
+          <Narration />
+        </MayWait>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,66 @@
+/** Lets the scenes direct the stage: a scene with a new view ends the user's choice, and a scene selects the region that it is about. */
+import { useEffect, useRef } from 'react';
+import { formatView, isViewAvailable, parseView } from '#scenario';
+import type { Session } from '#session';
+import { scriptedView } from '../current-view.ts';
+import { useLesson } from '../open-lesson.ts';
+import { pageOf } from '../page.ts';
+import { useScenes } from '../scene.ts';
+import { useSession, useSessionState, useSetup } from '../session-context.tsx';
+
+/** The page's `?view=` parameter. Unlike a choice in the link, it stays when the scenes change. */
+const VIEW_PARAMETER = new URLSearchParams(location.search).get('view');
+const FIXED_VIEW = parseView(VIEW_PARAMETER ?? '');
+
+/** Returns the `?view=` parameter if it names no view of this cluster. */
+export function useRejectedViewParameter(): string | undefined {
+  const setup = useSetup();
+  return VIEW_PARAMETER === null || (FIXED_VIEW !== undefined && isViewAvailable(FIXED_VIEW.name, setup)) ? undefined : VIEW_PARAMETER;
+}
+
+/** Returns the stage to the scenario's view, unless the page's address fixes the current one. */
+export function endViewChoice(session: Session): void {
+  const { view } = session.store.getState();
+  if (view !== null && view !== FIXED_VIEW) session.chooseView(null);
+}
+
+export function useFollowScenes(): void {
+  const session = useSession();
+  useViewParameter(session);
+  useSceneRegion(session);
+  useEffect(
+    () =>
+      session.store.subscribe(({ cursor, view }, before) => {
+        if (view === null || cursor === before.cursor) return;
+        if (formatView(scriptedView(session, cursor)) !== formatView(scriptedView(session, before.cursor))) endViewChoice(session);
+      }),
+    [session],
+  );
+}
+
+let isParameterApplied = false;
+
+/** An embed applies the parameter to every run that it opens; the page applies it to the first, or to the lesson of its address. */
+function useViewParameter(session: Session): void {
+  const { open: lesson } = useLesson();
+  const name = useSessionState((state) => (state.status === 'opening' ? undefined : state.name));
+  useEffect(() => {
+    if (FIXED_VIEW === undefined || name === undefined || isParameterApplied) return;
+    isParameterApplied = pageOf(location.search) !== 'embed' && lesson === null;
+    if (session.store.getState().view === null) session.chooseView(FIXED_VIEW);
+  }, [session, name, lesson]);
+}
+
+function useSceneRegion(session: Session): void {
+  const { scenes, tells } = useScenes();
+  const scene = useSessionState(({ cursor }) => (cursor > tells ? undefined : scenes.findLast(({ frame }) => frame <= cursor)));
+  const previous = useRef(scene);
+  useEffect(() => {
+    const before = previous.current;
+    previous.current = scene;
+    if (scene === undefined) return;
+    // A link keeps its own region when its scenes arrive.
+    const hasChanged = before === undefined ? session.store.getState().isAtStart : before.region !== scene.region;
+    if (hasChanged) session.chooseRegion(scene.region ?? 1);
+  }, [session, scene]);
+}

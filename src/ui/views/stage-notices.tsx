@@ -1,0 +1,30 @@
+/** The notices of the stage. Each takes a row above the picture. */
+import { useState } from 'react';
+import { useSetup, useText } from '../session-context.tsx';
+import { NoticeBar, NoticeRow } from '../text/notice-bar.tsx';
+import { UpdateNotice } from '../text/update-notice.tsx';
+import { useRejectedViewParameter } from './follow-scenes.ts';
+import { availableViews } from './view-list.ts';
+
+export function StageNotices() {
+  return (
+    <>
+      <NoticeBar />
+      <RejectedView />
+      <UpdateNotice />
+    </>
+  );
+}
+
+function RejectedView() {
+  const { views } = useText();
+  const names = availableViews(useSetup()).map(({ name }) => name);
+  const rejected = useRejectedViewParameter();
+  const [isDismissed, setDismissed] = useState(false);
+  if (rejected === undefined || isDismissed) return null;
+  return (
+    <NoticeRow code="unknown-view" onDismiss={() => setDismissed(true)}>
+      <p>{views.unknown(rejected.slice(0, 40), names.join(', '))}</p>
+    </NoticeRow>
+  );
+}

@@ -1,0 +1,64 @@
+/**
+ * The stage of the page, lessons, Present and embeds: one main view, with the ring as an inset when it is not the main view itself.
+ * The bar, banners and notices take rows of their own, so that nothing lies over the picture.
+ */
+import { type ReactNode, Suspense } from 'react';
+import { useView } from '../current-view.ts';
+import { later } from '../later.ts';
+import { SideLogs } from '../log/log-panel.tsx';
+import { useSetup } from '../session-context.tsx';
+import { ClusterView } from '../stage/cluster-view.tsx';
+import { useFollowScenes } from './follow-scenes.ts';
+import { usePaper } from './print.ts';
+import { RegionBar } from './region-bar.tsx';
+import styles from './stage.module.css';
+import { StageNotices } from './stage-notices.tsx';
+import { mainView } from './view-list.ts';
+
+const RulesBanner = later(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
+const SceneLoader = later(async () => (await import('../soon.ts')).SceneLoader, 'nowhere');
+const InsideGestures = later(async () => (await import('../soon.ts')).InsideGestures, 'nowhere');
+
+interface StageProps {
+  /** The row of controls above the picture. */
+  readonly bar?: ReactNode;
+  /** Shows the logs beside the main view. False where a panel next to the stage shows them. */
+  readonly withLogs: boolean;
+}
+
+export function Stage({ bar, withLogs }: StageProps) {
+  const view = mainView(useView().name);
+  const { brokenRules } = useSetup();
+  const paper = usePaper();
+  useFollowScenes();
+  const hasLogs = withLogs && view.withLogs;
+  return (
+    <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name}>
+      {bar}
+      {brokenRules.length > 0 && <RulesBanner />}
+      <StageNotices />
+      {view.name !== 'regions' && <RegionBar />}
+      <div className={styles.body}>
+        <div className={styles.views} data-inset={view.Body !== undefined} data-logs={hasLogs}>
+          {view.Body !== undefined && (
+            <div className={styles.main} data-part="main-view">
+              <Suspense>
+                <view.Body />
+              </Suspense>
+            </div>
+          )}
+          <div className={styles.ring} data-part="ring">
+            <ClusterView isInset={view.Body !== undefined} />
+          </div>
+          {hasLogs && (
+            <div className={styles.logs} data-part="side-logs">
+              <SideLogs />
+            </div>
+          )}
+        </div>
+      </div>
+      <SceneLoader />
+      <InsideGestures />
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+/** The main views of the stage, in the order of the view switch. Features add theirs through `Feature.view`. */
+import type { ComponentType } from 'react';
+import { FEATURES, type Feature, fetchScreen } from '#features';
+import { isViewAvailable, VIEW_NAMES, type ViewName } from '#scenario';
+import type { ClusterSetup } from '#sim';
+import type { Catalogue, Language } from '#view/text';
+import type { IconName } from '../controls/icon.tsx';
+import { later } from '../later.ts';
+import { LogsView } from '../log/log-panel.tsx';
+
+export interface MainView {
+  readonly name: ViewName;
+  readonly title: (text: Catalogue) => string;
+  readonly icon: { readonly name: IconName } | { readonly path: string };
+  /** Absent for the cluster view: the ring is always on the stage, and only changes its size. */
+  readonly Body?: ComponentType;
+  /** The logs are shown beside this view where there is room. */
+  readonly withLogs: boolean;
+}
+
+const BUILT_IN: readonly MainView[] = [
+  { name: 'cluster', title: ({ layout }) => layout.tabs.cluster, icon: { name: 'cluster' }, withLogs: true },
+  { name: 'logs', title: ({ layout }) => layout.tabs.logs, icon: { name: 'logs' }, Body: LogsView, withLogs: false },
+  {
+    name: 'space-time',
+    title: ({ layout }) => layout.tabs['space-time'],
+    icon: { name: 'space-time' },
+    Body: later(async () => (await import('../space-time/space-time.tsx')).SpaceTime),
+    withLogs: true,
+  },
+];
+
+function viewsOf({ id, view }: Feature): readonly MainView[] {
+  if (view === undefined) return [];
+  const Body = later(async () => (await fetchScreen(id)).View ?? (() => null));
+  return [
+    {
+      name: view.name,
+      title: ({ language }) => view.title[language as Language],
+      icon: { path: view.icon },
+      Body,
+      withLogs: view.withLogs,
+    },
+  ];
+}
+
+const VIEWS = [...BUILT_IN, ...FEATURES.flatMap(viewsOf)].sort((a, b) => VIEW_NAMES.indexOf(a.name) - VIEW_NAMES.indexOf(b.name));
+
+export function availableViews(setup: ClusterSetup): readonly MainView[] {
+  return VIEWS.filter(({ name }) => isViewAvailable(name, setup));
+}
+
+/** Falls back to the cluster view if no feature provides the name. */
+export function mainView(name: ViewName): MainView {
+  return VIEWS.find((view) => view.name === name) ?? (VIEWS[0] as MainView);
+}

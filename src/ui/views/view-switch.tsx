@@ -1,0 +1,43 @@
+/** The control that switches the main view of the stage. */
+import type { ViewName } from '#scenario';
+import type { Session } from '#session';
+import { Icon } from '../controls/icon.tsx';
+import { chooseView, currentView, useView } from '../current-view.ts';
+import { useSession, useSetup, useText } from '../session-context.tsx';
+import { lookInside, nodeToLookInto } from '../stage/zoom/inside.ts';
+import { availableViews } from './view-list.ts';
+import styles from './view-switch.module.css';
+
+export function switchView(session: Session, name: ViewName): void {
+  if (name === 'inside') lookInside(session, nodeToLookInto(session));
+  else chooseView(session, { name });
+}
+
+/** Switches to the view after the current one, and from the last to the first. */
+export function switchToNextView(session: Session): void {
+  const names = availableViews(session.setup()).map(({ name }) => name);
+  switchView(session, names[(names.indexOf(currentView(session).name) + 1) % names.length] ?? 'cluster');
+}
+
+export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean }) {
+  const session = useSession();
+  const text = useText();
+  const current = useView().name;
+  return (
+    <fieldset className={styles.switch} data-icons={iconsOnly} data-paper="no" aria-label={text.views.label}>
+      {availableViews(useSetup()).map(({ name, title, icon }) => (
+        <button
+          key={name}
+          type="button"
+          aria-label={text.views.named(title(text))}
+          title={text.views.hint(title(text))}
+          aria-pressed={name === current}
+          data-view-name={name}
+          onClick={() => name !== current && switchView(session, name)}
+        >
+          {iconsOnly ? <Icon {...icon} size={22} /> : title(text)}
+        </button>
+      ))}
+    </fieldset>
+  );
+}

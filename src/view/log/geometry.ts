@@ -1,0 +1,85 @@
+/** The sizes of the log grid, in pixels. Cells shrink to their term numbers before the grid scrolls. */
+
+/** Where the grid stands: as the main view, beside another view, or in a panel whose height follows its rows. */
+export type LogPlace = 'main' | 'side' | 'panel';
+
+export interface LogContent {
+  readonly columns: number;
+  readonly rows: number;
+  readonly hasSnapshots: boolean;
+  readonly highestTerm: number;
+  readonly lastIndex: number;
+  /** The letters S, C and A are wanted under the cells. */
+  readonly wantsFlags: boolean;
+}
+
+export interface LogGeometry {
+  /** Widths of the node names, the snapshots, one index, and the commit and progress columns (0: not shown). */
+  readonly names: number;
+  readonly snapshots: number;
+  readonly column: number;
+  readonly stats: number;
+  /** The width of the whole grid; more than the box if it scrolls. */
+  readonly width: number;
+  /** Heights of a row and of its cells. The difference holds the marks under the cells. */
+  readonly row: number;
+  readonly cell: number;
+  /** Cells show their commands, not only their terms. */
+  readonly showsCommands: boolean;
+  readonly showsFlags: boolean;
+  /** Column titles and snapshots are abbreviated. */
+  readonly isCompact: boolean;
+  /** Every n-th index has a label. */
+  readonly labelEvery: number;
+}
+
+/** The narrowest column with room for a command, and the lowest cell with room for a term above it. */
+const COMMAND_COLUMN = 46;
+const COMMAND_CELL = 29;
+const DIGIT = 6.5;
+/** The row of indexes and the label of the majority line. */
+const HEADER_AND_FOOTER = 40;
+/** The main view leaves room for this many entries, so that a short log does not move as it grows. */
+const RESERVED_COLUMNS = 7;
+
+const WIDE = { names: 58, snapshots: 88, stats: 236 };
+const COMPACT = { names: 44, snapshots: 46, stats: 160 };
+
+const digitsOf = (value: number): number => String(value).length;
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
+
+export function logGeometry(place: LogPlace, box: { readonly width: number; readonly height: number }, content: LogContent): LogGeometry {
+  const isMain = place === 'main';
+  const fixedWidths = ({ names, snapshots, stats }: typeof WIDE) => ({
+    names,
+    snapshots: content.hasSnapshots ? snapshots : 0,
+    stats: isMain ? stats : 0,
+  });
+  const freeWidth = ({ names, snapshots, stats }: typeof WIDE) => box.width - names - snapshots - stats - 4;
+  const isCompact = freeWidth(fixedWidths(WIDE)) < Math.max(4, content.columns) * (isMain ? 30 : COMMAND_COLUMN);
+  const fixed = fixedWidths(isCompact ? COMPACT : WIDE);
+  const free = freeWidth(fixed);
+  const narrowest = Math.max(14, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
+  // The main view has one more column, for a nextIndex after the last entry.
+  const needed = Math.max(1, content.columns + (isMain ? 1 : 0));
+  const widest = isMain ? clamp(free / RESERVED_COLUMNS, COMMAND_COLUMN + 2, 84) : 48;
+  // A small grid that cannot hold the whole log anyway shows the last entries with their commands.
+  const column = isMain || needed * narrowest <= free ? clamp(free / needed, narrowest, widest) : widest;
+  const columns = isMain ? Math.max(needed, Math.min(RESERVED_COLUMNS, Math.floor(free / column))) : needed;
+  const showsFlags = !isMain && content.wantsFlags && column >= 28 && content.rows < 8;
+  const rail = isMain ? 10 : showsFlags ? 17 : 4;
+  const tallest = isMain ? clamp(column * 0.9, 34, 56) + rail : (content.rows < 8 || place === 'side' ? 34 : 19) + rail;
+  const row = place === 'panel' ? tallest : clamp((box.height - HEADER_AND_FOOTER) / content.rows, isMain ? 22 : 18, tallest);
+  const cell = row - (row < 28 ? Math.min(rail, isMain ? 7 : 3) : rail);
+  return {
+    ...fixed,
+    column,
+    width: fixed.names + fixed.snapshots + columns * column + fixed.stats,
+    row,
+    cell,
+    showsCommands: column >= COMMAND_COLUMN && (cell >= COMMAND_CELL || column >= 62),
+    showsFlags: showsFlags && row - cell === rail,
+    isCompact,
+    labelEvery: [1, 2, 5, 10].find((every) => every * column >= digitsOf(content.lastIndex) * DIGIT + 1) ?? 10,
+  };
+}

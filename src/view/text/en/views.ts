@@ -1,0 +1,34 @@
+/** English: the view switch, the start button, the Logs view and the entry points. */
+import type { Index, NodeId, Term } from '#raft';
+
+export const VIEWS_EN = {
+  label: 'Main view',
+  named: (title: string) => `${title} view`,
+  hint: (title: string) => `${title} view (V switches views)`,
+  unknown: (name: string, known: string) => `This cluster has no view “${name}”. Its views are: ${known}.`,
+  start: 'Start',
+  startHint: 'Play to the next scene',
+  fullScreen: 'Full screen (F)',
+  isolate: 'Isolate the leader',
+  commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
+  lookInside: 'Look inside',
+  logs: {
+    columns: { commit: 'commit', next: 'next', match: 'match', state: 'state' },
+    states: { StateProbe: 'probe', StateReplicate: 'replicate', StateSnapshot: 'snapshot' },
+    shortStates: { StateProbe: 'probe', StateReplicate: 'repl.', StateSnapshot: 'snap.' },
+    commitIndex: (node: NodeId, index: Index) => `Node ${node}’s commit index is ${index}`,
+    progress: (leader: NodeId, node: NodeId, next: Index, match: Index, state: string) =>
+      `Leader ${leader} tracks node ${node}: nextIndex ${next}, matchIndex ${match}, ${state}`,
+    matchIndex: 'matchIndex',
+    nextIndex: 'nextIndex',
+    majority: 'stored on a majority',
+    check: {
+      pending: (node: NodeId, index: Index, term: Term) => `AppendEntries will check: is node ${node}’s entry ${index} of term ${term}?`,
+      passed: (node: NodeId, index: Index, term: Term) => `Check passed: node ${node}’s entry ${index} is of term ${term}.`,
+      conflict: (node: NodeId, index: Index, term: Term, found: Term) =>
+        `Check failed: node ${node}’s entry ${index} is of term ${found}, not ${term}.`,
+      missing: (node: NodeId, index: Index) => `Check failed: node ${node} has no entry ${index}.`,
+    },
+  },
+  entries: { label: 'Explore', chapters: 'Chapters' },
+};

@@ -1,0 +1,33 @@
+/** Chinese: the view switch, the start button, the Logs view and the entry points. */
+import type { Catalogue } from '../catalogue.ts';
+
+export const VIEWS_ZH: Catalogue['views'] = {
+  label: '主视图',
+  named: (title) => `视图：${title}`,
+  hint: (title) => `视图：${title}（按 V 切换）`,
+  unknown: (name, known) => `此集群没有“${name}”视图。可用的视图：${known}。`,
+  start: '开始',
+  startHint: '播放到下一个场景',
+  fullScreen: '全屏（F）',
+  isolate: '隔离领导者',
+  commandKeys: { partition: '分区（X）：圈住节点，或画线切断链路', heal: '恢复所有链路（Shift X）' },
+  lookInside: '查看内部',
+  logs: {
+    columns: { commit: '提交', next: 'next', match: 'match', state: '状态' },
+    states: { StateProbe: '探测', StateReplicate: '复制', StateSnapshot: '快照' },
+    shortStates: { StateProbe: '探测', StateReplicate: '复制', StateSnapshot: '快照' },
+    commitIndex: (node, index) => `节点 ${node} 的提交索引为 ${index}`,
+    progress: (leader, node, next, match, state) =>
+      `领导者 ${leader} 记录的节点 ${node} 进度：nextIndex ${next}，matchIndex ${match}，${state}`,
+    matchIndex: 'matchIndex',
+    nextIndex: 'nextIndex',
+    majority: '已存于多数派',
+    check: {
+      pending: (node, index, term) => `AppendEntries 将检查：节点 ${node} 的条目 ${index} 是否属于任期 ${term}？`,
+      passed: (node, index, term) => `检查通过：节点 ${node} 的条目 ${index} 属于任期 ${term}。`,
+      conflict: (node, index, term, found) => `检查失败：节点 ${node} 的条目 ${index} 属于任期 ${found}，而不是任期 ${term}。`,
+      missing: (node, index) => `检查失败：节点 ${node} 没有条目 ${index}。`,
+    },
+  },
+  entries: { label: '探索', chapters: '章节' },
+};
