@@ -60,7 +60,7 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
     const belief = page.getByRole('region', { name: 'Follower progress at node 2' });
     const row = belief.getByRole('row').filter({ hasText: 'snapshot 12' });
     await expect(row).toContainText(/sending, \d+ %/);
-    await expect(belief.getByRole('img', { name: /^match index \d+, sent up to \d+, last entry \d+$/ })).toHaveCount(4);
+    await expect(belief.getByRole('img', { name: /^matchIndex \d+, sent up to \d+, last entry \d+$/ })).toHaveCount(4);
     await cluster.button('Previous event').click();
     await expect(belief.getByRole('img', { name: 'Node 3 from Replicate to Snapshot: compacted.' })).toBeVisible();
   });

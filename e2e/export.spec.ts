@@ -90,22 +90,22 @@ const VIEWS = [
 
 test('the stage and every other view as pictures of their own, and a film', async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
-  const svg = (await take(cluster, 'Picture as SVG')).bytes.toString();
+  const svg = (await take(cluster, 'Image (SVG)')).bytes.toString();
   expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');
   expect(svg).toContain('>leader<');
   expect(svg).not.toMatch(/class=|var\(--|style=/);
-  expect((await take(cluster, 'Picture as PNG')).bytes.subarray(1, 4).toString()).toBe('PNG');
+  expect((await take(cluster, 'Image (PNG)')).bytes.subarray(1, 4).toString()).toBe('PNG');
 
-  const region = page.getByRole('region', { name: 'Picture and video' });
+  const region = page.getByRole('region', { name: 'Images and video' });
   const choice = region.getByRole('combobox', { name: 'View' });
   for (const [view, said] of VIEWS) {
     await choice.selectOption(view);
-    const { name, bytes } = await take(cluster, 'Picture as SVG');
+    const { name, bytes } = await take(cluster, 'Image (SVG)');
     expect(name).toMatch(/^leader-crash-[a-z-]+-[\d-]+\.svg$/);
     expect(bytes.toString()).toMatch(/^<svg [^>]*width="\d+" height="\d+"/);
     expect(bytes.toString()).toContain(`>${said}</`);
     expect(bytes.toString()).not.toMatch(/var\(--|style=|href=|NaN|undefined/);
-    expect((await take(cluster, 'Picture as PNG')).bytes.subarray(1, 4).toString()).toBe('PNG');
+    expect((await take(cluster, 'Image (PNG)')).bytes.subarray(1, 4).toString()).toBe('PNG');
   }
   const film = cluster.button('Video (WebM)');
   if ((await film.count()) === 0) return expect(region.getByText('This browser cannot record videos.')).toBeVisible();

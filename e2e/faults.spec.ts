@@ -22,7 +22,7 @@ test('axe finds nothing to complain about where disks fail', async ({ page }) =>
   const look = (state: string) => expectNoViolation(page, ['light', 'dark'], state);
   await cluster.open('#leader-crash?step=40');
   await select(cluster, 3);
-  await cluster.button('Crash, choose what reached the disk …').click();
+  await cluster.button('Crash with partial writes …').click();
   await expect(region(cluster, 'Crash with unsynced writes').getByRole('combobox')).toBeVisible();
   await look('a crash with a choice');
   await cluster.button('Faults').click();
@@ -43,7 +43,7 @@ test('a crash keeps what is chosen of the unflushed writes, says before what it 
   // A client has just asked node 3: one entry and the state are in the page cache only.
   await cluster.open('#leader-crash?step=40');
   await select(cluster, 3);
-  await cluster.button('Crash, choose what reached the disk …').click();
+  await cluster.button('Crash with partial writes …').click();
   const menu = region(cluster, 'Crash with unsynced writes');
   await expect(menu.getByRole('listitem')).toHaveText([
     /^the hard state: term 1, vote for node 3, commit 1.*lost$/,
@@ -80,7 +80,7 @@ test('every fault of a running machine is made and ended from the page, and what
   await cluster.button('Faults').click();
   const faults = region(cluster, 'Clock, disk and transport');
   await expect(faults.getByText('Crash the node first.')).toHaveCount(3);
-  for (const act of ['Flip a bit', 'Restore the backup', 'Lose the disk'])
+  for (const act of ['Flip a bit', 'Restore the backup', 'Destroy the disk'])
     await expect(faults.getByRole('button', { name: act })).toBeDisabled();
 
   await faults.getByRole('combobox', { name: 'An fsync takes' }).selectOption('400 ms');
@@ -97,7 +97,7 @@ test('every fault of a running machine is made and ended from the page, and what
     /^fake fsync/,
   ]);
   await expect(cluster.node(2)).toHaveAccessibleName(/fake fsync \+6$/);
-  for (const end of ['Correct the clock', 'Restore the speed', 'Free space', 'Restore snapshot reports', 'Real fsync'])
+  for (const end of ['Correct the clock', 'Restore normal speed', 'Free space', 'Restore snapshot reports', 'Restore fsync'])
     await press(cluster, end);
   await expect(inForce(cluster).getByRole('listitem')).toHaveText([/^next fsync fails/, /^outside the fault model/]);
 
@@ -137,10 +137,10 @@ test('a lost disk: the member never comes back, and the page leads to a new one 
   await select(cluster, 2);
   await press(cluster, 'Crash');
   await cluster.button('Faults').click();
-  await press(cluster, 'Lose the disk');
+  await press(cluster, 'Destroy the disk');
   await expect(cluster.button('Restart')).toBeDisabled();
   const way = region(cluster, 'Replace this member');
-  await expect(way.getByText(/a new member takes its place/)).toBeVisible();
+  await expect(way.getByText(/a new member replaces it/)).toBeVisible();
   await press(cluster, 'Add a node');
   await press(cluster, 'Add node 6 as a voter');
   await cluster.faster();
@@ -164,12 +164,12 @@ test('a node whose log is damaged says on the stage and in its panel which recor
   await press(cluster, 'Flip a bit');
   await expect(inForce(cluster).getByText('bit flipped')).toBeVisible();
   await press(cluster, 'Restart');
-  await expect(cluster.node(2)).toHaveAccessibleName(/stopped.*record \d+ bad, at byte \d+$/);
+  await expect(cluster.node(2)).toHaveAccessibleName(/stopped.*record \d+ corrupt at byte \d+$/);
   const refusal = /^Record \d+.*\.wal at byte \d+, .*\. Starting without it could lose acknowledged entries, so the node stays down\.$/;
   for (const told of [page.getByRole('region', { name: 'What just happened' }), page.getByRole('tabpanel', { name: 'Details' })]) {
     await expect(told.getByText(refusal)).toBeVisible();
   }
-  await expect(page.getByText(/^etcd says: /)).toBeVisible();
+  await expect(page.getByText(/^etcd reports: /)).toBeVisible();
 
   await page.getByRole('tab', { name: 'Client' }).click();
   await cluster.button('Send').click();

@@ -88,7 +88,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     await page.keyboard.press('Escape');
     await press('Home');
     await press('f');
-    await expect(page.getByRole('alert')).toContainText('Forked at step 0: later actions are left out.');
+    await expect(page.getByRole('alert')).toContainText('Forked at step 0: later actions were dropped.');
     await page.keyboard.press('Shift+F');
     await expect(page.getByRole('dialog', { name: 'Branch comparison' })).toContainText(/Both are identical up to step \d+/);
     await page.keyboard.press('Escape');

@@ -97,7 +97,7 @@ test('what is let fall on the page is opened as what it is, or told why not', as
   await letFall(page, 'trace.json', '{}');
   await expect(told.getByText('This is not a Flotilla trace.')).toBeVisible();
   await letFall(page, 'lesson.raft', 'scenario: x\nsteps:\n  crash odl');
-  await expect(told.getByText(/^1 line has an error\. Line 3, character 9: /)).toBeVisible();
+  await expect(told.getByText(/^1 line has an error\. Line 3, column 9: /)).toBeVisible();
   expect(await cluster.frame()).toBe(5);
   await letFall(page, 'moment.txt', 'https://elsewhere.example/#leader-crash?step=30\n');
   await expect(cluster.root).toHaveAttribute('data-frame', '30');

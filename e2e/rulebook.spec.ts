@@ -23,7 +23,7 @@ async function openSearch(page: Page): Promise<void> {
 async function searchForLong(page: Page): Promise<void> {
   await openSearch(page);
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('10,000,000 events');
-  await page.getByRole('combobox', { name: 'For', exact: true }).selectOption('5 min');
+  await page.getByRole('combobox', { name: 'Time limit', exact: true }).selectOption('5 min');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByRole('progressbar', { name: 'Searching' })).toBeVisible();
   await expect(page.getByText(/[1-9]\d* runs?, [\d,]+ events, [\d,]+ a second/)).toBeVisible();
@@ -34,7 +34,7 @@ test('a rule says what it is for, how often it decided up to the step shown, and
   const vote = rule(page, 'One vote per term');
   await expect(vote).toContainText('Each node votes for at most one candidate in a given term, first-come-first-served.');
   await expect(vote).toContainText('paper §5.2');
-  await expect(vote).toContainText('Real-world case: CCF (#5891); bug 34: Xraft, two leaders in a term.');
+  await expect(vote).toContainText('Real-world case: CCF, and Xraft with two leaders in one term.');
   await expect(vote).toContainText(/Evaluated \d+ times up to step 40\. It took effect \d+ times?/);
   const jump = vote.getByRole('button', { name: /^Show step \d+: One vote per term$/ });
   const last = Number(/\d+/.exec((await jump.getAttribute('aria-label')) ?? '')?.[0]);
@@ -61,8 +61,8 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   const cluster = await open(page, '#leader-crash?step=60');
   const sound = await cluster.hash();
   await expect(banner(page)).toHaveCount(0);
-  await rule(page, 'One vote per term').getByRole('checkbox', { name: /^M06/ }).check();
-  await expect(banner(page)).toContainText('M06 votes twice in a term');
+  await rule(page, 'One vote per term').getByRole('checkbox', { name: /M06$/ }).check();
+  await expect(banner(page)).toContainText('One vote per term (votes twice in a term)');
   await cluster.settled();
   expect(await cluster.frame()).toBe(60);
   expect(await cluster.hash()).not.toBe(sound);
@@ -73,7 +73,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   const theirs = new ClusterPage(other);
   for (const layout of ['learn', 'debug'] as const) {
     await theirs.open(await cluster.share(), layout);
-    await expect(banner(other)).toContainText('M06');
+    await expect(banner(other)).toContainText('One vote per term');
   }
   expect(await theirs.hash()).toBe(await cluster.hash());
 
@@ -86,7 +86,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
 test('a real bug opens from its rule, and mending the rule makes it harmless', async ({ page }) => {
   const cluster = await open(page);
   await rule(page, 'One vote per term').getByRole('button', { name: 'Watch: Double vote' }).click();
-  await expect(banner(page)).toContainText('M06');
+  await expect(banner(page)).toContainText('One vote per term');
   await cluster.settled();
   await page.getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'violation' });
   await cluster.button('Next violation').click();
@@ -99,20 +99,20 @@ test('a real bug opens from its rule, and mending the rule makes it harmless', a
 test('an easy mutant is found, made small and opened one step before it shows', async ({ page }) => {
   const cluster = await open(page);
   await openSearch(page);
-  await page.getByRole('form').getByLabel('Rules').selectOption({ label: 'M06: votes twice in a term' });
+  await page.getByRole('form').getByLabel('Rules').selectOption({ label: 'One vote per term: votes twice in a term' });
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByText(/^Found after \d+ runs? and [\d,]+ events\./)).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/Shrunk to .+, \d+ steps\./)).toBeVisible();
   await expect(page.getByText(/^Next: “.+” will be violated\./)).toBeVisible();
-  await expect(banner(page)).toContainText('M06');
+  await expect(banner(page)).toContainText('One vote per term');
   await cluster.settled();
   await expect(page.getByRole('button', { name: /^Safe / })).toBeVisible();
   const before = await cluster.frame();
-  await page.getByRole('button', { name: 'Step once', exact: true }).click();
+  await page.getByRole('button', { name: 'Step forward', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Violated: / })).toBeVisible();
   expect(await cluster.frame()).toBe(before + 1);
   await cluster.button('Previous event').click();
-  await cluster.button('Open again').click();
+  await cluster.button('Reopen').click();
   await cluster.settled();
   expect(await cluster.frame()).toBe(before);
 });
@@ -148,13 +148,13 @@ test('what is not found is said plainly, with how much was tried', async ({ page
   await openSearch(page);
   await page.getByRole('combobox', { name: 'Search for', exact: true }).selectOption('a stale read');
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('100,000 events');
-  await page.getByRole('combobox', { name: 'For', exact: true }).selectOption('10 s');
+  await page.getByRole('combobox', { name: 'Time limit', exact: true }).selectOption('10 s');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByText(/^Not found in [\d,]+ events \(\d+ runs\)\. This is not a proof that none exists\./)).toBeVisible({
     timeout: 30_000,
   });
   await page.getByRole('combobox', { name: 'Method', exact: true }).selectOption('exhaustive, up to a bound');
-  await page.getByRole('combobox', { name: 'Messages at once', exact: true }).selectOption('1');
+  await page.getByRole('combobox', { name: 'Messages in flight', exact: true }).selectOption('1');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await expect(
     page.getByText(
@@ -164,7 +164,7 @@ test('what is not found is said plainly, with how much was tried', async ({ page
     timeout: 30_000,
   });
   // So many that each core has its share.
-  await page.getByRole('combobox', { name: 'Messages at once', exact: true }).selectOption('3');
+  await page.getByRole('combobox', { name: 'Messages in flight', exact: true }).selectOption('3');
   await page.getByRole('combobox', { name: 'Crashes', exact: true }).selectOption('1');
   await page.getByRole('combobox', { name: 'At most', exact: true }).selectOption('100,000 states');
   await page.getByRole('button', { name: 'Search', exact: true }).click();

@@ -90,10 +90,10 @@ test('mistakes are told with their lines while one types, and lead to their plac
   await expect(part(page).getByText('2 lines have errors.')).toBeVisible();
   await expect(cluster.button('Play and open')).toBeDisabled();
   await expectNoViolation(page, ['light'], 'mistakes');
-  const second = part(page).getByRole('button', { name: /^Line 4, character 8: At character 1: trem does not exist/ });
+  const second = part(page).getByRole('button', { name: /^Line 4, column 8: At character 1: trem does not exist/ });
   await expect(second).toBeVisible();
   await part(page)
-    .getByRole('button', { name: /^Line 3, character 9: / })
+    .getByRole('button', { name: /^Line 3, column 9: / })
     .click();
   await page.keyboard.press('Shift+End');
   await page.keyboard.type('1');

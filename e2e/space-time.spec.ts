@@ -115,7 +115,7 @@ test('an election: its votes, its messages, what happened before what, by mouse,
   await test.step('the diagram is told as a list too: each event with what it comes from', async () => {
     await page.keyboard.press('End');
     await cluster.settled();
-    await cluster.diagram.getByRole('button', { name: 'As a list' }).click();
+    await cluster.diagram.getByRole('button', { name: 'List view' }).click();
     const list = cluster.diagram.getByRole('list', { name: 'Events by time and node' });
     const wins = list.getByRole('listitem').filter({ hasText: 'wins the election' });
     await expect(wins.getByRole('button', { name: /^from step \d+, a message$/ })).toBeVisible();
@@ -198,7 +198,7 @@ test('what is seen is saved as a picture and as a sequence diagram', async ({ pa
     for await (const part of stream) parts.push(part as Buffer);
     return Buffer.concat(parts).toString('utf8');
   };
-  const picture = await save('SVG picture');
+  const picture = await save('SVG image');
   expect(picture).toMatch(/^<svg xmlns/);
   expect(picture).not.toContain('var(');
   expect(picture).toMatch(/fill="(#|rgb|light-dark|color)/);

@@ -58,20 +58,20 @@ test('steps of a kind: by keys, in vain, and about an entry', async ({ page }) =
   });
   await test.step('a kind about an entry waits until one is selected, then stops where that entry is applied', async () => {
     const cluster = await open(page, '#leader-crash?step=159');
-    await page.getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'apply of the entry' });
-    await expect(cluster.button('Previous apply of the entry')).toBeDisabled();
+    await page.getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'application of the entry' });
+    await expect(cluster.button('Previous application of the entry')).toBeDisabled();
     await page
       .getByRole('gridcell', { name: /^Entry 1, term 1, applied/ })
       .first()
       .click();
-    await cluster.button('Previous apply of the entry').click();
+    await cluster.button('Previous application of the entry').click();
     await cluster.settled();
     await expect(page.getByRole('gridcell', { name: /^Entry 1, term 1, applied/ }).first()).toBeVisible();
     const applied = await cluster.frame();
     expect(applied).toBeLessThan(159);
     await cluster.button('Previous event').click();
     await cluster.settled();
-    await cluster.button('Next apply of the entry').click();
+    await cluster.button('Next application of the entry').click();
     await cluster.settled();
     expect(await cluster.frame()).toBe(applied);
   });
@@ -173,7 +173,7 @@ test('bookmarks and branches', async ({ page }) => {
     const dialog = page.getByRole('dialog', { name: 'Branch comparison' });
     await expect(dialog).toContainText('Both are identical up to step 40.');
     await expect(dialog.getByRole('row', { name: /^differs Highest term/ })).toContainText('12');
-    const moment = dialog.getByRole('slider', { name: 'Moment' });
+    const moment = dialog.getByRole('slider', { name: 'Time' });
     await moment.focus();
     await page.keyboard.press('Home');
     await expect(dialog.getByRole('row', { name: /^same Highest term/ })).toBeVisible();

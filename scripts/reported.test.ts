@@ -54,7 +54,7 @@ describe('what is said of an event', () => {
     ['three-to-four', 29, 'acknowledged by nodes 1 and 3 (a majority)', /broken/],
     ['one-to-two', 8, 'acknowledged by node 1 (a majority)', /broken/],
     ['leader-removes-itself', 18, 'Node 1 is no longer a member, so it steps down as leader.', /learns/],
-    ['which-snapshot', 133, 'Node 4 has its snapshot up to entry 7 on disk.', /entry 6/],
+    ['which-snapshot', 133, 'Node 4 has persisted its snapshot up to entry 7.', /entry 6/],
     ['leader-leaves-with-asynchronous-writes', 32, 'Node 1 is no longer a member, so it steps down as leader.', /learns/],
     ['member-learns-that-it-is-one', 15, 'Node 2 is now a voter.', /learns/],
     ['the-chosen-one-is-demoted', 28, 'The leadership transfer to node 3 is aborted, because node 3 is no longer a voter.', /learns/],
@@ -84,7 +84,7 @@ describe('why something does not happen', () => {
       'joint-and-the-new-are-cut-off',
       80,
       write('put a = 1'),
-      'no node of the new configuration (0 of 2 needed) and nodes 1, 2 and 3 of the old one',
+      'no node of the new configuration (0 so far, needs 2) and nodes 1, 2 and 3 of the old one',
     ],
     [
       'votes-slower-than-elections',

@@ -29,7 +29,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await expect(field).toHaveValue(/server-logs=/);
   const link = await field.inputValue();
 
-  await report.getByRole('button', { name: 'Play it in the simulator' }).click();
+  await report.getByRole('button', { name: 'Replay in the simulator' }).click();
   await expect(report).toBeHidden();
   const panel = page.getByRole('region', { name: 'Server logs' });
   await expect(panel).toContainText('The simulator elects the same leaders as the cluster did.');
@@ -42,7 +42,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await other.goto(link);
   const shared = other.getByRole('dialog', { name: 'Server logs' });
   await expect(shared.getByText(CAUSE.replaceAll(/\bm(\d)/g, 'log-$1'))).toBeVisible();
-  await expect(shared.getByText('which does not hold the lines')).toBeVisible();
+  await expect(shared.getByText('which does not contain the log lines')).toBeVisible();
   await other.context().close();
 });
 
@@ -50,7 +50,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
 async function pasteField(page: Page): Promise<(text: string) => Promise<void>> {
   await page.getByRole('button', { name: /^Scenario:/ }).click();
   await page.getByRole('button', { name: 'Open server logs' }).click();
-  const field = page.getByRole('textbox', { name: 'or paste lines of a log' });
+  const field = page.getByRole('textbox', { name: 'or paste log lines' });
   return (text) =>
     field.evaluate((element, content) => {
       const clipboardData = new DataTransfer();
@@ -68,7 +68,7 @@ test('on a phone a log is pasted; members without a log are named, and text that
   await expect(page.getByRole('alert').filter({ hasText: '2 lines read, but none is from etcd' })).toBeVisible();
   await paste(FILES['m3.log'] ?? '');
   const report = page.getByRole('dialog', { name: 'Server logs' });
-  await expect(report.getByText('The log of m1 and m2 is missing, so this may not be the whole story.')).toBeVisible();
+  await expect(report.getByText('The log of m1 and m2 is missing, so this report may be incomplete.')).toBeVisible();
   expect(await report.evaluate((element) => element.scrollWidth <= element.clientWidth)).toBe(true);
 });
 
@@ -85,12 +85,12 @@ test('the format of one’s own lab is described once, and known after a reload'
   await cluster.open();
   let paste = await pasteField(page);
   await paste(lab);
-  const format = page.getByRole('textbox', { name: 'Format of a line' });
+  const format = page.getByRole('textbox', { name: 'Line format' });
   await format.fill('{time} {member}');
   await expect(page.getByText('The format needs {member} and {text}')).toBeVisible();
   await format.fill('{time} ({member}) term {term}: {text}');
   await paste(lab);
-  await expect(page.getByRole('alert').filter({ hasText: 'No line that fits your format' })).toBeVisible();
+  await expect(page.getByRole('alert').filter({ hasText: 'No line that matches your format' })).toBeVisible();
   await format.fill('{time} <{member}> term {term}: {text}');
   await page.reload();
   await cluster.settled();
@@ -119,7 +119,7 @@ test('the page’s own trace is opened as the run itself; one of Raft’s states
     .getByRole('button', { name: /^\d\d:\d\d:\d\d/ })
     .first()
     .click();
-  const real = page.getByRole('main', { name: 'The real cluster, as its logs tell it' });
+  const real = page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' });
   await page.keyboard.press('End');
   await expect(real.getByRole('button', { name: /^Node 3, leader, term 3, 3 entries, 3 committed/ })).toBeVisible();
 });
@@ -151,16 +151,16 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
   await tabTo(page, report.getByRole('button', { name: '12:00:10' }).first());
   await page.keyboard.press('Enter');
 
-  const real = page.getByRole('main', { name: 'The real cluster, as its logs tell it' });
+  const real = page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' });
   const said = real.getByRole('region', { name: 'What just happened' });
-  await expect(said).toContainText('m1 ended without a last log line');
+  await expect(said).toContainText('m1 ended without a final log line');
   await expect(said.getByRole('button', { name: /^m2\.log:\d+ .*lost TCP/ })).toBeVisible();
   await expect(real.getByRole('button', { name: 'm1: crashed, term 2' })).toBeVisible();
   await expect(real, 'how far a log is committed is unknown').not.toContainText('c0/0');
   await page.keyboard.press('ArrowRight');
   await expect(said).toContainText('m3 has not heard from a leader and starts an election.');
   await page.keyboard.press('f');
-  await expect(real.getByRole('alert')).toContainText('nothing can be changed');
+  await expect(real.getByRole('alert')).toContainText('it cannot be changed');
   await tabTo(page, real.getByRole('button', { name: 'Back to the simulator' }));
   await page.keyboard.press('Enter');
   await expect(real).toBeHidden();

@@ -41,7 +41,7 @@ async function told(page: Page, type: string): Promise<readonly Told[]> {
 test('the example page moves the run in it and hears what happens', async ({ page }) => {
   await page.goto('./embed-example.html');
   await expect(shown(page)).toHaveAttribute('data-frame', '30');
-  await page.getByRole('button', { name: 'One step on' }).click();
+  await page.getByRole('button', { name: 'Step forward' }).click();
   await expect(shown(page)).toHaveAttribute('data-frame', '31');
   await expect(page.getByRole('status')).not.toBeEmpty();
   await page.getByRole('button', { name: 'Go to step 60' }).click();

@@ -78,5 +78,5 @@ test('without a network a panel says so in its place, the run goes on, and a but
   await expect(cluster.leader()).toBeVisible();
   await page.unroute('**/assets/*');
   await said.first().getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByRole('button', { name: 'Download the directory' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Download data directory' })).toBeVisible();
 });

@@ -40,7 +40,7 @@ async function onDisk(cluster: ClusterPage): Promise<readonly string[]> {
 /** Downloads the directory of the node shown, and unpacks it; gives the folder with `member` in it. */
 async function download(cluster: ClusterPage, node: number): Promise<string> {
   const downloading = cluster.page.waitForEvent('download');
-  await cluster.button('Download the directory').click();
+  await cluster.button('Download data directory').click();
   const archive = join(folder, (await downloading).suggestedFilename());
   await (await downloading).saveAs(archive);
   expect(spawnSync('tar', ['-xf', archive], { cwd: folder }).status).toBe(0);
@@ -80,7 +80,7 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   await expect(said(page)).toContainText(`Loaded one file as the disk of node ${node}.`);
   await cluster.settled();
   expect(await records(page)).toEqual(before);
-  await expect(page.getByRole('region', { name: 'What just happened' })).toContainText(`Node ${node} gets another disk`);
+  await expect(page.getByRole('region', { name: 'What just happened' })).toContainText(`Node ${node}’s disk is replaced`);
 
   await page.keyboard.press('k');
   await cluster.settled();
@@ -153,7 +153,7 @@ test('by keyboard: the buttons of the disk are reached and pressed', async ({ pa
   // Listening takes a moment to begin.
   const choosing = page.waitForEvent('filechooser');
   const cluster = await openDisk(page);
-  await cluster.button('Download the directory').focus();
+  await cluster.button('Download data directory').focus();
   const downloading = page.waitForEvent('download');
   await page.keyboard.press('Enter');
   expect((await downloading).suggestedFilename()).toMatch(/^node-\d\.tar$/);
@@ -161,7 +161,7 @@ test('by keyboard: the buttons of the disk are reached and pressed', async ({ pa
   await page.keyboard.press('k');
   await cluster.settled();
   await page.getByRole('tab', { name: 'Disk' }).click();
-  await cluster.button('Download the directory').focus();
+  await cluster.button('Download data directory').focus();
   await page.keyboard.press('Tab');
   await expect(cluster.button('Load a directory…')).toBeFocused();
   await page.keyboard.press('Tab');

@@ -38,7 +38,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'a torn record',
     'torn-record',
     [
-      'Node 1 crashes during a write: 16 bytes of it are on disk\\. The next start has to detect the torn record',
+      'Node 1 crashes during a write: 16 bytes of it are on disk\\. The next restart must detect the torn record',
       `Node 1 restarts; its log ends at entry 4, a torn record was truncated\\. .*The last record is torn: ${WAL} is truncated at byte 336\\. Its log ends at entry 4 of term 1\\.`,
     ],
   ],
@@ -51,7 +51,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'a flush error',
     'failed-flush',
     [
-      'Node 1’s next fsync will fail\\. The node will stop then',
+      'Node 1’s next fsync will fail\\. The node will then stop',
       'Node 1 stops itself\\. An fsync has failed\\. It is unknown which writes reached the disk, so the node must not retry\\.',
       'Node 1 restarts; .*Its log ends at entry 4 of term 1\\.',
     ],
@@ -61,7 +61,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'full-disk',
     [
       'Node 1’s disk is full\\. The node stops at the next segment or snapshot, before it acknowledges anything\\.',
-      'Node 1 stops itself\\. The disk is full\\. The node has acknowledged only what is on disk\\.',
+      'Node 1 stops itself\\. The disk is full\\. The node has acknowledged only persisted state\\.',
       'Node 1’s disk has free space again\\.',
       'Node 1 restarts; .*It reads 28 records of its log\\.',
     ],
@@ -70,7 +70,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'a flipped bit in the middle',
     'flipped-bit',
     [
-      `One bit on node 1’s disk flips\\. It is in ${WAL}, at byte 151\\. Only the next start can detect it\\.`,
+      `One bit on node 1’s disk flips\\. It is in ${WAL}, at byte 151\\. It can be detected only at the next restart\\.`,
       `Node 1 cannot restart\\. Record 6 \\(entry\\), in ${WAL} at byte 120, does not match its checksum\\. ${STAYS_DOWN}`,
       'Entry 5 is committed\\.',
     ],
@@ -131,7 +131,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'a lost disk',
     'lost-disk',
     [
-      'Node 1’s disk is lost\\. Its votes are lost too, so it must never return under its old ID\\. A new node can take its place\\.',
+      'Node 1’s disk is lost\\. Its votes are lost too, so it must never rejoin under its old ID\\. A new node can replace it\\.',
       'A new node is added: node 4\\.',
     ],
   ],
@@ -141,13 +141,13 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     [
       'Node 2 no longer receives snapshot status reports\\. If a snapshot is lost now, its follower waits until the loss is reported\\.',
       'Node 2 is told that its snapshot for node 3 was lost\\. The leader stops waiting and will retry\\.',
-      'Node 3 restores the snapshot up to entry \\d+ from node 2',
+      'Node 3 installs node 2’s snapshot up to entry \\d+',
     ],
   ],
   [
     'asynchronous storage writes',
     'async-writes',
-    ['An fsync on node 3 now takes 100 ms\\.', 'Entry 5 is committed\\.', 'Node 3 has entr(y|ies) 5.* on disk\\.'],
+    ['An fsync on node 3 now takes 100 ms\\.', 'Entry 5 is committed\\.', 'Node 3 has persisted entr(y|ies) 5.*\\.'],
   ],
   [
     'a client without an answer that asks again',

@@ -3,7 +3,7 @@ import { startTransition, useOptimistic } from 'react';
 import type { BreakId } from '#raft';
 import { realBugOf } from '#scenario';
 import type { CountReport } from '#session';
-import { type Happenings, REGION_EXAMPLES, type RulebookEntry, switchBreak, upTo } from '#view/rulebook';
+import { bugReports, type Happenings, REGION_EXAMPLES, type RulebookEntry, switchBreak, upTo } from '#view/rulebook';
 import { Icon } from '../controls/icon.tsx';
 import { scenarioWords } from '../library.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
@@ -66,10 +66,17 @@ function Form({ id, broken }: { readonly id: BreakId; readonly broken: readonly 
     <li className={styles.form}>
       <label className={styles.switch}>
         <input type="checkbox" checked={isOn} onChange={(event) => turn(event.target.checked)} />
-        <span>{words.breakLabel(id, does)}</span>
+        <span>
+          {words.breakLabel(words.breakIt, does)} <code className={styles.code}>{id}</code>
+        </span>
       </label>
       <p className={styles.who}>
         {who === undefined ? words.nobody : words.made(who)}
+        {bugReports(id).map(({ label, url }) => (
+          <a key={label} className={styles.report} href={url} target="_blank" rel="noopener noreferrer">
+            {label}
+          </a>
+        ))}
         {preset !== undefined && (
           <>
             {' '}

@@ -1,7 +1,7 @@
 /** Find me a counterexample: what to look for, how, under which rules; then how far it is, and what was found. */
 import { type FormEvent, useState } from 'react';
 import type { BreakId } from '#raft';
-import { SEARCHED_BREAKS } from '#view/rulebook';
+import { brokenTitles, SEARCHED_BREAKS } from '#view/rulebook';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -82,8 +82,9 @@ function SearchForm() {
   );
 }
 
-function ruleOptions({ rulebook }: Catalogue, broken: readonly BreakId[]): Options {
+function ruleOptions(text: Catalogue, broken: readonly BreakId[]): Options {
+  const { rulebook } = text;
   const { asHere, sound } = rulebook.search;
-  const forms = SEARCHED_BREAKS.map((id) => [id, rulebook.breakLabel(id, rulebook.break[id].does)] as const);
-  return [[HERE, asHere(broken.length === 0 ? sound : broken.join(', '))], [SOUND, sound], ...forms];
+  const forms = SEARCHED_BREAKS.map((id) => [id, rulebook.breakLabel(brokenTitles(text, [id]), rulebook.break[id].does)] as const);
+  return [[HERE, asHere(broken.length === 0 ? sound : brokenTitles(text, broken))], [SOUND, sound], ...forms];
 }

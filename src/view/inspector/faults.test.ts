@@ -86,7 +86,7 @@ test('what a crash would lose is told record by record, and by what the disk kee
   expect(writes.every(({ bytes }) => bytes > 0 && bytes % 8 === 0)).toBe(true);
   expect(lossText(EN, writes, { keep: 1, tornBytes: 0 })).toBe('Lost: entry 2 of term 1 (put x = 1).');
   expect(lossText(EN, writes, { keep: 2, tornBytes: 0 })).toBe('Lost: nothing. All writes happened to reach the disk.');
-  expect(lossText(EN, [], { keep: 0, tornBytes: 0 })).toBe('All writes are on disk: a crash now loses nothing.');
+  expect(lossText(EN, [], { keep: 0, tornBytes: 0 })).toBe('All writes are persisted: a crash now loses nothing.');
   const longest = longestTear(writes, 1);
   expect(longest).toBe((writes[1]?.bytes ?? 0) - 8);
   expect(longestTear(writes, writes.length)).toBe(0);
@@ -123,7 +123,7 @@ test('the picture says in a few letters why a node has stopped, or the worst of 
   world.act({ type: 'crash', node });
   world.act({ type: 'damage', node, where: 'middle', bit: 250 });
   world.act({ type: 'restart', node });
-  expect(word()).toMatch(/^record \d+ bad, at byte \d+$/);
+  expect(word()).toMatch(/^record \d+ corrupt at byte \d+$/);
   world.act({ type: 'lose-disk', node });
   expect(word()).toBe('disk lost');
 });

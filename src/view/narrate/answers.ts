@@ -54,14 +54,14 @@ function deafReason(scene: Scene, message: Message): Narration | undefined {
 }
 
 /** By which count, in whose term, the leader has committed, when `from` had acknowledged all up to `match`. */
-export function commitReason({ before, after, text: { reasons } }: Scene, from: NodeId, match: Index): string | undefined {
+export function commitReason({ before, after, text: { reasons, rulebook } }: Scene, from: NodeId, match: Index): string | undefined {
   if (before === undefined || after === undefined) return undefined;
   const { commit, log, term } = after;
   const halves = storedOn(asCounted(before, after, from, match), commit);
-  if (!decides(halves)) return reasons.brokenRule('quorumSize');
+  if (!decides(halves)) return reasons.brokenRule(rulebook.rule.quorumSize.title);
   return RULES.mayCommit(entryAt(log, commit)?.term ?? log.snapshot.term, term)
     ? reasons.commits(commit, halves, term)
-    : reasons.brokenRule('mayCommit');
+    : reasons.brokenRule(rulebook.rule.mayCommit.title);
 }
 
 /** The leader when it counted: the event may have applied a membership change after that, and what it counted by is the configuration before. */

@@ -16,7 +16,7 @@ test('an election is told from the timer to the win, with reasons', () => {
   expect(stands?.because).toBe('Its election timeout elapsed: no message from a leader for 150 ms.');
   expect(told.some(({ what }) => what === 'Node 2 votes for node 1 in term 1.')).toBe(true);
   expect(told.at(-1)).toMatchObject({
-    what: 'Node 1 wins the election: leader of term 1.',
+    what: 'Node 1 wins the election and becomes leader of term 1.',
     because: '3 of 5 voters voted for it; a majority is 3.',
   });
 });
@@ -24,7 +24,7 @@ test('an election is told from the timer to the win, with reasons', () => {
 test('a refused vote names the rule that refused it', () => {
   const world = run({ firstTimeouts: [150, 151, 290, 290, 290] });
   const frame = until(world, ({ facts }) => facts.some((fact) => fact.type === 'VoteRejected'));
-  expect(tell(frame, world.frames).because).toBe('In term 1 it has already voted for itself; one vote per term.');
+  expect(tell(frame, world.frames).because).toBe('In term 1 it has already voted for itself, and a node votes only once per term.');
 });
 
 test('a log that is behind is refused with both ends named', () => {
@@ -37,7 +37,7 @@ test('a log that is behind is refused with both ends named', () => {
   world.act({ type: 'campaign', node: behind });
   const frame = until(world, ({ facts }) => facts.some((fact) => fact.type === 'VoteRejected' && fact.reason === 'log-behind'));
   expect(tell(frame, world.frames).because).toBe(
-    `Node ${behind}’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1, which is longer.`,
+    `Node ${behind}’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1 and is more up-to-date: it is longer.`,
   );
 });
 
@@ -52,11 +52,11 @@ test('a follower behind a compaction is told by what its disk holds, and a snaps
   world.act({ type: 'snapshot', node: leader });
   expect(tell(world.head, world.frames).so).toBe('Nothing happens: no entry has been applied since the last snapshot.');
   until(world, ({ nodes }) => nodes[leader - 1]?.durable.snapshot.index === 6);
-  expect(tell(world.head, world.frames).what).toBe(`Node ${leader} has its snapshot up to entry 6 on disk.`);
+  expect(tell(world.head, world.frames).what).toBe(`Node ${leader} has persisted its snapshot up to entry 6.`);
 
   world.act({ type: 'heal-all' });
   until(world, ({ nodes }) => nodes[behind - 1]?.durable.last.index === 6);
-  expect(tell(world.head, world.frames).what).toBe(`Node ${behind} has its snapshot up to entry 6 on disk.`);
+  expect(tell(world.head, world.frames).what).toBe(`Node ${behind} has persisted its snapshot up to entry 6.`);
   until(world, ({ event }) => event.type === 'feedback');
   expect(tell(world.head, world.frames).so).toBe(`It probes node ${behind} from entry 7, after the next reply.`);
 });
@@ -71,7 +71,7 @@ test('a commit is told with what made it one', () => {
     /^Node \d acknowledges entries up to 2\. Entry 2 is from the leader’s current term 1 and acknowledged by nodes \d, \d and \d \(a majority\)\.$/,
   );
   expect(so).toContain('The leader applies it and notifies its followers.');
-  expect(so).toContain('The client gets its response to put x = 1: done.');
+  expect(so).toContain('The client receives the response to put x = 1: done.');
 });
 
 test('a command is told as what happens, whoever gave it, and as nothing when it could do nothing', () => {

@@ -85,8 +85,8 @@ test('an append of a term that is over is told as such, also where the core answ
     ({ event }) => event.type === 'deliver' && event.flight.message.from === leader && event.flight.message.term === 1,
   );
   const told = narrate(stale, world.frames[stale.number - 1], EN);
-  expect(told.what).toMatch(/^Node \d rejects node \d’s message from an old term \(1\)\.$/);
-  expect(told.because).toMatch(/^The message is from an old term \(1\); this node is in term \d\.$/);
+  expect(told.what).toMatch(/^Node \d rejects node \d’s message from stale term 1\.$/);
+  expect(told.because).toMatch(/^The message is from a stale term \(1\); this node is in term \d\.$/);
   expect(told.so).toMatch(/^It replies with its own term \d, so node \d will step down\.$/);
 });
 
@@ -98,5 +98,5 @@ test('an acknowledgement that commits nothing says how many are missing', () => 
     ({ event }) => event.type === 'deliver' && event.flight.message.type === 'MsgAppResp' && event.flight.message.index === 2,
   );
   const { because } = narrate(first, world.frames[first.number - 1], EN);
-  expect(because).toMatch(/Entry 2 is not committed yet: acknowledged by nodes \d and \d \(2 of 3 needed\)\.$/);
+  expect(because).toMatch(/Entry 2 is not committed yet: acknowledged by nodes \d and \d \(2 so far, needs 3\)\.$/);
 });

@@ -34,7 +34,7 @@ test('a leader that has taken in too much drops what is passed on to it', () => 
   world.act({ type: 'partition', groups: [[leader, next(leader)], [1, 2, 3, 4, 5].filter((id) => id !== leader && id !== next(leader))] });
   world.act(put(leader));
   world.act(put(next(leader)));
-  expect(tellFact(world, 'ProposalOverLimit')).toContain('The log holds too many uncommitted bytes.');
+  expect(tellFact(world, 'ProposalOverLimit')).toContain('The limit on uncommitted bytes is reached.');
 });
 
 test('a membership change that is not allowed now becomes an empty entry', () => {
@@ -62,7 +62,7 @@ test('a message to stand that comes a second time is of a term that is over', ()
   world.act({ type: 'duplicate', message: asked.flights.find(({ message }) => message.type === 'MsgTimeoutNow')?.id ?? 0 });
   const told = tellFact(world, 'LowerTermIgnored');
   expect(told).toMatch(
-    /rejects node \d’s message from an old term \(\d\)\. The message is from an old term \(\d\); this node is in term \d\. It sends no reply\./,
+    /rejects node \d’s message from stale term \d\. The message is from a stale term \(\d\); this node is in term \d\. It sends no reply\./,
   );
 });
 

@@ -27,15 +27,15 @@ function narrateCast({ t, id, text }: Scene, message: Message, cast: FactOf<'Vot
   const { candidate, candidateLast: theirs, last: own } = cast;
   const sound = RULES.isUpToDate(theirs.term, theirs.index, own.term, own.index);
   if (message.type === 'MsgPreVote') {
-    const because = sound ? reasons.grantsPre(candidate, theirs, own) : reasons.brokenRule('isUpToDate');
+    const because = sound ? reasons.grantsPre(candidate, theirs, own) : reasons.brokenRule(text.rulebook.rule.isUpToDate.title);
     return say(t.votesPre(id, candidate, message.term), because, reasons.grantsPreSo());
   }
   const again = cast.vote === candidate;
   const may = again || RULES.mayVote(cast.vote, 0, candidate, false);
   const because = !may
-    ? reasons.brokenRule('mayVote')
+    ? reasons.brokenRule(text.rulebook.rule.mayVote.title)
     : !sound
-      ? reasons.brokenRule('isUpToDate')
+      ? reasons.brokenRule(text.rulebook.rule.isUpToDate.title)
       : again
         ? reasons.grantsAgain(message.term, candidate)
         : reasons.grants(message.term, candidate, theirs, own);

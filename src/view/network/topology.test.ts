@@ -172,6 +172,6 @@ test('a shape is told with what comes of it: a side that can go on, or who of al
       [1, 3],
       [1, 4],
     ]),
-  ).toBe('The cluster is still connected, but only nodes 2, 3, 4 and 5 can reach a majority and lead.');
+  ).toBe('The cluster is still connected, but only nodes 2, 3, 4 and 5 can reach a majority and become leader.');
   expect(told('heal', [])).toBeUndefined();
 });

@@ -2,8 +2,10 @@ import { expect, test } from 'vitest';
 import { BREAK_IDS, BREAKS, RULES } from '#raft';
 import { DEFAULT_SETUP } from '#sim';
 import { EN } from '../text/en.ts';
+import { ZH } from '../text/zh.ts';
+import { bugReports } from './bug-reports.ts';
 import { eventRate, hitName, nextText } from './counterexample.ts';
-import { brokenText, findRules, RULEBOOK, switchBreak, upTo, withBrokenRules } from './rulebook.ts';
+import { brokenText, findRules, RULEBOOK, stampOf, switchBreak, upTo, withBrokenRules } from './rulebook.ts';
 
 const entries = RULEBOOK.flatMap((group) => group.entries);
 
@@ -49,8 +51,25 @@ test('a lease without the quorum check goes with the broken rule that allowed it
   expect(withBrokenRules({ ...lease, checkQuorum: true }, [])).toMatchObject({ leaseReads: true });
 });
 
-test('the banner names every form', () => {
-  expect(brokenText(EN, ['M06', 'M15'])).toBe('M06 votes twice in a term; M15 counts the leader’s own copy before it is on disk');
+test('banners and stamps name broken rules in words', () => {
+  expect(brokenText(EN, ['M06', 'M04'])).toBe(
+    'One vote per term (votes twice in a term); Election restriction (votes for candidates with outdated logs)',
+  );
+  expect(stampOf(EN, ['M06', 'M04'])).toBe('Rules broken on purpose: One vote per term; Election restriction');
+});
+
+test('the texts of broken rules carry no internal codes', () => {
+  for (const text of [EN, ZH]) {
+    const shown = [brokenText(text, BREAK_IDS), stampOf(text, BREAK_IDS), ...BREAK_IDS.map((id) => text.rulebook.break[id].who)];
+    expect(shown.join('\n')).not.toMatch(/\bM\d\d\b|\bbugs? \d/);
+  }
+});
+
+test('a real case links to its upstream issue or commit, and can be found by it', () => {
+  expect(bugReports('M15')).toEqual([{ label: 'etcd-io/etcd#14370', url: 'https://github.com/etcd-io/etcd/issues/14370' }]);
+  expect(bugReports('M07').map(({ url }) => url)).toEqual(['https://github.com/etcd-io/raft/commit/76f1249']);
+  expect(bugReports('M03')).toEqual([]);
+  expect(findRules(EN, '14370').flatMap(({ entries }) => entries.map(({ rule }) => rule))).toEqual(['countedMatch']);
 });
 
 test('a hit says what will be broken, or what it was that was looked for', () => {

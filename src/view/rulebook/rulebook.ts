@@ -5,6 +5,7 @@ import { BREAKS } from '#raft';
 import type { ClusterSetup, FrameNumber } from '#sim';
 import { lastAtMost } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
+import { bugReports } from './bug-reports.ts';
 import type { Reference } from './references.ts';
 import { RULE_REFERENCES } from './references.ts';
 
@@ -96,7 +97,8 @@ export function findRules({ rulebook }: Catalogue, wanted: string): typeof RULEB
   const fits = ({ rule, breaks }: RulebookEntry) => {
     const { title, says } = rulebook.rule[rule];
     const forms = breaks.map((id) => `${id} ${rulebook.break[id].does} ${rulebook.break[id].who ?? ''}`);
-    const all = [rule, title, says, ...forms].join(' ').toLowerCase();
+    const reports = breaks.flatMap(bugReports).map(({ label }) => label);
+    const all = [rule, title, says, ...forms, ...reports].join(' ').toLowerCase();
     return words.every((word) => all.includes(word));
   };
   return RULEBOOK.map(({ group, entries }) => ({ group, entries: entries.filter(fits) })).filter(({ entries }) => entries.length > 0);
@@ -116,10 +118,15 @@ export function withBrokenRules(cluster: ClusterSetup, brokenRules: readonly Bre
 
 /** What is broken, in words, for a banner and for a picture. */
 export function brokenText({ rulebook }: Catalogue, broken: readonly BreakId[]): string {
-  return broken.map((id) => rulebook.banner.one(id, rulebook.break[id].does)).join('; ');
+  return broken.map((id) => rulebook.banner.one(rulebook.rule[BREAKS[id].rule].title, rulebook.break[id].does)).join('; ');
+}
+
+/** Returns the titles of the rules that these forms break. */
+export function brokenTitles({ rulebook }: Catalogue, broken: readonly BreakId[]): string {
+  return broken.map((id) => rulebook.rule[BREAKS[id].rule].title).join('; ');
 }
 
 /** In pictures that leave the page; undefined where all rules are sound. */
-export function stampOf({ rulebook }: Catalogue, broken: readonly BreakId[]): string | undefined {
-  return broken.length === 0 ? undefined : rulebook.banner.stamp(broken.join(', '));
+export function stampOf(text: Catalogue, broken: readonly BreakId[]): string | undefined {
+  return broken.length === 0 ? undefined : text.rulebook.banner.stamp(brokenTitles(text, broken));
 }

@@ -32,7 +32,7 @@ function momentsOf(id: string) {
 
 test('a fault and its end are told apart', () => {
   const faults = momentsOf('full-disk').filter(({ type }) => type === 'fault');
-  expect(faults.map(({ told }) => told(EN).replace(/\d/, 'N'))).toEqual(['Node N’s disk is full', 'Node N’s disk has room again']);
+  expect(faults.map(({ told }) => told(EN).replace(/\d/, 'N'))).toEqual(['Node N’s disk is full', 'Node N’s disk has free space again']);
 });
 
 test('long options do not push a command out of its headline', () => {

@@ -33,5 +33,5 @@ test('what nobody knows is shown as it is written', () => {
 
 test('a search that ends without a find names what it was for', () => {
   expect(noticeText(EN, 'not-within', 'commit').text).toBe('No commit within 60 s of virtual time.');
-  expect(noticeText(EN, 'not-before', 'entry-applies').text).toBe('No apply of the entry before this step.');
+  expect(noticeText(EN, 'not-before', 'entry-applies').text).toBe('No application of the entry before this step.');
 });

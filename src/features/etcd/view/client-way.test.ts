@@ -38,9 +38,9 @@ test('why a client repeats a call, or does not, is told with the event', () => {
   const { frames } = played();
   const tried = frames.filter(({ facts }) => facts.some(({ type }) => type === 'EndpointTried'));
   const told = tried.map((frame) => narrate(frame, frames[frame.number - 1], EN).what);
-  expect(told).toContain('Node 1 did not answer. The client sends its range to the next endpoint: a read may run twice.');
-  expect(told).toContain('Node 1 did not answer. The client does not repeat its put: it may have been applied.');
-  expect(told).toContain('The client has no connection to node 1: it goes on to its next endpoint.');
+  expect(told).toContain('Node 1 did not respond. The client sends its range to the next endpoint: a read is safe to retry.');
+  expect(told).toContain('Node 1 did not respond. The client does not retry its put: it may have been applied.');
+  expect(told).toContain('The client cannot connect to node 1 and tries its next endpoint.');
 });
 
 test('gRPC and HTTP come to the same port of a member; members have another one', () => {

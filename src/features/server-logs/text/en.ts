@@ -37,74 +37,71 @@ export const FULL = 'no space left on device';
 
 const after = (words: string, value: string) => (value === '' ? '' : `${words}${value}`);
 /** Behind the first one of several. */
-const times = (count: number) => (count > 1 ? ` Leaders were lost in this way ${count} times.` : '');
+const times = (count: number) => (count > 1 ? ` The leader was lost this way ${count} times.` : '');
 const whyItEnded = ({ reason, wouldTell }: Told) =>
   wouldTell !== ''
     ? 'Look for out-of-memory kills and restarts of the host.'
     : reason === undefined
-      ? 'Its log does not say why: look for out-of-memory kills and restarts of the host.'
-      : 'The last line of its log says why.';
+      ? 'Its log gives no reason. Look for out-of-memory kills and restarts of the host.'
+      : 'The last line of its log gives the reason.';
 const subject = (who: string, otherwise: string) => (who === '' ? otherwise : who);
 
 const FINDINGS: Readonly<Record<string, Said>> = {
   'voted-twice': {
     says: ({ who, count }) => `${who} voted for two candidates in term ${count}: two leaders may have been elected, and data may differ.`,
-    advice: 'A vote must be on disk before it is sent, and a member that has voted in a term denies its vote to all other candidates.',
+    advice: 'A vote must be persisted before it is sent, and a member that has voted in a term denies its vote to all other candidates.',
   },
   'wal-corrupt': {
-    says: ({ who, at }) => `The write-ahead log of ${subject(who, 'a member')} is damaged: it cannot start since ${at}.`,
+    says: ({ who, at }) => `The write-ahead log of ${subject(who, 'a member')} is corrupt: it has been unable to start since ${at}.`,
     advice: 'Remove the member, delete its data, and add it again.',
   },
   'disk-error': {
     says: ({ who, at, reason = '' }) =>
       `The disk of ${subject(who, 'a member')} ${reason === FULL ? 'was full' : 'failed'} at ${at}, and the member stopped, as it should.`,
     advice: ({ reason }) =>
-      reason === FULL
-        ? 'Make room on the disk, then start the member again.'
-        : 'Replace the disk, then remove the member and add it again.',
+      reason === FULL ? 'Free disk space, then restart the member.' : 'Replace the disk, then remove the member and add it again.',
   },
   'member-data-lost': {
-    says: ({ who }) =>
-      `${subject(who, 'A member')} lost its data and came back under its old id, without entries that it had acknowledged.`,
+    says: ({ who }) => `${subject(who, 'A member')} lost its data and rejoined under its old ID, without entries that it had acknowledged.`,
     advice: 'Remove the member, add it again, and start it empty with --initial-cluster-state=existing.',
   },
   'cluster-id-mismatch': {
     says: ({ who, count }) =>
       who === ''
-        ? `Members of two different clusters contact each other (${count} refusals).`
-        : `${who} was started with another member list or token than the others: that makes two clusters, which refuse each other (${count} times).`,
+        ? `Members of two different clusters contact each other (${count} rejected connections).`
+        : `${who} was started with a different member list or token. The result is two clusters that reject each other (${count} times).`,
     advice:
-      'Compare --initial-cluster and --initial-cluster-token of all members. A new member is added by `member add`, not as a new cluster.',
+      'Compare --initial-cluster and --initial-cluster-token of all members. Add a new member with `member add`; do not start it as a new cluster.',
   },
   'no-space': {
-    says: ({ at }) => `The database was full from ${at} on: there was a leader, but every write failed.`,
+    says: ({ at }) => `The database was full from ${at}: there was a leader, but every write failed.`,
     advice: 'Compact, defragment, then disarm the alarm; raise --quota-backend-bytes if the data is needed.',
   },
   'quorum-lost': {
     says: ({ who, at, lasted, count, isAll }) =>
       isAll
-        ? `${count === 1 ? `The only member, ${who}, was` : `All ${count} members were`} down from ${at} on${after(', for ', lasted)}.`
-        : `No leader and no writes from ${at} on${after(', for ', lasted)}: of ${count} members, ${who} did not respond.`,
+        ? `${count === 1 ? `The only member, ${who}, was` : `All ${count} members were`} down from ${at}${after(', for ', lasted)}.`
+        : `No leader and no writes from ${at}${after(', for ', lasted)}: of ${count} members, ${who} did not respond.`,
     // Processes that stood still have a length.
     advice: ({ span }) =>
-      span === '' ? 'Start the missing members with their data.' : 'They were paused: look for paused VMs or too little processor time.',
+      span === '' ? 'Start the missing members with their data.' : 'They were paused: look for paused VMs or CPU starvation.',
   },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
-      `The disk of ${subject(who, 'a member')} was ${isHarmless ? 'slow' : 'too slow'} from ${at} on: ${count} writes took up to ${span} each.${isHarmless ? '' : ' A leader that waits for its disk loses its leadership.'}`,
-    advice: 'Give etcd a disk of its own.',
+      `The disk of ${subject(who, 'a member')} was ${isHarmless ? 'slow' : 'too slow'} from ${at}: ${count} writes took up to ${span} each.${isHarmless ? '' : ' A leader that waits for its disk loses its leadership.'}`,
+    advice: 'Give etcd a dedicated disk.',
   },
   'leader-stalled': {
     says: ({ first, second, at, span, count, wouldTell }) =>
       wouldTell !== ''
-        ? `The leader ${first} was not heard any more at ${at}, and ${second} took its place: ${first} was paused, or the network failed.${times(count)}`
-        : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member took its place.' : `, and ${second} took its place.`}${times(count)}`,
-    advice: 'Look for a paused virtual machine or too little processor time.',
+        ? `The leader ${first} stopped responding at ${at}, and ${second} replaced it: ${first} was paused, or the network failed.${times(count)}`
+        : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member replaced it.' : `, and ${second} replaced it.`}${times(count)}`,
+    advice: 'Look for a paused virtual machine or CPU starvation.',
   },
   'leader-cut-off': {
     says: ({ first, second, at, count }) =>
       `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${times(count)}`,
-    advice: ({ first }) => `Look at the network between ${first} and the other members.`,
+    advice: ({ first }) => `Check the network between ${first} and the other members.`,
   },
   'leader-died': {
     says: ({ first, second, at, lasted, count }) =>
@@ -113,74 +110,75 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'link-cut': {
     says: ({ first, second, at, lasted }) =>
-      `${first} and the leader ${second} could not reach each other from ${at} on${after(', for ', lasted)}; other members reached both.`,
-    advice: 'Look at the network between these two.',
+      `${first} and the leader ${second} could not reach each other from ${at}${after(', for ', lasted)}; other members reached both.`,
+    advice: 'Check the network between these two members.',
   },
   'member-cut-off': {
     says: ({ who, at, lasted, count }) =>
-      `${who} could not reach the other members from ${at} on${after(', for ', lasted)}; meanwhile the cluster kept its leader.${count > 1 ? ` This happened ${count} times.` : ''}`,
-    advice: ({ who }) => `Look at the network between ${who} and the other members.`,
+      `${who} could not reach the other members from ${at}${after(', for ', lasted)}; meanwhile the cluster kept its leader.${count > 1 ? ` This happened ${count} times.` : ''}`,
+    advice: ({ who }) => `Check the network between ${who} and the other members.`,
   },
   'half-open-link': {
     says: ({ who, at, lasted }) =>
-      `${who} received messages from the leader, but its responses were lost from ${at} on${after(', for ', lasted)}: its writes timed out, and its own log does not show it.`,
-    advice: 'The others must reach its peer port: look at its firewall.',
+      `${who} received messages from the leader, but its responses were lost from ${at}${after(', for ', lasted)}: its writes timed out, and its own log does not show it.`,
+    advice: 'The other members must be able to reach its peer port. Check its firewall.',
   },
   'tls-refused': {
-    says: ({ who, at, count }) => `${who} refused the connections of other members from ${at} on (${count} times): TLS failed.`,
+    says: ({ who, at, count }) => `${who} rejected connections from other members from ${at} (${count} times): TLS failed.`,
     advice: 'Compare the certificates, their dates, and http or https in the peer URLs.',
   },
   'term-inflation': {
     says: ({ first, second, at, count }) =>
-      `${first} came back with the higher term ${count}, so the leader ${second} stepped down at ${at}, though it had no fault.`,
+      `${first} rejoined with a higher term (${count}), so the healthy leader ${second} stepped down at ${at}.`,
     advice: 'PreVote prevents this: --pre-vote, on by default since 3.5.',
   },
   'state-went-back': {
     says: ({ who, at, count }) =>
-      `The disk of ${who} lost what it had stored: at ${at} it started behind term ${count} or behind its own log. It may vote twice.`,
-    advice: 'Never put back an older copy of a data folder. Remove the member and add it again; then compare the data of all members.',
+      `The disk of ${who} lost persisted state: at ${at} it restarted with a term below ${count} or a shorter log. It may vote twice.`,
+    advice: 'Never restore an older copy of a data directory. Remove the member and add it again; then compare the data of all members.',
   },
-  'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at} on: ${who}.` },
+  'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at}: ${who}.` },
   'leadership-transferred': { says: ({ first, second, at }) => `Planned leadership transfer from ${first} to ${second} at ${at}.` },
   'membership-changed': {
     says: ({ who, first, second, at, how }) =>
       ({
         removed: `${who} was removed from the cluster at ${at}.`,
         added: `${who} was added to the cluster at ${at}.`,
-        replaced: `${first} was replaced by ${second}, from ${at} on.`,
+        replaced: `${first} was replaced by ${second}, from ${at}.`,
         readded: `${who} was removed from the cluster at ${at} and added again as a new member.`,
-        several: `The members changed from ${at} on${after(': ', who)}.`,
+        several: `Membership changed from ${at}${after(': ', who)}.`,
       })[how],
   },
   'member-removed': {
     says: ({ who, at }) => `${who} had been removed from the cluster, was started with its old data, and stopped at ${at}.`,
-    advice: 'To bring it back, delete its data and add it again.',
+    advice: 'To rejoin it, delete its data and add it again.',
   },
   'follower-needs-snapshot': {
     says: ({ who, at, count }) => `${subject(who, 'A member')} was ${count} entries behind and received a snapshot at ${at}.`,
   },
   'waiting-for-members': {
     says: ({ who, at, lasted, count }) =>
-      `${who} waited for the other members from ${at} on${after(', for ', lasted)}${count === 0 ? '' : `; the first leader has term ${count}`}. Nothing was lost.`,
+      `${who} waited for the other members from ${at}${after(', for ', lasted)}${count === 0 ? '' : `; the first leader has term ${count}`}. Nothing was lost.`,
   },
   'member-died': {
     says: ({ who, at, lasted, count }) =>
-      `The process of ${who} ended ${count > 1 ? `${count} times, first at ${at}` : `at ${at}${after(' and was back after ', lasted)}`}. The other members went on.`,
+      `The process of ${who} ended ${count > 1 ? `${count} times, first at ${at}` : `at ${at}${after(' and restarted after ', lasted)}`}. The other members kept running.`,
     advice: whyItEnded,
   },
   overloaded: {
-    says: ({ who, count, span }) => `The leader ${who} sent heartbeats late ${count} times, by up to ${span}. It was not replaced for it.`,
-    advice: 'Look at its disk and its processor.',
+    says: ({ who, count, span }) =>
+      `The leader ${who} sent heartbeats late ${count} times, by up to ${span}. This did not cost it the leadership.`,
+    advice: 'Check its disk and CPU.',
   },
   'unstable-leadership': {
     says: ({ count, span, at }) =>
       `${count === 1 ? `The leader changed after ${at}` : `The leader changed ${count} times, every ${span}`}. These lines do not show why.`,
-    advice: 'Look at the network, the disks and the load.',
+    advice: 'Check the network, the disks and the load.',
   },
   'clock-difference': {
     says: ({ who, span }) =>
       `Clocks differ by up to ${span}${after(': ', who)}. This does not cause elections; the times are corrected here.`,
-    advice: 'Set the clocks by NTP.',
+    advice: 'Synchronize the clocks with NTP.',
   },
   'healthy-start': { says: ({ who, at }) => `A normal start: ${who} was elected at ${at}, and these logs show no fault.` },
 };
@@ -191,33 +189,33 @@ export const SERVER_LOGS_EN = {
   title: 'Server logs',
   /** By the code of the diagnosis. */
   findings: FINDINGS,
-  about: 'Find out why a real etcd cluster lost its leader: open the logs of its members, all of them if you can.',
+  about: 'Find out why a real etcd cluster lost its leader. Open the logs of as many members as you can.',
   privacy: 'Nothing leaves your browser.',
   drop: 'Drop log files here',
   choose: 'Choose files',
-  paste: 'or paste lines of a log',
+  paste: 'or paste log lines',
   pasted: 'pasted text',
-  kinds: 'As etcd, journald, docker or kubectl write them, also .gz; Raft state traces of etcd (.ndjson); logs of 6.5840 labs.',
+  kinds: 'Logs from etcd, journald, docker or kubectl, also .gz; etcd Raft state traces (.ndjson); 6.5840 lab logs.',
   reading: (percent: number) => `Reading: ${percent} %`,
   cancel: 'Cancel',
 
   problem: {
     empty: (lines: number) =>
-      `${count(lines, 'line', 'lines')} read, but none is from etcd or a 6.5840 lab. Open the log of an etcd member, or describe the lines of your own lab below.`,
-    'no-fit': () => 'No line that fits your format says who becomes a candidate or the leader. Compare the format with a line of the log.',
+      `${count(lines, 'line', 'lines')} read, but none is from etcd or a 6.5840 lab. Open the log of an etcd member, or describe your lab’s log format below.`,
+    'no-fit': () => 'No line that matches your format reports a candidate or a leader. Compare the format with a line of the log.',
     unreadable: (name: string) => `${name} cannot be read. Choose it again.`,
     'too-large': () => 'More than 2 GB of text. Open only the hours around the incident.',
     'too-many': (most: number) => `At most ${most} files at a time.`,
-    'bad-link': () => 'The link is damaged: the report in it cannot be read. Ask for it again.',
-    stopped: () => 'The reading worker has stopped, maybe for want of memory. Open only the hours around the incident.',
+    'bad-link': () => 'The link is damaged and its report cannot be read. Ask the sender for a new link.',
+    stopped: () => 'The log reader stopped, possibly out of memory. Open only the hours around the incident.',
   },
 
   format: {
-    title: '6.5840: lines in a format of your own',
-    label: 'Format of a line',
-    how: 'Copy one line of your log and put names in braces where it changes: {member} for the number of the server and {text} for what happened; {time} and {term}, if the line has them; any other name for one word.',
-    line: 'A line',
-    format: 'Its format',
+    title: '6.5840: custom log format',
+    label: 'Line format',
+    how: 'Copy one line of your log and replace the variable parts with placeholders: {member} for the server number and {text} for the message; {time} and {term} if the line has them. Any other name matches one word.',
+    line: 'Example line',
+    format: 'Format',
     kept: 'This browser remembers the format.',
     bad: 'The format needs {member} and {text}, and each name only once.',
   },
@@ -226,13 +224,13 @@ export const SERVER_LOGS_EN = {
   other: 'Open other logs',
   /** `wouldTell`: whose log would tell more of the cause. */
   missing: (who: string, wouldTell: string) =>
-    `The log of ${who} is missing${who === wouldTell ? ' and would tell more' : ', so this may not be the whole story'}.`,
-  quiet: 'There was a leader all the time, and these logs show no fault.',
+    `The log of ${who} is missing${who === wouldTell ? ' and would help find the cause' : ', so this report may be incomplete'}.`,
+  quiet: 'The cluster had a leader throughout, and these logs show no fault.',
   unclear: 'These lines do not show what happened.',
-  evidence: 'Log lines that show it',
+  evidence: 'Supporting log lines',
   place: (file: string, line: number) => `${file}:${line}`,
   also: 'Also found',
-  happened: 'What happened when',
+  happened: 'Sequence of events',
   earlier: 'The members notice a lost leader only after an election timeout, so writes may have failed one or two seconds earlier.',
   clocks: (who: string, by: string, isAhead: boolean) =>
     `The clock of ${who} was ${by} ${isAhead ? 'ahead' : 'behind'}; its times are corrected here.`,
@@ -252,17 +250,17 @@ export const SERVER_LOGS_EN = {
       down: 'not running',
       unknown: 'unknown',
     },
-    shortened: 'Times without a change are shortened.',
+    shortened: 'Periods without changes are shortened.',
     span: (who: string, is: string, from: string, to: string) => `${who}: ${is}, ${from} to ${to}`,
   },
 
   event: {
-    elected: (who: string, term: number, votes: string) => `${who} became leader in term ${term}${after(', with the votes of ', votes)}.`,
-    'no-leader': (lasted: string) => (lasted === '' ? 'No leader, to the end of the logs.' : `No leader for ${lasted}.`),
+    elected: (who: string, term: number, votes: string) => `${who} became leader in term ${term}${after(', with votes from ', votes)}.`,
+    'no-leader': (lasted: string) => (lasted === '' ? 'No leader until the end of the logs.' : `No leader for ${lasted}.`),
     replaced: (who: string) => `${who} lost its leadership to another member at once.`,
     started: (who: string) => `${who} started.`,
     ended: {
-      killed: (who: string) => `${who} ended without a last log line: crashed or killed.`,
+      killed: (who: string) => `${who} ended without a final log line: it crashed or was killed.`,
       stopped: (who: string) => `${who} was stopped by a signal.`,
       crashed: (who: string) => `${who} crashed.`,
       refused: (who: string) => `${who} refused to start.`,
@@ -278,19 +276,19 @@ export const SERVER_LOGS_EN = {
     candidate: (who: string, _other: string, term: number) => `${who} is a candidate in term ${term}.`,
     leader: (who: string, _other: string, term: number) => `${who} becomes leader in term ${term}.`,
     campaign: (who: string) => `${who} has not heard from a leader and starts an election.`,
-    asked: (who: string, other: string, term: number) => `${who} requests the vote of ${other} for term ${term}.`,
+    asked: (who: string, other: string, term: number) => `${who} requests a vote from ${other} for term ${term}.`,
     unheard: (who: string, other: string, term: number) =>
-      `${who} requests the vote of ${other} for term ${term}. The request does not arrive.`,
+      `${who} requests a vote from ${other} for term ${term}. The request does not arrive.`,
     cast: (who: string, other: string, term: number) => `${who} votes for ${other} in term ${term}.`,
     rejected: (who: string, other: string, term: number) => `${who} denies ${other} its vote in term ${term}.`,
-    ignored: (who: string, other: string) => `${who} ignores the vote request of ${other}: it has heard from a leader.`,
-    granted: (who: string, other: string) => `${who} receives the vote of ${other}.`,
+    ignored: (who: string, other: string) => `${who} ignores ${other}’s vote request: it has heard from a leader.`,
+    granted: (who: string, other: string) => `${who} receives a vote from ${other}.`,
     denied: (who: string, other: string) => `${who} learns that ${other} denies its vote.`,
-    'higher-term': (who: string, other: string, term: number) => `${who} learns from ${other} that there is a term ${term}.`,
-    'lower-term': (who: string, other: string, term: number) => `${who} ignores a message of ${other} from the old term ${term}.`,
+    'higher-term': (who: string, other: string, term: number) => `${who} sees a higher term (${term}) in a message from ${other}.`,
+    'lower-term': (who: string, other: string, term: number) => `${who} ignores ${other}’s message from stale term ${term}.`,
     'no-quorum': (who: string) => `The leader ${who} has not heard from a majority and steps down.`,
     follows: (who: string, other: string, term: number) => `${who} follows the leader ${other} in term ${term}.`,
-    'lost-leader': (who: string) => `${who} has no leader any more.`,
+    'lost-leader': (who: string) => `${who} has lost its leader.`,
     transfer: (who: string, other: string) => `${who} transfers its leadership to ${other}.`,
     members: (who: string) => `${who} applies a configuration.`,
     restored: (who: string) => `${who} receives a snapshot, since its log was too far behind.`,
@@ -303,11 +301,11 @@ export const SERVER_LOGS_EN = {
   trace: {
     'vote-request': (who: string, other: string) => `${who} receives a vote request from ${other}.`,
     entries: (who: string, other: string, entries: string) => `${who} receives ${entries} from the leader ${other}.`,
-    'no-entries': (who: string, other: string) => `${who} receives an append without entries from the leader ${other}.`,
+    'no-entries': (who: string, other: string) => `${who} receives an append request without entries from the leader ${other}.`,
     refuses: (who: string, other: string, _entries: string, last: number) =>
-      `${who} rejects an append from the leader ${other}: it has no matching entry ${last}.`,
+      `${who} rejects an append request from the leader ${other}: it has no matching entry ${last}.`,
     heartbeats: (who: string) => `The leader ${who} sends heartbeats.`,
-    appends: (who: string) => `The leader ${who} sends appends.`,
+    appends: (who: string) => `The leader ${who} sends append requests.`,
     sends: (who: string, other: string) => `${who} sends a response to ${other}.`,
     heartbeat: (who: string, other: string) => `${who} receives a heartbeat from the leader ${other}.`,
     alive: (who: string, other: string) => `${who} receives a heartbeat response from ${other}.`,
@@ -315,46 +313,46 @@ export const SERVER_LOGS_EN = {
     'no-match': (who: string, other: string, _entries: string, last: number) =>
       `${who} learns that ${other} has no matching entry ${last}.`,
     proposed: (who: string, _other: string, entries: string) => `The leader ${who} appends ${entries}.`,
-    change: (who: string, _other: string, entries: string) => `The leader ${who} appends ${entries}, a change of the members.`,
-    saved: (who: string, _other: string, _entries: string, last: number) => `${who} has stored its entries up to ${last}.`,
+    change: (who: string, _other: string, entries: string) => `The leader ${who} appends ${entries}, a membership change.`,
+    saved: (who: string, _other: string, _entries: string, last: number) => `${who} has persisted entries up to ${last}.`,
     committed: (_who: string, _other: string, _entries: string, last: number) => `Its commit index is ${last}.`,
   },
   entries: (first: number, last: number) => (first === last ? `entry ${last}` : `entries ${first} to ${last}`),
 
   stage: {
-    open: 'See it step by step',
-    name: 'The real cluster, as its logs tell it',
+    open: 'Show step by step',
+    name: 'The real cluster, reconstructed from its logs',
     leave: 'Back to the simulator',
     report: 'Report',
-    moment: 'Show this moment',
-    timeline: 'Moment',
+    moment: 'Show this event',
+    timeline: 'Time',
     recorded:
-      'This has happened already: nothing can be changed, and logs do not hold what “Why” and branches need. Play it in the simulator to try what would have been.',
-    unknown: 'Logs tell roles, terms and votes. The entries of each log, timers, heartbeats and writes are unknown.',
+      'This is a recording: it cannot be changed, and logs lack the data for “Why” and branches. Replay it in the simulator to try alternatives.',
+    unknown: 'Server logs record roles, terms and votes. Log entries, timers, heartbeats and writes are unknown.',
     unknownInTrace:
-      'A trace tells roles, terms, votes, logs, commit indexes and messages. Timers, pre-votes and the content of entries are unknown.',
+      'A trace records roles, terms, votes, logs, commit indexes and messages. Timers, pre-votes and the content of entries are unknown.',
     noLog: (who: string) => `${who} (no log)`,
     views: 'Views',
   },
 
   share: {
     open: 'Share',
-    about: 'The link holds what happened and when, not the text of your logs.',
-    neutral: 'Replace names and addresses',
+    about: 'The link contains the events and their times, not the text of your logs.',
+    neutral: 'Anonymize names and addresses',
     link: 'Link to this report',
-    long: (length: number) => `${length.toLocaleString('en')} characters: some mail and chat programs truncate a link this long.`,
+    long: (length: number) => `${length.toLocaleString('en')} characters: some email and chat apps truncate links this long.`,
     tooLong: 'Too many events for a link. Open only the hours around the incident.',
-    noText: 'This report came by a link, which does not hold the lines.',
+    noText: 'This report was opened from a link, which does not contain the log lines.',
   },
 
   replay: {
-    play: 'Play it in the simulator',
+    play: 'Replay in the simulator',
     name: 'The same faults in the simulator',
     nodes: (names: readonly string[]) => `Nodes: ${names.map((name, i) => `${i + 1} is ${name}`).join(', ')}.`,
     same: 'The simulator elects the same leaders as the cluster did.',
     differs: (real: string, simulated: string) =>
       `Leaders of the cluster: ${real}. In the simulator: ${simulated}. Election timeouts are random, so another node can win.`,
-    shortened: 'Long times without a fault are shortened.',
+    shortened: 'Long periods without faults are shortened.',
     fault: {
       crash: (who: string) => `${who} crashes`,
       restart: (who: string) => `${who} restarts`,
@@ -364,7 +362,7 @@ export const SERVER_LOGS_EN = {
       heal: (who: string) => `Network heals: ${who}`,
       transfer: (who: string) => `Leadership transfer: ${who}`,
       'slow-disk': (who: string) => `Slow disk: ${who}`,
-      'fast-disk': (who: string) => `Disk as before: ${who}`,
+      'fast-disk': (who: string) => `Disk back to normal: ${who}`,
     },
   },
 

@@ -3,7 +3,7 @@ import type { Words } from '#view/text';
 import { FULL, type Said, type SERVER_LOGS_EN, type Told } from './en.ts';
 
 const after = (words: string, value: string, end = '') => (value === '' ? '' : `${words}${value}${end}`);
-const times = (count: number) => (count > 1 ? `共有 ${count} 次这样失去领导者。` : '');
+const times = (count: number) => (count > 1 ? `以这种方式失去领导者共 ${count} 次。` : '');
 const whyItEnded = ({ reason, wouldTell }: Told) =>
   wouldTell !== ''
     ? '检查是否因内存不足被终止，或主机重启。'
@@ -15,53 +15,53 @@ const subject = (who: string) => (who === '' ? '某个成员' : ` ${who} `);
 const FINDINGS: Readonly<Record<string, Said>> = {
   'voted-twice': {
     says: ({ who, count }) => `${who} 在任期 ${count} 中投票给两个候选人：可能选出了两个领导者，数据可能不一致。`,
-    advice: '投票必须先写入磁盘再发送；在一个任期中投过票的成员应拒绝其他所有候选人。',
+    advice: '投票必须先持久化再发送；在一个任期中投过票的成员应拒绝其他所有候选人。',
   },
   'wal-corrupt': {
     says: ({ who, at }) => `${subject(who)}的预写日志已损坏：自 ${at} 起无法启动。`,
     advice: '移除该成员，删除其数据，再重新加入。',
   },
   'disk-error': {
-    says: ({ who, at, reason }) => `${subject(who)}的磁盘在 ${at} ${reason === FULL ? '已满' : '出错'}，该成员随即正确地停止。`,
+    says: ({ who, at, reason }) => `${subject(who)}的磁盘在 ${at} ${reason === FULL ? '已满' : '出错'}，该成员按预期停止。`,
     advice: ({ reason }) => (reason === FULL ? '腾出磁盘空间，然后重新启动该成员。' : '更换磁盘，然后移除该成员并重新加入。'),
   },
   'member-data-lost': {
-    says: ({ who }) => `${subject(who)}丢失了数据，却以原来的 ID 归来，缺少它已确认过的条目。`,
+    says: ({ who }) => `${subject(who)}丢失了数据，却以原 ID 重新加入，缺少它已确认过的条目。`,
     advice: '移除该成员并重新加入，以空数据和 --initial-cluster-state=existing 启动。',
   },
   'cluster-id-mismatch': {
     says: ({ who, count }) =>
       who === ''
         ? `两个不同集群的成员在互相联系（拒绝 ${count} 次）。`
-        : `${who} 以与其他成员不同的成员列表或令牌启动：于是成了两个集群，互相拒绝（${count} 次）。`,
+        : `${who} 启动时使用了不同的成员列表或令牌，形成两个互相拒绝连接的集群（${count} 次）。`,
     advice: '比较所有成员的 --initial-cluster 和 --initial-cluster-token。新成员用 `member add` 加入，而不是作为新集群启动。',
   },
   'no-space': {
     says: ({ at }) => `数据库自 ${at} 起已满：有领导者，但所有写入都失败。`,
-    advice: '先压缩并整理碎片，再解除警报；如果数据确实需要，调高 --quota-backend-bytes。',
+    advice: '先压缩并整理碎片，再解除告警；如果数据确实需要，调高 --quota-backend-bytes。',
   },
   'quorum-lost': {
     says: ({ who, at, lasted, count, isAll }) =>
       isAll
         ? `${count === 1 ? `唯一的成员 ${who}` : `全部 ${count} 个成员`}自 ${at} 起没有运行${after('，持续 ', lasted)}。`
         : `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：${count} 个成员中，${who} 没有响应。`,
-    advice: ({ span }) => (span === '' ? '用原有数据启动缺少的成员。' : '它们曾停顿：检查虚拟机是否被暂停，或处理器时间是否不足。'),
+    advice: ({ span }) => (span === '' ? '用原有数据启动缺少的成员。' : '它们曾停顿：检查虚拟机是否被暂停，或CPU 资源是否不足。'),
   },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
       `自 ${at} 起${subject(who)}的磁盘${isHarmless ? '较慢' : '太慢'}：${count} 次写入，每次最长 ${span}。${isHarmless ? '' : '等待磁盘的领导者会失去领导权。'}`,
-    advice: '给 etcd 一块专用磁盘。',
+    advice: '为 etcd 配备专用磁盘。',
   },
   'leader-stalled': {
     says: ({ first, second, at, span, count, wouldTell }) =>
       wouldTell !== ''
         ? `自 ${at} 起收不到领导者 ${first} 的消息，由 ${second} 接替：${first} 停顿了，或网络断开。${times(count)}`
         : `领导者 ${first} 在 ${at} 停顿${after('，至少 ', span)}${second === '' ? '。没有其他成员接替它。' : `，由 ${second} 接替。`}${times(count)}`,
-    advice: '检查虚拟机是否被暂停，或处理器时间是否不足。',
+    advice: '检查虚拟机是否被暂停，或CPU 资源是否不足。',
   },
   'leader-cut-off': {
     says: ({ first, second, at, count }) =>
-      `领导者 ${first} 无法联系多数派，在 ${at} 下台${after('；新的领导者是 ', second)}。${times(count)}`,
+      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${times(count)}`,
     advice: ({ first }) => `检查 ${first} 与其他成员之间的网络。`,
   },
   'leader-died': {
@@ -72,7 +72,7 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   'link-cut': {
     says: ({ first, second, at, lasted }) =>
       `${first} 与领导者 ${second} 自 ${at} 起互相无法联系${after('，持续 ', lasted)}；其他成员能联系到两者。`,
-    advice: '检查这两者之间的网络。',
+    advice: '检查这两个成员之间的网络。',
   },
   'member-cut-off': {
     says: ({ who, at, lasted, count }) =>
@@ -81,7 +81,7 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'half-open-link': {
     says: ({ who, at, lasted }) =>
-      `${who} 能收到领导者的消息，但自 ${at} 起它的响应都丢失了${after('，持续 ', lasted)}：它的写入超时，而它自己的日志看不出来。`,
+      `${who} 能收到领导者的消息，但自 ${at} 起它的响应都丢失了${after('，持续 ', lasted)}：它的写入超时，但它自己的日志中没有体现。`,
     advice: '其他成员必须能访问它的 peer 端口：检查它的防火墙。',
   },
   'tls-refused': {
@@ -89,11 +89,11 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '比较证书、证书有效期，以及 peer URL 中的 http 或 https。',
   },
   'term-inflation': {
-    says: ({ first, second, at, count }) => `${first} 带着更高的任期 ${count} 归来，领导者 ${second} 因此在 ${at} 下台，尽管它没有故障。`,
+    says: ({ first, second, at, count }) => `${first} 以更高的任期 ${count} 重新加入，导致正常的领导者 ${second} 在 ${at} 退位。`,
     advice: 'PreVote 可以避免这种情况：--pre-vote，自 3.5 起默认开启。',
   },
   'state-went-back': {
-    says: ({ who, at, count }) => `${who} 的磁盘丢失了已保存的内容：在 ${at} 启动时落后于任期 ${count} 或自己的日志。它可能重复投票。`,
+    says: ({ who, at, count }) => `${who} 的磁盘丢失了已持久化的状态：在 ${at} 重启时，任期低于 ${count} 或日志变短。它可能重复投票。`,
     advice: '不要恢复数据目录的旧副本。移除该成员并重新加入，然后比较所有成员的数据。',
   },
   'planned-restart': { says: ({ who, at }) => `计划内的重启，自 ${at} 起：${who}。` },
@@ -110,7 +110,7 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'member-removed': {
     says: ({ who, at }) => `${who} 已被移出集群，又用旧数据启动，在 ${at} 停止。`,
-    advice: '要让它回来，先删除其数据，再重新加入。',
+    advice: '如需重新加入，请先删除其数据，再添加该成员。',
   },
   'follower-needs-snapshot': { says: ({ who, at, count }) => `${subject(who)}落后 ${count} 个条目，在 ${at} 收到快照。` },
   'waiting-for-members': {
@@ -124,7 +124,7 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   overloaded: {
     says: ({ who, count, span }) => `领导者 ${who} 有 ${count} 次心跳发送过晚，最多晚 ${span}。它没有因此被取代。`,
-    advice: '检查它的磁盘和处理器。',
+    advice: '检查它的磁盘和 CPU。',
   },
   'unstable-leadership': {
     says: ({ count, span, at }) =>
@@ -153,7 +153,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
 
   problem: {
     empty: (lines) => `读取了 ${lines} 行，但没有一行来自 etcd 或 6.5840 实验。请打开 etcd 成员的日志，或在下方描述你自己实验的日志格式。`,
-    'no-fit': () => '在符合你的格式的行中，没有一行说明谁成为候选人或领导者。请把格式与日志中的一行对照。',
+    'no-fit': () => '符合该格式的行中没有候选人或领导者的信息。请将格式与日志中的一行对照。',
     unreadable: (name) => `无法读取 ${name}。请重新选择。`,
     'too-large': () => '文本超过 2 GB。请只打开事故前后几小时的日志。',
     'too-many': (most) => `一次最多 ${most} 个文件。`,
@@ -163,24 +163,24 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
 
   format: {
     title: '6.5840：自定义的日志格式',
-    label: '一行的格式',
+    label: '行格式',
     how: '复制日志中的一行，把会变化的部分换成花括号中的名称：{member} 是服务器的编号，{text} 是发生的事情；如果行中有时间和任期，则用 {time} 和 {term}；其他名称代表任意一个词。',
-    line: '一行日志',
-    format: '它的格式',
+    line: '示例行',
+    format: '格式',
     kept: '浏览器会记住这个格式。',
     bad: '格式中必须有 {member} 和 {text}，每个名称只能出现一次。',
   },
 
   open: '显示报告',
   other: '打开其他日志',
-  missing: (who, wouldTell) => `缺少 ${who} 的日志，${who === wouldTell ? '它会说明更多' : '所以这可能不是全部经过'}。`,
-  quiet: '一直有领导者，这些日志中没有故障。',
+  missing: (who, wouldTell) => `缺少 ${who} 的日志，${who === wouldTell ? '该日志有助于查明原因' : '因此报告可能不完整'}。`,
+  quiet: '集群始终有领导者，这些日志中没有故障。',
   unclear: '从这些日志看不出发生了什么。',
   evidence: '作为依据的日志行',
   place: (file, line) => `${file}:${line}`,
   also: '其他发现',
   happened: '事件经过',
-  earlier: '成员要等选举超时之后才发现领导者已失去，所以写入可能在此前一两秒就已失败。',
+  earlier: '成员要等选举超时之后才能发现领导者失联，所以写入可能在此前一两秒就已失败。',
   clocks: (who, by, isAhead) => `${who} 的时钟${isAhead ? '快' : '慢'} ${by}；这里的时间已校正。`,
   scope: (members, lines) => `${members} · ${lines} 行`,
   utc: 'UTC',
@@ -208,9 +208,9 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     replaced: (who) => `${who} 的领导权立即转到另一个成员。`,
     started: (who) => `${who} 启动。`,
     ended: {
-      killed: (who) => `${who} 无声结束：宕机或被终止。`,
+      killed: (who) => `${who} 没有留下最后的日志就结束了：崩溃或被终止。`,
       stopped: (who) => `${who} 被信号停止。`,
-      crashed: (who) => `${who} 宕机。`,
+      crashed: (who) => `${who} 崩溃。`,
       refused: (who) => `${who} 拒绝启动。`,
       removed: (who) => `${who} 停止：它已不是成员。`,
     },
@@ -230,11 +230,11 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     ignored: (who, other) => `${who} 忽略 ${other} 的投票请求：它仍能收到领导者的消息。`,
     granted: (who, other) => `${who} 收到 ${other} 的选票。`,
     denied: (who, other) => `${who} 得知 ${other} 拒绝投票给它。`,
-    'higher-term': (who, other, term) => `${who} 从 ${other} 得知已有任期 ${term}。`,
-    'lower-term': (who, other, term) => `${who} 忽略 ${other} 来自旧任期 ${term} 的消息。`,
-    'no-quorum': (who) => `领导者 ${who} 收不到多数成员的响应，下台。`,
+    'higher-term': (who, other, term) => `${who} 从 ${other} 的消息中发现更高的任期 ${term}。`,
+    'lower-term': (who, other, term) => `${who} 忽略 ${other} 来自过期任期 ${term} 的消息。`,
+    'no-quorum': (who) => `领导者 ${who} 未收到多数派的响应，因此退位。`,
     follows: (who, other, term) => `${who} 在任期 ${term} 中跟随领导者 ${other}。`,
-    'lost-leader': (who) => `${who} 不再有领导者。`,
+    'lost-leader': (who) => `${who} 失去了领导者。`,
     transfer: (who, other) => `${who} 把领导权转移给 ${other}。`,
     members: (who) => `${who} 应用了一个配置。`,
     restored: (who) => `${who} 的日志落后太多，收到一个快照。`,
@@ -246,30 +246,30 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   trace: {
     'vote-request': (who, other) => `${who} 收到 ${other} 的投票请求。`,
     entries: (who, other, entries) => `${who} 收到领导者 ${other} 发来的${entries}。`,
-    'no-entries': (who, other) => `${who} 收到领导者 ${other} 发来的不含条目的追加消息。`,
-    refuses: (who, other, _entries, last) => `${who} 拒绝领导者 ${other} 的追加消息：它没有匹配的条目 ${last}。`,
+    'no-entries': (who, other) => `${who} 收到领导者 ${other} 发来的不含条目的追加请求。`,
+    refuses: (who, other, _entries, last) => `${who} 拒绝领导者 ${other} 的追加请求：它没有匹配的条目 ${last}。`,
     heartbeats: (who) => `领导者 ${who} 发送心跳。`,
-    appends: (who) => `领导者 ${who} 发送追加消息。`,
+    appends: (who) => `领导者 ${who} 发送追加请求。`,
     sends: (who, other) => `${who} 向 ${other} 发送响应。`,
     heartbeat: (who, other) => `${who} 收到领导者 ${other} 的心跳。`,
     alive: (who, other) => `${who} 收到 ${other} 的心跳响应。`,
-    matches: (who, other, _entries, last) => `${who} 得知 ${other} 已有直到 ${last} 的条目。`,
+    matches: (who, other, _entries, last) => `${who} 得知 ${other} 已有截至 ${last} 的条目。`,
     'no-match': (who, other, _entries, last) => `${who} 得知 ${other} 没有匹配的条目 ${last}。`,
     proposed: (who, _other, entries) => `领导者 ${who} 追加${entries}。`,
     change: (who, _other, entries) => `领导者 ${who} 追加${entries}，内容是成员变更。`,
-    saved: (who, _other, _entries, last) => `${who} 已存储直到 ${last} 的条目。`,
+    saved: (who, _other, _entries, last) => `${who} 已持久化截至 ${last} 的条目。`,
     committed: (_who, _other, _entries, last) => `它的提交索引是 ${last}。`,
   },
   entries: (first, last) => (first === last ? `条目 ${last}` : `条目 ${first} 至 ${last}`),
 
   stage: {
     open: '逐步查看',
-    name: '日志所记录的真实集群',
+    name: '根据日志重建的真实集群',
     leave: '返回模拟器',
     report: '报告',
-    moment: '显示这一刻',
-    timeline: '时刻',
-    recorded: '这些事已经发生，无法更改；日志中也没有“为什么”和分支所需的数据。想知道换一种情况会怎样，请在模拟器中重演。',
+    moment: '显示该事件',
+    timeline: '时间',
+    recorded: '这是已发生的记录，无法更改；日志中也没有“为什么”和分支所需的数据。如需尝试其他情况，请在模拟器中重放。',
     unknown: '日志只记录角色、任期和投票。各成员的日志条目、计时器、心跳和写入都是未知的。',
     unknownInTrace: '跟踪记录了角色、任期、投票、日志、提交索引和消息。计时器、预投票和条目的内容是未知的。',
     noLog: (who) => `${who}（没有日志）`,
@@ -279,7 +279,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   share: {
     open: '分享',
     about: '链接包含发生的事件和时间，不包含日志原文。',
-    neutral: '替换名称和地址',
+    neutral: '将名称和地址匿名化',
     link: '此报告的链接',
     long: (length) => `${length} 个字符：有些邮件和聊天程序会截断这么长的链接。`,
     tooLong: '事件太多，无法放入链接。请只打开事故前后几小时的日志。',
@@ -287,7 +287,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   },
 
   replay: {
-    play: '在模拟器中重演',
+    play: '在模拟器中重放',
     name: '模拟器中的同样故障',
     nodes: (names) => `节点：${names.map((name, i) => `${i + 1} 是 ${name}`).join('，')}。`,
     same: '模拟器选出的领导者与真实集群相同。',

@@ -13,7 +13,7 @@ const BECOMES: Record<string, string> = { down: 'crashes', stopped: 'stops itsel
 /** By the first word of the written form; the rest of it are the arguments. */
 const NAMES: Record<string, (a: string, b: string, c: string, nameOf: MessageNamer) => string> = {
   election: () => 'an election starts',
-  'split-vote': () => 'a vote is split',
+  'split-vote': () => 'a split vote occurs',
   role: (role, node) => {
     if (role === 'leader' && node === '0') return 'a leader is elected';
     const becomes = Object.hasOwn(SCREEN_EN.role, role) ? `becomes ${SCREEN_EN.role[role as keyof typeof SCREEN_EN.role]}` : role;
@@ -43,7 +43,7 @@ export function breakpointName(written: string, nameOf: MessageNamer = MESSAGE_N
 const PROBLEMS = {
   empty: () => 'Enter a condition.',
   'too-long': () => 'the condition is too long.',
-  'too-deep': () => 'brackets are nested too deeply.',
+  'too-deep': () => 'parentheses are nested too deeply.',
   'unknown-sign': (found: string) => (found === '=' ? 'compare with == rather than =.' : `${found} is not valid here.`),
   'unknown-name': (found: string) => `${found} does not exist.`,
   'unknown-field': (found: string) => `a node has no field ${found}.`,
@@ -51,9 +51,9 @@ const PROBLEMS = {
   expected: (found: string) => `${found} is expected here.`,
   unexpected: (found: string) => `${found} is not expected here.`,
   'not-finished': () => 'the condition is incomplete.',
-  'too-many': () => 'there are too many arguments in the brackets.',
+  'too-many': () => 'there are too many arguments.',
   'not-number': () => 'a number is expected here.',
-  'not-text': () => 'a text in quotes is expected here.',
+  'not-text': () => 'a quoted string is expected here.',
   'not-condition': () => 'this is not a condition; compare it with a value.',
   'needs-numbers': (found: string) => `${found} needs a number on both sides.`,
   'needs-conditions': (found: string) => `“${found}” needs a condition on both sides.`,
@@ -62,7 +62,7 @@ const PROBLEMS = {
 
 const CONDITION_HELP = {
   title: 'How to write a condition',
-  signs: 'Compare with == != < <= > >=, calculate with + - *, combine with and, or, not. Put texts in quotes.',
+  signs: 'Compare with == != < <= > >=, calculate with + - *, combine with and, or, not. Put strings in quotes.',
   names: 'Cluster:',
   fields: 'One node, by its number:',
   functions: 'Functions:',
@@ -81,7 +81,7 @@ export const BREAKPOINTS_EN = {
   kinds: {
     role: 'a node becomes …',
     election: 'an election starts',
-    'split-vote': 'a vote is split',
+    'split-vote': 'a split vote occurs',
     'two-leaders': 'there are two leaders',
     term: 'a term starts',
     committed: 'an entry is committed',

@@ -31,19 +31,19 @@ export const CHANGES_EN = {
       : `Node ${node}’s clock runs ${perMille > TICK_PER_MILLE.asSetUp ? 'slow' : 'fast'}`,
   'fail-flush': ({ node }: Of<'fail-flush'>) => `The next fsync on node ${node} will fail`,
   'disk-capacity': ({ node, bytes }: Of<'disk-capacity'>) =>
-    `Node ${node}’s disk ${bytes === 0 ? 'is full' : bytes < LIMITS.diskBytes ? `is limited to ${bytes} bytes` : 'has room again'}`,
+    `Node ${node}’s disk ${bytes === 0 ? 'is full' : bytes < LIMITS.diskBytes ? `is limited to ${bytes} bytes` : 'has free space again'}`,
   damage: ({ node }: Of<'damage'>) => `One bit flips on node ${node}’s disk`,
   'lying-disk': ({ node, on }: Of<'lying-disk'>) =>
     on ? `Fsync on node ${node} no longer writes anything` : `Fsync works again on node ${node}`,
   'stale-disk': ({ node }: Of<'stale-disk'>) => `Node ${node}’s disk is restored from an old backup`,
   'lose-disk': ({ node }: Of<'lose-disk'>) => `Node ${node}’s disk is lost`,
-  'load-disk': ({ node }: Of<'load-disk'>) => `Node ${node} gets another disk`,
+  'load-disk': ({ node }: Of<'load-disk'>) => `Node ${node}’s disk is replaced`,
   'mute-feedback': ({ node, on }: Of<'mute-feedback'>) =>
-    on ? `Node ${node} gets no more snapshot reports` : `Node ${node} gets snapshot reports again`,
+    on ? `Node ${node} stops receiving snapshot reports` : `Node ${node} receives snapshot reports again`,
   link: (link: Of<'link'>) => {
     const { hold, loss, latency, duplicate, reorder } = link;
-    if (hold !== undefined) return `Messages ${way(link)} ${hold ? 'are held' : 'pass again'}`;
-    if (loss !== undefined) return loss > 0 ? `Messages ${way(link)} may get lost` : `No messages ${way(link)} get lost`;
+    if (hold !== undefined) return `Messages ${way(link)} ${hold ? 'are held' : 'are released'}`;
+    if (loss !== undefined) return loss > 0 ? `Messages ${way(link)} may be lost` : `No messages ${way(link)} are lost`;
     if (latency !== undefined) return `Messages ${way(link)} take ${ms(latency)}`;
     if (duplicate !== undefined) return `Messages ${way(link)} ${duplicate > 0 ? 'may arrive twice' : 'arrive once'}`;
     if (reorder !== undefined) return `Messages ${way(link)} ${reorder ? 'may be reordered' : 'keep their order'}`;
@@ -58,7 +58,7 @@ export const CHANGES_EN = {
   drop: (_: Of<'drop'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is dropped`,
   hold: (_: Of<'hold'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is held`,
   release: (_: Of<'release'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is released`,
-  deliver: (_: Of<'deliver'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} arrives at once`,
+  deliver: (_: Of<'deliver'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is delivered at once`,
   delay: (_: Of<'delay'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is delayed`,
   duplicate: (_: Of<'duplicate'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is duplicated`,
 };

@@ -5,7 +5,7 @@ import type { FrameNumber } from '#sim';
 export const COMPARING_EN = {
   title: 'Branch comparison',
   shared: (step: FrameNumber) => `Both are identical up to step ${step}.`,
-  moment: 'Moment',
+  moment: 'Time',
   after: (time: string) => `${time} after the fork`,
   step: (step: FrameNumber) => `step ${step}`,
   ended: 'end',
@@ -20,7 +20,7 @@ export const COMPARING_EN = {
   side: (role: string, term: Term, commit: Index) => `${role}, t${term}, c${commit}`,
   missing: 'does not exist',
   sameLog: 'same log',
-  logsPart: (index: Index) => `differs from ${index} on:`,
+  logsPart: (index: Index) => `differs from index ${index}:`,
   nothing: 'nothing',
   terms: (terms: readonly Term[]) => terms.map((term) => `t${term}`).join(' '),
   differs: 'differs',
@@ -28,5 +28,5 @@ export const COMPARING_EN = {
   same: 'same',
   sameSign: '=',
   count: (differing: number) =>
-    differing === 0 ? 'No difference at this moment.' : differing === 1 ? '1 row differs.' : `${differing} rows differ.`,
+    differing === 0 ? 'No differences at this time.' : differing === 1 ? '1 row differs.' : `${differing} rows differ.`,
 };

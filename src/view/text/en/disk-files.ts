@@ -8,8 +8,8 @@ const count = (files: number) => (files === 1 ? 'one file' : `${whole(files)} fi
 
 export const DISK_FILES_EN = {
   title: 'Files',
-  download: 'Download the directory',
-  downloaded: (name: string) => `${name} is saved. Its wal folder has etcd’s own file format.`,
+  download: 'Download data directory',
+  downloaded: (name: string) => `Saved ${name}. Its wal directory uses etcd’s file format.`,
   nothing: (id: NodeId) => `Node ${id} has not written any files yet.`,
   loadDirectory: 'Load a directory…',
   loadFiles: 'Load files or a .tar…',

@@ -8,10 +8,10 @@ export const DISK_EN = {
   unsyncedText: (ops: number, bytes: number) => (ops === 0 ? 'nothing' : `${ops} ${ops === 1 ? 'write' : 'writes'}, ${bytes} bytes`),
   title: 'Disk',
   node: 'Node',
-  of: (id: NodeId) => `The disk of node ${id}`,
+  of: (id: NodeId) => `Disk of node ${id}`,
   never: 'This node has not started yet: its disk is empty.',
   whilePaused: 'Pause to see the contents of the disk.',
-  safe: 'All writes are on disk: a power failure now would lose nothing.',
+  safe: 'All writes are persisted: a power failure now would lose nothing.',
   atRisk: (ops: number) => `A power failure now would lose ${ops === 1 ? 'one write' : `${ops} writes`} in the page cache:`,
   op: {
     create: (path: string) => `create ${path}`,

@@ -28,10 +28,10 @@ export interface MemberChange {
 }
 
 const PLACEMENT: Record<PlacementReach, string> = {
-  on: 'Placement works.',
-  slow: 'Reports and requests of placement arrive late.',
-  cut: 'Placement is isolated from all nodes.',
-  off: 'Placement is turned off.',
+  on: 'The placement driver is running.',
+  slow: 'Messages to and from the placement driver are delayed.',
+  cut: 'The placement driver is isolated from all nodes.',
+  off: 'The placement driver is turned off.',
 };
 const CHANGE = {
   voter: (node: NodeId) => `add node ${node} as a voter`,
@@ -44,7 +44,7 @@ const CHANGE = {
 const TRANSITION: Record<ConfChangeTransition, string> = {
   ConfChangeTransitionAuto: '',
   ConfChangeTransitionJointImplicit: ', through joint consensus',
-  ConfChangeTransitionJointExplicit: ', through joint consensus that is left manually',
+  ConfChangeTransitionJointExplicit: ', through joint consensus with manual leave',
 };
 
 export type LinkSettings = Omit<Extract<Command, { readonly type: 'link' }>, 'type' | 'from' | 'to' | 'both'>;
@@ -54,10 +54,10 @@ const ms = (micros: number): string => `${Math.round(micros / 100) / 10} ms`;
 export const EVENTS_EN = {
   origin: (nodes: number) => `${nodes === 1 ? '1 node' : `${nodes} nodes`}, not started yet.`,
   booted: (node: NodeId) => `Node ${node} starts as a follower.`,
-  bootedBecause: () => 'Every node starts up as a follower.',
+  bootedBecause: () => 'Every node starts as a follower.',
   recovered: (node: NodeId, last: EntryId, term: Term) =>
     `Node ${node} has restarted in term ${term}; its log ${last.index === 0 ? 'is empty' : `ends at entry ${last.index} of term ${last.term}`}.`,
-  recoveredSo: () => 'It has to learn again who leads and what is committed.',
+  recoveredSo: () => 'It must learn the current leader and the latest commit index again.',
 
   stands: (node: NodeId, term: Term) => `Node ${node} becomes a candidate and starts term ${term}.`,
   standsBecause: (millis: number) => `Its election timeout elapsed: no message from a leader for ${millis} ms.`,
@@ -69,7 +69,7 @@ export const EVENTS_EN = {
   standsSo: () => 'It votes for itself and requests votes from all other nodes.',
   standsAlone: () => 'Its own vote is a majority.',
   asksFirst: (node: NodeId, term: Term) => `Node ${node} starts a pre-vote for term ${term}.`,
-  asksFirstSo: () => 'No node changes its term before a majority would vote for the pre-candidate.',
+  asksFirstSo: () => 'No node changes its term until a majority grants the pre-vote.',
   preVoteWon: () => 'It won the pre-vote, so it starts the election.',
   cannotStand: (node: NodeId) => `Node ${node} does not start an election.`,
   cannotStandBecause: {
@@ -88,13 +88,13 @@ export const EVENTS_EN = {
 
   votes: (node: NodeId, candidate: NodeId, term: Term) => `Node ${node} votes for node ${candidate} in term ${term}.`,
   votesPre: (node: NodeId, candidate: NodeId, term: Term) => `Node ${node} grants node ${candidate} a pre-vote for term ${term}.`,
-  votesSo: () => 'The vote is written to disk before the reply is sent, so a restart cannot lead to a second vote.',
+  votesSo: () => 'The vote is persisted before the reply is sent, so a restart cannot lead to a second vote.',
   refuses: (node: NodeId, candidate: NodeId) => `Node ${node} rejects node ${candidate}’s vote request.`,
   ignoresVote: (node: NodeId, candidate: NodeId) => `Node ${node} ignores node ${candidate}’s vote request.`,
   voteCounted: (node: NodeId, from: NodeId) =>
-    node === from ? `Node ${node}’s vote for itself is on disk and counts.` : `Node ${node} receives node ${from}’s vote.`,
+    node === from ? `Node ${node} counts its own vote, which is now persisted.` : `Node ${node} receives node ${from}’s vote.`,
   refusalCounted: (node: NodeId, from: NodeId) => `Node ${from} denies node ${node} its vote.`,
-  wins: (node: NodeId, term: Term) => `Node ${node} wins the election: leader of term ${term}.`,
+  wins: (node: NodeId, term: Term) => `Node ${node} wins the election and becomes leader of term ${term}.`,
   winsSo: () => 'It appends a no-op entry for its term and replicates it.',
   loses: (node: NodeId) => `Node ${node} loses the election.`,
   /** `won`: a vote for a node that leads by now. Other replies to vote requests may be late for other reasons. */
@@ -104,19 +104,19 @@ export const EVENTS_EN = {
   follows: (node: NodeId, leader: NodeId, term: Term) => `Node ${node} follows node ${leader}, the leader of term ${term}.`,
   newerTerm: (node: NodeId, term: Term) => `Node ${node} becomes a follower in term ${term}.`,
   staleMessage: (node: NodeId, from: NodeId, messageTerm: Term) =>
-    `Node ${node} rejects node ${from}’s message from an old term (${messageTerm}).`,
+    `Node ${node} rejects node ${from}’s message from stale term ${messageTerm}.`,
 
   appends: (node: NodeId, from: Index, to: Index) => `Node ${node} appends ${entries(from, to)} from the leader.`,
-  replaces: (node: NodeId, from: Index) => `Node ${node} overwrites its log from entry ${from} on.`,
+  replaces: (node: NodeId, from: Index) => `Node ${node} overwrites its log starting at entry ${from}.`,
   replacesBecause: (index: Index, own: Term, leaders: Term) =>
-    `Entry ${index} conflicts: its term is ${own} here and ${leaders} on the leader. The leader’s log wins.`,
+    `Entry ${index} conflicts: its term is ${own} here and ${leaders} on the leader. Followers adopt the leader’s entries.`,
   agrees: (node: NodeId, leader: NodeId, index: Index) =>
     `Node ${node}’s log matches node ${leader}’s${index > 0 ? ` up to entry ${index}` : ''}.`,
   rejectsAppend: (node: NodeId, leader: NodeId, name: string) => `Node ${node} rejects ${name} from node ${leader}.`,
   learnsRejection: (node: NodeId, from: NodeId, index: Index) =>
     `Node ${node} learns that node ${from}’s log has no matching entry ${index}.`,
   acked: (node: NodeId, from: NodeId, index: Index) => {
-    if (node === from) return `Node ${node} has its own ${upTo(index)} on disk.`;
+    if (node === from) return `Node ${node} has persisted ${upTo(index)} locally.`;
     return index === 0 ? `Node ${from} acknowledges an empty log.` : `Node ${from} acknowledges ${upTo(index)}.`;
   },
   commits: (from: Index, to: Index) => `${from === to ? `Entry ${from} is` : `Entries ${from} to ${to} are`} committed.`,
@@ -124,10 +124,9 @@ export const EVENTS_EN = {
   learnsCommit: (from: Index, to: Index, applied: boolean) => `It ${learns(from, to, applied)}`,
   heartbeat: (node: NodeId, leader: NodeId) => `Node ${node} receives a heartbeat from node ${leader}.`,
   heartbeatSo: () => 'It resets its election timer.',
-  heartbeatAnswer: (from: NodeId) => `Node ${from} answers the heartbeat.`,
+  heartbeatAnswer: (from: NodeId) => `Node ${from} replies to the heartbeat.`,
 
-  snapshotArrives: (node: NodeId, leader: NodeId, index: Index) =>
-    `Node ${node} restores the snapshot up to entry ${index} from node ${leader}.`,
+  snapshotArrives: (node: NodeId, leader: NodeId, index: Index) => `Node ${node} installs node ${leader}’s snapshot up to entry ${index}.`,
   snapshotBecause: () => 'The leader has compacted the entries that this node needs next.',
   feedback: (node: NodeId, peer: NodeId, ok: boolean) =>
     `Node ${node} learns that its snapshot for node ${peer} ${ok ? 'arrived' : 'was lost'}.`,
@@ -149,12 +148,12 @@ export const EVENTS_EN = {
   passesOn: (node: NodeId, leader: NodeId) => `Node ${node} forwards it to the leader, node ${leader}.`,
   dropped: (node: NodeId) => `Node ${node} drops the request.`,
   droppedBecause: {
-    ProposalDroppedNoLeader: 'It knows no leader.',
+    ProposalDroppedNoLeader: 'It does not know of a leader.',
     ProposalNotForwarded: 'It is not the leader, and forwarding proposals is disabled.',
     ProposalDroppedInTransfer: 'A leadership transfer is in progress.',
-    ProposalOverLimit: 'The log holds too many uncommitted bytes.',
-    ReadDroppedNoLeader: 'It knows no leader.',
-    TransferDroppedNoLeader: 'It knows no leader.',
+    ProposalOverLimit: 'The limit on uncommitted bytes is reached.',
+    ReadDroppedNoLeader: 'It does not know of a leader.',
+    TransferDroppedNoLeader: 'It does not know of a leader.',
     ConfChangeIgnored: 'Another membership change is in progress.',
     TransferToLearnerIgnored: 'A learner cannot become leader.',
     TransferToSelfIgnored: 'It is already the leader.',
@@ -163,59 +162,62 @@ export const EVENTS_EN = {
   readAnswer: (node: NodeId, index: Index) => `Node ${node} can serve the read once entry ${index} is applied.`,
 
   stored: (node: NodeId) => `Node ${node} completes a disk write.`,
-  storedSnapshot: (node: NodeId, index: Index) => `Node ${node} has its snapshot up to entry ${index} on disk.`,
-  storedEntries: (node: NodeId, from: Index, to: Index) => `Node ${node} has ${entries(from, to)} on disk.`,
-  storedVote: (node: NodeId, candidate: NodeId, term: Term) => `Node ${node}’s vote for node ${candidate} in term ${term} is on disk.`,
-  storedTerm: (node: NodeId, term: Term) => `Node ${node} has term ${term} on disk.`,
+  storedSnapshot: (node: NodeId, index: Index) => `Node ${node} has persisted its snapshot up to entry ${index}.`,
+  storedEntries: (node: NodeId, from: Index, to: Index) => `Node ${node} has persisted ${entries(from, to)}.`,
+  storedVote: (node: NodeId, candidate: NodeId, term: Term) =>
+    `Node ${node} has persisted its vote for ${node === candidate ? 'itself' : `node ${candidate}`} in term ${term}.`,
+  storedTerm: (node: NodeId, term: Term) => `Node ${node} has persisted term ${term}.`,
   storedSends: (count: number) => (count === 1 ? '1 waiting message is sent.' : `${count} waiting messages are sent.`),
   applied: (node: NodeId, from: Index, to: Index) => `Node ${node} applies ${entries(from, to)}.`,
   stopped: (node: NodeId) => `Node ${node} stops itself.`,
   elsewhere: (region: number, node: NodeId) =>
-    region === 0 ? 'Placement receives reports.' : `Region ${region} acts on node ${node}. Nothing changes in this region.`,
-  supports: () => 'The nodes ask each other for support.',
+    region === 0
+      ? 'The placement driver receives reports.'
+      : `Node ${node} handles an event of region ${region}. This region is not affected.`,
+  supports: () => 'The nodes exchange liveness support messages.',
   splitsItself: (node: NodeId, key: string) => `Node ${node} splits the region at ${key}.`,
-  splitsItselfBecause: (keys: number, most: number) => `The region has ${keys} keys, and more than ${most} are too many.`,
+  splitsItselfBecause: (keys: number, most: number) => `The region has ${keys} keys, above the limit of ${most}.`,
   /** Where members of regions come and go. */
-  memberBorn: (node: NodeId) => `Node ${node} creates an empty member of this region.`,
+  memberBorn: (node: NodeId) => `Node ${node} creates an uninitialized replica of this region.`,
   memberBornBecause: () =>
-    'A first message for it has arrived. It knows neither keys nor members, so it can only vote and wait for a snapshot.',
-  memberLeft: (node: NodeId) => `Node ${node} deletes its member of this region and keeps a tombstone.`,
-  memberLeftBecause: () => 'The member was removed. Its number stays, so that no late message revives it.',
-  fellAsleep: (node: NodeId) => `Node ${node} sleeps in this region.`,
-  fellAsleepBecause: () => 'The region is idle. Until something wakes the node, it sends no heartbeats and has no election timeout.',
+    'The first message for the replica has arrived. Without a key range or a configuration, it can only vote and wait for a snapshot.',
+  memberLeft: (node: NodeId) => `Node ${node} deletes its replica of this region and keeps a tombstone.`,
+  memberLeftBecause: () => 'The replica was removed. Its ID is kept so that a late message cannot recreate it.',
+  fellAsleep: (node: NodeId) => `The replica on node ${node} hibernates.`,
+  fellAsleepBecause: () => 'The region is idle. Until it is woken, the replica sends no heartbeats and has no election timeout.',
   letterIgnored: (node: NodeId, from: NodeId) => `Node ${node} ignores a message from node ${from}.`,
   letterIgnoredBecause: {
-    receiver: () => 'It is addressed to an earlier member on this node, which was removed.',
-    sender: () => 'The member that sent it was removed.',
-    keys: () => 'Another region on this node still has the keys of that snapshot.',
+    receiver: () => 'It is addressed to an earlier replica on this node, which was removed.',
+    sender: () => 'The replica that sent it was removed.',
+    keys: () => 'The snapshot overlaps another region on this node.',
   },
   callTimeout: (what: string, node: NodeId) => `The client times out waiting for node ${node}: ${what}.`,
   callTimeoutSo: (isRead: boolean) =>
     isRead
-      ? 'A read has no effect; the client can retry it.'
+      ? 'A read has no side effects; the client can retry it.'
       : 'The client cannot know whether the request took effect; it may still do so.',
   retry: (what: string, node: NodeId) => `The client got no response and retries at node ${node}: ${what}.`,
   retrySo: (isRead: boolean) =>
-    isRead ? 'A read can be repeated at any time.' : 'The request keeps its serial number, so it takes effect only once.',
+    isRead ? 'A read is always safe to retry.' : 'The request keeps its serial number, so it takes effect only once.',
   /** A client of regions was refused at `by`, and knows better now. `leader`: 0 = none was named. */
-  redirected: (what: string, region: number, node: NodeId) => `The client asks region ${region} on node ${node}: ${what}.`,
+  redirected: (what: string, region: number, node: NodeId) => `The client retries at region ${region} on node ${node}: ${what}.`,
   redirectedBecause: {
     'not-leader': (region: number, by: NodeId, leader: NodeId) =>
       leader === 0
-        ? `Node ${by} knows no leader of region ${region} (NotLeader).`
-        : `Node ${by} does not lead region ${region} and named node ${leader} (NotLeader).`,
+        ? `Node ${by} does not know the leader of region ${region} (NotLeader).`
+        : `Node ${by} is not the leader of region ${region} and redirected the client to node ${leader} (NotLeader).`,
     'epoch-not-match': (region: number, by: NodeId) =>
-      `Region ${region} has changed since the client learned of it, and node ${by} described the regions as they are now (EpochNotMatch).`,
+      `The client’s cache for region ${region} was stale, so node ${by} returned the current regions (EpochNotMatch).`,
     'region-not-found': (region: number, by: NodeId) =>
-      `Node ${by} no longer has a member of region ${region} (RegionNotFound), so the client looked up where the region is.`,
+      `Node ${by} no longer has a replica of region ${region} (RegionNotFound), so the client looked up the region again.`,
   },
-  redirectedSo: () => 'The refused request had no effect.',
-  answered: (what: string, result: string) => `The client gets its response to ${what}: ${result}.`,
+  redirectedSo: () => 'The rejected request had no effect.',
+  answered: (what: string, result: string) => `The client receives the response to ${what}: ${result}.`,
 
   crash: (node: NodeId) => `Node ${node} crashes.`,
   crashSo: (lost: number) =>
     lost === 0
-      ? 'All its writes were on disk.'
+      ? 'All its writes were persisted.'
       : `${lost === 1 ? 'One write' : `${lost} writes`} had not reached the disk and ${lost === 1 ? 'is' : 'are'} lost.`,
   restart: (node: NodeId) => `Node ${node} restarts.`,
   pause: (node: NodeId) => `Node ${node} is paused.`,
@@ -225,22 +227,22 @@ export const EVENTS_EN = {
   failFlush: (node: NodeId) => `Node ${node}’s next fsync will fail.`,
   diskCapacity: (node: NodeId, bytes: number) => `Node ${node}’s disk is limited to ${bytes} bytes.`,
   damage: (node: NodeId) => `One bit on node ${node}’s disk flips.`,
-  damagedSo: (file: string, offset: number) => `It is in ${file}, at byte ${offset}. Only the next start can detect it.`,
-  nothingToDamage: () => 'There is nothing of that kind on the disk yet.',
+  damagedSo: (file: string, offset: number) => `It is in ${file}, at byte ${offset}. It can be detected only at the next restart.`,
+  nothingToDamage: () => 'The disk has no such data yet.',
   lyingDisk: (node: NodeId, on: boolean) =>
     on ? `From now on node ${node}’s disk reports success for fsync without writing.` : `Fsync works again on node ${node}’s disk.`,
   lyingDiskSo: () => 'This is outside Raft’s fault model: entries that it acknowledged may be lost.',
-  loadDisk: (node: NodeId, files: number) => `Node ${node} gets another disk, with ${files === 1 ? 'one file' : `${files} files`} on it.`,
-  loadDiskSo: () => 'Its votes and acknowledgements are on the old disk; the next start reads the new one.',
+  loadDisk: (node: NodeId, files: number) => `Node ${node}’s disk is replaced by one with ${files === 1 ? 'one file' : `${files} files`}.`,
+  loadDiskSo: () => 'Its votes and acknowledged entries are on the old disk; the next restart reads the new one.',
   staleDisk: (node: NodeId) => `Node ${node}’s disk is restored from an old backup.`,
   staleDiskSo: (records: number) =>
     `Its log lacks the last ${records === 1 ? 'record' : `${records} records`}. This is outside Raft’s fault model: it may vote twice, or lack entries that it acknowledged.`,
   loseDisk: (node: NodeId) => `Node ${node}’s disk is lost.`,
-  loseDiskSo: () => 'Its votes are lost too, so it must never return under its old ID. A new node can take its place.',
+  loseDiskSo: () => 'Its votes are lost too, so it must never rejoin under its old ID. A new node can replace it.',
   /** `isSamePort`: by HTTP, at the port at which etcdctl speaks gRPC. */
   run: (node: NodeId, line: string, isSamePort: boolean) =>
-    `Typed at node ${node}: ${line}${isSamePort ? ' (A member takes HTTP and gRPC at the same port.)' : ''}`,
-  interrupt: (node: NodeId) => `Ctrl-C at node ${node}.`,
+    `Command on node ${node}: ${line}${isSamePort ? ' (A member serves HTTP and gRPC on the same port.)' : ''}`,
+  interrupt: (node: NodeId) => `Ctrl-C is pressed on node ${node}.`,
   muteFeedback: (node: NodeId, on: boolean) =>
     on ? `Node ${node} no longer receives snapshot status reports.` : `Node ${node} receives snapshot status reports again.`,
   addMachine: (node: NodeId) => `A new node is added: node ${node}.`,
@@ -248,17 +250,20 @@ export const EVENTS_EN = {
   transfer: (node: NodeId, to: NodeId) => `Node ${node} is asked to transfer leadership to node ${to}.`,
   split: (node: NodeId, key: string) => `Node ${node} is asked to split the region at ${key}.`,
   heartbeats: {
-    alone: 'From now on every message is a packet of its own.',
-    bundled: 'From now on messages that leave at the same moment share a packet.',
-    collected: 'From now on heartbeats wait for a packet of their own, which all regions share.',
-    shared: 'From now on one answer to a heartbeat counts for all regions.',
+    alone: 'From now on each message is sent in its own packet.',
+    bundled: 'From now on messages sent at the same time share a packet.',
+    collected: 'From now on the heartbeats of all regions are coalesced into one packet.',
+    shared: 'From now on one heartbeat reply counts for all regions.',
   },
   placement: (reach: PlacementReach | undefined, leaving: readonly NodeId[] | undefined) =>
-    [reach && PLACEMENT[reach], leaving && (leaving.length === 0 ? 'No node is to be emptied.' : `Placement is to empty ${list(leaving)}.`)]
+    [
+      reach && PLACEMENT[reach],
+      leaving && (leaving.length === 0 ? 'No node is being drained.' : `The placement driver drains ${list(leaving)}.`),
+    ]
       .filter(Boolean)
       .join(' '),
-  byPlacement: () => 'Placement asks for it.',
-  forgetLeader: (node: NodeId) => `Node ${node} is made to forget its leader.`,
+  byPlacement: () => 'The placement driver requested it.',
+  forgetLeader: (node: NodeId) => `Node ${node} is told to forget its leader.`,
   snapshot: (node: NodeId) => `Node ${node} is asked to take a snapshot.`,
   confChange: (node: NodeId, changes: readonly MemberChange[], transition: ConfChangeTransition) => {
     const what = changes.map(({ node: id, to }) => CHANGE[to](id));
@@ -280,7 +285,7 @@ export const EVENTS_EN = {
       ? 'The cluster is still connected; every node can reach a majority.'
       : can.length === 0
         ? 'The cluster is still connected, but no node can reach a majority: none can be elected.'
-        : `The cluster is still connected, but only ${list(can)} can reach a majority and lead.`,
+        : `The cluster is still connected, but only ${list(can)} can reach a majority and become leader.`,
   healAll: () => 'The network heals.',
   /** Only what is set is said. */
   link: (from: NodeId, to: NodeId, both: boolean, settings: LinkSettings) => {
@@ -309,7 +314,7 @@ export const EVENTS_EN = {
     'node-is-paused': 'Nothing happens: the node is paused.',
     'node-is-up': 'Nothing happens: the node is up.',
     'same-node': 'Nothing happens: a node has no link to itself.',
-    'disk-is-lost': 'Nothing happens: its disk is lost, so it can return only as a new member.',
+    'disk-is-lost': 'Nothing happens: its disk is lost, so it can rejoin only as a new member.',
     limit: 'Nothing happens: a limit is reached.',
     'not-inside': 'Nothing happens: the key is not inside this region.',
   } satisfies Record<CommandNote, string>,
@@ -318,7 +323,7 @@ export const EVENTS_EN = {
   lost: {
     chance: 'lost at random',
     cut: 'lost on a cut link',
-    filter: 'lost on a link that drops this type',
+    filter: 'dropped by a message filter',
     dropped: 'dropped',
     down: 'lost: the receiver is down',
   } satisfies Record<LossReason, string>,

@@ -29,12 +29,12 @@ export const EVERY_BEHAVIOUR_EN = {
   timeouts: 'Election timeouts',
   requests: 'Requests',
   crashes: 'Crashes',
-  flights: 'Messages at once',
+  flights: 'Messages in flight',
   anyFlights: 'any number',
   states: 'At most',
   stateCount: (count: number) => `${whole(count)} states`,
   effort: (states: number, depth: number, rate: number) =>
-    `${whole(states)} states, ${counted(depth, 'choice', 'choices')} deep, ${whole(rate)} states a second`,
+    `${whole(states)} states, ${counted(depth, 'choice', 'choices')} deep, ${whole(rate)} states per second`,
   found: (choices: number, states: number) =>
     `Found after ${counted(choices, 'choice', 'choices')}, the minimum. ${whole(states)} ${states === 1 ? 'state' : 'states'} explored.`,
   none: (most: BoundCounts, states: number) => `No run with up to ${bound(most)} violates a property: ${whole(states)} states explored.`,

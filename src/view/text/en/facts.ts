@@ -33,10 +33,10 @@ const UNPROMOTABLE = {
 const ROLES: Pick<Told, 'SwitchedConfig' | 'NewRaft' | 'BecameFollower' | 'BecamePreCandidate' | 'BecameCandidate' | 'BecameLeader'> = {
   SwitchedConfig: ({ config }) => `The configuration is now: ${members(config)}.`,
   NewRaft: ({ term, commit, last }) => `The Raft core starts in term ${term} with commit index ${commit}; its log ends at ${place(last)}.`,
-  BecameFollower: ({ term, lead }) => `It became follower at term ${term}${lead === 0 ? '' : `; the leader is node ${lead}`}.`,
-  BecamePreCandidate: ({ term }) => `It became pre-candidate at term ${term}.`,
-  BecameCandidate: ({ term }) => `It became candidate at term ${term}.`,
-  BecameLeader: ({ term }) => `It became leader at term ${term}.`,
+  BecameFollower: ({ term, lead }) => `It became a follower in term ${term}${lead === 0 ? '' : `; the leader is node ${lead}`}.`,
+  BecamePreCandidate: ({ term }) => `It became a pre-candidate in term ${term}.`,
+  BecameCandidate: ({ term }) => `It became a candidate in term ${term}.`,
+  BecameLeader: ({ term }) => `It became leader in term ${term}.`,
 };
 
 const ELECTIONS: Pick<
@@ -62,16 +62,16 @@ const ELECTIONS: Pick<
   | 'ForgetLeaderRefused'
 > = {
   HupIgnored: () => 'It is already the leader and ignores the election timeout.',
-  Unpromotable: ({ reason }) => `It cannot campaign: ${UNPROMOTABLE[reason]}.`,
-  CampaignBlocked: () => 'It cannot campaign: a membership change in its log is not applied yet.',
-  ElectionStarted: ({ term }) => `It starts a new election at term ${term}.`,
+  Unpromotable: ({ reason }) => `It cannot start an election: ${UNPROMOTABLE[reason]}.`,
+  CampaignBlocked: () => 'It cannot start an election: a membership change in its log is not applied yet.',
+  ElectionStarted: ({ term }) => `It starts a new election from term ${term}.`,
   VoteRequested: ({ voteType, to, term, last }) =>
     `It requests a ${pre(voteType)} for term ${term} from node ${to}; its log ends at ${place(last)}.`,
   VoteReceived: ({ voteType, from, term }) => `It received a ${pre(voteType)} from node ${from} for term ${term}.`,
   VoteRejectionReceived: ({ voteType, from }) => `It received a ${pre(voteType)} rejection from node ${from}.`,
   VotesCounted: ({ voteType, granted, rejected }) =>
     `It has received ${granted} ${pre(voteType)}${granted === 1 ? '' : 's'} and ${rejected} ${rejected === 1 ? 'rejection' : 'rejections'}.`,
-  VoteCast: ({ voteType, candidate, term }) => `It cast its ${pre(voteType)} for node ${candidate} at term ${term}.`,
+  VoteCast: ({ voteType, candidate, term }) => `It cast its ${pre(voteType)} for node ${candidate} in term ${term}.`,
   VoteRejected: ({ voteType, candidate, last, candidateLast }) =>
     `It rejected the ${pre(voteType)} request of node ${candidate}; its log ends at ${place(last)}, the candidate’s at ${place(candidateLast)}.`,
   VoteIgnored: ({ candidate, remaining }) =>
@@ -84,8 +84,7 @@ const ELECTIONS: Pick<
     `It ignored ${nameOf(messageType)} from its storage with a lower term: ${messageTerm}, own term ${term}.`,
   QuorumLost: () => 'It stepped down: the quorum was not active for an election timeout.',
   TimeoutNowIgnored: ({ from }, nameOf) => `It ignored ${nameOf('MsgTimeoutNow')} from node ${from}.`,
-  TimeoutNowReceived: ({ from }, nameOf) =>
-    `It received ${nameOf('MsgTimeoutNow')} from node ${from} and starts an election to get leadership.`,
+  TimeoutNowReceived: ({ from }, nameOf) => `It received ${nameOf('MsgTimeoutNow')} from node ${from} and starts an election at once.`,
   LeaderForgotten: ({ lead }) => `It forgot its leader, node ${lead}.`,
   ForgetLeaderRefused: () => 'It did not forget its leader, because reads are lease-based.',
 };
@@ -152,9 +151,9 @@ const REPLICATION: Pick<
     existingTerm === 0
       ? `Entry ${index} is new.`
       : `It found a conflict at entry ${index}: existing term ${existingTerm}, new term ${conflictingTerm}.`,
-  AppendRejectionReceived: ({ from, index, hint }) => `Node ${from} does not have entry ${index}; its hint is ${place(hint)}.`,
-  ProgressDecreased: ({ progress }) => `It decreased the progress of node ${progress.id}: next index ${progress.next}.`,
-  NoProgress: ({ from }) => `It has no progress for node ${from}.`,
+  AppendRejectionReceived: ({ from, index, hint }) => `Node ${from} has no matching entry ${index}; its hint is ${place(hint)}.`,
+  ProgressDecreased: ({ progress }) => `It lowered nextIndex for node ${progress.id} to ${progress.next}.`,
+  NoProgress: ({ from }) => `It tracks no progress for node ${from}.`,
   PeerUnreachable: ({ progress }) => `Node ${progress.id} was reported unreachable, so it is probed.`,
   SnapshotNotSentInactive: ({ to }) => `It did not send a snapshot to node ${to}, which is not recently active.`,
   SnapshotUnavailable: ({ to }) => `The snapshot for node ${to} is temporarily unavailable.`,
@@ -225,7 +224,7 @@ const MACHINES: Pick<
   Crashed: ({ keptOps, lostOps, lostBytes }) =>
     `Crash: of the unsynced writes, ${keptOps} reached the disk and ${lostOps} were lost (${lostBytes} bytes).`,
   Damaged: ({ file, offset, bit }) => `Bit ${bit} of byte ${offset} in ${file} flipped.`,
-  NothingToDamage: () => 'There is nothing of that kind on the disk.',
+  NothingToDamage: () => 'The disk has no such data.',
   OldDiskRestored: ({ records }) => `The disk was restored from an old backup; records missing: ${records}.`,
   DiskLost: () => 'All files are gone.',
   DiskLoaded: ({ files, bytes }) => `A disk was loaded: ${files} ${files === 1 ? 'file' : 'files'}, ${bytes} bytes.`,
@@ -235,33 +234,33 @@ const MACHINES: Pick<
   ConfCancelled: ({ index }) => `It cancelled the membership change in entry ${index}, because it would remove the last voter.`,
   RegionTooLarge: ({ keys, most, key }) => `The region has ${keys} keys, more than ${most}; its leader splits it at ${key}.`,
   EpochPassed: ({ index, asked, now }) =>
-    `Entry ${index} has no effect: it was proposed for version ${asked} of the region, and this is version ${now}.`,
-  PlacementAsked: () => 'It had no leader for a long time, so it asked placement, which says that it is no longer a member.',
-  MemberLeft: () => 'It was removed from the region, so it deletes its data and keeps only its member number (a tombstone).',
+    `Entry ${index} has no effect: it was proposed for region version ${asked}, and the current version is ${now}.`,
+  PlacementAsked: () => 'After a long time without a leader it asked the placement driver, and learned that it had been removed.',
+  MemberLeft: () => 'It was removed from the region, so it deletes its data and keeps only its replica ID (a tombstone).',
   LetterIgnored: ({ from, reason }) =>
     ({
-      receiver: `It ignores the message from node ${from}: that is for an earlier member on this node.`,
-      sender: `It ignores the message: the member on node ${from} that sent it was removed.`,
-      keys: `It ignores the snapshot from node ${from}: another region on this node still has those keys.`,
+      receiver: `It ignores the message from node ${from}: it is addressed to an earlier replica on this node.`,
+      sender: `It ignores the message: the replica on node ${from} that sent it was removed.`,
+      keys: `It ignores the snapshot from node ${from}: it overlaps another region on this node.`,
     })[reason],
-  FellAsleep: () => 'Its region is idle, so it stops its clock and sleeps.',
+  FellAsleep: () => 'Its region is idle, so it stops ticking and hibernates.',
   WokeUp: () => 'It woke up.',
-  SplitOff: ({ key, region }) => `The keys from ${key} on are in region ${region} now.`,
+  SplitOff: ({ key, region }) => `Keys from ${key} onward now belong to region ${region}.`,
   SnapshotTaken: ({ snapshot, compactedTo }) =>
     `It took a snapshot up to ${place(snapshot)}; the log is compacted up to entry ${compactedTo}.`,
-  SnapshotInstalled: ({ snapshot }) => `The state machine now has the state of the snapshot up to ${place(snapshot)}.`,
+  SnapshotInstalled: ({ snapshot }) => `The state machine was restored from the snapshot up to ${place(snapshot)}.`,
   RequestDropped: ({ call }) => `It dropped request ${call}.`,
   ReadServed: ({ call, index }) => `It served read ${call} at read index ${index}.`,
   JobStarted: ({ line }) => `$ ${line}`,
   Printed: ({ text }) => text.trimEnd(),
   JobEnded: ({ exit }) =>
-    exit === 0 ? 'The command is done.' : exit < 0 ? 'The command was interrupted.' : `The command ended with exit code ${exit}.`,
+    exit === 0 ? 'The command succeeded.' : exit < 0 ? 'The command was interrupted.' : `The command exited with code ${exit}.`,
   EndpointTried: ({ node, call, outcome }) => {
     if (outcome === 'asked') return `The client sends its ${call} to node ${node}. Any member accepts it.`;
-    if (outcome === 'unreachable') return `The client has no connection to node ${node}: it goes on to its next endpoint.`;
+    if (outcome === 'unreachable') return `The client cannot connect to node ${node} and tries its next endpoint.`;
     return outcome === 'repeated'
-      ? `Node ${node} did not answer. The client sends its ${call} to the next endpoint: a read may run twice.`
-      : `Node ${node} did not answer. The client does not repeat its ${call}: it may have been applied.`;
+      ? `Node ${node} did not respond. The client sends its ${call} to the next endpoint: a read is safe to retry.`
+      : `Node ${node} did not respond. The client does not retry its ${call}: it may have been applied.`;
   },
   MessagesDropped: ({ count }) =>
     `The network dropped ${count === 1 ? 'its message' : `${count} of its messages`}: too many messages are in flight.`,

@@ -28,7 +28,7 @@ const FAILURES_EN = {
     'bad-record': 'cannot be read',
     'unknown-type': 'has an unknown type',
     'metadata-conflict': 'has a different node ID than the records before it',
-    'snapshot-mismatch': 'has a different term for the snapshot',
+    'snapshot-mismatch': 'records a different term for the snapshot',
     'snapshot-not-found': 'has no record of the snapshot',
     'entry-gap': 'leaves a gap: entries before it are missing',
     'no-conf-state': 'has a snapshot without a configuration',
@@ -39,14 +39,14 @@ const FAILURES_EN = {
   logDamaged: (subject: string, complaint: string) => `${subject} ${complaint}.`,
   /** Why no guess is made; `etcd`: what etcd would have said. */
   logDamagedSo: () => 'Starting without it could lose acknowledged entries, so the node stays down.',
-  etcd: (text: string) => `etcd says: ${text}`,
+  etcd: (text: string) => `etcd reports: ${text}`,
   snapshotUnreadable: (index: Index) => `The snapshot up to entry ${index} cannot be read.`,
-  diskFull: () => 'The disk is full. The node has acknowledged only what is on disk.',
+  diskFull: () => 'The disk is full. The node has acknowledged only persisted state.',
   flushFailed: () => 'An fsync has failed. It is unknown which writes reached the disk, so the node must not retry.',
   /** Ids as etcd prints them: those of real members are long. */
   foreignDisk: (owner: number | undefined) =>
-    `The log on this disk ${owner === undefined ? 'has no member ID' : `belongs to another member or cluster (member ID ${owner.toString(16)})`}. A member must not start with the log of another one.`,
-  diskLost: () => 'The disk is lost, and with it the votes and acknowledged entries of this member. It can return only as a new member.',
+    `The log on this disk ${owner === undefined ? 'has no member ID' : `belongs to another member or cluster (member ID ${owner.toString(16)})`}. A member must not start with another member’s log.`,
+  diskLost: () => 'The disk is lost, and with it the votes and acknowledged entries of this member. It can rejoin only as a new member.',
   assumptionBroken: (detail: string) => `Raft core panic: ${detail}`,
 };
 
@@ -68,7 +68,7 @@ const RECOVERY_EN = {
 
 /** A crash, and what it loses. */
 const CRASH_EN = {
-  menu: 'Crash, choose what reached the disk …',
+  menu: 'Crash with partial writes …',
   title: 'Crash with unsynced writes',
   pending: 'Writes in the page cache, oldest first',
   keep: 'The disk keeps',
@@ -78,7 +78,7 @@ const CRASH_EN = {
   tornBytes: (bytes: number, all: number) => (bytes === 0 ? 'nothing' : `${bytes} of ${all} bytes`),
   fate: { kept: 'kept', torn: 'torn', lost: 'lost' } satisfies Record<WriteFate, string>,
   crash: 'Crash',
-  nothingPending: () => 'All writes are on disk: a crash now loses nothing.',
+  nothingPending: () => 'All writes are persisted: a crash now loses nothing.',
   losesNothing: () => 'Lost: nothing. All writes happened to reach the disk.',
   loses: (gone: readonly string[]) => `Lost: ${gone.join('; ')}.`,
   record: {
@@ -116,9 +116,9 @@ const MENU_EN = {
     full: 'No space is left: the node stops at the next segment or snapshot.',
     lying: 'Fsync reports success without making the writes durable.',
     muted: 'The transport no longer reports whether a snapshot arrived, so the leader may wait indefinitely.',
-    damage: 'One bit on the disk flips; only the next start can detect it.',
+    damage: 'One bit on the disk flips; it can be detected only at the next restart.',
     stale: 'The newest records are missing, as after restoring an old backup.',
-    lose: 'All files are gone; this member can never return.',
+    lose: 'All files are lost; this member can never rejoin.',
   } satisfies Record<FaultOffer, string>,
   act: {
     clock: 'Set clock',
@@ -129,7 +129,7 @@ const MENU_EN = {
     muted: 'Suppress snapshot reports',
     damage: 'Flip a bit',
     stale: 'Restore the backup',
-    lose: 'Lose the disk',
+    lose: 'Destroy the disk',
   } satisfies Record<FaultOffer, string>,
   bar: {
     'in-force': 'Already active.',
@@ -183,11 +183,11 @@ const BADGES_EN = {
   heal: {
     'clock-slow': 'Correct the clock',
     'clock-fast': 'Correct the clock',
-    slow: 'Restore the speed',
+    slow: 'Restore normal speed',
     'fail-flush': '',
     full: 'Free space',
     limited: 'Free space',
-    lying: 'Real fsync',
+    lying: 'Restore fsync',
     muted: 'Restore snapshot reports',
     damaged: '',
     lost: '',
@@ -199,7 +199,7 @@ const BADGES_EN = {
 const REPLACE_EN = {
   title: 'Replace this member',
   why: (node: NodeId) =>
-    `Node ${node} has lost its votes and acknowledged entries. It must not return under its old ID; a new member takes its place.`,
+    `Node ${node} has lost its votes and acknowledged entries. It must not rejoin under its old ID; a new member replaces it.`,
   'wait-for-leader': 'A membership change needs a leader. Wait for one.',
   'add-machine': 'Step 1: add a node with an empty disk.',
   'add-member': (fresh: NodeId) => `Step 2: add node ${fresh} as a voter. The leader replicates the log to it.`,
@@ -238,8 +238,8 @@ const THREADS_EN = {
   append: 'Append thread',
   apply: 'Apply thread',
   idle: 'idle',
-  entries: (from: Index, to: Index) => (from === to ? `entry ${from} waits` : `entries ${from} to ${to} wait`),
-  state: 'term and vote wait',
+  entries: (from: Index, to: Index) => (from === to ? `entry ${from} pending` : `entries ${from} to ${to} pending`),
+  state: 'term and vote pending',
   done: (time: string) => `done in ${time}`,
 };
 
@@ -267,11 +267,11 @@ const TOLD_EN = {
   restarts: (node: NodeId, last: Index, torn: boolean, setAside: number) =>
     `Node ${node} restarts; ${last === 0 ? 'its log is empty' : `its log ends at entry ${last}`}${torn ? ', a torn record was truncated' : ''}${setAside === 0 ? '' : ', a damaged snapshot was skipped'}.`,
   restartFails: (node: NodeId) => `Node ${node} cannot restart.`,
-  tornSo: () => 'The next start has to detect the torn record and truncate it.',
+  tornSo: () => 'The next restart must detect the torn record and truncate it.',
   luckySo: () => 'Nothing is lost, although these writes were not acknowledged.',
   slowSo: () => 'Votes and acknowledgements wait for it.',
   slowEnds: (node: NodeId) => `Node ${node}’s disk has its normal speed again.`,
-  failFlushSo: () => 'The node will stop then: it is unknown which writes reach the disk when fsync fails.',
+  failFlushSo: () => 'The node will then stop: after a failed fsync it is unknown which writes reached the disk.',
   diskFull: (node: NodeId) => `Node ${node}’s disk is full.`,
   diskFullSo: () => 'The node stops at the next segment or snapshot, before it acknowledges anything.',
   diskLimitedSo: () => 'When the space is used up, the node stops before it acknowledges anything.',
@@ -311,7 +311,7 @@ const NOTICED_EN = {
 
 /** In the picture: a few letters under a node. */
 const STAGE_EN = {
-  record: (record: number, offset: number) => `record ${record} bad, at byte ${offset}`,
+  record: (record: number, offset: number) => `record ${record} corrupt at byte ${offset}`,
   stopped: {
     'log-damaged': 'log damaged',
     'snapshot-unreadable': 'snapshot unreadable',

@@ -4,7 +4,7 @@ import type { FilterFate } from '../../network/link-filter.ts';
 
 export const FILTER_EN = {
   title: 'Message filter',
-  means: 'New messages of a type are dropped, or held until the type passes again. Other types are not affected.',
+  means: 'New messages of a filtered type are dropped, or held until the filter is removed. Other types are not affected.',
   where: 'Where',
   way: (from: NodeId, to: NodeId) => `${from} → ${to}`,
   both: 'both directions',

@@ -11,7 +11,7 @@ export const GOTO_EN = {
   kinds: { step: 'Step', term: 'Term', index: 'Index', time: 'Seconds' } satisfies Record<GoalKind, string>,
   kindsTitle: 'A plain number means',
   go: 'Go',
-  playOn: 'Play until there',
+  playOn: 'Play to that point',
   /** While nothing is typed: what can be. */
   examples: {
     step: 'a step',
@@ -23,8 +23,8 @@ export const GOTO_EN = {
   away: (by: number) => (by === 0 ? 'the current step' : by < 0 ? `${steps(-by)} back` : `${steps(by)} ahead`),
   committed: (index: Index, appended: FrameNumber) => `Index ${index} is first committed here; it was first appended at step ${appended}.`,
   appended: (index: Index) => `Index ${index} is first appended here; no node has committed it yet.`,
-  aheadStep: (step: FrameNumber, head: FrameNumber) => `The run has reached step ${head}. It will be played until step ${step}.`,
-  aheadTime: (time: string, end: string) => `The run has reached ${end}. It will be played until the first event at or after ${time}.`,
+  aheadStep: (step: FrameNumber, head: FrameNumber) => `The run has reached step ${head}. It will play to step ${step}.`,
+  aheadTime: (time: string, end: string) => `The run has reached ${end}. It will play to the first event at or after ${time}.`,
   nowhere: {
     term: (reached: Term) => `The run has not reached this term: the highest so far is ${reached}.`,
     skipped: (reached: Term) => `No node was ever in this term; it was skipped. The highest term is ${reached}.`,

@@ -11,13 +11,13 @@ export const KEYS_EN = {
     delivery: 'next or previous delivery',
     term: 'next or previous term',
     commit: 'next or previous commit',
-    ends: 'start or live end',
+    ends: 'first or latest step',
     goTo: 'go to a step, a term, an index or a time',
     speed: 'slower or faster',
     undo: 'undo or redo',
     breakpoint: 'breakpoint for the selection; list of breakpoints',
     bookmark: 'bookmark this step',
-    fork: 'fork here without later actions; compare branches',
+    fork: 'fork here, dropping later actions; compare branches',
     select: 'select a node',
     crash: 'crash or restart it',
     timeout: 'trigger its election timeout',
@@ -37,7 +37,7 @@ export const KEYS_EN = {
     parts: 'hide or show a panel area',
     stage: 'move between nodes',
     fit: 'fit the cluster',
-    inside: 'look inside a node, and out again',
+    inside: 'look inside a node, or return',
     present: 'presenter mode',
     palette: 'find a command',
     help: 'this list',
@@ -61,7 +61,7 @@ export const KEYS_EN = {
   /** A key that brings another view of the run says which. */
   compare: {
     none: 'This run has no other branch yet.',
-    how: 'Go back and change something: the previous future is kept as a branch, and both can be compared here.',
+    how: 'Go back and change something. The original run is kept as a branch, and you can compare the two here.',
     with: 'Branch',
   },
 };

@@ -39,17 +39,17 @@ export const NOTICES_EN = {
   },
   'unknown-preset': { text: () => 'There is no such scenario.', wayOn: 'Choose one from the list.' },
   quiet: { text: () => 'The cluster is idle.', wayOn: 'Start a node, or send a client request.' },
-  'limit-acts': { text: () => 'This run has the maximum number of actions.', wayOn: 'Undo some, or start with another seed.' },
+  'limit-acts': { text: () => 'This run has reached the maximum number of actions.', wayOn: 'Undo some, or start with another seed.' },
   'limit-frames': {
-    text: () => 'This run has the maximum length.',
+    text: () => 'This run has reached the maximum length.',
     wayOn: 'Go back and continue from an earlier step, or start with another seed.',
   },
   'not-fetched': {
-    text: () => 'The part of the page that reads links and scenarios could not be loaded.',
-    wayOn: 'It is loaded as soon as the network is back; then try again.',
+    text: () => 'The code that opens links and scenarios could not be loaded.',
+    wayOn: 'It will load when the network is back. Try again then.',
   },
   'limit-kept': {
-    text: () => 'This run has used up the memory for messages and links.',
+    text: () => 'This run has reached the memory limit for messages and links.',
     wayOn: 'Go back and continue from an earlier step, or start with another seed.',
   },
   'limit-flights': { text: () => 'Too many messages are in flight: the network drops new ones.', wayOn: 'Release or drop some, or undo.' },
@@ -114,8 +114,8 @@ export const NOTICES_EN = {
     wayOn: 'Copy a link to the whole run under Share.',
   },
   calm: {
-    text: () => 'The cluster is stable: nothing but heartbeats is to come.',
-    wayOn: 'Write a value, crash the leader or cut the network.',
+    text: () => 'The cluster is stable: only heartbeats from here on.',
+    wayOn: 'Write a value, crash the leader or partition the network.',
   },
   'disk-gone': {
     text: (detail) => `The browser has deleted stored logs of this run (node ${detail}).`,

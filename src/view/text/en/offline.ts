@@ -2,7 +2,7 @@
 
 export const OFFLINE_EN = {
   updateReady: 'A new version is available.',
-  updateWayOn: 'It is loaded only when you choose to; this run is kept.',
+  updateWayOn: 'It loads only when you choose. This run is kept.',
   loadUpdate: 'Load the new version',
   later: 'Not now',
 };

@@ -3,14 +3,14 @@ import type { Index, NodeId } from '#raft';
 
 export const PROGRESS_EN = {
   of: (id: NodeId) => `Follower progress at node ${id}`,
-  none: 'No leader. A leader’s progress table is shown here.',
-  stale: 'Stale leader: a newer term has another leader.',
+  none: 'There is no leader. Once one is elected, its followers’ progress is shown here.',
+  stale: 'Stale leader: a higher term has another leader.',
   columns: { node: 'Node', state: 'State', match: 'Match', next: 'Next', rail: 'Log', inflight: 'In flight' },
   state: { StateProbe: 'Probe', StateReplicate: 'Replicate', StateSnapshot: 'Snapshot' },
   paused: 'paused',
   inactive: 'inactive',
   learner: 'learner',
   inflightOf: (used: number, all: number) => `${used}/${all}`,
-  rail: (match: Index, next: Index, last: Index) => `match index ${match}, sent up to ${next - 1}, last entry ${last}`,
+  rail: (match: Index, next: Index, last: Index) => `matchIndex ${match}, sent up to ${next - 1}, last entry ${last}`,
   sending: (index: Index) => `snapshot ${index}`,
 };

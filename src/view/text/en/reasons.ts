@@ -1,5 +1,5 @@
 /** English: why a member did what it did, and what that changed. Each is a sentence that stands behind one of events.ts. */
-import type { ConfState, EntryId, Index, NodeId, ProgressState, RuleName, SnapshotRefusal, Term } from '#raft';
+import type { ConfState, EntryId, Index, NodeId, ProgressState, SnapshotRefusal, Term } from '#raft';
 
 const entries = (from: Index, to: Index): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
 export const nodes = (ids: readonly NodeId[]): string =>
@@ -8,14 +8,14 @@ export const nodes = (ids: readonly NodeId[]): string =>
     : `${ids.length === 1 ? 'node' : 'nodes'} ${ids.length < 3 ? ids.join(' and ') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`}`;
 export const logEnd = ({ index, term }: EntryId): string => (index === 0 ? 'is empty' : `ends at entry ${index} of term ${term}`);
 
-/** Who of how many: "nodes 1 and 4 (2 of 3 needed)". In joint consensus there are two of them, the new configuration's first. */
+/** A count toward a quorum: "nodes 1 and 4 (2 so far, needs 3)". In joint consensus there are two of them, the new configuration's first. */
 export interface CountText {
   readonly have: readonly NodeId[];
   readonly needed: number;
 }
 
 const count = ({ have, needed }: CountText, where: string): string =>
-  `${nodes(have)}${where} (${have.length < needed ? `${have.length} of ${needed} needed` : 'a majority'})`;
+  `${nodes(have)}${where} (${have.length < needed ? `${have.length} so far, needs ${needed}` : 'a majority'})`;
 export const counts = ([one, old]: readonly CountText[]): string => {
   if (one === undefined) return nodes([]);
   return old === undefined ? count(one, '') : `${count(one, ' of the new configuration')} and ${count(old, ' of the old one')}`;
@@ -27,12 +27,12 @@ export const REASONS_EN = {
     `It has not voted for another candidate in term ${term}, and node ${candidate}’s log, which ${logEnd(theirs)}, is at least as up-to-date as its own, which ${logEnd(own)}.`,
   grantsAgain: (term: Term, candidate: NodeId) => `It already voted for node ${candidate} in term ${term} and repeats its reply.`,
   grantsPre: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `The term is newer than its own, and node ${candidate}’s log, which ${logEnd(theirs)}, is at least as up-to-date as its own, which ${logEnd(own)}.`,
+    `The term is higher than its own, and node ${candidate}’s log, which ${logEnd(theirs)}, is at least as up-to-date as its own, which ${logEnd(own)}.`,
   grantsPreSo: () => 'A pre-vote is not binding: its term, vote and election timer do not change.',
   logBehind: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)}, which is ${own.term === theirs.term ? 'longer' : 'of a later term'}.`,
+    `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)} and is more up-to-date: ${own.term === theirs.term ? 'it is longer' : 'its last term is higher'}.`,
   alreadyVoted: (term: Term, other: NodeId, self: boolean) =>
-    `In term ${term} it has already voted for ${self ? 'itself' : `node ${other}`}; one vote per term.`,
+    `In term ${term} it has already voted for ${self ? 'itself' : `node ${other}`}, and a node votes only once per term.`,
   leaderKnown: (term: Term) => `It already knows the leader of term ${term}.`,
   questionOld: (own: Term, theirs: Term) => `The request is from term ${theirs}, and it is already in term ${own}.`,
   inLease: (ticks: number) =>
@@ -41,12 +41,12 @@ export const REASONS_EN = {
   tallyOf: (candidate: NodeId, granted: number, needed: number) =>
     `So node ${candidate} still has ${granted} of the ${needed} votes it needs.`,
   movesOn: (term: Term) => `It still updates its term to ${term}.`,
-  stepsDown: (term: Term) => `It was the leader and steps down: term ${term} is newer.`,
+  stepsDown: (term: Term) => `It was the leader and steps down: term ${term} is higher.`,
   countsFirst: (term: Term) => `It is a candidate in term ${term}, and each voter’s first reply counts.`,
   countedBefore: (from: NodeId) => `Node ${from} already replied; only its first reply counts.`,
   waits: (granted: number, needed: number) => `So it has ${granted} of the ${needed} votes it needs, and keeps waiting.`,
   wins: (granted: number, voters: number, needed: number) => `${granted} of ${voters} voters voted for it; a majority is ${needed}.`,
-  loses: (rejected: number, voters: number) => `${rejected} of ${voters} voters denied their vote: it can no longer reach a majority.`,
+  loses: (rejected: number, voters: number) => `${rejected} of ${voters} voters denied their votes, so it can no longer win a majority.`,
   losesSo: (term: Term) => `It returns to follower state in term ${term}.`,
   /** `node`: who gets it; the sentence before is about who sent it. */
   answerLate: {
@@ -61,14 +61,14 @@ export const REASONS_EN = {
   timeoutNowIgnored: () => 'It is already a candidate.',
   timeoutNow: (from: NodeId) => `Node ${from}, the leader, transfers leadership to it, and its log is up to date.`,
 
-  brokenRule: (rule: RuleName) => `The rule ${rule} would have prevented this, but it is broken on purpose in this cluster.`,
+  brokenRule: (title: string) => `The rule “${title}” would have prevented this, but it is broken on purpose in this cluster.`,
 
   // Terms.
-  stale: (own: Term, theirs: Term) => `The message is from an old term (${theirs}); this node is in term ${own}.`,
+  stale: (own: Term, theirs: Term) => `The message is from a stale term (${theirs}); this node is in term ${own}.`,
   staleSo: () => 'It sends no reply.',
   staleToLeader: (from: NodeId, term: Term) => `It replies with its own term ${term}, so node ${from} will step down.`,
-  newer: (from: NodeId, theirs: Term, own: Term) => `Node ${from}’s message has a newer term (${theirs}) than its own (${own}).`,
-  newerSo: () => 'A node that sees a newer term adopts it and becomes a follower.',
+  newer: (from: NodeId, theirs: Term, own: Term) => `Node ${from}’s message has a higher term (${theirs}) than its own (${own}).`,
+  newerSo: () => 'A node that sees a higher term adopts it and becomes a follower.',
   candidateFollows: (leader: NodeId, term: Term) => `Node ${leader} is already the leader of term ${term}, so it ends its candidacy.`,
 
   // Appends.
@@ -87,14 +87,14 @@ export const REASONS_EN = {
     index === 0
       ? 'Its reply tells the leader to start from the first entry.'
       : `Its reply has a hint: the logs may match at entry ${index}${term > 0 ? ` of term ${term}` : ''}.`,
-  acceptedSo: () => 'It acknowledges them once they are on disk.',
-  knewSo: () => 'It already has these entries, and replies so.',
+  acceptedSo: () => 'It acknowledges the entries once they are persisted.',
+  knewSo: () => 'It already has these entries and acknowledges them.',
   refusedBecause: (from: NodeId, index: Index, hint: EntryId) =>
     `Node ${from} has no matching entry ${index}; its hint is ${hint.index === 0 ? 'the start of the log' : `entry ${hint.index}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
   refusedStale: (from: NodeId) => `The reply is outdated: node ${from} has acknowledged more since.`,
-  probes: (next: Index) => `It decrements next index to ${next} and retries.`,
-  ackNews: (from: NodeId, match: Index) => `Node ${from}’s match index is now ${match}.`,
-  ackNothingNew: (from: NodeId, match: Index) => `Node ${from}’s match index was already ${match}.`,
+  probes: (next: Index) => `It lowers nextIndex to ${next} and retries.`,
+  ackNews: (from: NodeId, match: Index) => `Node ${from}’s matchIndex is now ${match}.`,
+  ackNothingNew: (from: NodeId, match: Index) => `Node ${from}’s matchIndex was already ${match}.`,
   sendsMore: (to: NodeId, from: Index, last: Index) => `It sends node ${to} ${entries(from, last)}.`,
   notLeading: () => 'It is no longer the leader, so replies to its earlier messages have no effect.',
   notMember: (from: NodeId) => `Node ${from} is not in its configuration.`,
@@ -122,14 +122,14 @@ export const REASONS_EN = {
   timerResetByTerm: () =>
     'Its election timer is reset: in etcd every newer term resets it, in the paper only a granted vote or a message from the leader.',
   timerContinues: () => 'Its election timer is not reset.',
-  alive: (from: NodeId) => `The reply is from the leader’s current term, so node ${from} still follows.`,
+  alive: (from: NodeId) => `The reply is from the leader’s current term, so node ${from} is still its follower.`,
   aliveSo: () => 'Nothing else changes.',
   unpaused: (to: NodeId) => `Replication to node ${to} resumes.`,
   readsConfirmed: (reads: number) =>
     reads === 1
       ? 'A majority has now confirmed its leadership: one read can be served.'
       : `A majority has now confirmed its leadership: ${reads} reads can be served.`,
-  aboveRaft: () => 'The etcd servers talk to each other above Raft: a client’s call, or its answer.',
+  aboveRaft: () => 'This is an RPC between etcd servers, outside Raft: a client request or its response.',
   readNeedsCommit: (term: Term) =>
     `It has not committed an entry from its current term ${term} yet, so it does not know which entries are committed.`,
   readParked: () => 'The read waits for that commit.',
@@ -159,10 +159,10 @@ export const REASONS_EN = {
   leads: (term: Term) => `It is the leader of term ${term}, so it appends proposals to its log.`,
   proposes: (from: Index, to: Index) => `It appends ${entries(from, to)} and replicates ${from === to ? 'it' : 'them'}.`,
   passesOn: (leader: NodeId) => `It follows node ${leader}, and only the leader accepts proposals.`,
-  dropsNoLeader: () => 'It knows no leader to forward it to.',
+  dropsNoLeader: () => 'It does not know of a leader to forward it to.',
   dropsForwarding: (leader: NodeId) => `It follows node ${leader}, and forwarding proposals is disabled.`,
   dropsTransfer: (to: NodeId) => `A leadership transfer to node ${to} is in progress, so it accepts no proposals.`,
-  dropsLimit: () => 'The log holds too many uncommitted bytes.',
+  dropsLimit: () => 'The limit on uncommitted bytes is reached.',
   dropsSo: () => 'The proposal is dropped; the client has to retry.',
   confChangeIgnored: {
     pending: 'An earlier membership change may not be applied yet, so a no-op entry takes its place.',
@@ -210,12 +210,12 @@ export const REASONS_EN = {
     `The transfer to node ${to} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
   timerOf: () => 'There is nothing to send.',
   heartbeatsWait: () => 'Heartbeats are due, but they wait until its disk write completes.',
-  onDisk: () => 'Only what is on disk survives a crash, so the reply waits for it.',
+  onDisk: () => 'Only persisted state survives a crash, so the reply waits for the fsync.',
   applied: () => 'Committed entries are applied to the state machine.',
   feedback: (to: NodeId, state: ProgressState, next: Index) =>
     state === 'StateProbe' ? `It probes node ${to} from entry ${next}, after the next reply.` : undefined,
-  notHeard: () => 'No support request from it has arrived in time, or it has restarted.',
+  notHeard: () => 'Its liveness support request did not arrive in time, or it has restarted.',
   connectionLost: () => 'A message to it was lost: the connection is broken.',
-  endpointsInTurn: () => 'A client goes through its endpoints in turn.',
+  endpointsInTurn: () => 'A client tries its endpoints in turn.',
   feedbackBecause: (ok: boolean) => (ok ? 'The snapshot arrived.' : 'The snapshot was lost on the network.'),
 };

@@ -36,13 +36,13 @@ export const TEXT_VIEW_EN = {
   disk: (last: Index, term: Term, vote: NodeId): string =>
     `Disk: entries up to ${last}, term ${term}, ${vote === 0 ? 'no vote' : `vote for node ${vote}`}`,
   unsynced: (count: number, bytes: number): string =>
-    count === 0 ? 'All writes are on disk' : `Not on disk yet: ${count} ${count === 1 ? 'write' : 'writes'}, ${bytes} bytes`,
+    count === 0 ? 'All writes are persisted' : `Not on disk yet: ${count} ${count === 1 ? 'write' : 'writes'}, ${bytes} bytes`,
   flushing: (millis: string): string => `Disk write completes in ${millis}`,
   values: (pairs: readonly (readonly [string, string])[]): string =>
     pairs.length === 0 ? 'Key-value store: empty' : `Key-value store: ${pairs.map(([key, value]) => `${key} = ${value}`).join(', ')}`,
   believes: 'Follower progress',
   believed: (id: NodeId, state: string, match: Index, next: Index, more: string): string =>
-    `Node ${id}: ${state}, match index ${match}, next index ${next}${more === '' ? '' : `, ${more}`}`,
+    `Node ${id}: ${state}, matchIndex ${match}, nextIndex ${next}${more === '' ? '' : `, ${more}`}`,
   way: (from: NodeId, to: NodeId): string => `From node ${from} to node ${to}`,
   message: (type: string, what: string, when: string): string => `${type}: ${what} ${when}`,
   when: {

@@ -16,14 +16,14 @@ export const TIME_NOTICES_EN = {
   'limit-bookmarks': { text: (most: string) => `There are already ${most} bookmarks.`, wayOn: 'Remove one first.' },
   'link.left-out': {
     text: () => 'Some breakpoints or bookmarks of this link cannot be read.',
-    wayOn: 'They are left out; the run itself is complete.',
+    wayOn: 'They were skipped; the run itself is complete.',
   },
   forked: {
-    text: (step: string) => `Forked at step ${step}: later actions are left out.`,
+    text: (step: string) => `Forked at step ${step}: later actions were dropped.`,
     wayOn: 'Press Play to see the new branch. Undo restores the old one; it is also listed under Time.',
   },
   'nothing-to-fork': {
-    text: (step: string) => `There are no actions after step ${step}, so there is nothing to leave out.`,
+    text: (step: string) => `There are no actions after step ${step}, so there is nothing to drop.`,
     wayOn: 'Any change here starts a new branch; the old one is kept.',
   },
   'not-before': { text: (name: string) => `No ${looked(name)} before this step.`, wayOn: 'The position is unchanged.' },

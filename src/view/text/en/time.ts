@@ -4,15 +4,15 @@ import type { StepKind } from '../../time/step-kinds.ts';
 
 const KINDS: Record<StepKind, string> = {
   event: 'event',
-  moment: 'moment',
+  moment: 'key event',
   delivery: 'delivery',
   node: 'event on the node',
   role: 'role change',
   term: 'term',
   commit: 'commit',
   'entry-commits': 'commit of the entry',
-  'entry-applies': 'apply of the entry',
-  rest: 'idle',
+  'entry-applies': 'application of the entry',
+  rest: 'idle state',
   violation: 'violation',
 };
 
@@ -24,7 +24,7 @@ export const TIME_EN = {
   /** What a kind waits for, in the menu. */
   means: {
     event: 'any event',
-    moment: 'whatever is worth telling: a vote, a win, a commit, a crash',
+    moment: 'a vote, an election win, a commit, a crash',
     delivery: 'a message arrives',
     node: 'on the selected node',
     role: 'a node changes role, stops or starts',
@@ -44,7 +44,7 @@ export const TIME_EN = {
   stopLooking: 'Stop searching',
   branches: {
     title: 'Branches',
-    none: 'If you go back and change something, the previous future is kept here as a branch.',
+    none: 'If you go back and change something, the original run is kept here as a branch.',
     parted: (step: FrameNumber) => `after step ${step}`,
     noActs: 'no actions',
     more: (count: number) => (count === 1 ? 'and 1 more action' : `and ${count} more actions`),

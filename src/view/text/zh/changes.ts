@@ -26,25 +26,25 @@ const filtered = ({ drop, hold }: Filter, where: string, nameOf: MessageNamer): 
 export const CHANGES_ZH: Words<typeof CHANGES_EN> = {
   'flush-latency': ({ node, micros }) => `节点 ${node} 刷盘一次现在需要 ${ms(micros)}`,
   'tick-period': ({ node, perMille }) =>
-    `节点 ${node} 的时钟${perMille === TICK_PER_MILLE.asSetUp ? '恢复正确' : perMille > TICK_PER_MILLE.asSetUp ? '走慢了' : '走快了'}`,
+    `节点 ${node} 的时钟${perMille === TICK_PER_MILLE.asSetUp ? '恢复正常' : perMille > TICK_PER_MILLE.asSetUp ? '变慢' : '变快'}`,
   'fail-flush': ({ node }) => `节点 ${node} 的下一次刷盘会失败`,
   'disk-capacity': ({ node, bytes }) =>
-    `节点 ${node} 的磁盘${bytes === 0 ? '已满' : bytes < LIMITS.diskBytes ? `限为 ${bytes} 字节` : '又有空间了'}`,
-  damage: ({ node }) => `节点 ${node} 的磁盘上有一位翻转`,
+    `节点 ${node} 的磁盘${bytes === 0 ? '已满' : bytes < LIMITS.diskBytes ? `限为 ${bytes} 字节` : '恢复可用空间'}`,
+  damage: ({ node }) => `节点 ${node} 的磁盘上有一个比特翻转`,
   'lying-disk': ({ node, on }) => (on ? `节点 ${node} 的刷盘不再真正写入` : `节点 ${node} 的刷盘恢复正常`),
   'stale-disk': ({ node }) => `节点 ${node} 的磁盘恢复为旧备份`,
   'lose-disk': ({ node }) => `节点 ${node} 的磁盘丢失`,
-  'load-disk': ({ node }) => `节点 ${node} 换了一块磁盘`,
-  'mute-feedback': ({ node, on }) => (on ? `节点 ${node} 不再得知快照是否送达` : `节点 ${node} 又能得知快照是否送达`),
+  'load-disk': ({ node }) => `节点 ${node} 的磁盘被替换`,
+  'mute-feedback': ({ node, on }) => (on ? `节点 ${node} 不再收到快照状态报告` : `节点 ${node} 恢复接收快照状态报告`),
   link: (link) => {
     const { hold, loss, latency, duplicate, reorder } = link;
     const messages = `${way(link)}消息`;
-    if (hold !== undefined) return `${messages}${hold ? '被拦截' : '恢复通过'}`;
+    if (hold !== undefined) return `${messages}${hold ? '被拦截' : '被放行'}`;
     if (loss !== undefined) return `${messages}${loss > 0 ? '可能丢失' : '不再丢失'}`;
-    if (latency !== undefined) return `${messages}需要 ${ms(latency)}`;
+    if (latency !== undefined) return `${messages}延迟为 ${ms(latency)}`;
     if (duplicate !== undefined) return `${messages}${duplicate > 0 ? '可能重复到达' : '不再重复'}`;
     if (reorder !== undefined) return `${messages}${reorder ? '可能乱序' : '保持顺序'}`;
-    return `${messages}延迟不定`;
+    return `${messages}延迟出现抖动`;
   },
   filter: (link, _, nameOf) => filtered(link, way(link), nameOf),
   'filter-all': (filter, _, nameOf) => filtered(filter, '所有节点之间的', nameOf),

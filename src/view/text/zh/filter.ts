@@ -3,14 +3,14 @@ import type { Words } from '../catalogue.ts';
 import type { FILTER_EN } from '../en/filter.ts';
 
 export const FILTER_ZH: Words<typeof FILTER_EN> = {
-  title: '只针对某些类型',
-  means: '从现在起发出的某类消息会丢失，或等到放行为止。其他类型照常。',
-  where: '位置',
+  title: '消息过滤',
+  means: '被过滤类型的新消息会被丢弃，或被拦截到过滤解除为止。其他类型不受影响。',
+  where: '范围',
   way: (from, to) => `${from} → ${to}`,
   both: '双向',
   all: '所有链路',
-  fate: { through: '通过', lost: '丢失', held: '拦截' },
-  loses: (from, to) => `${from} → ${to} 丢失`,
+  fate: { through: '通过', lost: '丢弃', held: '拦截' },
+  loses: (from, to) => `${from} → ${to} 丢弃`,
   nothing: '无',
-  clear: '处处放行所有类型',
+  clear: '移除所有过滤',
 };

@@ -3,15 +3,15 @@ import type { Words } from '../catalogue.ts';
 import type { PROGRESS_EN } from '../en/progress.ts';
 
 export const PROGRESS_ZH: Words<typeof PROGRESS_EN> = {
-  of: (id) => `节点 ${id} 所知的跟随者进度`,
-  none: '没有领导者。有领导者时，这里显示它对各跟随者的进度表。',
-  stale: '过时的领导者：更新的任期已有另一个领导者。',
+  of: (id) => `节点 ${id} 记录的跟随者进度`,
+  none: '当前没有领导者。选出领导者后，这里会显示各跟随者的复制进度。',
+  stale: '过期的领导者：更高的任期已有其他领导者。',
   columns: { node: '节点', state: '状态', match: 'Match', next: 'Next', rail: '日志', inflight: '传输中' },
   state: { StateProbe: 'Probe', StateReplicate: 'Replicate', StateSnapshot: 'Snapshot' },
   paused: '已暂停',
-  inactive: '无响应',
+  inactive: '不活跃',
   learner: '学习者',
   inflightOf: (used, all) => `${used}/${all}`,
-  rail: (match, next, last) => `匹配到 ${match}，已发到 ${next - 1}，共 ${last}`,
+  rail: (match, next, last) => `matchIndex 为 ${match}，已发送至 ${next - 1}，最后一个条目为 ${last}`,
   sending: (index) => `快照 ${index}`,
 };

@@ -3,10 +3,10 @@ import type { Words } from '../catalogue.ts';
 import type { SIGNS_EN } from '../en/signs.ts';
 
 export const SIGNS_ZH: Words<typeof SIGNS_EN> = {
-  cut: '切断',
+  cut: '已断开',
   hold: '拦截消息',
-  delay: '延迟不同',
-  chance: '随机丢失或重复',
-  reorder: '乱序',
-  filter: '丢弃或拦截某些类型',
+  delay: '延迟已更改',
+  chance: '丢失或重复消息',
+  reorder: '消息乱序',
+  filter: '丢弃或拦截部分类型的消息',
 };

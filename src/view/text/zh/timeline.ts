@@ -5,5 +5,5 @@ import type { TIMELINE_EN } from '../en/timeline.ts';
 export const TIMELINE_ZH: Words<typeof TIMELINE_EN> = {
   lanes: { term: '任期', roles: '角色', faults: '故障', clients: '客户端' },
   bookmark: (name) => `书签：${name}`,
-  breakpoint: '断点停下了播放',
+  breakpoint: '已在断点处暂停',
 };

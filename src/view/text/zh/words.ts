@@ -14,7 +14,7 @@ export const ms = (micros: VirtualTime): string => `${Math.round(micros / 100) /
 export const tight = (sentence: string): string => sentence.replace(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '');
 
 const count = ({ have, needed }: CountText): string =>
-  `${nodes(have)}（${have.length < needed ? `需要 ${needed} 个，已有 ${have.length} 个` : '已是多数派'}）`;
+  `${nodes(have)}（${have.length < needed ? `已有 ${have.length} 个，需 ${needed} 个` : '已达多数派'}）`;
 /** In joint consensus there are two halves. */
 export const counts = ([one, old]: readonly CountText[]): string => {
   if (one === undefined) return nodes([]);

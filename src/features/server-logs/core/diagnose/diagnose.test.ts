@@ -175,7 +175,7 @@ test('a leader that was stopped for good handed over, and is missed', () => {
 });
 
 test('a transfer of leadership is known by either side', () => {
-  const asked = zap(9, `${C} [term 2] received MsgTimeoutNow from ${A} and starts an election to get leadership.`);
+  const asked = zap(9, `${C} [term 2] received MsgTimeoutNow from ${A} and starts an election at once.`);
   const { 'm1.log': _, ...others } = withLines(HEALTHY, { 'm2.log': voted(9.01, B, C, 3), 'm3.log': [asked, ...elected(9.01, C, B, 3)] });
   expect(findingsOf(others)[0]).toMatchObject({ code: 'leadership-transferred', who: ['m1', 'm3'] });
 });
