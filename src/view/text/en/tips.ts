@@ -61,9 +61,9 @@ export const TIPS_EN = {
     committed: 'The entry is committed: every future leader will have it.',
     applied: 'The command has been applied to the state machine.',
   } satisfies Record<EntryState, string>,
-  group: (name: string, nodes: readonly NodeId[]) => `Group ${name}: ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`,
+  group: (name: string, nodes: readonly NodeId[]) => `Side ${name}: ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')}`,
   groupCan: (what: string) => `${what}.`,
-  wall: (a: string, b: string) => `No message passes between groups ${a} and ${b}.`,
+  wall: (a: string, b: string) => `No message passes between sides ${a} and ${b}.`,
   client: 'A client contacts one node; a follower forwards the request to the leader.',
   call: {
     asked: (node: NodeId, what: string) => `It sends to node ${node}: ${what}.`,

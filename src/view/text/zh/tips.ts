@@ -60,9 +60,9 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
     committed: '条目已提交：之后的每个领导者都会持有它。',
     applied: '命令已应用到状态机。',
   },
-  group: (name, nodes) => `分组 ${name}：节点 ${nodes.join('、')}`,
+  group: (name, nodes) => `分区 ${name}：节点 ${nodes.join('、')}`,
   groupCan: (what) => `${what}。`,
-  wall: (a, b) => `分组 ${a} 和 ${b} 之间没有消息通过。`,
+  wall: (a, b) => `分区 ${a} 和 ${b} 之间没有消息通过。`,
   client: '客户端向某个节点发送请求；跟随者会将请求转发给领导者。',
   call: {
     asked: (node, what) => `它发给节点 ${node}：${what}。`,
