@@ -69,9 +69,9 @@ test('an election: its votes, its messages, what happened before what, by mouse,
     );
 
     await page.keyboard.press('j');
-    const chosen = page.getByRole('button', { name: /^Msg\w+ from node \d to node \d/, pressed: true });
+    const chosen = page.getByRole('button', { name: /^[\w ]+ from node \d to node \d/, pressed: true });
     await expect(chosen).toHaveCount(1);
-    const [, ends] = /^(Msg\w+ from node \d to node \d)/.exec((await chosen.getAttribute('aria-label')) ?? '') ?? [];
+    const [, ends] = /^([\w ]+ from node \d to node \d)/.exec((await chosen.getAttribute('aria-label')) ?? '') ?? [];
     await expect(cluster.diagram.locator('[data-selected="true"]')).toHaveAccessibleName(new RegExp(`^Message: ${ends}`));
   });
   await test.step('does A happen before B? A sentence, and the way from one to the other; or that they are concurrent', async () => {
@@ -127,7 +127,7 @@ test('an election: its votes, its messages, what happened before what, by mouse,
 test('a partition: its band, its lost messages, quiet time, and moments that a click or a mark leads to', async ({ page }) => {
   const cluster = await withDiagram(page, '#minority-partition?step=80');
   await test.step('a partition is a band with its groups, and the messages that it stops are told as lost', async () => {
-    await expect(cluster.diagram.getByText(/^\d \d {2}\| {2}\d \d \d$|^\d \d \d {2}\| {2}\d \d$/).first()).toBeAttached();
+    await expect(cluster.diagram.getByText(/^\d \d \| \d \d \d$|^\d \d \d \| \d \d$/).first()).toBeAttached();
     await expect(cluster.event(/^Message: RequestVote from node \d to node \d, lost$/).first()).toBeAttached();
   });
   await test.step('a click beside the events goes to the moment there', async () => {
@@ -201,16 +201,76 @@ test('what is seen is saved as a picture and as a sequence diagram', async ({ pa
   const picture = await save('SVG image');
   expect(picture).toMatch(/^<svg xmlns/);
   expect(picture).not.toContain('var(');
-  expect(picture).toMatch(/fill="(#|rgb|light-dark|color)/);
+  expect(picture).toMatch(/fill="#[0-9a-f]{6}"/);
   expect(await save('Mermaid text')).toMatch(/^sequenceDiagram\n {2}participant N1 as Node 1/);
 });
 
-test('on a phone the diagram shows every lane, and the page does not scroll', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+/** Returns the faults of the diagram's layout: text that overlaps other text, and text or controls that its box cuts. */
+function layoutFaults(diagram: Locator): Promise<readonly string[]> {
+  return diagram.evaluate((section) => {
+    const items = [...section.querySelectorAll('text, button, [aria-current="step"] > circle:first-of-type')]
+      .filter((element) => element.checkVisibility() && element.textContent !== '!')
+      .map((element) => ({ element, name: element.textContent || element.localName, box: element.getBoundingClientRect() }));
+    const outer = section.getBoundingClientRect();
+    const cut = items.filter(
+      ({ box }) => box.left < outer.left - 1 || box.right > outer.right + 1 || box.top < outer.top - 1 || box.bottom > outer.bottom + 1,
+    );
+    const texts = items.filter(({ element }) => element.localName !== 'circle');
+    const overlap = (a: DOMRect, b: DOMRect) =>
+      a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 2 && b.top < a.bottom - 2;
+    const pairs = texts.flatMap((a, i) => texts.slice(0, i).flatMap((b) => (overlap(a.box, b.box) ? `${a.name} overlaps ${b.name}` : [])));
+    return [...cut.map(({ name }) => `${name} is cut`), ...pairs];
+  });
+}
+
+const FIGURE_8 = '#figure-8?step=150&view=space-time';
+const PLACES = [
+  { name: 'the Debug panel', size: { width: 1366, height: 768 }, address: '?layout=debug#figure-8?step=150', hasToolbar: true },
+  { name: 'the stage', size: { width: 1366, height: 768 }, address: FIGURE_8, hasToolbar: true },
+  { name: 'a phone', size: { width: 390, height: 844 }, address: FIGURE_8, hasToolbar: true },
+  { name: 'an embed', size: { width: 800, height: 500 }, address: `?embed${FIGURE_8}`, hasToolbar: false },
+] as const;
+
+for (const { name, size, address, hasToolbar } of PLACES) {
+  test(`in ${name}, every lane and the current event are visible, and no text is covered or cut`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await page.goto(`./${address}`);
+    const cluster = new SpaceTimePage(page);
+    await expect(cluster.event(/^Step 150: /)).toHaveAttribute('aria-current', 'step');
+    await expect(cluster.event(/^Lane of node \d/)).toHaveCount(5);
+    await expect(cluster.diagram.getByText('A 2 c1').last()).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => layoutFaults(cluster.diagram)).toEqual([]);
+    await expect(cluster.diagram.getByRole('button', { name: 'Zoom in' })).toHaveCount(hasToolbar ? 1 : 0);
+    expect(await page.evaluate(() => document.scrollingElement?.scrollHeight)).toBeLessThanOrEqual(size.height);
+  });
+}
+
+test('while a lesson asks a question, the diagram ends at the current frame', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const cluster = new SpaceTimePage(page);
-  await cluster.open('#leader-crash?step=60');
-  await page.getByRole('tab', { name: 'Space-time' }).click();
+  await page.goto('./?lesson=lessons/02-election&view=space-time');
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  await expect(lesson).toContainText('Which node will time out first?');
   await expect(cluster.event(/^Lane of node \d/)).toHaveCount(5);
-  await expect(cluster.event(/^Step 60: /)).toBeAttached();
-  expect(await page.evaluate(() => document.scrollingElement?.scrollHeight)).toBeLessThanOrEqual(844);
+  await expect(cluster.event(STANDS)).toHaveCount(0);
+  await expect(cluster.diagram.locator('[data-ahead="true"]')).toHaveCount(0);
+  await page.keyboard.press('3');
+  await expect(cluster.event(/^Step \d+: Node 3 becomes a candidate/)).toBeVisible();
+});
+
+test('in Present, the diagram has no toolbar, and a click beside an event goes to that event', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const cluster = new SpaceTimePage(page);
+  await cluster.open(FIGURE_8);
+  await expect(cluster.diagram.getByRole('button', { name: 'Zoom in' })).toBeVisible();
+  await page.keyboard.press('p');
+  await expect(cluster.diagram.getByRole('button', { name: 'Zoom in' })).toHaveCount(0);
+  await expect(cluster.event(/^Step 150: /)).toBeInViewport();
+  await expect.poll(() => layoutFaults(cluster.diagram)).toEqual([]);
+  const target = cluster.event(/^Step 149: /);
+  const event = await target.locator('circle').first().boundingBox();
+  const idleLane = await cluster.event(/^Lane of node 1/).boundingBox();
+  if (event === null || idleLane === null) throw new Error('The diagram is not drawn.');
+  await page.mouse.click(event.x + event.width / 2 + 3, idleLane.y + idleLane.height / 2);
+  await expect(target).toHaveAttribute('aria-current', 'step');
 });

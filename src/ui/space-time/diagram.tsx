@@ -1,15 +1,15 @@
 /** The picture: what is under the window and a little more, scrolled by the browser itself. Clicking goes to an event and selects it. */
 
-import type { KeyboardEvent, MouseEvent, PointerEvent } from 'react';
+import type { KeyboardEvent, MouseEvent, PointerEvent, RefObject } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { FrameNumber } from '#sim';
 import { pathBetween } from '#view/frame';
 import type { Cone, SpaceTimePlan, SpaceTimeScene, Walk } from '#view/space-time';
-import { axisLength, coneVeils, framePosition, pathShapes, placeAt, spaceTimeScene, walk } from '#view/space-time';
+import { axisLength, coneVeils, framePosition, pathShapes, placeAt, spaceTimeScene, visibleLabels, walk } from '#view/space-time';
 import { magnified } from '../controls/magnified.ts';
 import type { Size } from '../controls/use-box.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
-import { Arrows, Dots, Signs } from './items.tsx';
+import { Arrows, Dots, Labels } from './items.tsx';
 import { LaneHeads } from './lane-heads.tsx';
 import type { Comparison, Pointed } from './pointed.ts';
 import { HEADS } from './pointed.ts';
@@ -17,32 +17,34 @@ import { Shapes } from './shapes.tsx';
 import styles from './space-time.module.css';
 import { useDrag } from './use-drag.ts';
 import type { DrawnWindow } from './use-window.ts';
-import { useWindow } from './use-window.ts';
+import { useVisibleRange, useWindow } from './use-window.ts';
 
 interface DiagramProps {
   readonly plan: SpaceTimePlan;
   readonly size: Size;
+  readonly scroller: RefObject<HTMLDivElement | null>;
   readonly cone: Cone | undefined;
   readonly compared: Comparison | undefined;
   readonly onPoint: (pointed: Pointed | undefined) => void;
   readonly onCompare: (frame: FrameNumber) => void;
 }
 
-export function Diagram({ plan, size, cone, compared, onPoint, onCompare }: DiagramProps) {
+export function Diagram({ plan, size, scroller, cone, compared, onPoint, onCompare }: DiagramProps) {
   const { down } = plan;
   const seen = (down ? size.height : size.width) - (down ? HEADS.down : HEADS.right);
-  const view = useWindow(plan, seen);
-  const drag = useDrag(view.scroller, down);
+  const view = useWindow(plan, seen, scroller);
+  const drag = useDrag(scroller, down);
   const length = Math.max(seen, axisLength(plan.axis));
   const to = Math.min(length, view.to);
   const scene = useMemo(() => spaceTimeScene(plan, view.from, to), [plan, view.from, to]);
   const box = down
     ? { width: plan.across, height: to - view.from, top: view.from }
     : { width: to - view.from, height: plan.across, left: view.from };
+  const viewBox = down ? `0 ${view.from} ${box.width} ${box.height}` : `${view.from} 0 ${box.width} ${box.height}`;
   return (
     <div className={styles.diagram} data-down={down} style={down ? { width: plan.across } : { height: plan.across }}>
       <LaneHeads plan={plan} />
-      <div ref={view.scroller} className={styles.scroller} onScroll={view.onScroll} {...drag.handlers}>
+      <div ref={scroller} className={styles.scroller} onScroll={view.onScroll} {...drag.handlers}>
         <div className={styles.run} style={down ? { height: length, width: plan.across } : { width: length, height: plan.across }}>
           <Picture
             plan={plan}
@@ -50,6 +52,7 @@ export function Diagram({ plan, size, cone, compared, onPoint, onCompare }: Diag
             view={view}
             to={to}
             box={box}
+            viewBox={viewBox}
             cone={cone}
             compared={compared}
             wasDrag={drag.wasDrag}
@@ -57,13 +60,28 @@ export function Diagram({ plan, size, cone, compared, onPoint, onCompare }: Diag
             onCompare={onCompare}
           />
           <div ref={view.playhead} className={styles.playhead} aria-hidden="true" />
+          <svg className={styles.labels} style={box} viewBox={viewBox} aria-hidden="true">
+            <VisibleLabels plan={plan} scene={scene} cone={cone} scroller={scroller} seen={seen} />
+          </svg>
         </div>
       </div>
     </div>
   );
 }
 
-interface PictureProps extends Omit<DiagramProps, 'size'> {
+interface VisibleLabelsProps extends Pick<DiagramProps, 'plan' | 'cone' | 'scroller'> {
+  readonly scene: SpaceTimeScene;
+  readonly seen: number;
+}
+
+function VisibleLabels({ plan, scene, cone, scroller, seen }: VisibleLabelsProps) {
+  const cursor = useSessionState((state) => state.cursor);
+  const range = useVisibleRange(scroller, plan.down, seen);
+  return <Labels labels={visibleLabels(plan, scene, cursor, range)} cone={cone} />;
+}
+
+interface PictureProps extends Omit<DiagramProps, 'size' | 'scroller'> {
+  readonly viewBox: string;
   readonly scene: SpaceTimeScene;
   readonly view: DrawnWindow;
   readonly to: number;
@@ -71,7 +89,7 @@ interface PictureProps extends Omit<DiagramProps, 'size'> {
   readonly wasDrag: () => boolean;
 }
 
-function Picture({ plan, scene, view, to, box, cone, compared, wasDrag, onPoint, onCompare }: PictureProps) {
+function Picture({ plan, scene, view, to, box, viewBox, cone, compared, wasDrag, onPoint, onCompare }: PictureProps) {
   const session = useSession();
   const { spaceTime } = useText();
   const cursor = useSessionState((state) => state.cursor);
@@ -107,9 +125,10 @@ function Picture({ plan, scene, view, to, box, cone, compared, wasDrag, onPoint,
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture.
     <svg
+      ref={stop.picture}
       className={styles.picture}
       style={box}
-      viewBox={plan.down ? `0 ${from} ${box.width} ${box.height}` : `${from} 0 ${box.width} ${box.height}`}
+      viewBox={viewBox}
       role="group"
       aria-label={`${spaceTime.events}. ${spaceTime.hint}`}
       onClick={click}
@@ -122,7 +141,6 @@ function Picture({ plan, scene, view, to, box, cone, compared, wasDrag, onPoint,
       {path !== undefined && <Shapes shapes={path} />}
       <Arrows arrows={scene.arrows} cursor={cursor} cone={cone} />
       <Shapes shapes={scene.notes} />
-      <Signs signs={scene.signs} cone={cone} />
       <Dots plan={plan} dots={scene.dots} cursor={cursor} cone={cone} stop={stop.frame} compared={compared} />
     </svg>
   );
@@ -169,18 +187,21 @@ function showMessage(
 function useTabStop(plan: SpaceTimePlan, scene: SpaceTimeScene, view: DrawnWindow) {
   const cursor = useSessionState((state) => state.cursor);
   const [frame, set] = useState<FrameNumber>();
+  const picture = useRef<SVGSVGElement>(null);
   const wanted = useRef<FrameNumber>(undefined);
   const near = scene.dots.some((dot) => dot.frame === frame) ? frame : scene.dots.findLast((dot) => dot.frame <= cursor)?.frame;
   useEffect(() => {
-    const element = document.querySelector<SVGElement>(`[data-event="${wanted.current}"]`);
-    if (element === null) return;
+    if (wanted.current === undefined) return;
+    const element = picture.current?.querySelector<SVGElement>(`[data-event="${wanted.current}"]`);
+    if (!element) return;
     wanted.current = undefined;
     element.focus({ preventScroll: true });
   });
   const focus = (next: FrameNumber) => {
     wanted.current = next;
     set(next);
-    view.reveal(framePosition(plan.axis, plan.frameAt(next)));
+    const position = framePosition(plan.axis, plan.frameAt(next));
+    view.reveal([position, position]);
   };
-  return { frame: near ?? scene.dots[0]?.frame, set, focus };
+  return { frame: near ?? scene.dots[0]?.frame, set, focus, picture };
 }

@@ -30,7 +30,7 @@ export function Foot({ plan, pointed, selected, compared, cone, onCompare }: Foo
     [plan, frame, text],
   );
   return (
-    <div className={styles.foot}>
+    <div className={styles.foot} data-idle={selected === undefined && compared === undefined} data-needs-page data-paper="no">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
       <div className={styles.words} aria-live="polite" tabIndex={0}>
         {compared !== undefined ? (

@@ -3,8 +3,8 @@
 import { memo } from 'react';
 import type { Frame, FrameNumber } from '#sim';
 import { narrate } from '#view/narrate';
-import type { ArrowItem, Cone, ConePart, DotItem, SpaceTimePlan } from '#view/space-time';
-import { conePart } from '#view/space-time';
+import type { ArrowItem, Cone, ConePart, DiagramLabel, DotItem, SpaceTimePlan } from '#view/space-time';
+import { conePart, labelShapes } from '#view/space-time';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import type { Comparison } from './pointed.ts';
 import { Shapes } from './shapes.tsx';
@@ -85,19 +85,22 @@ const Arrow = memo(function Arrow({ arrow, ahead, part, selected }: ArrowProps) 
   );
 });
 
-interface SignsProps {
-  readonly signs: readonly ArrowItem[];
+interface LabelsProps {
+  readonly labels: readonly DiagramLabel[];
   readonly cone: Cone | undefined;
 }
 
-export function Signs({ signs, cone }: SignsProps) {
-  return signs.map((arrow) => <Sign key={arrow.key} sign={arrow.sign} part={arrowPart(arrow, cone)} />);
+export function Labels({ labels, cone }: LabelsProps) {
+  return labels.map((label) => {
+    const { key, arrow } = label.candidate;
+    return <Label key={key} label={label} part={arrow === undefined ? undefined : arrowPart(arrow, cone)} />;
+  });
 }
 
-const Sign = memo(function Sign({ sign, part }: { readonly sign: ArrowItem['sign']; readonly part: ConePart | undefined }) {
+const Label = memo(function Label({ label, part }: { readonly label: DiagramLabel; readonly part: ConePart | undefined }) {
   return (
-    <g className={styles.sign} data-part={part}>
-      <Shapes shapes={sign} />
+    <g className={styles.label} data-part={part}>
+      <Shapes shapes={labelShapes(label)} />
     </g>
   );
 });
@@ -156,6 +159,7 @@ const Dot = memo(function Dot({ dot, event, ahead, current, part, tabStop, chose
       aria-current={current ? 'step' : undefined}
       aria-pressed={chosen}
     >
+      <title>{name}</title>
       <circle className={styles.target} cx={dot.x} cy={dot.y} r={9} />
       <circle className={styles.ring} cx={dot.x} cy={dot.y} r={12} />
       <Shapes shapes={dot.shapes} />

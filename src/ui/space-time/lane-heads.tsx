@@ -6,6 +6,7 @@ import { laneCentre, type SpaceTimePlan } from '#view/space-time';
 import { pieceAt } from '#view/timeline';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
+import { HEADS } from './pointed.ts';
 import styles from './space-time.module.css';
 
 export function LaneHeads({ plan }: { readonly plan: SpaceTimePlan }) {
@@ -17,7 +18,7 @@ export function LaneHeads({ plan }: { readonly plan: SpaceTimePlan }) {
   const { nodes, folded } = plan.choice;
   const at = (lane: number) => (plan.down ? { left: laneCentre(plan, lane) } : { top: laneCentre(plan, lane) });
   return (
-    <div className={styles.heads}>
+    <div className={styles.heads} data-narrow={plan.down && laneCentre(plan, 1) - laneCentre(plan, 0) < HEADS.right + 8}>
       {nodes.map((id, lane) => {
         const node = nodeOf(frame.nodes, id);
         const term = pieceAt(plan.lanes.roles[id - 1] ?? [], frame.number)?.term ?? 0;
@@ -29,11 +30,12 @@ export function LaneHeads({ plan }: { readonly plan: SpaceTimePlan }) {
             type="button"
             className={styles.head}
             style={at(lane)}
+            data-low
             aria-pressed={selected}
             aria-label={spaceTime.lane(id, screen.role[role], screen.term(term))}
             onClick={() => session.select(selected ? null : { type: 'node', node: id })}
           >
-            <svg width="20" height="20" viewBox="-14 -14 28 28" aria-hidden="true">
+            <svg width="18" height="18" viewBox="-14 -14 28 28" aria-hidden="true">
               <NodeShape role={role} radius={10} paused={false} />
             </svg>
             <b className="number">{id}</b>

@@ -14,4 +14,4 @@ export interface Comparison {
 }
 
 /** Pixels that the lanes' names take above or beside the lanes. */
-export const HEADS = { down: 34, right: 66 };
+export const HEADS = { down: 34, right: 76 };

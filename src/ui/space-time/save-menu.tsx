@@ -1,5 +1,6 @@
 /** Takes what is seen along: a picture, or the text of a sequence diagram. */
 
+import type { RefObject } from 'react';
 import { stamped } from '#view/drawing';
 import { stampOf } from '#view/rulebook';
 import type { SpaceTimePlan } from '#view/space-time';
@@ -11,12 +12,17 @@ import { save } from '../picture/save.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import styles from './space-time.module.css';
 
-export function SaveMenu({ plan }: { readonly plan: SpaceTimePlan }) {
+interface SaveMenuProps {
+  readonly plan: SpaceTimePlan;
+  readonly scroller: RefObject<HTMLDivElement | null>;
+}
+
+export function SaveMenu({ plan, scroller }: SaveMenuProps) {
   const text = useText();
   const { spaceTime } = text;
   const { brokenRules } = useSetup();
   const range = () => {
-    const [from, to] = seenRange(plan.down);
+    const [from, to] = seenRange(scroller.current, plan.down);
     const { frames } = plan.axis.index;
     return { from, to, first: frames[placeAt(plan.axis, from)] ?? 0, last: frames[placeAt(plan.axis, to)] ?? 0 };
   };
@@ -60,8 +66,7 @@ export function SaveMenu({ plan }: { readonly plan: SpaceTimePlan }) {
 }
 
 /** The positions that the window shows now; all that fits at the beginning when the diagram is shown as a list. */
-function seenRange(down: boolean): readonly [number, number] {
-  const element = document.querySelector<HTMLElement>(`.${styles.scroller}`);
+function seenRange(element: HTMLElement | null, down: boolean): readonly [number, number] {
   if (element === null) return [0, 800];
   const from = down ? element.scrollTop : element.scrollLeft;
   return [from, from + (down ? element.clientHeight : element.clientWidth)];

@@ -27,7 +27,6 @@ export const Shapes = memo(function Shapes({ shapes }: { readonly shapes: readon
         textAnchor={shape.anchor}
         fill={`var(--${shape.ink})`}
         data-bold={shape.bold}
-        data-rim={shape.rim !== undefined}
       >
         {shape.word}
       </text>

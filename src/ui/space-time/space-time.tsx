@@ -1,13 +1,11 @@
 /** The space-time diagram: a lane for each node, an arrow for each message; it fills whatever box it is given. */
 
-import { useMemo, useState } from 'react';
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import type { FrameNumber } from '#sim';
-import type { Cone, SpaceTimeIndex } from '#view/space-time';
-import { coneOf } from '#view/space-time';
+import type { Cone, SpaceTimeIndex, SpaceTimePlan } from '#view/space-time';
+import { coneOf, laneCentre, laneIndex, laneOf } from '#view/space-time';
 import { useBox } from '../controls/use-box.ts';
-import { NotYet } from '../not-yet.tsx';
-import { useIsAsking } from '../open-lesson.ts';
-import { useSessionState, useText } from '../session-context.tsx';
+import { useFrame, useSessionState, useText } from '../session-context.tsx';
 import { Diagram } from './diagram.tsx';
 import { EventRows } from './event-rows.tsx';
 import { Foot } from './foot.tsx';
@@ -18,30 +16,29 @@ import { Toolbar } from './toolbar.tsx';
 import { usePlan } from './use-plan.ts';
 
 export function SpaceTime() {
-  return useIsAsking() ? <NotYet /> : <Run />;
-}
-
-function Run() {
   const { spaceTime } = useText();
+  const [panel, panelSize] = useBox<HTMLElement>();
   const [box, size] = useBox();
+  const scroller = useRef<HTMLDivElement>(null);
   const options = useOptions();
-  const down = options.down ?? size.height >= size.width * 0.8;
+  const down = options.down ?? panelSize.height >= panelSize.width;
   const plan = usePlan(down, down ? size.width : size.height);
   const [pointed, setPointed] = useState<Pointed>();
   const [compared, setCompared] = useState<Comparison>();
-  const selected = useSelectedEvent();
+  const selected = useSelectedEvent(plan.index.last.number);
+  useCurrentLaneInView(box, plan);
   const shown = pointed ?? (selected === undefined ? undefined : { from: selected, to: [selected] });
   const cone = useCone(plan.index, shown);
   const choose = (frame: FrameNumber) => setCompared(compared === undefined ? undefined : { ...compared, with: frame });
   return (
-    <section className={styles.panel} aria-label={spaceTime.label}>
-      <Toolbar plan={plan} />
+    <section ref={panel} className={styles.panel} aria-label={spaceTime.label}>
+      <Toolbar plan={plan} scroller={scroller} />
       <div ref={box} className={styles.box}>
         {size.width > 0 &&
           (options.list ? (
             <EventRows plan={plan} />
           ) : (
-            <Diagram plan={plan} size={size} cone={cone} compared={compared} onPoint={setPointed} onCompare={choose} />
+            <Diagram plan={plan} size={size} scroller={scroller} cone={cone} compared={compared} onPoint={setPointed} onCompare={choose} />
           ))}
       </div>
       <Foot plan={plan} pointed={shown} selected={selected} compared={compared} onCompare={setCompared} cone={cone} />
@@ -57,6 +54,23 @@ function useCone(index: SpaceTimeIndex, shown: Pointed | undefined): Cone | unde
   return useMemo(() => (shown === undefined ? undefined : coneOf(index, shown.from, shown.to)), [index, from, to]);
 }
 
-function useSelectedEvent(): FrameNumber | undefined {
-  return useSessionState(({ selection, head }) => (selection?.type === 'event' && selection.frame <= head ? selection.frame : undefined));
+function useSelectedEvent(last: FrameNumber): FrameNumber | undefined {
+  return useSessionState(({ selection }) => (selection?.type === 'event' && selection.frame <= last ? selection.frame : undefined));
 }
+
+/** Where the lanes need more room than the box has, scrolls to the lane of the current event while the run is paused. */
+function useCurrentLaneInView(box: RefObject<HTMLDivElement | null>, plan: SpaceTimePlan): void {
+  const playing = useSessionState((state) => state.playing);
+  const node = laneOf(useFrame());
+  const centre = playing || node === 0 ? undefined : laneCentre(plan, laneIndex(plan.choice, node));
+  const { down } = plan;
+  useEffect(() => {
+    const element = box.current;
+    if (element === null || centre === undefined) return;
+    const [from, room] = down ? [element.scrollLeft, element.clientWidth] : [element.scrollTop, element.clientHeight];
+    const to = Math.min(centre - LANE_MARGIN, Math.max(from, centre + LANE_MARGIN - room));
+    element.scrollTo(down ? { left: to } : { top: to });
+  }, [box, centre, down]);
+}
+
+const LANE_MARGIN = 20;

@@ -1,4 +1,5 @@
 /** How the diagram is looked at, and what is taken along. */
+import type { RefObject } from 'react';
 import type { AxisMode, SpaceTimePlan } from '#view/space-time';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -11,12 +12,25 @@ import styles from './space-time.module.css';
 
 const MODES: readonly AxisMode[] = ['elide', 'time', 'order'];
 
-export function Toolbar({ plan }: { readonly plan: SpaceTimePlan }) {
+interface ToolbarProps {
+  readonly plan: SpaceTimePlan;
+  readonly scroller: RefObject<HTMLDivElement | null>;
+}
+
+export function Toolbar({ plan, scroller }: ToolbarProps) {
   const { spaceTime } = useText();
   const { mode, follow, list } = useOptions();
+  const face = (
+    <>
+      <span className={styles.narrowOnly}>
+        <Icon name="time" />
+      </span>
+      <span className={styles.wideOnly}>{spaceTime.axisShort[mode]}</span>
+    </>
+  );
   return (
-    <div className={styles.toolbar}>
-      <Menu face={spaceTime.axisShort[mode]} label={`${spaceTime.axisTitle}: ${spaceTime.axis[mode]}`} title={spaceTime.axisTitle}>
+    <div className={styles.toolbar} data-needs-page data-paper="no">
+      <Menu face={face} label={`${spaceTime.axisTitle}: ${spaceTime.axis[mode]}`} title={spaceTime.axisTitle}>
         {(close) => <AxisChoice close={close} />}
       </Menu>
       <Button kind="icon" label={spaceTime.wider} onClick={() => zoomBy(-1)}>
@@ -55,7 +69,7 @@ export function Toolbar({ plan }: { readonly plan: SpaceTimePlan }) {
       >
         <Icon name="events" />
       </Button>
-      <SaveMenu plan={plan} />
+      <SaveMenu plan={plan} scroller={scroller} />
     </div>
   );
 }

@@ -5,8 +5,10 @@ import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import type { AxisIndex, LaneChoice, SpaceTimePlan } from '#view/space-time';
 import { chooseLanes, EMPTY_AXIS, extendAxis, extendSpaceTime, leastAcross, nothingDrawn } from '#view/space-time';
+import { extendRunIndex } from '#view/timeline';
 import { alongRun } from '../along-run.ts';
 import { useHeartbeats } from '../heartbeats.ts';
+import { useIsAsking } from '../open-lesson.ts';
 import { useRunIndex } from '../run-index.ts';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useOptions } from './options.ts';
@@ -29,12 +31,26 @@ function everyFrame(last: FrameNumber): readonly FrameNumber[] {
   return EVERY.length === last + 1 ? EVERY : EVERY.slice(0, last + 1);
 }
 
+/** Returns the indexes of the whole run or, while a lesson asks a question, of the run up to the current frame. */
+function useIndexes() {
+  const session = useSession();
+  const isAsking = useIsAsking();
+  const last = useSessionState(({ cursor }) => (isAsking ? session.frame(cursor) : undefined));
+  const whole = { index: useSpaceTimeIndex(), run: useRunIndex(), last };
+  const past = useMemo(() => {
+    if (last === undefined) return undefined;
+    const frameAt = (number: FrameNumber) => session.frame(number);
+    return { index: extendSpaceTime(undefined, frameAt, last.number), run: extendRunIndex(undefined, frameAt, last.number), last };
+  }, [session, last]);
+  return past ?? whole;
+}
+
 /** `room`: pixels across that there are; lanes that need more get it, and scroll. */
 export function usePlan(down: boolean, room: number): SpaceTimePlan {
   const session = useSession();
   const { spaceTime } = useText();
-  const index = useSpaceTimeIndex();
-  const run = useRunIndex();
+  const { index, run, last } = useIndexes();
+  const hidesFuture = last !== undefined;
   const { tick } = useSetup().logs ?? spaceTime;
   const { mode, zoom } = useOptions();
   const [heartbeats] = useHeartbeats();
@@ -45,7 +61,7 @@ export function usePlan(down: boolean, room: number): SpaceTimePlan {
     [session, heartbeats, index, run],
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: where things stand depends on all of these, and on nothing else.
-  const drawn = useMemo(nothingDrawn, [mode, zoom, choice, down, across, heartbeats]);
+  const drawn = useMemo(nothingDrawn, [mode, zoom, choice, down, across, heartbeats, last]);
   return useMemo(
     () => ({
       index,
@@ -59,8 +75,9 @@ export function usePlan(down: boolean, room: number): SpaceTimePlan {
       gapText: spaceTime.gap,
       millis: tick,
       drawn,
+      hidesFuture,
     }),
-    [session, spaceTime, tick, index, run, axisIndex, mode, zoom, choice, down, across, heartbeats, drawn],
+    [session, spaceTime, tick, index, run, axisIndex, mode, zoom, choice, down, across, heartbeats, drawn, hidesFuture],
   );
 }
 

@@ -5,27 +5,27 @@
 import type { RefObject } from 'react';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { SpaceTimePlan } from '#view/space-time';
-import { timePosition } from '#view/space-time';
+import { currentSpan, scrollToShow, timePosition } from '#view/space-time';
 import { useFrame, useSession, useSessionState, useShownTime } from '../session-context.tsx';
 import { setOptions, useOptions } from './options.ts';
 
 /** The playhead stands at this part of the window while it is followed. */
 const AHEAD = 0.66;
 
+type Span = readonly [number, number];
+
 export interface DrawnWindow {
-  readonly scroller: RefObject<HTMLDivElement | null>;
   readonly playhead: RefObject<HTMLDivElement | null>;
   /** Positions of the axis between which all is drawn. */
   readonly from: number;
   readonly to: number;
   readonly onScroll: () => void;
-  /** Brings a position into view, if it is not. */
-  readonly reveal: (position: number) => void;
+  /** Scrolls a span of the axis into view, unless it is visible. */
+  readonly reveal: (span: Span) => void;
 }
 
 /** `seen`: pixels of the axis that fit. */
-export function useWindow(plan: SpaceTimePlan, seen: number): DrawnWindow {
-  const scroller = useRef<HTMLDivElement>(null);
+export function useWindow(plan: SpaceTimePlan, seen: number, scroller: RefObject<HTMLDivElement | null>): DrawnWindow {
   const playhead = useRef<HTMLDivElement>(null);
   const step = Math.max(100, Math.round(seen / 2));
   const [slot, setSlot] = useState(0);
@@ -33,7 +33,7 @@ export function useWindow(plan: SpaceTimePlan, seen: number): DrawnWindow {
   const onScroll = useCallback(() => {
     const element = scroller.current;
     if (element !== null) setSlot(Math.floor((down ? element.scrollTop : element.scrollLeft) / step));
-  }, [down, step]);
+  }, [scroller, down, step]);
   const scrollTo = useCallback(
     (position: number) => {
       const element = scroller.current;
@@ -42,21 +42,36 @@ export function useWindow(plan: SpaceTimePlan, seen: number): DrawnWindow {
       else element.scrollLeft = position;
       onScroll();
     },
-    [down, onScroll],
+    [scroller, down, onScroll],
   );
   const reveal = useCallback(
-    (position: number) => {
+    (span: Span) => {
       const element = scroller.current;
-      if (element === null) return;
-      const from = down ? element.scrollTop : element.scrollLeft;
-      if (position < from + 30 || position > from + seen - 40) scrollTo(position - seen * AHEAD);
+      if (element !== null) scrollTo(scrollToShow(span, down ? element.scrollTop : element.scrollLeft, seen, AHEAD));
     },
-    [down, seen, scrollTo],
+    [scroller, down, seen, scrollTo],
   );
   usePlayhead(plan, playhead, (position) => scrollTo(position - seen * AHEAD), reveal);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another shape or scale of the picture has other positions.
   useLayoutEffect(onScroll, [seen, down, plan.axis.mode, plan.axis.zoom]);
-  return { scroller, playhead, from: Math.max(0, (slot - 2) * step), to: (slot + 5) * step, onScroll, reveal };
+  return { playhead, from: Math.max(0, (slot - 2) * step), to: (slot + 5) * step, onScroll, reveal };
+}
+
+const WHOLE_AXIS: Span = [0, Number.POSITIVE_INFINITY];
+
+/** Returns the visible span of the axis while the run is paused. During playback it returns the whole axis, so that scrolling renders nothing. */
+export function useVisibleRange(scroller: RefObject<HTMLDivElement | null>, down: boolean, seen: number): Span {
+  const playing = useSessionState((state) => state.playing);
+  const [from, setFrom] = useState(0);
+  useEffect(() => {
+    const element = scroller.current;
+    if (element === null || playing) return;
+    const measure = () => setFrom(down ? element.scrollTop : element.scrollLeft);
+    measure();
+    element.addEventListener('scroll', measure);
+    return () => element.removeEventListener('scroll', measure);
+  }, [scroller, down, playing]);
+  return playing ? WHOLE_AXIS : [from, from + seen];
 }
 
 /** Moves the playhead's line: at every picture while playing, at once when it rests. */
@@ -64,7 +79,7 @@ function usePlayhead(
   plan: SpaceTimePlan,
   line: RefObject<HTMLDivElement | null>,
   follow: (position: number) => void,
-  reveal: (position: number) => void,
+  reveal: (span: Span) => void,
 ): void {
   const session = useSession();
   const playing = useSessionState((state) => state.playing);
@@ -81,14 +96,12 @@ function usePlayhead(
   );
   useLayoutEffect(() => {
     latest.current = { plan, follow };
-    if (playing) return;
-    const position = timePosition(plan.axis, now);
-    place(position);
+    if (!playing) place(currentSpan(plan, frame, now)[1]);
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a rest at another moment, or another picture of it, is brought into view.
   useEffect(() => {
-    if (!playing) reveal(timePosition(plan.axis, now));
-  }, [now, playing, plan.down, plan.axis.mode, plan.axis.zoom, plan.across]);
+    if (!playing) reveal(currentSpan(plan, frame, now));
+  }, [frame, now, playing, reveal, plan.axis.mode, plan.axis.zoom, plan.heartbeats, plan.hidesFuture]);
   useEffect(() => {
     if (!playing) return;
     let handle = 0;

@@ -43,6 +43,13 @@ function cross(x: number, y: number, r: number): string {
   return `M${round(x - r)} ${round(y - r)}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 }
 
+const SMALL_DOTS: ReadonlySet<DotKind> = new Set<DotKind>(['timer', 'deliver', 'append', 'apply', 'act']);
+
+/** Pixels around an event that labels keep clear of. */
+export function dotRadius(kind: DotKind): number {
+  return SMALL_DOTS.has(kind) ? 4.5 : 8;
+}
+
 /** What is seen of an event on its lane. `term`: the colour of what it appended. */
 export function dotShapes(kind: DotKind, pen: Pen, along: number, across: number): readonly Shape[] {
   const x = pen.x(along, across);

@@ -8,7 +8,7 @@ import { messageGlyph, messageShape } from '../frame/looks.ts';
 import { narrate } from '../narrate/narrate.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { SpaceTimePlan, SpaceTimeScene } from './scene.ts';
-import { laneCentre } from './scene.ts';
+import { labelShapes, laneCentre } from './scene.ts';
 import type { DotKind, SpaceTimeIndex } from './stories.ts';
 import { laneOf, storiesBetween } from './stories.ts';
 
@@ -20,8 +20,8 @@ export function spaceTimeDrawing(plan: SpaceTimePlan, scene: SpaceTimeScene, tit
   const { down, across } = plan;
   const [width, height] = down ? [across, to - from + HEAD] : [to - from + HEAD, across];
   const window = down ? { x: 0, y: HEAD, width, height: height - HEAD } : { x: HEAD, y: 0, width: width - HEAD, height };
-  const items = [scene.ground, ...scene.arrows.map((each) => each.shapes), scene.notes, scene.signs.flatMap((each) => each.sign)];
-  const shapes = [...items.flat(), ...scene.dots.flatMap((dot) => dot.shapes)];
+  const items = [scene.ground, ...scene.arrows.map((each) => each.shapes), scene.notes];
+  const shapes = [...items.flat(), ...scene.dots.flatMap((dot) => dot.shapes), ...scene.labels.flatMap(labelShapes)];
   const [x, y] = down ? [0, HEAD - from] : [HEAD - from, 0];
   return { title, width, height, layers: [layer(shapes, x, y, window), layer(headShapes(plan))] };
 }

@@ -4,6 +4,7 @@
  */
 import type { NodeId, Term } from '#raft';
 import type { Frame, FrameNumber, MessageId, VirtualTime } from '#sim';
+import { type Box, rectangle, widthOf } from '../drawing/drawing.ts';
 import type { Shape, WordShape } from '../drawing/shapes.ts';
 import { filled, stroke, word } from '../drawing/shapes.ts';
 import { messageGlyph, messageKind, messageShape, termLook } from '../frame/looks.ts';
@@ -11,10 +12,11 @@ import type { FaultSpan, Lanes, RolePiece } from '../timeline/lanes.ts';
 import { placeAtMost } from '../timeline/run-index.ts';
 import type { Axis, AxisGap } from './axis.ts';
 import { framePosition, gapsBetween, placeAt, placePosition, timePosition } from './axis.ts';
+import { type Label, type LabelCandidate, placeLabels, preferLabels } from './labels.ts';
 import type { LaneChoice } from './lanes.ts';
 import { laneCount, laneIndex } from './lanes.ts';
 import type { Pen } from './marks.ts';
-import { arrowShapes, box, dotShapes, makePen } from './marks.ts';
+import { arrowShapes, box, dotRadius, dotShapes, makePen } from './marks.ts';
 import type { DotKind, MessageStory, SpaceTimeIndex } from './stories.ts';
 import { laneOf, storiesBetween } from './stories.ts';
 
@@ -35,6 +37,8 @@ export interface SpaceTimePlan {
   readonly millis: (time: VirtualTime) => string;
   /** What was drawn before on this plan, to be the same objects again; anew when anything but the run has changed. */
   readonly drawn: Drawn;
+  /** Draws nothing after the index's last frame: no lanes, and no outcome of a message that is still in flight. */
+  readonly hidesFuture?: boolean;
 }
 
 /** Items that cannot change any more: they stand between places that are known. */
@@ -58,8 +62,8 @@ export interface ArrowItem {
   readonly term: Term;
   readonly story: MessageStory;
   readonly shapes: readonly Shape[];
-  /** Its kind and the field that matters most; none for heartbeats, and for those of many on one lane. */
-  readonly sign: readonly WordShape[];
+  /** The possible positions of its label. Empty for heartbeats, and for single messages of the folded lane. */
+  readonly labelPositions: readonly WordShape[];
 }
 
 export interface DotItem {
@@ -68,28 +72,48 @@ export interface DotItem {
   readonly kind: DotKind;
   readonly x: number;
   readonly y: number;
+  readonly box: Box;
   readonly shapes: readonly Shape[];
+}
+
+export interface DiagramText extends LabelCandidate {
+  /** The message that the text names, if any. */
+  readonly arrow?: ArrowItem;
+  /** The text lies on lines, so a plate in the background colour goes under it. */
+  readonly hasPlate?: boolean;
+}
+
+export type DiagramLabel = Label<DiagramText>;
+
+/** Shapes, and the texts that compete for room on top of them. */
+interface Part {
+  readonly shapes: readonly Shape[];
+  readonly texts: readonly DiagramText[];
+}
+
+function joined(parts: readonly Part[]): Part {
+  return { shapes: parts.flatMap(({ shapes }) => shapes), texts: parts.flatMap(({ texts }) => texts) };
 }
 
 export interface SpaceTimeScene {
   /** Terms, lanes and faults: what lies under the rest. */
   readonly ground: readonly Shape[];
   readonly arrows: readonly ArrowItem[];
-  /** The signs of the messages, as many as find room. */
-  readonly signs: readonly ArrowItem[];
   readonly dots: readonly DotItem[];
-  /** Times and pauses. */
+  /** The strips that stand for skipped idle time. */
   readonly notes: readonly Shape[];
+  /** All text that finds room: times, partitions, terms and messages. */
+  readonly labels: readonly DiagramLabel[];
 }
 
 /** Room for times, in pixels. */
 export function gutterOf(down: boolean): number {
-  return down ? 60 : 24;
+  return down ? 70 : 24;
 }
 
 /** Pixels across that the lanes need at least. */
 export function leastAcross(down: boolean, choice: LaneChoice): number {
-  return gutterOf(down) + laneCount(choice) * (down ? 40 : 27);
+  return gutterOf(down) + laneCount(choice) * (down ? 40 : 24);
 }
 
 export function laneCentre(plan: SpaceTimePlan, lane: number): number {
@@ -108,45 +132,61 @@ export function spaceTimeScene(plan: SpaceTimePlan, from: number, to: number): S
   const last = Math.min(frames.length - 1, placeAt(plan.axis, to) + 1);
   const gaps = gapsBetween(plan.axis, first, last + 1);
   const arrows = arrowsOf(plan, pen, frames[first] ?? 0, frames[last] ?? 0);
-  return {
-    ground: [...faultShapes(plan, pen, from, to), ...laneShapes(plan, pen, from, to)],
-    arrows,
-    signs: signsOf(arrows),
-    dots: dotsOf(plan, pen, first, last),
-    notes: [...gapShapes(plan, pen, gaps), ...tickShapes(plan, pen, first, last)],
-  };
+  const dots = dotsOf(plan, pen, first, last);
+  const end = plan.hidesFuture ? Math.min(to, framePosition(plan.axis, plan.index.last)) : to;
+  const ground = joined([...faultParts(plan, pen, from, end), ...laneParts(plan, pen, from, end)]);
+  const notes = joined(gaps.map((gap) => gapPart(plan, pen, gap)));
+  const texts = [...notes.texts, ...tickTexts(plan, pen, first, last), ...ground.texts, ...arrows.map(messageText)];
+  const labels = placeLabels(texts, boxesOf(dots), { down: plan.down, from, to, across: plan.across });
+  return { ground: ground.shapes, arrows, dots, notes: notes.shapes, labels };
+}
+
+/**
+ * Returns the labels to draw while `current` is the current frame and the axis is visible between `from` and `to`. The message that the
+ * frame delivers comes first, then those that it sends.
+ */
+export function visibleLabels(
+  { down, across }: SpaceTimePlan,
+  { arrows, dots, labels }: SpaceTimeScene,
+  current: FrameNumber,
+  [from, to]: readonly [number, number],
+): readonly DiagramLabel[] {
+  const preferred = [...arrows.filter((arrow) => arrow.to.includes(current)), ...arrows.filter((arrow) => arrow.from === current)];
+  return preferLabels(labels, preferred.map(messageText), boxesOf(dots), { down, from, to, across });
+}
+
+export function labelShapes({ candidate, shape, box: { x, y, width, height } }: DiagramLabel): readonly Shape[] {
+  if (!candidate.hasPlate) return [shape];
+  return [filled(rectangle({ x: x + 2, y: y + 1, width: width - 4, height: height - 1 }), 'surface', { opacity: 0.88 }), shape];
+}
+
+function boxesOf(dots: readonly DotItem[]): readonly Box[] {
+  return dots.map((dot) => dot.box);
+}
+
+function messageText(arrow: ArrowItem): DiagramText {
+  return { key: `message ${arrow.key}`, positions: arrow.labelPositions, arrow, hasPlate: true };
 }
 
 // Lanes.
 
-function laneShapes(plan: SpaceTimePlan, pen: Pen, from: number, to: number): readonly Shape[] {
-  const shapes: Shape[] = [];
-  for (const [lane, node] of plan.choice.nodes.entries())
-    shapes.push(...oneLane(plan, pen, plan.lanes.roles[node - 1] ?? [], lane, from, to));
-  if (plan.choice.folded.length > 0) {
-    const across = laneCentre(plan, plan.choice.nodes.length);
-    shapes.push(filled(box(pen, [from, to], [across - 14, across + 14]), 'surface-sunk'));
-    for (const off of [-4, 0, 4]) shapes.push(stroke(`M${pen.at(from, across + off)}L${pen.at(to, across + off)}`, 'role-follower', 1));
-  }
-  return shapes;
+function laneParts(plan: SpaceTimePlan, pen: Pen, from: number, to: number): readonly Part[] {
+  const parts = plan.choice.nodes.map((node, lane) => oneLane(plan, pen, plan.lanes.roles[node - 1] ?? [], lane, from, to));
+  if (plan.choice.folded.length === 0 || to <= from) return parts;
+  const across = laneCentre(plan, plan.choice.nodes.length);
+  const half = bandOf(plan);
+  const lines = [-4, 0, 4].map((off) => stroke(`M${pen.at(from, across + off)}L${pen.at(to, across + off)}`, 'role-follower', 1));
+  return [...parts, { shapes: [filled(box(pen, [from, to], [across - half, across + half]), 'surface-sunk'), ...lines], texts: [] }];
 }
 
-function oneLane(plan: SpaceTimePlan, pen: Pen, pieces: readonly RolePiece[], lane: number, from: number, to: number): readonly Shape[] {
+function oneLane(plan: SpaceTimePlan, pen: Pen, pieces: readonly RolePiece[], lane: number, from: number, to: number): Part {
   const across = laneCentre(plan, lane);
   const begin = plan.axis.index.frames[placeAt(plan.axis, from)] ?? 0;
+  const starts = pieces.map((piece) => piece.from);
   const bands: Shape[] = [];
   const lines: Shape[] = [];
-  for (
-    let at = Math.max(
-      0,
-      placeAtMost(
-        pieces.map((piece) => piece.from),
-        begin,
-      ) - 1,
-    );
-    at < pieces.length;
-    at++
-  ) {
+  const texts: DiagramText[] = [];
+  for (let at = Math.max(0, placeAtMost(starts, begin) - 1); at < pieces.length; at++) {
     const piece = pieces[at] as RolePiece;
     const start = framePosition(plan.axis, plan.frameAt(piece.from));
     if (start > to) break;
@@ -154,29 +194,36 @@ function oneLane(plan: SpaceTimePlan, pen: Pen, pieces: readonly RolePiece[], la
     const end = next === undefined ? to : framePosition(plan.axis, plan.frameAt(next.from));
     const span = [Math.max(from, start), Math.min(to, end)] as const;
     if (span[1] <= span[0]) continue;
-    bands.push(...termBand(pen, piece, across, span, start >= from && pieces[at - 1]?.term !== piece.term));
     lines.push(...roleLine(pen, piece, across, span));
+    if (piece.term === 0 || piece.role === 'off') continue;
+    const begins = start >= from && pieces[at - 1]?.term !== piece.term;
+    bands.push(...termBand(pen, piece.term, [across - bandOf(plan), across + bandOf(plan)], span, begins));
+    if (begins && end - start >= 48) texts.push(termText(pen, piece.term, across, start));
   }
-  return [...bands, ...lines];
+  return { shapes: [...bands, ...lines], texts };
 }
 
-const BAND = 15;
+/** Half the width of a term's band. Bands of neighbouring lanes never touch. */
+function bandOf(plan: SpaceTimePlan): number {
+  return Math.min(15, pitchOf(plan) / 2 - 2);
+}
 
-function termBand(pen: Pen, piece: RolePiece, across: number, [a, b]: readonly [number, number], begins: boolean): readonly Shape[] {
-  if (piece.term === 0 || piece.role === 'off') return [];
-  const { slot, striped } = termLook(piece.term);
-  const shapes: Shape[] = [filled(box(pen, [a, b], [across - BAND, across + BAND]), `term-${slot}`, { opacity: 0.2 })];
+function termBand(pen: Pen, term: Term, edges: readonly [number, number], [a, b]: readonly [number, number], begins: boolean): Shape[] {
+  const { slot, striped } = termLook(term);
+  const shapes: Shape[] = [filled(box(pen, [a, b], edges), `term-${slot}`, { opacity: 0.2 })];
   if (striped) {
-    for (const side of [-BAND + 3, BAND - 3]) {
-      shapes.push(stroke(`M${pen.at(a, across + side)}L${pen.at(b, across + side)}`, `term-${slot}`, 3, { dash: '4 4', opacity: 0.5 }));
+    for (const side of [edges[0] + 3, edges[1] - 3]) {
+      shapes.push(stroke(`M${pen.at(a, side)}L${pen.at(b, side)}`, `term-${slot}`, 3, { dash: '4 4', opacity: 0.5 }));
     }
   }
-  if (!begins) return shapes;
-  shapes.push(stroke(`M${pen.at(a, across - BAND)}L${pen.at(a, across + BAND)}`, `term-${slot}`, 2.5));
-  if (b - a < 48) return shapes;
-  // Beside the line, after the event with which the term begins and the flush that follows it.
-  const [x, y] = pen.down ? [across + 4, a + 36] : [a + 26, across - 4];
-  return [...shapes, word(x, y, `t${piece.term}`, 'ink-muted', { anchor: 'start', bold: true })];
+  if (begins) shapes.push(stroke(`M${pen.at(a, edges[0])}L${pen.at(a, edges[1])}`, `term-${slot}`, 2.5));
+  return shapes;
+}
+
+/** The term's number goes beside the lane, after the event that begins the term and the disk write that follows it. */
+function termText(pen: Pen, term: Term, across: number, start: number): DiagramText {
+  const [x, y] = pen.down ? [across + 6, start + 36] : [start + 26, across - 5];
+  return { key: `term ${term} ${across} ${start}`, positions: [word(x, y, `t${term}`, 'ink-muted', { anchor: 'start', bold: true })] };
 }
 
 /** Thin follower, double leader, dashed candidate, dotted while down. */
@@ -201,38 +248,47 @@ function roleLine(pen: Pen, piece: RolePiece, across: number, [a, b]: readonly [
 
 // Faults.
 
-function faultShapes(plan: SpaceTimePlan, pen: Pen, from: number, to: number): readonly Shape[] {
-  const shapes: Shape[] = [];
+function faultParts(plan: SpaceTimePlan, pen: Pen, from: number, to: number): readonly Part[] {
+  const parts: Part[] = [];
   for (const span of plan.lanes.faults) {
     if (span.type !== 'parted') continue;
     const start = framePosition(plan.axis, plan.frameAt(span.from));
     const end = span.to === undefined ? to : framePosition(plan.axis, plan.frameAt(span.to));
     if (start > to || end < from) continue;
-    shapes.push(...partition(plan, pen, span, [Math.max(from - 20, start), Math.min(to + 20, end)]));
+    parts.push(partition(plan, pen, span, [Math.max(from - 20, start), Math.min(to + 20, end)]));
   }
-  return shapes;
+  return parts;
 }
 
 /** A shaded band over all lanes, a wall between lanes that are parted, and who is with whom. */
-function partition(plan: SpaceTimePlan, pen: Pen, { groups }: FaultSpan, along: readonly [number, number]): readonly Shape[] {
+function partition(plan: SpaceTimePlan, pen: Pen, { groups, from }: FaultSpan, along: readonly [number, number]): Part {
   const [a, b] = along;
   const half = pitchOf(plan) / 2;
   const edges: readonly [number, number] = [gutterOf(plan.down), plan.across];
   const shapes: Shape[] = [filled(box(pen, along, edges), 'wall', { opacity: 0.11 })];
   for (const each of along) shapes.push(stroke(`M${pen.at(each, edges[0])}L${pen.at(each, edges[1])}`, 'wall', 1.5, { dash: '6 4' }));
   const groupOf = (node: NodeId | undefined) => groups.findIndex((group) => node !== undefined && group.includes(node));
+  const walls: number[] = [];
   for (let lane = 1; lane < plan.choice.nodes.length; lane++) {
     if (groupOf(plan.choice.nodes[lane - 1]) === groupOf(plan.choice.nodes[lane])) continue;
     const across = laneCentre(plan, lane) - half;
+    walls.push(across);
     shapes.push(stroke(`M${pen.at(a, across)}L${pen.at(b, across)}`, 'wall', 3.5, { dash: '2 5' }));
   }
-  const label = groups.map((group) => (group.length > 6 ? `${group.slice(0, 5).join(' ')} …` : group.join(' '))).join('  |  ');
-  // Said again where the beginning is out of sight, always at the same places.
-  for (let at = a; at < b - 30; at = Math.floor(at / LABEL_APART + 1) * LABEL_APART) {
-    const [x, y] = pen.down ? [plan.across - 6, at + 14] : [at + 6, plan.across - 6];
-    shapes.push(word(x, y, label, 'ink', { anchor: pen.down ? 'end' : 'start', bold: true, rim: 'surface' }));
+  const label = groups.map((group) => (group.length > 6 ? `${group.slice(0, 5).join(' ')} …` : group.join(' '))).join(' | ');
+  const wall = walls[0] ?? laneCentre(plan, 0) + half;
+  const labelAt = (at: number) =>
+    pen.down
+      ? word(plan.across - 6, at + 14, label, 'ink', { anchor: 'end', bold: true })
+      : word(at + 6, wall + 4, label, 'ink', { anchor: 'start', bold: true });
+  const length = pen.down ? 20 : widthOf(label) + 6;
+  const texts: DiagramText[] = [];
+  // The label repeats at fixed positions, since the start of a long partition is out of sight.
+  for (let at = a; at + length <= b; at = Math.floor(at / LABEL_APART + 1) * LABEL_APART) {
+    const starts = Array.from({ length: 8 }, (_, i) => at + 25 * i).filter((start) => start + length <= b);
+    texts.push({ key: `partition ${from} ${at}`, positions: starts.map(labelAt), hasPlate: true });
   }
-  return shapes;
+  return { shapes, texts };
 }
 
 const LABEL_APART = 400;
@@ -276,7 +332,7 @@ function keptArrow(plan: SpaceTimePlan, pen: Pen, key: string, stories: readonly
 }
 
 function arrow(plan: SpaceTimePlan, pen: Pen, key: string, stories: readonly MessageStory[]): ArrowItem {
-  const story = stories[stories.length >> 1] as MessageStory;
+  const story = knownStory(plan, stories[stories.length >> 1] as MessageStory);
   const { flight, end, arrivedIn } = story;
   const { message } = flight;
   const start = framePosition(plan.axis, plan.frameAt(flight.sentIn));
@@ -288,6 +344,7 @@ function arrow(plan: SpaceTimePlan, pen: Pen, key: string, stories: readonly Mes
   const folded = plan.choice.folded.includes(message.from) || plan.choice.folded.includes(message.to);
   const look = { ink: `message-${kind}`, shape: messageShape(message.type), lost: end === 'lost', thin: kind === 'heartbeat' || folded };
   const tip = [Math.max(start, stop), a + (b - a) * reach] as const;
+  const hasLabel = kind !== 'heartbeat' && !(folded && stories.length === 1);
   return {
     key,
     messages: stories.map((each) => each.flight.id),
@@ -297,43 +354,42 @@ function arrow(plan: SpaceTimePlan, pen: Pen, key: string, stories: readonly Mes
     term: message.term,
     story,
     shapes: arrowShapes(pen, [start, a], tip, look),
-    sign: kind === 'heartbeat' || (folded && stories.length === 1) ? [] : [signOf(pen, story, stories.length, [start, a], tip)],
+    labelPositions: hasLabel ? labelPositions(plan, pen, story, stories.length, [start, a], tip) : [],
   };
 }
 
 /** A held message rests near its sender. */
 const HELD_REACH = 0.3;
 
-/** Signs stand near the end that fans out least: by the receiver of a request, by the sender of a reply. */
-const SIGN_AT = { request: 0.64, box: 0.64, reply: 0.36, lost: 0.5 };
+/** While the future is hidden, a message ends where it is now: its line must not tell whether or when it arrives. */
+function knownStory({ hidesFuture, index }: SpaceTimePlan, story: MessageStory): MessageStory {
+  const now = index.last.time;
+  if (!hidesFuture || (story.end !== 'open' && story.endAt <= now)) return story;
+  const { sentAt } = story.flight;
+  const covered = (story.reach * (now - sentAt)) / Math.max(1, story.endAt - sentAt);
+  return { ...story, end: 'open', lostBy: undefined, endAt: now, reach: Math.min(0.9, Math.max(HELD_REACH, covered)) };
+}
 
-function signOf(
+/**
+ * A message's label goes on its line, between two lanes. The best position is at the end where lines fan out least: near the receiver of a
+ * request, and near the sender of a reply.
+ */
+function labelPositions(
+  plan: SpaceTimePlan,
   pen: Pen,
-  { flight: { message }, end }: MessageStory,
+  { flight: { message } }: MessageStory,
   count: number,
   [start, a]: readonly [number, number],
   [stop, b]: readonly [number, number],
-): WordShape {
-  const part = SIGN_AT[end === 'lost' ? 'lost' : messageShape(message.type)];
-  const [along, across] = [start + (stop - start) * part, a + (b - a) * part];
+): readonly WordShape[] {
+  const crossed = Math.max(1, Math.round(Math.abs(b - a) / pitchOf(plan)));
+  const fromSender = [0.5, 0.3, 0.7].flatMap((offset) => Array.from({ length: crossed }, (_, lane) => (lane + offset) / crossed));
   const text = count > 1 ? `${messageGlyph(message)} ×${count}` : messageGlyph(message);
   const ink = `message-${messageKind(message.type)}`;
-  return word(pen.x(along, across), pen.y(along, across) + 4, text, ink, { bold: true, rim: 'surface' });
-}
-
-/** Half the width of a letter, and the height of a line, in pixels. */
-const LETTER = { half: 3.7, high: 13 };
-
-/** The arrows whose signs find room, earlier ones first. */
-function signsOf(arrows: readonly ArrowItem[]): readonly ArrowItem[] {
-  const taken: { readonly x: number; readonly y: number; readonly half: number }[] = [];
-  return arrows.filter(({ sign: [sign] }) => {
-    if (sign === undefined) return false;
-    const { x, y } = sign;
-    const half = sign.word.length * LETTER.half;
-    if (taken.some((other) => Math.abs(other.x - x) < other.half + half && Math.abs(other.y - y) < LETTER.high)) return false;
-    taken.push({ x, y, half });
-    return true;
+  return fromSender.map((fraction) => {
+    const part = messageShape(message.type) === 'reply' ? fraction : 1 - fraction;
+    const [along, across] = [start + (stop - start) * part, a + (b - a) * part];
+    return word(pen.x(along, across), pen.y(along, across) + 4, text, ink, { bold: true });
   });
 }
 
@@ -354,7 +410,8 @@ function dotsOf(plan: SpaceTimePlan, pen: Pen, first: number, last: number): rea
     // What a person does to the network stands in the margin.
     const across = node === 0 ? gutterOf(plan.down) - 4 : laneCentre(plan, laneIndex(plan.choice, node));
     const shapes = [...flushBar(plan, pen, number, kind, along, across), ...dotShapes(kind, pen, along, across)];
-    const dot = { frame: number, node, kind, x: pen.x(along, across), y: pen.y(along, across), shapes };
+    const [x, y, radius] = [pen.x(along, across), pen.y(along, across), dotRadius(kind)];
+    const dot = { frame: number, node, kind, x, y, box: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }, shapes };
     plan.drawn.dots.set(frame, dot);
     dots.push(dot);
   }
@@ -375,17 +432,16 @@ function flushBar(plan: SpaceTimePlan, pen: Pen, number: FrameNumber, kind: DotK
 /** Half the width of the strip that stands for a pause. */
 const CUT = 9;
 
-function gapShapes(plan: SpaceTimePlan, pen: Pen, gaps: readonly AxisGap[]): readonly Shape[] {
-  return gaps.flatMap(({ at, from, to, micros }) => {
-    const beats = (plan.index.heartbeats[to - 1] ?? 0) - (plan.index.heartbeats[from] ?? 0);
-    const [start, end] = [gutterOf(plan.down), plan.across];
-    const middle = (start + end) / 2;
-    const text = plan.gapText(micros, beats);
-    const cut = filled(box(pen, [at - CUT, at + CUT], [start, end]), 'surface');
-    const edges = [-CUT, CUT].map((off) => stroke(zigzag(pen, at + off, start, end), 'line-strong', 1));
-    const [x, y] = pen.down ? [middle, at + 4] : [at + 4, middle];
-    return [cut, ...edges, word(x, y, text, 'ink-muted', { turned: !pen.down })];
-  });
+function gapPart(plan: SpaceTimePlan, pen: Pen, { at, from, to, micros }: AxisGap): Part {
+  const beats = (plan.index.heartbeats[to - 1] ?? 0) - (plan.index.heartbeats[from] ?? 0);
+  const [start, end] = [gutterOf(plan.down), plan.across];
+  const middle = (start + end) / 2;
+  const cut = filled(box(pen, [at - CUT, at + CUT], [start, end]), 'surface');
+  const edges = [-CUT, CUT].map((off) => stroke(zigzag(pen, at + off, start, end), 'line-strong', 1));
+  const [x, y] = pen.down ? [middle, at + 4] : [at + 4, middle];
+  // A short strip has room for the duration alone.
+  const positions = [beats, 0].map((count) => word(x, y, plan.gapText(micros, count), 'ink-muted', { turned: !pen.down }));
+  return { shapes: [cut, ...edges], texts: [{ key: `gap ${from}`, positions }] };
 }
 
 function zigzag(pen: Pen, along: number, from: number, to: number): string {
@@ -397,8 +453,8 @@ function zigzag(pen: Pen, along: number, from: number, to: number): string {
 /** Pixels between two times at least. */
 const TICK_APART = { down: 46, right: 84 };
 
-function tickShapes(plan: SpaceTimePlan, pen: Pen, first: number, last: number): readonly Shape[] {
-  const shapes: Shape[] = [];
+function tickTexts(plan: SpaceTimePlan, pen: Pen, first: number, last: number): readonly DiagramText[] {
+  const texts: DiagramText[] = [];
   const apart = plan.down ? TICK_APART.down : TICK_APART.right;
   let free = Number.NEGATIVE_INFINITY;
   for (let place = first; place <= last; place++) {
@@ -408,8 +464,8 @@ function tickShapes(plan: SpaceTimePlan, pen: Pen, first: number, last: number):
     if (slot <= free) continue;
     free = slot;
     const text = plan.millis(plan.axis.index.times[place] ?? 0);
-    if (pen.down) shapes.push(word(gutterOf(true) - 12, along + 4, text, 'ink-muted', { anchor: 'end' }));
-    else shapes.push(word(along, 14, text, 'ink-muted'));
+    const shape = pen.down ? word(3, along + 4, text, 'ink-muted', { anchor: 'start' }) : word(along, 11, text, 'ink-muted');
+    texts.push({ key: `time ${place}`, positions: [shape] });
   }
-  return shapes;
+  return texts;
 }

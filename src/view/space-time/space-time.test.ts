@@ -10,10 +10,12 @@ import { extendRunIndex } from '../timeline/run-index.ts';
 import type { AxisMode } from './axis.ts';
 import { axisLength, EMPTY_AXIS, extendAxis, framePosition, gapsBetween, placeAt, placePosition, QUIET, timePosition } from './axis.ts';
 import { coneOf, conePart, coneVeils, pathShapes, shortPath } from './cone.ts';
+import { overlaps } from './labels.ts';
 import { chooseLanes } from './lanes.ts';
 import { mermaidText, spaceTimeDrawing } from './picture.ts';
-import type { SpaceTimePlan } from './scene.ts';
-import { nothingDrawn, spaceTimeScene } from './scene.ts';
+import { currentSpan, scrollToShow } from './reveal.ts';
+import type { DiagramLabel, SpaceTimePlan } from './scene.ts';
+import { laneCentre, nothingDrawn, spaceTimeScene, visibleLabels } from './scene.ts';
 import { extendSpaceTime, storiesBetween } from './stories.ts';
 import { walk } from './walk.ts';
 
@@ -179,9 +181,7 @@ test('a pause is cut short, and says how long it was and how many heartbeats it 
       number > longest.from && number < longest.to && event.type === 'deliver' && event.flight.message.type === 'MsgHeartbeat',
   ).length;
   expect(beats).toBeGreaterThan(20);
-  const words = spaceTimeScene(plan, longest.at - 50, longest.at + 50).notes.flatMap((shape) =>
-    shape.type === 'word' ? [shape.word] : [],
-  );
+  const words = spaceTimeScene(plan, longest.at - 50, longest.at + 50).labels.map(({ shape }) => shape.word);
   expect(words).toContain(EN.spaceTime.gap(longest.micros, beats));
 });
 
@@ -232,11 +232,97 @@ test('a partition is told with its groups, and a lost message carries a cross in
   const plan = planOf(frames);
   const scene = spaceTimeScene(plan, framePosition(plan.axis, plan.frameAt(cut)), framePosition(plan.axis, plan.frameAt(healed)));
   const rest = [1, 2, 3, 4, 5].filter((id) => id !== leader);
-  const words = scene.ground.flatMap((shape) => (shape.type === 'word' ? [shape.word] : []));
+  const words = scene.labels.map(({ shape }) => shape.word);
   expect(words.some((word) => word.includes(rest.join(' ')) && word.includes('|'))).toBe(true);
   const lost = scene.arrows.filter((arrow) => arrow.story.end === 'lost');
   expect(lost.length).toBeGreaterThan(0);
   for (const arrow of lost) expect(arrow.shapes[0]).toMatchObject({ dash: '5 4' });
+});
+
+const SIZES = [
+  { down: false, across: 144, heartbeats: false },
+  { down: false, across: 400, heartbeats: true },
+  { down: true, across: 390, heartbeats: false },
+] as const;
+
+function overlappingPairs(labels: readonly DiagramLabel[]): readonly string[] {
+  return labels.flatMap((a, i) => labels.slice(0, i).flatMap((b) => (overlaps(a.box, b.box) ? `${a.shape.word} / ${b.shape.word}` : [])));
+}
+
+test.each(SIZES)('no label overlaps another label or an event: %o', (size) => {
+  const plan = planOf(partitionedRun().frames, size);
+  const { labels, dots } = spaceTimeScene(plan, 0, axisLength(plan.axis));
+  expect(new Set(labels.map(({ candidate }) => candidate.key.split(' ')[0]))).toEqual(
+    new Set(['gap', 'time', 'partition', 'term', 'message']),
+  );
+  expect(overlappingPairs(labels)).toEqual([]);
+  expect(labels.filter(({ box }) => dots.some((dot) => overlaps(box, dot.box)))).toEqual([]);
+});
+
+test.each(SIZES)('labels in view stay where they are when the drawn window moves: %o', (size) => {
+  const plan = planOf(partitionedRun().frames, size);
+  const whole = spaceTimeScene(plan, 0, axisLength(plan.axis));
+  for (let from = 0; from < axisLength(plan.axis) - 500; from += 250) {
+    const part = spaceTimeScene(plan, Math.max(0, from - 500), Math.min(axisLength(plan.axis), from + 1_250));
+    const [a, b] = [whole, part].map((scene) => visibleLabels(plan, scene, 0, [from, from + 500]).map(({ shape }) => shape));
+    expect(b).toEqual(a);
+  }
+});
+
+test.each(SIZES)('the message of the current event always has its label, and no other label moves: %o', (size) => {
+  const plan = planOf(partitionedRun().frames, size);
+  const scene = spaceTimeScene(plan, 0, axisLength(plan.axis));
+  const delivered = scene.arrows.filter(({ to, labelPositions }) => to.length > 0 && labelPositions.length > 0);
+  expect(delivered.length).toBeGreaterThan(40);
+  for (const arrow of delivered) {
+    const current = arrow.to[0] as number;
+    const labels = visibleLabels(plan, scene, current, [0, Number.POSITIVE_INFINITY]);
+    expect(labels.map(({ candidate }) => candidate.arrow)).toContain(arrow);
+    expect(overlappingPairs(labels)).toEqual([]);
+    const others = labels.filter(({ candidate }) => candidate.arrow !== arrow && candidate.arrow?.from !== current);
+    expect(others.filter((label) => !scene.labels.includes(label))).toEqual([]);
+  }
+});
+
+test('a label that the edge of the window would cut is left out', () => {
+  const plan = planOf(partitionedRun().frames, { down: false, across: 300 });
+  const scene = spaceTimeScene(plan, 0, 900);
+  const label = scene.labels.find(({ candidate }) => candidate.arrow !== undefined) as DiagramLabel;
+  expect(visibleLabels(plan, scene, 0, [label.box.x, 900])).toContain(label);
+  expect(visibleLabels(plan, scene, 0, [label.box.x + 5, 900])).not.toContain(label);
+});
+
+test('with the future hidden, nothing is drawn after the last frame, and no message in flight reaches its receiver', () => {
+  const { frames, cut } = partitionedRun();
+  const known = frames.slice(0, cut + 3);
+  const plan = planOf(known, { down: false, across: 400, hidesFuture: true });
+  const now = framePosition(plan.axis, known.at(-1) as Frame);
+  const { arrows, ground } = spaceTimeScene(plan, 0, axisLength(plan.axis));
+  const points = (d: string) => [...d.matchAll(/[ML]([\d.]+) ([\d.]+)/g)].map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
+  const inFlight = arrows.filter(({ from }) => from > cut);
+  expect(inFlight).toHaveLength(4);
+  for (const { story, shapes } of inFlight) {
+    expect(story.end).toBe('open');
+    const tip = points(shapes[0]?.type === 'path' ? shapes[0].d : '').at(-1);
+    expect(tip?.x).toBeLessThanOrEqual(now + 0.1);
+    expect(Math.abs((tip?.y ?? 0) - laneCentre(plan, story.flight.message.to - 1))).toBeGreaterThan(20);
+  }
+  const lanes = ground.filter((shape) => shape.type === 'path' && shape.stroke?.startsWith('role-'));
+  expect(Math.max(...lanes.flatMap((shape) => (shape.type === 'path' ? points(shape.d).map(({ x }) => x) : [])))).toBeCloseTo(now, 0);
+});
+
+test('the current event and the sending of its message are scrolled into view together', () => {
+  const plan = planOf(partitionedRun().frames);
+  for (const { flight, arrivedIn } of plan.index.stories.filter(({ end }) => end === 'arrived')) {
+    const frame = plan.frameAt(arrivedIn);
+    const span = currentSpan(plan, frame, frame.time);
+    expect(span).toEqual([framePosition(plan.axis, plan.frameAt(flight.sentIn)), framePosition(plan.axis, frame)]);
+  }
+  expect(scrollToShow([1_000, 1_100], 900, 300, 0.5)).toBe(900);
+  expect(scrollToShow([1_000, 1_100], 0, 300, 0.5)).toBe(950);
+  expect(scrollToShow([1_000, 1_200], 1_100, 300, 0.5)).toBe(964);
+  // Only the end fits.
+  expect(scrollToShow([1_000, 2_000], 0, 300, 0.5)).toBe(1_850);
 });
 
 test('lanes of a large cluster: who leads, who is asked for, and seven in all; the rest share one', () => {
@@ -299,7 +385,7 @@ test('the picture for a file is as large as its part of the axis, names every la
   const [run, heads] = drawing.layers;
   expect(run).toMatchObject({ x: 0, y: -70, window: { x: 0, y: 30, width: 600, height: 800 } });
   expect(heads?.shapes.flatMap((shape) => (shape.type === 'word' ? shape.word : []))).toEqual(['1', '2', '3', '4', '5']);
-  for (const each of [...scene.ground, ...scene.notes]) expect(run?.shapes).toContain(each);
+  for (const each of [...scene.ground, ...scene.notes, ...scene.labels.map(({ shape }) => shape)]) expect(run?.shapes).toContain(each);
   expect(scene.dots.length).toBeGreaterThan(0);
   for (const { shapes } of scene.dots) expect(run?.shapes).toEqual(expect.arrayContaining([...shapes]));
 });
