@@ -9,6 +9,7 @@ export type { LogGeometry, LogPlace } from './geometry.ts';
 export { logGeometry } from './geometry.ts';
 export type { MatchBar, MatchHistogram } from './match-histogram.ts';
 export { matchHistogram } from './match-histogram.ts';
+export { pendingSplit } from './pending-split.ts';
 export { logDrawing } from './picture.ts';
 export type { EntryGlyph, EntryState, LogCell, LogRow } from './rows.ts';
 export { entryGlyph, logRows, majorityStable, rowMembers } from './rows.ts';

@@ -34,7 +34,8 @@ export const REGIONS_EN = {
   epoch: (members: number, keys: number): string => `epoch ${members}, ${keys}`,
   behind: (region: number, node: NodeId, members: number, keys: number): string =>
     `Region ${region} on node ${node} is still at epoch ${members}, ${keys}`,
-  epochMeans: 'Epoch: the first number increases with each membership change, the second when the key range changes.',
+  epochMeans:
+    'Epoch: the first number increases with each membership change, the second when the key range changes. An outdated epoch is shown in parentheses.',
   asleep: (region: number, node: NodeId): string => `Region ${region} on node ${node} is hibernating`,
   sleeps: ', hibernating',
   sleepMeans: 'z = hibernating: the region is idle, so the replica sends no heartbeats and has no election timeout.',

@@ -29,7 +29,7 @@ export const REGIONS_ZH: Words<typeof REGIONS_EN> = {
   empty: '空',
   epoch: (members, keys) => `epoch ${members}, ${keys}`,
   behind: (region, node, members, keys) => `节点 ${node} 上的 Region ${region} 仍在 epoch ${members}, ${keys}`,
-  epochMeans: 'Epoch：第一个数在每次成员变更时递增，第二个数在键范围变化时递增。',
+  epochMeans: 'Epoch：第一个数在每次成员变更时递增，第二个数在键范围变化时递增。括号内是尚未更新的 epoch。',
   asleep: (region, node) => `Region ${region} 在节点 ${node} 上休眠`,
   sleeps: '，休眠中',
   sleepMeans: 'z 表示休眠：Region 空闲时，副本不发送心跳，也不会选举超时。',

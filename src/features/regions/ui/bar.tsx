@@ -1,6 +1,6 @@
 /** All keys from the first to the last, cut into regions: over the stage, and what it shows is the region chosen here. */
 
-import { memo } from 'react';
+import { type CSSProperties, memo } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { chooseView } from '#ui/current-view.ts';
@@ -8,20 +8,22 @@ import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { REGIONS } from '../about.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
-import type { Region } from '../view/index.ts';
+import { keyLabel, type Region } from '../view/index.ts';
 import { Mark } from './mark.tsx';
 import styles from './regions.module.css';
 import { useCalmFrame } from './use-calm-frame.ts';
 import { useRegions } from './use-regions.ts';
+import { useRevealRegion } from './use-reveal-region.ts';
 
 export function Bar() {
   const session = useSession();
   const { regions: words } = useWords(REGIONS_WORDS);
   const shown = useSessionState((state) => state.region);
   const regions = useRegions(useCalmFrame());
+  const scroller = useRevealRegion<HTMLDivElement>(shown);
   return (
     <section className={styles.bar} aria-label={words.bar}>
-      <div className={styles.keys} role="radiogroup" aria-label={words.bar}>
+      <div ref={scroller} className={styles.keys} role="radiogroup" aria-label={words.bar}>
         {regions.map(({ region, from, to, leader }) => (
           <Segment key={region} region={region} from={from} to={to} leader={leader} isShown={region === shown} />
         ))}
@@ -38,11 +40,13 @@ type SegmentProps = Pick<Region, 'region' | 'from' | 'to' | 'leader'> & { readon
 const Segment = memo(function Segment({ region, from, to, leader, isShown }: SegmentProps) {
   const session = useSession();
   const { regions: words } = useWords(REGIONS_WORDS);
+  const { text, columns } = keyLabel(from);
   return (
     <label
       className={styles.region}
       title={`${words.region(region)}: ${words.keys(from, to)}, ${words.leader(leader)}`}
       data-shown={isShown}
+      style={{ '--characters': Math.max(3, columns) } as CSSProperties}
     >
       <input
         type="radio"
@@ -51,9 +55,9 @@ const Segment = memo(function Segment({ region, from, to, leader, isShown }: Seg
         aria-label={`${words.region(region)}, ${words.keys(from, to)}, ${words.leader(leader)}`}
         onChange={() => session.chooseRegion(region)}
       />
-      <span className={styles.border}>{from}</span>
+      <span className={styles.border}>{text}</span>
       <span className={styles.name}>
-        {words.short(region)}
+        <span data-region={region}>{words.short(region)}</span>
         <span className={styles.leader}>
           {leader === 0 ? (
             '–'

@@ -15,8 +15,7 @@ import { useCalmFrame } from './use-calm-frame.ts';
 import { useRegions } from './use-regions.ts';
 
 export { Bar } from './bar.tsx';
-
-export const View = Panel;
+export { RegionsView as View } from './regions-view.tsx';
 
 export function Panel() {
   const session = useSession();

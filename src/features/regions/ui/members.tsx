@@ -118,8 +118,8 @@ function Cell({ region, member: { node, role, term, applied, epoch, standing, is
         </abbr>
       )}
       {epoch !== undefined && newest !== undefined && isBehind(epoch, newest) && (
-        <abbr className={styles.behind} title={words.behind(region, node, epoch.members, epoch.keys)}>
-          {epoch.members}, {epoch.keys}
+        <abbr className={styles.oldEpoch} title={words.behind(region, node, epoch.members, epoch.keys)}>
+          ({epoch.members}, {epoch.keys})
         </abbr>
       )}
     </button>

@@ -94,3 +94,15 @@ export function heatOf({ writes, borders }: Writes, { number, time }: Pick<Frame
   const hottest = Math.max(0, ...cells.map(({ heat }) => heat));
   return { rows, columns, width, cells: cells.map((cell) => ({ ...cell, heat: cell.heat / hottest })) };
 }
+
+/** Microseconds after a split during which its region counts as new. */
+const NEW_FOR = 2_000_000;
+
+/** Returns the regions that were split off shortly before a frame. */
+export function newRegions({ borders }: Writes, { number, time }: Pick<Frame, 'number' | 'time'>): readonly number[] {
+  return borders.flatMap(({ frame, time: splitTime, keys }, i) => {
+    const before = borders[i - 1]?.keys ?? [];
+    if (before.length === 0 || frame > number || time - splitTime > NEW_FOR) return [];
+    return keys.map(({ region }) => region).filter((region) => !before.some((each) => each.region === region));
+  });
+}

@@ -2,8 +2,12 @@
 export type { Disk, Sync } from './disk.ts';
 export { diskOf } from './disk.ts';
 export type { Heat, HeatCell, Writes } from './heat.ts';
-export { extendWrites, heatOf } from './heat.ts';
+export { extendWrites, heatOf, newRegions } from './heat.ts';
 export { MOVE_STEPS, nextOfMove } from './move.ts';
+export type { NodeColumn, Overview, RegionSummary, Replica, ReplicaState } from './overview.ts';
+export { overviewOf, REPLICA_STATES } from './overview.ts';
+export type { ColumnLayout } from './overview-layout.ts';
+export { columnLayout, keyLabel } from './overview-layout.ts';
 export { wouldStop } from './placement.ts';
 export type { Member, Region } from './region.ts';
 export { regionsOf } from './region.ts';

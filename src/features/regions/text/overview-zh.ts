@@ -1,0 +1,48 @@
+/** Chinese: the Regions view. */
+import type { Words } from '#view/text';
+import type { OVERVIEW_EN } from './overview-en.ts';
+
+export const OVERVIEW_ZH: Words<typeof OVERVIEW_EN> = {
+  title: '各节点上的所有 Region',
+  keyRange: '键范围',
+  nodes: '各节点的副本',
+  open: (description) => `${description}。打开这个 Raft 组`,
+  available: (available, voters) => `${voters} 个投票成员中 ${available} 个可用`,
+  noLeader: '无领导者',
+  joint: '联合共识',
+  isNew: '新',
+  keyCount: (count) => `${count} 个键`,
+  keyList: (keys) => `键 ${keys.join('、')}`,
+  isolated: '被隔离',
+  draining: '下线中',
+  replica: (region, node, state) => `Region ${region} 在节点 ${node} 上：${state}`,
+  progress: (term, applied) => `任期 ${term}，已应用 ${applied}`,
+  states: {
+    leader: '领导者',
+    follower: '跟随者',
+    candidate: '候选人',
+    learner: '学习者',
+    uninitialized: '未初始化',
+    missing: '尚未创建',
+    down: '宕机',
+    stale: '已移除',
+    tombstone: 'tombstone',
+  },
+  legend: '图例',
+  marks: {
+    adding: '添加中',
+    removing: '移除中',
+    moving: '迁移中',
+    asleep: '休眠',
+    available: '可用投票成员',
+    noLeader: '无领导者',
+    split: '分裂',
+    progress: '任期 · 已应用索引',
+    syncs: '每次 fsync 的 Region 数（虚线：未完成）',
+    shown: '小图所示',
+  },
+  placement: (reach) => (reach === '' ? 'PD：' : `PD（${reach}）：`),
+  unsupported: (nodes) => `对节点 ${nodes.join('、')} 的存活支持已过期。`,
+  fsync: 'fsync',
+  heat: '写入随时间变化 →',
+};

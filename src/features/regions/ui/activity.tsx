@@ -1,0 +1,44 @@
+/** One line under the columns: what the placement driver is doing or waiting for, or else the traffic between the nodes. */
+import type { Frame } from '#sim';
+import { useWords } from '#ui/feature-text.ts';
+import { useSetup } from '#ui/session-context.tsx';
+import { OVERVIEW_WORDS } from '../text/overview.ts';
+import { sentByAll } from '../view/index.ts';
+import styles from './regions-view.module.css';
+import { useTraffic } from './use-traffic.ts';
+
+/** Operators that are named; the key range marks all of them. */
+const NAMED_OPERATORS = 2;
+
+export function Activity({ frame }: { readonly frame: Frame }) {
+  return (
+    <p className={styles.activity}>
+      {frame.placement === undefined ? <Traffic frame={frame} /> : <Scheduling placement={frame.placement} />}
+    </p>
+  );
+}
+
+function Scheduling({ placement: { operators, refusals, reach } }: { readonly placement: NonNullable<Frame['placement']> }) {
+  const { placement: words, overview } = useWords(OVERVIEW_WORDS);
+  const named = operators
+    .slice(0, NAMED_OPERATORS)
+    .map((operator) => `${words.goal(operator)}${operator.step === undefined ? '' : ` (${words.steps[operator.step.name]})`}`);
+  const more = operators.length > NAMED_OPERATORS ? ['…'] : [];
+  const waiting = refusals.repair === undefined || refusals.repair.type === 'nothing' ? words.idle : words.refusal(refusals.repair);
+  return (
+    <>
+      <b>{overview.placement(reach === 'on' ? '' : words.reaches[reach])}</b> {named.length > 0 ? [...named, ...more].join(' · ') : waiting}
+    </>
+  );
+}
+
+function Traffic({ frame }: { readonly frame: Frame }) {
+  const { regions: words, overview } = useWords(OVERVIEW_WORDS);
+  const { packets, messages } = sentByAll(useTraffic(frame), frame, useSetup().heartbeats);
+  const ended = (frame.support?.ended ?? []).map(([, node]) => node);
+  return (
+    <>
+      {words.packets(packets, messages)} {ended.length > 0 && <b>{overview.unsupported([...new Set(ended)])}</b>}
+    </>
+  );
+}

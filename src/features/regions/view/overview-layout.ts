@@ -1,0 +1,47 @@
+/** Fits the Regions view into its box: replicas shrink first, then lose their fixed slots, and only then does the view scroll. */
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Pixels. `replica` and `row` are the smallest width and height of a replica, including the gap to the next one. */
+export const SIZES = { replica: 28, row: 20, comfortableRow: 26, column: 56, columnGap: 6, padding: 3 } as const;
+
+export interface ColumnLayout {
+  /** Replicas side by side in one column. */
+  readonly perRow: number;
+  readonly rows: number;
+  /** True: each region has the same slot in every column. False: the replicas are packed to save space. */
+  readonly hasSlots: boolean;
+  /** What a replica shows besides its name: the shape of its role, and then its term and applied index. */
+  readonly detail: 'name' | 'role' | 'state';
+}
+
+/** `size`: the space for the replicas of all columns. `mostReplicas`: the number of replicas on the fullest node. */
+export function columnLayout(size: Size, nodes: number, regions: number, mostReplicas: number): ColumnLayout {
+  const columnWidth = Math.max(SIZES.column, (size.width - (nodes - 1) * SIZES.columnGap) / nodes);
+  const width = columnWidth - 2 * SIZES.padding;
+  const mostPerRow = Math.max(1, Math.floor(width / SIZES.replica));
+  const perRowFor = (count: number, rowHeight: number) => Math.max(1, Math.ceil(count / Math.max(1, Math.floor(size.height / rowHeight))));
+  const slotsPerRow = [SIZES.comfortableRow, SIZES.row].map((height) => perRowFor(regions, height)).find((count) => count <= mostPerRow);
+  const perRow = slotsPerRow ?? Math.min(mostPerRow, perRowFor(mostReplicas, SIZES.row));
+  const hasSlots = slotsPerRow !== undefined;
+  const replicaWidth = width / perRow;
+  return {
+    perRow,
+    rows: Math.max(1, Math.ceil((hasSlots ? regions : mostReplicas) / perRow)),
+    hasSlots,
+    detail: replicaWidth >= 120 ? 'state' : replicaWidth >= 60 ? 'role' : 'name',
+  };
+}
+
+/** Characters of a key that the key range shows. */
+const KEY_LENGTH = 8;
+
+/** Returns a key as the key range shows it, and its width in monospace columns. Characters outside ASCII count as two. */
+export function keyLabel(key: string): { readonly text: string; readonly columns: number } {
+  const all = [...key];
+  const shown = all.length > KEY_LENGTH ? [...all.slice(0, KEY_LENGTH - 1), '…'] : all;
+  return { text: shown.join(''), columns: shown.reduce((sum, character) => sum + (character > '~' ? 2 : 1), 0) };
+}

@@ -1,0 +1,129 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { preparePlay, readScenarioFile, runScenarioFile } from '#scenario';
+import { type Frame, LIMITS } from '#sim';
+import { columnLayout, extendWrites, keyLabel, newRegions, type Overview, overviewOf } from './index.ts';
+import { SIZES } from './overview-layout.ts';
+
+async function play(id: string) {
+  const read = readScenarioFile(readFileSync(new URL(`../../../scenario/presets/${id}.raft`, import.meta.url), 'utf8'));
+  const file = 'file' in read ? read.file : expect.unreachable();
+  await preparePlay(file);
+  const { frames, scenario } = runScenarioFile(file);
+  const at = (frame: Frame) => overviewOf(frame, scenario.cluster.zones);
+  /** Returns the overview of the first frame that satisfies a condition. */
+  const first = (holds: (overview: Overview) => boolean) => at(frames.find((frame) => holds(at(frame))) ?? expect.unreachable());
+  return { frames, at, first, last: at(frames.at(-1) as Frame) };
+}
+
+/** Lists the replicas of a region as `node state change`. */
+function replicasOf({ columns }: Overview, region: number): readonly string[] {
+  return columns.flatMap(({ node, replicas }) =>
+    replicas.filter((replica) => replica.region === region).map(({ state, change }) => [node, state, change].join(' ').trim()),
+  );
+}
+
+const degraded = ({ regions }: Overview) => regions.filter(({ health }) => health === 'degraded').map(({ region }) => region);
+const hasState = (state: string) => (overview: Overview) =>
+  overview.columns.some(({ replicas }) => replicas.some((each) => each.state === state));
+
+const machineGone = await play('machine-gone');
+
+test('a lost node degrades its nine regions, which are repaired two at a time', () => {
+  const { first, last } = machineGone;
+  const crashed = first(({ columns }) => columns[1]?.state === 'down');
+  expect(crashed.columns.map(({ state, replicas }) => `${state} ${replicas.length}`)).toEqual(['up 9', 'down 9', 'up 9', 'up 9']);
+  expect(degraded(crashed)).toEqual([1, 2, 4, 5, 6, 8, 9, 10, 12]);
+  expect(crashed.regions[0]).toMatchObject({ available: 2, voters: 3 });
+
+  const planned = first(({ regions }) => regions.filter(({ operator }) => operator !== undefined).length === 2);
+  expect(replicasOf(planned, 1)).toEqual(['1 leader', '2 down removing', '3 follower', '4 missing adding']);
+  expect(
+    replicasOf(
+      first((overview) => replicasOf(overview, 1).includes('4 learner adding')),
+      1,
+    ),
+  ).toContain('2 down removing');
+
+  expect(degraded(last)).toEqual([]);
+  expect(last.columns.map(({ replicas }) => replicas.filter(({ state }) => state !== 'stale').length)).toEqual([12, 0, 12, 12]);
+});
+
+test('a region without a majority of running, connected voters is unavailable', () => {
+  const { frames, at } = machineGone;
+  const frame = frames.find((each) => at(each).columns[1]?.state === 'down') as Frame;
+  const link = { cut: true, hold: false, latency: 0, jitter: 0, loss: 0, duplicate: 0, reorder: false, drops: [], holds: [] };
+  const overview = at({ ...frame, links: [1, 2, 4].map((to) => ({ ...link, from: 3, to })) });
+  expect(overview.columns[2]?.state).toBe('isolated');
+  expect(overview.regions.filter(({ health }) => health === 'unavailable').map(({ region }) => region)).toEqual([1, 2, 5, 6, 9, 10]);
+});
+
+test('a move by hand shows the uninitialized replica, the joint configuration and the tombstone', async () => {
+  const { first } = await play('region-moves');
+  expect(replicasOf(first(hasState('uninitialized')), 1)).toContain('4 uninitialized');
+  const joint = first(({ regions }) => regions[0]?.isJoint === true);
+  expect(replicasOf(joint, 1)).toEqual(['1 leader', '2 follower removing', '3 follower', '4 learner adding']);
+  expect(replicasOf(first(hasState('tombstone')), 1)).toContain('2 tombstone');
+});
+
+test('a split is pending in the log, and then its region is new and owns the moved keys', async () => {
+  const { frames, at, first } = await play('region-split');
+  expect(first(({ regions }) => regions[0]?.splitKey !== undefined).regions[0]).toMatchObject({ splitKey: 'g', keys: ['b', 'k'] });
+  const split = frames.find((frame) => at(frame).regions.length === 3) as Frame;
+  const writes = extendWrites(undefined, (number) => frames[number] as Frame, frames.length - 1);
+  expect(newRegions(writes, frames[split.number - 1] as Frame)).toEqual([]);
+  expect(newRegions(writes, split)).toEqual([3]);
+  expect(newRegions(writes, { ...split, time: split.time + 3_000_000 })).toEqual([]);
+  const settled = at(frames.at(-1) as Frame).regions.map(({ region, from, keys, splitKey }) => [region, from, keys.join(), splitKey]);
+  expect(settled).toEqual([
+    [1, '', 'b', undefined],
+    [3, 'g', 'k,m', undefined],
+    [2, 't', '', undefined],
+  ]);
+});
+
+test('hibernating regions are marked, and a crashed leader leaves its region asleep without a leader', async () => {
+  const { first } = await play('region-asleep');
+  const asleep = first(({ regions }) => regions.every(({ isAsleep }) => isAsleep));
+  expect(asleep.columns.flatMap(({ replicas }) => replicas.map(({ isAsleep }) => isAsleep))).toEqual(Array(12).fill(true));
+  expect(first(hasState('down')).regions[0]).toMatchObject({ isAsleep: true, leader: 0, health: 'degraded' });
+});
+
+test('columns are ordered by zone, and a node without replicas is still running', async () => {
+  const { frames } = await play('region-zones');
+  const { columns } = overviewOf(frames.at(-1) as Frame, [1, 2, 3, 1, 2, 3]);
+  expect(columns.map(({ zone, node, state }) => `${zone}:${node} ${state}`)).toEqual([
+    '1:1 up',
+    '1:4 up',
+    '2:2 up',
+    '2:5 up',
+    '3:3 up',
+    '3:6 up',
+  ]);
+});
+
+describe('layout', () => {
+  test('regions keep one slot in every column while they fit', () => {
+    expect(columnLayout({ width: 1050, height: 320 }, 4, 12, 9)).toEqual({ perRow: 1, rows: 12, hasSlots: true, detail: 'state' });
+    expect(columnLayout({ width: 577, height: 200 }, 4, 12, 9)).toEqual({ perRow: 2, rows: 6, hasSlots: true, detail: 'role' });
+    expect(columnLayout({ width: 380, height: 90 }, 4, 12, 9)).toEqual({ perRow: 3, rows: 4, hasSlots: true, detail: 'name' });
+  });
+
+  test('replicas are packed before the view scrolls, and never shrink below their least size', () => {
+    expect(columnLayout({ width: 1050, height: 300 }, 16, LIMITS.regions, 12)).toMatchObject({ perRow: 1, rows: 12, hasSlots: false });
+    for (const nodes of [1, 3, 9, 25, LIMITS.machines]) {
+      const { perRow, rows } = columnLayout({ width: 374, height: 100 }, nodes, LIMITS.regions, LIMITS.regions);
+      expect(perRow * rows).toBeGreaterThanOrEqual(LIMITS.regions);
+      expect(perRow * SIZES.replica).toBeLessThanOrEqual(Math.max(SIZES.column, 374 / nodes));
+    }
+  });
+
+  test('long keys are shortened without splitting a character', () => {
+    expect(['m', 'customers/42', '城市', '🚀'.repeat(9)].map(keyLabel)).toEqual([
+      { text: 'm', columns: 1 },
+      { text: 'custome…', columns: 9 },
+      { text: '城市', columns: 4 },
+      { text: `${'🚀'.repeat(7)}…`, columns: 16 },
+    ]);
+  });
+});
