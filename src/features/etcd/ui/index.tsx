@@ -1,10 +1,10 @@
-/** A whole etcd on every node: choose a member, type at it, and see what its store keeps. */
+/** The etcd view of the stage, and the etcd panel. */
 import { useState } from 'react';
-import { type Frame, leaderOf } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
+import { chooseView, useView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { showInstead } from '#ui/instead.ts';
-import { useFrame, useSession, useSetup } from '#ui/session-context.tsx';
+import { useSession, useSetup } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
 import styles from './etcd.module.css';
 import { Founding } from './founding.tsx';
@@ -12,9 +12,7 @@ import { useOpenedLog } from './opened-log.ts';
 import { RealEtcd } from './real-etcd.tsx';
 import { OpenLog } from './real-log.tsx';
 import { RealRun } from './real-run.tsx';
-import { Store } from './store.tsx';
-import { Terminal } from './terminal.tsx';
-import { useEtcdHistory } from './use-etcd.ts';
+import { Workbench } from './workbench.tsx';
 
 export { OnStage } from './client-way.tsx';
 export { takeFiles } from './opened-log.ts';
@@ -25,8 +23,6 @@ useOpenedLog.subscribe(({ log }, before) => {
   if ((log === undefined) !== (before.log === undefined)) showInstead(log && RealRun);
 });
 
-export const View = Panel;
-
 export function Panel() {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();
@@ -34,7 +30,7 @@ export function Panel() {
   return (
     <section className={styles.panel} aria-label={words.title}>
       {etcd ? (
-        <Members />
+        <ClusterTools />
       ) : (
         <>
           <p className={styles.hint}>{words.none}</p>
@@ -48,36 +44,28 @@ export function Panel() {
   );
 }
 
-function Members() {
+/** The etcd view of the stage. The chosen member is the view's target, so a link keeps it. */
+export function View() {
+  const session = useSession();
+  const { target } = useView();
+  return <Workbench member={target} onChoose={(member) => chooseView(session, { name: 'etcd', target: member })} />;
+}
+
+/** While the stage shows another view, the panel has the terminal and the store. */
+function ClusterTools() {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const frame = useFrame();
-  const [wanted, setWanted] = useState<number>();
-  const { told } = useEtcdHistory();
-  const typedAt = told.findLast(({ frame: at, fact }) => fact?.type === 'JobStarted' && at <= frame.number)?.node;
-  const chosen = memberOf(frame, wanted ?? typedAt);
-  const leader = leaderOf(frame);
-  if (chosen === undefined) return null;
+  const { name } = useView();
+  const [member, setMember] = useState<number>();
   return (
     <>
-      <fieldset className={styles.members}>
-        <legend className="hidden-text">{words.members}</legend>
-        {frame.nodes.map(({ id, health }) => (
-          <label key={id} data-chosen={id === chosen.id} data-down={health !== 'up'} title={words.member(id, id === leader?.id)}>
-            <input className="hidden-text" type="radio" name="member" checked={id === chosen.id} onChange={() => setWanted(id)} />n{id}
-            {id === leader?.id && <span aria-hidden="true"> ♛</span>}
-          </label>
-        ))}
-      </fieldset>
-      <Terminal key={chosen.id} node={chosen} />
-      <Store node={chosen} />
+      {name !== 'etcd' && (
+        <div className={styles.docked}>
+          <Workbench member={member} onChoose={setMember} />
+        </div>
+      )}
       <Founding />
       <RealEtcd />
       <p className={styles.hint}>{words.leftOut}</p>
     </>
   );
-}
-
-/** Who was chosen, or where something was typed last; at first one that runs. */
-function memberOf({ nodes }: Frame, wanted: number | undefined) {
-  return nodes.find(({ id }) => id === wanted) ?? nodes.find(({ health }) => health === 'up') ?? nodes[0];
 }

@@ -1,9 +1,10 @@
 /** The revisions that a store keeps, as a table, and what a read at one of them gives. */
-import { memo, type ReactNode, useEffect, useRef } from 'react';
+import { memo, type ReactNode, useEffect } from 'react';
 import type { EntryId } from '#raft';
+import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { ETCD_WORDS } from '../text/index.ts';
-import { clipped, type StoreCell, type StoreScene } from '../view/index.ts';
+import { cellLabel, clipped, type StoreCell, type StoreScene } from '../view/index.ts';
 import styles from './etcd.module.css';
 
 interface RevisionsProps {
@@ -19,10 +20,10 @@ interface RevisionsProps {
 /** Keys down, revisions to the right. */
 export function Revisions({ scene, chosen, onChoose, thereAt = () => [], children }: RevisionsProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const box = useRef<HTMLDivElement>(null);
+  const [box, { width }] = useBox();
   const newest = scene.columns.at(-1)?.revision;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the newest revision stands at the right end.
-  useEffect(() => void box.current?.scrollTo({ left: box.current.scrollWidth }), [newest]);
+  useEffect(() => void box.current?.scrollTo({ left: box.current.scrollWidth }), [newest, width]);
   return (
     <div ref={box} className={styles.revisions}>
       <table>
@@ -52,7 +53,7 @@ export function Revisions({ scene, chosen, onChoose, thereAt = () => [], childre
           {scene.rows.map(({ key, cells }) => (
             <tr key={key}>
               <th scope="row" title={key}>
-                {key}
+                <span>{clipped(key)}</span>
               </th>
               {cells.map((cell, i) => {
                 const { revision = 0, entry } = scene.columns[i] ?? {};
@@ -86,13 +87,18 @@ interface CellProps {
 const Cell = memo(
   function Cell({ name, cell: { kind, value, isGone }, revision, isChosen, onChoose }: CellProps) {
     const { etcd: words } = useWords(ETCD_WORDS);
-    if (kind === 'none' || kind === 'alive') return <td data-kind={kind} data-chosen={isChosen} />;
+    if (kind === 'none' || kind === 'alive')
+      return (
+        <td data-kind={kind} data-chosen={isChosen}>
+          {kind === 'alive' && <div />}
+        </td>
+      );
     const says = kind === 'put' ? words.wrote(name, clipped(value), revision) : words.deleted(name, revision);
     const label = isGone ? `${says} (${words.forgotten})` : says;
     return (
       <td data-kind={kind} data-gone={isGone} data-chosen={isChosen}>
         <button type="button" tabIndex={-1} title={label} aria-label={label} onClick={onChoose}>
-          {kind === 'put' ? clipped(value) : '×'}
+          {kind === 'put' ? cellLabel(value) : '×'}
         </button>
       </td>
     );

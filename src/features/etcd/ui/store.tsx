@@ -1,20 +1,23 @@
 /** The store of a member: all revisions that it keeps, its leases, and its database file. */
 import { useMemo, useState } from 'react';
 import type { EntryId } from '#raft';
-import type { NodeView } from '#sim';
+import { leaderOf, type NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession, useSessionState, useShownTime } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
-import { bytesText, leftOf, readAt, storeScene } from '../view/index.ts';
+import { bytesText, cellLabel, leftOf, readAt, storeScene } from '../view/index.ts';
 import styles from './etcd.module.css';
 import { Read, Revisions } from './revisions.tsx';
 import { useEtcdHistory } from './use-etcd.ts';
+import layout from './workbench.module.css';
 
 type Server = NonNullable<NodeView['server']>;
 
 export function Store({ node }: { readonly node: NodeView }) {
+  const { etcd: words } = useWords(ETCD_WORDS);
   const { server } = node;
-  return server === undefined ? null : <Running node={node} server={server} />;
+  if (server !== undefined) return <Running node={node} server={server} />;
+  return <p className={layout.store}>{words.noStore(node.id)}</p>;
 }
 
 function Running({ node, server }: { readonly node: NodeView; readonly server: Server }) {
@@ -29,22 +32,32 @@ function Running({ node, server }: { readonly node: NodeView; readonly server: S
   const entry = useSessionState(({ selection }) => (selection?.type === 'entry' ? selection.index : 0));
   const chosen = scene.columns.find((column) => column.entry?.index === entry)?.revision ?? wanted;
   const at = chosen !== undefined && chosen <= revision ? chosen : revision;
+  const table = useMemo(() => readAt(writes, at), [writes, at]);
+  // The table of revisions already shows the current values, unless it had to shorten them or leave them out.
+  const isRedundant =
+    at === revision && scene.olderRevisions === 0 && table.every(([, value]) => value === '' || cellLabel(value) === value);
   const choose = (of: number, made: EntryId | undefined) => {
     setWanted(of);
     session.select(made === undefined ? null : { type: 'entry', node: node.id, ...made });
   };
   return (
-    <section className={styles.store} aria-label={words.store(node.id, revision)}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
+    <section className={`${styles.store} ${layout.store}`} aria-label={words.store(node.id, revision)} tabIndex={0}>
       <h3>{words.store(node.id, revision)}</h3>
       {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
       {scene.rows.length === 0 ? (
-        <p className={styles.hint}>{`${words.noKeys} ${words.storeMeans}`}</p>
+        <p className={styles.hint}>
+          {words.noKeys} <span className={layout.optional}>{words.storeMeans}</span>
+        </p>
       ) : (
         <>
           <Revisions scene={scene} chosen={at} onChoose={choose} thereAt={thereAt}>
             <Watches server={server} />
           </Revisions>
-          <Read revision={at} isRefused={at < compacted} table={readAt(writes, at)} />
+          <div className={isRedundant ? layout.optional : undefined}>
+            <Read revision={at} isRefused={at < compacted} table={table} />
+          </div>
+          {compacted > 0 && <p className={styles.hint}>{words.compacted(compacted)}</p>}
           {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
           {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
         </>
@@ -69,26 +82,29 @@ function Watches({ server: { watches, revision } }: { readonly server: Server })
   );
 }
 
-function Leases({ server: { leases, clock, toldAt } }: { readonly server: Server }) {
+/** The leases of a member, with the time left as the leader counts it: no other member does. */
+function Leases({ server: { leases } }: { readonly server: Server }) {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const time = useShownTime(useFrame());
+  const frame = useFrame();
+  const time = useShownTime(frame);
+  const leader = leaderOf(frame);
   if (leases.length === 0) return null;
+  const { leases: counted = [], clock = 0, toldAt = 0 } = leader?.server ?? {};
   return (
-    <>
-      <h4>{words.leases}</h4>
-      <ul className={styles.leases}>
-        {leases.map(({ id, ttl, end, keys }) => {
-          const left = leftOf(end, clock, (time - toldAt) / 1_000);
-          return (
-            <li key={id} title={words.lease(id, ttl)}>
-              <Ring part={left === undefined ? undefined : left / (ttl * 1_000)} />
-              <span>{words.keysOf(keys.join(', '))}</span>
-              <small>{left === undefined ? words.notCounted : words.left(Math.ceil(left / 1_000))}</small>
-            </li>
-          );
-        })}
-      </ul>
-    </>
+    <ul className={styles.leases} aria-label={words.leases}>
+      {leases.map(({ id, ttl, keys }) => {
+        const left = leftOf(counted.find((lease) => lease.id === id)?.end, clock, (time - toldAt) / 1_000);
+        return (
+          <li key={id} title={words.lease(id, ttl)}>
+            <Ring part={left === undefined ? undefined : left / (ttl * 1_000)} />
+            <span>
+              {words.leaseOf(keys.join(', '))}{' '}
+              <small>{left === undefined ? words.notCounted : words.left(Math.ceil(left / 1_000), leader?.id ?? 0)}</small>
+            </span>
+          </li>
+        );
+      })}
+    </ul>
   );
 }
 
@@ -110,10 +126,11 @@ const VISIBLE = 0.02;
 function Database({ server: { database } }: { readonly server: Server }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const { size, inUse, quota } = database;
-  const whole = size > quota * VISIBLE ? Math.max(size, quota) : size;
+  const isFilling = size > quota * VISIBLE;
+  const whole = isFilling ? Math.max(size, quota) : size;
   const share = (bytes: number) => `${(100 * bytes) / whole}%`;
   return (
-    <div className={styles.database}>
+    <div className={isFilling ? styles.database : `${styles.database} ${layout.optional}`}>
       <h4>{words.database}</h4>
       <div className={styles.bar} aria-hidden="true">
         <i style={{ width: share(inUse) }} />

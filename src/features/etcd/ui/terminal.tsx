@@ -1,176 +1,137 @@
-/** The terminal of a member: what was typed and printed up to the moment shown, and a line to type. A command is an act of the scenario. */
-import { type ClipboardEvent, type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
-import { LIMITS, type NodeView } from '#sim';
-import { Button } from '#ui/controls/button.tsx';
+/** The terminal of a member: what was typed and printed up to the frame shown. Tables scroll sideways; other lines wrap. */
+import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import type { NodeId } from '#raft';
+import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { useSession, useSessionState } from '#ui/session-context.tsx';
-import { completionsOf } from '../core/index.ts';
+import { useScenes } from '#ui/scene.ts';
 import { ETCD_WORDS } from '../text/index.ts';
-import { type TerminalPart, terminalAt, withoutPrompt } from '../view/index.ts';
-import styles from './etcd.module.css';
-import { useEtcdHistory } from './use-etcd.ts';
+import { type CommandBlock, commandBlocks, foldTable, outputRuns, type TerminalPart, type Told, terminalAt } from '../view/index.ts';
+import styles from './workbench.module.css';
 
 interface TerminalProps {
-  readonly node: NodeView;
+  readonly node: NodeId;
+  readonly told: readonly Told[];
+  readonly until: FrameNumber;
+  readonly status: 'leader' | 'down' | undefined;
+  readonly isChosen: boolean;
+  readonly onRun: (node: NodeId, line: string) => void;
 }
 
-export function Terminal({ node }: TerminalProps) {
-  const { etcd: words } = useWords(ETCD_WORDS);
-  const session = useSession();
-  const cursor = useSessionState((state) => state.cursor);
-  const { told } = useEtcdHistory();
-  const { id } = node;
-  const { parts, running } = useMemo(() => terminalAt(told, id, cursor), [told, id, cursor]);
-  const job = running.at(-1);
-  const run = (line: string) => void session.act({ type: 'run', node: id, line }).then(() => session.play());
-  const interrupt = () => job !== undefined && void session.act({ type: 'interrupt', node: id, job }).then(() => session.play());
+export function Terminal({ node, told, until, status, isChosen, onRun }: TerminalProps) {
+  const { etcd: words, screen } = useWords(ETCD_WORDS);
+  const { parts } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
   return (
-    <section className={styles.terminal} aria-label={words.terminal(id)}>
-      <Output parts={parts} onExample={run} />
-      {node.health === 'up' ? (
-        <Prompt node={id} typed={parts} onRun={run} onInterrupt={interrupt} isRunning={job !== undefined} />
+    <section className={styles.terminal} aria-label={words.terminal(node)} data-chosen={isChosen}>
+      <p className={styles.title}>
+        <b>n{node}</b> {status !== undefined && screen.role[status]}
+      </p>
+      {parts.length > 0 ? (
+        <Transcript node={node} parts={parts} />
       ) : (
-        <p className={styles.down}>{words.down(id)}</p>
+        <div className={styles.examples} data-moves-run="">
+          {status !== 'down' && (
+            <>
+              <p>{words.first}</p>
+              {words.examples.map((line) => (
+                <button key={line} type="button" onClick={() => onRun(node, line)}>
+                  $ {line}
+                </button>
+              ))}
+            </>
+          )}
+        </div>
       )}
     </section>
   );
 }
 
-function partText(words: (typeof ETCD_WORDS)['en' | 'zh']['etcd'], { kind, text }: Pick<TerminalPart, 'kind' | 'text'>): string {
-  if (kind === 'exit') return words.exit(text);
-  if (kind === 'interrupted') return '^C';
-  return kind === 'restart' ? words.restart : text.replace(/\n$/, '');
-}
-
-interface OutputProps {
-  readonly parts: readonly TerminalPart[];
-  readonly onExample: (line: string) => void;
-}
-
-function Output({ parts, onExample }: OutputProps) {
-  const { etcd: words } = useWords(ETCD_WORDS);
+const Transcript = memo(function Transcript({ node, parts }: { readonly node: NodeId; readonly parts: readonly TerminalPart[] }) {
   const box = useRef<HTMLDivElement>(null);
-  // The list is made anew at every event; only another last line is a reason to scroll away from what somebody is reading.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what is new stands at the end.
-  useEffect(() => void box.current?.scrollTo({ top: box.current.scrollHeight }), [parts.length, parts.at(-1)?.frame]);
-  if (parts.length === 0)
-    return (
-      <div className={styles.output}>
-        <p>{words.first}</p>
-        {words.examples.map((line) => (
-          <button key={line} type="button" onClick={() => onExample(line)}>
-            $ {line}
-          </button>
+  // The box scrolls from its end, so 0 is the newest line. Only new output takes the reader away from older lines.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the dependencies identify the last line.
+  useEffect(() => void box.current?.scrollTo({ top: 0 }), [parts.length, parts.at(-1)?.frame]);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
+    <div ref={box} className={styles.transcript} role="log" tabIndex={0}>
+      <div>
+        {commandBlocks(parts).map((block) => (
+          <Block key={block.frame} node={node} block={block} />
         ))}
       </div>
-    );
+    </div>
+  );
+});
+
+/** Output that is taller than the terminal scrolls under its command, which stays visible. */
+function Block({ node, block: { command, output } }: { readonly node: NodeId; readonly block: CommandBlock }) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
-    <div ref={box} className={styles.output} role="log" tabIndex={0}>
-      {parts.map(({ kind, text, frame }, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: parts have no names, and stand in their order.
-        <pre key={`${frame} ${i}`} data-kind={kind}>
-          {partText(words, { kind, text })}
+    <div className={styles.block}>
+      {command !== undefined && (
+        <pre className={styles.command}>
+          <span>n{node}$ </span>
+          <b data-command={command}>
+            {command.split(/(?<!\S)(-\S+)/).map((piece, i) =>
+              i % 2 === 0 ? (
+                piece
+              ) : (
+                // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a command never change.
+                <span key={i} className={styles.word}>
+                  {piece}
+                </span>
+              ),
+            )}
+          </b>
         </pre>
-      ))}
+      )}
+      {output.length > 0 && (
+        <div className={styles.output}>
+          <div>
+            {output.map((part, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: parts are only appended.
+              <Part key={i} {...part} />
+            ))}
+          </div>
+        </div>
+      )}
     </div>
   );
 }
 
-interface PromptProps {
-  readonly node: number;
-  readonly typed: readonly TerminalPart[];
-  readonly isRunning: boolean;
-  readonly onRun: (line: string) => void;
-  readonly onInterrupt: () => void;
-}
-
-function Prompt({ node, typed, isRunning, onRun, onInterrupt }: PromptProps) {
+const Part = memo(function Part({ kind, text, frame }: TerminalPart) {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const [line, setLine] = useState('');
-  /** How far back in what was typed; 0: the line that is being typed. */
-  const [back, setBack] = useState(0);
-  const earlier = typed.filter(({ kind }) => kind === 'command').map(({ text }) => text);
-  const found = completionsOf(line);
-  const submit = () => {
-    if (line.trim() === '') return;
-    onRun(line.trim());
-    setLine('');
-    setBack(0);
-  };
-  const recall = (step: number) => {
-    const next = Math.min(earlier.length, Math.max(0, back + step));
-    setBack(next);
-    setLine(next === 0 ? '' : (earlier.at(-next) ?? ''));
-  };
-  const press = (event: KeyboardEvent<HTMLTextAreaElement>) => {
-    const { selectionStart, selectionEnd, value } = event.currentTarget;
-    const isOneLine = !value.includes('\n');
-    const done = () => event.preventDefault();
-    if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) {
-      done();
-      submit();
-    } else if (event.key === 'ArrowUp' && (isOneLine || back > 0)) {
-      done();
-      recall(1);
-    } else if (event.key === 'ArrowDown' && back > 0) {
-      done();
-      recall(-1);
-    } else if (event.key === 'c' && event.ctrlKey && selectionStart === selectionEnd) {
-      done();
-      if (isRunning) onInterrupt();
-      else setLine('');
-    } else if (event.key === 'Tab' && !event.shiftKey && line !== '' && found.length > 0) {
-      done();
-      setLine(completed(line, found));
-    }
-  };
-  const paste = (event: ClipboardEvent<HTMLTextAreaElement>) => {
-    const text = event.clipboardData.getData('text/plain');
-    if (withoutPrompt(text) === text) return;
-    event.preventDefault();
-    setLine((line + withoutPrompt(text)).slice(0, LIMITS.line));
-  };
+  if (kind === 'exit') return <pre data-kind="note">{words.exit(text)}</pre>;
+  if (kind === 'interrupted' || kind === 'restart') return <pre data-kind="note">{kind === 'restart' ? words.restart : '^C'}</pre>;
+  return outputRuns(text.replace(/\n$/, '')).map((run, i) =>
+    run.isTable ? (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the runs of a part never change.
+      <Table key={i} text={run.text} frame={frame} />
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the runs of a part never change.
+      <pre key={i} data-kind={kind}>
+        {run.text}
+      </pre>
+    ),
+  );
+});
+
+/** A table that a scene prints starts folded, so that it fits on a slide. A table that the user asked for starts as etcdctl prints it. */
+function Table({ text, frame }: { readonly text: string; readonly frame: FrameNumber }) {
+  const { etcd: words } = useWords(ETCD_WORDS);
+  const { scenes, tells } = useScenes();
+  const [choice, setChoice] = useState<boolean>();
+  const folded = useMemo(() => foldTable(text), [text]);
+  const isFolded = choice ?? (frame <= tells && scenes.some((scene) => scene.frame >= frame));
   return (
     <>
-      <div className={styles.prompt}>
-        <span aria-hidden="true">$</span>
-        <textarea
-          value={line}
-          rows={Math.min(8, line.split('\n').length)}
-          maxLength={LIMITS.line}
-          aria-label={words.input(node)}
-          aria-describedby={`etcd-hint-${node}`}
-          autoCapitalize="off"
-          autoComplete="off"
-          autoCorrect="off"
-          spellCheck={false}
-          enterKeyHint="go"
-          onChange={(event) => setLine(event.target.value)}
-          onKeyDown={press}
-          onPaste={paste}
-        />
-        {isRunning && (
-          <Button title={words.interruptMeans} onClick={onInterrupt}>
-            {words.interrupt}
-          </Button>
-        )}
-        <Button kind="strong" disabled={line.trim() === ''} onClick={submit}>
-          {words.run}
-        </Button>
-      </div>
-      <p id={`etcd-hint-${node}`} className={styles.hint}>
-        {line !== '' && found.length > 1 && found.length < 12 ? found.join('  ') : words.hint}
-      </p>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard. */}
+      <pre data-kind="table" tabIndex={0}>
+        {isFolded ? (folded?.text ?? text) : text}
+      </pre>
+      {folded !== undefined && (
+        <button type="button" className={styles.fold} onClick={() => setChoice(!isFolded)}>
+          {isFolded ? words.unfold(folded.hidden) : words.fold}
+        </button>
+      )}
     </>
   );
-}
-
-/** As far as all that is possible agrees; a space after the only one. */
-function completed(line: string, found: readonly string[]): string {
-  const [first = ''] = found;
-  const begun = /\S*$/.exec(line)?.[0] ?? '';
-  let length = first.length;
-  while (!found.every((word) => word.startsWith(first.slice(0, length)))) length -= 1;
-  return line.slice(0, line.length - begun.length) + first.slice(0, length) + (found.length === 1 ? ' ' : '');
 }

@@ -4,10 +4,12 @@ export { type Address, addressOf, clientWay, type Try, typedLast } from './clien
 export { foundingCommands, SIZES } from './founding.ts';
 export type { EtcdHistory, Told, Write } from './history.ts';
 export { extendEtcdHistory } from './history.ts';
+export { lastActiveMember, shownMembers } from './panes.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';
 export type { RealMember } from './recording.ts';
 export { recordingOf, termsOf, toldOf, votedOf } from './recording.ts';
 export type { StoreCell, StoreColumn, StoreScene } from './scene.ts';
-export { bytesText, clipped, leftOf, readAt, storeScene } from './scene.ts';
-export type { TerminalPart, TerminalView } from './terminal.ts';
-export { terminalAt, withoutPrompt } from './terminal.ts';
+export { bytesText, cellLabel, clipped, leftOf, readAt, storeScene } from './scene.ts';
+export { foldTable, outputRuns } from './table.ts';
+export type { CommandBlock, TerminalPart, TerminalView } from './terminal.ts';
+export { commandBlocks, terminalAt, withoutPrompt } from './terminal.ts';

@@ -108,6 +108,16 @@ export function clipped(text: string): string {
   return text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN - 1)}…` : text;
 }
 
+/** Characters of a value that a cell of the revisions table shows. */
+const CELL_LENGTH = 12;
+
+/** Returns a value as its cell shows it. A value longer than a line is only an ellipsis, so that more revisions fit. */
+export function cellLabel(value: string): string {
+  if (value === '') return '""';
+  if (value.length <= CELL_LENGTH) return value;
+  return value.length > MOST_SHOWN ? '…' : `${value.slice(0, CELL_LENGTH - 1)}…`;
+}
+
 /** Milliseconds until a lease ends, `passed` of them after the server has told of it; undefined: nobody counts here. */
 export function leftOf(end: number | undefined, clock: number, passed: number): number | undefined {
   return end === undefined ? undefined : Math.max(0, end - clock - passed);

@@ -41,6 +41,25 @@ export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNu
   return { parts: parts.slice(-MOST), running };
 }
 
+/** A command, and all that its terminal printed before the next one. */
+export interface CommandBlock {
+  /** Undefined: the command has scrolled away. */
+  readonly command: string | undefined;
+  readonly frame: FrameNumber;
+  readonly output: readonly TerminalPart[];
+}
+
+export function commandBlocks(parts: readonly TerminalPart[]): readonly CommandBlock[] {
+  const blocks: (CommandBlock & { readonly output: TerminalPart[] })[] = [];
+  for (const part of parts) {
+    const last = blocks.at(-1);
+    if (part.kind === 'command') blocks.push({ command: part.text, frame: part.frame, output: [] });
+    else if (last === undefined) blocks.push({ command: undefined, frame: part.frame, output: [part] });
+    else last.output.push(part);
+  }
+  return blocks;
+}
+
 /** Lines as they are copied from a page or a terminal: without the prompt. */
 export function withoutPrompt(pasted: string): string {
   return pasted.replace(/\r\n?/g, '\n').replace(/^[$#] /gm, '');

@@ -1,7 +1,19 @@
 /** What the panel shows, on runs of real members. */
 import { expect, test } from 'vitest';
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf } from '#sim';
-import { bytesText, extendEtcdHistory, leftOf, readAt, storeScene, terminalAt, withoutPrompt } from './index.ts';
+import {
+  bytesText,
+  cellLabel,
+  commandBlocks,
+  extendEtcdHistory,
+  foldTable,
+  leftOf,
+  outputRuns,
+  readAt,
+  storeScene,
+  terminalAt,
+  withoutPrompt,
+} from './index.ts';
 
 const SETUP = { ...DEFAULT_SETUP, voters: 3, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, etcd: true };
 
@@ -90,4 +102,26 @@ test('leases are told with their keys, and only the leader counts their time', (
 test('sizes and pasted lines', () => {
   expect([900, 24_576, 2_147_483_648, 1_500_000].map(bytesText)).toEqual(['900 B', '24 KiB', '2 GiB', '1.4 MiB']);
   expect(withoutPrompt('$ etcdctl put a 1\r\n# etcdctl get a\necho $ a')).toBe('etcdctl put a 1\netcdctl get a\necho $ a');
+});
+
+test('the table of endpoint status is kept apart from other output, and folds to the columns that differ', () => {
+  const { node, head, history } = played('echo before; etcdctl endpoint status --cluster -w table; echo after');
+  const [block] = commandBlocks(terminalAt(history.told, node, head.number).parts);
+  const runs = outputRuns(block?.output.map(({ text }) => text).join('') ?? '');
+  expect(runs.map(({ text, isTable }) => (isTable ? text.split('\n').length : text))).toEqual(['before', 7, 'after\n']);
+  const table = runs[1]?.text ?? '';
+  const folded = foldTable(table) ?? expect.unreachable();
+  const lines = folded.text.split('\n');
+  expect(lines[1]?.split('|').map((cell) => cell.trim())).toEqual(['', 'ENDPOINT', 'ID', 'IS LEADER', '']);
+  expect(folded.hidden).toBe(13);
+  expect(new Set(lines.map(({ length }) => length)).size).toBe(1);
+  expect(lines.filter((line) => line.includes('true'))).toEqual([expect.stringContaining(`n${node}:2379`)]);
+  // Nothing is folded in a narrow table, in a table with one row, or where a value contains the separator.
+  expect(foldTable(folded.text)).toBeUndefined();
+  expect(foldTable(table.split('\n').toSpliced(4, 2).join('\n'))).toBeUndefined();
+  expect(foldTable(table.replace('false', 'fa|se'))).toBeUndefined();
+});
+
+test('cells show short values whole', () => {
+  expect(['', 'maintenance', 'a-rather-long-value', 'x'.repeat(8_000)].map(cellLabel)).toEqual(['""', 'maintenance', 'a-rather-lo…', '…']);
 });

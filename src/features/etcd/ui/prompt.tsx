@@ -1,0 +1,121 @@
+/** The command line of a member, with history and completion. A command that is run becomes part of the scenario. */
+import { type ClipboardEvent, type KeyboardEvent, useId, useMemo, useState } from 'react';
+import type { NodeId } from '#raft';
+import { type FrameNumber, LIMITS } from '#sim';
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { useSession } from '#ui/session-context.tsx';
+import { completionsOf } from '../core/index.ts';
+import { ETCD_WORDS } from '../text/index.ts';
+import { type Told, terminalAt, withoutPrompt } from '../view/index.ts';
+import styles from './workbench.module.css';
+
+interface PromptProps {
+  readonly node: NodeId;
+  readonly told: readonly Told[];
+  readonly until: FrameNumber;
+  readonly onRun: (node: NodeId, line: string) => void;
+  /** Called when the user starts a line, so that output at another member does not redirect it. */
+  readonly onEdit: () => void;
+}
+
+export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
+  const { etcd: words } = useWords(ETCD_WORDS);
+  const session = useSession();
+  const hintId = useId();
+  const { parts, running } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
+  const job = running.at(-1);
+  const isRunning = job !== undefined;
+  const onInterrupt = () => isRunning && void session.act({ type: 'interrupt', node, job }).then(() => session.play());
+  const [line, setText] = useState('');
+  const setLine = (text: string) => {
+    if (line === '' && text !== '') onEdit();
+    setText(text);
+  };
+  /** How far back in what was typed; 0: the line that is being typed. */
+  const [back, setBack] = useState(0);
+  const earlier = parts.filter(({ kind }) => kind === 'command').map(({ text }) => text);
+  const found = completionsOf(line);
+  const hasChoices = line !== '' && found.length > 1 && found.length < 12;
+  const submit = () => {
+    if (line.trim() === '') return;
+    onRun(node, line.trim());
+    setLine('');
+    setBack(0);
+  };
+  const recall = (step: number) => {
+    const next = Math.min(earlier.length, Math.max(0, back + step));
+    setBack(next);
+    setLine(next === 0 ? '' : (earlier.at(-next) ?? ''));
+  };
+  const press = (event: KeyboardEvent<HTMLTextAreaElement>) => {
+    const { selectionStart, selectionEnd, value } = event.currentTarget;
+    const isOneLine = !value.includes('\n');
+    const done = () => event.preventDefault();
+    if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) {
+      done();
+      submit();
+    } else if (event.key === 'ArrowUp' && (isOneLine || back > 0)) {
+      done();
+      recall(1);
+    } else if (event.key === 'ArrowDown' && back > 0) {
+      done();
+      recall(-1);
+    } else if (event.key === 'c' && event.ctrlKey && selectionStart === selectionEnd) {
+      done();
+      if (isRunning) onInterrupt();
+      else setLine('');
+    } else if (event.key === 'Tab' && !event.shiftKey && line !== '' && found.length > 0) {
+      done();
+      setLine(completed(line, found));
+    }
+  };
+  const paste = (event: ClipboardEvent<HTMLTextAreaElement>) => {
+    const text = event.clipboardData.getData('text/plain');
+    if (withoutPrompt(text) === text) return;
+    event.preventDefault();
+    setLine((line + withoutPrompt(text)).slice(0, LIMITS.line));
+  };
+  return (
+    <>
+      <div className={styles.prompt} data-moves-run="">
+        <span aria-hidden="true">$</span>
+        <textarea
+          value={line}
+          rows={Math.min(6, line.split('\n').length)}
+          maxLength={LIMITS.line}
+          aria-label={words.input(node)}
+          aria-describedby={hintId}
+          autoCapitalize="off"
+          autoComplete="off"
+          autoCorrect="off"
+          spellCheck={false}
+          enterKeyHint="go"
+          onChange={(event) => setLine(event.target.value)}
+          onKeyDown={press}
+          onPaste={paste}
+        />
+        {isRunning && (
+          <Button title={words.interruptMeans} onClick={onInterrupt}>
+            {words.interrupt}
+          </Button>
+        )}
+        <Button kind="strong" disabled={line.trim() === ''} onClick={submit}>
+          {words.run}
+        </Button>
+      </div>
+      <p id={hintId} className={styles.hint} data-completions={hasChoices} data-moves-run="">
+        {hasChoices ? found.join('  ') : words.hint}
+      </p>
+    </>
+  );
+}
+
+/** As far as all that is possible agrees; a space after the only one. */
+function completed(line: string, found: readonly string[]): string {
+  const [first = ''] = found;
+  const begun = /\S*$/.exec(line)?.[0] ?? '';
+  let length = first.length;
+  while (!found.every((word) => word.startsWith(first.slice(0, length)))) length -= 1;
+  return line.slice(0, line.length - begun.length) + first.slice(0, length) + (found.length === 1 ? ' ' : '');
+}

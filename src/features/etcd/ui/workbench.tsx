@@ -1,0 +1,97 @@
+/** The terminals of the active members, a prompt, and the store of the chosen member. The etcd view and the etcd panel both show it. */
+import { useMemo } from 'react';
+import type { NodeId } from '#raft';
+import { type Frame, leaderOf, nodeOf } from '#sim';
+import { useBox } from '#ui/controls/use-box.ts';
+import { useWords } from '#ui/feature-text.ts';
+import { useFrame, useSession } from '#ui/session-context.tsx';
+import { ETCD_WORDS } from '../text/index.ts';
+import { lastActiveMember, shownMembers, type Told } from '../view/index.ts';
+import { Prompt } from './prompt.tsx';
+import { Store } from './store.tsx';
+import { Terminal } from './terminal.tsx';
+import { useEtcdHistory } from './use-etcd.ts';
+import styles from './workbench.module.css';
+
+/** The least width of a terminal, in pixels, and the most that stand side by side. */
+const PANES = { width: 160, most: 3 } as const;
+
+interface WorkbenchProps {
+  /** Undefined: it follows the member at which something was last typed or printed. */
+  readonly member: NodeId | undefined;
+  readonly onChoose: (member: NodeId) => void;
+}
+
+export function Workbench({ member, onChoose }: WorkbenchProps) {
+  const { etcd: words } = useWords(ETCD_WORDS);
+  const session = useSession();
+  const frame = useFrame();
+  const { told } = useEtcdHistory();
+  // The terminals change only in the frames in which something was typed or printed.
+  const until = told.findLast((each) => each.frame <= frame.number)?.frame ?? 0;
+  const [box, { width }] = useBox();
+  const chosen = chosenMember(frame, member, told);
+  const id = chosen?.id ?? 1;
+  const most = Math.min(PANES.most, Math.floor(width / PANES.width));
+  const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
+  const leader = leaderOf(frame)?.id;
+  const run = (node: NodeId, line: string) => {
+    onChoose(node);
+    void session.act({ type: 'run', node, line }).then(() => session.play());
+  };
+  return (
+    <section className={styles.container} aria-label={words.workbench}>
+      <div className={styles.workbench}>
+        <div ref={box} className={styles.terminals}>
+          <div className={styles.panes}>
+            {shown.map((node) => (
+              <Terminal
+                key={node}
+                node={node}
+                told={told}
+                until={until}
+                status={nodeOf(frame.nodes, node)?.health !== 'up' ? 'down' : node === leader ? 'leader' : undefined}
+                isChosen={node === id}
+                onRun={run}
+              />
+            ))}
+          </div>
+          <div className={styles.controls}>
+            <MemberChoice frame={frame} chosen={id} onChoose={onChoose} />
+            {chosen?.health === 'up' ? (
+              <Prompt node={id} told={told} until={until} onRun={run} onEdit={() => onChoose(id)} />
+            ) : (
+              <p className={styles.down}>{words.down(id)}</p>
+            )}
+          </div>
+        </div>
+        {chosen !== undefined && <Store node={chosen} />}
+      </div>
+    </section>
+  );
+}
+
+/** Falls back to the last active member, and before any command to the first one that runs. */
+function chosenMember({ nodes, number }: Frame, member: NodeId | undefined, told: readonly Told[]) {
+  return (
+    nodeOf(nodes, member ?? 0) ??
+    nodeOf(nodes, lastActiveMember(told, number) ?? 0) ??
+    nodes.find(({ health }) => health === 'up') ??
+    nodes[0]
+  );
+}
+
+function MemberChoice({ frame, chosen, onChoose }: { readonly frame: Frame; readonly chosen: NodeId } & Pick<WorkbenchProps, 'onChoose'>) {
+  const { etcd: words } = useWords(ETCD_WORDS);
+  const leader = leaderOf(frame)?.id;
+  return (
+    <fieldset className={styles.members}>
+      <legend className="hidden-text">{words.members}</legend>
+      {frame.nodes.map(({ id, health }) => (
+        <label key={id} data-chosen={id === chosen} data-down={health !== 'up'} title={words.member(id, id === leader)}>
+          <input className="hidden-text" type="radio" name="member" checked={id === chosen} onChange={() => onChoose(id)} />n{id}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
