@@ -12,17 +12,24 @@ import { later } from '../later.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import styles from './cluster-view.module.css';
+import type { Partition } from './labels/use-annotations.ts';
+import { useAnnotations } from './labels/use-annotations.ts';
+import { useFrameLabels } from './labels/use-frame-labels.ts';
 import { Motion, MotionContext } from './motion.ts';
 import { useDrawing } from './network/lasso.ts';
 import { LinkLayer } from './network/link-layer.tsx';
-import { Nodes } from './node/nodes.tsx';
+import { Nodes, useNodeModels } from './node/nodes.tsx';
 import { VoteLines } from './vote-lines.tsx';
 import { useChosen } from './zoom/focus.ts';
-import { useFocus, useStageLayout } from './zoom/use-layout.ts';
+import { useStageLayout } from './zoom/use-layout.ts';
+import { useLook } from './zoom/zoom.ts';
 
 // The first picture has none; they are fetched as soon as it is drawn.
 const Flights = later(async () => (await import('../soon.ts')).Flights);
-// Only large clusters, and those with a partition, need them.
+const ClientLines = later(async () => (await import('../soon.ts')).ClientLines, 'nowhere');
+const ClientPlate = later(async () => (await import('../soon.ts')).ClientPlate, 'nowhere');
+const ZoomButtons = later(async () => (await import('../soon.ts')).ZoomButtons, 'nowhere');
+// Only large clusters, and those with a partition or a joint configuration, need them.
 const FlightCanvas = later(async () => (await import('./flight/flight-canvas.tsx')).FlightCanvas);
 const GroupLayer = later(async () => (await import('./network/group-layer.tsx')).GroupLayer, 'nowhere');
 const GroupBadges = later(async () => (await import('./network/group-layer.tsx')).GroupBadges, 'nowhere');
@@ -31,7 +38,12 @@ const ManyLayer = later(async () => (await import('./many-layer.tsx')).ManyLayer
 const DrawingMark = later(async () => (await import('../soon.ts')).DrawingMark, 'nowhere');
 const StageMenus = later(async () => (await import('../soon.ts')).StageMenus, 'nowhere');
 const Above = later(async () => (await import('../soon.ts')).Above, 'nowhere');
-const SectorWords = later(async () => (await import('./many-layer.tsx')).SectorWords, 'nowhere');
+const ManyLabels = later(async () => (await import('./many-layer.tsx')).ManyLabels, 'nowhere');
+const JointOutlines = later(async () => (await import('./labels/joint-layer.tsx')).JointOutlines, 'nowhere');
+const JointLabels = later(async () => (await import('./labels/joint-layer.tsx')).JointLabels, 'nowhere');
+
+/** Larger clusters, and zoomed ones, have a row under the picture for the zoom buttons and the focus bar. */
+const TOOLS = { above: 7, height: matchMedia('(pointer: coarse)').matches ? 46 : 36 };
 
 /** `isInset`: another view fills the stage, and the ring is drawn small, without words or zoom. */
 export function ClusterView({ isInset = false }: { readonly isInset?: boolean }) {
@@ -42,14 +54,17 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
   const motion = useMemo(() => new Motion(session), [session]);
   useEffect(() => motion.start(), [motion]);
   const [frame] = useTold();
-  const layout = useStageLayout(frame, size, isInset);
+  const isZoomed = useLook().zoom !== 1;
+  const hasTools = !isInset && (frame.nodes.length > TOOLS.above || isZoomed);
+  const layout = useStageLayout(frame, { ...size, height: Math.max(0, size.height - (hasTools ? TOOLS.height : 0)) }, isInset);
   return (
     <section ref={box} className={styles.cluster} aria-label={screen.stage.label} data-inset={isInset}>
-      <MotionContext.Provider value={motion}>{size.width > 0 && <Picture layout={layout} />}</MotionContext.Provider>
-      {!isInset && frame.nodes.length > FOCUS_ABOVE && (
-        <Suspense>
-          <FocusBar frame={frame} />
-        </Suspense>
+      <MotionContext.Provider value={motion}>{layout.width > 0 && layout.height > 0 && <Picture layout={layout} />}</MotionContext.Provider>
+      {hasTools && (
+        <div className={styles.tools} style={{ height: TOOLS.height }}>
+          {frame.nodes.length > FOCUS_ABOVE && <FocusBar frame={frame} />}
+          <ZoomButtons size={layout} />
+        </div>
       )}
       <StageMenus />
       <Suspense>
@@ -62,10 +77,8 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
 function Picture({ layout }: { readonly layout: StageLayout }) {
   const session = useSession();
   const { screen } = useText();
-  const [frame, previous] = useTold();
-  const selection = useSessionState((state) => state.selection);
+  const [frame] = useTold();
   const dots = useRef<ReadonlyMap<number, { readonly x: number; readonly y: number }>>(new Map());
-  const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
   const selectMessage = useCallback(
     (message: number) => {
       session.pause();
@@ -75,15 +88,13 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
   );
   const playing = useSessionState((state) => state.playing);
   const drawing = useDrawing(layout, frame, () => session.select(null));
-  const { groups, walls } = usePartition(frame, layout);
-  const crowd = layout.level === 'arc' || layout.level === 'field';
+  const partition = usePartition(frame, layout);
   const flights = useFlightsDrawn(frame, layout);
-  const many = crowd || flights.length > CANVAS_ABOVE;
-  const hub = useFocus(frame)[0] ?? 0;
-  const chosenLink = selection?.type === 'link' ? selection : undefined;
+  const hasCanvas = layout.sectors.length > 0 || flights.length > CANVAS_ABOVE;
   const { width, height } = layout;
   return (
     <>
+      {hasCanvas && <FlightCanvas flights={flights} walls={partition.walls} layout={layout} found={dots} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture. */}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: F walks through the messages on the canvas. */}
       <svg
@@ -94,7 +105,7 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
         aria-label={screen.stage.hint}
         data-playing={playing}
         onClick={(event) => {
-          if (!many) return;
+          if (!hasCanvas || (event.target as Element).closest('[data-node]') !== null) return;
           const { left, top } = event.currentTarget.getBoundingClientRect();
           const scale = magnified(event.currentTarget);
           const near = nearest(dots.current, (event.clientX - left) / scale, (event.clientY - top) / scale);
@@ -103,53 +114,66 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
       >
         <Hatch />
         <rect className={styles.ground} width={width} height={height} {...drawing.handlers} />
-        {crowd ? (
-          <Suspense>
-            <ManyLayer frame={frame} layout={layout} hub={hub} selected={chosenLink} onSelect={selectLink} />
-          </Suspense>
-        ) : (
-          <>
-            {groups.length > 1 && (
-              <Suspense>
-                <GroupLayer groups={groups} walls={walls} layout={layout} />
-              </Suspense>
-            )}
-            <LinkLayer
-              count={frame.nodes.length}
-              links={frame.links}
-              walls={walls}
-              layout={layout}
-              selected={chosenLink}
-              onSelect={selectLink}
-            />
-          </>
-        )}
-        <VoteLines frame={frame} layout={layout} />
-        <Nodes frame={frame} previous={previous} layout={layout} inside={drawing.inside} />
-        {!many && (
-          <Suspense>
-            <Flights frame={frame} walls={walls} layout={layout} onSelect={selectMessage} />
-          </Suspense>
-        )}
-        {crowd && !layout.isInset && (
-          <Suspense>
-            <SectorWords layout={layout} />
-          </Suspense>
-        )}
-        {groups.length > 1 && !layout.isInset && (
-          <Suspense>
-            <GroupBadges groups={groups} walls={walls} layout={layout} />
-          </Suspense>
-        )}
-        <Suspense>
-          <DrawingMark drawing={drawing} layout={layout} />
-        </Suspense>
+        <Layers layout={layout} partition={partition} inside={drawing.inside} withMessages={!hasCanvas} onSelectMessage={selectMessage} />
+        <DrawingMark drawing={drawing} layout={layout} />
       </svg>
-      {many && (
-        <Suspense>
-          <FlightCanvas flights={flights} walls={walls} layout={layout} found={dots} />
-        </Suspense>
+    </>
+  );
+}
+
+interface LayersProps {
+  readonly layout: StageLayout;
+  readonly partition: Partition;
+  /** The nodes inside the loop that is being drawn. */
+  readonly inside: readonly NodeId[];
+  /** False if the messages are drawn on a canvas. */
+  readonly withMessages: boolean;
+  readonly onSelectMessage: (id: number) => void;
+}
+
+/** From back to front: areas and lines, nodes, labels, messages. Each label is placed in the space that the earlier ones leave. */
+function Layers({ layout, partition, inside, withMessages, onSelectMessage }: LayersProps) {
+  const session = useSession();
+  const [frame, previous] = useTold();
+  const link = useSessionState(({ selection }) => (selection?.type === 'link' ? selection : undefined));
+  const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
+  const models = useNodeModels(frame, previous);
+  const annotated = useAnnotations(frame, layout, models, partition);
+  const labels = useFrameLabels(frame, layout, models, annotated.space);
+  const { places, voterSets, sides } = annotated;
+  const isCrowd = layout.sectors.length > 0;
+  return (
+    <>
+      {!isCrowd && partition.groups.length > 1 && <GroupLayer {...partition} layout={layout} />}
+      {isCrowd ? (
+        <ManyLayer frame={frame} layout={layout} labels={labels} selected={link} onSelect={selectLink} />
+      ) : (
+        <LinkLayer
+          count={frame.nodes.length}
+          links={frame.links}
+          signPlaces={places.links}
+          layout={layout}
+          selected={link}
+          onSelect={selectLink}
+        />
       )}
+      {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
+      {places.client && <ClientLines layout={layout} annotated={annotated} />}
+      <VoteLines votes={labels.votes} layout={layout} />
+      <Nodes frame={frame} previous={previous} layout={layout} models={models} labels={labels} inside={inside} />
+      {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
+      {sides.length > 0 && <GroupBadges groups={partition.groups} annotated={annotated} />}
+      {voterSets.length > 0 && <JointLabels annotated={annotated} />}
+      {places.client && <ClientPlate annotated={annotated} />}
+      <Flights
+        frame={frame}
+        withMessages={withMessages}
+        walls={partition.walls}
+        layout={layout}
+        space={labels.space}
+        client={places.client}
+        onSelect={onSelectMessage}
+      />
     </>
   );
 }
@@ -165,7 +189,7 @@ function useFlightsDrawn(frame: Frame, layout: StageLayout): readonly Flight[] {
   }, [frame.flights, layout.level, chosen, selection]);
 }
 
-function usePartition(frame: Frame, layout: StageLayout) {
+function usePartition(frame: Frame, layout: StageLayout): Partition {
   const { nodes, links } = frame;
   const running = nodes.map((node) => `${node.health} ${node.paused}`).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: nodes count by whether they run and by the configuration alone.

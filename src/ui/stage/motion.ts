@@ -6,14 +6,31 @@
 import { createContext, useContext, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Session } from '#session';
 import type { VirtualTime } from '#sim';
+import type { Pace } from '#view/stage';
 
-/** `rushing`: time passes so fast that heartbeats would only flicker. */
-type Painter = (now: VirtualTime, still: boolean, rushing: boolean) => void;
+/** What a painter is told in each animation frame. */
+export interface Moment {
+  readonly now: VirtualTime;
+  /** The user prefers reduced motion. */
+  readonly still: boolean;
+  /** Time passes so fast that heartbeats would only flicker. */
+  readonly rushing: boolean;
+  readonly pace: Pace;
+  /** Real milliseconds since the previous animation frame; infinite after a jump in time, when nothing should glide. */
+  readonly elapsed: number;
+}
+
+/** Returns true to ask for another animation frame. */
+type Painter = (moment: Moment) => unknown;
 
 /** Real milliseconds a single step takes to be shown. */
 const GLIDE = 280;
 /** Real milliseconds of a flight below which it is a flicker. */
 const FLICKER = 250;
+/** Real milliseconds for which time must stand still during playback to count as a hold. */
+const HOLD = 100;
+/** The most real milliseconds that one animation frame counts for, so that a glide after a rest starts at its beginning. */
+const LONGEST_FRAME = 34;
 
 export class Motion {
   readonly #session: Session;
@@ -25,6 +42,9 @@ export class Motion {
   #handle = 0;
   /** When the last picture was drawn, in real milliseconds. */
   #drawn = 0;
+  /** When the time shown last changed, in real milliseconds. */
+  #moved = 0;
+  #pace: Pace = 'paused';
 
   constructor(session: Session) {
     this.#session = session;
@@ -47,7 +67,7 @@ export class Motion {
 
   add(painter: Painter): () => void {
     this.#painters.add(painter);
-    painter(this.#shown, this.#still.matches, false);
+    painter({ now: this.#shown, still: this.#still.matches, rushing: false, pace: this.#pace, elapsed: 0 });
     return () => {
       this.#painters.delete(painter);
     };
@@ -61,15 +81,25 @@ export class Motion {
   #frame(real: number): void {
     this.#handle = 0;
     const { playing, cursor } = this.#session.store.getState();
-    const target = this.#session.now();
+    const still = this.#still.matches;
+    // With reduced motion, timers change with each event and stand still in between.
+    const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();
     const { latency } = this.#session.setup();
     const rushing = playing && ((target - this.#shown) * FLICKER) / Math.max(1, real - this.#drawn) > latency;
+    const wasGliding = this.#glide !== undefined;
+    const now = playing ? target : this.#glideTo(target, cursor, real);
+    const isGliding = !playing && this.#glide !== undefined;
+    const hasJumped = now < this.#shown || (now > this.#shown && !playing && !isGliding && !wasGliding && this.#pace === 'paused');
+    if (now !== this.#shown) this.#moved = real;
+    this.#pace = isGliding ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
+    const elapsed = hasJumped || still ? Number.POSITIVE_INFINITY : Math.min(LONGEST_FRAME, real - this.#drawn);
     this.#drawn = real;
-    this.#shown = playing ? target : this.#glideTo(target, cursor, real);
+    this.#shown = now;
     this.#cursor = cursor;
-    const still = this.#still.matches;
-    for (const painter of this.#painters) painter(this.#shown, still, rushing);
-    if (playing || this.#glide !== undefined) this.wake();
+    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed };
+    let wantsMore = playing || isGliding;
+    for (const painter of this.#painters) if (painter(moment) === true) wantsMore = true;
+    if (wantsMore) this.wake();
   }
 
   #glideTo(target: VirtualTime, cursor: number, real: number): VirtualTime {
@@ -102,5 +132,5 @@ export function usePainter(paint: Painter): void {
     latest.current = paint;
     motion?.wake();
   });
-  useEffect(() => motion?.add((now, still, rushing) => latest.current(now, still, rushing)), [motion]);
+  useEffect(() => motion?.add((moment) => latest.current(moment)), [motion]);
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { settledRun, until } from '#testkit/sim/run';
-import { placeOf, ringLayout } from '../stage/layout.ts';
+import { placeOf } from '../stage/layout.ts';
+import { ringLayout } from '../stage/ring.ts';
 import { partitionWalls, wallPart } from '../stage/walls.ts';
 import { groupsAfterLasso, groupsOf, partitionGroups } from './partition.ts';
 import { reachOf } from './reach.ts';

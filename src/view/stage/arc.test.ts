@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { settledRun, until } from '#testkit/sim/run';
+import { lastIndexOf } from '#sim';
+import { run, settledRun, until } from '#testkit/sim/run';
 import { arcLayout } from './arc.ts';
 import { movedLayout, radiusOf } from './layout.ts';
-import { focusOf, levelOf, sectorsOf } from './level.ts';
+import { focusOf, hubOf, levelOf, sectorsOf, upToDateCounts } from './level.ts';
 
 test('detail falls with the number of nodes, and rises with the zoom', () => {
   expect([1, 7, 8, 15, 16, 31, 32, 101].map((count) => levelOf(count, 1))).toEqual([
@@ -30,7 +31,7 @@ test('the leader is always in focus, then the newest candidate, then the chosen 
   expect(focusOf(world.head, chosen).slice(0, 2)).toEqual([leader, other]);
 });
 
-test('followers stand together by what the leader knows of them, and each side of a partition by itself', () => {
+test('followers stand together by the state of their logs, and each side of a partition by itself', () => {
   const { world, leader } = settledRun({ voters: 20 });
   expect(sectorsOf(world.head).map(({ class: name, nodes }) => [name, nodes.length])).toEqual([['in-step', 19]]);
   const [gone, ...rest] = [1, 2, 3, 4, 5].filter((id) => id !== leader);
@@ -95,6 +96,26 @@ test('nobody changes place while entries are replicated', () => {
     expect(JSON.stringify(sectorsOf(frame))).toBe(before);
     return frame.nodes.every((node) => node.commit === 6);
   });
+});
+
+test('a follower counts as up to date only once it has the leader’s last entry', () => {
+  const { world, leader } = settledRun({ voters: 20 });
+  world.act({ type: 'request', node: leader, op: { type: 'put', key: 'k', value: '1' } });
+  const counts: number[] = [];
+  until(world, (frame) => {
+    const holders = frame.nodes.filter(({ id, log }) => id !== leader && lastIndexOf(log) === 2).length;
+    expect(upToDateCounts(frame, sectorsOf(frame))).toEqual([holders]);
+    counts.push(holders);
+    return holders === 19;
+  });
+  expect(counts[0]).toBe(0);
+});
+
+test('without a leader the newest candidate is in the middle', () => {
+  const frame = until(run({ voters: 20 }), ({ nodes }) => nodes.some(({ term }) => term > 0));
+  const candidate = frame.nodes.find(({ term }) => term > 0)?.id;
+  expect(hubOf(frame)).toBe(candidate);
+  expect(sectorsOf(frame).flatMap(({ nodes }) => nodes)).toEqual(frame.nodes.map(({ id }) => id).filter((id) => id !== candidate));
 });
 
 test('a wall parts a side from the leader, and a moved picture moves with all its parts', () => {

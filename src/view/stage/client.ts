@@ -28,8 +28,7 @@ export function delayOf({ sentIn }: Flight, calls: readonly ClientCall[], delay:
   return calls.some(({ askedIn }) => askedIn === sentIn) ? delay : 0;
 }
 
-/** At the lower edge: in the middle, or beside a node that stands there. */
-export function clientPlace({ centre, height, places, reach }: StageLayout): Point {
-  const isFree = places.every(({ x, y }) => y <= centre.y || Math.abs(x - centre.x) > reach);
-  return { x: isFree ? centre.x : centre.x - 2 * reach, y: height - 14 };
+/** The preferred place of the client's plate: the middle of the lower edge. */
+export function clientPlace({ centre, height }: StageLayout): Point {
+  return { x: centre.x, y: height - 14 };
 }

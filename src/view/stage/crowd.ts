@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { Flight, MessageId } from '#sim';
 import type { LinkCurve, PlacedSector, StageLayout } from './layout.ts';
-import { placeOf, radiusOf, TIMER_GAP, wayBetween } from './layout.ts';
+import { extentOf, placeOf, wayBetween } from './layout.ts';
 
 /** Above this many, messages are drawn on one canvas instead of as elements (measured: 800 elements ran at 16 frames a second). */
 export const CANVAS_ABOVE = 100;
@@ -40,7 +40,7 @@ export function bundlesOf(flights: readonly Flight[], layout: StageLayout, hub: 
 }
 
 function bundle(sector: PlacedSector, layout: StageLayout, hub: NodeId, count: number, reply: boolean): Bundle {
-  const [middle, edge] = [placeOf(layout, hub), radiusOf(layout, hub) + TIMER_GAP + 6];
+  const [middle, edge] = [placeOf(layout, hub), extentOf(layout, hub) + 6];
   const curve = reply ? wayBetween(sector.middle, middle, 6, edge) : wayBetween(middle, sector.middle, edge, 6);
   const width = Math.min(WIDEST, 1.5 + Math.sqrt(count) * 1.8);
   return { key: `${sector.side}-${sector.class}-${reply}`, curve, count, width, reply };

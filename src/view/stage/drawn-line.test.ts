@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { settledRun } from '#testkit/sim/run';
 import { groupsOf } from '../network/partition.ts';
 import { drawingCommand, drawnOn } from './drawn-line.ts';
-import { type Point, placeOf, ringLayout } from './layout.ts';
+import { type Point, placeOf } from './layout.ts';
+import { ringLayout } from './ring.ts';
 
 const layout = ringLayout(5, 740, 680);
 const { centre } = layout;

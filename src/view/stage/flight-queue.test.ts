@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Flight } from '#sim';
 import { run, until } from '#testkit/sim/run';
-import { flightQueues, isBead, queuePlace } from './flight-queue.ts';
+import { flightQueues, queuePlace } from './flight-queue.ts';
 
 const sample = until(run(), (frame) => frame.flights.length > 0).flights[0] as Flight;
 
@@ -23,11 +23,4 @@ test('a message that arrives before one sent earlier overtakes; past a held one 
   expect(queuePlace(held, 2).overtakes).toBe(true);
   const lost = flightQueues([flight(1, 1, 2, 20, 'lost'), flight(2, 1, 2, 10)]);
   expect(queuePlace(lost, 2).overtakes).toBe(false);
-});
-
-test('from three on a way, those that queue are beads; the first and who overtakes are not', () => {
-  const queues = flightQueues([flight(1, 1, 2, 20), flight(2, 1, 2, 30), flight(3, 1, 2, 10), flight(4, 1, 2, 40)]);
-  expect([1, 2, 3, 4].map((id) => isBead(queuePlace(queues, id)))).toEqual([false, true, false, true]);
-  const two = flightQueues([flight(1, 1, 2, 20), flight(2, 1, 2, 30)]);
-  expect([1, 2].map((id) => isBead(queuePlace(two, id)))).toEqual([false, false]);
 });

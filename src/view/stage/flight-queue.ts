@@ -13,9 +13,6 @@ export interface QueuePlace {
 
 const ALONE: QueuePlace = { place: 1, of: 1, overtakes: false };
 
-/** From this many on, those that are not about to arrive are drawn as beads. */
-const BEADS_FROM = 3;
-
 /** The places of all messages in flight; only those that share their way are in the map (see `queuePlace`). */
 export function flightQueues(flights: readonly Flight[]): ReadonlyMap<MessageId, QueuePlace> {
   const ways = new Map<number, Flight[]>();
@@ -41,9 +38,4 @@ function queue(way: readonly Flight[], places: Map<MessageId, QueuePlace>): void
     places.set(flight.id, { place: i + 1, of: way.length, overtakes: moving && flight.due < latest });
     if (flight.status !== 'lost') latest = Math.max(latest, moving ? flight.due : Number.MAX_SAFE_INTEGER);
   });
-}
-
-/** Drawn as a bead: it queues behind others, where more share a way than have room for their words. */
-export function isBead({ place, of, overtakes }: QueuePlace): boolean {
-  return of >= BEADS_FROM && place > 1 && !overtakes;
 }

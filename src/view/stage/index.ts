@@ -1,27 +1,26 @@
-/** Where nodes, links, messages and walls stand in the picture of the cluster, in pixels. */
+/** Where nodes, links, messages, walls and labels are in the picture of the cluster, in pixels. */
 
+export type { AnnotationRequest, Annotations, LabelPlace } from './annotations.ts';
+export { DISC, PLATE_HEIGHT, placeAnnotations } from './annotations.ts';
 export type { ArcOrder } from './arc.ts';
 export { arcLayout } from './arc.ts';
+export { along } from './candidates.ts';
 export type { ClientLeg } from './client.ts';
 export { clientDelay, clientLegs, clientPlace, delayOf } from './client.ts';
 export type { Bundle } from './crowd.ts';
 export { bundlesOf, CANVAS_ABOVE, flightsOf, linkCounts } from './crowd.ts';
 export type { Drawn } from './drawn-line.ts';
 export { drawingCommand, drawnOn } from './drawn-line.ts';
-export type { Room } from './fan.ts';
-export { messageCurve } from './fan.ts';
 export type { FlightPose } from './flight.ts';
 export { flightPose } from './flight.ts';
 export type { QueuePlace } from './flight-queue.ts';
-export { flightQueues, isBead, queuePlace } from './flight-queue.ts';
-export type { Detail, LinkCurve, LinkPair, PlacedSector, Point, StageLayout, WordsPlace } from './layout.ts';
+export { flightQueues, queuePlace } from './flight-queue.ts';
+export type { LinkCurve, LinkPair, PlacedSector, Point, StageLayout } from './layout.ts';
 export {
   curvePath,
   curvePoint,
   detailOf,
-  insetLayout,
-  LETTER,
-  letterAt,
+  extentOf,
   linkCurve,
   linkLine,
   linkOf,
@@ -30,16 +29,27 @@ export {
   nodesInside,
   placeOf,
   radiusOf,
-  ringLayout,
+  WORDS,
   wayBetween,
-  wordsAnchor,
-  wordsPlace,
 } from './layout.ts';
 export type { LogClass, Sector, StageLevel } from './level.ts';
-export { FOCUS_ABOVE, FOCUS_MOST, focusOf, levelOf, sectorsOf } from './level.ts';
+export { FOCUS_ABOVE, FOCUS_MOST, focusOf, hubOf, levelOf, sectorsOf, upToDateCounts } from './level.ts';
 export { messageWords } from './message-words.ts';
-export type { BadgePlace, BadgeWidths } from './partition-words.ts';
-export { badgePlaces, isTight, labelPlaces } from './partition-words.ts';
+export type { Campaign, NodeLines, NodeWordsPlace } from './node-labels.ts';
+export { aroundNode, nodeSpace, placeNodeWords } from './node-labels.ts';
+export type { Detail } from './node-size.ts';
+export { NODE_SIZE, voteRow } from './node-size.ts';
+export type { VoterSet } from './outline.ts';
+export { jointVoters, loopPath, OUTLINE_PADDING, outlineOf } from './outline.ts';
+export { insetLayout, ringLayout } from './ring.ts';
 export { ringPoint } from './ring-point.ts';
+export type { Area, Size, Space } from './space.ts';
+export { STRIP, stripCells, stripLength } from './strip.ts';
+export { codeWidth, textWidth } from './text-width.ts';
+export { arcPath, earliestArc, timerArc } from './timer-arc.ts';
+export type { Pace } from './traffic.ts';
+export { Traffic } from './traffic.ts';
+export type { Trip } from './trips.ts';
+export { arrivedFlight, clientTrip, flightTrip, PILL_HEIGHT, pillWidth, travellerOf } from './trips.ts';
 export type { Wall, WallLabel } from './walls.ts';
 export { partitionWalls, wallPart } from './walls.ts';

@@ -5,7 +5,7 @@
 
 import type { NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
-import { leaderOf, nodeOf } from '#sim';
+import { entryAt, lastIndexOf, leaderOf, nodeOf } from '#sim';
 import { groupsOf } from '../network/partition.ts';
 
 /** 1–7 nodes, 8–15, 16–31, 32 and more. */
@@ -47,14 +47,19 @@ function newestCandidate(nodes: readonly NodeView[]): NodeView | undefined {
   }, undefined);
 }
 
-/** What a leader knows of a follower's log, coarse enough that nobody changes place with every acknowledgement. */
+/** The node in the middle of a large cluster: the leader, else the newest candidate, else 0. */
+export function hubOf(frame: Frame): NodeId {
+  return (leaderOf(frame) ?? newestCandidate(frame.nodes))?.id ?? 0;
+}
+
+/** How a node's log compares with its leader's, coarse enough that no node changes place with every entry. */
 export type LogClass = 'in-step' | 'behind' | 'silent' | 'down' | 'leaderless';
 
 /** Nodes that stand together: not parted from each other, and of one class. */
 export interface Sector {
   readonly nodes: readonly NodeId[];
   readonly class: LogClass;
-  /** Which side of a partition: 0 = the leader's. */
+  /** Which side of a partition: 0 = that of the node in the middle. */
   readonly side: number;
 }
 
@@ -67,18 +72,34 @@ function classOf(node: NodeView, leader: NodeView | undefined): LogClass {
   if (node.health !== 'up') return 'down';
   const progress = leader?.progress.find((each) => each.id === node.id);
   if (leader === undefined || progress === undefined) return 'leaderless';
-  if (progress.state !== 'StateSnapshot' && progress.match + STEP >= leader.commit) return 'in-step';
+  if (lastIndexOf(node.log) + STEP >= leader.commit) return 'in-step';
   return progress.recentActive ? 'behind' : 'silent';
 }
 
-/** Everybody but the leader, side by side: the leader's side of a partition first, there from the best matched to the worst, then by id. */
+function leaderAmong(frame: Frame, side: readonly NodeId[]): NodeView | undefined {
+  return leaderOf({ nodes: frame.nodes.filter(({ id }) => side.includes(id)) });
+}
+
+/** For each sector, the number of its nodes that have the last entry of their side's leader. */
+export function upToDateCounts(frame: Frame, sectors: readonly Sector[]): readonly number[] {
+  const lastTerm = ({ log }: NodeView) => entryAt(log, lastIndexOf(log))?.term ?? log.snapshot.term;
+  return sectors.map(({ nodes, side }) => {
+    const sideNodes = sectors.flatMap((sector) => (sector.side === side ? sector.nodes : []));
+    const leader = leaderAmong(frame, side === 0 ? [hubOf(frame), ...sideNodes] : sideNodes);
+    if (leader === undefined) return 0;
+    const members = frame.nodes.filter(({ id }) => nodes.includes(id));
+    return members.filter((node) => lastIndexOf(node.log) === lastIndexOf(leader.log) && lastTerm(node) === lastTerm(leader)).length;
+  });
+}
+
+/** All nodes but the hub, in order: the hub's side of a partition first, within a side from the best class to the worst, then by id. */
 export function sectorsOf(frame: Frame): readonly Sector[] {
-  const leader = leaderOf(frame);
+  const hub = hubOf(frame);
   const groups = groupsOf(frame.nodes.length, frame.links);
-  const sides = [...groups].sort((a, b) => Number(b.includes(leader?.id ?? 0)) - Number(a.includes(leader?.id ?? 0)));
+  const sides = [...groups].sort((a, b) => Number(b.includes(hub)) - Number(a.includes(hub)));
   return sides.flatMap((group, side) => {
-    const own = leader !== undefined && group.includes(leader.id) ? leader : undefined;
-    const members = group.filter((id) => id !== leader?.id).map((id) => nodeOf(frame.nodes, id) as NodeView);
+    const own = leaderAmong(frame, group);
+    const members = group.filter((id) => id !== hub).map((id) => nodeOf(frame.nodes, id) as NodeView);
     const classes = new Map(members.map((node) => [node.id, classOf(node, own)]));
     return ORDER.flatMap((name): readonly Sector[] => {
       const nodes = members.filter((node) => classes.get(node.id) === name).map((node) => node.id);

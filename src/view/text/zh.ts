@@ -26,6 +26,7 @@ import { PRESENT_ZH } from './zh/present.ts';
 import { PROGRESS_ZH } from './zh/progress.ts';
 import { PROPERTIES_ZH } from './zh/properties.ts';
 import { REASONS_ZH } from './zh/reasons.ts';
+import { RING_ZH } from './zh/ring.ts';
 import { RULEBOOK_ZH } from './zh/rulebook.ts';
 import { SCREEN_ZH } from './zh/screen.ts';
 import { SHARE_ZH } from './zh/share.ts';
@@ -48,6 +49,7 @@ export const ZH: Catalogue = {
   events: EVENTS_ZH,
   time: TIME_ZH,
   stage: STAGE_ZH,
+  ring: RING_ZH,
   story: STORY_ZH,
   spaceTime: SPACE_TIME_ZH,
   timeline: TIMELINE_ZH,

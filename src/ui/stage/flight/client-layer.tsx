@@ -1,74 +1,100 @@
-/** Clients: what they ask flies to a node, and the answer back. They are seen for as long as one waits for its answer. */
-import { useRef } from 'react';
-import type { Frame, VirtualTime } from '#sim';
+/** The client: its plate, the nodes that it has tried, and its requests and responses. It is shown while it waits for a response. */
+import { useCallback } from 'react';
 import { commandText } from '#view/log';
-import type { ClientLeg, Point, StageLayout } from '#view/stage';
-import { clientLegs, clientPlace, curvePoint, placeOf, wayBetween } from '#view/stage';
-import { useText } from '../../session-context.tsx';
-import { draw, usePainter } from '../motion.ts';
+import type { ClientLeg, LinkCurve, StageLayout } from '#view/stage';
+import { DISC, extentOf, placeOf } from '#view/stage';
+import type { Catalogue } from '#view/text';
+import { useClientRoute } from '../labels/client-route.ts';
+import type { Annotated } from '../labels/use-annotations.ts';
 import styles from './client-layer.module.css';
-import { pillWidth } from './flight-mark.tsx';
-import { pill } from './flight-shape.ts';
+import flightStyles from './flight-mark.module.css';
+import { degreesOf } from './flight-shape.ts';
+import { Pill, Sign } from './message-body.tsx';
+import type { Register } from './use-traffic.ts';
+
+/** A head and shoulders. */
+const ICON = 'M0-6a2.8 2.8 0 1 1 0 5.6 2.8 2.8 0 0 1 0-5.6ZM-5 6a5 5 0 0 1 10 0Z';
 
 interface ClientLayerProps {
-  readonly frame: Frame;
   readonly layout: StageLayout;
-  /** How long a request takes in the picture. */
-  readonly delay: VirtualTime;
+  readonly annotated: Annotated;
 }
 
-export function ClientLayer({ frame, layout, delay }: ClientLayerProps) {
-  const { screen } = useText();
-  const legs = clientLegs(frame, delay);
-  if (legs.length === 0 && !frame.calls.some((call) => call.status === 'pending')) return null;
-  const { x, y } = clientPlace(layout);
+/** The lines from the client to the nodes that it has tried. They are drawn under the nodes. */
+export function ClientLines({ layout, annotated: { places } }: ClientLayerProps) {
+  const route = useClientRoute();
+  const { client } = places;
+  if (client === undefined) return null;
+  return route?.attempts.map(({ node, hasFailed }) => {
+    const { x, y } = placeOf(layout, node);
+    const part = 1 - extentOf(layout, node) / Math.hypot(x - client.x, y - client.y);
+    const d = `M${client.x} ${client.y}l${((x - client.x) * part).toFixed(1)} ${((y - client.y) * part).toFixed(1)}`;
+    return <path key={node} className={styles.line} d={d} data-failed={hasFailed} />;
+  });
+}
+
+export function ClientPlate({ annotated: { places, client: wordings } }: Pick<ClientLayerProps, 'annotated'>) {
+  const route = useClientRoute();
+  if (places.client === undefined) return null;
+  const { x, y, width, height, wording } = places.client;
+  const name = wordings[wording] ?? '';
   return (
-    <g className={styles.clients}>
-      <g transform={`translate(${x} ${y})`} data-mark="client">
-        <rect className={styles.plate} x={-32} y={-11} width={64} height={22} rx={11} />
-        <text className={styles.name} dy="0.36em">
-          {screen.client.title}
-        </text>
+    <g {...(route && { role: 'img', 'aria-label': route.description, 'data-tip': route.description })}>
+      <g transform={`translate(${x} ${y})`} data-mark={route ? undefined : 'client'}>
+        <rect className={styles.plate} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
+        {name === '' ? (
+          <path className={styles.icon} d={ICON} />
+        ) : (
+          <text className={styles.name} dy="0.36em">
+            {name}
+          </text>
+        )}
       </g>
-      {legs.map((leg) => (
-        <Leg key={`${leg.call.call} ${leg.isAnswer}`} leg={leg} layout={layout} />
-      ))}
+      {route?.attempts.map(({ node, number, hasFailed }, i) => {
+        const at = places.attempts[i];
+        return (
+          at && (
+            <g key={node} transform={`translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`}>
+              <circle className={styles.attempt} r={DISC / 2} data-failed={hasFailed} />
+              <text className={styles.digit} dy="0.36em">
+                {hasFailed ? '✗' : number}
+              </text>
+            </g>
+          )
+        );
+      })}
     </g>
   );
 }
 
-/** Half the width and half the height of the client's plate, and the height of what flies. */
-const PLATE = { wide: 36, high: 14 };
-const HEIGHT = 22;
-
-/** How far from `from` towards `to` a box no longer touches one of half that size. */
-function clearOf(from: Point, to: Point, wide: number, high: number): number {
-  const [x, y] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
-  return Math.hypot(x, y) * Math.min(wide / Math.max(1, x), high / Math.max(1, y));
+export function callWords(text: Catalogue, { call, isAnswer }: ClientLeg): string {
+  const { ok, no } = text.stage.says;
+  return isAnswer ? (call.result?.ok === true ? ok : no) : commandText(text, call.op);
 }
 
-function Leg({ leg, layout }: { readonly leg: ClientLeg; readonly layout: StageLayout }) {
-  const text = useText();
-  const { call, isAnswer, from, to } = leg;
-  const { ok, no } = text.stage.says;
-  const words = isAnswer ? (call.result?.ok === true ? ok : no) : commandText(text, call.op);
-  const width = pillWidth(words);
-  const [client, node] = [clientPlace(layout), placeOf(layout, call.node)];
-  const plate = clearOf(client, node, PLATE.wide + width / 2, PLATE.high + HEIGHT / 2);
-  const rim = layout.reach + clearOf(client, node, width / 2, HEIGHT / 2) / 2;
-  const curve = isAnswer ? wayBetween(node, client, rim, plate) : wayBetween(client, node, plate, rim);
-  const root = useRef<SVGGElement>(null);
-  usePainter((now, still) => {
-    if (now > to) return draw(root.current, { opacity: '0' });
-    const { x, y } = curvePoint(curve, still ? 0.5 : Math.max(0, (now - from) / (to - from)));
-    draw(root.current, { transform: `translate(${x.toFixed(2)} ${y.toFixed(2)})`, opacity: '1' });
-  });
+interface CallMarkProps {
+  readonly tripKey: string;
+  readonly leg: ClientLeg;
+  /** Undefined if it is always a sign. */
+  readonly words: string | undefined;
+  readonly curve: LinkCurve;
+  readonly register: Register;
+}
+
+export function CallMark({ tripKey, leg, words, curve, register }: CallMarkProps) {
+  const connect = useCallback((element: SVGGElement | null) => register(tripKey, element), [register, tripKey]);
+  const shape = leg.isAnswer ? 'reply' : 'request';
+  const degrees = degreesOf(curve);
   return (
-    <g ref={root} data-mark={`call ${call.call}`}>
-      <path className={styles.body} d={pill(width, HEIGHT, isAnswer ? 'reply' : 'request')} />
-      <text className={styles.words} dy="0.36em">
-        {words}
-      </text>
+    <g ref={connect} className={flightStyles.flight} opacity="0" data-kind="call" data-mark={`call ${leg.call.call}`}>
+      <g className={flightStyles.sign}>
+        <Sign shape={shape} degrees={degrees} />
+      </g>
+      {words !== undefined && (
+        <g className={flightStyles.label}>
+          <Pill words={words} shape={shape} isBackwards={Math.abs(degrees) > 90} />
+        </g>
+      )}
     </g>
   );
 }

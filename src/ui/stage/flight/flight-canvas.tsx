@@ -40,7 +40,7 @@ function Dots({ flights, walls, layout, found }: FlightCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const colours = useRef(new Map<string, string>());
   const ways = useMemo(() => ({ layout, walls, of: new Map<number, Way>() }), [layout, walls]).of;
-  usePainter((now, still) => {
+  usePainter(({ now, still }) => {
     const element = canvas.current;
     const context = element?.getContext('2d');
     if (element === null || context === null || context === undefined) return;
@@ -62,7 +62,15 @@ function Dots({ flights, walls, layout, found }: FlightCanvasProps) {
     }
     found.current = places;
   });
-  return <canvas ref={canvas} className={styles.canvas} role="img" aria-label={screen.stage.messagesMany(flights.length)} />;
+  return (
+    <canvas
+      ref={canvas}
+      className={styles.canvas}
+      style={{ width: layout.width, height: layout.height }}
+      role="img"
+      aria-label={screen.stage.messagesMany(flights.length)}
+    />
+  );
 }
 
 function wayOf(layout: StageLayout, walls: readonly Wall[], from: number, to: number): Way {

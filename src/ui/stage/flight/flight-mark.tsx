@@ -1,101 +1,78 @@
-/**
- * One message in flight: a pill that the motion loop carries along its curve. Where many queue on one link, those behind are beads with
- * their place in the order sent; a heartbeat is a thin tick until somebody wants to read it.
- */
+/** One message in flight: a pill with its label where there is room, else a sign. Pointing at it or selecting it shows its full label. */
 
-import { memo, useMemo, useRef, useState } from 'react';
-import type { Flight, VirtualTime } from '#sim';
-import { lettersOf } from '#view/drawing';
-import type { MessageShape } from '#view/frame';
+import { memo, useCallback, useState } from 'react';
+import type { Message } from '#raft';
+import type { Flight } from '#sim';
 import { messageGlyph, messageKind, messageShape } from '#view/frame';
-import type { LinkCurve, QueuePlace, StageLayout, Wall } from '#view/stage';
-import { curvePoint, flightPose, isBead, linkCurve, messageCurve, messageWords, placeOf, wallPart } from '#view/stage';
-import { useHeartbeats } from '../../heartbeats.ts';
+import type { QueuePlace, StageLayout } from '#view/stage';
+import { linkCurve, messageWords, PILL_HEIGHT, pillWidth } from '#view/stage';
+import type { Catalogue } from '#view/text';
 import { useText } from '../../session-context.tsx';
 import { usePlainWords } from '../../wording.ts';
-import { draw, usePainter } from '../motion.ts';
 import styles from './flight-mark.module.css';
-import { pill } from './flight-shape.ts';
+import { degreesOf } from './flight-shape.ts';
+import { Pill, Sign } from './message-body.tsx';
+import type { Register } from './use-traffic.ts';
 
 /** Where a message stands to the event or message that is selected. */
 export type Cause = 'past' | 'future' | 'none';
 
 interface FlightMarkProps extends QueuePlace {
+  readonly tripKey: string;
   readonly flight: Flight;
-  readonly walls: readonly Wall[];
+  /** Undefined if it is always a sign. */
+  readonly words: string | undefined;
   readonly layout: StageLayout;
   readonly selected: boolean;
   readonly lit: boolean;
   readonly cause: Cause;
-  /** It has just been delivered: drawn at its receiver, and no longer to be acted on. */
+  /** It has just been delivered, so it is drawn at its receiver and can no longer be changed. */
   readonly arrived: boolean;
-  /** What has sent it is seen to happen so much later. */
-  readonly delay: VirtualTime;
-  /** By the event shown. */
+  /** The current event sent it. */
   readonly sentNow: boolean;
+  readonly register: Register;
   readonly onSelect: (id: number) => void;
 }
 
-const HEIGHT = 22;
-const ADVANCE = 7.3;
-const BEAD = 9;
-/** Pixels that a message which overtakes keeps aside. */
-const ASIDE = 13;
-
-const ARRIVED = { part: 1, opacity: 1, crossed: false };
+/** Pixels above a pill for the marks of a lost, held or overtaking message. */
+export const MARK_ROOM = 7;
 
 export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
-  const { flight, walls, layout, overtakes, selected, arrived, delay, onSelect } = props;
-  const { message } = flight;
-  const [near, setNear] = useState(false);
+  const { tripKey, flight, layout, overtakes, selected, arrived, register, onSelect } = props;
+  const { message, status } = flight;
+  const text = useText();
+  const plain = usePlainWords();
+  const [isHovered, setHovered] = useState(false);
   const [leaves] = useState(props.sentNow);
-  const [heartbeats] = useHeartbeats();
-  const name = useMessageName(flight, props);
-  const lostAt = useMemo(
-    () => wallPart(walls, placeOf(layout, message.from), placeOf(layout, message.to)),
-    [walls, layout, message.from, message.to],
-  );
-  const open = near || selected;
-  const kind = messageKind(message.type);
-  const closed = isBead(props) ? 'bead' : kind === 'heartbeat' && !heartbeats ? 'tick' : 'pill';
-  const look = open ? 'pill' : closed;
-  const words = useWords(flight, layout.terse && !open, open);
-  const usual = useWords(flight, layout.terse, false);
-  // What is looked at closely stays where it is, however wide it becomes.
-  const wide = closed === 'pill' ? usual.width / 2 : BEAD;
-  const curve = useMemo(
-    () => messageCurve(layout, message.from, message.to, { wide, high: HEIGHT / 2, aside: overtakes ? ASIDE : 0 }),
-    [layout, message.from, message.to, overtakes, wide],
-  );
-  const root = useRef<SVGGElement>(null);
-  usePainter((now, still, rushing) => {
-    const pose = arrived ? ARRIVED : flightPose(flight, now, { still, lostAt, delay });
-    const { x, y } = curvePoint(curve, pose.part);
-    const seen = selected ? 1 : rushing && look === 'tick' ? 0 : pose.opacity;
-    const transform = `translate(${x.toFixed(2)} ${y.toFixed(2)})`;
-    draw(root.current, { transform, opacity: seen.toFixed(2), 'data-crossed': String(pose.crossed) });
-  });
+  const isOpen = isHovered && !layout.isInset;
+  const words = isOpen ? flightWords(text, message, plain, 'open') : props.words;
+  const [kind, shape] = [messageKind(message.type), messageShape(message.type)];
+  const degrees = degreesOf(linkCurve(layout, message.from, message.to));
+  const isBackwards = Math.abs(degrees) > 90;
+  const width = pillWidth(words ?? '');
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
     <g
-      ref={root}
+      ref={useCallback((element: SVGGElement | null) => register(tripKey, element), [register, tripKey])}
       className={styles.flight}
+      opacity="0"
       role="button"
       tabIndex={-1}
-      aria-label={name}
+      aria-label={useMessageName(flight, props)}
       aria-pressed={selected}
       data-kind={kind}
       data-reject={message.reject}
-      data-status={flight.status}
+      data-status={status}
       data-arrived={arrived}
       data-leaves={leaves}
+      data-open={isOpen}
       data-selected={selected}
       data-lit={props.lit}
       data-cause={props.cause}
       data-message={flight.id}
       data-mark={`message ${flight.id}`}
-      onPointerEnter={() => setNear(true)}
-      onPointerLeave={() => setNear(false)}
+      onPointerEnter={({ pointerType }) => setHovered(pointerType !== 'touch')}
+      onPointerLeave={() => setHovered(false)}
       onClick={(event) => {
         event.stopPropagation();
         onSelect(flight.id);
@@ -104,30 +81,27 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
         if (event.key === 'Enter') onSelect(flight.id);
       }}
     >
-      <StillArrow curve={curve} />
-      <g className={styles.moved} style={rims(layout, flight, curve)}>
-        {look === 'pill' && <Pill words={words} shape={messageShape(message.type)} curve={curve} />}
-        {look === 'bead' && <Bead place={props.place} reply={messageShape(message.type) === 'reply'} />}
-        {look === 'tick' && <Tick curve={curve} reply={messageShape(message.type) === 'reply'} />}
+      <g className={styles.sign}>
+        <circle className={styles.target} r={8} />
+        <Sign shape={shape} isHeartbeat={kind === 'heartbeat'} degrees={degrees} />
+        {status === 'lost' && <path className={styles.cross} d={CROSS} />}
       </g>
-      {overtakes && <path className={styles.overtakes} d="M-6-19l5 4-5 4M1-19l5 4-5 4" transform={`rotate(${degrees(curve)} 0 0)`} />}
-      {flight.status === 'lost' && <path className={styles.cross} d="M-7-7 7 7M7-7-7 7" />}
-      {flight.status === 'held' && <path className={styles.pin} d={`M0 ${-HEIGHT / 2}v-7`} />}
+      {words !== undefined && (
+        <g className={styles.label}>
+          <rect className={styles.target} x={-width / 2} y={-PILL_HEIGHT / 2 - 2} width={width} height={PILL_HEIGHT + 4} />
+          <Pill words={words} shape={shape} isBackwards={isBackwards} />
+          <g transform={`translate(0 ${-PILL_HEIGHT / 2 - 2}) scale(${isBackwards ? -1 : 1} 1)`}>
+            {overtakes && <path className={styles.overtakes} d="M-6-4l4 3-4 3M1-4l4 3-4 3" />}
+            {status === 'lost' && <path className={styles.cross} d={CROSS} transform={`translate(${width / 2 - 6} 0)`} />}
+            {status === 'held' && <path className={styles.pin} d="M0 2v-6" />}
+          </g>
+        </g>
+      )}
     </g>
   );
 });
 
-/** From where it begins to the rim of its sender, and from where it ends to that of its receiver: it comes out of one and goes into the other. */
-function rims(layout: StageLayout, { message: { from, to } }: Flight, curve: LinkCurve): React.CSSProperties {
-  const rim = linkCurve(layout, from, to);
-  const by = (a: number, b: number) => `${(a - b).toFixed(1)}px`;
-  return {
-    '--out-x': by(rim.from.x, curve.from.x),
-    '--out-y': by(rim.from.y, curve.from.y),
-    '--in-x': by(rim.to.x, curve.to.x),
-    '--in-y': by(rim.to.y, curve.to.y),
-  } as React.CSSProperties;
-}
+const CROSS = 'M-4-4 4 4M4-4-4 4';
 
 /** All that the picture says of it, its state last. */
 function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
@@ -139,78 +113,10 @@ function useMessageName({ message, status }: Flight, { place, of, overtakes }: Q
   return parts.join(', ');
 }
 
-function degrees({ from, to }: LinkCurve): string {
-  return ((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI).toFixed(1);
-}
-
-interface PillWords {
-  readonly kind: string;
-  readonly field: string;
-  /** Pixels of the pill. */
-  readonly width: number;
-}
-
 /** `terse`: the stage has no room for names and fields. `open`: the message is hovered or selected, so its code starts with its name. */
-function useWords({ message }: Flight, terse: boolean, open: boolean): PillWords {
-  const text = useText();
-  const plain = usePlainWords();
-  const whole = plain ? messageWords(message, text, !terse) : messageGlyph(message);
-  const cut = plain ? -1 : whole.indexOf(' ');
-  const code = cut < 0 ? whole : whole.slice(0, cut);
-  const kind = open && !plain && messageShape(message.type) !== 'reply' ? text.messageName(message.type) : code;
-  const field = terse || cut < 0 ? '' : whole.slice(cut);
-  return { kind, field, width: pillWidth(kind + field) };
-}
-
-export function pillWidth(words: string): number {
-  return Math.max(HEIGHT + 4, lettersOf(words) * ADVANCE + 18);
-}
-
-interface PillProps {
-  readonly words: PillWords;
-  readonly shape: MessageShape;
-  readonly curve: LinkCurve;
-}
-
-function Pill({ words, shape, curve }: PillProps) {
-  const { kind, field, width } = words;
-  const backwards = curve.to.x < curve.from.x;
-  return (
-    <>
-      <rect className={styles.target} x={-width / 2 - 4} y={-18} width={width + 8} height={36} />
-      <path className={styles.body} d={pill(width, HEIGHT, shape)} transform={backwards ? 'scale(-1 1)' : undefined} />
-      <text className={styles.glyph} dy="0.36em">
-        <tspan className={styles.kind}>{kind}</tspan>
-        {field}
-      </text>
-    </>
-  );
-}
-
-/** A message in a queue, by its place in the order sent. */
-function Bead({ place, reply }: { readonly place: number; readonly reply: boolean }) {
-  return (
-    <>
-      <circle className={styles.target} r={BEAD + 8} />
-      <circle className={styles.body} r={BEAD} data-reply={reply} />
-      <text className={styles.glyph} dy="0.36em" data-reply={reply}>
-        {place}
-      </text>
-    </>
-  );
-}
-
-/** A heartbeat: a thin stroke across its way; its answer is hollow. */
-function Tick({ curve, reply }: { readonly curve: LinkCurve; readonly reply: boolean }) {
-  return (
-    <>
-      <circle className={styles.target} r={14} />
-      <rect className={styles.body} x={-3} y={-8} width={6} height={16} rx={3} transform={`rotate(${degrees(curve)})`} data-reply={reply} />
-    </>
-  );
-}
-
-/** Who wants no motion sees the direction instead. */
-function StillArrow({ curve }: { readonly curve: LinkCurve }) {
-  return <path className={styles.still} d="M0 0H44M36-6l8 6-8 6" transform={`rotate(${degrees(curve)})`} />;
+export function flightWords(text: Catalogue, message: Message, plain: boolean, length: 'terse' | 'usual' | 'open'): string {
+  if (plain) return messageWords(message, text, length !== 'terse');
+  const [code = '', ...fields] = messageGlyph(message).split(' ');
+  if (length === 'terse') return code;
+  return [length === 'open' && messageShape(message.type) !== 'reply' ? text.messageName(message.type) : code, ...fields].join(' ');
 }

@@ -1,5 +1,11 @@
 /** The outlines of messages: requests point where they go, replies are notched where they come from, a snapshot is a box with a lid. */
 import type { MessageShape } from '#view/frame';
+import type { LinkCurve } from '#view/stage';
+
+/** The direction of a curve, clockwise from the right (-180..180). */
+export function degreesOf({ from, to }: LinkCurve): number {
+  return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+}
 
 /** A path about the middle, pointing right. */
 export function pill(width: number, height: number, shape: MessageShape): string {

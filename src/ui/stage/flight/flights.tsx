@@ -1,70 +1,109 @@
-/** The messages in flight as elements, each a button; with the one that has just arrived: while time flows it goes into its receiver. */
+/** The messages in flight as buttons, with the one that has just arrived, and the client's requests and responses. */
 
 import { useMemo } from 'react';
+import type { Message } from '#raft';
 import type { Flight, Frame } from '#sim';
-import type { StageLayout, Wall } from '#view/stage';
-import { clientDelay, delayOf, flightQueues, queuePlace } from '#view/stage';
+import { messageKind } from '#view/frame';
+import type { Area, Size, Space, StageLayout, Wall } from '#view/stage';
+import {
+  arrivedFlight,
+  clientDelay,
+  clientLegs,
+  clientTrip,
+  delayOf,
+  flightQueues,
+  flightTrip,
+  PILL_HEIGHT,
+  pillWidth,
+  queuePlace,
+} from '#view/stage';
+import { useHeartbeats } from '../../heartbeats.ts';
 import { useLit } from '../../lit.ts';
-import { useSessionState, useSetup } from '../../session-context.tsx';
+import { useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { usePlainWords } from '../../wording.ts';
 import { useCauses } from './causes.ts';
-import { ClientLayer } from './client-layer.tsx';
-import { FlightMark } from './flight-mark.tsx';
+import { CallMark, callWords } from './client-layer.tsx';
+import { FlightMark, flightWords, MARK_ROOM } from './flight-mark.tsx';
+import { useTraffic } from './use-traffic.ts';
 
 interface FlightsProps {
   readonly frame: Frame;
+  /** False if the messages between nodes are drawn on a canvas. */
+  readonly withMessages: boolean;
   readonly walls: readonly Wall[];
   readonly layout: StageLayout;
+  /** Everything that messages must keep clear of. */
+  readonly space: Space;
+  /** The client's plate. */
+  readonly client: Area | undefined;
   readonly onSelect: (id: number) => void;
 }
 
-/** What is sent back at once stands in its place. */
-function isAnswered({ number, flights }: Frame, { message: { from, to } }: Flight): boolean {
-  return flights.some(({ sentIn, message }) => sentIn === number && message.from === to && message.to === from);
+function labelSize(words: string | undefined, hasMarks: boolean = false): Size | undefined {
+  return words === undefined ? undefined : { width: pillWidth(words), height: PILL_HEIGHT + (hasMarks ? 2 * MARK_ROOM : 0) };
 }
 
-export function Flights({ frame, walls, layout, onSelect }: FlightsProps) {
-  const selection = useSessionState((state) => state.selection);
+export function Flights({ frame, withMessages, walls, layout, space, client, onSelect }: FlightsProps) {
+  const text = useText();
+  const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
   const lit = useLit();
   const causeOf = useCauses(lit.frame);
   const delay = clientDelay(useSetup());
-  const queues = useMemo(() => flightQueues(frame.flights), [frame.flights]);
-  const chosen = selection?.type === 'message' ? selection.message : 0;
-  const arrived = frame.event.type === 'deliver' && !isAnswered(frame, frame.event.flight) ? frame.event.flight : undefined;
+  const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);
+  const wordsOf = useWordsOf(layout);
+  const arrived = arrivedFlight(frame);
+  const messages = (withMessages ? [...frame.flights, ...(arrived ? [arrived] : [])] : []).map((flight) => {
+    const hasArrived = flight === arrived;
+    const isSelected = flight.id === selected && !hasArrived;
+    const queue = queuePlace(queues, flight.id);
+    const words = wordsOf(flight, isSelected);
+    const label = labelSize(words, queue.overtakes || flight.status === 'lost' || flight.status === 'held');
+    const trip = flightTrip(layout, flight, { walls, label, isSelected, hasArrived, delay: delayOf(flight, frame.calls, delay) });
+    return { ...trip, isHeartbeat: words === undefined && messageKind(flight.message.type) === 'heartbeat', flight, queue, words };
+  });
+  const calls = clientLegs(frame, delay).flatMap((leg) => {
+    const words = layout.isInset ? undefined : callWords(text, leg);
+    return client ? [{ ...clientTrip(layout, client, leg, labelSize(words)), isHeartbeat: false, leg, words }] : [];
+  });
+  const register = useTraffic(space, [...calls, ...messages]);
   return (
-    <>
-      <ClientLayer frame={frame} layout={layout} delay={delay} />
-      {frame.flights.map((flight) => (
+    <g>
+      {calls.map(({ key, leg, words, curve }) => (
+        <CallMark key={key} tripKey={key} leg={leg} words={words} curve={curve} register={register} />
+      ))}
+      {messages.map(({ key, flight, queue, words, isSelected }) => (
         <FlightMark
-          key={flight.id}
+          key={key}
+          tripKey={key}
           flight={flight}
-          walls={walls}
+          words={words}
           layout={layout}
-          {...queuePlace(queues, flight.id)}
-          selected={chosen === flight.id}
-          lit={lit.messages.has(flight.id)}
-          cause={causeOf(flight.sentIn)}
-          arrived={false}
-          delay={delayOf(flight, frame.calls, delay)}
+          {...queue}
+          selected={isSelected}
+          lit={flight !== arrived && lit.messages.has(flight.id)}
+          cause={flight === arrived ? 'none' : causeOf(flight.sentIn)}
+          arrived={flight === arrived}
           sentNow={flight.sentIn === frame.number}
+          register={register}
           onSelect={onSelect}
         />
       ))}
-      {arrived !== undefined && (
-        <FlightMark
-          key={arrived.id}
-          flight={arrived}
-          walls={walls}
-          layout={layout}
-          {...queuePlace(queues, arrived.id)}
-          selected={false}
-          lit={false}
-          cause="none"
-          arrived
-          delay={0}
-          sentNow={false}
-          onSelect={onSelect}
-        />
-      )}
-    </>
+    </g>
   );
+}
+
+/** Returns a message's label; undefined if it is always a sign, as in the inset and for heartbeats. */
+function useWordsOf({ isInset, terse }: StageLayout): (flight: Flight, isSelected: boolean) => string | undefined {
+  const text = useText();
+  const plain = usePlainWords();
+  const [heartbeats] = useHeartbeats();
+  return useMemo(() => {
+    const known = new WeakMap<Message, string>();
+    return ({ message }, isSelected) => {
+      if (isInset) return undefined;
+      if (isSelected) return flightWords(text, message, plain, 'open');
+      if (!heartbeats && messageKind(message.type) === 'heartbeat') return undefined;
+      return known.get(message) ?? known.set(message, flightWords(text, message, plain, terse ? 'terse' : 'usual')).get(message);
+    };
+  }, [text, plain, heartbeats, isInset, terse]);
 }

@@ -1,26 +1,19 @@
-/** A partition: an outline round each group, the wall between them with its name, and what each side can still do. */
+/** A partition: a shaded area around each side, the wall between them with its name, and what each side can still do. */
 
-import { memo, useMemo } from 'react';
-import { lettersOf } from '#view/drawing';
+import { memo } from 'react';
 import type { PartitionGroup } from '#view/network';
-import type { StageLayout, Wall } from '#view/stage';
-import { badgePlaces, isTight, labelPlaces, placeOf, radiusOf } from '#view/stage';
-import type { Catalogue } from '#view/text';
-import { useIsAsking } from '../../open-lesson.ts';
+import type { LabelPlace, StageLayout } from '#view/stage';
+import { DISC, extentOf, PLATE_HEIGHT, placeOf } from '#view/stage';
 import { useText } from '../../session-context.tsx';
+import type { Annotated, Partition } from '../labels/use-annotations.ts';
 import styles from './group-layer.module.css';
 
-interface GroupLayerProps {
-  readonly groups: readonly PartitionGroup[];
-  readonly walls: readonly Wall[];
-  readonly layout: StageLayout;
-}
-
-export const GroupLayer = memo(function GroupLayer({ groups, walls, layout }: GroupLayerProps) {
+export const GroupLayer = memo(function GroupLayer({ groups, walls, layout }: Partition & { readonly layout: StageLayout }) {
+  const width = 2 * extentOf(layout, 1) + (layout.terse ? 6 : 16);
   return (
-    <g className={styles.groups}>
+    <g className={styles.groups} data-thin={layout.detail !== 'full'}>
       {groups.map((group) => (
-        <path key={group.nodes.join('-')} className={styles.outline} d={outline(layout, group)} strokeWidth={2 * layout.radius + 44} />
+        <path key={group.nodes.join('-')} className={styles.outline} d={outline(layout, group)} strokeWidth={width} />
       ))}
       {walls.map((wall) => {
         const d = `M${wall.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
@@ -35,73 +28,59 @@ export const GroupLayer = memo(function GroupLayer({ groups, walls, layout }: Gr
   );
 });
 
-/** Width of a letter of a badge, and of what is round its words, the name of the group among it, in pixels. */
-const LETTER = 6.9;
-const PADDING = 42;
+interface GroupBadgesProps {
+  readonly groups: readonly PartitionGroup[];
+  readonly annotated: Annotated;
+}
 
-/** Words in front of everything else, so that no message hides them. */
-export const GroupBadges = memo(function GroupBadges({ groups, walls, layout }: GroupLayerProps) {
+export function GroupBadges({ groups, annotated: { sides, places } }: GroupBadgesProps) {
   const { network } = useText();
-  const { badges, labels } = useMemo(() => arrange(groups, walls, layout, network), [groups, walls, layout, network]);
-  // They say who can commit: a lesson may be asking for it.
-  if (useIsAsking()) return null;
   return (
     <g>
-      {labels.map(({ at, left, right }) => (
+      {places.walls.map(({ at, left, right }) => (
         <g key={`${left}-${right}`} data-mark={`wall ${left}-${right}`} transform={`translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`}>
-          <rect className={styles.plate} x={-24} y={-11} width={48} height={22} rx={6} />
+          <rect className={styles.plate} x={-24} y={-PLATE_HEIGHT / 2} width={48} height={PLATE_HEIGHT} rx={6} />
           <text className={styles.name} dy="0.35em">
             {network.wall(left, right)}
           </text>
         </g>
       ))}
-      {isTight(layout) && groups.map((group, place) => <Letters key={group.nodes.join('-')} group={group} place={place} layout={layout} />)}
-      {badges.map((badge) => (
-        <Badge key={badge.name} {...badge} />
-      ))}
+      {groups.map(({ nodes, canCommit }, side) => {
+        const place = places.sides[side];
+        const name = network.groupName(side);
+        return (
+          <g key={name}>
+            {nodes.map((id) => {
+              const at = places.letters.get(id);
+              return (
+                at && (
+                  <g key={id} transform={`translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`} data-mark={`group ${side}`}>
+                    <Letter name={name} isGood={place !== undefined && canCommit} />
+                  </g>
+                )
+              );
+            })}
+            {place && <Badge place={place} side={side} name={name} text={sides[side]?.[place.wording] ?? ''} can={canCommit} />}
+          </g>
+        );
+      })}
     </g>
   );
-});
+}
 
-interface ArrangedBadge {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
+interface BadgeProps {
+  readonly place: LabelPlace;
+  readonly side: number;
   readonly name: string;
-  /** Of its group. */
-  readonly place: number;
   readonly text: string;
   readonly can: boolean;
 }
 
-function arrange(groups: readonly PartitionGroup[], walls: readonly Wall[], layout: StageLayout, network: Catalogue['network']) {
-  const sides = groups.map((group) => group.nodes);
-  const words = groups.map(({ quorum, canCommit }) => ({
-    long: canCommit ? network.can(quorum) : network.cannot(quorum),
-    short: network.badgeShort(quorum, canCommit),
-  }));
-  const widthOf = (text: string) => lettersOf(text) * LETTER + PADDING;
-  const places = badgePlaces(
-    layout,
-    sides,
-    walls,
-    words.map(({ long, short }) => ({ long: widthOf(long), short: widthOf(short) })),
-  );
-  const badges = places.map(({ x, y, short }, i): ArrangedBadge => {
-    const text = words[i]?.[short ? 'short' : 'long'] ?? '';
-    return { x, y, width: widthOf(text), name: network.groupName(i), place: i, text, can: groups[i]?.canCommit === true };
-  });
-  return { badges, labels: labelPlaces(layout, sides, badges) };
-}
-
-function Badge({ x, y, width, name, place, text, can }: ArrangedBadge) {
+function Badge({ place: { x, y, width, height }, side, name, text, can }: BadgeProps) {
   return (
-    <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`} data-mark={`group ${place}`}>
-      <rect className={styles.badge} x={-width / 2} y={-12} width={width} height={24} rx={12} data-can={can} />
-      <circle className={styles.disc} cx={-width / 2 + 12} r={9} data-good={can} />
-      <text className={styles.letter} x={-width / 2 + 12} dy="0.36em">
-        {name}
-      </text>
+    <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`} data-mark={`group ${side}`}>
+      <rect className={styles.badge} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} data-can={can} />
+      <Letter name={name} isGood={can} x={(height - width) / 2} />
       <text className={styles.words} x={8} dy="0.35em" data-good={can}>
         {text}
       </text>
@@ -109,24 +88,18 @@ function Badge({ x, y, width, name, place, text, can }: ArrangedBadge) {
   );
 }
 
-/** On a small stage the badges stand apart, so each node says to which of them it belongs. */
-function Letters({ group, place, layout }: { readonly group: PartitionGroup; readonly place: number; readonly layout: StageLayout }) {
-  const { network } = useText();
-  return group.nodes.map((id) => {
-    const { x, y } = placeOf(layout, id);
-    const off = radiusOf(layout, id) * 0.72 + 3;
-    return (
-      <g key={id} transform={`translate(${x - off} ${y - off})`} data-mark={`group ${place}`}>
-        <circle className={styles.disc} r={8} data-good={group.canCommit} />
-        <text className={styles.letter} dy="0.36em">
-          {network.groupName(place)}
-        </text>
-      </g>
-    );
-  });
+function Letter({ name, isGood, x = 0 }: { readonly name: string; readonly isGood: boolean; readonly x?: number }) {
+  return (
+    <>
+      <circle className={styles.disc} cx={x} r={DISC / 2} data-good={isGood} />
+      <text className={styles.letter} x={x} dy="0.36em">
+        {name}
+      </text>
+    </>
+  );
 }
 
 function outline(layout: StageLayout, group: PartitionGroup): string {
-  const points = group.nodes.map((id) => placeOf(layout, id)).map((p) => `${p.x.toFixed(1)} ${(p.y + 8).toFixed(1)}`);
+  const points = group.nodes.map((id) => placeOf(layout, id)).map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`);
   return points.length === 1 ? `M${points[0]}h0.1` : `M${points.join('L')}Z`;
 }

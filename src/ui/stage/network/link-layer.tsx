@@ -8,8 +8,8 @@ import { memo, useCallback, useMemo, useState } from 'react';
 import type { Frame } from '#sim';
 import type { LinkManner, LinkSign } from '#view/network';
 import { linkSigns } from '#view/network';
-import type { LinkPair, StageLayout, Wall } from '#view/stage';
-import { curvePath, curvePoint, linkCurve, linkLine, linkPairs, placeOf, wallPart } from '#view/stage';
+import type { Area, LinkPair, StageLayout } from '#view/stage';
+import { curvePath, DISC, linkCurve, linkLine, linkPairs } from '#view/stage';
 import { useSetup, useText } from '../../session-context.tsx';
 import styles from './link-layer.module.css';
 import { type NetworkIconName, networkIconPath } from './network-icon.tsx';
@@ -17,7 +17,8 @@ import { type NetworkIconName, networkIconPath } from './network-icon.tsx';
 interface LinkLayerProps {
   readonly count: number;
   readonly links: Frame['links'];
-  readonly walls: readonly Wall[];
+  /** Where each link's signs are, by `a-b`. */
+  readonly signPlaces: ReadonlyMap<string, Area>;
   readonly layout: StageLayout;
   readonly selected: { readonly from: number; readonly to: number } | undefined;
   readonly onSelect: (a: number, b: number) => void;
@@ -25,7 +26,7 @@ interface LinkLayerProps {
 
 const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-export const LinkLayer = memo(function LinkLayer({ count, links, walls, layout, selected, onSelect }: LinkLayerProps) {
+export const LinkLayer = memo(function LinkLayer({ count, links, signPlaces, layout, selected, onSelect }: LinkLayerProps) {
   const setup = useSetup();
   const pairs = useMemo(() => linkPairs(count, links), [count, links]);
   const [tabStop, setTabStop] = useState(0);
@@ -49,7 +50,7 @@ export const LinkLayer = memo(function LinkLayer({ count, links, walls, layout, 
           pair={pair}
           links={links}
           setup={setup}
-          walls={walls}
+          signPlace={signPlaces.get(`${pair.a}-${pair.b}`)}
           layout={layout}
           selected={selected !== undefined && matches(pair, selected)}
           tabStop={i === Math.min(tabStop, pairs.length - 1)}
@@ -70,7 +71,7 @@ interface LinkMarkProps {
   readonly pair: LinkPair;
   readonly links: Frame['links'];
   readonly setup: LinkManner;
-  readonly walls: readonly Wall[];
+  readonly signPlace: Area | undefined;
   readonly layout: StageLayout;
   readonly selected: boolean;
   readonly tabStop: boolean;
@@ -79,7 +80,7 @@ interface LinkMarkProps {
   readonly onFocus: () => void;
 }
 
-function LinkMark({ pair, links, setup, walls, layout, selected, tabStop, onSelect, onWalk, onFocus }: LinkMarkProps) {
+function LinkMark({ pair, links, setup, signPlace, layout, selected, tabStop, onSelect, onWalk, onFocus }: LinkMarkProps) {
   const { screen, signs: words } = useText();
   const { a, b, cut } = pair;
   const line = useMemo(() => linkLine(layout, a, b), [layout, a, b]);
@@ -107,19 +108,9 @@ function LinkMark({ pair, links, setup, walls, layout, selected, tabStop, onSele
       <path className={styles.line} d={whole} />
       {oneWay !== undefined && <path className={styles.way} d={curvePath(oneWay)} />}
       <path className={styles.target} d={whole} />
-      <g data-tip={name}>
-        <Signs signs={signs} {...signPlace(layout, walls, pair)} />
-      </g>
+      <g data-tip={name}>{signPlace && <Signs signs={signs} x={signPlace.x} y={signPlace.y} />}</g>
     </g>
   );
-}
-
-/** Where a link's signs stand: where the wall cuts it, on the way that is cut, or in its middle. */
-function signPlace(layout: StageLayout, walls: readonly Wall[], { a, b, cut }: LinkPair) {
-  if (cut === 'ab' || cut === 'ba') return curvePoint(cut === 'ab' ? linkCurve(layout, a, b) : linkCurve(layout, b, a), 0.5);
-  const [p, q] = [placeOf(layout, a), placeOf(layout, b)];
-  const at = (cut === 'both' ? wallPart(walls, p, q) : undefined) ?? 0.5;
-  return { x: p.x + (q.x - p.x) * at, y: p.y + (q.y - p.y) * at };
 }
 
 const ICONS: Record<LinkSign, NetworkIconName> = {
@@ -130,15 +121,13 @@ const ICONS: Record<LinkSign, NetworkIconName> = {
   reorder: 'crossing',
   filter: 'funnel',
 };
-/** Pixels from one sign to the next. */
-const APART = 17;
 
 function Signs({ signs, x, y }: { readonly signs: readonly LinkSign[]; readonly x: number; readonly y: number }) {
-  const left = (-(signs.length - 1) * APART) / 2;
+  const left = (-(signs.length - 1) * DISC) / 2;
   return (
     <g transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
       {signs.map((sign, i) => (
-        <g key={sign} className={styles.sign} transform={`translate(${left + i * APART} 0)`}>
+        <g key={sign} className={styles.sign} transform={`translate(${left + i * DISC} 0)`}>
           <circle className={styles.plate} r="9" />
           <path className={styles.icon} d={networkIconPath(ICONS[sign])} transform="translate(-7.5 -7.5) scale(0.75)" />
         </g>

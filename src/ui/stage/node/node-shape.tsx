@@ -10,9 +10,12 @@ interface NodeShapeProps {
   readonly stale?: boolean;
 }
 
+/** Up to this radius, a shape has thinner lines, which leaves room for a number inside. */
+const SMALL = 14;
+
 export function NodeShape({ role, radius, paused = false, stale = false }: NodeShapeProps) {
   return (
-    <g className={styles.shape} data-role={role} data-stale={stale}>
+    <g className={styles.shape} data-role={role} data-stale={stale} data-small={radius <= SMALL}>
       <Outline role={role} r={radius} />
       {role === 'down' && <path className={styles.cross} d={cross(radius * 0.78)} />}
       {role === 'stopped' && (
@@ -31,7 +34,7 @@ function Outline({ role, r }: { readonly role: Role; readonly r: number }) {
   switch (role) {
     case 'leader': {
       const half = r * 0.93;
-      const inner = half - 4;
+      const inner = half - (r <= SMALL ? 2 : 4);
       return (
         <>
           <rect className={styles.outline} x={-half} y={-half} width={2 * half} height={2 * half} rx={r * 0.24} />
@@ -52,9 +55,11 @@ function Outline({ role, r }: { readonly role: Role; readonly r: number }) {
 }
 
 function PauseBars({ r }: { readonly r: number }) {
-  const at = r * 0.78;
+  const at = r * 0.9;
+  // The badge shrinks with the node, so that it leaves the number free.
+  const scale = Math.max(0.4, Math.min(1, r / 32));
   return (
-    <g transform={`translate(${at} ${-at})`}>
+    <g transform={`translate(${at} ${-at}) scale(${scale})`}>
       <circle className={styles.badge} r={11} />
       <path className={styles.bars} d="M-3.2-5v10M3.2-5v10" />
     </g>

@@ -1,98 +1,75 @@
 /**
- * The clocks of one node: an arc that empties clockwise, with a tick where the timeout could be over at the earliest. A leader's arc is the
- * time to its next heartbeat, and with CheckQuorum a small pie tells when it counts who has answered. Who wants no motion gets numbers.
+ * A node's timer: an arc that empties clockwise, with a tick at the minimum election timeout. A leader's arc shows the time to its next
+ * heartbeat, and with CheckQuorum a small pie shows the time to its next quorum check.
  */
 
 import { useRef } from 'react';
 import type { NodeView } from '#sim';
 import type { Role } from '#view/frame';
-import { earliestTimeout, quorumLeft, timerLeft, timerMillis } from '#view/frame';
+import { quorumLeft, timerMillis } from '#view/frame';
+import type { Detail, Point } from '#view/stage';
+import { arcPath, earliestArc, NODE_SIZE, timerArc } from '#view/stage';
 import { useSetup, useText } from '../../session-context.tsx';
 import { draw, usePainter } from '../motion.ts';
 import styles from './node-timer.module.css';
 
 interface NodeTimerProps {
   readonly node: NodeView;
-  /** Of the arc. */
-  readonly radius: number;
+  readonly detail: Detail;
   readonly role: Role;
-  /** There is room for the number alone. */
-  readonly terse: boolean;
-  /** The number is on the left, because the node's words begin high on the right. */
-  readonly isLeft: boolean;
 }
 
-export function NodeTimer({ node, radius, role, terse, isLeft }: NodeTimerProps) {
-  const { stage } = useText();
-  const arc = useRef<SVGCircleElement>(null);
-  const number = useRef<SVGTextElement>(null);
+export function NodeTimer({ node, detail, role }: NodeTimerProps) {
+  const arc = useRef<SVGPathElement>(null);
   const setup = useSetup();
-  usePainter((now, still, rushing) => {
-    const left = rushing && role === 'leader' ? 1 : timerLeft(node, now, setup);
-    drawArc(arc.current, left);
-    if (!still || number.current === null) return;
-    const millis = timerMillis(node, now, setup);
-    number.current.textContent = millis === undefined ? '' : terse ? `${millis}` : stage.node.left(millis);
+  const radius = NODE_SIZE[detail].timer;
+  usePainter(({ now, rushing }) => {
+    draw(arc.current, { d: arcPath(radius, rushing && role === 'leader' ? 1 : timerArc(node, now, setup)) });
   });
-  // Logs say nothing of timers.
+  // Server logs say nothing about timers.
   if (node.health !== 'up' || setup.logs) return null;
-  const earliest = earliestTimeout(node, setup);
+  const earliest = earliestArc(node, setup);
+  const tick = detail === 'small' ? 3 : 4;
+  const tickPath = `M0 ${-radius - tick}v${2 * tick}`;
   return (
-    <>
+    <g className={styles.clocks} data-size={detail}>
       <circle className={styles.track} r={radius} />
+      <path ref={arc} className={styles.timer} data-role={role} data-paused={node.paused} />
       <circle className={styles.target} r={radius} data-mark="timer" />
-      <circle
-        ref={arc}
-        className={styles.timer}
-        r={radius}
-        pathLength={1}
-        transform="rotate(-90)"
-        data-mark="timer"
-        data-role={role}
-        data-paused={node.paused}
-      />
       {earliest !== undefined && (
-        <path
-          className={styles.tick}
-          data-mark="earliest"
-          d={`M0 ${-radius - 5}v10`}
-          transform={`rotate(${(earliest * 360).toFixed(1)})`}
-        />
+        <path className={styles.tick} data-mark="earliest" d={tickPath} transform={`rotate(${(-earliest * 360).toFixed(1)})`} />
       )}
-      {role === 'leader' && <path className={styles.beat} data-mark="timer" d={`M0 ${-radius - 4}v8`} />}
-      {role === 'leader' && setup.checkQuorum && <QuorumClock node={node} at={radius} />}
-      <text
-        ref={number}
-        data-mark="timer"
-        className={styles.number}
-        x={(radius * 0.72 + 5) * (isLeft ? -1 : 1)}
-        y={-radius * 0.72 + 2}
-        textAnchor={isLeft ? 'end' : 'start'}
-      />
-    </>
+      {role === 'leader' && <path className={styles.beat} data-mark="timer" d={tickPath} />}
+      {role === 'leader' && setup.checkQuorum && detail !== 'small' && <QuorumClock node={node} at={radius} />}
+    </g>
   );
 }
 
-/** `left`: the part that is still there. */
-function drawArc(arc: Element | null, left: number): void {
-  draw(arc, { 'stroke-dasharray': `${left.toFixed(4)} 1`, 'stroke-dashoffset': (left - 1).toFixed(4) });
+/** The milliseconds left on a node's election timer, centred on `at`. It is shown with reduced motion, where the arc changes only with events. */
+export function TimerFigure({ node, at }: { readonly node: NodeView; readonly at: Point }) {
+  const { stage } = useText();
+  const figure = useRef<SVGTextElement>(null);
+  const setup = useSetup();
+  usePainter(({ now }) => {
+    const millis = timerMillis(node, now, setup);
+    const text = millis === undefined ? '' : stage.node.left(millis);
+    if (figure.current !== null && figure.current.textContent !== text) figure.current.textContent = text;
+  });
+  return <text ref={figure} data-mark="timer" className={styles.number} x={at.x} y={at.y} dy="0.36em" />;
 }
 
-const CLOCK = 7;
+const CLOCK = 6;
 
-/** A pie that empties until the leader counts its quorum. */
+/** A pie that empties until the leader checks its quorum. */
 function QuorumClock({ node, at }: { readonly node: NodeView; readonly at: number }) {
-  const pie = useRef<SVGCircleElement>(null);
+  const pie = useRef<SVGPathElement>(null);
   const setup = useSetup();
-  usePainter((now) => {
-    const left = quorumLeft(node, now, setup) ?? 0;
-    drawArc(pie.current, left);
-  });
+  usePainter(({ now }) => draw(pie.current, { d: arcPath(CLOCK / 2, quorumLeft(node, now, setup) ?? 0) }));
   const place = at * 0.76;
   return (
     <g transform={`translate(${place.toFixed(1)} ${place.toFixed(1)})`} data-mark="quorum">
       <circle className={styles.clock} r={CLOCK + 2} />
-      <circle ref={pie} className={styles.pie} r={CLOCK / 2} strokeWidth={CLOCK} pathLength={1} transform="rotate(-90)" />
+      <path ref={pie} className={styles.pie} strokeWidth={CLOCK} />
     </g>
   );
 }

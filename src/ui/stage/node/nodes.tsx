@@ -1,23 +1,27 @@
 /** All nodes of the picture, with what has just happened to each, and what belongs to the selection. */
 
-import { useCallback, useMemo, useState } from 'react';
+import { useCallback, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
-import { nodeNews, voteCount } from '#view/frame';
+import { nodeNews, roleOf, voteCount } from '#view/frame';
 import { machineIn, rivalLeaders } from '#view/network';
 import type { StageLayout } from '#view/stage';
-import { detailOf, radiusOf, wordsPlace } from '#view/stage';
+import { detailOf } from '#view/stage';
 import { isQuiet } from '#view/timeline';
 import { useLit } from '../../lit.ts';
 import { useIsAsking } from '../../open-lesson.ts';
 import { usePicks } from '../../picks.ts';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
+import type { FrameLabels } from '../labels/use-frame-labels.ts';
+import type { NodeModel } from './node-lines.ts';
 import { NodeMark } from './node-mark.tsx';
 
 interface NodesProps {
   readonly frame: Frame;
   readonly previous: Frame | undefined;
   readonly layout: StageLayout;
+  readonly models: readonly NodeModel[];
+  readonly labels: FrameLabels;
   /** Inside the line that is being drawn. */
   readonly inside: readonly NodeId[];
 }
@@ -29,32 +33,34 @@ function actingNode(frame: Frame, previous: Frame | undefined, playing: boolean)
   return playing && previous !== undefined && isQuiet(frame, previous) ? 0 : event.node;
 }
 
-const NO_WORDS = { x: 0, y: 0, side: 0, grows: 1 } as const;
-
-export function Nodes({ frame, previous, layout, inside }: NodesProps) {
+export function useNodeModels(frame: Frame, previous: Frame | undefined): readonly NodeModel[] {
   const setup = useSetup();
+  // Which leader can commit may be the answer to a lesson's question.
+  const rivals = useIsAsking() ? undefined : rivalLeaders(frame);
+  const crashedIds = useCrashedElsewhere();
+  return frame.nodes.map((node) => {
+    const crashed = crashedIds.includes(`${node.id}`);
+    const news = nodeNews(frame, previous, node.id, setup);
+    return { node, role: crashed ? 'down' : roleOf(node), crashed, standing: rivals?.get(node.id), votes: voteCount(frame, node), news };
+  });
+}
+
+export function Nodes({ frame, previous, layout, models, labels, inside }: NodesProps) {
   const selection = useSessionState((state) => state.selection);
   const lit = useLit();
   const picks = usePicks();
   const playing = useSessionState((state) => state.playing);
-  const isAsking = useIsAsking();
-  const rivals = isAsking ? undefined : rivalLeaders(frame);
-  const words = useMemo(() => layout.places.map((_, i) => wordsPlace(layout, i + 1)), [layout]);
   const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);
   const acting = actingNode(frame, previous, playing);
-  const crashed = useCrashedElsewhere();
-  return frame.nodes.map((node, i) => (
+  return models.map(({ node, ...model }, i) => (
     <NodeMark
       key={node.id}
       node={node}
+      {...model}
       place={layout.places[i] ?? layout.centre}
-      radius={radiusOf(layout, node.id)}
       detail={detailOf(layout, node.id)}
-      words={words[i] ?? NO_WORDS}
-      crashed={crashed.includes(`${node.id}`)}
-      standing={rivals?.get(node.id)}
-      votes={voteCount(frame, node)}
-      news={nodeNews(frame, previous, node.id, setup)}
+      words={labels.words[i]}
+      figure={labels.figures[i]}
       selected={selection?.type === 'node' && selection.node === node.id}
       lit={lit.nodes.includes(node.id)}
       picked={picks.includes(node.id) || inside.includes(node.id)}

@@ -4,43 +4,36 @@
  */
 
 import type { VoteCount, VoteRing, VoteState } from '#view/frame';
-import { ringPoint } from '#view/stage';
+import type { Detail } from '#view/stage';
+import { ringPoint, voteRow } from '#view/stage';
 import styles from './vote-dots.module.css';
 
-interface VoteDotsProps {
-  readonly votes: VoteCount;
-  /** Of the innermost ring. */
-  readonly radius: number;
-}
-
-/** Radians between two dots, at most; pixels between two rings. */
-const SPREAD = 0.29;
-/** Where the dots go all the way round, so much further out: one of them would lie on the timer's tick. */
-const ROUND = 2;
-const BETWEEN = 12;
-
-export function VoteDots({ votes, radius }: VoteDotsProps) {
+export function VoteDots({ votes, detail }: { readonly votes: VoteCount; readonly detail: Detail }) {
   return (
-    <g className={styles.votes}>
-      {votes.rings.map((ring, i) => (
+    <g className={styles.votes} data-size={detail}>
+      {votes.rings.map((ring, row) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the incoming voters are always the first ring.
-        <Ring key={i} ring={ring} radius={radius + i * BETWEEN} pre={votes.pre} />
+        <Ring key={row} ring={ring} detail={detail} row={row} pre={votes.pre} />
       ))}
     </g>
   );
 }
 
-function Ring({ ring, radius: least, pre }: { readonly ring: VoteRing; readonly radius: number; readonly pre: boolean }) {
-  const count = ring.dots.length;
-  const spread = Math.min(SPREAD, (2 * Math.PI) / count);
-  const radius = spread < SPREAD ? least + ROUND : least;
-  const room = (spread * radius) / 2 - 0.75;
-  const size = Math.max(1.5, Math.min(pre ? 3.5 : 5, room));
+interface RingProps {
+  readonly ring: VoteRing;
+  readonly detail: Detail;
+  readonly row: number;
+  readonly pre: boolean;
+}
+
+function Ring({ ring, detail, row, pre }: RingProps) {
+  const { angles, radius, size } = voteRow(detail, ring.dots.length, row);
+  if (angles.length === 0) return null;
   return ring.dots.map((dot, i) => {
-    const [x, y] = ringPoint((i - (count - 1) / 2) * spread, radius);
+    const [x, y] = ringPoint(angles[i] ?? 0, radius);
     return (
       <g key={dot.id} transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`} data-mark={`vote ${dot.id}`}>
-        <Dot state={dot.state} square={pre} r={size} />
+        <Dot state={dot.state} square={pre} r={pre ? size * 0.75 : size} />
       </g>
     );
   });

@@ -1,11 +1,11 @@
-/** The layers over the ring: what features draw on it, the zoom buttons, and tooltips. */
+/** What the ring gets after its first picture: the features' additions, the zoom wheel, and tooltips. */
 import { type ComponentType, type RefObject, Suspense } from 'react';
 import { FEATURES, fetchScreen } from '#features';
 import type { StageLayout } from '#view/stage';
 import { later } from '../../later.ts';
 import { useSetup } from '../../session-context.tsx';
 import { Tips } from '../../tips/tips.tsx';
-import { useWheel, ZoomButtons } from './zoom-buttons.tsx';
+import { useWheel } from './zoom-buttons.tsx';
 
 const NOTHING: ComponentType = () => null;
 
@@ -20,17 +20,7 @@ interface AboveProps {
 }
 
 export function Above({ box, layout }: AboveProps) {
-  return (
-    <>
-      {!layout.isInset && <FullSizeLayers box={box} layout={layout} />}
-      <Tips />
-    </>
-  );
-}
-
-function FullSizeLayers({ box, layout }: AboveProps) {
   const setup: Readonly<Record<string, unknown>> = { ...useSetup() };
-  useWheel(box, layout);
   return (
     <>
       {OVERLAYS.filter(({ option }) => setup[option] === true).map(({ id, Overlay }) => (
@@ -38,7 +28,13 @@ function FullSizeLayers({ box, layout }: AboveProps) {
           <Overlay layout={layout} />
         </Suspense>
       ))}
-      <ZoomButtons size={layout} nodes={layout.places.length} />
+      {!layout.isInset && <Wheel box={box} layout={layout} />}
+      <Tips />
     </>
   );
+}
+
+function Wheel({ box, layout }: AboveProps): null {
+  useWheel(box, layout);
+  return null;
 }

@@ -3,9 +3,8 @@
 import { useMemo } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
-import { leaderOf } from '#sim';
 import type { ArcOrder, StageLayout } from '#view/stage';
-import { arcLayout, FOCUS_ABOVE, focusOf, insetLayout, levelOf, movedLayout, ringLayout, sectorsOf } from '#view/stage';
+import { arcLayout, FOCUS_ABOVE, focusOf, hubOf, insetLayout, levelOf, movedLayout, ringLayout, sectorsOf } from '#view/stage';
 import { useSessionState } from '../../session-context.tsx';
 import { useChosen } from './focus.ts';
 import { FIT, useLook } from './zoom.ts';
@@ -22,9 +21,9 @@ export function useStageLayout(frame: Frame, { width, height }: Size, isInset = 
   const count = frame.nodes.length;
   const level = levelOf(count, zoom, Math.min(width, height));
   const grown = Math.max(1, zoom);
-  const order = useOrder(frame, !isInset && (level === 'arc' || level === 'field'), focus);
-  const layout = useMemo(() => {
-    if (isInset) return insetLayout(count, width, height);
+  const order = useOrder(frame, level === 'arc' || level === 'field', focus);
+  const layout = useMemo((): StageLayout => {
+    if (isInset) return order === undefined ? insetLayout(count, width, height) : { ...arcLayout(order, 'field', width, height), isInset };
     const [wide, high] = [width * grown, height * grown];
     if (order === undefined) return ringLayout(count, wide, high, level === 'ring' ? Math.min(7, count) : Math.max(8, Math.min(15, count)));
     return arcLayout(order, level === 'field' ? 'field' : 'arc', wide, high);
@@ -42,7 +41,7 @@ export function useFocus(frame: Frame): readonly NodeId[] {
 
 /** Changes its identity only when somebody changes place. */
 function useOrder(frame: Frame, wanted: boolean, focus: readonly NodeId[]): ArcOrder | undefined {
-  const order = wanted ? { sectors: sectorsOf(frame), leader: leaderOf(frame)?.id ?? 0, focus } : undefined;
+  const order = wanted ? { sectors: sectorsOf(frame), leader: hubOf(frame), focus } : undefined;
   const key = JSON.stringify(order);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key says all that is in it.
   return useMemo(() => order, [key]);

@@ -1,6 +1,7 @@
 /** English, what the first picture says: it comes with the page. A text that no first visit shows belongs into text-en-later.ts. */
 import { LAYOUT_EN } from './layout.ts';
 import { MESSAGE_NAME_EN } from './messages.ts';
+import { RING_EN } from './ring.ts';
 import { SCREEN_EN } from './screen.ts';
 import { SIGNS_EN } from './signs.ts';
 import { STAGE_EN } from './stage.ts';
@@ -15,6 +16,7 @@ export const EN_FIRST = {
   screen: SCREEN_EN,
   time: TIME_EN,
   stage: STAGE_EN,
+  ring: RING_EN,
   story: STORY_EN,
   timeline: TIMELINE_EN,
   layout: LAYOUT_EN,

@@ -1,0 +1,114 @@
+/** Words and places of the labels that change rarely: partition badges, joint configurations, sectors, the client, and link signs. */
+import { useMemo } from 'react';
+import type { Frame } from '#sim';
+import type { PartitionGroup } from '#view/network';
+import { configurationOf, linkSigns } from '#view/network';
+import type { AnnotationRequest, Annotations, Campaign, Space, StageLayout, VoterSet, Wall } from '#view/stage';
+import {
+  clientDelay,
+  clientLegs,
+  codeWidth,
+  jointVoters,
+  linkPairs,
+  nodeSpace,
+  OUTLINE_PADDING,
+  PLATE_HEIGHT,
+  placeAnnotations,
+  textWidth,
+  upToDateCounts,
+} from '#view/stage';
+import type { Catalogue } from '#view/text';
+import { LATER_WORDS } from '../../catalogue.ts';
+import { laterCode } from '../../later.ts';
+import { useIsAsking } from '../../open-lesson.ts';
+import { useSetup, useText } from '../../session-context.tsx';
+import type { NodeModel } from '../node/node-lines.ts';
+import { useClientRoute } from './client-route.ts';
+
+/** The wordings of a label, longest first. */
+type Wordings = readonly string[];
+
+export interface Annotated {
+  /** Holds the nodes and the annotations. */
+  readonly space: Space;
+  readonly places: Annotations;
+  readonly voterSets: readonly VoterSet[];
+  readonly sides: readonly Wordings[];
+  readonly voters: readonly Wordings[];
+  readonly sectors: readonly Wordings[];
+  /** The empty wording stands for the client's icon. */
+  readonly client: Wordings;
+}
+
+/** Pixels that a plate adds to its text. A badge also holds the letter of its side. */
+const PADDING = { plate: 16, badge: 36 };
+
+// The words of a partition are fetched after the first picture, which must not wait for them.
+const useLaterWords = laterCode(() => LATER_WORDS.fetch());
+
+export interface Partition {
+  readonly groups: readonly PartitionGroup[];
+  readonly walls: readonly Wall[];
+}
+
+export function useAnnotations(frame: Frame, layout: StageLayout, models: readonly NodeModel[], { groups, walls }: Partition): Annotated {
+  const text = useText();
+  const { ring } = text;
+  const route = useClientRoute();
+  const hasCalls = clientLegs(frame, clientDelay(useSetup())).length > 0 || frame.calls.some(({ status }) => status === 'pending');
+  const hasWords = useLaterWords(groups.length > 1) !== undefined;
+  // A badge says who can commit, which may be the answer to a lesson's question.
+  const hasBadges = !useIsAsking() && !layout.isInset;
+  const links = useSignedLinks(frame, layout);
+  const full = (wordings: Wordings): Wordings => (layout.isInset ? [] : wordings);
+  const widths = (wordings: Wordings, padding: number) =>
+    wordings.map((each) => (each === '' ? PLATE_HEIGHT : textWidth(each, 12) + padding));
+
+  const parts = hasWords && groups.length > 1 ? groups : [];
+  const sides = parts.map((group) => (hasBadges ? sideWordings(text, group) : []));
+  const voterSets = frame.nodes.length === 0 ? [] : jointVoters(configurationOf(frame));
+  const voters = voterSets.map(({ name, voters: ids }) =>
+    full([ring.voters[name].long(ids), ring.voters[name].short(ids), ring.voters[name].name]),
+  );
+  const upToDate = upToDateCounts(frame, layout.sectors);
+  const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
+  const client = hasCalls || route ? [...full([...(route ? [route.name] : []), text.screen.client.title]), ''] : [];
+  const request: Omit<AnnotationRequest, 'walls' | 'links'> = {
+    sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING.badge) })),
+    voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING.plate) })),
+    // A sector gets room for its longest words, so that they stay in place while followers catch up.
+    sectors: sectorsAt(layout.sectors.map(({ nodes }) => nodes.length - 1)).map((each) => widths(each, codeWidth('0', 12))),
+    client:
+      client.length === 0 ? undefined : { nodes: route?.attempts.map(({ node }) => node) ?? [], widths: widths(client, PADDING.plate) },
+  };
+  const campaigns = models.flatMap(({ node, votes }): Campaign[] => (votes ? [[node.id, votes.rings.map(({ dots }) => dots.length)]] : []));
+  const key = JSON.stringify([request, campaigns]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request and the campaigns.
+  const { space, places } = useMemo(() => {
+    const space = nodeSpace(layout, campaigns, voterSets.length > 0 && !layout.isInset ? OUTLINE_PADDING.new : 0);
+    return { space, places: placeAnnotations(layout, space, { ...request, walls, links }) };
+  }, [key, layout, walls, links]);
+  return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDate), client };
+}
+
+function sideWordings({ network }: Catalogue, { quorum, canCommit }: PartitionGroup): Wordings {
+  return [canCommit ? network.can(quorum) : network.cannot(quorum), network.badgeShort(quorum, canCommit)];
+}
+
+function sectorWordings({ stage, ring }: Catalogue, { nodes, class: name }: StageLayout['sectors'][number], upToDate: number): Wordings {
+  const isCatchingUp = name === 'in-step' && upToDate < nodes.length;
+  return [
+    isCatchingUp ? ring.following(nodes.length, upToDate) : stage.many.sector(nodes.length, name),
+    stage.many.sectorShort(nodes.length),
+  ];
+}
+
+/** The links that have signs. A large cluster draws no links. */
+function useSignedLinks({ nodes: { length: count }, links }: Frame, layout: StageLayout): AnnotationRequest['links'] {
+  const setup = useSetup();
+  const hasLinks = layout.sectors.length === 0;
+  return useMemo(() => {
+    const changed = hasLinks ? linkPairs(count, links).filter((pair) => pair.changed) : [];
+    return changed.map((pair) => ({ ...pair, signs: linkSigns(links, setup, pair.a, pair.b).length })).filter(({ signs }) => signs > 0);
+  }, [hasLinks, count, links, setup]);
+}

@@ -1,0 +1,102 @@
+/** Places the labels that can change with every event: the nodes' words, timer figures, vote marks and message counts. */
+import { useRef, useSyncExternalStore } from 'react';
+import type { NodeId } from '#raft';
+import type { Frame } from '#sim';
+import type { VoteLine } from '#view/frame';
+import { timeoutMillis, votesShown } from '#view/frame';
+import type { Area, Bundle, NodeWordsPlace, Point, Space, StageLayout } from '#view/stage';
+import {
+  along,
+  aroundNode,
+  bundlesOf,
+  codeWidth,
+  detailOf,
+  hubOf,
+  linkCounts,
+  linkLine,
+  placeNodeWords,
+  placeOf,
+  WORDS,
+} from '#view/stage';
+import { useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useFewWords, usePlainWords } from '../../wording.ts';
+import type { NodeModel, Wording } from '../node/node-lines.ts';
+import { nodeLines } from '../node/node-lines.ts';
+
+export interface FrameLabels {
+  /** Everything that messages must keep clear of. */
+  readonly space: Space;
+  /** By node, relative to its centre. */
+  readonly words: readonly (NodeWordsPlace | undefined)[];
+  readonly figures: readonly (Point | undefined)[];
+  /** The votes that are drawn, each with the place of its disk mark. */
+  readonly votes: readonly { readonly line: VoteLine; readonly mark: Area | undefined }[];
+  /** The number of messages between the hub and a node, where there are several. */
+  readonly counts: ReadonlyMap<NodeId, Area & { readonly count: number }>;
+  readonly bundles: readonly (Bundle & { readonly label: Area | undefined })[];
+}
+
+const DISK = { width: 14, height: 18 };
+const numberSize = (count: number) => ({ width: codeWidth(`${count}`, 12) + 2, height: 14 });
+
+/** `annotated` holds the nodes and the annotations. */
+export function useFrameLabels(frame: Frame, layout: StageLayout, models: readonly NodeModel[], annotated: Space): FrameLabels {
+  const wording: Wording = { text: useText(), setup: useSetup(), plain: usePlainWords(), few: useFewWords() };
+  const selection = useSessionState((state) => state.selection);
+  const hasFigures = useReducedMotion() && !layout.isInset;
+  const space = annotated.fork();
+  const lines = models.map((model) => {
+    const detail = detailOf(layout, model.node.id);
+    return layout.isInset || (detail === 'small' && layout.sectors.length > 0) ? undefined : nodeLines(wording, model, detail);
+  });
+  const words = useSameItems(placeNodeWords(layout, space, lines));
+  const figures = useSameItems(models.map((model) => (hasFigures ? placeFigure(layout, space, model, wording) : undefined)));
+  const votes = votesShown(frame, selection).map((line) => {
+    const { from, to } = linkLine(layout, line.from, line.to);
+    return { line, mark: layout.isInset ? undefined : space.place(along(from, to, 0.1, DISK)) };
+  });
+  const hub = layout.sectors.length > 0 ? hubOf(frame) : 0;
+  const counts = new Map<NodeId, Area & { count: number }>();
+  for (const [node, count] of layout.level === 'arc' ? linkCounts(frame.flights, hub) : []) {
+    const { from, to } = linkLine(layout, hub, node);
+    const area = count > 1 ? space.place(along(from, to, 0.8, numberSize(count))) : undefined;
+    if (area !== undefined) counts.set(node, { ...area, count });
+  }
+  const bundles = (layout.level === 'field' ? bundlesOf(frame.flights, layout, hub) : []).map((bundle) => {
+    const { curve, count, reply } = bundle;
+    const label = layout.isInset ? undefined : space.place(along(curve.from, curve.to, reply ? 0.35 : 0.3, numberSize(count)));
+    return { ...bundle, label };
+  });
+  return { space, words, figures, votes, counts, bundles };
+}
+
+function placeFigure(layout: StageLayout, space: Space, { node, role }: NodeModel, { text, setup }: Wording): Point | undefined {
+  const detail = detailOf(layout, node.id);
+  const hasTimer = node.health === 'up' && node.promotable && role !== 'leader' && setup.logs === undefined;
+  if (!hasTimer || (detail !== 'full' && detail !== 'medium')) return undefined;
+  const size = { width: codeWidth(text.stage.node.left(timeoutMillis(node, setup)), 12), height: WORDS.line - 2 };
+  const area = space.place(aroundNode(layout, node.id, size, true, 2));
+  const centre = placeOf(layout, node.id);
+  return area && { x: area.x - centre.x, y: area.y - centre.y };
+}
+
+/** Reuses each item of the previous render that is equal, so that unchanged nodes do not render again. */
+function useSameItems<Item extends object>(items: readonly (Item | undefined)[]): readonly (Item | undefined)[] {
+  const previous = useRef(items);
+  previous.current = items.map((item, i) => {
+    const old = previous.current[i];
+    return item && old && (Object.keys(item) as (keyof Item)[]).every((key) => item[key] === old[key]) ? old : item;
+  });
+  return previous.current;
+}
+
+const REDUCED_MOTION = matchMedia('(prefers-reduced-motion: reduce)');
+
+function subscribe(listener: () => void): () => void {
+  REDUCED_MOTION.addEventListener('change', listener);
+  return () => REDUCED_MOTION.removeEventListener('change', listener);
+}
+
+function useReducedMotion(): boolean {
+  return useSyncExternalStore(subscribe, () => REDUCED_MOTION.matches);
+}

@@ -1,0 +1,87 @@
+/**
+ * What is written beside a node: its role, and the facts that matter now. With codes these are its commit index and its vote; in plain
+ * words only what the logs do not show. A presentation omits whatever is the same on every node.
+ */
+import type { ClusterSetup, NodeView } from '#sim';
+import { isThere, lastIndexOf } from '#sim';
+import type { NodeNews, Role, VoteCount } from '#view/frame';
+import { troubleWord } from '#view/inspector';
+import type { Standing } from '#view/network';
+import type { Detail, NodeLines } from '#view/stage';
+import { stripLength } from '#view/stage';
+import type { Catalogue } from '#view/text';
+
+/** A node as the picture shows it. */
+export interface NodeModel {
+  readonly node: NodeView;
+  readonly role: Role;
+  /** It has crashed and has no replica of the region that is shown. */
+  readonly crashed: boolean;
+  /** When there are several leaders: whether this one can still commit. */
+  readonly standing: Standing | undefined;
+  readonly votes: VoteCount | undefined;
+  readonly news: NodeNews;
+}
+
+export interface Wording {
+  readonly text: Catalogue;
+  readonly setup: ClusterSetup;
+  readonly plain: boolean;
+  readonly few: boolean;
+}
+
+/** The node's role and zone: `name` in full, `title` as written beside the node. */
+export function roleWords({ screen }: Catalogue, setup: ClusterSetup, { node, role, crashed }: NodeModel) {
+  const member = setup.logs?.members[node.id - 1];
+  // It holds replicas of other regions only.
+  const isOutside = !crashed && !isThere(node, setup);
+  const known = isOutside ? screen.outside : screen.role[role];
+  // The nodes of a trace are named by their numbers.
+  const part = member === undefined || member === `${node.id}` ? known : role === 'off' ? member : `${member}: ${known}`;
+  const state = node.paused ? `${part}, ${screen.frozen}` : part;
+  const zone = setup.zones[node.id - 1];
+  if (!zone) return { name: state, title: state };
+  const name = `${state}, ${screen.zone(zone)}`;
+  return { name, title: isOutside ? screen.zone(zone) : name };
+}
+
+/** Undefined if the node is too small for words. Small nodes get the words of a presentation. */
+export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): NodeLines | undefined {
+  if (detail === 'tiny' || detail === 'dot') return undefined;
+  const few = wording.few || detail === 'small';
+  const { node, role, votes, standing } = model;
+  const { title, facts } = wordsOf({ ...wording, few }, model);
+  const isNews = facts.length > 0 && (votes !== undefined || standing !== undefined);
+  const cells = detail === 'full' && !few ? stripLength(node) : 0;
+  return { title, facts, isNews, isImportant: role !== 'follower' || node.paused, cells };
+}
+
+function wordsOf({ text, setup, plain, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
+  const { node, role, votes, news, standing } = model;
+  const { screen, stage } = text;
+  if (standing !== undefined) {
+    if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.staleShort] : [] };
+    return { title: stage.leader.of(node.term), facts: [stage.leader[standing]] };
+  }
+  const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;
+  const title = few && isOrdinary ? undefined : roleWords(text, setup, model).title;
+  if (votes !== undefined) return { title, facts: [votesText(stage, votes)] };
+  const trouble = troubleWord(text, node, setup);
+  const only = (...facts: readonly (string | undefined)[]) => ({ title, facts: facts.filter((fact) => fact !== undefined).slice(0, 2) });
+  if (few) return only(trouble);
+  const vote = node.vote !== 0 && role !== 'leader' ? screen.stage.votedFor(node.vote) : undefined;
+  // Once there is a leader, the votes no longer matter.
+  if (plain) return only(trouble, node.lead === 0 && node.health === 'up' ? vote : undefined);
+  // Server logs do not include the commit index; traces do.
+  const isKnown = setup.logs === undefined || setup.logs.hasIndexes === true;
+  const commit = node.failure === undefined && isKnown ? screen.stage.commitOf(node.commit, lastIndexOf(node.log)) : undefined;
+  return only(trouble, commit, news.drew === undefined ? vote : stage.node.drew(news.drew));
+}
+
+/** A candidate's votes; in a joint configuration both counts. */
+function votesText(stage: Catalogue['stage'], { rings, pre }: VoteCount): string {
+  const [own, outgoing] = rings;
+  if (own === undefined) return '';
+  if (outgoing !== undefined) return stage.node.votesJoint(own.granted, own.needed, outgoing.granted, outgoing.needed);
+  return pre ? stage.node.votesPre(own.granted, own.needed) : stage.node.votes(own.granted, own.needed);
+}

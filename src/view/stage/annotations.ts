@@ -1,0 +1,176 @@
+/**
+ * Places the labels that describe more than one node: partition badges, the labels of a joint configuration, sector words, the client,
+ * and the signs on links. They go first, but leave the usual places of the nodes' words free where they can.
+ */
+import type { NodeId } from '#raft';
+import { along, near } from './candidates.ts';
+import { clientPlace } from './client.ts';
+import type { LinkPair, Point, StageLayout } from './layout.ts';
+import { curvePoint, extentOf, linkCurve, placeOf, WORDS } from './layout.ts';
+import { aroundNode } from './node-labels.ts';
+import type { Area, Size, Space } from './space.ts';
+import type { Wall, WallLabel } from './walls.ts';
+import { wallLabels, wallPart } from './walls.ts';
+
+/** A label for a set of nodes. `widths` has one entry for each wording, longest first; an empty list means no label. */
+export interface SetLabel {
+  readonly nodes: readonly NodeId[];
+  readonly widths: readonly number[];
+}
+
+export interface AnnotationRequest {
+  /** The sides of a partition. */
+  readonly sides: readonly SetLabel[];
+  readonly walls: readonly Wall[];
+  /** The old and the new voters. */
+  readonly voters: readonly SetLabel[];
+  /** The widths of the words of each of the layout's sectors. */
+  readonly sectors: readonly (readonly number[])[];
+  /** The client's plate, and the nodes that it has tried. */
+  readonly client: SetLabel | undefined;
+  readonly links: readonly (LinkPair & { readonly signs: number })[];
+}
+
+export interface LabelPlace extends Area {
+  /** The index of the wording that fits. */
+  readonly wording: number;
+}
+
+/** A label that has no room is undefined or missing. */
+export interface Annotations {
+  readonly sides: readonly (LabelPlace | undefined)[];
+  readonly voters: readonly (LabelPlace | undefined)[];
+  readonly sectors: readonly (LabelPlace | undefined)[];
+  readonly client: LabelPlace | undefined;
+  /** The number of the client's attempt at each node that it has tried. */
+  readonly attempts: readonly (Area | undefined)[];
+  /** The letter of its side at each node. */
+  readonly letters: ReadonlyMap<NodeId, Area>;
+  readonly walls: readonly WallLabel[];
+  /** By `a-b`. */
+  readonly links: ReadonlyMap<string, Area>;
+}
+
+export const PLATE_HEIGHT = 22;
+/** The diameter of a link's sign, a side's letter and an attempt's number. */
+export const DISC = 17;
+const DISC_SIZE: Size = { width: DISC, height: DISC };
+const WALL_LABEL: Size = { width: 48, height: PLATE_HEIGHT };
+/** A label further than this from its target takes a shorter wording. */
+const NEAR = 110;
+/** The diameter of the discs that stand for a wall. */
+const BRICK = 14;
+
+/** Adds the labels to `space`, which holds the nodes. */
+export function placeAnnotations(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
+  const { walls } = request;
+  const roomy = reserved(layout, space, walls);
+  const place = (target: Point, widths: readonly number[]) => space.place(plateCandidates(layout, roomy, walls, target, widths));
+  const voters = request.voters.map(({ nodes, widths }, i) => {
+    const others = request.voters[1 - i]?.nodes ?? [];
+    const own = nodes.filter((id) => !others.includes(id));
+    return place(targetOf(layout, own.length > 0 ? own : nodes), widths);
+  });
+  const sectors = layout.sectors.map(({ words }, i) => place(words, request.sectors[i] ?? []));
+  const sides = request.sides.map(({ nodes, widths }) => place(targetOf(layout, nodes), widths));
+  const client = request.client && space.place(plateCandidates(layout, space, [], clientPlace(layout), request.client.widths));
+  const attempts = (request.client?.nodes ?? []).map((node) => client && space.place(along(placeOf(layout, node), client, 0, DISC_SIZE)));
+  return {
+    sides,
+    voters,
+    sectors,
+    client,
+    attempts,
+    letters: placeLetters(layout, space, request),
+    walls: placeWallLabels(layout, space, request),
+    links: placeLinkSigns(layout, space, request),
+  };
+}
+
+/** `space`, with the walls, the client's place and the usual places of the nodes' words also taken. */
+function reserved(layout: StageLayout, space: Space, walls: readonly Wall[]): Space {
+  const roomy = space.fork();
+  for (const wall of walls) {
+    wall.slice(1).forEach((to, i) => {
+      const from = wall[i] ?? to;
+      const count = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / BRICK) || 1;
+      for (let k = 0; k <= count; k++)
+        roomy.takeDisc({ x: from.x + ((to.x - from.x) * k) / count, y: from.y + ((to.y - from.y) * k) / count }, BRICK / 2 + 2);
+    });
+  }
+  roomy.take({ ...clientPlace(layout), width: 64, height: PLATE_HEIGHT });
+  const words = layout.terse ? { width: 76, height: WORDS.line } : { width: WORDS.width.full, height: 3 * WORDS.line };
+  const worded = layout.sectors.length > 0 ? [...layout.large.keys()] : layout.places.map((_, i) => i + 1);
+  const homes = space.fork();
+  for (const node of worded) {
+    const home = homes.place(aroundNode(layout, node, words, true, WORDS.gap));
+    if (home !== undefined) roomy.take(home);
+  }
+  return roomy;
+}
+
+function* plateCandidates(layout: StageLayout, roomy: Space, walls: readonly Wall[], target: Point, widths: readonly number[]) {
+  const candidates = function* (wording: number, radius: number): Generator<LabelPlace> {
+    const width = widths[wording];
+    if (width === undefined) return;
+    for (const area of near(layout.bounds, target, radius, { width, height: PLATE_HEIGHT })) yield { ...area, wording };
+  };
+  for (const wording of widths.keys()) {
+    for (const area of candidates(wording, layout.terse && layout.sectors.length === 0 ? NEAR / 2 : NEAR))
+      if (roomy.isFree(area) && wallPart(walls, target, area) === undefined) yield area;
+  }
+  yield* candidates(widths.length - 1, Math.max(layout.width, layout.height));
+}
+
+/** The point that a set's label belongs near: amid its nodes, or outside them on a small stage, where messages need the inside. */
+function targetOf(layout: StageLayout, nodes: readonly NodeId[]): Point {
+  const sector = layout.sectors.find((each) => nodes.includes(each.nodes[0] ?? 0));
+  if (sector !== undefined) return sector.words;
+  const places = nodes.map((id) => placeOf(layout, id));
+  const mean = (axis: 'x' | 'y') => places.reduce((sum, place) => sum + place[axis], 0) / Math.max(1, places.length);
+  const [x, y] = [mean('x'), mean('y')];
+  const { centre, bounds } = layout;
+  const [dx, dy] = [x - centre.x, y - centre.y];
+  if (!layout.terse || Math.hypot(dx, dy) < 1) return { x, y };
+  const toEdge = Math.min((bounds.right - bounds.left) / 2 / Math.abs(dx), (bounds.bottom - bounds.top) / 2 / Math.abs(dy));
+  return { x: centre.x + dx * toEdge, y: centre.y + dy * toEdge };
+}
+
+/** Nodes carry the letter of their side where the badges lie outside the ring, or where no wall shows the sides. */
+function placeLetters(layout: StageLayout, space: Space, { sides, walls }: AnnotationRequest): ReadonlyMap<NodeId, Area> {
+  const letters = new Map<NodeId, Area>();
+  if (layout.sectors.length > 0 || (walls.length > 0 && (layout.isInset || !layout.terse))) return letters;
+  for (const node of sides.flatMap(({ nodes }) => nodes)) {
+    const { x, y } = placeOf(layout, node);
+    const offset = extentOf(layout, node) * 0.71 + DISC / 2 + 1;
+    const corner = { x: x + offset, y: y - offset, ...DISC_SIZE };
+    const area = space.place([corner, { ...corner, x: x - offset }, ...aroundNode(layout, node, DISC_SIZE, false)]);
+    if (area !== undefined) letters.set(node, area);
+  }
+  return letters;
+}
+
+function placeWallLabels(layout: StageLayout, space: Space, { sides }: AnnotationRequest): readonly WallLabel[] {
+  if (layout.terse) return [];
+  const groups = sides.map(({ nodes }) => nodes);
+  const lowestFirst = wallLabels(layout, groups)
+    .map((label) => ({ ...label, ...label.at, ...WALL_LABEL }))
+    .sort((a, b) => b.y - a.y);
+  // Two sides share one wall, which needs one label.
+  return (groups.length === 2 ? [lowestFirst] : lowestFirst.map((label) => [label])).flatMap((each) => space.place(each) ?? []);
+}
+
+function placeLinkSigns(layout: StageLayout, space: Space, { links, walls }: AnnotationRequest): ReadonlyMap<string, Area> {
+  const places = new Map<string, Area>();
+  for (const { a, b, cut, signs } of links) {
+    const [from, to] = [placeOf(layout, a), placeOf(layout, b)];
+    const atWall = cut === 'both' ? wallPart(walls, from, to) : undefined;
+    // On a small stage the wall alone shows that a link is cut.
+    if (layout.terse && atWall !== undefined && signs === 1) continue;
+    const size = { width: signs * DISC, height: DISC };
+    const oneWay = cut === 'ab' ? [linkCurve(layout, a, b)] : cut === 'ba' ? [linkCurve(layout, b, a)] : [];
+    const area = space.place([...oneWay.map((curve) => ({ ...curvePoint(curve, 0.5), ...size })), ...along(from, to, atWall ?? 0.5, size)]);
+    if (area !== undefined) places.set(`${a}-${b}`, area);
+  }
+  return places;
+}

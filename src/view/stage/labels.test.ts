@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import type { AnnotationRequest } from './annotations.ts';
+import { placeAnnotations } from './annotations.ts';
+import type { StageLayout } from './layout.ts';
+import { linkPairs, placeOf } from './layout.ts';
+import type { NodeLines } from './node-labels.ts';
+import { nodeSpace, placeNodeWords } from './node-labels.ts';
+import type { Area } from './space.ts';
+import { collisions, layoutFor, range, STAGES } from './stages.testkit.ts';
+import { partitionWalls, wallPart } from './walls.ts';
+
+const FOLLOWER: NodeLines = { title: 'follower', facts: ['commit 12/14', 'voted 3'], isNews: false, isImportant: false, cells: 6 };
+const CANDIDATE: NodeLines = { title: 'candidate', facts: ['2 votes, needs 3'], isNews: true, isImportant: true, cells: 0 };
+const NOTHING: AnnotationRequest = { sides: [], walls: [], voters: [], sectors: [], client: undefined, links: [] };
+
+function partitioned(layout: StageLayout, sides: readonly (readonly number[])[]): AnnotationRequest {
+  const walls = layout.walls ?? partitionWalls(layout, sides);
+  return { ...NOTHING, walls, sides: sides.map((nodes) => ({ nodes, widths: [230, 100] })), sectors: layout.sectors.map(() => [200, 34]) };
+}
+
+/** Places everything as the page does, with node 1 as a candidate. */
+function placeAll(layout: StageLayout, request: AnnotationRequest) {
+  const space = nodeSpace(layout, [[1, [layout.places.length]]]);
+  const places = placeAnnotations(layout, space, request);
+  const lines = layout.places.map((_, i) => (i === 0 ? CANDIDATE : layout.sectors.length > 0 ? undefined : FOLLOWER));
+  const words = placeNodeWords(layout, space, lines).map(
+    (place, i) => place && { ...place, x: place.x + placeOf(layout, i + 1).x, y: place.y + placeOf(layout, i + 1).y },
+  );
+  const walls = places.walls.map(({ at }) => ({ ...at, width: 48, height: 22 }));
+  const { sides, voters, sectors, client, attempts, letters, links } = places;
+  const all = [...sides, ...voters, ...sectors, client, ...attempts, ...letters.values(), ...links.values(), ...walls, ...words];
+  return { places, words, areas: all.filter((area): area is Area => area !== undefined) };
+}
+
+test.each(STAGES)('on a stage of %i by %i no label touches a node, another label or the edge', (width, height) => {
+  for (const count of [...range(1, 9), 25, 50]) {
+    const ids = range(1, count);
+    const half = Math.ceil(count / 2);
+    const alternating = [ids.filter((id) => id % 2 === 1), ids.filter((id) => id % 2 === 0)];
+    for (const sides of count === 1 ? [[ids]] : [[ids.slice(0, half), ids.slice(half)], alternating]) {
+      const layout = layoutFor(sides, width, height);
+      const request: AnnotationRequest = {
+        ...partitioned(layout, sides),
+        voters: [ids.slice(0, half), ids.slice(half - 1)].map((nodes) => ({ nodes, widths: [150, 100, 90] })),
+        client: { nodes: ids.slice(0, 2), widths: [170, 60, 22] },
+        links: count > 9 ? [] : linkPairs(count, []).map((pair) => ({ ...pair, signs: 2 })),
+      };
+      const { areas, places } = placeAll(layout, request);
+      expect(collisions(layout, areas), `${count} nodes`).toEqual([]);
+      if (count <= 7) expect([...places.sides, ...places.voters, places.client], `${count} nodes`).not.toContain(undefined);
+    }
+  }
+});
+
+test.each(STAGES)('on a stage of %i by %i each of five nodes has its role beside it, and a candidate its votes', (width, height) => {
+  const { words } = placeAll(layoutFor([range(1, 5)], width, height), NOTHING);
+  expect(words.map((place) => place?.title)).toEqual(['candidate', 'follower', 'follower', 'follower', 'follower']);
+  expect(words[0]?.fact).toBe('2 votes, needs 3');
+});
+
+test('where there is room, a badge has its whole sentence, on its own side of the wall, and the wall has one label', () => {
+  const sides = [range(1, 2), range(3, 5)];
+  const layout = layoutFor(sides, 1020, 620);
+  const request = partitioned(layout, sides);
+  const { places } = placeAll(layout, request);
+  expect(places.sides.map((badge) => badge?.wording)).toEqual([0, 0]);
+  for (const [i, badge] of places.sides.entries())
+    expect(wallPart(request.walls, badge as Area, placeOf(layout, sides[i]?.[1] ?? 0))).toBeUndefined();
+  expect(places.walls.map(({ left, right }) => [left, right])).toEqual([[1, 0]]);
+  expect(places.letters.size).toBe(0);
+});
+
+test('on a phone each node carries the letter of its side', () => {
+  const sides = [range(1, 2), range(3, 5)];
+  const layout = layoutFor(sides, 390, 258);
+  expect([...placeAll(layout, partitioned(layout, sides)).places.letters.keys()]).toEqual(range(1, 5));
+});

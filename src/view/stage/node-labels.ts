@@ -1,0 +1,132 @@
+/** The space that nodes take, and the places of the words beside them. */
+import type { NodeId } from '#raft';
+import { beside, directions } from './candidates.ts';
+import type { Point, StageLayout } from './layout.ts';
+import { detailOf, extentOf, placeOf, WORDS } from './layout.ts';
+import { voteRow } from './node-size.ts';
+import { ringPoint } from './ring-point.ts';
+import type { Area, Size } from './space.ts';
+import { Space } from './space.ts';
+import { STRIP } from './strip.ts';
+import { codeWidth, textWidth } from './text-width.ts';
+
+/** A candidate, and the number of voters in each of its configurations. */
+export type Campaign = readonly [candidate: NodeId, voters: readonly number[]];
+
+/** The space taken by the nodes and their votes. `padding` is added around each node. */
+export function nodeSpace(layout: StageLayout, campaigns: readonly Campaign[], padding: number = 0): Space {
+  const space = new Space(layout.bounds);
+  for (const [i, place] of layout.places.entries()) space.takeDisc(place, extentOf(layout, i + 1) + padding);
+  for (const [node, rows] of campaigns) {
+    const centre = placeOf(layout, node);
+    rows.forEach((count, row) => {
+      const { angles, radius, size } = voteRow(detailOf(layout, node), count, row);
+      for (const [x, y] of angles.map((angle) => ringPoint(angle, radius))) space.takeDisc({ x: centre.x + x, y: centre.y + y }, size + 2);
+    });
+  }
+  return space;
+}
+
+/** Everything that could be written beside a node. */
+export interface NodeLines {
+  readonly title: string | undefined;
+  /** Most important first. */
+  readonly facts: readonly string[];
+  /** The first fact matters more than the title. */
+  readonly isNews: boolean;
+  /** The words tell more than that the node is a follower, so they may also take room inside the ring. */
+  readonly isImportant: boolean;
+  /** The number of cells in the strip of entries. */
+  readonly cells: number;
+}
+
+interface Wording {
+  readonly title: string | undefined;
+  readonly fact: string | undefined;
+  readonly cells: number;
+}
+
+/** What is written beside a node, and where, relative to the node's centre. */
+export interface NodeWordsPlace extends Area, Wording {
+  readonly isNews: boolean;
+  /** The side of the node that the words are on; 0 above or below it. */
+  readonly side: number;
+}
+
+function sizeOf({ title, fact, cells }: Wording, isNews: boolean): Size {
+  const factWidth = (isNews ? textWidth : codeWidth)(fact ?? '', 12);
+  const lines = Number(title !== undefined) + Number(fact !== undefined);
+  return {
+    width: Math.max(textWidth(title ?? '', 13), factWidth, cells * STRIP.pitch),
+    height: lines * WORDS.line + (cells > 0 ? STRIP.pitch + 2 : 0),
+  };
+}
+
+/** The direction in which a node's words keep clear of its links. */
+export function outward(layout: StageLayout, node: NodeId): Point {
+  const { x, y } = placeOf(layout, node);
+  const { centre, sectors, places } = layout;
+  if (Math.hypot(x - centre.x, y - centre.y) < 1) return { x: 0, y: 1 };
+  // An arc fills the stage, so its free side is the inside.
+  if (sectors.length > 0) return { x: centre.x - x, y: centre.y - y };
+  if (layout.words === 'beside' && places.length <= 7) return { x: x < centre.x - 1 ? -1 : 1, y: 0 };
+  return { x: x - centre.x + 1, y: y - centre.y };
+}
+
+/** Candidates around a node, in the outward directions only or in all. */
+export function* aroundNode(layout: StageLayout, node: NodeId, size: Size, outwardOnly: boolean, gap: number = 1): Generator<Area> {
+  for (const direction of directions(outward(layout, node), outwardOnly))
+    yield beside(layout.bounds, placeOf(layout, node), extentOf(layout, node) + gap, direction, size);
+}
+
+/** Distances beyond the usual gap that are tried, to get past outlines and votes. */
+const FURTHER = [0, 6, 14];
+
+function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): Generator<Area & Wording & { readonly side: number }> {
+  const { title, facts, cells, isNews, isImportant } = lines;
+  const [fact] = facts;
+  const whole: readonly Wording[] = [
+    ...(facts.length > 1 ? [{ title, fact: facts.join(' · '), cells }] : []),
+    { title, fact, cells },
+    ...(cells > 0 && (title ?? fact) !== undefined ? [{ title, fact, cells: 0 }] : []),
+  ];
+  const [factAlone, titleAlone] = [
+    { title: undefined, fact, cells: 0 },
+    { title, fact: undefined, cells: 0 },
+  ];
+  const oneLine = isNews || title === undefined ? [factAlone] : [titleAlone];
+  const passes = [
+    { wordings: whole, outwardOnly: true },
+    { wordings: oneLine, outwardOnly: true },
+    ...(isImportant ? [whole, oneLine, [titleAlone]].map((wordings) => ({ wordings, outwardOnly: false })) : []),
+  ];
+  const centre = placeOf(layout, node);
+  for (const { wordings, outwardOnly } of passes) {
+    const sized = wordings.map((wording) => ({ wording, size: sizeOf(wording, isNews) })).filter(({ size }) => size.height > 0);
+    for (const direction of directions(outward(layout, node), outwardOnly)) {
+      for (const { wording, size } of sized) {
+        for (const further of FURTHER) {
+          const area = beside(layout.bounds, centre, extentOf(layout, node) + WORDS.gap + further, direction, size);
+          yield { ...area, ...wording, side: Math.sign(direction.x) };
+        }
+      }
+    }
+  }
+}
+
+/** Places the words of all nodes, the important ones first. `lines[i]` belongs to node i + 1. */
+export function placeNodeWords(
+  layout: StageLayout,
+  space: Space,
+  lines: readonly (NodeLines | undefined)[],
+): readonly (NodeWordsPlace | undefined)[] {
+  const places: (NodeWordsPlace | undefined)[] = lines.map(() => undefined);
+  const rank = ({ isNews, isImportant }: NodeLines) => Number(isNews) + Number(isImportant);
+  const nodes = lines.flatMap((own, i) => (own === undefined ? [] : [{ own, i }])).sort((a, b) => rank(b.own) - rank(a.own));
+  for (const { own, i } of nodes) {
+    const place = space.place(wordCandidates(layout, i + 1, own));
+    const { x, y } = placeOf(layout, i + 1);
+    if (place !== undefined) places[i] = { ...place, x: place.x - x, y: place.y - y, isNews: own.isNews };
+  }
+  return places;
+}

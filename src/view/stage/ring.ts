@@ -1,0 +1,100 @@
+/** Places the nodes of a cluster on a ring: node 1 at the top, then clockwise, at the largest size at which they stay apart. */
+import { perimeterOf } from './ellipse.ts';
+import type { Point, StageLayout } from './layout.ts';
+import { plainLayout, smallestGap, WORDS } from './layout.ts';
+import type { Detail } from './node-size.ts';
+import { NODE_SIZE, votesExtent } from './node-size.ts';
+import { ringPoint } from './ring-point.ts';
+
+/** The shorter side of the stage that a node size needs, and the largest cluster that it is used for. */
+const LIMITS = { full: { side: 330, nodes: 7 }, medium: { side: 200, nodes: 15 } };
+/** Space between neighbours that leaves room for a message's sign. */
+const GAP: Record<Detail, number> = { full: 16, medium: 14, small: 2, tiny: 0, dot: 0 };
+/** Below this shorter side, messages use short labels. */
+const TERSE_BELOW = 362;
+/** Limits of the ring's width relative to its height. A low stage needs a flat ring. */
+const ASPECT = { narrowest: 0.9, widest: 1.6, low: 7, lowBelow: 200 };
+/** Up to this many nodes are spaced by angle, which gives a regular shape; more are spaced evenly along the outline. */
+const REGULAR = 5;
+/** Space for the outlines of a joint configuration around a node. */
+const OUTLINES = 8;
+/** An inset has medium nodes only if its links stay this long. */
+const INSET_LINK = 56;
+
+interface Margins {
+  readonly top: number;
+  readonly side: number;
+  readonly bottom: number;
+}
+
+interface Ring {
+  readonly centre: Point;
+  readonly places: readonly Point[];
+  readonly aspect: number;
+}
+
+/** Fits the ring into a stage. Margins are measured from the centres of the outermost nodes. */
+function fitRing(count: number, width: number, height: number, { top, side, bottom }: Margins): Ring {
+  if (count === 1) return { centre: { x: width / 2, y: height / 2 }, places: [{ x: width / 2, y: height / 2 }], aspect: 1 };
+  const isLow = height < ASPECT.lowBelow;
+  // On a low stage, an even ring is turned so that no node lies straight under node 1.
+  const turn = isLow && count % 2 === 0 ? 0.5 : 0;
+  const fit = (angleAt: (fraction: number) => number) => {
+    const points = Array.from({ length: count }, (_, i) => ringPoint(angleAt(((i + count - turn) / count) % 1), 1));
+    const heights = points.map(([, y]) => y);
+    const [highest, lowest] = [Math.min(...heights), Math.max(...heights)];
+    const widest = Math.max(0.01, ...points.map(([x]) => x));
+    const ry = Math.max(1, (height - top - bottom) / Math.max(1, lowest - highest));
+    const centre = { x: width / 2, y: (top + height - bottom - (lowest + highest) * ry) / 2 };
+    return { points, centre, ry, rx: Math.max(1, Math.min((width / 2 - side) / widest, ry * (isLow ? ASPECT.low : ASPECT.widest))) };
+  };
+  const regular = fit((fraction) => fraction * 2 * Math.PI);
+  const { points, centre, rx, ry } = count > REGULAR || isLow ? fit(perimeterOf(regular.rx, regular.ry).angleAt) : regular;
+  const places = points.map(([x, y]): Point => ({ x: Math.round(centre.x + x * rx), y: Math.round(centre.y + y * ry) }));
+  return { centre, places, aspect: rx / ry };
+}
+
+function layoutOf({ centre, places }: Ring, detail: Detail, width: number, height: number): StageLayout {
+  const isFull = detail === 'full';
+  const terse = !isFull || Math.min(width, height) < TERSE_BELOW;
+  return { ...plainLayout(centre, places, detail, width, height), level: isFull ? 'ring' : 'compact', terse };
+}
+
+/** Margins that hold a node with its votes and outlines, but no words. */
+function bareMargins(detail: Detail): Margins {
+  const { extent } = NODE_SIZE[detail];
+  const side = extent + (detail === 'small' ? OUTLINES - 2 : OUTLINES);
+  return { top: Math.max(side, votesExtent(detail) + 1), side, bottom: side };
+}
+
+function ringWithWords(count: number, width: number, height: number, detail: Detail): StageLayout {
+  const margins = bareMargins(detail);
+  const { extent } = NODE_SIZE[detail];
+  if (detail !== 'full' && detail !== 'medium') return layoutOf(fitRing(count, width, height, margins), detail, width, height);
+  const beside = fitRing(count, width, height, { ...margins, side: extent + WORDS.gap + WORDS.width[detail] });
+  if (beside.aspect >= ASPECT.narrowest) return { ...layoutOf(beside, detail, width, height), words: 'beside' };
+  const bottom = extent + WORDS.gap + WORDS.line * (detail === 'full' ? 2 : 1);
+  return layoutOf(fitRing(count, width, height, { ...margins, side: margins.side + WORDS.gap, bottom }), detail, width, height);
+}
+
+/** `seen` is the number of nodes that the node size is chosen for; zooming makes it differ from `count`. */
+export function ringLayout(count: number, width: number, height: number, seen: number = count): StageLayout {
+  const side = Math.min(width, height);
+  const large = (['full', 'medium'] as const).filter((detail) => side >= LIMITS[detail].side && seen <= LIMITS[detail].nodes);
+  for (const detail of [...large, 'small', 'tiny'] as const) {
+    const layout = ringWithWords(count, width, height, detail);
+    if (smallestGap(layout) >= GAP[detail]) return layout;
+  }
+  return ringWithWords(count, width, height, 'dot');
+}
+
+/** A ring without words that fills a small box. */
+export function insetLayout(count: number, width: number, height: number): StageLayout {
+  const fit = (detail: Detail): StageLayout => ({
+    ...layoutOf(fitRing(count, width, height, bareMargins(detail)), detail, width, height),
+    isInset: true,
+  });
+  const medium = fit('medium');
+  if (Math.min(width, height) >= LIMITS.medium.side && smallestGap(medium) >= INSET_LINK) return medium;
+  return (['small', 'tiny'] as const).map(fit).find((layout) => smallestGap(layout) >= GAP[layout.detail]) ?? fit('dot');
+}

@@ -1,0 +1,24 @@
+/** Upper estimates of text widths in pixels. They follow DejaVu Sans Bold, the widest of the fonts that the page may get. */
+
+const CJK_FROM = '\u2e80';
+
+function emOf(character: string): number {
+  if (character >= CJK_FROM) return 1;
+  if (" iIjl.,:;'’·|/".includes(character)) return 0.38;
+  if ('ftr()-!'.includes(character)) return 0.5;
+  if ('mwMW%…'.includes(character)) return 1.1;
+  return /[a-z0-9]/.test(character) ? 0.71 : 0.85;
+}
+
+export function textWidth(text: string, fontSize: number): number {
+  let em = 0;
+  for (const character of text) em += emOf(character);
+  return Math.ceil(em * fontSize);
+}
+
+/** For the monospaced font. */
+export function codeWidth(text: string, fontSize: number): number {
+  let em = 0;
+  for (const character of text) em += character >= CJK_FROM ? 1.21 : 0.605;
+  return Math.ceil(em * fontSize);
+}

@@ -1,0 +1,132 @@
+import { group } from 'd3';
+import { expect, test } from 'vitest';
+import type { Frame } from '#sim';
+import { settledRun, until } from '#testkit/sim/run';
+import { messageKind } from '../frame/looks.ts';
+import { EN } from '../text/index.ts';
+import type { StageLayout } from './layout.ts';
+import { SIGN } from './message-spots.ts';
+import { messageWords } from './message-words.ts';
+import { nodeSpace } from './node-labels.ts';
+import { collisions, INSETS, intersect, layoutFor, range, STAGES } from './stages.testkit.ts';
+import type { MessagePose, Pace } from './traffic.ts';
+import { Traffic } from './traffic.ts';
+import type { Trip } from './trips.ts';
+import { flightTrip, PILL_HEIGHT, pillWidth, travellerOf } from './trips.ts';
+
+/** Three writes in a row, so that messages queue on the leader's links. */
+function busyFrames(voters: number): readonly Frame[] {
+  const { world, leader } = settledRun({ voters });
+  for (const value of '123') world.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value } });
+  const frames: Frame[] = [];
+  until(world, (frame) => frames.push(frame) >= 20 * voters);
+  return frames;
+}
+
+function tripsOf(layout: StageLayout, { flights }: Frame): readonly Trip[] {
+  return flights.map((flight) => {
+    const isSign = layout.isInset || messageKind(flight.message.type) === 'heartbeat';
+    const label = isSign ? undefined : { width: pillWidth(messageWords(flight.message, EN, !layout.terse)), height: PILL_HEIGHT };
+    return flightTrip(layout, flight, { walls: [], label, isSelected: false, hasArrived: false, delay: 0 });
+  });
+}
+
+function show(traffic: Traffic, layout: StageLayout, frame: Frame, now: number, pace: Pace, still = false) {
+  const trips = tripsOf(layout, frame);
+  const travellers = trips.map((trip) => travellerOf(trip, trip.poseAt(now, still).part));
+  traffic.update(nodeSpace(layout, []), travellers, pace);
+  traffic.glide(pace === 'paused' ? 1 : 0.3);
+  return trips.map((trip) => ({ trip, pose: traffic.poseOf(trip.key) as MessagePose }));
+}
+
+test.each([2, 3, 5, 7, 9])('in every paused frame of %i nodes each message is drawn, and nothing covers a label or a node', (count) => {
+  const frames = busyFrames(count).filter((_, i) => i % 5 === 0);
+  const sides = [range(1, count)];
+  for (const layout of [...STAGES.map(([w, h]) => layoutFor(sides, w, h)), ...INSETS.map(([w, h]) => layoutFor(sides, w, h, true))]) {
+    for (const [i, frame] of frames.entries()) {
+      const where = `frame ${frame.number} on ${layout.width} by ${layout.height}`;
+      const shown = show(new Traffic(), layout, frame, frame.time, 'paused', i % 2 === 1);
+      const labels = shown.flatMap(({ trip, pose }) => (pose.hasLabel && trip.label ? [{ ...pose, ...trip.label }] : []));
+      const signs = shown.flatMap(({ pose }) => (pose.hasLabel ? [] : [{ ...pose, ...SIGN }]));
+      expect(
+        signs.filter((sign) => sign.isCrowded),
+        where,
+      ).toEqual([]);
+      expect(collisions(layout, labels), where).toEqual([]);
+      expect(
+        signs.flatMap((sign) => collisions(layout, [sign])),
+        where,
+      ).toEqual([]);
+      expect(
+        signs.filter((sign) => labels.some((label) => intersect(sign, label))),
+        where,
+      ).toEqual([]);
+    }
+  }
+});
+
+const firstBroadcast = (frames: readonly Frame[]) => frames.find(({ flights }) => flights.length >= 4) as Frame;
+
+test.each(STAGES.slice(0, 5))('on a stage of %i by %i a message to each of four followers keeps its label', (width, height) => {
+  const frame = firstBroadcast(busyFrames(5));
+  const flights = frame.flights.filter(({ message }) => message.type === 'MsgApp').slice(0, 4);
+  const shown = show(new Traffic(), layoutFor([range(1, 5)], width, height), { ...frame, flights }, frame.time, 'paused');
+  expect(shown.map(({ pose }) => pose.hasLabel)).toEqual([true, true, true, true]);
+});
+
+test('messages on one link keep the order in which they were sent', () => {
+  const frame = busyFrames(5).reduce((most, each) => (each.flights.length > most.flights.length ? each : most));
+  const shown = show(new Traffic(), layoutFor([range(1, 5)], 956, 465), frame, frame.time, 'paused', true);
+  const queues = [...group(shown, ({ trip }) => trip.lane).values()].filter((queue) => queue.length > 1);
+  expect(queues.length).toBeGreaterThan(0);
+  for (const queue of queues) {
+    const distances = queue.map(({ trip, pose }) => progress(trip, pose));
+    expect(distances).toEqual([...distances].sort((a, b) => b - a));
+  }
+});
+
+/** Pixels travelled in the direction of the link. */
+function progress({ curve: { from, to } }: Trip, { x, y }: MessagePose): number {
+  return ((x - from.x) * (to.x - from.x) + (y - from.y) * (to.y - from.y)) / Math.hypot(to.x - from.x, to.y - from.y);
+}
+
+/** Plays the frames in small steps of time, and returns the poses of each message. */
+function play(traffic: Traffic, layout: StageLayout, frames: readonly Frame[], holdsEvery: number) {
+  const history = new Map<string, { trip: Trip; pose: MessagePose }[]>();
+  frames.slice(0, -1).forEach((frame, i) => {
+    const record = (now: number, pace: Pace) => {
+      for (const each of show(traffic, layout, frame, now, pace)) history.set(each.trip.key, [...(history.get(each.trip.key) ?? []), each]);
+    };
+    record(frame.time, 'running');
+    if ((i + 1) % holdsEvery === 0) for (const _ of range(1, 3)) record(frame.time, 'holding');
+    for (let now = frame.time; now < (frames[i + 1]?.time ?? 0); now += 500) record(now, 'running');
+  });
+  return [...history.values()];
+}
+
+test.each([STAGES[0], STAGES[4]])('during playback on %i by %i no message moves backwards or flickers', (width, height) => {
+  const layout = layoutFor([range(1, 5)], width, height);
+  const frames = busyFrames(5);
+  for (const holdsEvery of [4, Number.POSITIVE_INFINITY]) {
+    const histories = play(new Traffic(), layout, frames, holdsEvery);
+    expect(histories.length).toBeGreaterThan(20);
+    for (const history of histories) {
+      const steps = history.slice(1).map((after, i) => ({ before: history[i] ?? after, after }));
+      for (const { before, after } of steps)
+        expect(progress(after.trip, after.pose)).toBeGreaterThan(progress(before.trip, before.pose) - 0.01);
+      const changes = steps.filter(({ before, after }) => before.pose.hasLabel !== after.pose.hasLabel);
+      if (holdsEvery > frames.length) expect(changes.length).toBeLessThanOrEqual(2);
+    }
+  }
+});
+
+test('a paused frame looks the same whether it was played or jumped to', () => {
+  const layout = layoutFor([range(1, 5)], 390, 258);
+  const frames = busyFrames(5).slice(0, 30);
+  const last = frames.at(-1) as Frame;
+  const played = new Traffic();
+  play(played, layout, frames, 4);
+  const poses = (traffic: Traffic) => show(traffic, layout, last, last.time, 'paused').map(({ pose }) => pose);
+  expect(last.flights.length).toBeGreaterThan(3);
+  expect(poses(played)).toEqual(poses(new Traffic()));
+});

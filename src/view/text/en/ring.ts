@@ -1,0 +1,25 @@
+/** English: labels on the ring of nodes, and the legend's rows for its signs. */
+import type { NodeId } from '#raft';
+
+function voterLabels(name: string) {
+  return {
+    long: (voters: readonly NodeId[]) => `${name} voters: ${voters.join(', ')}`,
+    short: (voters: readonly NodeId[]) => `${name}: ${voters.join(', ')}`,
+    name: `${name} voters`,
+    tip: (voters: readonly NodeId[]) =>
+      `The ${name} configuration: ${voters.join(', ')}. During joint consensus, elections and commits need a majority of each configuration.`,
+  };
+}
+
+export const RING_EN = {
+  voters: { old: voterLabels('old'), new: voterLabels('new') },
+  following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
+  legend: {
+    reply: 'reply',
+    replyMeans: 'the response to a request',
+    heartbeatReply: 'its reply',
+    heartbeatReplyMeans: 'confirms that the follower is up',
+    sign: 'message',
+    signMeans: 'no room for its label',
+  },
+};
