@@ -1,4 +1,4 @@
-/** The inside of a node, over the stage, and where each part of it is in the source. */
+/** The inside of a node as a view of the stage, and where each part of it is in the source. */
 import type { Feature } from '../feature.ts';
 
 export const INSIDE_NODE = {

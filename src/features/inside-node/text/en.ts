@@ -11,8 +11,8 @@ const nodes = (ids: readonly NodeId[]) =>
 export const INSIDE_EN = {
   label: (id: NodeId, role: string, term: Term) => `Inside node ${id}, ${role}, term ${term}`,
   tab: (id: NodeId, role: string, term: Term) => `${id} · ${role} · t${term}`,
+  votedFor: (vote: NodeId) => `vote ${vote}`,
   out: 'All nodes',
-  outKey: 'Esc',
   outHint: 'Back to all nodes (Esc)',
   enter: (id: NodeId, role: string) => `Look inside node ${id}, ${role}`,
   more: (count: number) => `+${count}`,
@@ -42,7 +42,8 @@ export const INSIDE_EN = {
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'write-ahead log' },
   vote: (term: Term, vote: NodeId) => (vote === 0 ? `term ${term}` : `term ${term}, vote ${vote}`),
   compacted: (to: Index) => `snapshot …${to}`,
-  lost: 'lost on power failure',
+  /** Two lines. */
+  lost: ['lost in a', 'power failure'],
   bars: ['committed', 'applied'],
   holds: {
     entries: (from: Index, to: Index) => (to < from ? 'no entries' : entries(from, to)),

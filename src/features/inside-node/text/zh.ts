@@ -8,8 +8,8 @@ const entries = (from: Index, to: Index) => (from >= to ? `条目 ${to}` : `条�
 export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
   label: (id, role, term) => `节点 ${id} 内部，${role}，任期 ${term}`,
   tab: (id, role, term) => `${id} · ${role} · t${term}`,
+  votedFor: (vote) => `投给 ${vote}`,
   out: '所有节点',
-  outKey: 'Esc',
   outHint: '返回所有节点（Esc）',
   enter: (id, role) => `查看节点 ${id} 内部，${role}`,
   more: (count) => `+${count}`,
@@ -39,7 +39,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: '预写日志' },
   vote: (term, vote) => (vote === 0 ? `任期 ${term}` : `任期 ${term}，投给 ${vote}`),
   compacted: (to) => `快照 …${to}`,
-  lost: '断电即丢失',
+  lost: ['断电后', '会丢失'],
   bars: ['已提交', '已应用'],
   holds: {
     entries: (from, to) => (to < from ? '没有条目' : entries(from, to)),

@@ -1,6 +1,4 @@
-/** One sentence for the small step shown, in the place of the page's own sentence; and all steps of the event to go through. */
-import { useRef, useSyncExternalStore } from 'react';
-import { createPortal } from 'react-dom';
+/** The row under the picture: a sentence for the small step shown, and controls to go through the steps of the event. */
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
@@ -14,7 +12,6 @@ import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
 import styles from './caption.module.css';
 import { follow, goToStep, goToStop, type OnWay, type Shown, useFollows } from './place.ts';
-import { useAround } from './use-around.ts';
 
 interface CaptionProps {
   readonly shown: Shown;
@@ -23,42 +20,22 @@ interface CaptionProps {
   readonly walk: (by: 1 | -1) => boolean;
 }
 
-const place = () => document.querySelector('[data-part="sentence"]');
-
-export function Caption(props: CaptionProps) {
-  const target = useSyncExternalStore(() => () => undefined, place);
-  const body = <Body {...props} />;
-  return target === null ? body : createPortal(body, target);
-}
-
-function Body({ shown: { frame, previous, steps, at }, way, walk }: CaptionProps) {
+export function Caption({ shown: { frame, previous, steps, at }, way, walk }: CaptionProps) {
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
   const follows = useFollows();
-  const box = useRef<HTMLElement>(null);
-  useAround(box, 'caption', '');
   const isHere = steps.length > 0;
   const { what, why } = isHere ? stepSentence(steps, at, frame, text) : { what: narrate(frame, previous, text).what, why: '' };
   const stop = follows ? way?.way.stops[way.at] : undefined;
   const count = !isHere ? words.elsewhere : stop === undefined ? words.step(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
   return (
-    <section ref={box} className={styles.caption} aria-label={words.steps}>
+    <section className={styles.caption} aria-label={words.steps}>
       <div className={styles.told}>
-        <p className={styles.count}>
-          {count}
-          {way !== undefined && (
-            <label title={words.followHint}>
-              <input type="checkbox" checked={follows} onChange={({ target }) => follow(target.checked)} />
-              {words.follow}
-            </label>
-          )}
-          {!isHere && <ThereButton frame={frame} />}
-        </p>
-        <h2>{what}</h2>
-        <p className={styles.why}>{why}</p>
+        <span className={styles.count}>{count}</span> <h2>{what}</h2> <span className={styles.why}>{why}</span>{' '}
+        {!isHere && <ThereButton frame={frame} />}
       </div>
-      <div className={styles.walk}>
-        <Button kind="icon" label={words.previous} onClick={() => walk(-1)}>
+      <div className={styles.walk} data-moves-run="">
+        <Button kind="icon" data-low="" label={words.previous} onClick={() => walk(-1)}>
           <Icon name="back" />
         </Button>
         {way === undefined || stop === undefined ? (
@@ -70,9 +47,15 @@ function Body({ shown: { frame, previous, steps, at }, way, walk }: CaptionProps
         ) : (
           <WayDots way={way.way} at={stop.number - 1} />
         )}
-        <Button kind="icon" label={words.next} onClick={() => walk(1)}>
+        <Button kind="icon" data-low="" label={words.next} onClick={() => walk(1)}>
           <Icon name="forward" />
         </Button>
+        {way !== undefined && (
+          <label className={styles.follow} title={words.followHint}>
+            <input type="checkbox" checked={follows} onChange={({ target }) => follow(target.checked)} />
+            {words.follow}
+          </label>
+        )}
       </div>
       <Announcer text={`${count}. ${what} ${why}`} step={frame.number + at} />
     </section>
@@ -85,7 +68,7 @@ function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   if (event.type === 'origin' || event.node === 0) return null;
   return (
-    <button type="button" className={styles.there} onClick={() => lookInside(session, event.node)}>
+    <button type="button" data-low="" className={styles.there} onClick={() => lookInside(session, event.node)}>
       {words.goThere(event.node)}
     </button>
   );
@@ -119,12 +102,13 @@ interface DotsProps {
 
 function Dots({ names, at, isThere, onGo }: DotsProps) {
   return (
-    <ol className={styles.dots} data-many={names.length > 8}>
+    <ol className={styles.dots}>
       {names.map((name, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: steps have no name but their place.
         <li key={i}>
           <button
             type="button"
+            data-low=""
             aria-label={name}
             aria-current={i === at ? 'step' : undefined}
             data-done={i < at}

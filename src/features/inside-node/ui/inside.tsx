@@ -1,13 +1,17 @@
 /** One node as large as the stage: its parts, its three logs, and what moves between them in the small step shown. */
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { leaderOf, nodeOf } from '#sim';
+import { Icon } from '#ui/controls/icon.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { pageOf } from '#ui/page.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { leaveInside, useInside, useLed } from '#ui/stage/zoom/inside.ts';
+import { openTab } from '#ui/tabs.ts';
 import { roleOf } from '#view/frame';
+import { INSIDE_NODE } from '../about.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { type InsideScene, insideScene } from '../view/index.ts';
+import { type InsideScene, insideScene, MIN_HEIGHT } from '../view/index.ts';
 import { Caption } from './caption.tsx';
 import { Holds } from './holds.tsx';
 import styles from './inside.module.css';
@@ -24,7 +28,9 @@ export function Inside() {
   const session = useSession();
   const node = useInside();
   const { inside: words, screen } = useWords(INSIDE_WORDS);
-  const [box, size] = useBox<HTMLElement>();
+  const root = useRef<HTMLElement>(null);
+  const [box, { width, height }] = useBox();
+  const size = useMemo(() => ({ width, height: Math.max(MIN_HEIGHT, height) }), [width, height]);
   const shown = useShown(node);
   const way = useWay(shown);
   const walk = useWalk(shown, way);
@@ -41,45 +47,61 @@ export function Inside() {
   }, [session, now]);
   const isLed = useLed() !== undefined;
   useEffect(() => {
-    if (!isLed) box.current?.focus({ preventScroll: true });
-  }, [box, isLed]);
+    // A node of the ring that was opened by keyboard would keep the arrow keys.
+    if (document.activeElement?.closest('[data-part="ring"]')) root.current?.focus({ preventScroll: true });
+  }, []);
   const roomy = scene?.places.roomy ?? true;
   useWheelOut(box);
-  if (now === undefined) return null;
-  const role = screen.role[roleOf(now)];
+  const role = screen.role[now === undefined ? 'off' : roleOf(now)];
   return (
-    <section ref={box} className={styles.inside} aria-label={words.label(node, role, now.term)} tabIndex={-1} data-roomy={roomy}>
-      {scene !== undefined && <Picture scene={scene} turn={`${frame.number} ${at}`} title={words.tab(node, role, now.term)} node={node} />}
-      {scene?.places.roomy && <Client scene={scene} node={node} />}
-      <button type="button" className={styles.out} title={words.outHint} aria-label={words.out} onClick={() => leaveInside(session)}>
-        {scene?.places.roomy ? (
-          <>
-            {words.out} <kbd>{words.outKey}</kbd>
-          </>
-        ) : (
-          '×'
+    <section ref={root} className={styles.inside} aria-label={words.label(node, role, now?.term ?? 0)} tabIndex={-1} data-roomy={roomy}>
+      <div ref={box} className={styles.scroller}>
+        {scene !== undefined && (
+          <div className={styles.canvas} style={{ height: size.height }}>
+            <Picture scene={scene} turn={`${frame.number} ${at}`} node={node} />
+            {roomy && <Client scene={scene} node={node} />}
+            <Buttons hasWords={roomy} />
+            <Holds scene={scene} />
+          </div>
         )}
-      </button>
-      {scene !== undefined && <Holds scene={scene} />}
+      </div>
       {!isLed && <Caption shown={{ ...shown, at }} way={way} walk={walk} />}
     </section>
   );
 }
 
-/** The wheel leads out, and leaves the picture of the cluster as near as it was. */
+/** Opens the Source panel, and leaves the node. */
+function Buttons({ hasWords }: { readonly hasWords: boolean }) {
+  const session = useSession();
+  const { inside: words } = useWords(INSIDE_WORDS);
+  return (
+    <div className={styles.buttons} data-needs-page="">
+      <button type="button" data-low="" title={words.source.title} aria-label={words.source.choose} onClick={() => openTab(INSIDE_NODE.id)}>
+        {hasWords ? words.source.choose : <Icon path={INSIDE_NODE.icon} />}
+      </button>
+      <button type="button" data-low="" title={words.outHint} aria-label={words.out} onClick={() => leaveInside(session)}>
+        {hasWords ? words.out : <Icon name="close" />}
+      </button>
+    </div>
+  );
+}
+
+/** The wheel zooms out of a node that the user has opened. In a scenario's own view and in an embed, it scrolls as usual. */
 function useWheelOut(box: React.RefObject<HTMLElement | null>): void {
   const session = useSession();
   useEffect(() => {
     const element = box.current;
+    if (element === null || pageOf(location.search) === 'embed') return;
     let turned = 0;
     const wheel = (event: WheelEvent) => {
+      if (session.store.getState().view === null || element.clientHeight < MIN_HEIGHT) return;
       event.preventDefault();
       event.stopPropagation();
       turned = event.deltaY > 0 ? turned + event.deltaY : 0;
       if (turned >= OUT) leaveInside(session);
     };
-    element?.addEventListener('wheel', wheel, { passive: false });
-    return () => element?.removeEventListener('wheel', wheel);
+    element.addEventListener('wheel', wheel, { passive: false });
+    return () => element.removeEventListener('wheel', wheel);
   }, [session, box]);
 }
 
@@ -87,11 +109,10 @@ interface PictureProps {
   readonly scene: InsideScene;
   /** Changes with every step. */
   readonly turn: string;
-  readonly title: string;
   readonly node: number;
 }
 
-function Picture({ scene, turn, title, node }: PictureProps) {
+function Picture({ scene, turn, node }: PictureProps) {
   const session = useSession();
   const { places, inner, isUp } = scene;
   const { x, y, width, height } = places.frame;
@@ -99,7 +120,11 @@ function Picture({ scene, turn, title, node }: PictureProps) {
     const view = nodeOf(session.frame(state.cursor).nodes, node);
     return view === undefined ? 'off' : roleOf(isUp ? { ...view, health: 'up', state: inner.state } : view);
   });
-  const wide = 22 + title.length * 8.2;
+  const { inside: words, screen } = useWords(INSIDE_WORDS);
+  // On a small stage the core's box has no room for the vote.
+  const vote = places.roomy || inner.vote === 0 ? [] : [words.votedFor(inner.vote)];
+  const title = [words.tab(node, screen.role[role], inner.term), ...vote].join(' · ');
+  const wide = 22 + [...title].reduce((sum, character) => sum + (character > '\u2e7f' ? 13 : 7.4), 0);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture.
     <svg className={styles.picture} width="100%" height="100%" role="group" aria-label={title} data-role={role}>
@@ -165,7 +190,7 @@ function Client({ scene, node }: { readonly scene: InsideScene; readonly node: n
     <div className={styles.client} style={{ left: client.x, top: client.y - 20, width: client.width }}>
       <span>{words.client}</span>
       {waits === undefined ? (
-        <button type="button" title={words.writeHint} disabled={!mayWrite} onClick={write}>
+        <button type="button" data-moves-run="" title={words.writeHint} disabled={!mayWrite} onClick={write}>
           {words.write}
         </button>
       ) : (

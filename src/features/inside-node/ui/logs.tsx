@@ -8,6 +8,9 @@ import styles from './inside.module.css';
 
 const ROWS = ['unstable', 'memory', 'disk'] as const;
 
+/** Pixels that the label of the hatched area needs. It stands across the two rows that are in memory. */
+const LOST_WIDTH = 98;
+
 export function Logs({ scene }: { readonly scene: InsideScene }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   const { places, lit, cells, indexes, lostFrom, filledTo, snapshots, isUp } = scene;
@@ -15,19 +18,25 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
   const { unstable: top, disk } = stations;
   const right = columns.x + columns.count * columns.width;
   const bottom = disk.y + disk.height;
+  const unsynced = cells.filter(({ row, onDisk }) => row === 'disk' && !onDisk);
+  const free = top.x + top.width - Math.max(lostFrom, filledTo);
+  const hasSecondLine = roomy && disk.height >= 32;
   return (
     <g className={styles.logs} data-up={isUp}>
       <rect className={styles.table} x={top.x} y={top.y} width={top.width} height={bottom - top.y} rx="8" />
-      <rect className={styles.lost} x={lostFrom} y={top.y} width={Math.max(0, top.x + top.width - lostFrom)} height={bottom - top.y} />
+      <rect className={styles.lost} x={lostFrom} y={top.y} width={Math.max(0, top.x + top.width - lostFrom)} height={disk.y - top.y} />
+      {unsynced.length > 0 && (
+        <rect className={styles.lost} x={lostFrom} y={disk.y} width={unsynced.length * columns.width} height={disk.height} />
+      )}
       {ROWS.map((row) => {
         const { x, y, width, height } = stations[row];
         return (
           <g key={row} className={styles.row} data-lit={lit.includes(row)}>
             <rect x={x} y={y} width={width} height={height} />
-            <text x={x + 12} y={y + height / 2} dy={roomy ? '-0.15em' : '0.35em'}>
+            <text x={x + 12} y={y + height / 2} dy={hasSecondLine ? '-0.15em' : '0.35em'}>
               {words.stations[row]}
             </text>
-            {roomy && (
+            {hasSecondLine && (
               <text className={styles.second} x={x + 12} y={y + height / 2} dy="1.15em">
                 {words.second[row]}
               </text>
@@ -35,9 +44,13 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
           </g>
         );
       })}
-      {right - Math.max(lostFrom, filledTo) > (roomy ? 150 : 130) && (
-        <text className={styles.lostText} x={top.x + top.width - 10} y={bottom - 9} textAnchor="end">
-          {words.lost}
+      {free > LOST_WIDTH && (
+        <text className={styles.lostText} textAnchor="end">
+          {words.lost.map((line, i) => (
+            <tspan key={line} x={top.x + top.width - 6} y={stations.memory.y + (i === 0 ? -4 : 12)}>
+              {line}{' '}
+            </tspan>
+          ))}
         </text>
       )}
       {indexes.map((index, i) => (
@@ -82,7 +95,7 @@ function Snapshot({ snapshot: { row, to, onDisk }, scene: { places, inner } }: S
   const { inside: words } = useWords(INSIDE_WORDS);
   const { stations, columns } = places;
   const { y, height } = stations[row];
-  const high = Math.min(30, height - 8);
+  const high = Math.min(30, Math.max(16, height - 8));
   const width = to - columns.x - 4;
   const long = words.compacted(inner.compacted);
   return (
@@ -100,7 +113,7 @@ function Entry({ cell, scene }: { readonly cell: Cell; readonly scene: InsideSce
   const { stations, columns, roomy } = scene.places;
   const { y, height } = stations[cell.row];
   const { slot, striped } = termLook(cell.entry.term);
-  const high = Math.min(30, height - 8);
+  const high = Math.min(30, Math.max(16, height - 8));
   const width = columns.width - (roomy ? 5 : 4);
   const x = cell.x + (columns.width - width) / 2;
   return (

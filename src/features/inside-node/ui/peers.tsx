@@ -16,6 +16,8 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
   const session = useSession();
   const { inside: words, screen } = useWords(INSIDE_WORDS);
   const { peers, places, more, travelling } = scene;
+  const { transport } = places.stations;
+  const room = (peers[0]?.at.x ?? 0) - places.radius - transport.x - transport.width;
   const last = peers.at(-1)?.at;
   return (
     <>
@@ -38,10 +40,10 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
             }}
           >
             <NodeShape role={role} radius={places.radius} paused={node.paused} />
-            <text className={styles.peerId} data-role={role} dy="0.36em">
+            <text className={styles.peerId} data-role={role} dy="0.36em" fontSize={places.radius < 15 ? 12 : 17}>
               {node.id}
             </text>
-            {places.roomy && (
+            {places.hasRoles && (
               <text className={styles.peerRole} y={places.radius + 17}>
                 {screen.role[role]}
               </text>
@@ -50,28 +52,29 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
         );
       })}
       {more > 0 && last !== undefined && (
-        <text className={styles.peerRole} x={last.x} y={last.y + places.radius + (places.roomy ? 36 : 18)}>
+        <text className={styles.peerRole} x={last.x} y={last.y + places.radius + (places.hasRoles ? 32 : 14)}>
           {words.more(more)}
         </text>
       )}
       {travelling.map((each) => (
-        <Message key={each.flight.id} travelling={each} letter={places.roomy ? 7 : 6} />
+        <Message key={each.flight.id} travelling={each} room={room} />
       ))}
       <Loads scene={scene} turn={turn} />
     </>
   );
 }
 
-interface MessageProps {
-  readonly travelling: Travelling;
-  /** Pixels of one. */
-  readonly letter: number;
-}
+/** Pixels by which a message may reach into the margins of its neighbors. */
+const OVERHANG = 8;
 
-function Message({ travelling: { flight, at }, letter }: MessageProps) {
+const widthOf = (label: string): number => 7 * (2.5 + label.length);
+
+/** `room`: pixels between the transport and the peers. A label that would cover them is shortened, or left out. */
+function Message({ travelling: { flight, at }, room }: { readonly travelling: Travelling; readonly room: number }) {
   const text = useWords(INSIDE_WORDS);
-  const said = usePlainWords() ? messageWords(flight.message, text) : messageGlyph(flight.message);
-  const width = 2.5 * letter + said.length * letter;
+  const labels = [...(usePlainWords() ? [messageWords(flight.message, text)] : []), messageGlyph(flight.message)];
+  const said = labels.find((label) => widthOf(label) <= room + OVERHANG) ?? '';
+  const width = widthOf(said);
   return (
     <g className={styles.message} data-kind={messageKind(flight.message.type)} style={{ transform: `translate(${at.x}px, ${at.y}px)` }}>
       <path d={pill(width, 22, messageShape(flight.message.type))} />

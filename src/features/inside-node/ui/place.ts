@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import type { ClusterSetup, Frame, FrameNumber } from '#sim';
+import { useScenes } from '#ui/scene.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { lookInside, useLed, walkWith } from '#ui/stage/zoom/inside.ts';
 import {
@@ -56,6 +57,9 @@ export interface Shown {
   readonly written: number;
 }
 
+/** Steps that end an event without changing what a scene is about. */
+const FOLLOW_UPS: readonly SmallStep['kind'][] = ['advance', 'flush'];
+
 /** The event shown as this node sees it: without steps, if it is another's. */
 export function useShown(node: NodeId): Shown {
   const session = useSession();
@@ -66,7 +70,15 @@ export function useShown(node: NodeId): Shown {
   const insides = insidesOf(session, setup);
   const steps = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
   const led = useLed();
-  const wanted = led === undefined ? (place.frame === frame.number ? place.at : 0) : stepOf(steps, led);
+  // A scene's note describes the outcome of its event. Only the opening scene starts at the first step, to be walked through.
+  const isOutcome = useScenes().scenes.some((scene, i) => i > 0 && scene.frame === frame.number);
+  const initial = isOutcome
+    ? Math.max(
+        0,
+        steps.findLastIndex(({ kind }) => !FOLLOW_UPS.includes(kind)),
+      )
+    : 0;
+  const wanted = led === undefined ? (place.frame === frame.number ? place.at : initial) : stepOf(steps, led);
   const at = Math.min(wanted, Math.max(0, steps.length - 1));
   const written = writtenBy(insides, node, steps.length > 0 ? previous.number : frame.number);
   return { frame, previous, steps, at, written };

@@ -1,20 +1,22 @@
 /** The parts of a node: quiet boxes, and those of the step shown in the accent colour. */
 import { useWords } from '#ui/feature-text.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import type { Box, InsideScene, Station } from '../view/index.ts';
+import { type Box, type InsideScene, pairsLabel, type Station } from '../view/index.ts';
 import styles from './inside.module.css';
 
 const BOXES = ['api', 'store', 'loop', 'core', 'transport'] as const satisfies readonly Station[];
+
+/** The width of a monospace letter, in pixels. */
+const LETTER = 7.3;
 
 export function Stations({ scene }: { readonly scene: InsideScene }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   const { places, lit, inner, isUp } = scene;
   const { roomy } = places;
-  const pairs = [...inner.pairs].slice(-2).map(([key, value]) => `${key} = ${value}`);
   const { server } = inner;
-  const second: Partial<Record<Station, string>> = roomy
-    ? { store: pairs.length === 0 ? '∅' : pairs.join('  '), core: words.vote(inner.term, inner.vote) }
-    : {};
+  const storeName = roomy ? words.stations.store : words.etcd.store;
+  const pairs = pairsLabel(inner.pairs, Math.floor((places.stations.store.width - (roomy ? 140 : 56)) / LETTER));
+  const second: Partial<Record<Station, string>> = { store: pairs, ...(roomy && { core: words.vote(inner.term, inner.vote) }) };
   return (
     <g data-up={isUp} className={styles.stations}>
       {server !== undefined && <ServerParts scene={scene} server={server} />}
@@ -23,9 +25,9 @@ export function Stations({ scene }: { readonly scene: InsideScene }) {
           key={station}
           box={places.stations[station]}
           lit={lit.includes(station)}
-          name={station === 'store' && !roomy ? words.etcd.store : words.stations[station]}
+          name={station === 'store' ? storeName : words.stations[station]}
           second={second[station]}
-          middle={station === 'transport' || !roomy}
+          middle={station === 'transport' || (!roomy && station !== 'store')}
         />
       ))}
     </g>
@@ -64,11 +66,11 @@ function Labelled({ box, lit, name, second, middle }: LabelledProps) {
   return (
     <g className={styles.station} data-lit={lit}>
       <rect x={x} y={y} width={width} height={height} rx="7" />
-      <text x={middle ? x + width / 2 : x + 12} y={y + height / 2} dy="0.35em" textAnchor={middle ? 'middle' : 'start'}>
+      <text x={middle ? x + width / 2 : x + (width < 150 ? 6 : 12)} y={y + height / 2} dy="0.35em" textAnchor={middle ? 'middle' : 'start'}>
         {name}
       </text>
       {second !== undefined && (
-        <text className={styles.second} x={x + width - 11} y={y + height / 2} dy="0.35em" textAnchor="end">
+        <text className={styles.second} x={x + width - (width < 150 ? 6 : 11)} y={y + height / 2} dy="0.35em" textAnchor="end">
           {second}
         </text>
       )}

@@ -1,6 +1,7 @@
 /** The inside of a node: where everything stands, what moves, what there is to say, and where it is in the source. */
 export type { Inner } from './inner.ts';
-export { type Box, middleOf, STATIONS, type Station } from './places.ts';
+export { pairsLabel } from './pairs-label.ts';
+export { type Box, MIN_HEIGHT, middleOf, STATIONS, type Station } from './places.ts';
 export { type Cell, type InsideScene, insideScene, type Travelling } from './scene.ts';
 export { type Said, stepSentence } from './sentence.ts';
 export { LIBRARY, PROJECTS, type Project, SOURCE, SOURCE_ROWS } from './source.ts';

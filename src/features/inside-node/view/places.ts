@@ -28,6 +28,8 @@ export interface Places {
   /** The other nodes, from top to bottom. */
   readonly peers: readonly Point[];
   readonly radius: number;
+  /** Each peer has room for its role under it. */
+  readonly hasRoles: boolean;
   /** The common line of indexes: left edge of the first place, width of one, and how many there are. */
   readonly columns: { readonly x: number; readonly width: number; readonly count: number };
   /** Two thin bars below the logs: committed, applied. None where it is low. */
@@ -38,8 +40,8 @@ export interface Places {
 
 /** Pixels that things take, by the width of the stage: a phone, the middle of three columns, a screen of its own. */
 const SIZES = [
-  { from: 0, left: 8, right: 84, top: 17, pad: 12, high: 25, api: 76, core: 84, transport: 70, between: 18, names: 90, column: 30 },
-  { from: 500, left: 12, right: 100, top: 22, pad: 18, high: 31, api: 96, core: 112, transport: 84, between: 34, names: 104, column: 46 },
+  { from: 0, left: 8, right: 84, top: 17, pad: 12, high: 25, api: 78, core: 84, transport: 74, between: 14, names: 92, column: 30 },
+  { from: 500, left: 12, right: 124, top: 22, pad: 18, high: 31, api: 96, core: 112, transport: 84, between: 34, names: 104, column: 46 },
   {
     from: 660,
     left: 118,
@@ -56,12 +58,21 @@ const SIZES = [
   },
 ] as const;
 
-/** Heights: below it there is no room for the two bars; above it boxes grow. */
-const LOW = 340;
+/** The least height of the picture. A lower stage scrolls. */
+export const MIN_HEIGHT = 192;
+
+/** Heights: from the first there is room for the two bars, below the second margins shrink, and above the third boxes grow. */
+const WITH_BARS = 280;
+const LOW = 370;
 const TALL = 480;
 
 /** Pixels between the parts of an etcd server. */
 const BETWEEN = 7;
+
+/** Pixels of height: the row of buttons, the role under a peer, and the distance between peers from which roles are written. */
+const BUTTONS = 44;
+const ROLE = 18;
+const ROLE_FROM = 52;
 
 export function placesIn(
   { width, height }: { readonly width: number; readonly height: number },
@@ -71,25 +82,31 @@ export function placesIn(
   const size = SIZES.findLast(({ from }) => width >= from) ?? SIZES[0];
   const roomy = size.from === 660;
   const isLow = height < LOW;
-  const frame = { x: size.left, y: size.top, width: width - size.left - size.right, height: height - size.top - (isLow ? 6 : 14) };
-  const [left, right] = [frame.x + size.pad, frame.x + frame.width - (isLow ? 9 : 20)];
+  const above = isLow ? 14 : size.top;
+  const frame = { x: size.left, y: above, width: width - size.left - size.right, height: height - above - (isLow ? 4 : 14) };
+  const [left, right] = [frame.x + size.pad, frame.x + frame.width - (isLow ? 10 : 20)];
   const inner = right - left;
-  const high = size.high + Math.max(0, Math.min(14, (height - TALL) / 10));
-  const barHigh = isLow ? 0 : 17;
-  const top = frame.y + (isLow ? 16 : 27);
+  const barHigh = height < WITH_BARS ? 0 : isLow ? 15 : 17;
+  const top = frame.y + (isLow ? 17 : 27);
+  const free = frame.y + frame.height - (barHigh === 0 ? 8 : 2 * barHigh + 12) - top;
+  // Three boxes and three rows share the height with the indexes and the gaps.
+  const high = Math.min(size.high + Math.max(0, Math.min(14, (height - TALL) / 10)), (free - 34) / (isLow ? 6.3 : 7));
   // What is left of the height goes to the rows of the logs first, then between the boxes.
-  const room = frame.y + frame.height - (isLow ? 10 : 2 * barHigh + 12) - top - 3 * high;
-  const row = Math.max(26, Math.min(66, (room - (isLow ? 34 : 78)) / 3));
-  const gap = Math.max(6, (room - 3 * row - 16) / 3);
+  const room = free - 3 * high;
+  const row = Math.max(high, Math.min(66, (room - (height < WITH_BARS ? 38 : isLow ? 50 : 78)) / 3));
+  const gap = (room - 3 * row - 16) / 3;
   const loopEnd = right - size.transport - size.between;
   const y = (line: number) => top + line * (high + gap);
-  const logs = y(3) + (isLow ? 11 : 16);
+  const logs = y(3) + 16;
   const log = (line: number): Box => ({ x: left, y: logs + line * row, width: inner, height: row });
   const bar = (line: number): Box => ({ x: left, y: logs + 3 * row + 5 + line * barHigh, width: inner, height: barHigh });
   const storeLeft = left + size.api + (roomy ? 36 : 12);
   const part = roomy && hasServer ? Math.min(104, (loopEnd - storeLeft) * 0.26) : 0;
   const besideStore = (count: number): Box => ({ x: loopEnd - count * part - (count - 1) * BETWEEN, y: y(0), width: part, height: high });
   const storeEnd = part === 0 ? loopEnd : besideStore(2).x - BETWEEN;
+  // The buttons are in the corner above the peers or, on a small stage, below them.
+  const column = roomy ? { y: BUTTONS, height: height - BUTTONS - ROLE } : { y: 0, height: height - BUTTONS };
+  const step = column.height / Math.max(2.6, peers);
   return {
     roomy,
     frame,
@@ -104,22 +121,17 @@ export function placesIn(
       memory: log(1),
       disk: log(2),
     },
-    client: roomy ? { x: 12, y: y(0) + 3, width: 82, height: high - 6 } : { x: -70, y: y(0), width: 60, height: high },
-    // The way out is in the corner above them or, on a small stage, below.
-    peers: roomy ? peersAt(peers, width - 62, frame) : peersAt(peers, width - 33, { ...frame, height: frame.height - OUT }),
-    radius: roomy ? (peers > 4 ? 22 : 27) : peers > 4 ? 15 : 19,
+    client: roomy ? { x: 12, y: y(0) + high / 2 - 16, width: 82, height: 32 } : { x: -70, y: y(0), width: 60, height: high },
+    peers: Array.from({ length: peers }, (_, i) => ({
+      x: width - (roomy ? 62 : 27),
+      y: column.y + column.height / 2 + (i - (peers - 1) / 2) * step,
+    })),
+    radius: Math.max(9, Math.min(roomy ? 27 : 19, (step - (roomy && step >= ROLE_FROM ? ROLE + 4 : 5)) / 2)),
+    hasRoles: roomy && step >= ROLE_FROM,
     columns: { x: left + size.names, width: size.column, count: Math.max(2, Math.floor((inner - size.names - 8) / size.column)) },
-    bars: isLow ? [] : [bar(0), bar(1)],
+    bars: barHigh === 0 ? [] : [bar(0), bar(1)],
     bus: left - (roomy ? 11 : 7),
   };
-}
-
-/** Pixels of the button that leads out, on a small stage. */
-const OUT = 48;
-
-function peersAt(count: number, x: number, { y, height }: Box): readonly Point[] {
-  const step = height / Math.max(3, count + 0.4);
-  return Array.from({ length: count }, (_, i) => ({ x, y: y + height / 2 + (i - (count - 1) / 2) * step }));
 }
 
 export function middleOf({ x, y, width, height }: Box): Point {
