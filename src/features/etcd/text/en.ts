@@ -50,7 +50,7 @@ export const ETCD_EN = {
   alarm: (names: string) => `Alarm ${names}: all members reject writes until it is disarmed.`,
   leases: 'Leases',
   lease: (id: string, ttl: number) => `Lease ${id}, TTL ${ttl} s`,
-  left: (seconds: number, leader: number) => `${seconds} s left on the leader, n${leader}`,
+  left: (seconds: number, leader: number) => `${seconds} s left (leader n${leader})`,
   notCounted: 'no leader tracks its TTL',
   leaseOf: (keys: string) => (keys === '' ? 'Lease without keys:' : `Lease of ${keys}:`),
   real: 'Export to a real etcd',

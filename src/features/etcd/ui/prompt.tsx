@@ -100,7 +100,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
             {words.interrupt}
           </Button>
         )}
-        <Button kind="strong" disabled={line.trim() === ''} onClick={submit}>
+        <Button kind="strong" data-low="" disabled={line.trim() === ''} onClick={submit}>
           {words.run}
         </Button>
       </div>

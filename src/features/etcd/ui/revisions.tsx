@@ -36,6 +36,7 @@ export function Revisions({ scene, chosen, onChoose, thereAt = () => [], childre
                 <th key={revision} scope="col" data-compacted={isCompacted} data-chosen={revision === chosen}>
                   <button
                     type="button"
+                    data-low=""
                     aria-label={words.revision(revision)}
                     aria-pressed={revision === chosen}
                     onClick={() => onChoose(revision, entry)}
@@ -97,7 +98,7 @@ const Cell = memo(
     const label = isGone ? `${says} (${words.forgotten})` : says;
     return (
       <td data-kind={kind} data-gone={isGone} data-chosen={isChosen}>
-        <button type="button" tabIndex={-1} title={label} aria-label={label} onClick={onChoose}>
+        <button type="button" data-low="" tabIndex={-1} title={label} aria-label={label} onClick={onChoose}>
           {kind === 'put' ? cellLabel(value) : '×'}
         </button>
       </td>
@@ -109,19 +110,22 @@ const Cell = memo(
 interface ReadProps {
   readonly revision: number;
   readonly isRefused: boolean;
+  /** The revision is the one in the title above, and needs no mention. */
+  readonly isCurrent?: boolean;
   readonly table: readonly (readonly [string, string])[];
 }
 
 /** Keys that are told in one line. */
 const MOST_READ = 12;
 
-export function Read({ revision, isRefused, table }: ReadProps) {
+export function Read({ revision, isRefused, isCurrent = false, table }: ReadProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   if (isRefused) return <p className={styles.read}>{words.refused(revision)}</p>;
-  const pairs = table.slice(0, MOST_READ).map(([key, value]) => `${key} = ${value.length > 24 ? `${value.slice(0, 23)}…` : value}`);
+  const pairs = table.slice(0, MOST_READ).map(([key, value]) => `${key} = ${value.length > 24 ? `${value.slice(0, 23)}…` : value || '""'}`);
   return (
     <p className={styles.read}>
-      {words.reads(revision)} <code>{pairs.length === 0 ? words.empty : pairs.join(', ') + (table.length > MOST_READ ? ', …' : '')}</code>
+      {!isCurrent && words.reads(revision)}{' '}
+      <code>{pairs.length === 0 ? words.empty : pairs.join(', ') + (table.length > MOST_READ ? ', …' : '')}</code>
     </p>
   );
 }

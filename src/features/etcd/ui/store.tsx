@@ -13,14 +13,20 @@ import layout from './workbench.module.css';
 
 type Server = NonNullable<NodeView['server']>;
 
-export function Store({ node }: { readonly node: NodeView }) {
+interface StoreProps {
+  readonly node: NodeView;
+  /** Several terminals need the space, so that a small stage shows the current values without their history. */
+  readonly isBrief: boolean;
+}
+
+export function Store({ node, isBrief }: StoreProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const { server } = node;
-  if (server !== undefined) return <Running node={node} server={server} />;
+  if (server !== undefined) return <Running node={node} server={server} isBrief={isBrief} />;
   return <p className={layout.store}>{words.noStore(node.id)}</p>;
 }
 
-function Running({ node, server }: { readonly node: NodeView; readonly server: Server }) {
+function Running({ node, server, isBrief }: StoreProps & { readonly server: Server }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();
   const { writes } = useEtcdHistory();
@@ -41,8 +47,13 @@ function Running({ node, server }: { readonly node: NodeView; readonly server: S
     session.select(made === undefined ? null : { type: 'entry', node: node.id, ...made });
   };
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
-    <section className={`${styles.store} ${layout.store}`} aria-label={words.store(node.id, revision)} tabIndex={0}>
+    <section
+      className={`${styles.store} ${layout.store}`}
+      aria-label={words.store(node.id, revision)}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
+      tabIndex={0}
+      data-brief={isBrief || alarms.length + server.leases.length > 0 || scene.rows.length > 2}
+    >
       <h3>{words.store(node.id, revision)}</h3>
       {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
       {scene.rows.length === 0 ? (
@@ -51,11 +62,13 @@ function Running({ node, server }: { readonly node: NodeView; readonly server: S
         </p>
       ) : (
         <>
-          <Revisions scene={scene} chosen={at} onChoose={choose} thereAt={thereAt}>
-            <Watches server={server} />
-          </Revisions>
-          <div className={isRedundant ? layout.optional : undefined}>
-            <Read revision={at} isRefused={at < compacted} table={table} />
+          <div className={layout.history}>
+            <Revisions scene={scene} chosen={at} onChoose={choose} thereAt={thereAt}>
+              <Watches server={server} />
+            </Revisions>
+          </div>
+          <div className={isRedundant ? layout.repeated : undefined}>
+            <Read revision={at} isRefused={at < compacted} isCurrent={at === revision} table={table} />
           </div>
           {compacted > 0 && <p className={styles.hint}>{words.compacted(compacted)}</p>}
           {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
@@ -131,7 +144,7 @@ function Database({ server: { database } }: { readonly server: Server }) {
   const share = (bytes: number) => `${(100 * bytes) / whole}%`;
   return (
     <div className={isFilling ? styles.database : `${styles.database} ${layout.optional}`}>
-      <h4>{words.database}</h4>
+      <h4 className={layout.history}>{words.database}</h4>
       <div className={styles.bar} aria-hidden="true">
         <i style={{ width: share(inUse) }} />
         <i style={{ width: share(size - inUse) }} />

@@ -33,7 +33,7 @@ export function Terminal({ node, told, until, status, isChosen, onRun }: Termina
             <>
               <p>{words.first}</p>
               {words.examples.map((line) => (
-                <button key={line} type="button" onClick={() => onRun(node, line)}>
+                <button key={line} type="button" data-low="" onClick={() => onRun(node, line)}>
                   $ {line}
                 </button>
               ))}
@@ -128,7 +128,7 @@ function Table({ text, frame }: { readonly text: string; readonly frame: FrameNu
         {isFolded ? (folded?.text ?? text) : text}
       </pre>
       {folded !== undefined && (
-        <button type="button" className={styles.fold} onClick={() => setChoice(!isFolded)}>
+        <button type="button" className={styles.fold} data-low="" onClick={() => setChoice(!isFolded)}>
           {isFolded ? words.unfold(folded.hidden) : words.fold}
         </button>
       )}

@@ -65,7 +65,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
             )}
           </div>
         </div>
-        {chosen !== undefined && <Store node={chosen} />}
+        {chosen !== undefined && <Store node={chosen} isBrief={shown.length > 1} />}
       </div>
     </section>
   );

@@ -38,7 +38,7 @@ export const OVERVIEW_EN = {
     noLeader: 'no leader',
     split: 'split',
     progress: 'term · applied',
-    syncs: 'regions per fsync (dashed: pending)',
+    syncs: 'regions in an fsync (dashed: pending)',
     shown: 'in the ring',
   },
   /** `reach`: its state, unless it runs normally. */
@@ -46,5 +46,5 @@ export const OVERVIEW_EN = {
   unsupported: (nodes: readonly NodeId[]): string =>
     `Support for ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(', ')} has expired.`,
   fsync: 'fsync',
-  heat: 'Writes over time →',
+  heat: 'Writes over time',
 };

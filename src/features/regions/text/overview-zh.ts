@@ -44,5 +44,5 @@ export const OVERVIEW_ZH: Words<typeof OVERVIEW_EN> = {
   placement: (reach) => (reach === '' ? 'PD：' : `PD（${reach}）：`),
   unsupported: (nodes) => `对节点 ${nodes.join('、')} 的存活支持已过期。`,
   fsync: 'fsync',
-  heat: '写入随时间变化 →',
+  heat: '写入随时间变化',
 };

@@ -76,6 +76,7 @@ function Segment({ summary, isShown, isNew, isRoomy, onOpen }: SegmentProps) {
         title={words.open(description)}
         aria-label={description}
         aria-current={isShown}
+        data-low={isRoomy ? undefined : ''}
         data-health={health}
         data-moving={operator !== undefined}
         onClick={() => onOpen(region)}

@@ -103,6 +103,7 @@ const ReplicaButton = memo(function ReplicaButton(props: ReplicaProps) {
       className={styles.replica}
       style={{ gridArea: slot }}
       tabIndex={-1}
+      data-low=""
       title={description}
       aria-label={description}
       data-state={state}

@@ -6,7 +6,7 @@ interface Size {
 }
 
 /** Pixels. `replica` and `row` are the smallest width and height of a replica, including the gap to the next one. */
-export const SIZES = { replica: 28, row: 20, comfortableRow: 26, column: 56, columnGap: 6, padding: 3 } as const;
+export const SIZES = { replica: 26, row: 20, comfortableRow: 26, column: 58, columnGap: 4, padding: 3 } as const;
 
 export interface ColumnLayout {
   /** Replicas side by side in one column. */
