@@ -97,9 +97,11 @@ test('a newcomer is carried from the first election to a healed partition in six
   await told(/Five nodes have elected a leader\. Try crashing it\./);
   await goOn('Crash the leader', PHONE);
   await told(/The leader, node \d, crashes/);
-  await told(/Now partition the network/);
+  await told(/is still down\. Restart it/);
   // What the crash has lost is told under the crash, not under the headline after it.
   expect(await all()).not.toMatch(/election timers are running.*had not reached the disk/);
+  await goOn(/^Restart node/, DESK);
+  await told(/Now partition the network/);
   await goOn('Partition', PHONE);
   await cutAcross(page);
   await told(/Now write a value/);
@@ -108,7 +110,6 @@ test('a newcomer is carried from the first election to a healed partition in six
   await told(/Heal the network/);
   await goOn('Heal', PHONE);
   await told(/The network heals/);
-  await goOn(/^Restart node/, DESK);
   // When nothing is left to show, the lessons are.
   await expect(story.getByRole('button', { name: 'Lessons and challenges' })).toBeVisible({ timeout: 60_000 });
 });

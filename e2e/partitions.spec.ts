@@ -86,7 +86,7 @@ test('a line across the stage cuts what it crosses, in one act that undo takes b
   await stroke(page, await lineDown(cluster));
   await cluster.settled();
   await expect(told(page)).toContainText('Links are cut: 1 ⇄ 4, 1 ⇄ 5, 2 ⇄ 4, 2 ⇄ 5, 3 ⇄ 4, 3 ⇄ 5. All others are open.');
-  await expect(told(page)).toContainText('Only nodes 1, 2 and 3 can form a majority and commit.');
+  await expect(told(page)).toContainText('Only nodes 1, 2 and 3 can reach a majority.');
   await expect(link(page, 1, 4)).toHaveAccessibleName('Link between nodes 1 and 4, cut');
   await expect(page.getByText('B | A')).toBeVisible();
 
@@ -116,7 +116,7 @@ test('one way, a line cuts only what crosses it from its left; Escape puts the t
 test('the table of groups parts the nodes by keyboard alone, in one act', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('tab', { name: 'Groups' }).click();
+  await page.getByRole('tab', { name: 'Partitions' }).click();
   const row = (id: number) => page.getByRole('radiogroup', { name: `Side of node ${id}` });
   const before = await cluster.frame();
   await row(1).focus();
@@ -144,7 +144,7 @@ test('the table of groups parts the nodes by keyboard alone, in one act', async 
 test('every shape is one press away, and the sentence says what comes of it', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('tab', { name: 'Groups' }).click();
+  await page.getByRole('tab', { name: 'Partitions' }).click();
   await expect(cluster.button('Isolate the leader')).toBeDisabled();
   await expect(cluster.button('Ring: only neighbours are linked')).toBeEnabled();
   await page.keyboard.press('Escape');
@@ -152,8 +152,8 @@ test('every shape is one press away, and the sentence says what comes of it', as
   const leader = await cluster.leaderId();
   const shapes = [
     ['Isolate the leader', new RegExp(`Network partition: \\{${leader}\\} and`), /Only nodes/],
-    ['Leader in the minority', /Network partition: \{\d, \d\} and/, /Only nodes \d, \d and \d can form a majority/],
-    ['Leader in the majority', /Network partition: \{\d, \d, \d\} and/, new RegExp(`Only nodes .*${leader}.* can form a majority`)],
+    ['Leader in the minority', /Network partition: \{\d, \d\} and/, /Only nodes \d, \d and \d can reach a majority/],
+    ['Leader in the majority', /Network partition: \{\d, \d, \d\} and/, new RegExp(`Only nodes .*${leader}.* can reach a majority`)],
     ['Leader can send but not receive', new RegExp(`Links are cut: (\\d → ${leader}(, )?){4}`), /Only nodes/],
     [
       'Bridge: one node on both sides',
@@ -285,7 +285,7 @@ test('groups, inboxes and menus are within reach of assistive technology', async
   await cluster.open();
   await cluster.elect();
   const look = (state: string) => expectNoViolation(page, ['light'], state);
-  await page.getByRole('tab', { name: 'Groups' }).click();
+  await page.getByRole('tab', { name: 'Partitions' }).click();
   await cluster.button('Leader in the minority').click();
   await cluster.settled();
   await look('groups');

@@ -10,9 +10,10 @@ import { ProgressRail } from './progress-rail.tsx';
 
 export function LeaderPanel() {
   const { followerProgress } = useText();
+  const setup = useSetup();
   const [frame, previous] = useTold();
   const tables = leadersOf(frame)
-    .map((node) => progressTable(frame, node, previous))
+    .map((node) => progressTable(frame, node, previous, setup))
     .filter((table) => table !== undefined);
   if (tables.length === 0) return <p className={styles.nothing}>{followerProgress.none}</p>;
   return tables.map((table) => <LeaderTable key={table.leader.id} table={table} />);

@@ -1,9 +1,10 @@
 /** Partitions, exactly and by keyboard: shapes that are asked for by name, and a table that says which node is in which group. */
 import type { Frame } from '#sim';
 import type { TopologyName } from '#view/network';
-import { TOPOLOGIES, topologyCommand } from '#view/network';
+import { badgeText, partitionGroups, sideReason, TOPOLOGIES, topologyCommand } from '#view/network';
 import { Button } from '../controls/button.tsx';
-import { useFrame, useSession, useText } from '../session-context.tsx';
+import { useIsAsking } from '../open-lesson.ts';
+import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
 import styles from './groups-panel.module.css';
 import { GroupsTable } from './groups-table.tsx';
 
@@ -20,7 +21,27 @@ export function GroupsPanel() {
       </div>
       <h2 className={styles.title}>{network.groups.title}</h2>
       <GroupsTable frame={frame} />
+      <Forecast frame={frame} />
     </>
+  );
+}
+
+/** What each side can do, and why. Hidden while a lesson asks a question, which may be about just that. */
+function Forecast({ frame }: { readonly frame: Frame }) {
+  const text = useText();
+  const { network, screen } = text;
+  const setup = useSetup();
+  if (useIsAsking() || frame.links.length === 0) return null;
+  return (
+    <section aria-label={network.groups.forecast}>
+      <h2 className={styles.title}>{network.groups.forecast}</h2>
+      <ul className={styles.forecast}>
+        {partitionGroups(frame, setup).map((side, place) => {
+          const sentences = [network.groups.side(place, side.nodes, badgeText(network, side).long), sideReason(text, frame, side)];
+          return <li key={side.nodes.join()}>{screen.sentences(sentences.filter((each) => each !== undefined))}</li>;
+        })}
+      </ul>
+    </section>
   );
 }
 

@@ -52,7 +52,7 @@ function usePreview(flight: Flight, frame: Frame): readonly Frame[] | undefined 
 function Told({ outcome }: { readonly outcome: Outcome }) {
   const { network, screen, messageName } = useText();
   const { whatIf: words } = network;
-  const { node, told, changes, sends, within } = outcome;
+  const { node, told, changes, sends, within, waitsForDisk } = outcome;
   return (
     <>
       <h3 className={styles.title}>{words.title(node)}</h3>
@@ -64,7 +64,7 @@ function Told({ outcome }: { readonly outcome: Outcome }) {
           </li>
         ))}
       </ul>
-      {changes.length === 0 && sends.length === 0 && <p>{words.ignores}</p>}
+      {changes.length === 0 && sends.length === 0 && !waitsForDisk && <p>{words.ignores}</p>}
       {changes.length > 0 && (
         <>
           <h4 className={styles.part}>{words.changes}</h4>
@@ -88,7 +88,7 @@ function Told({ outcome }: { readonly outcome: Outcome }) {
           </ul>
         </>
       )}
-      <p className={styles.hint}>{words.within(screen.millis(within))}</p>
+      <p className={styles.hint}>{waitsForDisk ? words.waitsForDisk : words.within(screen.millis(within))}</p>
     </>
   );
 }

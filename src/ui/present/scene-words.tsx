@@ -20,11 +20,13 @@ export function SceneWords({ isStepping }: { readonly isStepping: boolean }) {
   const { scene, place, of } = useScene(frame.number);
   const moment = session.moments().findLast(({ frame: at }) => at <= frame.number);
   const keyEvent = moment && headline(text, moment, (number) => session.frame(number), frame.number);
-  const title = scene?.name ?? keyEvent ?? stateText(text, frame);
+  const title = scene?.name ?? keyEvent ?? stateText(text, frame, session.setup());
   const showsEvent = isStepping && !isPlaying && frame.number !== scene?.frame;
   const isPastScene = scene !== undefined && moment !== undefined && moment.frame > scene.frame;
   const sceneLine = scene === undefined ? undefined : isPastScene ? keyEvent : (scene.note ?? keyEvent);
-  const line = showsEvent ? narrate(told, previous, text).what : (sceneLine ?? (keyEvent === undefined ? '' : stateText(text, frame)));
+  const line = showsEvent
+    ? narrate(told, previous, text).what
+    : (sceneLine ?? (keyEvent === undefined ? '' : stateText(text, frame, session.setup())));
   return (
     <section className={styles.words} aria-label={text.screen.narration.label}>
       <p className={styles.title}>{title}</p>

@@ -3,13 +3,13 @@
 import { Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Flight, Frame } from '#sim';
-import { configurationOf, partitionGroups } from '#view/network';
+import { partitionGroups } from '#view/network';
 import type { StageLayout } from '#view/stage';
 import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, partitionWalls } from '#view/stage';
 import { magnified } from '../controls/magnified.ts';
 import { useBox } from '../controls/use-box.ts';
 import { later } from '../later.ts';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import styles from './cluster-view.module.css';
 import type { Partition } from './labels/use-annotations.ts';
@@ -190,10 +190,9 @@ function useFlightsDrawn(frame: Frame, layout: StageLayout): readonly Flight[] {
 }
 
 function usePartition(frame: Frame, layout: StageLayout): Partition {
-  const { nodes, links } = frame;
-  const running = nodes.map((node) => `${node.health} ${node.paused}`).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: nodes count by whether they run and by the configuration alone.
-  const groups = useMemo(() => partitionGroups(frame), [links, running, configurationOf(frame)]);
+  const current = partitionGroups(frame, useSetup());
+  // biome-ignore lint/correctness/useExhaustiveDependencies: keeps the same array while its content is equal, so the badges are not redrawn.
+  const groups = useMemo(() => current, [JSON.stringify(current)]);
   const walls = useMemo(() => {
     const sides = groups.map((group) => group.nodes);
     return layout.walls ?? partitionWalls(layout, sides);

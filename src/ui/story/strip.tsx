@@ -31,9 +31,9 @@ export function Strip() {
     : silent
       ? story.state.silence
       : calm || moment === null
-        ? stateText(text, frame)
+        ? stateText(text, frame, session.setup())
         : headline(text, moment, (number) => session.frame(number), frame.number);
-  const idea = calm ? suggestion(text, frame, commandsOf(session)) : undefined;
+  const idea = calm ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
   const position = [
     ...(scene === undefined ? [] : [story.scene(place, of), ...(isAtScene ? [] : [scene.name])]),
     ...(leap > 0 ? [story.state.later(text.screen.millis(leap))] : []),

@@ -13,7 +13,7 @@ export function WaysOn() {
   const { left } = useLesson();
   const calm = useSessionState(({ telling }) => telling.calm);
   if (left !== null) return <Button onClick={() => openLesson(left)}>{text.screen.top.backToLesson}</Button>;
-  if (!calm || suggestion(text, frame, commandsOf(session)).act !== undefined) return null;
+  if (!calm || suggestion(text, frame, commandsOf(session), session.setup()).act !== undefined) return null;
   return (
     <Button kind="strong" data-needs-page="" onClick={() => openDialog('course')}>
       {text.course.all}

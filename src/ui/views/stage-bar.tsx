@@ -74,7 +74,7 @@ function CommandButton({ command, isPressed, playsOn }: CommandButtonProps) {
     ({ status, access, cursor }) => status !== 'opening' && access === 'write' && isPossible(command, session.frame(cursor)),
   );
   const isSuggested = useSessionState(
-    ({ telling, cursor }) => telling.calm && suggestion(text, session.frame(cursor), commandsOf(session)).act === command,
+    ({ telling, cursor }) => telling.calm && suggestion(text, session.frame(cursor), commandsOf(session), session.setup()).act === command,
   );
   return (
     <button

@@ -4,10 +4,10 @@
  */
 
 import type { EntryId, Index, NodeId } from '#raft';
-import type { Frame, NodeView } from '#sim';
-import { lastIndexOf, nodeOf } from '#sim';
+import type { ClusterSetup, Frame, NodeView } from '#sim';
+import { DEFAULT_SETUP, lastIndexOf, nodeOf } from '#sim';
 import { partOf } from '../drawing/part.ts';
-import { reachOf } from '../network/reach.ts';
+import { leaderForecast } from '../network/forecast.ts';
 
 type ProgressView = NodeView['progress'][number];
 export type ProgressState = ProgressView['state'];
@@ -42,7 +42,7 @@ export interface ProgressTable {
   readonly rows: readonly ProgressRow[];
   /** True when a leader of a higher term is up: this one does not know yet. */
   readonly stale: boolean;
-  /** Cut links or crashed machines keep it from a majority, as it stands. */
+  /** No majority can acknowledge its new entries while the current faults last. */
   readonly cutOff: boolean;
   readonly edges: readonly ProgressEdge[];
 }
@@ -70,7 +70,12 @@ const EDGES: readonly Omit<ProgressEdge, 'peers'>[] = [
 ];
 
 /** The table of one leader; undefined when the node does not lead. `previous`: the frame before, for what has just changed. */
-export function progressTable(frame: Frame, node: NodeView, previous?: Frame): ProgressTable | undefined {
+export function progressTable(
+  frame: Frame,
+  node: NodeView,
+  previous?: Frame,
+  setup: ClusterSetup = DEFAULT_SETUP,
+): ProgressTable | undefined {
   if (node.health !== 'up' || node.state !== 'StateLeader') return undefined;
   const last = lastIndexOf(node.log);
   const start = node.log.snapshot.index;
@@ -78,14 +83,13 @@ export function progressTable(frame: Frame, node: NodeView, previous?: Frame): P
   const before = nodeOf(previous?.nodes, node.id);
   const rows = node.progress.filter((progress) => progress.id !== node.id).map((progress) => rowOf(frame, node, progress, before, rail));
   const stale = frame.nodes.some((other) => other.health === 'up' && other.state === 'StateLeader' && other.term > node.term);
-  const reach = reachOf(frame).find((each) => each.node === node.id);
   return {
     leader: node,
     last,
     commitAt: rail(node.commit),
     rows,
     stale,
-    cutOff: reach !== undefined && !reach.quorum.reached,
+    cutOff: leaderForecast(frame, setup, node) === 'cannot-commit',
     edges: edgesOf(frame, node, rows),
   };
 }

@@ -2,8 +2,7 @@
 import type { ConfChangeSingle, NodeId } from '#raft';
 import { assertNever } from '#raft';
 import type { Command, Frame, MessageId, NetworkCommand } from '#sim';
-import { partitionGroups } from '../network/partition.ts';
-import { reachOf } from '../network/reach.ts';
+import { majorityText } from '../network/partition-text.ts';
 import type { MemberChange } from '../text/en/events.ts';
 import { narrateCampaign } from './campaign.ts';
 import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, restartText } from './faults.ts';
@@ -44,16 +43,8 @@ function filterSo({ frame, text }: Scene): string | undefined {
   return frame.links.some(({ drops, holds }) => drops.length + holds.length > 0) ? text.faults.told.filterSo() : undefined;
 }
 
-/** Which side can go on; where all still hang together, who of them reaches a majority by itself. */
-function sidesSo({ frame, t }: Scene): string | undefined {
-  if (!frame.links.some((link) => link.cut)) return undefined;
-  const groups = partitionGroups(frame);
-  if (groups.length > 1) return t.partitionSo(groups.find((group) => group.canCommit)?.nodes);
-  const can = reachOf(frame).filter((reach) => reach.canLead);
-  return t.reachSo(
-    can.map((reach) => reach.node),
-    frame.nodes.length,
-  );
+function sidesSo({ frame, text }: Scene): string | undefined {
+  return majorityText(text, frame);
 }
 
 /** Why the core dropped what was asked of it in this frame. */

@@ -87,7 +87,7 @@ test('an append of a term that is over is told as such, also where the core answ
   const told = narrate(stale, world.frames[stale.number - 1], EN);
   expect(told.what).toMatch(/^Node \d rejects node \d’s message from stale term 1\.$/);
   expect(told.because).toMatch(/^The message is from a stale term \(1\); this node is in term \d\.$/);
-  expect(told.so).toMatch(/^It replies with its own term \d, so node \d will step down\.$/);
+  expect(told.so).toMatch(/^It replies with its own term, \d, to make node \d step down\.$/);
 });
 
 test('an acknowledgement that commits nothing says how many are missing', () => {

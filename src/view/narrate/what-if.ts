@@ -24,6 +24,8 @@ export interface WhatIf {
   readonly sends: readonly Message[];
   /** From the delivery to the receiver's last event of it, microseconds. */
   readonly within: VirtualTime;
+  /** The preview ends during a disk write of the receiver, so `changes` and `sends` may be incomplete. */
+  readonly waitsForDisk: boolean;
 }
 
 /** `before`: the frame shown; `frames`: what would follow. Undefined when the message would not reach its receiver. */
@@ -42,6 +44,7 @@ export function whatIf(before: Frame, frames: readonly Frame[], message: Message
     changes: changesOf(was, is, text),
     sends: own.flatMap((frame) => sentNow(frame, node).filter((flight) => flight.copyOf === 0)).map((flight) => flight.message),
     within: (own.at(-1)?.time ?? 0) - (own[0]?.time ?? 0),
+    waitsForDisk: is.flushDue > 0,
   };
 }
 

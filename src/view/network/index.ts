@@ -11,6 +11,7 @@ export type { LinkManner, LinkSign } from './link-signs.ts';
 export { linkSigns, mannerOf } from './link-signs.ts';
 export type { PartitionGroup } from './partition.ts';
 export { groupsAfterLasso, groupsOf, partitionGroups } from './partition.ts';
+export { badgeText, sideReason } from './partition-text.ts';
 export type { Count, Quorum, Reach } from './reach.ts';
 export { configurationOf, reachOf } from './reach.ts';
 export { machineIn } from './running.ts';

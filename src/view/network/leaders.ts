@@ -1,23 +1,23 @@
-/** Two nodes that lead at once, as after a partition: which of them is of an older term, and what each can still do. */
+/** Two nodes that are leader at the same time, as after a partition: which one is stale, and which one can commit. */
 import type { NodeId } from '#raft';
-import type { Frame } from '#sim';
-import { reachOf } from './reach.ts';
+import type { ClusterSetup, Frame } from '#sim';
+import { DEFAULT_SETUP } from '#sim';
+import { leaderForecast } from './forecast.ts';
 
 /** `stale`: a newer term has a leader, so it commits nothing new. */
 export type Standing = 'stale' | 'can-commit' | 'cannot-commit';
 
 const ALONE: ReadonlyMap<NodeId, Standing> = new Map();
 
-/** Empty while no more than one node leads. */
-export function rivalLeaders(frame: Frame): ReadonlyMap<NodeId, Standing> {
+/** Empty unless there are several leaders. Omits a leader that may or may not commit. */
+export function rivalLeaders(frame: Frame, setup: ClusterSetup = DEFAULT_SETUP): ReadonlyMap<NodeId, Standing> {
   const leaders = frame.nodes.filter((node) => node.health === 'up' && node.state === 'StateLeader');
   if (leaders.length < 2) return ALONE;
   const newest = Math.max(...leaders.map(({ term }) => term));
-  const reaches = reachOf(frame);
-  return new Map(
-    leaders.map(({ id, term }) => {
-      const canCommit = reaches.some((reach) => reach.node === id && reach.canLead);
-      return [id, term < newest ? 'stale' : canCommit ? 'can-commit' : 'cannot-commit'];
-    }),
-  );
+  const standings = new Map<NodeId, Standing>();
+  for (const leader of leaders) {
+    const standing = leader.term < newest ? 'stale' : leaderForecast(frame, setup, leader);
+    if (standing !== 'uncertain') standings.set(leader.id, standing);
+  }
+  return standings;
 }

@@ -48,7 +48,7 @@ test('in a joint configuration a side needs a majority of both', () => {
   world.act({ type: 'add-machine' });
   const changes = [4, 5].map((nodeId) => ({ type: 'ConfChangeAddNode', nodeId }) as const);
   world.act({ type: 'conf-change', node: leader, changes, transition: 'ConfChangeTransitionJointExplicit', v1: false });
-  until(world, (frame) => frame.nodes.slice(0, 3).every((node) => node.conf.votersOutgoing.length === 3));
+  until(world, (frame) => frame.nodes.every((node) => node.conf.votersOutgoing.length === 3));
   world.act({
     type: 'partition',
     groups: [

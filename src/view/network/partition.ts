@@ -1,22 +1,33 @@
 /** Partitions as people see them: groups of nodes that cannot hear each other, and what each can do. */
 import type { NodeId } from '#raft';
-import type { Frame, LinkView } from '#sim';
+import type { ClusterSetup, Frame, LinkView } from '#sim';
+import { DEFAULT_SETUP, nodeOf } from '#sim';
+import { isRunning } from './channels.ts';
+import type { Obstacle } from './forecast.ts';
+import { obstacleOf } from './forecast.ts';
 import type { Quorum } from './reach.ts';
-import { configurationOf, cutOf, isRunning, quorumOf, reachOf } from './reach.ts';
+import { configurationOf, cutOf, quorumOf } from './reach.ts';
 
 export interface PartitionGroup {
   readonly nodes: readonly NodeId[];
   /** How many of each configuration's voters are in this group and run. */
   readonly quorum: Quorum;
-  /** One of its nodes reaches enough of them to be elected and to commit. */
+  /** Without further faults, one of its nodes is or becomes a leader that commits new entries. */
   readonly canCommit: boolean;
+  /** Undefined if it can commit, or if it cannot because it lacks a quorum. */
+  readonly obstacle: Obstacle | undefined;
 }
+
+/** Frames share their list of links until one changes. */
+const GROUPS = new WeakMap<readonly LinkView[], { readonly count: number; readonly groups: readonly (readonly NodeId[])[] }>();
 
 /**
  * The groups into which cut links divide the nodes, ascending by their first node; one group when nothing is divided. Two
  * nodes are together when a chain of links that are open both ways joins them.
  */
 export function groupsOf(count: number, links: readonly LinkView[]): readonly (readonly NodeId[])[] {
+  const cached = GROUPS.get(links);
+  if (cached?.count === count) return cached.groups;
   const isCut = cutOf(links);
   const groups: NodeId[][] = [];
   const seen = new Set<NodeId>();
@@ -33,18 +44,19 @@ export function groupsOf(count: number, links: readonly LinkView[]): readonly (r
     }
     groups.push(group.sort((a, b) => a - b));
   }
+  GROUPS.set(links, { count, groups });
   return groups;
 }
 
-export function partitionGroups(frame: Frame): readonly PartitionGroup[] {
+export function partitionGroups(frame: Frame, setup: ClusterSetup = DEFAULT_SETUP): readonly PartitionGroup[] {
   if (frame.nodes.length === 0) return [];
   const conf = configurationOf(frame);
-  const leaders = reachOf(frame).filter((reach) => reach.canLead);
-  return groupsOf(frame.nodes.length, frame.links).map((nodes) => ({
-    nodes,
-    quorum: quorumOf(conf, (id) => nodes.includes(id) && isRunning(frame, id)),
-    canCommit: leaders.some((reach) => nodes.includes(reach.node)),
-  }));
+  return groupsOf(frame.nodes.length, frame.links).map((nodes) => {
+    const quorum = quorumOf(conf, (id) => nodes.includes(id) && isRunning(nodeOf(frame.nodes, id)));
+    const obstacle = obstacleOf(frame, setup, nodes);
+    const lacksQuorum = obstacle?.isCertain === true && !quorum.reached;
+    return { nodes, quorum, canCommit: obstacle === undefined, obstacle: lacksQuorum ? undefined : obstacle };
+  });
 }
 
 /** The groups after the nodes inside a lasso move to a side of their own; undefined when that would change nothing. */

@@ -1,7 +1,8 @@
-/** Which nodes hear each other both ways, and who of them could lead. */
+/** Which nodes can exchange messages, and which of them reach a quorum. This describes the present; forecast.ts says what follows. */
 import type { ConfState, NodeId } from '#raft';
 import type { Frame, LinkView } from '#sim';
-import { decides, halvesOf, nodeOf, pairKey } from '#sim';
+import { decides, halvesOf, nodeOf } from '#sim';
+import { isBlocked, isRunning, linkBetween } from './channels.ts';
 
 /** Voters that count, of all, in a configuration; `outgoing` while two configurations decide together. */
 export interface Quorum {
@@ -21,7 +22,7 @@ export interface Reach {
   readonly node: NodeId;
   /** Running voters that it hears and that hear it, itself among them. */
   readonly quorum: Quorum;
-  /** It is a running voter and reaches a quorum: it can be elected and can commit. */
+  /** It is a running voter and reaches a quorum. That is necessary for leading, but not sufficient. */
   readonly canLead: boolean;
 }
 
@@ -32,9 +33,8 @@ export function configurationOf(frame: Frame): ConfState {
   return known.reduce((best, node) => (node.commit > best.commit ? node : best)).conf;
 }
 
-export function isRunning(frame: Frame, id: NodeId): boolean {
-  const node = nodeOf(frame.nodes, id);
-  return node !== undefined && node.health === 'up' && !node.paused;
+export function isVoter({ voters, votersOutgoing }: ConfState, id: NodeId): boolean {
+  return voters.includes(id) || votersOutgoing.includes(id);
 }
 
 export function quorumOf(conf: ConfState, counts: (id: NodeId) => boolean): Quorum {
@@ -47,17 +47,16 @@ export function quorumOf(conf: ConfState, counts: (id: NodeId) => boolean): Quor
 export function reachOf(frame: Frame): readonly Reach[] {
   if (frame.nodes.length === 0) return [];
   const conf = configurationOf(frame);
-  const members = new Set([...conf.voters, ...conf.votersOutgoing]);
-  const isCut = cutOf(frame.links);
-  return frame.nodes.map(({ id: node }) => {
-    const hears = (other: NodeId) => other === node || !(isCut(node, other) || isCut(other, node));
-    const quorum = quorumOf(conf, (id) => isRunning(frame, id) && hears(id));
-    return { node, quorum, canLead: members.has(node) && isRunning(frame, node) && quorum.reached };
+  const { nodes, links } = frame;
+  const isOpen = (from: NodeId, to: NodeId): boolean => from === to || !isBlocked(linkBetween(links, from, to));
+  return nodes.map((view) => {
+    const node = view.id;
+    const quorum = quorumOf(conf, (id) => isRunning(nodeOf(nodes, id)) && isOpen(node, id) && isOpen(id, node));
+    return { node, quorum, canLead: isVoter(conf, node) && isRunning(view) && quorum.reached };
   });
 }
 
-/** Is the way from one node to another cut? */
+/** Returns a test for whether the link from one node to another is cut. */
 export function cutOf(links: readonly LinkView[]): (from: NodeId, to: NodeId) => boolean {
-  const cut = new Set(links.filter((link) => link.cut).map((link) => pairKey(link.from, link.to)));
-  return (from, to) => cut.has(pairKey(from, to));
+  return (from, to) => linkBetween(links, from, to)?.cut === true;
 }

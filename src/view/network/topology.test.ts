@@ -158,13 +158,13 @@ test('without a leader, or in a cluster that is too small, a shape is not on off
   expect(offered()).toEqual(['bridge']);
 });
 
-test('a shape is told with what comes of it: a side that can go on, or who of all could lead', () => {
+test('the narration of a topology names the nodes that reach a majority', () => {
   const told = (name: TopologyName, cut?: readonly (readonly [NodeId, NodeId])[]) => {
     const { world } = settledRun({ voters: 5 }, 3);
     world.act(cut === undefined ? (topologyCommand(name, world.head) ?? { type: 'heal-all' }) : { type: 'topology', cut });
     return narrate(world.head, world.frames.at(-2), EN).so;
   };
-  expect(told('leader-in-minority')).toBe('Only nodes 1, 4 and 5 can form a majority and commit.');
+  expect(told('leader-in-minority')).toBe('Only nodes 1, 4 and 5 can reach a majority.');
   expect(told('ring')).toBe('The cluster is still connected; every node can reach a majority.');
   expect(
     told('heal', [
@@ -172,6 +172,6 @@ test('a shape is told with what comes of it: a side that can go on, or who of al
       [1, 3],
       [1, 4],
     ]),
-  ).toBe('The cluster is still connected, but only nodes 2, 3, 4 and 5 can reach a majority and become leader.');
+  ).toBe('The cluster is still connected, but only nodes 2, 3, 4 and 5 can reach a majority.');
   expect(told('heal', [])).toBeUndefined();
 });

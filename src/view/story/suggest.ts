@@ -1,7 +1,10 @@
 /** What a person could do next: one thing, by what the cluster is like now and by what this run has seen already. */
-import type { Command, Frame, NodeView } from '#sim';
-import { leaderOf } from '#sim';
-import { reachOf } from '../network/reach.ts';
+import type { ClusterSetup, Command, Frame, NodeView } from '#sim';
+import { DEFAULT_SETUP, leaderOf } from '#sim';
+import { isRunning } from '../network/channels.ts';
+import { leaderForecast, mayElect } from '../network/forecast.ts';
+import { partitionGroups } from '../network/partition.ts';
+import { missingVoters } from '../network/partition-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 /** The acts that are always on the stage. */
@@ -13,25 +16,35 @@ export interface Suggestion {
 }
 
 /** `done`: the commands of the run so far. */
-export function suggestion({ story }: Catalogue, frame: Frame, done: readonly Command[]): Suggestion {
+export function suggestion(text: Catalogue, frame: Frame, done: readonly Command[], setup: ClusterSetup = DEFAULT_SETUP): Suggestion {
+  const words = text.story.try;
   const has = (...types: readonly Command['type'][]) => done.some(({ type }) => types.includes(type));
   const down = frame.nodes.find(isDown);
-  const isCut = frame.links.some(({ cut }) => cut);
   const leader = leaderOf(frame);
-  if (leader === undefined && down !== undefined) return { act: 'restart', text: story.try.restart(down.id) };
-  if (isCut && !hasMajority(frame)) return { act: 'heal', text: story.try.healAll };
-  if (isCut) return has('request') ? { act: 'heal', text: story.try.heal } : { act: 'write', text: story.try.write };
-  if (leader === undefined) return { act: undefined, text: story.try.more };
-  if (!has('crash')) return { act: 'crash', text: story.try.crash(leader.conf.voters.length) };
-  if (!has('partition', 'topology', 'cut')) return { act: 'partition', text: story.try.partition };
-  if (!has('request')) return { act: 'write', text: story.try.write };
-  if (down !== undefined) return { act: 'restart', text: story.try.restart(down.id) };
-  return { act: undefined, text: story.try.more };
+  if (frame.links.some(({ cut }) => cut)) return duringPartition(text, frame, setup, has('request'));
+  if (down !== undefined) return { act: 'restart', text: words.restart(down.id) };
+  if (leader === undefined) return { act: undefined, text: words.more };
+  if (!has('crash')) return { act: 'crash', text: words.crash(leader.conf.voters.length) };
+  if (partitionGroups(frame, setup)[0]?.canCommit !== true) return { act: undefined, text: words.more };
+  if (!has('partition', 'topology', 'cut')) return { act: 'partition', text: words.partition };
+  return has('request') ? { act: undefined, text: words.more } : { act: 'write', text: words.write };
 }
 
-/** Somebody can be elected, and can commit. */
-function hasMajority(frame: Frame): boolean {
-  return reachOf(frame).some(({ canLead }) => canLead);
+function duringPartition({ story }: Catalogue, frame: Frame, setup: ClusterSetup, hasWritten: boolean): Suggestion {
+  const sides = partitionGroups(frame, setup);
+  const down = frame.nodes.find(isDown);
+  const isCertain = sides.every(({ obstacle }) => obstacle?.isCertain !== false);
+  if (sides.some(({ canCommit }) => canCommit)) {
+    if (!hasWritten) return { act: 'write', text: story.try.write };
+    const isOneSide = isCertain && sides.length > 1 && sides.filter(({ canCommit }) => canCommit).length === 1;
+    return { act: 'heal', text: isOneSide ? story.try.heal : story.try.healLinks };
+  }
+  const lacksMajority = sides.every(({ quorum }) => !quorum.reached);
+  if (down !== undefined && lacksMajority && sides.some(({ nodes }) => missingVoters(frame, nodes).includes(down.id))) {
+    return { act: 'restart', text: story.try.restartForMajority(down.id) };
+  }
+  if (down !== undefined && leaderOf(frame) === undefined) return { act: 'restart', text: story.try.restart(down.id) };
+  return { act: 'heal', text: isCertain && lacksMajority ? story.try.healAll : story.try.healLinks };
 }
 
 /** What the button of an act says. */
@@ -40,18 +53,19 @@ export function actText({ story, views }: Catalogue, act: StageAct, { nodes }: F
   return act === 'restart' ? story.acts.restart(nodes.find(isDown)?.id ?? 0) : story.acts[act];
 }
 
-export function isDown({ health, incarnation, member }: NodeView): boolean {
-  return health === 'down' && incarnation > 0 && member?.isGone !== true;
+/** The node has crashed and can be restarted. */
+export function isDown({ health, incarnation, member, faults }: NodeView): boolean {
+  return health === 'down' && incarnation > 0 && member?.isGone !== true && !faults.lost;
 }
 
-/** What is true while nothing is told: who leads, or why nobody does. */
-export function stateText({ story }: Catalogue, frame: Frame): string {
+/** The headline between events: which node is the leader, or why there is none. */
+export function stateText({ story: { state } }: Catalogue, frame: Frame, setup: ClusterSetup = DEFAULT_SETUP): string {
+  const { nodes } = frame;
   const leader = leaderOf(frame);
-  if (leader !== undefined) {
-    const canCommit = reachOf(frame).some(({ node, canLead }) => canLead && node === leader.id);
-    return canCommit ? story.state.leads(leader.id) : story.state.leadsAlone(leader.id);
-  }
-  if (frame.nodes.every(({ vote }) => vote === 0)) return story.state.start;
-  if (frame.nodes.every(({ health }) => health !== 'up')) return story.state.down;
-  return hasMajority(frame) ? story.state.silence : story.state.noLeader;
+  if (leader !== undefined)
+    return leaderForecast(frame, setup, leader) === 'cannot-commit' ? state.leadsAlone(leader.id) : state.leads(leader.id);
+  if (nodes.every(({ health }) => health !== 'up') && nodes.some(({ incarnation }) => incarnation > 0)) return state.down;
+  if (nodes.every(({ vote }) => vote === 0)) return state.start;
+  if (!mayElect(frame, setup)) return state.noLeader;
+  return nodes.some((node) => isRunning(node) && node.promotable) ? state.silence : state.leaderless;
 }

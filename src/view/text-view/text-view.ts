@@ -9,7 +9,8 @@ import { factSentences } from '../narrate/facts.ts';
 import { narrate } from '../narrate/narrate.ts';
 import { opText, resultText } from '../narrate/scene.ts';
 import { messageSentence } from '../network/inbox.ts';
-import { partitionGroups } from '../network/partition.ts';
+import { type PartitionGroup, partitionGroups } from '../network/partition.ts';
+import { sideReason } from '../network/partition-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { nodeLine } from './node-line.ts';
 
@@ -106,10 +107,16 @@ function when(
 
 function network({ frame, setup, text }: TextScene): readonly TextLine[] {
   const words = text.textView;
-  const groups = partitionGroups(frame);
+  const groups = partitionGroups(frame, setup);
   const isWhole = groups.length < 2;
   const isCut = frame.links.some(({ cut }) => cut);
-  const sides = isWhole ? (isCut ? [] : [line(words.whole)]) : groups.map((group) => line(words.group(group.nodes, group.canCommit)));
+  const sideLine = (group: PartitionGroup): TextLine => {
+    const isUncertain = group.obstacle?.isCertain === false;
+    const reason = sideReason(text, frame, group);
+    const outcome = isUncertain ? text.network.uncertainSide(group.nodes) : words.group(group.nodes, group.canCommit);
+    return line(reason === undefined ? outcome : text.screen.sentences([text.tips.groupCan(outcome), reason]));
+  };
+  const sides = isWhole ? (isCut ? [] : [line(words.whole)]) : groups.map(sideLine);
   const links = frame.links.flatMap((link) => {
     const ways = waysOf(link, setup, text);
     return ways.length === 0 ? [] : [line(words.link(link.from, link.to, ways.join(', ')))];

@@ -124,7 +124,7 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
     ],
     transition: ['ConfChangeTransitionAuto', 'ConfChangeTransitionJointImplicit'],
   },
-  'events.reachSo': { can: [[1, 2], []], all: [2, 5] },
+  'network.groups.side': { badge: WORDS },
   'newCluster.name': { voters: [1, 3], learners: [0, 2] },
   'diskFiles.problem.too-many': { detail: [1_000, 99] },
   'rulebook.search.every.none': {

@@ -11,6 +11,7 @@ import { cellText } from '../log/cell-text.ts';
 import { opText, resultText } from '../narrate/scene.ts';
 import { messageSentence } from '../network/inbox.ts';
 import { partitionGroups } from '../network/partition.ts';
+import { badgeText, sideReason } from '../network/partition-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 export interface Tip {
@@ -47,11 +48,15 @@ function entryTip(state: string, { text: { screen, tips } }: Seen): Tip | undefi
   return Object.hasOwn(tips.entry, state) ? { title: screen.log.state[known], text: tips.entry[known] } : undefined;
 }
 
-function groupTip(place: number, { frame, text: { tips, network } }: Seen): Tip | undefined {
-  const group = partitionGroups(frame)[place];
+function groupTip(place: number, { frame, setup, text }: Seen): Tip | undefined {
+  const { tips, network, screen } = text;
+  const group = partitionGroups(frame, setup)[place];
   if (group === undefined) return undefined;
-  const can = group.canCommit ? network.can(group.quorum) : network.cannot(group.quorum);
-  return { title: tips.group(network.groupName(place), group.nodes), text: tips.groupCan(can) };
+  const sentences = [tips.groupCan(badgeText(network, group).long), sideReason(text, frame, group)];
+  return {
+    title: tips.group(network.groupName(place), group.nodes),
+    text: screen.sentences(sentences.filter((each) => each !== undefined)),
+  };
 }
 
 function wallTip(between: string, { text: { tips, network } }: Seen): Tip {

@@ -35,5 +35,5 @@ test('why there is no response is never answered by “nothing is missing”, no
   const found = PRESETS.flatMap(({ id }) => withoutCause(presetScenario(id, undefined) as Scenario, seen));
   for (let seed = 1; seed <= 200; seed++) found.push(...withoutCause(randomScenario(seed), seen));
   expect(found).toEqual([]);
-  expect([...seen]).toEqual(expect.arrayContaining(['not-stored', 'forgotten', 'leader-changed', 'not-confirmed', 'in-snapshot']));
+  expect([...seen]).toEqual(expect.arrayContaining(['not-stored', 'forgotten', 'leader-changed', 'not-confirmed', 'too-late']));
 });

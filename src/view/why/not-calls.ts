@@ -1,34 +1,63 @@
-/** What the answers about reads and writes share: when the call was asked, and where a message of it is. */
-import type { NodeId } from '#raft';
-import type { ClientCall, Flight, Frame, FrameNumber } from '#sim';
+/** What the answers about reads and writes share: when a request was made, and where its messages are. */
+import type { Message, NodeId } from '#raft';
+import type { ClientCall, Frame, FrameNumber } from '#sim';
 import { nodeOf } from '#sim';
-import type { WhyNotContext } from './not-checks.ts';
-import { flightText, lookBack } from './not-checks.ts';
+import type { Cause, Check, WhyNot, WhyNotContext } from './not-checks.ts';
+import { check, flightText, framesSince, lookBack, unsentCause, upCheck, wayCheck } from './not-checks.ts';
 
-/** The frame at which the node that is asked now was asked. */
+/** The frame of the call's latest attempt. */
 export function askedAt(call: ClientCall, context: WhyNotContext): Frame {
   const again = lookBack(context, ({ event }) => event.type === 'retry' && event.call === call.call, call.askedIn);
   return again ?? context.frameAt(call.askedIn);
 }
 
-/** Where a message is that has not arrived: on its way, still behind its sender's disk, or gone. */
-export function missingMessage(
-  context: WhyNotContext,
-  from: NodeId,
-  to: NodeId,
-  fits: (flight: Flight) => boolean,
-  since: FrameNumber,
-): { readonly reason: string; readonly detail: string } {
-  const { frame, setup, text } = context;
-  const words = text.why.not;
-  const flight = frame.flights.findLast((each) => each.message.from === from && each.message.to === to && fits(each));
+/** Pending requests are volatile state: a crash loses them (paper 8). */
+export function knowsCheck({ node: id }: ClientCall, asked: Frame, { frame, text }: WhyNotContext): Check {
+  const { served } = text.why.not;
+  const [then, now] = [nodeOf(asked.nodes, id), nodeOf(frame.nodes, id)];
+  const same = now?.health === 'up' && now.incarnation === then?.incarnation;
+  return check(same, 'forgotten', served.knows(id), same ? served.stillKnows : served.forgotten(id));
+}
+
+/** The frames from `since` on in which such a message was delivered. */
+export function deliveriesOf(context: WhyNotContext, fits: (message: Message) => boolean, since: FrameNumber): readonly Frame[] {
+  return [...framesSince(context, since)].filter(({ event }) => event.type === 'deliver' && fits(event.flight.message));
+}
+
+/** The node that handled a request in that frame. */
+export function handlerIn({ event }: Frame): NodeId {
+  return event.type === 'origin' ? 0 : event.node;
+}
+
+/** Where the message is that the node handling frame `decided` then decided to send to `to`, if it has not been delivered. */
+export function missingMessage(context: WhyNotContext, decided: Frame, to: NodeId, fits: (message: Message) => boolean): Cause {
+  const { frame, text } = context;
+  const sender = handlerIn(decided);
+  const sentBy = ({ flights, number }: Frame) => flights.filter(({ sentIn, message }) => sentIn === number && fits(message));
+  const sent = lookBack(context, (each) => handlerIn(each) === sender && sentBy(each).length > 0, decided.number);
+  const ids = sent === undefined ? [] : sentBy(sent).map(({ id }) => id);
+  const copies = frame.flights.filter(({ id, copyOf }) => ids.includes(id) || ids.includes(copyOf));
+  const flight = copies.find(({ status }) => status === 'flying') ?? copies.at(-1);
   if (flight !== undefined) return flightText(context, flight);
-  const sent = lookBack(
-    context,
-    ({ flights, number }) => flights.some((each) => each.sentIn === number && each.message.from === from && fits(each)),
-    since,
-  );
-  const left = (nodeOf(frame.nodes, from)?.flushDue ?? 0) - frame.time;
-  if (sent === undefined && left > 0 && !setup.asyncStorageWrites) return { reason: 'disk', detail: words.sending.behindDisk(from, left) };
-  return { reason: 'lost', detail: words.served.notReached(to) };
+  const unsent = sent === undefined ? unsentCause(context, sender, decided) : undefined;
+  if (unsent !== undefined) return unsent;
+  const message = sent && sentBy(sent)[0]?.message;
+  const obstacles =
+    message === undefined ? [] : [wayCheck(context, message.from, to, [message.type]), upCheck(context, nodeOf(frame.nodes, to), to)];
+  const obstacle = obstacles.find((each) => !each.holds);
+  const lost = text.why.not.served.notReached(to);
+  return obstacle === undefined
+    ? { reason: 'lost', detail: lost }
+    : { reason: obstacle.reason, detail: text.screen.sentences([lost, obstacle.detail]) };
+}
+
+/** Reasons that end an attempt for good, unless a fault is repaired. */
+const DEAD_ENDS: ReadonlySet<string> = new Set([
+  ...['lost', 'cut', 'filtered', 'held', 'paused', 'down', 'absent'],
+  ...['leader-changed', 'ignored', 'not-in-log', 'superseded'],
+]);
+
+/** The network may duplicate a request. Of the answers about its copies, picks the first whose copy can still succeed. */
+export function mostHopeful(answers: readonly WhyNot[]): WhyNot | undefined {
+  return answers.find(({ reason }) => !DEAD_ENDS.has(reason)) ?? answers[0];
 }

@@ -1,7 +1,7 @@
 /** What the answers to "why not?" are made of, and the conditions that several of them share. */
 import type { Index, MessageType, NodeId, RuleName, Term } from '#raft';
 import type { ClusterSetup, Flight, Frame, FrameNumber, NodeView } from '#sim';
-import { entryAt } from '#sim';
+import { entryAt, nodeOf } from '#sim';
 import { filterFate } from '../network/link-filter.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
@@ -32,6 +32,12 @@ export interface Check {
   readonly rule: RuleName | undefined;
   /** The step that shows it; 0 if there is none. */
   readonly frame: FrameNumber;
+}
+
+/** Why something has not happened: the name of the reason, and its sentence. */
+export interface Cause {
+  readonly reason: string;
+  readonly detail: string;
 }
 
 /** Conditions as one side sees them. */
@@ -77,6 +83,8 @@ export function upCheck({ text }: WhyNotContext, node: NodeView | undefined, id:
 export function wayCheck({ frame, text }: WhyNotContext, from: NodeId, to: NodeId, types: readonly MessageType[]): Check {
   const words = text.why.not;
   const link = frame.links.find((each) => each.from === from && each.to === to);
+  if (link !== undefined && !link.cut && !link.hold && link.loss >= 1_000)
+    return check(false, 'filtered', words.open(from, to), words.losesAll(from, to));
   const filtered = types.find((type) => filterFate(link, type) !== 'through');
   if (link !== undefined && !link.cut && !link.hold && filtered !== undefined) {
     const detail = words.isFiltered(from, to, text.messageName(filtered), filterFate(link, filtered) === 'lost');
@@ -87,9 +95,10 @@ export function wayCheck({ frame, text }: WhyNotContext, from: NodeId, to: NodeI
 }
 
 /** What has become of a message: where it is, in words. */
-export function flightText({ frame, text }: WhyNotContext, flight: Flight): { readonly reason: string; readonly detail: string } {
+export function flightText(context: WhyNotContext, flight: Flight): Cause {
+  const { frame, text } = context;
   const words = text.why.not;
-  const { from } = flight.message;
+  const { from, to } = flight.message;
   const type = text.messageName(flight.message.type);
   switch (flight.status) {
     case 'held':
@@ -101,9 +110,29 @@ export function flightText({ frame, text }: WhyNotContext, flight: Flight): { re
         reason: flight.lostBy === 'cut' ? 'cut' : 'lost',
         detail: words.lost(type, from, text.events.lost[flight.lostBy ?? 'chance']),
       };
-    default:
-      return { reason: 'on-its-way', detail: words.flying(type, from, Math.max(0, flight.due - frame.time)) };
+    default: {
+      const receiver = nodeOf(frame.nodes, to);
+      const up = upCheck(context, receiver, to);
+      // In a region, the first message to a new member creates it.
+      const isCreated = context.setup.epochs && receiver?.incarnation === 0;
+      if (up.holds || isCreated) return { reason: 'on-its-way', detail: words.flying(type, from, Math.max(0, flight.due - frame.time)) };
+      return { reason: up.reason, detail: text.screen.sentences([words.undeliverable(type, from), up.detail]) };
+    }
   }
+}
+
+/** Why a message that `sender` produced in frame `decided` has not been sent. Undefined: a crash has lost it. */
+export function unsentCause(context: WhyNotContext, sender: NodeId, decided: Frame): Cause | undefined {
+  const { frame, text } = context;
+  const node = nodeOf(frame.nodes, sender);
+  if (node?.health !== 'up' || node.incarnation !== nodeOf(decided.nodes, sender)?.incarnation) return undefined;
+  if (node.paused) return upCheck(context, node, sender);
+  return node.flushDue === 0 ? undefined : { reason: 'disk', detail: text.why.not.sending.behindDisk(sender, node.flushDue - frame.time) };
+}
+
+/** The frames from `since` up to the one asked at, oldest first. */
+export function* framesSince({ frame, frameAt }: WhyNotContext, since: FrameNumber): Generator<Frame> {
+  for (let number = since; number <= frame.number; number++) yield number === frame.number ? frame : frameAt(number);
 }
 
 /** The newest message of these types between two nodes that is in sight and fits. */

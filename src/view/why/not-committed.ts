@@ -1,5 +1,5 @@
 /** Why is this entry not committed? */
-import type { Index, NodeId } from '#raft';
+import type { Index, NodeId, Term } from '#raft';
 import { RULES } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { decides, entryAt, halvesOf, lastIdOf, lastIndexOf, leaderOf, nodeOf, storedOn } from '#sim';
@@ -14,21 +14,43 @@ export function whyNotCommitted(asked: Asked, context: WhyNotContext): WhyNot {
   const words = text.why.not;
   const title = words.question.committed({ index, term });
   const knowing = frame.nodes.filter((node) => node.commit >= index);
-  const other = knowing.find((node) => termAt(node, index, term) !== term);
+  const committed = committedEntry(index, context);
   const own = nodeOf(frame.nodes, asked.node);
-  if (knowing.length > 0 && other === undefined) return committedAlready(title, asked, knowing, own, context);
+  if (committed?.term === term && knowing.length > 0) return committedAlready(title, asked, knowing, own, context);
   const leader = own?.health === 'up' && own.state === 'StateLeader' ? own : leaderOf(frame);
   const nobody = check(false, 'no-leader', words.someoneLeads, words.noLeader);
   const eyes =
     leader === undefined
       ? [{ title: words.eyes.nobody, checks: [nobody] }]
       : [leaderEyes(asked, leader, context), othersEyes(asked, leader, context)];
-  if (other === undefined) {
-    const answer = answerOf(title, eyes, { reason: 'no-leader', answer: words.noLeader });
-    const unheard = leader === undefined || answer.reason !== 'not-stored' ? [] : unheardOf(asked, leader, frame);
-    return unheard.length === 0 ? answer : { ...answer, answer: `${answer.answer} ${words.committed.unheard(unheard)}` };
+  if (committed?.term === term) return { title, reason: 'commit-forgotten', answer: words.committed.forgotten(committed.node), eyes };
+  if (committed !== undefined) return { title, reason: 'superseded', answer: words.committed.superseded(index, committed.term), eyes };
+  const answer = answerOf(title, eyes, { reason: 'not-stored', answer: words.committed.notRecounted });
+  const unheard = leader === undefined || answer.reason !== 'not-stored' ? [] : unheardOf(asked, leader, frame);
+  return unheard.length === 0 ? answer : { ...answer, answer: text.screen.sentences([answer.answer, words.committed.unheard(unheard)]) };
+}
+
+/**
+ * The term of the entry that is committed at `index`, and a node that has committed it. Searches earlier frames, because a snapshot
+ * hides the term and a crash can lose the commit index.
+ */
+function committedEntry(index: Index, context: WhyNotContext): { readonly node: NodeId; readonly term: Term } | undefined {
+  const { frame: now, frameAt } = context;
+  const hasCrashed = now.nodes.some(({ health, incarnation }) => incarnation > (health === 'up' ? 1 : 0));
+  let later: NodeView | undefined;
+  for (let number = now.number; number >= 0; number--) {
+    const { nodes } = number === now.number ? now : frameAt(number);
+    const knowing = nodes.filter(({ commit }) => commit >= index);
+    const visible = knowing.find(({ log }) => log.snapshot.index <= index);
+    if (visible !== undefined) return { node: visible.id, term: termAt(visible, index, 0) ?? 0 };
+    // The next frame has both committed and compacted the entry.
+    if (knowing.length === 0 && later !== undefined) {
+      return { node: later.id, term: termAt(nodeOf(nodes, later.id) ?? later, index, later.term) ?? later.term };
+    }
+    later = knowing[0];
+    if (later === undefined && (!hasCrashed || nodes.every(({ log }) => lastIndexOf(log) < index))) break;
   }
-  return { title, reason: 'superseded', answer: words.committed.superseded(index, termAt(other, index, term) ?? 0), eyes };
+  return undefined;
 }
 
 function committedAlready(

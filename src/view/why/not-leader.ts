@@ -1,11 +1,12 @@
 /** Why is this node not leader? */
 import type { MessageType, NodeId } from '#raft';
 import { RULES } from '#raft';
-import type { NodeView } from '#sim';
+import type { NodeView, VirtualTime } from '#sim';
 import { decides, entryAt, halvesOf, lastIdOf, leaderOf, nodeOf, tickOf } from '#sim';
 import { isWriting } from '../narrate/campaign.ts';
 import type { FactOf } from '../narrate/scene.ts';
 import { refusalReason } from '../narrate/votes.ts';
+import { isRunning } from '../network/channels.ts';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import { answerOf, check, flightBetween, flightText, lookBack, upCheck, wayCheck } from './not-checks.ts';
 
@@ -56,16 +57,28 @@ function appliedCheck(node: NodeView, { text }: WhyNotContext): Check {
   return check(change === 0, 'unapplied-change', leader.applied, detail, { rule: 'mayCampaign' });
 }
 
-function timerCheck(node: NodeView, { frame, setup, text }: WhyNotContext): Check {
+function timerCheck(node: NodeView, context: WhyNotContext): Check {
+  const { frame, setup, text } = context;
   const { leader } = text.why.not;
   if (node.state !== 'StateFollower') return check(true, '', leader.timer, leader.timerOut);
   if (node.paused) return check(false, 'paused', leader.timer, leader.frozenTimer);
+  if (!node.promotable) return check(false, 'timer', leader.timer, leader.noTimer);
   if (node.saving) return check(false, 'disk', leader.timer, leader.savingTimer);
   const tick = tickOf(setup, node.faults);
-  const passed = node.electionElapsed * tick + (frame.time - node.asOf);
+  const passed = node.electionElapsed * tick + (frame.time - node.asOf) - pausedTime(node, context);
   const left = Math.max(0, node.electionTimeout * tick - passed);
   const detail = node.lead === 0 ? leader.counting(left) : leader.follows(node.lead, left);
   return check(false, node.lead === 0 ? 'timer' : 'follows', leader.timer, detail);
+}
+
+/** How long the node was paused since its tick count was last updated. Its clock did not run then. */
+function pausedTime({ id, asOf }: NodeView, { frame, frameAt }: WhyNotContext): VirtualTime {
+  let total = 0;
+  for (let later = frame; later.number > 0 && later.time > asOf; later = frameAt(later.number - 1)) {
+    const earlier = frameAt(later.number - 1);
+    if (nodeOf(earlier.nodes, id)?.paused === true) total += later.time - earlier.time;
+  }
+  return total;
 }
 
 function votesCheck(node: NodeView, { text }: WhyNotContext): Check {
@@ -119,7 +132,7 @@ function hasVoted(id: NodeId, node: NodeView, context: WhyNotContext): Check {
     });
   }
   const voter = nodeOf(frame.nodes, id);
-  if (voter !== undefined && isWriting(voter, node.term, node.id)) {
+  if (isRunning(voter) && voter.flushDue > 0 && node.state === 'StateCandidate' && isWriting(voter, node.term, node.id)) {
     const left = Math.max(0, voter.flushDue - frame.time);
     return check(false, 'writing', claim, leader.writing(id, left), { rule: 'waitsForDisk' });
   }

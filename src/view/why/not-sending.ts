@@ -1,4 +1,5 @@
 /** Why does the leader not send to that node? */
+import type { MessageType, NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { firstIndexOf, lastIndexOf, nodeOf } from '#sim';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
@@ -6,6 +7,9 @@ import { answerOf, check, lastArrival, upCheck, wayCheck } from './not-checks.ts
 
 type Asked = Extract<Question, { readonly type: 'not-sending' }>;
 type ProgressView = NodeView['progress'][number];
+
+/** The message types that carry log entries. */
+const CARRIERS: readonly MessageType[] = ['MsgApp', 'MsgSnap'];
 
 export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
@@ -37,9 +41,8 @@ export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
 }
 
 function flyingTo({ flights }: Frame, { node, to }: Asked): number {
-  const carries = ['MsgApp', 'MsgSnap'];
   return flights.filter(
-    ({ message, status }) => message.from === node && message.to === to && status === 'flying' && carries.includes(message.type),
+    ({ message, status }) => message.from === node && message.to === to && status === 'flying' && CARRIERS.includes(message.type),
   ).length;
 }
 
@@ -59,10 +62,12 @@ function leaderEyes({ node, to }: Asked, leader: NodeView, peer: ProgressView | 
   const compacted = peer.next < first;
   const stuck = compacted && !peer.recentActive;
   const most = setup.maxInflightMsgs;
-  const busy = leader.flushDue > frame.time && !setup.asyncStorageWrites;
+  const busy = !setup.asyncStorageWrites && hasQueuedEntries(leader, to, context);
   const checks: Check[] = [
     leads,
     member,
+    // The progress below already counts queued messages as sent.
+    check(!busy, 'disk', sending.disk, busy ? sending.diskBusy(leader.flushDue - frame.time) : sending.diskFree),
     check(
       !snapshot,
       'snapshot',
@@ -78,9 +83,27 @@ function leaderEyes({ node, to }: Asked, leader: NodeView, peer: ProgressView | 
     ),
     check(!stuck, 'inactive', sending.available, availableText(peer, compacted, first, context)),
     entriesCheck(leader, peer, context),
-    check(!busy, 'disk', sending.disk, busy ? sending.diskBusy(leader.flushDue - frame.time) : sending.diskFree),
   ];
   return { title, checks };
+}
+
+/** The core has produced entries or a snapshot for the follower during the current disk write; they leave with the next Ready. */
+function hasQueuedEntries({ id }: NodeView, to: NodeId, { frame, frameAt }: WhyNotContext): boolean {
+  const progressIn = ({ nodes }: Frame): ProgressView | undefined => nodeOf(nodes, id)?.progress.find((peer) => peer.id === to);
+  for (let later = frame; later.number > 0 && nodeOf(later.nodes, id)?.flushDue !== 0; later = frameAt(later.number - 1)) {
+    const { flights, number, event } = later;
+    const isSent = flights.some(
+      ({ sentIn, message }) => sentIn === number && message.from === id && message.to === to && CARRIERS.includes(message.type),
+    );
+    if (isSent) return false;
+    const [before, after] = [progressIn(frameAt(number - 1)), progressIn(later)];
+    if (after === undefined || event.type === 'feedback') continue;
+    const reply = event.type === 'deliver' && event.node === id && event.flight.message.from === to ? event.flight.message.type : undefined;
+    const isNew = before?.paused !== true || before.state !== after.state || before.next !== after.next;
+    const probes = after.paused && (isNew || (reply === 'MsgHeartbeatResp' && after.state === 'StateProbe'));
+    if (probes || (after.next > (before?.next ?? after.next) && after.next - 1 > after.match)) return true;
+  }
+  return false;
 }
 
 function availableText({ next, recentActive }: ProgressView, compacted: boolean, first: number, { text }: WhyNotContext): string {

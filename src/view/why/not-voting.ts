@@ -2,13 +2,13 @@
 
 import type { NodeId } from '#raft';
 import { NONE, RULES } from '#raft';
-import type { Frame, NodeView } from '#sim';
+import type { Flight, Frame, NodeView } from '#sim';
 import { halvesOf, nodeOf } from '#sim';
 import { roleOf } from '../frame/looks.ts';
 import { isWriting } from '../narrate/campaign.ts';
 import type { AnyFact, FactOf } from '../narrate/scene.ts';
-import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, flightBetween, flightText, lastArrival, lookBack, upCheck, wayCheck } from './not-checks.ts';
+import type { Cause, Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
+import { answerOf, check, flightBetween, flightText, lastArrival, lookBack, unsentCause, upCheck, wayCheck } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-voting' }>;
 type Verdict = FactOf<'VoteCast' | 'VoteRejected' | 'VoteIgnored'>;
@@ -25,12 +25,17 @@ export function whyNotVoting(asked: Asked, context: WhyNotContext): WhyNot {
   const found = lookBack(context, (each) => verdictIn(each, node, candidate) !== undefined);
   const verdict = found === undefined ? undefined : verdictIn(found, node, candidate);
   // A verdict of an earlier election says nothing about this one.
-  const old = found !== undefined && standsNow(stander) && verdictTerm(found) < askedTerm(stander);
+  const isPreVote = verdict?.voteType === 'MsgPreVote';
+  const old =
+    found !== undefined &&
+    standsNow(stander) &&
+    (verdictTerm(found) < askedTerm(stander) || (isPreVote && stander.state === 'StateCandidate'));
   if (verdict === undefined || found === undefined || old) return notAsked(title, node, candidate, context);
   const eyes = [voterEyes(verdict, found, context), candidateEyes(candidate, context)].filter((each) => each !== undefined);
   const first = eyes[0]?.checks.find((each) => !each.holds);
   if (first !== undefined) return { title, reason: first.reason, answer: first.detail, eyes };
-  return { title, reason: 'already', answer: words.voting.already(node, candidate, verdictTerm(found)), eyes };
+  const granted = isPreVote ? words.voting.alreadyPre : words.voting.already;
+  return { title, reason: 'already', answer: granted(node, candidate, verdictTerm(found)), eyes };
 }
 
 function standsNow(node: NodeView | undefined): node is NodeView {
@@ -124,25 +129,32 @@ function answerChecks(verdict: Verdict, found: Frame, context: WhyNotContext): r
   const term = verdictTerm(found);
   const pre = verdict.voteType === 'MsgPreVote';
   const voter = nodeOf(frame.nodes, node);
-  const up = upCheck(context, voter, node);
   const type = pre ? 'MsgPreVoteResp' : 'MsgVoteResp';
-  const fits = ({ message }: { readonly message: { readonly type: string; readonly term: number } }) =>
-    message.type === type && message.term === term;
+  const fits = ({ message }: Flight) => message.type === type && message.term === term && message.from === node && message.to === candidate;
   const arrived = lastArrival(context, node, candidate, fits, found.number);
-  // What has left was on the disk once, whatever has become of the disk since.
-  const durable = pre || arrived !== undefined || voter === undefined || !isWriting(voter, term, candidate);
+  const isSent = lookBack(context, (each) => sendsIn(each, fits), found.number) !== undefined;
+  const unsent = isSent ? undefined : (unsentCause(context, node, found) ?? { reason: 'down', detail: words.crashed(node) });
+  // A reply that was sent was persisted first, whatever has happened to the disk since.
+  const durable = pre || unsent === undefined || voter === undefined || (unsent.reason !== 'down' && !isWriting(voter, term, candidate));
   const flight = flightBetween(frame, node, candidate, [type], fits);
-  const where = flight === undefined ? { reason: 'lost', detail: words.notArrived(candidate) } : flightText(context, flight);
-  const stuck = !up.holds && flight === undefined && arrived === undefined ? up : undefined;
   const way = wayCheck(context, node, candidate, [type]);
-  const missing = flight === undefined && !way.holds ? way : where;
-  const writing = durable ? words.durableDetail : (stuck?.detail ?? words.writing(node));
+  const lost = way.holds ? { reason: 'lost', detail: words.notArrived(candidate) } : way;
+  const missing = flight === undefined ? (asWriting(unsent) ?? lost) : flightText(context, flight);
+  const writing = durable ? words.durableDetail : unsent?.reason === 'disk' ? words.writing(node) : missing.detail;
   return [
-    check(durable, stuck?.reason ?? 'writing', words.durable, writing, { rule: 'waitsForDisk' }),
+    check(durable, missing.reason, words.durable, writing, { rule: 'waitsForDisk' }),
     check(arrived !== undefined, missing.reason, words.arrived, arrived === undefined ? missing.detail : words.arrivedAt(arrived.number), {
       frame: arrived?.number ?? 0,
     }),
   ];
+}
+
+function sendsIn({ flights, number }: Frame, fits: (flight: Flight) => boolean): boolean {
+  return flights.some((flight) => flight.sentIn === number && fits(flight));
+}
+
+function asWriting(cause: Cause | undefined): Cause | undefined {
+  return cause?.reason === 'disk' ? { ...cause, reason: 'writing' } : cause;
 }
 
 /** It was never asked, or not in this election. */
@@ -164,15 +176,21 @@ function notAsked(title: string, node: NodeId, candidate: NodeId, context: WhyNo
   return answerOf(title, eyes, { reason: 'not-asked', answer: words.notAsked(candidate, node) });
 }
 
-/** A candidate asks only when its own vote is on its disk. */
-function notAskedYet(
-  node: NodeId,
-  candidate: NodeId,
-  { frame, text }: WhyNotContext,
-): { readonly reason: string; readonly detail: string } {
-  const left = (nodeOf(frame.nodes, candidate)?.flushDue ?? 0) - frame.time;
-  if (left > 0) return { reason: 'writing', detail: text.why.not.sending.behindDisk(candidate, left) };
-  return { reason: 'not-asked', detail: text.why.not.voting.notAsked(candidate, node) };
+/** A candidate sends its requests only after it has persisted its own vote. */
+function notAskedYet(node: NodeId, candidate: NodeId, context: WhyNotContext): Cause {
+  const words = context.text.why.not.voting;
+  const starts = ({ facts }: Frame): boolean =>
+    facts.some((fact) => (fact.type === 'BecameCandidate' || fact.type === 'BecamePreCandidate') && fact.node === candidate);
+  const started = lookBack(context, starts);
+  const request = started?.facts.findLast((fact) => fact.type === 'VoteRequested' && fact.to === node);
+  const notAsked = { reason: 'not-asked', detail: words.notAsked(candidate, node) };
+  if (started === undefined || request?.type !== 'VoteRequested') return notAsked;
+  const term = request.voteType === 'MsgPreVote' ? request.term + 1 : request.term;
+  const fits = ({ message }: Flight): boolean =>
+    message.type === request.voteType && message.from === candidate && message.to === node && message.term === term;
+  if (lookBack(context, (each) => sendsIn(each, fits), started.number) !== undefined)
+    return { reason: 'lost', detail: words.noReply(candidate, node) };
+  return asWriting(unsentCause(context, candidate, started)) ?? notAsked;
 }
 
 function candidateEyes(candidate: NodeId, { frame, text }: WhyNotContext): Eyes | undefined {

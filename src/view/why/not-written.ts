@@ -1,71 +1,87 @@
-/** Why is this client's write not answered? */
+/** Why is there no response to this write? The node that the client asked responds when it applies the entry. */
 import { decodeRequest } from '#node';
-import type { EntryId, Message } from '#raft';
-import type { ClientCall, Flight, Frame } from '#sim';
+import type { Entry, EntryId, Message } from '#raft';
+import type { ClientCall, Frame, NodeView } from '#sim';
 import { entryAt, firstIndexOf, lastIndexOf, nodeOf } from '#sim';
-import { dropReason } from '../narrate/command.ts';
-import { askedAt, missingMessage } from './not-calls.ts';
-import type { Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
-import { check, lookBack } from './not-checks.ts';
+import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
+import type { Cause, Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
+import { check, flightText, lookBack, upCheck } from './not-checks.ts';
 import { whyNotCommitted } from './not-committed.ts';
 
-/** The node that was asked responds when it applies the entry: is it committed, and does the node still know who asked? */
-export function whyNotWritten(title: string, call: ClientCall, context: WhyNotContext): WhyNot {
+export function whyNotWritten(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): WhyNot {
   const { frame, text } = context;
   const { served } = text.why.not;
-  const asked = askedAt(call, context);
-  const dropped = dropReason({ frame: asked, t: text.events });
-  if (dropped !== undefined) return { title, reason: 'dropped', answer: served.writeDropped(call.node, dropped), eyes: [] };
+  const { sentences } = text.screen;
   const knows = knowsCheck(call, asked, context);
-  const entry = entryOf(call, context);
-  const found = entry && whyNotCommitted({ type: 'not-committed', node: call.node, ...entry }, context);
   const eyes = (...checks: readonly Check[]): Eyes => ({ title: text.why.not.eyes.node(call.node), checks });
+  const copies = entriesOf(call, asked, context).map((entry) => ({
+    entry,
+    ...whyNotCommitted({ type: 'not-committed', node: call.node, ...entry }, context),
+  }));
+  const committed = copies.find(({ reason }) => reason === 'already' || reason === 'not-learned');
+  const found = committed ?? mostHopeful(copies);
   if (!knows.holds) {
-    const state = found === undefined ? '' : ` ${found.answer}`;
-    return { title, reason: knows.reason, answer: `${knows.detail}${state}`, eyes: [eyes(knows), ...(found?.eyes ?? [])] };
+    const answer = found === undefined ? knows.detail : sentences([knows.detail, found.answer]);
+    return { title, reason: knows.reason, answer, eyes: [eyes(knows), ...(found?.eyes ?? [])] };
   }
-  if (entry === undefined || found === undefined) return whyNotProposed(title, call, asked, context);
-  if (found.reason !== 'already') return { ...found, title, answer: `${served.write} ${found.answer}` };
-  const applied = nodeOf(frame.nodes, call.node)?.applied ?? 0;
-  // An entry that came in a snapshot was never executed here: nobody knows its result.
-  const way = applied >= entry.index ? 'in-snapshot' : 'not-applied';
-  const detail = way === 'in-snapshot' ? served.inSnapshot(call.node) : served.notExecuted(entry.index, applied);
-  return { title, reason: way, answer: detail, eyes: [eyes(knows, check(false, way, served.executed(call.node), detail))] };
+  if (committed?.reason !== 'already') {
+    const {
+      reason,
+      answer,
+      eyes: conditions,
+    } = committed ?? (mostHopeful([...copies, ...unappended(title, call, asked, context)]) as WhyNot);
+    return { title, reason, answer: sentences([served.write, answer]), eyes: conditions };
+  }
+  const node = nodeOf(frame.nodes, call.node) as NodeView;
+  const { index } = committed.entry;
+  const [reason, detail] =
+    node.applied >= index ? ['in-snapshot', served.inSnapshot(node.id)] : ['not-applied', served.notExecuted(index, node.applied)];
+  const up = upCheck(context, node, node.id);
+  const answer = up.holds || reason === 'in-snapshot' ? detail : sentences([detail, up.detail]);
+  return { title, reason, answer, eyes: [eyes(knows, check(false, reason, served.executed(node.id), detail))] };
 }
 
-/** The call's entry, wherever it is in a log, or was when it was applied. */
-function entryOf(call: ClientCall, context: WhyNotContext): EntryId | undefined {
-  for (const node of [...context.frame.nodes].sort((a, b) => b.term - a.term)) {
-    for (let index = lastIndexOf(node.log); index >= firstIndexOf(node.log); index--) {
-      const entry = entryAt(node.log, index);
-      if (entry?.type === 'EntryNormal' && entry.data !== undefined && decodeRequest(entry.data)?.call === call.call)
-        return { index, term: entry.term };
+function isOfCall({ type, data }: Entry, call: number): boolean {
+  return type === 'EntryNormal' && data !== undefined && decodeRequest(data)?.call === call;
+}
+
+/** The call's entries in any log, or in a snapshot by now, lowest index first. A duplicated or retried request has several. */
+function entriesOf({ call, node: id }: ClientCall, asked: Frame, context: WhyNotContext): readonly EntryId[] {
+  const found = new Map<string, EntryId>();
+  // An entry that was applied before the latest attempt does not answer it.
+  const first = (nodeOf(asked.nodes, id)?.applied ?? 0) + 1;
+  const search = ({ log }: NodeView): void => {
+    for (let index = Math.max(first, firstIndexOf(log)); index <= lastIndexOf(log); index++) {
+      const entry = entryAt(log, index);
+      if (entry !== undefined && isOfCall(entry, call)) found.set(`${index} ${entry.term}`, { index, term: entry.term });
     }
+  };
+  for (const node of context.frame.nodes) search(node);
+  const applies = ({ facts }: Frame): boolean => facts.some((fact) => fact.type === 'Applied' && fact.call === call);
+  const applied = lookBack(context, applies, asked.number);
+  for (const fact of applied?.facts ?? []) {
+    if (fact.type !== 'Applied' || fact.call !== call || fact.index < first || applied === undefined) continue;
+    const logs = [applied, context.frameAt(applied.number - 1)].map(({ nodes }) => (nodeOf(nodes, handlerIn(applied)) as NodeView).log);
+    const term = logs.map((log) => entryAt(log, fact.index)?.term).find((each) => each !== undefined) ?? logs[0]?.snapshot.term ?? 0;
+    found.set(`${fact.index} ${term}`, { index: fact.index, term });
   }
-  const applied = (each: Frame) => each.facts.find((fact) => fact.type === 'Applied' && fact.call === call.call);
-  // Compacted since, it was in the log of whoever applied it.
-  const then = lookBack(context, (each) => applied(each) !== undefined, call.askedIn);
-  const fact = then && applied(then);
-  const log = then?.event.type === 'origin' ? undefined : nodeOf(then?.nodes, then?.event.node ?? 0)?.log;
-  if (fact?.type !== 'Applied' || log === undefined) return undefined;
-  return { index: fact.index, term: entryAt(log, fact.index)?.term ?? log.snapshot.term };
+  return [...found.values()].sort((a, b) => a.index - b.index || b.term - a.term);
 }
 
-/** Only the process that was asked knows the client; a crash forgets who asked (paper 8). */
-function knowsCheck({ node: id }: ClientCall, asked: Frame, { frame, text }: WhyNotContext): Check {
-  const { served } = text.why.not;
-  const [then, now] = [nodeOf(asked.nodes, id), nodeOf(frame.nodes, id)];
-  const same = now?.health === 'up' && now.incarnation === then?.incarnation;
-  return check(same, 'forgotten', served.knows(id), same ? served.stillKnows : served.forgotten(id));
-}
-
-/** No log has it: it is on its way to the leader, or lost. */
-function whyNotProposed(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): WhyNot {
-  const { served } = context.text.why.not;
-  const carries = ({ entries }: Message) => entries.some(({ data }) => data !== undefined && decodeRequest(data)?.call === call.call);
-  const lead = nodeOf(asked.nodes, call.node)?.lead ?? 0;
-  const fits = ({ message }: Flight) => message.type === 'MsgProp' && carries(message);
-  const missing = missingMessage(context, call.node, lead, fits, asked.number);
-  if (missing.reason === 'lost') return { title, reason: 'not-in-log', answer: `${served.write} ${served.notInLog}`, eyes: [] };
-  return { title, reason: missing.reason, answer: `${served.write} ${missing.detail}`, eyes: [] };
+/** Where the copies of the request are that no log holds: in flight, waiting for a follower's disk, or lost. Never empty. */
+function unappended(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): readonly WhyNot[] {
+  const { frame, text } = context;
+  const carries = ({ entries }: Message): boolean => entries.some((entry) => isOfCall(entry, call.call));
+  const isProposal = (message: Message): boolean => message.type === 'MsgProp' && carries(message);
+  const lost: Cause = { reason: 'not-in-log', detail: text.why.not.served.notInLog };
+  const forwarded = [asked, ...deliveriesOf(context, isProposal, asked.number)].reverse().map((reached): Cause => {
+    const { state, lead } = nodeOf(reached.nodes, handlerIn(reached)) as NodeView;
+    const forwards = state === 'StateFollower' && lead !== 0 && !context.setup.disableProposalForwarding;
+    const cause = forwards ? missingMessage(context, reached, lead, isProposal) : lost;
+    return cause.reason === 'lost' ? lost : cause;
+  });
+  // A leader sends an entry before it has persisted it, so after its crash the entry may exist only in flight.
+  const appends = frame.flights.filter(({ message, status }) => message.type === 'MsgApp' && status === 'flying' && carries(message));
+  const causes = [...forwarded, ...appends.map((flight) => flightText(context, flight))];
+  return causes.map(({ reason, detail }) => ({ title, reason, answer: detail, eyes: [] }));
 }

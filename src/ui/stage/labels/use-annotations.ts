@@ -1,8 +1,7 @@
 /** Words and places of the labels that change rarely: partition badges, joint configurations, sectors, the client, and link signs. */
 import { useMemo } from 'react';
 import type { Frame } from '#sim';
-import type { PartitionGroup } from '#view/network';
-import { configurationOf, linkSigns } from '#view/network';
+import { badgeText, configurationOf, linkSigns, type PartitionGroup } from '#view/network';
 import type { AnnotationRequest, Annotations, Campaign, Space, StageLayout, VoterSet, Wall } from '#view/stage';
 import {
   clientDelay,
@@ -91,8 +90,9 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
   return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDate), client };
 }
 
-function sideWordings({ network }: Catalogue, { quorum, canCommit }: PartitionGroup): Wordings {
-  return [canCommit ? network.can(quorum) : network.cannot(quorum), network.badgeShort(quorum, canCommit)];
+function sideWordings({ network }: Catalogue, group: PartitionGroup): Wordings {
+  const { long, short } = badgeText(network, group);
+  return [long, short];
 }
 
 function sectorWordings({ stage, ring }: Catalogue, { nodes, class: name }: StageLayout['sectors'][number], upToDate: number): Wordings {

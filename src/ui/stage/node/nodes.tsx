@@ -36,7 +36,7 @@ function actingNode(frame: Frame, previous: Frame | undefined, playing: boolean)
 export function useNodeModels(frame: Frame, previous: Frame | undefined): readonly NodeModel[] {
   const setup = useSetup();
   // Which leader can commit may be the answer to a lesson's question.
-  const rivals = useIsAsking() ? undefined : rivalLeaders(frame);
+  const rivals = useIsAsking() ? undefined : rivalLeaders(frame, setup);
   const crashedIds = useCrashedElsewhere();
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);

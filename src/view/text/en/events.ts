@@ -278,14 +278,6 @@ export const EVENTS_EN = {
   topology: (cut: readonly (readonly [NodeId, NodeId])[]) =>
     cut.length === 0 ? 'The network heals.' : `Links are cut: ${linksText(cut)}. All others are open.`,
   holdAll: (on: boolean) => (on ? 'From now on every message is held.' : 'All held messages are released.'),
-  partitionSo: (can: readonly NodeId[] | undefined) =>
-    can === undefined ? 'No side has a majority: nothing can be committed.' : `Only ${list(can)} can form a majority and commit.`,
-  reachSo: (can: readonly NodeId[], all: number) =>
-    can.length === all
-      ? 'The cluster is still connected; every node can reach a majority.'
-      : can.length === 0
-        ? 'The cluster is still connected, but no node can reach a majority: none can be elected.'
-        : `The cluster is still connected, but only ${list(can)} can reach a majority and become leader.`,
   healAll: () => 'The network heals.',
   /** Only what is set is said. */
   link: (from: NodeId, to: NodeId, both: boolean, settings: LinkSettings) => {

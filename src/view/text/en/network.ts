@@ -9,6 +9,7 @@ const counted = ({ incoming, outgoing }: Quorum): string =>
   outgoing === undefined
     ? `${incoming.voters} of ${incoming.of}`
     : `${incoming.voters} of ${incoming.of} and ${outgoing.voters} of ${outgoing.of}`;
+const subject = (ids: readonly NodeId[]): string => `N${nodes(ids).slice(1)} ${ids.length === 1 ? 'is' : 'are'}`;
 const GROUP_NAMES = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const groupName = (place: number): string => GROUP_NAMES[place] ?? `${place + 1}`;
 
@@ -44,7 +45,35 @@ export const NETWORK_EN = {
   wall: (left: number, right: number) => `${groupName(left)} | ${groupName(right)}`,
   can: (quorum: Quorum) => `${counted(quorum)}: can elect and commit`,
   cannot: (quorum: Quorum) => `${counted(quorum)}: cannot commit`,
+  uncertain: (quorum: Quorum) => `${counted(quorum)}: outcome uncertain`,
+  uncertainSide: (ids: readonly NodeId[]) => `${ids.length === 1 ? 'Node' : 'Nodes'} ${ids.join(', ')}: outcome uncertain`,
+  uncertainShort: (quorum: Quorum) => `${counted(quorum)} ?`,
   badgeShort: (quorum: Quorum, can: boolean) => `${counted(quorum)} ${can ? '✓' : '✗'}`,
+
+  /** Which nodes reach a majority after links were cut. */
+  majority: {
+    only: (ids: readonly NodeId[]) => `Only ${nodes(ids)} can reach a majority.`,
+    connected: 'The cluster is still connected; every node can reach a majority.',
+    connectedOnly: (ids: readonly NodeId[]) => `The cluster is still connected, but only ${nodes(ids)} can reach a majority.`,
+    noNode: 'No node can reach a majority directly.',
+    noSide: 'No side has a majority.',
+    noneRunning: 'No side has a majority of running voters.',
+    down: (ids: readonly NodeId[]) => `${subject(ids)} down.`,
+    paused: (ids: readonly NodeId[]) => `${subject(ids)} paused.`,
+  },
+  /** Why a side cannot commit, or may not, whatever its count of voters. */
+  obstacle: {
+    stuckLeader: (leader: NodeId) => `Node ${leader} cannot commit, but its heartbeats keep these nodes from starting an election.`,
+    leaderMayStay: (leader: NodeId) =>
+      `Node ${leader} may be unable to commit, and its heartbeats may keep these nodes from starting an election.`,
+    blocked: 'No node here can get both votes and acknowledgements from a majority: the links cut, drop or hold them.',
+    links: 'Links drop or hold messages that elections or replication need.',
+    logs: 'A node here reaches a majority, but it can win only if its log is up to date.',
+    timing: 'Disks or links are too slow for the election timeout, or clocks run at different rates.',
+    disk: 'A node here has a disk or transport fault that may stop it or stall replication.',
+    membership: 'The configuration is changing, or the nodes disagree on it, so the quorum may change.',
+    'broken-rule': 'A rule is broken on purpose, so Raft’s guarantees do not apply.',
+  },
 
   /** The Partitions panel: common topologies, and the table that assigns nodes to sides. */
   shapes: {
@@ -73,6 +102,8 @@ export const NETWORK_EN = {
     discard: 'Discard',
     unchanged: 'Matches the current partition.',
     draft: 'Not applied yet.',
+    forecast: 'If nothing else changes',
+    side: (place: number, ids: readonly NodeId[], badge: string) => `Side ${groupName(place)} {${ids.join(', ')}}, ${badge}.`,
     reaches: (quorum: Quorum, can: boolean) => `${counted(quorum)}${can ? ' ✓' : ''}`,
   },
 
@@ -162,6 +193,7 @@ export const NETWORK_EN = {
     running: 'Simulating the delivery…',
     impossible: 'No preview: the receiver cannot process messages now.',
     ignores: 'Its state would not change, and it would send nothing.',
+    waitsForDisk: 'Its disk write would still be in progress; further changes and replies can follow it.',
     changes: 'State changes',
     sends: 'Messages sent',
     within: (time: string) => `Processing time: ${time}`,

@@ -66,7 +66,7 @@ export const REASONS_EN = {
   // Terms.
   stale: (own: Term, theirs: Term) => `The message is from a stale term (${theirs}); this node is in term ${own}.`,
   staleSo: () => 'It sends no reply.',
-  staleToLeader: (from: NodeId, term: Term) => `It replies with its own term ${term}, so node ${from} will step down.`,
+  staleToLeader: (from: NodeId, term: Term) => `It replies with its own term, ${term}, to make node ${from} step down.`,
   newer: (from: NodeId, theirs: Term, own: Term) => `Node ${from}’s message has a higher term (${theirs}) than its own (${own}).`,
   newerSo: () => 'A node that sees a higher term adopts it and becomes a follower.',
   candidateFollows: (leader: NodeId, term: Term) => `Node ${leader} is already the leader of term ${term}, so it ends its candidacy.`,

@@ -83,6 +83,7 @@ export const STORY_EN = {
     leads: (node: NodeId) => `Node ${node} is the leader.`,
     leadsAlone: (node: NodeId) => `Node ${node} is the leader but cannot commit.`,
     noLeader: 'No candidate can win a majority.',
+    leaderless: 'There is no leader.',
     down: 'All nodes are down.',
     later: (time: string) => `${time} later`,
   },
@@ -94,6 +95,8 @@ export const STORY_EN = {
     heal: 'Only one side can commit. Heal the network and watch the logs converge.',
     healAll: 'No side has a majority: nothing can be committed. Heal the network.',
     restart: (node: NodeId) => `Node ${node} is still down. Restart it.`,
+    healLinks: 'Some links are cut. Heal the network.',
+    restartForMajority: (node: NodeId) => `No side has a majority while node ${node} is down. Restart it.`,
     more: 'Try a lesson or a challenge, or inject another fault.',
   },
   acts: {

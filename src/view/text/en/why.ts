@@ -91,8 +91,10 @@ export const WHY_EN = {
     isCut: (from: NodeId, to: NodeId) => `The link from node ${from} to node ${to} is cut.`,
     isFiltered: (from: NodeId, to: NodeId, type: string, lost: boolean) =>
       `The link from node ${from} to node ${to} ${lost ? 'drops' : 'holds'} every ${type}.`,
+    losesAll: (from: NodeId, to: NodeId) => `The link from node ${from} to node ${to} loses every message.`,
     isHeld: (from: NodeId, to: NodeId) => `Messages from node ${from} to node ${to} are held.`,
     flying: (type: string, from: NodeId, micros: VirtualTime) => `${type} from node ${from} is in flight and arrives in ${ms(micros)}.`,
+    undeliverable: (type: string, from: NodeId) => `${type} from node ${from} is in flight, but its receiver is not running.`,
     held: (type: string, from: NodeId) => `${type} from node ${from} is held.`,
     waiting: (type: string, from: NodeId) => `${type} from node ${from} is queued.`,
     lost: (type: string, from: NodeId, how: string) => `${type} from node ${from} was ${how}.`,
@@ -103,6 +105,9 @@ export const WHY_EN = {
         `It is committed on ${nodes(ids)}, but node ${node}’s commit index is still ${commit}.`,
       superseded: (index: Index, term: Term) =>
         `It will never be committed: a different entry, from term ${term}, is already committed at index ${index}.`,
+      forgotten: (id: NodeId) => `It is committed: node ${id} knew that before it crashed. No node’s commit index covers it at present.`,
+      notRecounted:
+        'A majority of the new configuration has acknowledged it, but the leader has not recounted since the membership change.',
       inLog: 'The entry is in the leader’s log',
       isInLog: (id: NodeId, entryId: EntryId) => `Node ${id}’s log contains ${entry(entryId)}.`,
       notInLog: (id: NodeId, last: EntryId, own: Term) =>
@@ -159,6 +164,10 @@ export const WHY_EN = {
       behindDetail: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
         `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)}, so its own is more up-to-date (${own.term === theirs.term ? 'same last term, longer log' : 'later last term'}).`,
       already: (node: NodeId, candidate: NodeId, term: Term) => `Node ${node} did vote for node ${candidate} in term ${term}.`,
+      alreadyPre: (node: NodeId, candidate: NodeId, term: Term) => `Node ${node} did grant node ${candidate} a pre-vote for term ${term}.`,
+      crashed: (node: NodeId) => `Node ${node} crashed before it sent its reply.`,
+      noReply: (candidate: NodeId, node: NodeId) =>
+        `Node ${candidate} sent its request, but node ${node} has not received it or has ignored it as stale.`,
       durable: 'Its vote is persisted',
       durableDetail: 'A node persists its vote before it replies.',
       writing: (node: NodeId) => `Node ${node} has granted its vote, but must persist it before it replies.`,
@@ -186,7 +195,9 @@ export const WHY_EN = {
       timerOut: 'It has started an election.',
       follows: (lead: NodeId, left: VirtualTime) =>
         `It follows node ${lead}, whose heartbeats reset its election timer; without them the timeout would elapse in ${ms(left)}.`,
-      counting: (left: VirtualTime) => `It knows no leader; its election timeout elapses in ${ms(left)}.`,
+      counting: (left: VirtualTime) =>
+        `It knows no leader; its election timeout elapses in ${ms(left)}, unless a message resets the timer.`,
+      noTimer: 'It cannot start an election, so it has no election timeout.',
       frozenTimer: 'It is paused, and so is its election timer.',
       savingTimer: 'Its clock does not tick while it writes to disk.',
       votes: 'It has votes from a majority',
@@ -233,11 +244,11 @@ export const WHY_EN = {
       inactive: (first: Index) =>
         `The log starts at entry ${first}; the leader sends a snapshot only to a follower that has replied recently, and this one has not.`,
       disk: 'The leader is not waiting for its disk',
-      diskFree: 'The leader’s disk is idle.',
-      diskBusy: (left: VirtualTime) => `The leader’s disk write takes ${ms(left)} more; new messages are sent after that.`,
-      behindDisk: (id: NodeId, left: VirtualTime) => `Node ${id} sends it after its current disk write, in ${ms(left)}.`,
+      diskFree: 'No entries for this follower are queued behind a disk write.',
+      diskBusy: (left: VirtualTime) => `The leader’s disk write takes ${ms(left)} more; the entries for this follower are sent after that.`,
+      behindDisk: (id: NodeId, left: VirtualTime) => `The message is waiting for node ${id}’s disk; the current write ends in ${ms(left)}.`,
       sends: (count: number) => `It does: ${count === 1 ? 'one message is' : `${count} messages are`} in flight.`,
-      could: 'Nothing prevents it; the next message is sent with the next heartbeat or proposal.',
+      could: 'The leader sends the entries when it next receives a heartbeat reply from this follower, or a proposal.',
       lastHeard: (frame: FrameNumber, micros: VirtualTime) => `The last one arrived at step ${frame}, ${ms(micros)} ago.`,
       neverHeard: 'None has arrived from this leader.',
       hears: (id: NodeId) => `Node ${id} receives its messages`,
@@ -249,7 +260,18 @@ export const WHY_EN = {
     served: {
       already: (result: string) => `The client has received its response: ${result}.`,
       gaveUp: 'The client has timed out.',
-      soon: 'Nothing is missing: the response is due.',
+      tooLate: (id: NodeId, frame: FrameNumber) => `Node ${id} had the result at step ${frame}, after the client had timed out.`,
+      earlierAttempts: 'An earlier attempt of this request may still succeed.',
+      parked: (id: NodeId) =>
+        `Node ${id} stepped down before it committed an entry in its term. It keeps the read until it is elected again.`,
+      afterSnapshot: (id: NodeId) =>
+        `Node ${id} reached the read index by installing a snapshot; it serves waiting reads when it applies its next entry.`,
+      removedLeader: 'It is still the leader, but no longer a member.',
+      onlyVoter: (term: Term) => `As the only voter, it serves reads once it has applied an entry from its current term, ${term}.`,
+      notRecounted: 'The configuration has changed, and the leader counts confirmations only when a heartbeat reply arrives.',
+      diskFree: (id: NodeId) => `Node ${id} is not waiting for its disk`,
+      diskBusy: (id: NodeId, left: VirtualTime) =>
+        `The read is confirmed, but node ${id} must first finish writing to disk; its current write ends in ${ms(left)}.`,
       write: 'The response to a write is sent when its entry is committed and applied.',
       writeDropped: (id: NodeId, because: string) => `Node ${id} dropped the request. ${because}`,
       knows: (id: NodeId) => `Node ${id} still has the pending request`,
@@ -267,7 +289,7 @@ export const WHY_EN = {
       dropped: (id: NodeId) => `Node ${id} knew no leader and dropped the read.`,
       reached: (id: NodeId) => `The ReadIndex request has reached node ${id}`,
       reachedAt: (frame: FrameNumber) => `It arrived at step ${frame}.`,
-      notReached: (id: NodeId) => `Node ${id} has not received it, and it is not retransmitted: the client has to retry.`,
+      notReached: (id: NodeId) => `Node ${id} has not received the message, and it is not retransmitted: the client has to retry.`,
       leaderChanged: (id: NodeId) => `Node ${id} is no longer the leader and has dropped its pending reads: the client has to retry.`,
       committed: 'The leader has committed an entry from its current term',
       committedDetail: (commit: Index, term: Term) => `Its last committed entry, ${commit}, is from its current term ${term}.`,
@@ -279,7 +301,7 @@ export const WHY_EN = {
       answered: (id: NodeId) => `The read index has reached node ${id}`,
       answeredAt: (frame: FrameNumber) => `It arrived at step ${frame}.`,
       answerIgnored: (id: NodeId, frame: FrameNumber) =>
-        `It arrived at step ${frame}, but node ${id} was already in a newer term and ignored it: the client has to retry.`,
+        `It arrived at step ${frame}, but node ${id} ignored it because its term, role or configuration had changed: the client has to retry.`,
       applied: (id: NodeId) => `Node ${id} has applied the log up to the read index`,
       appliedDetail: (index: Index, applied: Index) => `The read index is ${index}; the applied index is ${applied}.`,
       notApplied: (index: Index, applied: Index) => `The read index is ${index}, but the applied index is only ${applied}.`,

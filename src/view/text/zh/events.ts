@@ -223,13 +223,6 @@ const ACTS = {
       .join(' 与 ')}。`,
   topology: (cut) => (cut.length === 0 ? '网络恢复。' : `链路被切断：${linksText(cut)}。其他链路正常。`),
   holdAll: (on) => (on ? '从现在起拦截所有消息。' : '放行所有被拦截的消息。'),
-  partitionSo: (can) => (can === undefined ? '任何一侧都不构成多数派，无法提交。' : `只有节点 ${list(can)} 能形成多数派并提交。`),
-  reachSo: (can, all) =>
-    can.length === all
-      ? '集群仍然连通；每个节点都能联系到多数派。'
-      : can.length === 0
-        ? '集群仍然连通，但没有节点能联系到多数派：选不出领导者。'
-        : `集群仍然连通，但只有节点 ${list(can)} 能联系到多数派并成为领导者。`,
   healAll: () => '网络恢复。',
   link: (from, to, both, settings) => {
     const { latency, jitter, loss, duplicate, reorder, hold } = settings;

@@ -43,7 +43,7 @@ const VOTES = {
 
   stale: (own, theirs) => `该消息来自过期的任期 ${theirs}；该节点处于任期 ${own}。`,
   staleSo: () => '它不作响应。',
-  staleToLeader: (from, term) => `它在响应中带上自己的任期 ${term}，节点 ${from} 收到后将退位。`,
+  staleToLeader: (from, term) => `它在响应中带上自己的任期 ${term}，促使节点 ${from} 退位。`,
   newer: (from, theirs, own) => `节点 ${from} 的消息的任期（${theirs}）高于它自己的任期（${own}）。`,
   newerSo: () => '节点发现更高的任期时，会更新任期并成为跟随者。',
   candidateFollows: (leader, term) => `节点 ${leader} 已是任期 ${term} 的领导者，因此它放弃竞选。`,

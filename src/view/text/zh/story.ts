@@ -75,6 +75,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     leads: (node) => `节点 ${node} 是领导者。`,
     leadsAlone: (node) => `节点 ${node} 是领导者，但无法提交。`,
     noLeader: '没有候选人能赢得多数派。',
+    leaderless: '当前没有领导者。',
     down: '所有节点均已宕机。',
     later: (time) => `${time} 之后`,
   },
@@ -85,6 +86,8 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     heal: '只有一侧能提交。恢复网络，观察日志如何恢复一致。',
     healAll: '任何一侧都不构成多数派，无法提交。请恢复网络。',
     restart: (node) => `节点 ${node} 仍处于宕机状态，请重启它。`,
+    healLinks: '部分链路已切断。请恢复网络。',
+    restartForMajority: (node) => `节点 ${node} 宕机期间，任何一侧都不构成多数派。请重启它。`,
     more: '试试课程或挑战，或注入其他故障。',
   },
   acts: {

@@ -1,0 +1,46 @@
+/** Whether a leader is certain to stay leader as long as no further command is given. */
+import type { ClusterSetup, Flight, Frame, NodeView } from '#sim';
+import { hasMajority, nodeOf, tickOf } from '#sim';
+import { Channels, isHealthy } from './channels.ts';
+import { isVoter } from './reach.ts';
+
+/** `neighbours`: the running nodes that are connected to the leader, directly or through others, including itself. */
+export function keepsLeadership(frame: Frame, setup: ClusterSetup, leader: NodeView, neighbours: readonly NodeView[]): boolean {
+  if (!isHealthy(leader) || leader.leadTransferee !== 0) return false;
+  const channels = new Channels(frame, setup);
+  const heartbeat = setup.heartbeatTick * tickOf(setup, leader.faults);
+  const staysFollower = (node: NodeView): boolean => {
+    if (node.term > leader.term) return false;
+    if (node === leader || !isVoter(node.conf, node.id)) return true;
+    if (node.state === 'StateCandidate' || node.state === 'StatePreCandidate') return false;
+    if (!channels.carries(leader, node, 'MsgHeartbeat') || !channels.isLossless(leader, node)) return false;
+    const tick = tickOf(setup, node.faults);
+    const gap = heartbeat + channels.delay(leader, node);
+    const left = (node.electionTimeout - node.electionElapsed - 1) * tick - (frame.time - node.asOf);
+    // Twice the gap, so that the result does not change between two heartbeats.
+    return 2 * gap <= setup.electionTick * tick && (node.state === 'StateLeader' || left > gap);
+  };
+  const ids = new Set(neighbours.map(({ id }) => id));
+  const threatens = ({ message, status, due }: Flight): boolean => {
+    if (status !== 'flying' || !ids.has(message.to)) return false;
+    const isTransfer = message.type === 'MsgTimeoutNow' || message.type === 'MsgTransferLeader';
+    // Links keep their order, so a delayed message also delays the heartbeats behind it.
+    const isLate = due - frame.time > (setup.electionTick * setup.tick) / 2 && (message.from === leader.id || message.to === leader.id);
+    return message.term > leader.term || isTransfer || isLate;
+  };
+  if (!neighbours.every(staysFollower) || frame.flights.some(threatens)) return false;
+  return !setup.checkQuorum || passesQuorumChecks(frame, setup, leader, channels);
+}
+
+function passesQuorumChecks(frame: Frame, setup: ClusterSetup, leader: NodeView, channels: Channels): boolean {
+  const tick = tickOf(setup, leader.faults);
+  const untilCheck = (setup.electionTick - leader.electionElapsed - 1) * tick - (frame.time - leader.asOf);
+  return hasMajority(leader.conf, (id) => {
+    const node = nodeOf(frame.nodes, id);
+    if (node === leader) return true;
+    if (node === undefined || !isHealthy(node) || !channels.mayExchange(leader, node, 'MsgHeartbeat', 'MsgHeartbeatResp')) return false;
+    const reply = setup.heartbeatTick * tick + channels.delay(leader, node) + channels.delay(node, leader);
+    const isCounted = leader.progress.some((peer) => peer.id === id && peer.recentActive) || reply < untilCheck;
+    return isCounted && reply < setup.electionTick * tick && channels.isLossless(leader, node) && channels.isLossless(node, leader);
+  });
+}
