@@ -67,7 +67,7 @@ test('three lassos make three groups, each with its name and what it can do', as
   await lasso(cluster, 5);
   await expect(told(page)).toContainText('Network partition: {1, 3, 4}, {2} and {5}.');
   await expect(page.getByText('3 of 5: can elect and commit')).toBeVisible();
-  await expect(page.getByText('1 of 5: cannot commit')).toHaveCount(2);
+  await expect(page.getByText(/^1 of 5(: cannot commit| ✗)$/)).toHaveCount(2);
   await lasso(cluster, 1);
   await expect(page.getByText('3 of 5: can elect and commit')).toHaveCount(0);
   await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
@@ -302,4 +302,26 @@ test('groups, inboxes and menus are within reach of assistive technology', async
   await page.keyboard.press('Enter');
   await page.getByRole('menuitem', { name: /^Loss/ }).click();
   await look('the menu of a link');
+});
+
+test('the panel says why a majority cannot commit, and a partition names the crashed node that it lacks', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.elect();
+  const leader = await cluster.leaderId();
+  const forecast = page.getByRole('region', { name: 'If nothing else changes' });
+  for (let i = 0; i < 12; i++) await cluster.button('Next event').click();
+  await page.getByRole('tab', { name: 'Partitions' }).click();
+  await cluster.button('Leader can send but not receive').click();
+  await expect(forecast).toContainText(
+    `4 of 5: cannot commit. Node ${leader} cannot commit, but its heartbeats keep these nodes from starting an election.`,
+  );
+
+  await cluster.button('Leader in the majority').click();
+  await expect(forecast).toContainText('3 of 5: can elect and commit.');
+  await cluster.node(leader).focus();
+  await page.keyboard.press('Shift+F10');
+  await page.getByRole('menuitem', { name: /^Crash/ }).click();
+  await page.getByRole('tab', { name: 'Partitions' }).click();
+  await expect(forecast).toContainText(`2 of 5: cannot commit. Node ${leader} is down.`);
 });

@@ -71,6 +71,30 @@ test('why: a refused vote by its rule, a long chain of causes, and each step in 
   });
 });
 
+test('etcd vs. paper: a paused step says how they differ; ordinary steps and playback do not', async ({ page }) => {
+  const sentence = /In etcd, a new leader appends a no-op entry at once; in the paper,/;
+  const win = await momentOfPreset('calm-election', ({ facts }) => facts.some(({ type }) => type === 'BecameLeader'));
+  const difference = page.getByRole('complementary', { name: 'etcd vs. paper' });
+  await test.step('in the narration and in the Why panel', async () => {
+    const cluster = await openAt(page, win);
+    await expect(narration(page)).toContainText(sentence);
+    await page.keyboard.press('w');
+    await expect(difference).toContainText(sentence);
+    await cluster.button('Next event').click();
+    await expect(difference).toHaveCount(0);
+    await expect(narration(page)).not.toContainText('In etcd');
+  });
+  await test.step('in the default layout, behind a link that is gone during playback', async () => {
+    await new ClusterPage(page).open(win, 'learn');
+    const link = page.getByRole('button', { name: 'etcd vs. paper' });
+    await link.click();
+    await expect(difference).toContainText(sentence);
+    await page.getByRole('button', { name: /^Play/ }).first().click();
+    await expect(link).toHaveCount(0);
+    await expect(difference).toHaveCount(0);
+  });
+});
+
 /** The step of a preset with the most causes behind it. */
 function longestChain(id: string): { readonly step: number; readonly causes: number } {
   const { frames } = runScenario(presetScenario(id, undefined) as Scenario);

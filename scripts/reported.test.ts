@@ -62,7 +62,7 @@ describe('what is said of an event', () => {
     ['one-machine', 0, '1 node, not started yet.', /1 nodes/],
     ['one-machine', 3, 'Its own vote is a majority.', /1 votes/],
     ['which-change', 22, 'Node 1 is asked to promote node 4 to voter and remove node 2.', /membership\./],
-    ['refused-vote-and-the-timer', 31, 'Its election timer is reset: in etcd every newer term resets it', /grants/],
+    ['refused-vote-and-the-timer', 31, 'Its election timer is reset.', /grants/],
   ])('%s, step %i', (name, step, right, wrong) => {
     const said = told(name, step);
     expect(said).toContain(right);

@@ -5,6 +5,7 @@ import { lineAsked } from '#view/story';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import { askWhy } from '../why/asking.ts';
+import { useDifference } from '../why/use-difference.ts';
 import styles from './story.module.css';
 
 /** Their headline says what happened and to whom, so that the sentence goes on from there. */
@@ -20,6 +21,7 @@ export function EventSentence({ silent }: { readonly silent: boolean }) {
   const { moment, isPrelude } = useSessionState((state) => state.telling);
   const held = isTold ? moment?.frame : undefined;
   const [frame, previous] = useTold(held);
+  const difference = useDifference();
   // What comes before the first scene is passed over too quickly to be read.
   if (isTold && (isPrelude || silent)) return <p className={styles.event} />;
   // Under an answer stands what was asked.
@@ -35,6 +37,11 @@ export function EventSentence({ silent }: { readonly silent: boolean }) {
     <div className={styles.event}>
       <div className={styles.line}>
         <p className={styles.sentence}>{text.screen.sentences(said)}</p>
+        {difference !== undefined && (
+          <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={askWhy}>
+            {text.differences.title}
+          </button>
+        )}
         {frame.number > 0 && (
           <button
             type="button"

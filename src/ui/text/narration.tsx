@@ -6,6 +6,7 @@ import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useShownTime, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import { askWhy } from '../why/asking.ts';
+import { useDifference } from '../why/use-difference.ts';
 import { Announcer } from './announcer.tsx';
 import styles from './narration.module.css';
 
@@ -13,6 +14,7 @@ export function Narration() {
   const text = useText();
   const [frame, previous] = useTold();
   const { what, because, so } = narrate(frame, previous, text);
+  const difference = useDifference();
   const words = text.screen.narration;
   return (
     <section className={styles.narration} aria-label={words.label}>
@@ -25,6 +27,7 @@ export function Narration() {
       {(because !== undefined || so !== undefined) && (
         <p className={styles.why}>{text.screen.sentences([because, so].filter((each) => each !== undefined))}</p>
       )}
+      {difference !== undefined && <p className={styles.difference}>{difference}</p>}
       <Upcoming />
       <Announcer text={what} step={frame.number} />
     </section>

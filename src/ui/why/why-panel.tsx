@@ -8,6 +8,7 @@ import { useTold } from '../told-frame.ts';
 import { useAsking } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
+import { useDifference } from './use-difference.ts';
 import styles from './why.module.css';
 import { WhyNotSection } from './why-not-section.tsx';
 
@@ -40,6 +41,7 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
   const text = useText();
   const [frame, previous] = useTold();
   const { what, because } = narrate(frame, previous, text);
+  const difference = useDifference();
   return (
     <section className={styles.section} aria-labelledby="why-heading">
       <h2 id="why-heading" ref={heading} tabIndex={-1} className={styles.heading}>
@@ -47,6 +49,12 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
       </h2>
       <p className={styles.lead}>{what}</p>
       {because !== undefined && <p>{because}</p>}
+      {difference !== undefined && (
+        <aside className={styles.difference} aria-label={text.differences.title}>
+          <h3>{text.differences.title}</h3>
+          <p>{difference}</p>
+        </aside>
+      )}
       <CauseChain frame={frame} />
       <Grounds frame={frame} previous={previous} />
     </section>

@@ -41,7 +41,7 @@ export function timerText(scene: Scene): string | undefined {
   if (frame.event.type !== 'deliver' || before?.health !== 'up' || after?.state !== 'StateFollower' || !after.promotable) return undefined;
   const { type, term } = frame.event.flight.message;
   const asked = type === 'MsgVote' && factOf(scene, 'VoteCast') === undefined;
-  if (before.term < after.term) return asked ? text.reasons.timerResetByTerm() : text.reasons.timerReset();
+  if (before.term < after.term) return text.reasons.timerReset();
   if (asked) return text.reasons.timerContinues();
   const heard = term === after.term && HEARD.has(type);
   return heard || type === 'MsgVote' || before.state !== 'StateFollower' ? text.reasons.timerReset() : undefined;

@@ -144,7 +144,7 @@ function narrateBoot(scene: Scene): Narration {
   if (recovered === undefined || after === undefined || after.incarnation <= 1) return say(t.booted(id), t.bootedBecause());
   return say(
     t.recovered(id, recovered.last, recovered.term),
-    scene.text.screen.sentences(recoverySteps(scene.text, recovered)),
+    scene.text.screen.sentences(recoverySteps(scene.text, recovered, after.commit)),
     t.recoveredSo(),
   );
 }

@@ -40,7 +40,7 @@ test('a restart is told in the order of recovery: the log from its beginning, it
     because: undefined,
     so:
       'It has no snapshot, so it reads the whole log. It reads 13 records of its log. ' +
-      `Its log ends at entry 5 of term 1. It was in term 1 and had voted for node ${vote}. Its configuration: voters 1, 2, 3.`,
+      `Its log ends at entry 5 of term 1. It was in term 1 and had voted for node ${vote}. It resumes with commit index 4. Its configuration: voters 1, 2, 3.`,
   });
 });
 

@@ -5,6 +5,7 @@ import { CHANGES_ZH } from './zh/changes.ts';
 import { NEW_CLUSTER_ZH } from './zh/cluster.ts';
 import { COMPARING_ZH } from './zh/comparing.ts';
 import { COURSE_ZH } from './zh/course.ts';
+import { DIFFERENCES_ZH } from './zh/differences.ts';
 import { DISK_ZH } from './zh/disk.ts';
 import { DISK_FILES_ZH } from './zh/disk-files.ts';
 import { EVENTS_ZH } from './zh/events.ts';
@@ -61,6 +62,7 @@ export const ZH: Catalogue = {
   breakpoints: BREAKPOINTS_ZH,
   changes: CHANGES_ZH,
   course: COURSE_ZH,
+  differences: DIFFERENCES_ZH,
   disk: DISK_ZH,
   newCluster: NEW_CLUSTER_ZH,
   diskFiles: DISK_FILES_ZH,

@@ -3,6 +3,8 @@
 import type { RuleName } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { nodeOf, quorumIndex } from '#sim';
+import type { Difference } from '../differences/differences.ts';
+import { differenceAt } from '../differences/differences.ts';
 import { machineOf } from '../frame/causality.ts';
 import type { Reference, Source } from '../rulebook/references.ts';
 import { EVENT_REFERENCES, FACT_REFERENCES, MESSAGE_REFERENCES, RULE_REFERENCES } from '../rulebook/references.ts';
@@ -26,10 +28,27 @@ const PASSING: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
 ]);
 
 export function groundsOf(frame: Frame, previous: Frame | undefined): readonly Ground[] {
+  const own = etcdOnlyGround(frame, previous);
+  if (own !== undefined) return [own];
   const rules = [...new Set(rulesOf(frame, previous))];
   if (rules.length > 0) return rules.slice(0, MOST).map(groundOfRule);
   const place = placeOf(frame);
   return place === undefined ? [] : [{ ...place, rule: undefined }];
+}
+
+/** Steps whose outcome is etcd's own decision, by the fact that reports it. The paper is not their source. */
+const ETCD_ONLY: Partial<Record<Difference['type'], Fact['type']>> = {
+  staleRequest: 'LowerTermIgnored',
+  knownLeader: 'VoteRejected',
+  rejectionHint: 'ProgressDecreased',
+};
+
+function etcdOnlyGround(frame: Frame, previous: Frame | undefined): Ground | undefined {
+  const difference = differenceAt(frame, previous);
+  const fact = difference && ETCD_ONLY[difference.type];
+  if (fact === undefined) return undefined;
+  const { file, code } = FACT_REFERENCES[fact];
+  return { etcd: true, rule: undefined, file, code };
 }
 
 export function groundOfRule(rule: RuleName): Ground {

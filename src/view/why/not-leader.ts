@@ -128,7 +128,7 @@ function hasVoted(id: NodeId, node: NodeView, context: WhyNotContext): Check {
     const because = fact === undefined ? leader.silent(id) : leader.refused(id, refusalReason({ text }, fact, { term }));
     return check(false, 'refused', claim, because, {
       frame: asked?.number ?? 0,
-      rule: fact?.reason === 'log-behind' ? 'isUpToDate' : 'mayVote',
+      rule: fact?.reason === 'log-behind' ? 'isUpToDate' : fact?.reason === 'leader-known' ? undefined : 'mayVote',
     });
   }
   const voter = nodeOf(frame.nodes, id);

@@ -118,7 +118,8 @@ function freeCheck({ node, candidate, vote, term, ...verdict }: Verdict, asked: 
         : leader
           ? words.leaderDetail(term)
           : words.takenDetail(term, own, node);
-  return check(free, leader ? 'leader-known' : 'already-voted', words.free, detail, { rule: 'mayVote' });
+  // Denying the vote because a leader is known is etcd's rule, so no section of the paper is cited for it.
+  return leader ? check(free, 'leader-known', words.free, detail) : check(free, 'already-voted', words.free, detail, { rule: 'mayVote' });
 }
 
 /** A vote was given: is it durable, and has it arrived? */

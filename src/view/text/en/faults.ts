@@ -61,6 +61,7 @@ const RECOVERY_EN = {
   read: (records: number) => `It reads ${counted(records, 'record')} of its log.`,
   cut: (file: string, offset: number) => `The last record is torn: ${file} is truncated at byte ${offset}.`,
   last: ({ term, index }: EntryId) => (index === 0 ? 'Its log is empty.' : `Its log ends at entry ${index} of term ${term}.`),
+  commit: (commit: Index) => `It resumes with commit index ${commit}.`,
   state: (term: number, vote: NodeId) => `It was in term ${term} and ${vote === 0 ? 'had not voted' : `had voted for node ${vote}`}.`,
   members: (voters: readonly NodeId[], learners: readonly NodeId[]) =>
     `Its configuration: voters ${names(voters)}${learners.length === 0 ? '' : `, learners ${names(learners)}`}.`,

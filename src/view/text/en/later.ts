@@ -4,6 +4,7 @@ import { CHANGES_EN } from './changes.ts';
 import { NEW_CLUSTER_EN } from './cluster.ts';
 import { COMPARING_EN } from './comparing.ts';
 import { COURSE_EN } from './course.ts';
+import { DIFFERENCES_EN } from './differences.ts';
 import { DISK_EN } from './disk.ts';
 import { DISK_FILES_EN } from './disk-files.ts';
 import { EVENTS_EN } from './events.ts';
@@ -36,6 +37,7 @@ export const EN_LATER = {
   changes: CHANGES_EN,
   comparing: COMPARING_EN,
   course: COURSE_EN,
+  differences: DIFFERENCES_EN,
   disk: DISK_EN,
   newCluster: NEW_CLUSTER_EN,
   diskFiles: DISK_FILES_EN,

@@ -118,9 +118,6 @@ export const REASONS_EN = {
   heartbeat: (leader: NodeId, term: Term) => `Node ${leader} is the leader of its current term, ${term}.`,
   heartbeatSo: () => 'It replies.',
   timerReset: () => 'Its election timer is reset.',
-  /** A vote was denied. */
-  timerResetByTerm: () =>
-    'Its election timer is reset: in etcd every newer term resets it, in the paper only a granted vote or a message from the leader.',
   timerContinues: () => 'Its election timer is not reset.',
   alive: (from: NodeId) => `The reply is from the leader’s current term, so node ${from} is still its follower.`,
   aliveSo: () => 'Nothing else changes.',

@@ -55,6 +55,7 @@ const RECOVERY: Faults['recovery'] = {
   read: (records) => `它读取日志的 ${records} 条记录。`,
   cut: (file, offset) => `最后一条记录不完整：${file} 在第 ${offset} 字节处被截断。`,
   last: (last) => (last.index === 0 ? '它的日志为空。' : `它的日志结束于${entry(last)}。`),
+  commit: (commit) => `它恢复出的提交索引为 ${commit}。`,
   state: (term, vote) => `它此前处于任期 ${term}，${vote === 0 ? '尚未投票' : `已投票给节点 ${vote}`}。`,
   members: (voters, learners) =>
     `它的配置：投票成员 ${voters.length === 0 ? '无' : list(voters)}${learners.length === 0 ? '' : `，学习者 ${list(learners)}`}。`,

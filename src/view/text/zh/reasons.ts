@@ -84,7 +84,6 @@ const APPENDS = {
   heartbeat: (leader, term) => `节点 ${leader} 是它当前任期 ${term} 的领导者。`,
   heartbeatSo: () => '它作出响应。',
   timerReset: () => '它的选举计时器被重置。',
-  timerResetByTerm: () => '它的选举计时器被重置：在 etcd 中，任何更高的任期都会重置计时器；在论文中，只有投出选票或收到领导者的消息才会。',
   timerContinues: () => '它的选举计时器不重置。',
   alive: (from) => `该响应来自领导者的当前任期，说明节点 ${from} 仍是它的跟随者。`,
   aliveSo: () => '其他状态不变。',
