@@ -51,7 +51,7 @@ export function Steps({ run }: { readonly run: CourseRun }) {
     onBack: () => goTo(placeAt(Math.max(0, shown - 1))),
   });
   return (
-    <section className={styles.lesson} aria-label={words.label}>
+    <section className={styles.lesson} aria-label={words.label} data-stop={isHere ? `${place.step} ${place.hasActed}` : undefined}>
       <Head run={run} shown={shown} onGo={(number) => goTo(placeAt(number))} />
       {step === undefined ? (
         <End run={run} />

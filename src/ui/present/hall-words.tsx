@@ -16,8 +16,9 @@ export function HallWords() {
   useHidden(scene?.run.file.course.hide ?? []);
   useAsking(scene?.step?.question !== undefined);
   useStepView(scene?.step ?? (scene?.isEnd ? undefined : scene?.run.steps[0]), true, scene?.isAsked);
+  const stop = scene?.step && `${scene.run.steps.indexOf(scene.step)} ${scene.isAsked}`;
   return (
-    <section className={styles.words} aria-label={screen.narration.label} data-lesson="">
+    <section className={styles.words} aria-label={screen.narration.label} data-lesson="" data-stop={stop}>
       {scene !== undefined && (scene.isAsked ? <Asked {...scene} /> : <Told {...scene} />)}
     </section>
   );

@@ -1,0 +1,142 @@
+/**
+ * Walks the scenes of presets and lessons on the page, in Present and embedded. No text or control may be covered or clipped, and what a
+ * scene points at must be visible.
+ *
+ * By default it walks a seeded sample. E2E_SCENES=all walks every file at every size, E2E_SCENES=figure-7,04-log only those files.
+ * E2E_SCENES_SHOTS=DIR saves a screenshot of each scene, and E2E_SCENES_LANG=zh walks in Chinese.
+ */
+import fc from 'fast-check';
+import {
+  COURSE,
+  PRESETS,
+  placeAfter,
+  placeAt,
+  playCourse,
+  preparePlay,
+  readScenarioFile,
+  restOf,
+  runScenarioFile,
+  stopsOf,
+  wantedAct,
+} from '#scenario';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, type Page, test } from '../support/test.ts';
+import { layoutFaults } from './layout-faults.ts';
+import { hiddenSubjects, type Subject, subjectsOf } from './subjects.ts';
+
+const SIZES = [
+  { width: 1280, height: 720 },
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+];
+const PLACES = ['page', 'present', 'embed'] as const;
+const FILES = [...PRESETS.map((preset) => ({ ...preset, kind: 'preset' })), ...COURSE.filter(({ kind }) => kind !== 'challenges')];
+const { E2E_SCENES: chosen, E2E_SCENES_SHOTS: shots, E2E_SCENES_LANG: language = 'en' } = process.env;
+
+/** The sample has these files everywhere at one size, and other walks at random. */
+const ALWAYS = ['figure-7', 'etcd-put', 'machine-gone', '04-log'];
+const SAMPLED = 24;
+
+function walks() {
+  const all = FILES.flatMap((file) => PLACES.flatMap((place) => SIZES.map((size) => ({ file, place, size }))));
+  if (chosen !== undefined) return all.filter(({ file }) => chosen === 'all' || chosen.split(',').includes(file.id));
+  const sample = new Set(fc.sample(fc.nat(all.length - 1), { seed: 1, numRuns: SAMPLED, unbiased: true }));
+  return all.filter(({ file, size }, i) => sample.has(i) || (ALWAYS.includes(file.id) && size === SIZES[0]));
+}
+
+type Inspect = (name: string, frame: number, subjects: readonly Subject[]) => Promise<void>;
+
+async function open(page: Page, place: string, parameters: Record<string, string>, fragment: string): Promise<ClusterPage> {
+  const cluster = new ClusterPage(page);
+  await page.goto(`./?${new URLSearchParams({ ...(place === 'embed' && { embed: '1' }), lang: language, ...parameters })}${fragment}`);
+  await cluster.settled();
+  if (place !== 'present') return cluster;
+  await page.keyboard.press('p');
+  await expect(page.locator('[data-ink] [data-part="stage"]')).toBeVisible();
+  return cluster;
+}
+
+async function walkPreset(page: Page, { id, text }, place: string, inspect: Inspect): Promise<void> {
+  const { file } = readScenarioFile(text);
+  await preparePlay(file);
+  const run = runScenarioFile(file);
+  const cluster = await open(page, place, {}, `#${id}`);
+  // Scenes at one frame are shown as one.
+  const scenes = run.steps.filter((scene, i) => run.steps[i + 1]?.frame !== scene.frame);
+  for (const [i, scene] of scenes.entries()) {
+    if (i > 0) await (place === 'present' ? page.keyboard.press('PageDown') : cluster.follow(`#${id}?step=${scene.frame}`));
+    await inspect(`${i + 1} ${scene.name}`, scene.frame, subjectsOf(run, scene, scene.frame, false));
+  }
+}
+
+function playLesson(id: string) {
+  const playing = playCourse(id, 'en');
+  for (;;) {
+    const { done, value } = playing.next();
+    if (done) return value;
+  }
+}
+
+async function walkLesson(page: Page, { id, kind }, place: string, inspect: Inspect): Promise<void> {
+  const run = playLesson(id);
+  const { steps } = run;
+  const look = (at, isAsked) => {
+    const step = steps[at.step];
+    const frame = restOf(steps, at);
+    // A question about a node is asked outside the node.
+    const scene = isAsked && step.question?.choices.some(({ node }) => node !== 0) ? { ...step, inside: undefined } : step;
+    return inspect(
+      `${at.step + 1}${at.hasActed ? 'b' : ''} ${step.name}`,
+      frame,
+      subjectsOf(run, scene, frame, run.file.course.hide?.includes('logs')),
+    );
+  };
+  await open(page, place, { lesson: `${kind}/${id}` }, '');
+  if (place === 'present') {
+    for (const stop of stopsOf(steps).slice(0, -1)) {
+      await page.keyboard.press('PageDown');
+      await expect(page.locator('[data-ink] [data-stop]')).toHaveAttribute('data-stop', `${stop.step} ${stop.hasActed}`);
+      await look(stop, stop.hasActed);
+    }
+    return;
+  }
+  const caption = page.locator('[data-part="sentence"]');
+  for (let at = placeAt(0); at.step < steps.length; at = placeAfter(steps, at)) {
+    await expect(caption.locator('[data-stop]')).toHaveAttribute('data-stop', `${at.step} ${at.hasActed}`);
+    await look(at, true);
+    const question = wantedAct(run, at) === undefined ? steps[at.step].question : undefined;
+    // A wrong answer gets the longest feedback. The keyboard is used because after a click a lesson goes on by itself.
+    const wrong = question?.choices.findIndex(({ isRight }) => !isRight);
+    const button = question ? caption.locator('fieldset > button').nth(wrong) : caption.locator('button[data-kind="strong"]');
+    await button.press('Enter');
+  }
+}
+
+test.describe.configure({ mode: 'parallel' });
+
+for (const size of SIZES) {
+  test.describe(`${size.width}x${size.height}`, () => {
+    const isPhone = size.width < 500;
+    test.use({ viewport: size, reducedMotion: 'reduce', hasTouch: isPhone, isMobile: isPhone });
+    for (const { file, place } of walks().filter((walk) => walk.size === size)) {
+      test(`${file.id}, ${place}: every scene shows its subject, and nothing is covered or clipped`, async ({ page }) => {
+        const faults = [];
+        const inspect: Inspect = async (name, frame, subjects) => {
+          await expect(page.locator('[data-settled="true"]')).toHaveAttribute('data-frame', `${frame}`);
+          let found = [];
+          // A view may still be loading, or a transition running: only what stays wrong counts.
+          for (const wait of [100, 300, 900]) {
+            await page.waitForTimeout(wait);
+            found = [...(await hiddenSubjects(page, subjects)), ...(await layoutFaults(page))];
+            if (found.length === 0) break;
+          }
+          faults.push(...found.map((fault) => `scene ${name}: ${fault}`));
+          const number = name.split(' ')[0].replace(/^\d+/, (digits) => digits.padStart(2, '0'));
+          if (shots !== undefined) await page.screenshot({ path: `${shots}/${place}-${size.width}/${file.id}-${number}.png` });
+        };
+        await (file.kind === 'preset' ? walkPreset : walkLesson)(page, file, place, inspect);
+        expect(faults).toEqual([]);
+      });
+    }
+  });
+}
