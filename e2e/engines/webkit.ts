@@ -1,9 +1,8 @@
 /** A screen in WebKitGTK's MiniBrowser, driven by WebKitWebDriver on an X server without a display. */
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { createInterface } from 'node:readline';
 import { Builder, Capabilities, error, type WebDriver, type WebElement } from 'selenium-webdriver';
+import { startXServer, tied } from '../support/x-server.ts';
 import type { Role, Screen } from './engines.ts';
 import { BREACH, breachesOfThisPage, candidatesOfThisPage, marksOfThisPage, noteBreaches, placesInThisPage } from './in-page.ts';
 
@@ -11,11 +10,10 @@ import { BREACH, breachesOfThisPage, candidatesOfThisPage, marksOfThisPage, note
 const TIME_TO_START = 10_000;
 
 export async function openWebKit(driverProgram: string, screenProgram: string): Promise<Screen> {
-  const screen = tied(screenProgram, ['-displayfd', '1', '-screen', '0', '1280x900x24', '-nolisten', 'tcp']);
-  const [display] = (await once(createInterface(screen.stdout), 'line')) as [string];
+  const screen = await startXServer(screenProgram);
   const port = await freePort();
   // Not the Wayland session of a person who runs this.
-  const server = tied(driverProgram, [`--port=${port}`], { DISPLAY: `:${display}`, GDK_BACKEND: 'x11' });
+  const server = tied(driverProgram, [`--port=${port}`], { DISPLAY: screen.display, GDK_BACKEND: 'x11' });
   const close = async () => {
     await Promise.all([server.end(), screen.end()]);
   };
@@ -31,25 +29,6 @@ export async function openWebKit(driverProgram: string, screenProgram: string): 
     await close();
     throw error;
   }
-}
-
-/** A program that ends with all its children when this process says so, and also when this process is gone, however it went. */
-function tied(program: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}) {
-  const whileWeAreHere = '{ "$@"; kill -KILL 0; } & read -r _; kill -KILL 0';
-  const child = spawn('sh', ['-c', whileWeAreHere, 'sh', program, ...args], {
-    // A process group of its own: that is what is killed.
-    detached: true,
-    stdio: ['pipe', 'pipe', 'ignore'],
-    env: { ...process.env, ...variables },
-  });
-  const gone = once(child, 'exit');
-  return {
-    stdout: child.stdout,
-    end: async () => {
-      child.stdin.end();
-      await gone;
-    },
-  };
 }
 
 async function freePort(): Promise<number> {

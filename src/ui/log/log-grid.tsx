@@ -158,7 +158,7 @@ function IndexRow({ axis, columns, geometry, pointed }: IndexRowProps) {
           data-pointed={'index' in column && column.index === pointed}
           style={{ left: names + snapshots + column.column * width }}
         >
-          {'hole' in column ? '…' : column.index % labelEvery === 0 && column.index}
+          {'hole' in column ? '…' : (column.index % labelEvery === 0 || (column.index < 10 && labelEvery <= 2)) && column.index}
         </span>
       ))}
       {stats > 0 && (

@@ -19,11 +19,13 @@ export const LogLegend = memo(function LogLegend({ withProgress }: { readonly wi
         <>
           <li>
             <span className={styles.matchSign} aria-hidden="true" />
-            {views.logs.matchIndex}
+            <span data-length="long">{views.logs.matchIndex}</span>
+            <span data-length="short">{views.logs.columns.match}</span>
           </li>
           <li>
             <NextSign />
-            {views.logs.nextIndex}
+            <span data-length="long">{views.logs.nextIndex}</span>
+            <span data-length="short">{views.logs.columns.next}</span>
           </li>
         </>
       )}

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { EN, fetchChinese } from '#view/text';
+import { listedScenarios } from '../library.ts';
 import { everydayWords, find } from './search.ts';
 
 const things = (...names: readonly string[]) => names.map((name) => ({ name, more: '' }));
@@ -30,4 +31,19 @@ test('Chinese words are found without blanks between them', async () => {
   const all = things('节点 1：崩溃', '节点 1：从集群中移除', '增加一个节点');
   expect(names(find(all, '怎么移除节点', chinese))).toEqual(['节点 1：从集群中移除']);
   expect(names(find(all, '杀死', chinese))).toEqual(['节点 1：崩溃']);
+});
+
+test.each([
+  ['en', 'sharding', 'two-regions'],
+  ['en', 'multi-raft', 'machine-gone'],
+  ['en', 'RequestVote', 'calm-election'],
+  ['en', 'AppendEntries', 'log-replication'],
+  ['en', 'InstallSnapshot', 'follower-far-behind'],
+  ['en', 'kubernetes', 'etcd-put'],
+  ['zh', '分片', 'two-regions'],
+  ['zh', 'RequestVote', 'calm-election'],
+])('in %s the scenario list finds “%s”', async (language, typed, id) => {
+  const text = language === 'en' ? EN : await fetchChinese();
+  const found = find(listedScenarios(text), typed, everydayWords(text.top.synonyms));
+  expect(found.slice(0, 16).map((each) => each.id)).toContain(id);
 });

@@ -10,12 +10,12 @@ import styles from './caption.module.css';
 const Narration = later(async () => (await import('../text/narration.tsx')).Narration);
 const Lesson = later(async () => (await import('../lesson/lesson.tsx')).Lesson);
 
-/** The layout sets its height (`--sentence`), so that the stage keeps its size however long the text is. */
+/** The layout sets its height (`--sentence`). A scene's text may make it higher; narration, which changes with every event, scrolls instead. */
 export function Caption({ tells }: { readonly tells: 'story' | 'events' }) {
   const { open: lesson } = useLesson();
   const isAtStart = useSessionState((state) => state.isAtStart && !state.playing);
   return (
-    <div className={styles.caption} data-part="sentence">
+    <div className={styles.caption} data-part="sentence" data-grows={tells === 'story' || isAtStart}>
       {tells === 'story' && lesson !== null ? (
         <Suspense>
           <Lesson key={lesson.id} open={lesson} />

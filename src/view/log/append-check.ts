@@ -60,5 +60,7 @@ function rejectedCheck({ nodes }: Frame, { message }: Flight): AppendCheck | und
 
 function pendingCheck({ nodes }: Frame, flight: Flight): AppendCheck | undefined {
   const node = nodeOf(nodes, flight.message.to);
-  return node !== undefined && makesCheck(node, flight) ? checkOf(node, flight, 'pending') : undefined;
+  const check = node !== undefined && makesCheck(node, flight) ? checkOf(node, flight, 'pending') : undefined;
+  // A request that only announces a commit index and will pass is not worth a mark.
+  return flight.message.entries.length > 0 || check?.found !== check?.prevLogTerm ? check : undefined;
 }

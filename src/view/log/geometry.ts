@@ -29,18 +29,20 @@ export interface LogGeometry {
   readonly showsFlags: boolean;
   /** Column titles and snapshots are abbreviated. */
   readonly isCompact: boolean;
-  /** Every n-th index has a label. */
+  /** From index 10 on, every n-th index has a label. */
   readonly labelEvery: number;
 }
 
 /** The narrowest column with room for a command, and the lowest cell with room for a term above it. */
 const COMMAND_COLUMN = 46;
 const COMMAND_CELL = 29;
+/** The narrowest column with room for a term and a command on one line. */
+const ONE_LINE_COLUMN = 62;
 const DIGIT = 6.5;
 /** The row of indexes and the label of the majority line. */
 const HEADER_AND_FOOTER = 40;
 /** The main view leaves room for this many entries, so that a short log does not move as it grows. */
-const RESERVED_COLUMNS = 7;
+const RESERVED_COLUMNS = 5;
 
 const WIDE = { names: 58, snapshots: 88, stats: 236 };
 const COMPACT = { names: 44, snapshots: 46, stats: 160 };
@@ -62,7 +64,7 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
   const narrowest = Math.max(14, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // The main view has one more column, for a nextIndex after the last entry.
   const needed = Math.max(1, content.columns + (isMain ? 1 : 0));
-  const widest = isMain ? clamp(free / RESERVED_COLUMNS, COMMAND_COLUMN + 2, 84) : 48;
+  const widest = isMain ? clamp(free / RESERVED_COLUMNS, ONE_LINE_COLUMN, 92) : 48;
   // A small grid that cannot hold the whole log anyway shows the last entries with their commands.
   const column = isMain || needed * narrowest <= free ? clamp(free / needed, narrowest, widest) : widest;
   const columns = isMain ? Math.max(needed, Math.min(RESERVED_COLUMNS, Math.floor(free / column))) : needed;
@@ -77,9 +79,9 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
     width: fixed.names + fixed.snapshots + columns * column + fixed.stats,
     row,
     cell,
-    showsCommands: column >= COMMAND_COLUMN && (cell >= COMMAND_CELL || column >= 62),
+    showsCommands: column >= COMMAND_COLUMN && (cell >= COMMAND_CELL || column >= ONE_LINE_COLUMN),
     showsFlags: showsFlags && row - cell === rail,
     isCompact,
-    labelEvery: [1, 2, 5, 10].find((every) => every * column >= digitsOf(content.lastIndex) * DIGIT + 1) ?? 10,
+    labelEvery: [1, 2, 5, 10].find((every) => every * column >= digitsOf(content.lastIndex) * DIGIT + 2) ?? 10,
   };
 }

@@ -1,0 +1,52 @@
+/** Each documented parameter of an embed has its effect, and leaves nothing covered or clipped. */
+import { layoutFaults } from '../scenes/layout-faults.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+const view = (name: string) => (page: Page) => page.locator(`[data-part="stage"][data-view="${name}"]`);
+const role = (type, name) => (page: Page) => page.getByRole(type, { name, exact: typeof name === 'string' }).first();
+
+/** The query and link, what must be in sight, and what must be absent. */
+const CASES = [
+  ['#leader-crash', [role('grid', /^Logs/), role('heading', 'A leader'), role('button', 'Start')], [role('button', 'Share')]],
+  ['#figure-7', [view('logs'), role('slider', /./)], []],
+  ['&view=space-time#figure-7', [view('space-time')], []],
+  ['&view=etcd#figure-7', [view('logs'), (page) => page.getByRole('alert').filter({ hasText: 'no view “etcd”' })], []],
+  ['&controls=play#leader-crash', [role('button', 'Play')], [role('slider', /./), role('button', 'Next event')]],
+  ['&controls=none#leader-crash', [view('cluster')], [role('button', /^(Play|Start|Logs view)$/)]],
+  ['&lang=zh#leader-crash', [role('button', '开始')], []],
+  ['&lesson=lessons/04-log', [view('logs'), role('button', 'Start')], [role('slider', /./)]],
+  ['&layout=learn#leader-crash?step=30', [role('button', 'Write a value'), role('grid', /^Logs/)], []],
+  ['&layout=lab&tab=leader#leader-crash?step=30', [role('tab', 'Leader'), view('cluster')], []],
+  ['&layout=debug#leader-crash?step=30', [role('tablist', /./), view('cluster')], []],
+];
+
+for (const viewport of [
+  { width: 1200, height: 700 },
+  { width: 800, height: 480 },
+]) {
+  test.describe(`${viewport.width}x${viewport.height}`, () => {
+    test.use({ viewport, reducedMotion: 'reduce' });
+    for (const [address, shown, absent] of CASES) {
+      test(`embed=1${address}`, async ({ page }) => {
+        await page.goto(`./?embed=1${address}`);
+        await new ClusterPage(page).settled();
+        for (const part of [...shown, role('button', /Flotilla/)]) await expect(part(page)).toBeInViewport();
+        for (const part of absent) await expect(part(page)).toHaveCount(0);
+        for (const node of await page.locator('[data-mark="node"] > :first-child').all()) await expect(node).toBeInViewport({ ratio: 0.7 });
+        await expect.poll(() => layoutFaults(page)).toEqual([]);
+      });
+    }
+  });
+}
+
+for (const height of [160, 300, 600]) {
+  test(`height=${height} makes an embed that high, with every node in it`, async ({ page }) => {
+    await page.goto(`./?embed=1&height=${height}#leader-crash`);
+    const cluster = new ClusterPage(page);
+    await cluster.settled();
+    expect((await cluster.root.boundingBox()).height).toBe(height);
+    await expect(page.locator('[data-mark="node"]')).toHaveCount(5);
+    await expect.poll(() => layoutFaults(page)).toEqual([]);
+  });
+}

@@ -1,0 +1,74 @@
+/** Present in a real window with real key presses. In full screen the browser handles Esc itself, which synthetic key events do not show. */
+import { execFileSync } from 'node:child_process';
+import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs.mts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { chromium, expect, test, watch } from '../support/test.ts';
+import { startXServer, tied } from '../support/x-server.ts';
+
+const [XVFB, OPENBOX, XDOTOOL] = ['Xvfb', 'openbox', 'xdotool'].map((name) => onPath([name]));
+
+for (const hasKeyboardLock of [true, false]) {
+  test(`a presentation outlasts full screen, ${hasKeyboardLock ? 'with' : 'without'} the keyboard lock`, async ({ baseURL }) => {
+    test.skip([XVFB, OPENBOX, XDOTOOL].includes(undefined), 'Needs Xvfb, openbox and xdotool on PATH.');
+    const server = await startXServer(XVFB);
+    const env = { ...process.env, DISPLAY: server.display, WAYLAND_DISPLAY: '' };
+    const windowManager = tied(OPENBOX, [], env);
+    const browser = await chromium.launch({ ...launchOptions(), headless: false, env });
+    try {
+      const context = await browser.newContext({ baseURL, viewport: null, serviceWorkers: 'block' });
+      await watch(context);
+      if (!hasKeyboardLock) await context.addInitScript(() => Object.defineProperty(navigator, 'keyboard', { value: undefined }));
+      const page = await context.newPage();
+      await new ClusterPage(page).open('#figure-7', 'learn');
+      const xdotool = (...args) => execFileSync(XDOTOOL, args, { env });
+      const focus = () => xdotool('search', '--sync', '--onlyvisible', '--name', '^Flotilla', 'windowactivate', '--sync');
+      const press = (key) => xdotool('key', key);
+      const isFullScreen = () => page.evaluate(() => document.fullscreenElement !== null);
+      const presentation = page.getByRole('region', { name: 'Presentation' });
+      const black = page.getByRole('img', { name: /screen is black/ });
+      focus();
+
+      // The buttons of a presenter remote.
+      press('F5');
+      await expect(presentation).toContainText('Scene 1/7');
+      await expect.poll(isFullScreen).toBe(true);
+      press('Next');
+      await expect(presentation).toContainText('Scene 2/7');
+      press('b');
+      await expect(black).toBeVisible();
+      press('b');
+      await expect(black).toHaveCount(0);
+
+      press('q');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      press('Escape');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
+      await expect.poll(isFullScreen).toBe(hasKeyboardLock);
+      await expect(presentation).toContainText('Scene 2/7');
+      if (!hasKeyboardLock) press('f');
+      await expect.poll(isFullScreen).toBe(true);
+
+      const opened = context.waitForEvent('page');
+      press('n');
+      const speaker = await opened;
+      await speaker.getByRole('button', { name: 'Next scene' }).click();
+      await expect(presentation).toContainText('Scene 3/7');
+
+      // The speaker window notices the end of the presentation, and joins the next one.
+      await page.evaluate(() => document.fullscreenElement && document.exitFullscreen());
+      await expect.poll(isFullScreen).toBe(false);
+      await expect(presentation).toBeVisible();
+      focus();
+      press('Escape');
+      await expect(presentation).toHaveCount(0);
+      await expect(speaker.getByText(/Press P/)).toBeVisible();
+      press('p');
+      await speaker.getByRole('button', { name: 'Next scene' }).click();
+      await expect(presentation).toContainText('Scene 4/7');
+    } finally {
+      await browser.close();
+      await windowManager.end();
+      await server.end();
+    }
+  });
+}

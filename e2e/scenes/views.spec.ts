@@ -1,0 +1,146 @@
+/** The view switch, the rows above the picture, and the entry points. */
+import { ClusterPage } from '../support/cluster-page.ts';
+import { letFall } from '../support/handing.ts';
+import { expect, type Page, test } from '../support/test.ts';
+import { layoutFaults } from './layout-faults.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+const showsView = (page: Page, name: string) => expect(page.locator('[data-part="stage"]')).toHaveAttribute('data-view', name);
+const hasNoFaults = (page: Page) => expect.poll(() => layoutFaults(page)).toEqual([]);
+
+test('the switch changes the view, and the link and a reload keep the choice', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#figure-7', 'learn');
+  await showsView(page, 'logs');
+  await expect(cluster.button('Start')).toBeVisible();
+  await cluster.button('Space-time view').click();
+  await showsView(page, 'space-time');
+  const link = await cluster.share();
+  expect(link).toContain('view=space-time');
+  await page.reload();
+  await cluster.settled();
+  await showsView(page, 'space-time');
+  await cluster.follow('#leader-crash');
+  await showsView(page, 'cluster');
+  await cluster.follow(link);
+  await showsView(page, 'space-time');
+});
+
+test('a choice lasts until a scene asks for another view', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#minority-partition', 'learn');
+  await page.keyboard.press('p');
+  const presentation = page.getByRole('region', { name: 'Presentation' });
+  await expect(presentation).toContainText('Scene 1/6');
+  await page.keyboard.press('v');
+  await page.keyboard.press('v');
+  await page.keyboard.press('PageDown');
+  await expect(presentation).toContainText('Scene 2/6');
+  await showsView(page, 'space-time');
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(presentation).toContainText('Scene 4/6');
+  await showsView(page, 'logs');
+});
+
+test('the views of a user’s file apply, and survive its link', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('', 'learn');
+  await letFall(
+    page,
+    'mine.raft',
+    'scenario: Mine\nview: logs\nsteps:\n  when leader: beat "One"\n  view space-time\n  past 30ms: beat "Two"\n',
+  );
+  await showsView(page, 'space-time');
+  const link = await cluster.share();
+  await cluster.follow('#calm-election');
+  await cluster.follow(link.replace(/step=\d+/, 'step=10'));
+  await showsView(page, 'logs');
+});
+
+test('the inset is usable: a node’s menu crashes it and looks inside, and Esc returns to the view before', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#log-replication', 'learn');
+  await cluster.node(1).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+  await expect(page.getByRole('rowheader', { name: /^Node 1, crashed/ })).toBeVisible();
+  await cluster.node(2).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Look inside' }).click();
+  await expect(page.getByRole('region', { name: /^Inside node 2/ })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await showsView(page, 'logs');
+});
+
+test('seven logs of 24 entries fit at 1280x720, on the page and in Present', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await new ClusterPage(page).open('', 'learn');
+  const puts = Array.from({ length: 23 }, (_, i) => `  when agreed: put x = ${i} at leader\n`).join('');
+  await letFall(page, 'long.raft', `scenario: Long\nview: logs\ncluster:\n  voters: 7\nsteps:\n${puts}  when agreed: beat "All"\n`);
+  const cells = page.locator('[data-part="main-view"] [data-state][data-index]');
+  for (const key of ['Shift', 'p']) {
+    await page.keyboard.press(key);
+    await expect(cells).toHaveCount(7 * 24);
+    const overflow = (grid) => {
+      const { scrollWidth, clientWidth, scrollHeight, clientHeight } = grid.parentElement.parentElement;
+      return [scrollWidth - clientWidth, scrollHeight - clientHeight];
+    };
+    await expect.poll(() => page.locator('[data-part="main-view"] [role="grid"]').evaluate(overflow)).toEqual([0, 0]);
+  }
+  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+});
+
+test('one click isolates the leader', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60', 'learn');
+  const leader = await cluster.leaderId();
+  await cluster.button('Isolate the leader').click();
+  await expect(page.getByRole('button', { name: new RegExp(`^Node [^${leader}], leader`) })).toBeVisible({ timeout: 60_000 });
+  await expect(cluster.leader()).toHaveCount(2);
+});
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+]) {
+  test(`at ${viewport.width} pixels the drawing hint and a notice cover nothing`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    const cluster = new ClusterPage(page);
+    await cluster.open('#calm-election?step=60', 'learn');
+    await cluster.button('Partition').click();
+    await expect(page.getByText(/^Draw a loop/)).toBeVisible();
+    await hasNoFaults(page);
+    await page.keyboard.press('Escape');
+    await cluster.follow('#calm-election?step=60&view=ring');
+    await expect(page.getByRole('alert')).toBeVisible();
+    await hasNoFaults(page);
+  });
+
+  test(`at ${viewport.width} pixels every feature is two clicks from the first screen, without scrolling`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    const cluster = new ClusterPage(page);
+    await cluster.open('', 'learn');
+    const enter = async (name) => {
+      await cluster.button(/^Scenario: /).click();
+      const button = page.getByRole('dialog').getByRole('button', { name, exact: true }).first();
+      await expect(button).toBeInViewport({ ratio: 1 });
+      await button.click();
+    };
+    await enter('etcd');
+    await showsView(page, 'etcd');
+    await enter('Multi-Raft');
+    await showsView(page, 'regions');
+    await enter('Log analysis');
+    await expect(page.getByRole('tabpanel', { name: 'Server logs' })).toBeInViewport();
+    await enter('Lessons');
+    await expect(page.getByRole('dialog').getByRole('button', { name: /Log replication/ })).toBeVisible();
+  });
+}
+
+test('the chapter index leads to a chapter', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('', 'learn');
+  await cluster.button(/^Scenario: /).click();
+  await page.getByRole('navigation', { name: 'Chapters' }).getByRole('button', { name: 'Multi-Raft' }).click();
+  await expect(page.getByRole('heading', { name: 'Multi-Raft' })).toBeInViewport();
+});
