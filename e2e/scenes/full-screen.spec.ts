@@ -1,6 +1,7 @@
 /** Present in a real window with real key presses. In full screen the browser handles Esc itself, which synthetic key events do not show. */
 import { execFileSync } from 'node:child_process';
-import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs.mts';
+// biome-ignore lint/correctness/useImportExtensions: the extension is right; its types are in a .d.mts file.
+import { launchOptions, onPath } from '../../scripts/testing/find-browser.mjs';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { chromium, expect, test, watch } from '../support/test.ts';
 import { startXServer, tied } from '../support/x-server.ts';
@@ -9,6 +10,7 @@ const [XVFB, OPENBOX, XDOTOOL] = ['Xvfb', 'openbox', 'xdotool'].map((name) => on
 
 for (const hasKeyboardLock of [true, false]) {
   test(`a presentation outlasts full screen, ${hasKeyboardLock ? 'with' : 'without'} the keyboard lock`, async ({ baseURL }) => {
+    // biome-ignore lint/suspicious/noSkippedTests: only where the programs are missing. CI installs them.
     test.skip([XVFB, OPENBOX, XDOTOOL].includes(undefined), 'Needs Xvfb, openbox and xdotool on PATH.');
     const server = await startXServer(XVFB);
     const env = { ...process.env, DISPLAY: server.display, WAYLAND_DISPLAY: '' };

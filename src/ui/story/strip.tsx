@@ -39,7 +39,7 @@ export function Strip() {
     ...(leap > 0 ? [story.state.later(text.screen.millis(leap))] : []),
   ];
   return (
-    <section className={styles.strip} aria-label={story.label}>
+    <section className={styles.strip} aria-label={story.label} data-playing={playing}>
       <div className={styles.told}>
         {position.length > 0 && (
           <p className={styles.scene} data-is-here={isAtScene}>
