@@ -26,6 +26,8 @@ export default defineConfig({
   reporter: [['list'], ['json', { outputFile: '../test-results/e2e.json' }]],
   use: {
     baseURL: ADDRESS,
+    // A control that never appears fails its step, not the whole test's timeout.
+    actionTimeout: 60_000,
     // Each journey is a first visit; offline.spec.ts lets them be.
     serviceWorkers: 'block',
     // It costs a quarter of the time; E2E_TRACE=retain-on-failure to look into a failure.

@@ -23,7 +23,11 @@ for (const hasKeyboardLock of [true, false]) {
       const page = await context.newPage();
       await new ClusterPage(page).open('#figure-7', 'learn');
       const xdotool = (...args) => execFileSync(XDOTOOL, args, { env });
-      const focus = () => xdotool('search', '--sync', '--onlyvisible', '--name', '^Flotilla', 'windowactivate', '--sync');
+      // A new window has its focus in the address bar, so the page is clicked, at its left edge.
+      const focus = () => {
+        const window = `${xdotool('search', '--sync', '--onlyvisible', '--name', '^Flotilla')}`.split('\n')[0];
+        xdotool('windowactivate', '--sync', window, 'mousemove', '--window', window, '8', '600', 'click', '1');
+      };
       const press = (key) => xdotool('key', key);
       const isFullScreen = () => page.evaluate(() => document.fullscreenElement !== null);
       const presentation = page.getByRole('region', { name: 'Presentation' });

@@ -63,7 +63,7 @@ test('the inset is usable: a node’s menu crashes it and looks inside, and Esc 
   const cluster = new ClusterPage(page);
   await cluster.open('#log-replication', 'learn');
   await cluster.node(1).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await expect(page.getByRole('rowheader', { name: /^Node 1, crashed/ })).toBeVisible();
   await cluster.node(2).click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Look inside' }).click();
