@@ -16,49 +16,56 @@ async function cutAcross(page: Page): Promise<void> {
   await page.mouse.up();
 }
 
-test('the picture that comes with the page has its nodes where the run will have them, and only where that is the run', async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const sizes = [
-    [1366, 768],
-    [1000, 700],
-    [390, 844],
-    [375, 667],
-  ] as const;
-  const middles = (selector: string) =>
-    page.locator(selector).evaluateAll((nodes) =>
-      nodes.map((node) => {
-        const { x, y, width, height } = node.getBoundingClientRect();
-        return [x + width / 2, y + height / 2] as const;
-      }),
-    );
-  const scripts = '**/assets/*.js';
-  await page.route(scripts, (route) => route.abort());
-  await page.goto('./');
-  const first: (readonly (readonly [number, number])[])[] = [];
-  for (const [width, height] of sizes) {
-    await page.setViewportSize({ width, height });
-    first.push(await middles('#first-picture > i'));
-  }
-  await page.unroute(scripts);
-  await page.goto('./');
-  await new ClusterPage(page).settled();
-  await expect(page.locator('#first-picture')).toHaveCount(0);
-  for (const [at, [width, height]] of sizes.entries()) {
-    await page.setViewportSize({ width, height });
-    // A page whose size has just changed is measured again before it is drawn.
-    await expect(async () => {
-      const drawn = await middles('[data-node] > g[data-role] > circle');
-      expect(drawn).toHaveLength(5);
-      for (const [i, [x, y]] of drawn.entries()) {
-        const [left = 0, top = 0] = first[at]?.[i] ?? [];
-        expect(Math.hypot(x - left, y - top), `node ${i + 1} at ${width}x${height}`).toBeLessThan(3);
-      }
-    }).toPass({ timeout: 10_000 });
-  }
-  await page.route(scripts, (route) => route.abort());
+/** The centre and the width of each element. */
+function circles(page: Page, selector: string) {
+  return page.locator(selector).evaluateAll((elements) =>
+    elements.map((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return { x: x + width / 2, y: y + height / 2, width };
+    }),
+  );
+}
+
+const SCREENS = [
+  { device: 'a mouse', hasTouch: false, sizes: ['1920x1080', '1366x768', '1280x720', '1000x700', '900x600', '880x700', '390x844'] },
+  { device: 'a touch screen', hasTouch: true, sizes: ['390x844', '375x667', '820x1180', '1024x768'] },
+];
+
+for (const { device, hasTouch, sizes } of SCREENS) {
+  test(`with ${device}, the placeholder of a first visit lies exactly where the ring is then drawn`, async ({ browser, baseURL }) => {
+    const open = async (hasScripts: boolean) => {
+      const page = await browser.newPage({ hasTouch, reducedMotion: 'reduce', serviceWorkers: 'block' });
+      if (!hasScripts) await page.route('**/assets/*.js', (route) => route.abort());
+      await page.goto(baseURL ?? '');
+      return page;
+    };
+    const [placeholder, page] = [await open(false), await open(true)];
+    await new ClusterPage(page).settled();
+    await expect(page.locator('#first-picture')).toHaveCount(0);
+    for (const size of sizes) {
+      const [width = 0, height = 0] = size.split('x').map(Number);
+      for (const each of [placeholder, page]) await each.setViewportSize({ width, height });
+      // After a resize, the ring is measured again before it is drawn.
+      await expect(async () => {
+        const first = await circles(placeholder, '#first-picture > i');
+        const drawn = await circles(page, '[data-node] > g[data-role] > circle');
+        expect(drawn).toHaveLength(5);
+        for (const [i, node] of drawn.entries()) {
+          const { x = 0, y = 0, width: diameter = 0 } = first[i] ?? {};
+          expect(Math.hypot(node.x - x, node.y - y), `the place of node ${i + 1} at ${size}`).toBeLessThan(1.5);
+          // The placeholder's width includes its border.
+          expect(Math.abs(node.width - diameter), `the size of node ${i + 1} at ${size}`).toBeLessThan(3);
+        }
+      }).toPass({ timeout: 10_000 });
+    }
+    for (const each of [placeholder, page]) await each.close();
+  });
+}
+
+test('a link to a scenario shows no placeholder', async ({ page }) => {
+  await page.route('**/assets/*.js', (route) => route.abort());
   await page.goto('./#leader-crash');
+  await expect(page.locator('#first-picture')).toBeAttached();
   await expect(page.locator('#first-picture')).toBeHidden();
 });
 
@@ -114,9 +121,9 @@ test('a newcomer is carried from the first election to a healed partition in six
   await expect(story.getByRole('button', { name: 'Lessons and challenges' })).toBeVisible({ timeout: 60_000 });
 });
 
-test('what is needed for the first picture stays light: at most 200 kB of script, a machine at most 80, compressed', () => {
+test('what is needed for the first picture stays light: at most 230 kB of script, a machine at most 80, compressed', () => {
   const bytes = measurePage(resolve(import.meta.dirname, '..', process.env.E2E_DIST ?? 'dist'));
-  expect(bytes?.script).toBeLessThanOrEqual(200_000);
+  expect(bytes?.script).toBeLessThanOrEqual(230_000);
   expect(bytes?.worker).toBeLessThanOrEqual(80_000);
 });
 

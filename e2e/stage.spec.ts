@@ -1,4 +1,6 @@
 import { ClusterPage } from './support/cluster-page.ts';
+import { momentOfPreset, twoLeadersApart, votesFly } from './support/moments.ts';
+import { ringFaults } from './support/ring-faults.ts';
 import { expect, test } from './support/test.ts';
 
 /** The middle of a node's shape on the screen. */
@@ -14,7 +16,7 @@ test('a message in flight can be held, duplicated, released and dropped', async 
   await cluster.elect();
 
   await page.keyboard.press('j');
-  const chosen = page.getByRole('button', { name: /^Msg\w+ from node \d to node \d/, pressed: true });
+  const chosen = page.getByRole('button', { name: /^[\w ]+ from node \d to node \d/, pressed: true });
   await expect(chosen).toHaveCount(1);
   const name = (await chosen.getAttribute('aria-label')) ?? '';
 
@@ -94,4 +96,97 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
   await page.getByRole('radio', { name: 'get' }).check({ force: true });
   await cluster.button('Send').click();
   await expect(page.getByText(/^value 1 after/)).toBeVisible();
+});
+
+const joint = () => momentOfPreset('joint-consensus', ({ nodes, links }) => nodes[0]?.conf.votersOutgoing.length !== 0 && links.length > 0);
+
+for (const [width, height, query] of [
+  [1366, 768, '?layout=learn'],
+  [390, 844, '?layout=learn'],
+  [800, 480, '?embed=1'],
+] as const) {
+  test(`at ${width}x${height} nothing covers a text of the ring, as the main view or as the inset`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const cluster = new ClusterPage(page);
+    const moments = [
+      ...['#leader-crash?step=60', '#figure-7?step=400', '#etcd-put?step=200', '#twenty-five?step=90', '#fifty?step=120'],
+      await momentOfPreset('split-vote', votesFly),
+      await momentOfPreset('minority-partition', twoLeadersApart),
+      await joint(),
+    ];
+    for (const moment of moments) {
+      for (const view of ['cluster', 'logs']) {
+        await page.goto('about:blank');
+        await page.goto(`./${query}${moment}&view=${view}`);
+        await cluster.settled();
+        await expect(page.locator(`section[data-inset="${view === 'logs'}"] [data-node="1"]`)).toBeVisible();
+        if (view === 'cluster') await expect(page.locator('[data-node="2"] > text').first()).toHaveText('2');
+        for (const reducedMotion of ['reduce', 'no-preference'] as const) {
+          await page.emulateMedia({ reducedMotion });
+          // The labels are placed in the animation frame after the change.
+          await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+          await expect.poll(() => ringFaults(page), { message: `${moment}, ${view}, ${reducedMotion}` }).toEqual([]);
+        }
+      }
+    }
+  });
+}
+
+test('in the inset, messages have no words, and a node answers to the pointer, the keyboard and the menu', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=60&view=logs', 'learn');
+  const inset = page.locator('section[data-inset="true"]');
+  await expect(inset.locator('[data-message][data-look="sign"]').first()).toBeVisible();
+  await expect(inset.locator('[data-message] text')).toHaveCount(0);
+  await cluster.node(2).locator('[data-mark="term"]').hover();
+  await expect(page.getByRole('tooltip')).toContainText('term 1');
+  await cluster.node(2).click();
+  await expect(cluster.node(2)).toHaveAttribute('aria-pressed', 'true');
+  await cluster.node(2).press('ArrowRight');
+  await expect(cluster.node(3)).toBeFocused();
+  await cluster.node(4).click({ button: 'right' });
+  await page
+    .getByRole('menuitem', { name: /^Crash/ })
+    .first()
+    .click();
+  await expect(cluster.node(4)).toHaveAttribute('data-role', 'down');
+});
+
+test('a joint configuration outlines and names the old and the new voters, and the inset keeps the outlines', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const cluster = new ClusterPage(page);
+  await cluster.open(`${await joint()}&view=cluster`, 'learn');
+  const outlines = page.getByRole('img', { name: /^(old voters: 1, 2, 3|new voters: 1, 4, 5)$/ });
+  await expect(outlines).toHaveCount(2);
+  await expect(page.locator('section[data-inset] text').filter({ hasText: /^(old|new)\b/ })).toHaveCount(2);
+  await page.keyboard.press('v');
+  await expect(page.locator('section[data-inset="true"]')).toBeVisible();
+  await expect(outlines).toHaveCount(2);
+});
+
+test('with reduced motion the timer rings are drawn, and the shortest belongs to the node that times out first', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=5&view=cluster', 'learn');
+  const rings = page.locator('[data-node] path[data-paused]');
+  await expect(rings.first()).toBeVisible();
+  const lengths = await rings.evaluateAll((paths: SVGPathElement[]) => paths.map((path) => path.getTotalLength()));
+  await cluster.elect();
+  expect(lengths.indexOf(Math.min(...lengths)) + 1).toBe(await cluster.leaderId());
+});
+
+test('a sector says how many of its followers have the leader’s last entry', async ({ page }) => {
+  await new ClusterPage(page).open('#twenty-five?step=90&view=cluster', 'learn');
+  await expect(page.getByText('×24 following, 0 up to date')).toBeVisible();
+});
+
+test('the Leader table shows its last column', async ({ page }) => {
+  await new ClusterPage(page).open('#follower-far-behind?step=374');
+  await page.getByRole('tab', { name: 'Leader' }).click();
+  const panel = page.getByRole('region', { name: 'Follower progress at node 2' });
+  await expect(panel.getByRole('button', { name: 'Why not sending?' })).toBeVisible();
+  for (const width of [1366, 1280]) {
+    await page.setViewportSize({ width, height: 768 });
+    await expect.poll(() => panel.evaluate((section) => section.scrollWidth - section.clientWidth)).toBe(0);
+  }
 });

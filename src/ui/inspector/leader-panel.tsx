@@ -77,7 +77,6 @@ function BeliefRow({ row, table }: { readonly row: ProgressRow; readonly table: 
             {row.state === 'StateSnapshot' ? words.sending(row.pendingSnapshot) : words.state[row.state]}
           </span>
           {notes.length > 0 && <span className={styles.note}>{notes.join(', ')}</span>}
-          {(row.paused || !row.active) && <WhyNotButton question={{ type: 'not-sending', node: table.leader.id, to: row.id }} />}
         </td>
         <td className="number">{row.match}</td>
         <td className="number">{row.next}</td>
@@ -88,6 +87,14 @@ function BeliefRow({ row, table }: { readonly row: ProgressRow; readonly table: 
           <Inflights row={row} />
         </td>
       </tr>
+      {(row.paused || !row.active) && (
+        <tr>
+          <td />
+          <td colSpan={5}>
+            <WhyNotButton question={{ type: 'not-sending', node: table.leader.id, to: row.id }} />
+          </td>
+        </tr>
+      )}
       {row.rejected !== undefined && (
         <tr>
           <td colSpan={6}>

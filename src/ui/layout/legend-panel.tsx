@@ -1,43 +1,39 @@
 /** What the shapes and signs of the stage and of the logs mean: for those who see them for the first time. */
 import type { ReactNode } from 'react';
-import type { MessageKind, Role } from '#view/frame';
+import type { Role } from '#view/frame';
+import { arcPath } from '#view/stage';
+import { useHeartbeats } from '../heartbeats.ts';
 import { useText } from '../session-context.tsx';
+import { MessageSample, Pill, Sign } from '../stage/flight/message-body.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import styles from './legend-panel.module.css';
 
 const ROLES = ['follower', 'candidate', 'leader', 'down'] as const satisfies readonly Role[];
-const KINDS = ['vote', 'append', 'heartbeat'] as const satisfies readonly MessageKind[];
-const TYPES = { vote: 'MsgVote', append: 'MsgApp', heartbeat: 'MsgHeartbeat' } as const;
 
 /** What stands in the sample of an entry, and on that of its copy. */
 const WRITTEN = 'x=7';
 
 export function LegendPanel() {
-  const { layout, screen, stage, messageName } = useText();
+  const { layout, screen, stage } = useText();
   const { legend } = layout;
-  const signs = { vote: stage.says.vote, append: WRITTEN, heartbeat: '♥' };
   return (
     <section className={styles.legend} aria-label={legend.title}>
       <h2>{legend.title}</h2>
       <dl className={styles.rows}>
         {ROLES.map((role) => (
           <Row key={role} name={screen.role[role]} means={legend.role[role]}>
-            <svg width="44" height="26" viewBox="-22 -13 44 26" aria-hidden="true">
-              <NodeShape role={role} radius={10} />
-            </svg>
+            <Picture>
+              <NodeShape role={role} radius={9} />
+            </Picture>
           </Row>
         ))}
         <Row name={legend.timer} means={legend.timerMeans}>
-          <svg className={styles.timer} width="44" height="26" viewBox="-22 -13 44 26" aria-hidden="true">
-            <circle r="10" />
-            <path d="M0-10A10 10 0 1 0 8.7 5" />
-          </svg>
+          <Picture>
+            <circle className={styles.track} r="9" />
+            <path className={styles.timer} d={arcPath(9, 0.6)} />
+          </Picture>
         </Row>
-        {KINDS.map((kind) => (
-          <Row key={kind} name={messageName(TYPES[kind])} means={legend.kind[kind]}>
-            <Sign kind={kind}>{signs[kind]}</Sign>
-          </Row>
-        ))}
+        <MessageRows />
         <Row name={legend.entry} means={legend.entryMeans}>
           <Cell>
             <small>1</small>
@@ -55,6 +51,58 @@ export function LegendPanel() {
   );
 }
 
+/** Messages are drawn by the ring's own components. */
+function MessageRows() {
+  const { layout, ring, stage, messageName } = useText();
+  const { kind } = layout.legend;
+  const [hasHeartbeatLabels] = useHeartbeats();
+  return (
+    <>
+      <Row name={messageName('MsgVote')} means={kind.vote}>
+        <Picture>
+          <MessageSample kind="vote">
+            <Pill words={stage.says.vote} shape="request" />
+          </MessageSample>
+        </Picture>
+      </Row>
+      <Row name={messageName('MsgApp')} means={kind.append}>
+        <Picture>
+          <MessageSample kind="append">
+            <Pill words={WRITTEN} shape="request" />
+          </MessageSample>
+        </Picture>
+      </Row>
+      <Row name={messageName('MsgHeartbeat')} means={kind.heartbeat}>
+        <Picture>
+          <MessageSample kind="heartbeat">
+            {hasHeartbeatLabels ? <Pill words="♥" shape="request" /> : <Sign shape="request" isHeartbeat />}
+          </MessageSample>
+        </Picture>
+      </Row>
+      <Row name={ring.legend.reply} means={ring.legend.replyMeans}>
+        <Picture>
+          <MessageSample kind="append" x={-7}>
+            <Pill words={stage.says.ok} shape="reply" />
+          </MessageSample>
+          <MessageSample kind="heartbeat" x={23}>
+            <Sign shape="reply" isHeartbeat />
+          </MessageSample>
+        </Picture>
+      </Row>
+      <Row name={ring.legend.sign} means={ring.legend.signMeans}>
+        <Picture>
+          <MessageSample kind="append" x={-9}>
+            <Sign shape="request" />
+          </MessageSample>
+          <MessageSample kind="append" x={9}>
+            <Sign shape="reply" />
+          </MessageSample>
+        </Picture>
+      </Row>
+    </>
+  );
+}
+
 interface RowProps {
   /** Empty: the sign is its own name. */
   readonly name: string;
@@ -68,17 +116,17 @@ function Row({ name, means, children }: RowProps) {
       <dt>
         {children}
         {name}
-      </dt>
+      </dt>{' '}
       <dd>{means}</dd>
     </div>
   );
 }
 
-function Sign({ kind, children }: { readonly kind: MessageKind; readonly children: ReactNode }) {
+function Picture({ children }: { readonly children: ReactNode }) {
   return (
-    <span className={styles.sign} data-kind={kind} aria-hidden="true">
+    <svg className={styles.picture} width="60" height="22" viewBox="-30 -11 60 22" aria-hidden="true">
       {children}
-    </span>
+    </svg>
   );
 }
 

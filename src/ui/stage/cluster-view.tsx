@@ -43,7 +43,9 @@ const JointOutlines = later(async () => (await import('./labels/joint-layer.tsx'
 const JointLabels = later(async () => (await import('./labels/joint-layer.tsx')).JointLabels, 'nowhere');
 
 /** Larger clusters, and zoomed ones, have a row under the picture for the zoom buttons and the focus bar. */
-const TOOLS = { above: 7, height: matchMedia('(pointer: coarse)').matches ? 46 : 36 };
+const TOOLS = { above: 7, height: 36, touchHeight: 48 };
+/** Matches where base.css makes buttons large enough for a finger. */
+const TOUCH = matchMedia('(pointer: coarse), (max-width: 899px)');
 
 /** `isInset`: another view fills the stage, and the ring is drawn small, without words or zoom. */
 export function ClusterView({ isInset = false }: { readonly isInset?: boolean }) {
@@ -56,12 +58,13 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
   const [frame] = useTold();
   const isZoomed = useLook().zoom !== 1;
   const hasTools = !isInset && (frame.nodes.length > TOOLS.above || isZoomed);
-  const layout = useStageLayout(frame, { ...size, height: Math.max(0, size.height - (hasTools ? TOOLS.height : 0)) }, isInset);
+  const toolsHeight = !hasTools ? 0 : TOUCH.matches ? TOOLS.touchHeight : TOOLS.height;
+  const layout = useStageLayout(frame, { ...size, height: Math.max(0, size.height - toolsHeight) }, isInset);
   return (
     <section ref={box} className={styles.cluster} aria-label={screen.stage.label} data-inset={isInset}>
       <MotionContext.Provider value={motion}>{layout.width > 0 && layout.height > 0 && <Picture layout={layout} />}</MotionContext.Provider>
       {hasTools && (
-        <div className={styles.tools} style={{ height: TOOLS.height }}>
+        <div className={styles.tools} style={{ height: toolsHeight }}>
           {frame.nodes.length > FOCUS_ABOVE && <FocusBar frame={frame} />}
           <ZoomButtons size={layout} />
         </div>

@@ -8,7 +8,7 @@ import type { Session } from '#session';
 import type { VirtualTime } from '#sim';
 import type { Pace } from '#view/stage';
 
-/** What a painter is told in each animation frame. */
+/** The state of the loop in one animation frame. */
 export interface Moment {
   readonly now: VirtualTime;
   /** The user prefers reduced motion. */

@@ -13,10 +13,16 @@ import { codeWidth, textWidth } from './text-width.ts';
 /** A candidate, and the number of voters in each of its configurations. */
 export type Campaign = readonly [candidate: NodeId, voters: readonly number[]];
 
+/** The term chip of a small node, whose corners lie outside the node's disc. */
+const SMALL_CHIP = { y: 15, width: 24, height: 10 };
+
 /** The space taken by the nodes and their votes. `padding` is added around each node. */
 export function nodeSpace(layout: StageLayout, campaigns: readonly Campaign[], padding: number = 0): Space {
   const space = new Space(layout.bounds);
-  for (const [i, place] of layout.places.entries()) space.takeDisc(place, extentOf(layout, i + 1) + padding);
+  layout.places.forEach((place, i) => {
+    space.takeDisc(place, extentOf(layout, i + 1) + padding);
+    if (detailOf(layout, i + 1) === 'small') space.take({ ...SMALL_CHIP, x: place.x, y: place.y + SMALL_CHIP.y });
+  });
   for (const [node, rows] of campaigns) {
     const centre = placeOf(layout, node);
     rows.forEach((count, row) => {
@@ -46,7 +52,7 @@ interface Wording {
   readonly cells: number;
 }
 
-/** What is written beside a node, and where, relative to the node's centre. */
+/** The words that fit beside a node, and their place relative to the node's centre. */
 export interface NodeWordsPlace extends Area, Wording {
   readonly isNews: boolean;
   /** The side of the node that the words are on; 0 above or below it. */

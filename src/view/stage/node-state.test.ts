@@ -1,4 +1,4 @@
-/** What a node shows of itself agrees with its state: the strip of entries, and the timer ring. */
+/** A node's strip of entries and its timer ring agree with its state. */
 import { expect, test } from 'vitest';
 import type { NodeView } from '#sim';
 import { lastIndexOf } from '#sim';

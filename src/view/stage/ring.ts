@@ -49,7 +49,7 @@ function fitRing(count: number, width: number, height: number, { top, side, bott
     return { points, centre, ry, rx: Math.max(1, Math.min((width / 2 - side) / widest, ry * (isLow ? ASPECT.low : ASPECT.widest))) };
   };
   const regular = fit((fraction) => fraction * 2 * Math.PI);
-  const { points, centre, rx, ry } = count > REGULAR || isLow ? fit(perimeterOf(regular.rx, regular.ry).angleAt) : regular;
+  const { points, centre, rx, ry } = count > REGULAR ? fit(perimeterOf(regular.rx, regular.ry).angleAt) : regular;
   const places = points.map(([x, y]): Point => ({ x: Math.round(centre.x + x * rx), y: Math.round(centre.y + y * ry) }));
   return { centre, places, aspect: rx / ry };
 }

@@ -1,5 +1,5 @@
 /**
- * Moves the messages from one animation frame to the next. Whenever time stands still, all of them are placed anew and glide there.
+ * Moves the messages from one animation frame to the next. Whenever time stands still, all of them are placed again and glide there.
  * While time runs, only new ones are placed, and the others travel on from their spots, always forwards.
  */
 import type { Point } from './layout.ts';

@@ -1,5 +1,6 @@
 /** The two looks of a message: a pill with its label, and a small sign. The legend draws the same. */
-import type { MessageShape } from '#view/frame';
+import type { ReactNode } from 'react';
+import type { MessageKind, MessageShape } from '#view/frame';
 import { PILL_HEIGHT, pillWidth } from '#view/stage';
 import styles from './flight-mark.module.css';
 import { pill } from './flight-shape.ts';
@@ -46,5 +47,20 @@ export function Sign({ shape, isHeartbeat = false, degrees = 0 }: SignProps) {
       data-sign="true"
       data-reply={shape === 'reply'}
     />
+  );
+}
+
+interface MessageSampleProps {
+  readonly kind: MessageKind;
+  readonly x?: number;
+  readonly children: ReactNode;
+}
+
+/** Gives a pill or a sign the colour of its kind outside the ring. */
+export function MessageSample({ kind, x = 0, children }: MessageSampleProps) {
+  return (
+    <g className={styles.flight} transform={`translate(${x} 0)`} pointerEvents="none" data-kind={kind}>
+      {children}
+    </g>
   );
 }

@@ -1,4 +1,4 @@
-/** What is written on a node: its number, its term, and the letter of its role. */
+/** The text on a node: its number, its term, and the letter of its role. */
 import type { MouseEvent } from 'react';
 import type { NodeView } from '#sim';
 import type { Role } from '#view/frame';
@@ -73,11 +73,11 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
 
 const LETTER_RADIUS = 8;
 
-/** F, C, P, L or N: repeats the role for users who cannot tell shapes or colours apart. It lies on the rim, clear of the term chip. */
+/** F, C, P, L or N: repeats the role for users who cannot tell shapes or colours apart. It leaves the end of the timer free. */
 function RoleLetter({ role, radius }: { readonly role: Role; readonly radius: number }) {
   const { roleLetter } = useText().stage;
   return (
-    <g transform={`translate(${(-radius * 0.95).toFixed(1)} ${(-radius * 0.55).toFixed(1)})`}>
+    <g transform={`translate(${(radius * 0.95).toFixed(1)} ${(-radius * 0.55).toFixed(1)})`}>
       <circle className={styles.letterGround} r={LETTER_RADIUS} />
       <text className={styles.letter} dy="0.36em">
         {roleLetter[role]}

@@ -1,5 +1,5 @@
 /**
- * What is written beside a node: its role, and the facts that matter now. With codes these are its commit index and its vote; in plain
+ * The words beside a node: its role, and the facts that matter now. With codes these are its commit index and its vote; in plain
  * words only what the logs do not show. A presentation omits whatever is the same on every node.
  */
 import type { ClusterSetup, NodeView } from '#sim';

@@ -59,7 +59,7 @@ function PauseBars({ r }: { readonly r: number }) {
   // The badge shrinks with the node, so that it leaves the number free.
   const scale = Math.max(0.4, Math.min(1, r / 32));
   return (
-    <g transform={`translate(${at} ${-at}) scale(${scale})`}>
+    <g transform={`translate(${-at} ${-at}) scale(${scale})`}>
       <circle className={styles.badge} r={11} />
       <path className={styles.bars} d="M-3.2-5v10M3.2-5v10" />
     </g>

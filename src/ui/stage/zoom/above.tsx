@@ -1,4 +1,4 @@
-/** What the ring gets after its first picture: the features' additions, the zoom wheel, and tooltips. */
+/** The parts that the ring loads after its first picture: the features' additions, the zoom wheel, and tooltips. */
 import { type ComponentType, type RefObject, Suspense } from 'react';
 import { FEATURES, fetchScreen } from '#features';
 import type { StageLayout } from '#view/stage';

@@ -16,10 +16,8 @@ export const RING_EN = {
   following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
   legend: {
     reply: 'reply',
-    replyMeans: 'the response to a request',
-    heartbeatReply: 'its reply',
-    heartbeatReplyMeans: 'confirms that the follower is up',
+    replyMeans: 'answers a request or a heartbeat',
     sign: 'message',
-    signMeans: 'no room for its label',
+    signMeans: 'with no room for its label',
   },
 };

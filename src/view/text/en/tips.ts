@@ -44,7 +44,7 @@ export const TIPS_EN = {
     title: 'Log',
     none: 'It has no entries yet.',
     to: (last: Index, commit: Index) => `Last index ${last}, commit index ${commit}.`,
-    strip: 'The last entries, coloured by term; a dark edge means committed.',
+    strip: 'The last entries, coloured by term; dotted in memory, pale on disk, full once this node knows that they are committed.',
   },
   votedFor: (vote: NodeId, term: Term) => `It voted for node ${vote} in term ${term}.`,
   flag: {

@@ -15,9 +15,7 @@ export const RING_ZH: Catalogue['ring'] = {
   following: (count, upToDate) => `×${count} 跟随中，${upToDate} 个已同步`,
   legend: {
     reply: '响应',
-    replyMeans: '对请求的答复',
-    heartbeatReply: '心跳响应',
-    heartbeatReplyMeans: '表明跟随者仍在运行',
+    replyMeans: '答复请求或心跳',
     sign: '消息',
     signMeans: '空间不足，省略标签',
   },

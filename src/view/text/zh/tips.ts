@@ -43,7 +43,7 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
     title: '日志',
     none: '还没有条目。',
     to: (last, commit) => `最后索引 ${last}，提交索引 ${commit}。`,
-    strip: '最后几个条目，颜色表示任期，深色边框表示已提交。',
+    strip: '最后几个条目，颜色表示任期，虚线为仅在内存中，浅色为已落盘，深色为本节点已知其提交。',
   },
   votedFor: (vote, term) => `它在任期 ${term} 投票给节点 ${vote}。`,
   flag: {
