@@ -8,6 +8,8 @@ const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exac
 /** On the picture: a question may have buttons of the same name. */
 const nodeOf = (page: Page, id: number) => page.locator(`[data-mark="node"][data-node="${id}"]`);
 
+const courseButton = (page: Page) => page.getByRole('button', { name: 'Lessons', exact: true });
+
 /** Answers are then shown at once, so a journey takes as long as its clicks. */
 const calm = (page: Page) => page.emulateMedia({ reducedMotion: 'reduce' });
 
@@ -15,29 +17,32 @@ test('lesson 2 is taken by keyboard alone, from the first page to the next lesso
   await calm(page);
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  await cluster.button('Learn Raft in 12 short lessons').focus();
+  await courseButton(page).focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('link', { name: /How a leader is chosen/ }).focus();
+  await page.getByRole('link', { name: /Leader election/ }).focus();
   await page.keyboard.press('Enter');
   const lesson = lessonOf(page);
-  await expect(lesson).toContainText('Whose timeout elapses first?');
+  await expect(lesson).toContainText('Which node will time out first?');
   await page.keyboard.press('3');
   await expect(lesson).toContainText('Correct. Node 3 has not heard from a leader');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
-  await expect(lesson).toContainText('Correct. Three of five are a majority');
+  await expect(lesson).toContainText('Correct. Three of five votes are a majority');
   await page.keyboard.press('ArrowRight');
   await expect(lesson).toContainText('Crash the leader.');
   await page.keyboard.press('Enter');
-  await expect(lesson).toContainText('Who will lead next?');
+  await expect(lesson).toContainText('Which node will be the next leader?');
   await page.keyboard.press('4');
-  await expect(lesson).toContainText('Another node has less time left.');
+  await expect(lesson).toContainText(/the next leader\?\s*Not quite\. You chose node 4; the answer is node 5\. The node with the least/);
+  await expect(lesson).not.toContainText('The old leader restarts.');
+  await page.keyboard.press('Enter');
+  await expect(lesson).toContainText('The old leader restarts.');
   await page.keyboard.press('5');
-  await expect(lesson).toContainText('Correct. Node 3 sees term 2');
+  await expect(lesson).toContainText('Correct. Node 3 learns of term 2');
   await page.keyboard.press('Enter');
-  await expect(lesson).toContainText('Lesson complete.');
+  await expect(lesson).toContainText('Lesson complete. Correct answers: 3 of 4.');
   await page.keyboard.press('Enter');
-  await expect(lesson).toContainText('Who wins term 1?');
+  await expect(lesson).toContainText('Which node wins term 1?');
 });
 
 test.describe('on a phone', () => {
@@ -49,14 +54,15 @@ test.describe('on a phone', () => {
     const lesson = lessonOf(page);
     const stage = page.locator('[data-part="stage"]');
     const place = await stage.boundingBox();
-    await lesson.getByRole('button', { name: 'Go on' }).tap();
+    await lesson.getByRole('button', { name: 'Start' }).tap();
     await expect(lesson.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });
-    const last = lesson.getByRole('button', { name: 'When all five disks have it' });
+    const last = lesson.getByRole('button', { name: 'Once all five store it' });
     await expect(last).toBeInViewport({ ratio: 1 });
     await last.tap();
-    await expect(lesson).toContainText('Then a single slow disk would keep everyone waiting.');
+    await expect(lesson).toContainText('You chose “Once all five store it”; the answer is “Once three nodes store it”.');
+    await lesson.getByRole('button', { name: 'Continue' }).tap();
     await nodeOf(page, 3).tap();
-    await expect(lesson).toContainText('Correct. The leader has counted the acknowledgements.');
+    await expect(lesson).toContainText('Correct. The leader has advanced its commit index');
     expect(await stage.boundingBox(), 'the picture has not moved').toEqual(place);
   });
 });
@@ -72,7 +78,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await lesson.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('tab', { name: 'Why' })).toHaveAttribute('aria-selected', 'true');
   await lesson.getByRole('button', { name: 'No, three are enough' }).click();
-  await lesson.getByRole('button', { name: 'Go on' }).click();
+  await lesson.getByRole('button', { name: 'Continue' }).click();
   await expect(lesson).toContainText('Crash the leader.');
   await page.reload();
   await expect(lesson).toContainText('Crash the leader.');
@@ -82,27 +88,27 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await cluster.settled();
   await nodeOf(page, 3).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
-  await expect(lesson).toContainText('Who will lead next?');
+  await expect(lesson).toContainText('Which node will be the next leader?');
   // Anything else is a run of one's own, with a way back.
   await nodeOf(page, 1).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await expect(lesson).toBeHidden();
   await cluster.button('Back to the lesson').last().click();
-  await expect(lesson).toContainText('Who will lead next?');
+  await expect(lesson).toContainText('Which node will be the next leader?');
 
   // Practice: one question after another; what has been done is kept, until it is forgotten.
-  await cluster.button('Learn Raft in 12 short lessons').click();
-  await expect(page.getByRole('link', { name: /How a leader is chosen.*begun/ })).toBeVisible();
+  await courseButton(page).click();
+  await expect(page.getByRole('link', { name: /Leader election.*in progress/ })).toBeVisible();
   await page.getByRole('link', { name: /^Practice/ }).click();
   for (const again of ['Another question', 'Another question']) {
     await expect(lesson.getByRole('heading')).toHaveText('Practice');
     await lesson.getByRole('button', { name: 'Show me' }).click();
-    await expect(lesson).toContainText(/It is node \d\./);
+    await expect(lesson).toContainText(/The answer is node \d\./);
     await lesson.getByRole('button', { name: again }).click();
   }
-  await cluster.button('Learn Raft in 12 short lessons').click();
-  await cluster.button('Forget my progress').click();
-  await expect(page.getByRole('link', { name: /begun/ })).toHaveCount(0);
+  await courseButton(page).click();
+  await cluster.button('Reset my progress').click();
+  await expect(page.getByRole('link', { name: /in progress/ })).toHaveCount(0);
   expect(await page.evaluate(() => localStorage.getItem('flotilla/course'))).toBe('{}');
 });
 
@@ -113,13 +119,14 @@ test('the run plays the answer; a wrong guess has its reply, can be looked at ag
   const lesson = lessonOf(page);
   await lesson.getByRole('button', { name: /^Node 1, / }).click();
   await expect(lesson).toContainText('Watch what happens');
-  await expect(lesson).toContainText('Compare the rings: the shortest one elapses first.');
-  await lesson.getByRole('button', { name: 'Look again' }).click();
+  await expect(lesson).toContainText('Compare the rings: the shortest one runs out first.');
+  await lesson.getByRole('button', { name: 'Replay' }).click();
   await expect(lesson).toContainText('Watch what happens');
+  await lesson.getByRole('button', { name: 'Continue' }).click();
   await lesson.getByRole('button', { name: 'No, three are enough' }).click();
   // Where nothing is asked it goes on when the text has been read.
   await expect(lesson.getByRole('button', { name: 'Stay here' })).toBeVisible();
-  await lesson.getByRole('button', { name: 'Go on' }).evaluate((button) => {
+  await lesson.getByRole('button', { name: 'Continue' }).evaluate((button) => {
     for (const reading of button.getAnimations({ subtree: true })) reading.finish();
   });
   await expect(lesson).toContainText('Crash the leader.');
@@ -134,7 +141,7 @@ test.describe('with a screen reader on a phone', () => {
     await page.goto('./?lesson=lessons/06-partition&tab=text');
     const spoken = lessonOf(page).getByRole('status');
     const nodes = page.getByRole('article', { name: 'State as text' }).getByRole('region', { name: 'Nodes' });
-    await expect(spoken).toContainText('Node 2 leads, and x is 1 everywhere.');
+    await expect(spoken).toContainText('Node 2 is the leader, and every node has x = 1.');
     // From here on nobody looks: the picture is gone.
     await page.locator('[data-part="stage"]').evaluate((stage: HTMLElement) => {
       stage.style.visibility = 'hidden';
@@ -144,26 +151,26 @@ test.describe('with a screen reader on a phone', () => {
     };
     const asked = (question: string) => expect(page.getByRole('group', { name: question }).locator(':focus')).toBeVisible();
     await press('Enter');
-    await expect(spoken).toContainText('Nodes 2 and 3 can still talk to each other');
+    await expect(spoken).toContainText('Nodes 2 and 3 can still reach each other');
     await asked('How many leaders will there be in a moment?');
     await expect(nodes).toContainText('Node 2 is the leader of term 1');
     expect(await wordsOf(page)).not.toMatch(/two leaders|2 leaders|can elect|cannot commit|timer fires/i);
     for (const panel of ['Events', 'Space-time']) {
       await page.getByRole('tab', { name: panel, exact: true }).evaluate((tab: HTMLElement) => tab.click());
-      await expect(page.getByRole('tabpanel')).toContainText('A question of the lesson is open');
+      await expect(page.getByRole('tabpanel')).toContainText('hidden until you answer');
     }
     await page.getByRole('tab', { name: 'Text' }).evaluate((tab: HTMLElement) => tab.click());
     await lessonOf(page).getByRole('button', { name: 'Two' }).focus();
     await press('Enter');
-    await expect(spoken).toContainText('Correct. Node 2 still leads term 1, and node 5 was elected in term 2.');
+    await expect(spoken).toContainText('Correct. Node 2 is still the leader for term 1, and node 5 has been elected for term 2.');
     await expect(nodes).toContainText(/Node 5 is the leader of term 2/);
     await press('Enter');
-    await asked('Who will get an answer?');
+    await asked('Which write will succeed?');
     await press('Tab', 'Enter');
-    await expect(spoken).toContainText('Correct. Blue is on three of five disks, so it is committed.');
-    await expect(spoken).toContainText('Heal the network.');
+    await expect(spoken).toContainText('Correct. Blue is stored on three of five nodes, so it is committed.');
+    await expect(spoken).toContainText('Heal the partition.');
     await press('Enter');
-    await asked('What will x be when all are together again?');
+    await asked('What will x be once the partition has healed?');
     await press('Tab', 'Enter');
     await expect(spoken).toContainText('Correct. Node 2 sees term 2');
     await press('Enter');
@@ -187,7 +194,7 @@ for (const [id, goOn, answer] of [
   ['02-election', 0, /node 3.{0,40}(about|candidate|first)|timer (is about|fires)/i],
   ['06-partition', 1, /two leaders|2 leaders|can elect|cannot commit/i],
   ['07-majority-is-not-enough', 2, /(cannot|can’t) commit|not committed/i],
-  ['08-returner', 0, /term after term|keeps? growing(?!")/i],
+  ['08-returner', 0, /repeated elections|keeps? increasing/i],
 ] as const) {
   test(`nothing on the page answers the first question of ${id}, nor on the wall of a hall`, async ({ page }) => {
     await calm(page);
@@ -197,7 +204,7 @@ for (const [id, goOn, answer] of [
     await expect(lesson).toBeVisible();
     await page.keyboard.press('Alt+2');
     await expect(page.getByRole('article', { name: 'State as text' })).toBeVisible();
-    for (let i = 0; i < goOn; i += 1) await lesson.getByRole('button', { name: 'Go on' }).click();
+    for (let i = 0; i < goOn; i += 1) await lesson.getByRole('button', { name: i === 0 ? 'Start' : 'Continue' }).click();
     const question = await lesson
       .getByRole('group')
       .locator('legend')
@@ -221,7 +228,7 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
 }) => {
   await calm(page);
   await page.goto('./?lesson=lessons/03-split-vote');
-  await expect(lessonOf(page)).toContainText('Who wins term 1?');
+  await expect(lessonOf(page)).toContainText('Which node wins term 1?');
   await page.keyboard.press('p');
   await expect(page.getByRole('dialog', { name: 'Vote with your phone' })).toContainText('?card');
   const wall = page.getByRole('region', { name: 'What just happened' });
@@ -230,17 +237,17 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   const speaker = await opened;
   const next = () => speaker.getByRole('button', { name: 'Next scene' }).click();
   await next();
-  await expect(wall).toContainText('Two at once');
-  await expect(speaker.getByText('Four nodes this time.')).toBeVisible();
+  await expect(wall).toContainText('Two candidates');
+  await expect(speaker.getByText('This cluster has four nodes.')).toBeVisible();
   await next();
-  await expect(wall).toContainText(/Who wins term 1\?\s*A\s*Node 1\s*B\s*Node 2\s*C\s*Neither/);
-  await expect(speaker.getByRole('listitem').filter({ hasText: 'A Node 1' })).toContainText('Of four nodes, three have to agree.');
+  await expect(wall).toContainText(/Which node wins term 1\?\s*A\s*Node 1\s*B\s*Node 2\s*C\s*Neither/);
+  await expect(speaker.getByRole('listitem').filter({ hasText: 'A Node 1' })).toContainText('reaches only one of the two followers');
   await next();
-  await expect(wall).toContainText(/A split vote\s*Answer:\s*C\s*Neither/);
+  await expect(wall).toContainText(/A split vote\s*Scene 2\/4\s*Answer:\s*C\s*Neither/);
   for (let i = 0; i < 4; i += 1) await next();
-  await expect(wall).toContainText('Next: 4. One log for all');
+  await expect(wall).toContainText('Next: 4. Log replication');
   await next();
-  await expect(wall).toContainText('A list of changes');
+  await expect(wall).toContainText('The log');
 
   // Who listens holds up a phone: one colour and one letter, all over.
   await speaker.goto('./?card');
@@ -275,13 +282,39 @@ test('challenge 1 is solved by hand, and its link opens the solution for somebod
   await context.close();
 });
 
+test('challenge 6 says which part of its goal is unmet, counts the time, and offers no forbidden command', async ({ page }) => {
+  await calm(page);
+  const cluster = new ClusterPage(page);
+  await page.goto('./?lesson=challenges/06-standstill');
+  const challenge = lessonOf(page);
+  const parts = challenge.getByRole('list', { name: 'Goal progress' }).getByRole('listitem');
+  await expect(parts).toHaveText(['Not met: No node is the leader', 'Not met: Held for 0.0 of 2 s (simulated)']);
+  await cluster.settled();
+  for (const [i, id] of [1, 2, 4].entries()) {
+    await nodeOf(page, id).click({ button: 'right' });
+    await page
+      .getByRole('menuitem', { name: /^Crash/ })
+      .first()
+      .click();
+    await expect(challenge).toContainText(`Commands: ${i + 1}`);
+  }
+  await expect(challenge).toContainText('Crashing its followers stops commits, but does not make it step down.');
+  for (const act of ['write', 'partition', 'restart']) await expect(page.locator(`[data-act="${act}"]`)).toBeDisabled();
+  await expect(page.locator('[data-wanted="true"]')).toHaveCount(0);
+  await page.locator('[data-act="crash"]').click();
+  await expect(parts.first()).toHaveText('Met: No node is the leader');
+  for (const key of '++++') await page.keyboard.press(key);
+  await expect(challenge).toContainText('Solved with 4 commands. It can be done with 3.', { timeout: 60_000 });
+  await expect(parts.last()).toHaveText('Met: Held for 2.0 of 2 s (simulated)');
+});
+
 test('a misconception has a short link, and leads to the lesson that explains it; Chinese speaks Chinese', async ({ browser }) => {
   const permissions = ['clipboard-read', 'clipboard-write'];
   const context = await browser.newContext({ locale: 'zh-CN', reducedMotion: 'reduce', permissions });
   const page = await context.newPage();
   await page.goto('./?lesson=misconceptions/03-only-one-leader');
   const lesson = page.getByRole('region', { name: '课程内容' });
-  await lesson.getByRole('button', { name: '继续' }).click();
+  await lesson.getByRole('button', { name: '开始' }).click();
   await expect(lesson).toContainText('任期 2');
   await lesson.getByRole('button', { name: '继续' }).click();
   await expect(lesson.getByRole('button', { name: /^6\. / })).toBeVisible();

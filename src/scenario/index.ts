@@ -16,6 +16,7 @@ export type { ExpressionProblem, ExpressionProblemCode } from './condition/names
 export { EXPRESSION_WORDS } from './condition/names.ts';
 export type { Card } from './course/cards.ts';
 export { CARDS } from './course/cards.ts';
+export { allowsCommand } from './course/challenge-rules.ts';
 export type { HallAnswer } from './course/hall.ts';
 export { answersOf, stopsOf } from './course/hall.ts';
 export type { CourseId, CourseKind, CourseText } from './course/library.ts';
@@ -25,7 +26,7 @@ export type { CourseRun, Place } from './course/taking.ts';
 export { placeAfter, placeAt, playCourse, restOf, saidIn, wantedAct } from './course/taking.ts';
 export { FILE_VERBS } from './file/command.ts';
 export { FILE_CLAIMS } from './file/expect.ts';
-export type { Choice, CourseHead, Question } from './file/lesson.ts';
+export type { Choice, CourseHead, Goal, GoalProgress, Question } from './file/lesson.ts';
 export { GoalWatch } from './file/lesson.ts';
 export type { FileProblem, FileProblemCode } from './file/problem.ts';
 export type { ReadScenarioFile, ScenarioFile } from './file/read.ts';

@@ -1,6 +1,10 @@
 /** Which lesson, challenge or misconception is open: all that the first page knows of the course. A reload of the tab comes back to it. */
 import { create } from 'zustand';
 import type { CourseId } from '#scenario';
+import type { Command } from '#sim';
+
+/** Returns whether the open challenge allows a command. */
+export type ChallengeRule = (command: Command) => boolean;
 
 interface State {
   readonly open: CourseId | null;
@@ -8,13 +12,14 @@ interface State {
   readonly left: CourseId | null;
   /** A question is open: until it is answered the picture shows what is, and does not say what follows from it. */
   readonly isAsking: boolean;
+  readonly challengeRule: ChallengeRule | null;
 }
 
 const KEY = 'flotilla/lesson';
 /** A link to one: `?lesson=lessons/02-election`. */
 const PARAMETER = 'lesson';
 
-const store = create<State>(() => ({ open: remembered(), left: null, isAsking: false }));
+const store = create<State>(() => ({ open: remembered(), left: null, isAsking: false, challengeRule: null }));
 
 export function useLesson(): State {
   return store();
@@ -26,6 +31,15 @@ export function useIsAsking(): boolean {
 
 export function setAsking(isAsking: boolean): void {
   store.setState({ isAsking });
+}
+
+/** Null unless a challenge is open. Controls use it to disable the commands that the challenge forbids. */
+export function useChallengeRule(): ChallengeRule | null {
+  return store((state) => state.challengeRule);
+}
+
+export function setChallengeRule(challengeRule: ChallengeRule | null): void {
+  store.setState({ challengeRule });
 }
 
 export function leaveLesson(): void {

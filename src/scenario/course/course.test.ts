@@ -45,7 +45,8 @@ describe('the course', () => {
         if (action.type === 'you') return [action.text];
         return action.type === 'ask' ? [action.question, ...action.choices.flatMap((choice) => [choice.text, choice.reply])] : [];
       });
-      const wanted = new Set([title, course.goal, course.hint, ...said].filter((each) => each !== undefined && each !== ''));
+      const parts = course.reached?.parts.flatMap(({ name, explanation }) => [name, explanation]) ?? [];
+      const wanted = new Set([title, course.goal, course.hint, ...parts, ...said].filter((each) => each !== undefined && each !== ''));
       expect([id, [...zh.keys()].sort()]).toEqual([id, [...wanted].sort()]);
     }
   });
@@ -111,6 +112,12 @@ test.each([
   ['a text that is too long', `${LESSON}  you "${'x'.repeat(61)}"\n`, 5, 'bad-text'],
   ['a panel that does not exist', `${LESSON}  point panel kitchen\n${END}`, 5, 'expected'],
   ['something to hide that does not exist', `hide: everything\n${LESSON}`, 1, 'unexpected'],
+  ['a goal without a condition or parts', CHALLENGE.replace(' leaders == 2', ' for 2s'), 2, 'expected'],
+  ['a goal part without a condition', CHALLENGE.replace(' leaders == 2', '\n  "Two": Why.'), 3, 'expected'],
+  ['a goal part without a name', CHALLENGE.replace(' leaders == 2', '\n  "" if leaders == 2'), 3, 'expected'],
+  ['a goal part with an unknown condition', CHALLENGE.replace(' leaders == 2', '\n  "Two" if kings == 2'), 3, 'condition'],
+  ['a fifth goal part', CHALLENGE.replace(' leaders == 2', '\n  "Two" if leaders == 2'.repeat(5)), 7, 'unexpected'],
+  ['a goal part after a single condition', CHALLENGE.replace('== 2', '== 2\n  "Two" if leaders == 2'), 3, 'no-part'],
   ['a solution that does not reach the goal', `${CHALLENGE}  crash old\n  past 1s: beat "end": No.\n`, 2, 'not-reached'],
   ['a goal that is reached without a command', `${CHALLENGE.replace('== 2', '== 1')}  past 1s: crash old\n`, 2, 'other-best'],
   [

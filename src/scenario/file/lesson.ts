@@ -12,6 +12,13 @@
  *
  *   inside append "In memory": The core makes it entry 2.     the first small step of that kind in the frame of the scene above it
  *   inside send 2 "The answer": …                             the second
+ *
+ * The goal of a challenge is one condition (`reached: leaders == 0 for 2s`), or named parts that must be met together. The player sees the
+ * parts as a checklist, with the explanation of the first unmet one. A part written with `once` stays met after it has held.
+ *
+ *   reached: for 2s                                           the duration is optional
+ *     "A write is committed" once commit >= 2
+ *     "No node is the leader" if leaders == 0: A leader keeps its role even without followers.
  */
 import type { NodeId } from '#raft';
 import { entryAt, type Frame, type FrameNumber, isSplitVote, lastIdOf, type VirtualTime } from '#sim';
@@ -21,12 +28,15 @@ import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
 import { FileTrouble } from './problem.ts';
 
 /** UTF-16 units, so that a lesson fits on a phone. */
-const LONGEST = { ask: 100, choice: 40, you: 60, reply: 140 } as const;
+const LONGEST = { ask: 100, choice: 40, you: 60, reply: 140, part: 50 } as const;
 const MOST_CHOICES = 4;
+const MOST_PARTS = 4;
+/** Text up to and including the first colon outside double quotes. */
+const UP_TO_COLON = /^(?:[^":]|"(?:[^"\\]|\\.)*")*:/;
 
 /** In the head of the file. */
 export interface CourseHead {
-  /** Its place in the course: 8, 8b. */
+  /** The number that readers see; any text, such as 8 or 8b. */
   readonly lesson?: string;
   readonly challenge?: number;
   readonly goal?: string;
@@ -131,7 +141,7 @@ export function readYou(text: string, at: number): string {
 /** After `choice`: with a question that has `place` of them already. */
 export function readChoice(text: string, at: number, names: ReadonlySet<string>, ask: Ask): FileChoice {
   if (ask.choices.length >= MOST_CHOICES) throw new FileTrouble('unexpected', at, 'choice');
-  const colon = /^(?:[^":]|"(?:[^"\\]|\\.)*")*:/.exec(text)?.[0].length;
+  const colon = UP_TO_COLON.exec(text)?.[0].length;
   if (colon === undefined) throw new FileTrouble('expected', at + text.length, ':');
   const reply = text.slice(colon).trim();
   checkText(reply, at + colon, LONGEST.reply);
@@ -162,16 +172,27 @@ export function answered({ question, node, choices }: Ask, frame: FrameNumber, a
   return { text: question, frame, choices: judged };
 }
 
-/** What a challenge is about: something that is true, for a while if need be, or something that happens. */
-export interface Goal {
+/** One condition of a challenge's goal. */
+export interface GoalPart {
+  /** Shown in the challenge's checklist; empty for a goal that is written as a single condition. */
+  readonly name: string;
+  /** Shown while this part is unmet; may be empty. */
+  readonly explanation: string;
   readonly holds: (previous: Frame, frame: Frame) => boolean;
-  /** So long; 0: once is enough. */
+  /** Written with `once`: the part stays met after it has held in one frame. */
+  readonly isLatched: boolean;
+}
+
+/** A challenge's goal, which is reached when all its parts have been met together for `micros`. */
+export interface Goal {
+  readonly parts: readonly GoalPart[];
+  /** 0: one frame is enough. */
   readonly micros: VirtualTime;
-  /** Of the file. */
+  /** The line of `reached:` in the file. */
   readonly line: number;
 }
 
-const HAPPENS: Record<string, Goal['holds']> = {
+const HAPPENS: Record<string, GoalPart['holds']> = {
   'split-vote': (_previous, frame) => isSplitVote(frame),
   /** An entry was replaced or removed at the end of a log, and the node runs on. */
   overwritten: (previous, { nodes }) =>
@@ -184,21 +205,50 @@ const HAPPENS: Record<string, Goal['holds']> = {
     }),
 };
 
-export function readGoal(text: string, at: number, line: number): Goal {
+function readGoalCondition(text: string, at: number): GoalPart['holds'] {
   const happens = Object.hasOwn(HAPPENS, text) ? HAPPENS[text] : undefined;
-  if (happens !== undefined) return { holds: happens, micros: 0, line };
-  const [, claim = text, time = ''] = /^(.*) for (\S+)$/.exec(text) ?? [];
-  const micros = time === '' ? 0 : microsOf(time);
-  if (micros === undefined) throw new FileTrouble('bad-time', at + text.length - time.length, '600s');
-  const holds = readClaim(claim, at, new Set());
-  return { holds: (_previous, frame) => holds(frame, () => 0), micros, line };
+  if (happens !== undefined) return happens;
+  const holds = readClaim(text, at, new Set());
+  return (_previous, frame) => holds(frame, () => 0);
 }
 
-/** Looks at a run frame by frame, as it grows, for the first at which the goal is reached. */
+/** Reads the value of `reached:`. Without a condition the goal has no parts yet: they follow on indented lines. */
+export function readGoal(text: string, at: number, line: number): Goal {
+  const [, condition = text, time = ''] = /^(.*?)\s*\bfor (\S+)$/.exec(text) ?? [];
+  const micros = time === '' ? 0 : microsOf(time);
+  if (micros === undefined) throw new FileTrouble('bad-time', at + text.length - time.length, '600s');
+  if (condition === '') return { parts: [], micros, line };
+  return { parts: [{ name: '', explanation: '', holds: readGoalCondition(condition, at), isLatched: false }], micros, line };
+}
+
+/** Reads `"name" if condition: explanation`, or `"name" once …`, and returns the goal with that part added. */
+export function addGoalPart(goal: Goal, text: string, at: number): Goal {
+  if (goal.parts.length >= MOST_PARTS) throw new FileTrouble('unexpected', at, text);
+  const colon = UP_TO_COLON.exec(text)?.[0].length;
+  const explanation = colon === undefined ? '' : text.slice(colon).trim();
+  checkText(explanation, at + (colon ?? 0), LONGEST.reply);
+  const { said: name, rest, restAt } = quotedIn(colon === undefined ? text : text.slice(0, colon - 1), at, LONGEST.part);
+  if (name === '') throw new FileTrouble('expected', at, '"…"');
+  const [keyword] = /^(?:if|once)\s+/.exec(rest) ?? [];
+  if (keyword === undefined) throw new FileTrouble('expected', restAt, 'if / once');
+  const holds = readGoalCondition(rest.slice(keyword.length), restAt + keyword.length);
+  return { ...goal, parts: [...goal.parts, { name, explanation, holds, isLatched: keyword.startsWith('once') }] };
+}
+
+/** How far a run has come towards a goal. */
+export interface GoalProgress {
+  /** For each part of the goal, whether it is met. */
+  readonly met: readonly boolean[];
+  /** Simulated time for which all parts have been met together, up to the time that the goal requires. */
+  readonly heldMicros: VirtualTime;
+}
+
+/** Follows a growing run frame by frame, and finds the first frame at which the goal is reached. */
 export class GoalWatch {
   readonly #goal: Goal;
   readonly #from: FrameNumber;
   #seen: Frame | undefined;
+  #met: readonly boolean[] = [];
   #since: VirtualTime | undefined;
   #reached: FrameNumber | undefined;
 
@@ -208,21 +258,34 @@ export class GoalWatch {
     this.#from = from;
   }
 
-  /** Undefined: not yet. Where the past has changed it looks again from the beginning. */
+  /** Progress at the last frame that `look` has examined. */
+  get progress(): GoalProgress {
+    const { parts, micros } = this.#goal;
+    if (this.#reached !== undefined) return { met: parts.map(() => true), heldMicros: micros };
+    return { met: this.#met, heldMicros: this.#since === undefined ? 0 : (this.#seen?.time ?? 0) - this.#since };
+  }
+
+  /** Returns the frame at which the goal is reached, if any up to `last`. Starts over when earlier frames have changed. */
   look(frameAt: (number: FrameNumber) => Frame, last: FrameNumber): FrameNumber | undefined {
+    const { parts, micros } = this.#goal;
     if (this.#seen === undefined || this.#seen.number > last || frameAt(this.#seen.number) !== this.#seen) {
-      this.#seen = frameAt(this.#from);
+      const first = frameAt(this.#from);
+      this.#seen = first;
+      this.#met = parts.map(({ holds }) => holds(first, first));
       this.#since = undefined;
       this.#reached = undefined;
     }
     while (this.#reached === undefined && this.#seen.number < last) {
-      const frame = frameAt(this.#seen.number + 1);
-      const { holds, micros } = this.#goal;
-      const isTrue = holds(this.#seen, frame);
-      // Nothing changes between two frames, so what was true until this one has been true all the time.
-      const began = this.#since ?? (isTrue ? frame.time : undefined);
-      if (began !== undefined && frame.time - began >= micros) this.#reached = frame.number;
-      this.#since = isTrue ? began : undefined;
+      const previous: Frame = this.#seen;
+      const frame = frameAt(previous.number + 1);
+      this.#met = parts.map(({ holds, isLatched }, i) => (isLatched && this.#met[i] === true) || holds(previous, frame));
+      const isMet = this.#met.every(Boolean);
+      // Nothing changes between two frames, so a goal that was met in the previous frame has held until this one.
+      const began = this.#since ?? (isMet ? frame.time : undefined);
+      // With every node down, no later frame will come, and the goal holds indefinitely.
+      const isFinal = isMet && frame.nodes.every(({ health }) => health !== 'up');
+      if (isFinal || (began !== undefined && frame.time - began >= micros)) this.#reached = frame.number;
+      this.#since = isMet ? began : undefined;
       this.#seen = frame;
     }
     return this.#reached;

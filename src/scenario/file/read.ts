@@ -28,7 +28,17 @@ import { isViewAvailable, type StageView, type ViewName } from '../stage-view.ts
 import { type Chapter, type Header, readHeader, readOptions, SETTINGS } from './cluster.ts';
 import { type Making, readCommand } from './command.ts';
 import { type Claim, readClaim } from './expect.ts';
-import { type Ask, type CourseHead, type FileChoice, type InsideRef, readAsk, readChoice, readInside, readYou } from './lesson.ts';
+import {
+  type Ask,
+  addGoalPart,
+  type CourseHead,
+  type FileChoice,
+  type InsideRef,
+  readAsk,
+  readChoice,
+  readInside,
+  readYou,
+} from './lesson.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
 import { readViewStep, type ViewStep } from './view.ts';
@@ -111,7 +121,7 @@ export type ReadScenarioFile =
 /** A text, and what is said with it. */
 export type Said = readonly [text: string, more: string];
 
-type Part = 'cluster' | 'steps' | 'zh' | undefined;
+type Part = 'cluster' | 'steps' | 'zh' | 'reached' | undefined;
 
 /** A line without its comment, and where its text begins. */
 interface Line {
@@ -154,11 +164,14 @@ class FileReader {
         else if (part === 'cluster') this.#option(line);
         else if (part === 'steps') this.#step(line);
         else if (part === 'zh') this.#translation(line);
+        else if (part === 'reached') this.#goalPart(line);
         else throw new FileTrouble('no-part', line.at);
       });
       if (this.#problems.length >= PROBLEMS_TOLD) break;
     }
     this.#try(this.#asked?.line.number ?? 1, () => this.#endQuestion(false));
+    const goal = this.#header.course?.reached;
+    if (goal?.parts.length === 0 && this.#problems.length === 0) this.#tell(goal.line, new FileTrouble('expected', 1, '"…" if …: …'));
     const recorded = this.#steps.some(({ moment, action }) => moment.type === 'step' && action.type === 'command');
     const cluster = this.#try(1, () => readOptions(this.#options, recorded || this.#header.chapter !== undefined));
     if (cluster !== undefined) this.#checkViews(cluster);
@@ -205,7 +218,7 @@ class FileReader {
       if (!Object.hasOwn(SETTINGS, key)) throw new FileTrouble('unknown-key', line.at, key);
       readHeader(this.#header, key, value, at, line.number);
       if (key === 'view' && this.#header.view !== undefined) this.#views.push({ name: this.#header.view.name, line });
-      return undefined;
+      return key === 'reached' && this.#header.course?.reached?.parts.length === 0 ? key : undefined;
     }
     if (value !== '') throw new FileTrouble('unexpected', at, value);
     return key;
@@ -215,6 +228,11 @@ class FileReader {
     const { key, value, at } = keyOf(line);
     if (this.#options.has(key)) throw new FileTrouble('twice', line.at, key);
     this.#options.set(key, { ...line, value, at });
+  }
+
+  #goalPart({ text, at }: Line): void {
+    const { course } = this.#header;
+    if (course?.reached !== undefined) this.#header.course = { ...course, reached: addGoalPart(course.reached, text, at) };
   }
 
   #translation(line: Line): void {

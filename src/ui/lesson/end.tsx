@@ -1,6 +1,6 @@
 /** After the last step: what one can do now, and what comes next. */
 import { useState } from 'react';
-import { type CourseId, type CourseRun, saidIn } from '#scenario';
+import type { CourseId, CourseRun } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { scenarioWords } from '../library.ts';
 import { leaveLesson, openLesson } from '../open-lesson.ts';
@@ -10,16 +10,18 @@ import { copyText } from '../share/copy.ts';
 import { Announcer } from '../text/announcer.tsx';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
-import { nextExercise } from './progress.ts';
+import { answerKept, nextExercise } from './progress.ts';
 import { lessonLink, nextTitleOf } from './titles.ts';
 
 export function End({ run }: { readonly run: CourseRun }) {
   const session = useSession();
   const text = useText();
-  const { course: words, language } = text;
-  const { file, next, of } = run;
+  const { course: words } = text;
+  const { file, next, of, steps } = run;
   const { goal, also } = file.course;
-  const said = goal === undefined ? words.explained : saidIn(goal, file, language);
+  const answers = steps.flatMap(({ question }, i) => (question === undefined ? [] : [answerKept(of, i)]));
+  const score = answers.length === 0 ? '' : words.score(answers.filter((answer) => answer === 'right').length, answers.length);
+  const said = goal === undefined ? words.explained : score;
   return (
     <>
       <div className={styles.said}>

@@ -19,6 +19,7 @@ import { answerKept } from './progress.ts';
 import { titleOf } from './titles.ts';
 import { useLessonKeys } from './use-lesson-keys.ts';
 import { useTaking } from './use-taking.ts';
+import { verdictOf } from './verdict.ts';
 
 export function Steps({ run }: { readonly run: CourseRun }) {
   const { steps, file, of, next } = run;
@@ -31,9 +32,15 @@ export function Steps({ run }: { readonly run: CourseRun }) {
   // On the way what was said last stays.
   const shown = isHere || place.hasActed ? place.step : Math.max(0, place.step - 1);
   const step = steps[shown];
-  const wanted = isHere ? wantedAct(run, place)?.command : undefined;
-  const question = isHere && wanted === undefined ? step?.question : undefined;
-  useAsking(question !== undefined);
+  const nextCommand = isHere ? wantedAct(run, place)?.command : undefined;
+  const nextQuestion = isHere && nextCommand === undefined ? step?.question : undefined;
+  useAsking(nextQuestion !== undefined);
+  // After a wrong answer the correction is shown alone, and the next question or command waits until the learner continues.
+  const [corrected, setCorrected] = useState<Place>();
+  const asked = isHere && !place.hasActed && corrected !== place ? steps[place.step - 1]?.question : undefined;
+  const isCorrecting = asked !== undefined && place.guess?.isRight === false;
+  const question = isCorrecting ? undefined : nextQuestion;
+  const wanted = isCorrecting ? undefined : nextCommand;
   useStepView(step, isHere);
   const point = wanted !== undefined && 'node' in wanted ? wanted.node : step?.point;
   usePoint(point);
@@ -41,10 +48,10 @@ export function Steps({ run }: { readonly run: CourseRun }) {
   useNodeAsAnswer(question, goOn);
   const isPointing = useIsPointing();
   const [isStaying, setStaying] = useState(false);
-  const goesOnAlone = isPointing && !isStaying && isHere && wanted === undefined && shown < steps.length - 1;
+  const goesOnAlone = isPointing && !isStaying && !isCorrecting && isHere && wanted === undefined && shown < steps.length - 1;
   // Of an exercise only its answer is said, and the next one can be asked for.
   const following = of.kind === 'practice' && isHere && shown === steps.length - 1 ? next : undefined;
-  const proceed = isHere ? goOn : taking.resume;
+  const proceed = !isHere ? taking.resume : isCorrecting && (nextQuestion ?? nextCommand) !== undefined ? () => setCorrected(place) : goOn;
   const isAsked = question !== undefined || wanted !== undefined || step === undefined;
   useLessonKeys({
     onGoOn: isAsked || following !== undefined ? undefined : () => proceed(),
@@ -58,7 +65,7 @@ export function Steps({ run }: { readonly run: CourseRun }) {
       ) : (
         <>
           <Said
-            run={run}
+            asked={asked}
             step={step}
             wanted={wanted && step.you?.text}
             place={place}
@@ -66,7 +73,7 @@ export function Steps({ run }: { readonly run: CourseRun }) {
             onAgain={taking.again}
             onStay={() => setStaying(true)}
           />
-          <Next key={`${shown} ${place.hasActed} ${state} ${isStaying}`}>
+          <Next key={`${shown} ${place.hasActed} ${state} ${isStaying} ${isCorrecting}`}>
             {state === 'coming' && <p className={styles.watch}>{words.watch}</p>}
             {wanted !== undefined && <p className={styles.question}>{step.you?.text}</p>}
             {question !== undefined ? (
@@ -140,7 +147,8 @@ function Head({ run, shown, onGo }: HeadProps) {
 }
 
 interface SaidProps {
-  readonly run: CourseRun;
+  /** The question that this step answers, while its verdict is shown. */
+  readonly asked: Question | undefined;
   readonly step: LessonStep;
   /** What the learner is asked to do. */
   readonly wanted: string | undefined;
@@ -150,20 +158,20 @@ interface SaidProps {
   readonly onStay: () => void;
 }
 
-/** The reply to the guess, and the text of the step. */
-function Said({ run: { steps, of }, step, wanted, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
-  const { course: words } = useText();
-  const asked = isHere && !hasActed ? steps[number - 1]?.question : undefined;
-  const right = asked?.choices.find(({ isRight }) => isRight)?.node ?? 0;
-  // Nothing else is said of an exercise.
-  const otherwise = of.kind === 'practice' ? words.answer(right) : (guess?.reply ?? '');
+/** The verdict on the previous question, and the text of the step. */
+function Said({ asked, step, wanted, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
+  const text = useText();
+  const { course: words } = text;
   // In the picture of a node many things could be meant.
   const named = step.inside === undefined ? '' : words.named(step.name);
-  const reply = asked === undefined ? '' : guess?.isRight ? words.right : otherwise;
+  const verdict = asked === undefined ? '' : verdictOf(text, asked, guess);
+  const reply = asked === undefined || guess === undefined || guess.isRight ? '' : guess.reply;
   return (
     <div className={styles.said}>
+      {asked !== undefined && !guess?.isRight && <p className={styles.asked}>{asked.text}</p>}
       <p>
-        {reply !== '' && <strong>{reply} </strong>}
+        {verdict !== '' && <strong>{verdict} </strong>}
+        {reply !== '' && `${reply} `}
         {named !== '' && <strong>{named} </strong>}
         {step.note}{' '}
         {asked !== undefined && (
@@ -184,7 +192,7 @@ function Said({ run: { steps, of }, step, wanted, place: { guess, step: number, 
           </span>
         )}
       </p>
-      <Announcer text={isHere && !hasActed ? `${reply} ${named} ${step.note} ${wanted ?? ''}`.trim() : ''} step={2 * number} />
+      <Announcer text={isHere && !hasActed ? [verdict, reply, named, step.note, wanted].filter(Boolean).join(' ') : ''} step={2 * number} />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import type { Session } from '#session';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { isolateCommand } from '#view/network';
 import { isDown, type StageAct } from '#view/story';
+import type { ChallengeRule } from '../open-lesson.ts';
 import { dropDrawingTool, toggleDrawingTool } from '../stage/network/drawing-tool.ts';
 
 /** Values that nobody takes for a term or an index. */
@@ -32,8 +33,11 @@ export function commandOf(act: StageAct, frame: Frame, done: readonly Command[])
   }
 }
 
-export function isPossible(act: StageAct, frame: Frame): boolean {
-  return act === 'partition' ? frame.nodes.length > 1 : commandOf(act, frame, []) !== undefined;
+/** `rule`: that of the open challenge, which may forbid the command. */
+export function isPossible(act: StageAct, frame: Frame, rule: ChallengeRule | null = null): boolean {
+  if (act === 'partition') return frame.nodes.length > 1 && (rule?.({ type: 'partition', groups: [] }) ?? true);
+  const command = commandOf(act, frame, []);
+  return command !== undefined && (rule?.(command) ?? true);
 }
 
 export function doAct(session: Session, act: StageAct, playsOn = true): void {

@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { actText, isDown, type StageAct, suggestion } from '#view/story';
 import { Icon } from '../controls/icon.tsx';
 import { MayWait } from '../not-loaded.tsx';
+import { useChallengeRule } from '../open-lesson.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { dropDrawingTool, toggleOneWay, useDrawingTool } from '../stage/network/drawing-tool.ts';
 import { networkIconPath } from '../stage/network/network-icon.tsx';
@@ -70,11 +71,14 @@ function CommandButton({ command, isPressed, playsOn }: CommandButtonProps) {
   const session = useSession();
   const text = useText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
+  const rule = useChallengeRule();
   const isEnabled = useSessionState(
-    ({ status, access, cursor }) => status !== 'opening' && access === 'write' && isPossible(command, session.frame(cursor)),
+    ({ status, access, cursor }) => status !== 'opening' && access === 'write' && isPossible(command, session.frame(cursor), rule),
   );
+  // A challenge has its own goal, so no command is suggested during one.
   const isSuggested = useSessionState(
-    ({ telling, cursor }) => telling.calm && suggestion(text, session.frame(cursor), commandsOf(session), session.setup()).act === command,
+    ({ telling, cursor }) =>
+      rule === null && telling.calm && suggestion(text, session.frame(cursor), commandsOf(session), session.setup()).act === command,
   );
   return (
     <button

@@ -1,10 +1,10 @@
 /** English: the course. What lessons say stands in their own files (scenario/course). */
 export const COURSE_EN = {
   course: 'Learn Raft',
-  about: 'Short lessons over a running cluster. Each asks what will happen next, and then the cluster shows it.',
+  about: 'Short lessons on a running cluster. Predict what happens next, then watch the cluster do it.',
   kinds: { lessons: 'Lessons', challenges: 'Challenges', misconceptions: 'Common misconceptions' },
-  begun: 'begun',
-  forget: 'Forget my progress',
+  begun: 'in progress',
+  forget: 'Reset my progress',
   peopleSay: (wrong: string) => `“${wrong}”`,
   all: 'Lessons and challenges',
   /** For screen readers: the part of the page. */
@@ -14,32 +14,38 @@ export const COURSE_EN = {
   /** Without its name, which may be the answer. */
   step: (place: number, of: number) => `Step ${place} of ${of}`,
   /** How its question was answered. */
-  answers: { shown: 'looked at', guessed: 'guessed', right: 'guessed right' },
+  answers: { shown: 'answer shown', guessed: 'answered incorrectly', right: 'answered correctly' },
   back: 'Previous step',
   leave: 'Leave the lesson',
-  goOn: 'Go on',
+  goOn: 'Continue',
   /** Before what is said of it. */
   named: (name: string) => `${name}.`,
   doIt: 'Do it for me',
   /** Where it goes on by itself. */
   stay: 'Stay here',
   /** In panels that show what comes. */
-  notYet: 'A question of the lesson is open. When it has been answered, this shows the whole run again.',
+  notYet: 'This panel is hidden until you answer the lesson’s question.',
   /** Instead of a guess. */
   show: 'Show me',
   /** After a question. */
-  pick: 'Click that node.',
+  pick: 'Click a node.',
   watch: 'Watch what happens…',
   right: 'Correct.',
-  again: 'Look again',
+  wrong: (chosen: string, answer: string) => `Not quite. You chose ${chosen}; the answer is ${answer}.`,
+  /** After "Show me". */
+  answer: (answer: string) => `The answer is ${answer}.`,
+  /** A choice within a sentence. */
+  choice: (text: string) => `“${text}”`,
+  /** Nodes within a sentence; any one of them is a correct answer. */
+  anyNode: (ids: readonly number[]) => `node ${ids.length > 1 ? `${ids.slice(0, -1).join(', ')} or ` : ''}${ids.at(-1)}`,
+  again: 'Replay',
   why: 'Why?',
   done: 'Lesson complete.',
-  explained: 'That is all. A lesson explains it in full:',
+  score: (right: number, of: number) => `Correct answers: ${right} of ${of}.`,
+  explained: 'This lesson explains the topic in full:',
   practice: 'Practice',
   another: 'Another question',
-  practiceAbout: 'Questions about a node, each time in a new cluster, for as long as you like.',
-  /** Of a question about a node: who was right. */
-  answer: (node: number) => `It is node ${node}.`,
+  practiceAbout: 'Unlimited questions about elections and logs, each on a new cluster.',
   challenges: 'Challenges',
   try: 'Try it yourself',
   copy: 'Copy the link',
@@ -47,11 +53,15 @@ export const COURSE_EN = {
   used: (used: number, best: number) => `Commands: ${used} (best known: ${best})`,
   solved: (used: number, best: number) =>
     used < best
-      ? `Solved with ${used}: fewer than the best solution known. Please share it.`
+      ? 'Solved with fewer commands than the best known solution. Please share it.'
       : used === best
         ? 'Solved. No shorter solution is known.'
         : `Solved with ${used} commands. It can be done with ${best}.`,
   refused: (command: string) => `“${command}” is not allowed in this challenge. Undo it or start again.`,
+  /** The checklist of a challenge's goal. */
+  parts: { label: 'Goal progress', met: 'Met:', unmet: 'Not met:' },
+  /** Both in seconds. */
+  held: (held: string, needed: string) => `Held for ${held} of ${needed} s (simulated)`,
   share: 'Share my solution',
   restart: 'Start again',
   hint: 'Hint',
