@@ -68,7 +68,7 @@ test('three lassos make three groups, each with its name and what it can do', as
   await expect(told(page)).toContainText('Network partition: {1, 3, 4}, {2} and {5}.');
   await expect(page.getByText('3 of 5: can elect and commit')).toBeVisible();
   await expect(page.getByText(/^1 of 5(: cannot commit| ✗)$/)).toHaveCount(2);
-  await lasso(cluster, 1);
+  await lasso(cluster, 4);
   await expect(page.getByText('3 of 5: can elect and commit')).toHaveCount(0);
   await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
 
@@ -145,7 +145,8 @@ test('every shape is one press away, and the sentence says what comes of it', as
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.getByRole('tab', { name: 'Partitions' }).click();
-  await expect(cluster.button('Isolate the leader')).toBeDisabled();
+  const shape = (name: string) => page.getByRole('tabpanel').getByRole('button', { name, exact: true });
+  await expect(shape('Isolate the leader')).toBeDisabled();
   await expect(cluster.button('Ring: only neighbours are linked')).toBeEnabled();
   await page.keyboard.press('Escape');
   await cluster.elect();
@@ -167,7 +168,7 @@ test('every shape is one press away, and the sentence says what comes of it', as
     ],
   ] as const;
   for (const [name, what, so] of shapes) {
-    await cluster.button(name).click();
+    await shape(name).click();
     await cluster.settled();
     await expect(told(page), name).toContainText(what);
     await expect(told(page), name).toContainText(so);

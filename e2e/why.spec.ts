@@ -27,7 +27,7 @@ test('why: a refused vote by its rule, a long chain of causes, and each step in 
       ),
     );
     await expect(narration(page)).toContainText(
-      /Node 2’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1, which is longer\./,
+      /Node 2’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1 and is more up-to-date: it is longer\./,
     );
     await expect(narration(page)).toContainText('So node 2 still has 1 of the 3 votes it needs.');
 
@@ -73,10 +73,10 @@ test('why: a refused vote by its rule, a long chain of causes, and each step in 
 
 test('etcd vs. paper: a paused step says how they differ; ordinary steps and playback do not', async ({ page }) => {
   const sentence = /In etcd, a new leader appends a no-op entry at once; in the paper,/;
-  const win = await momentOfPreset('calm-election', ({ facts }) => facts.some(({ type }) => type === 'BecameLeader'));
+  const wins = ({ facts }: Frame) => facts.some(({ type }) => type === 'BecameLeader');
   const difference = page.getByRole('complementary', { name: 'etcd vs. paper' });
   await test.step('in the narration and in the Why panel', async () => {
-    const cluster = await openAt(page, win);
+    const cluster = await openAt(page, await momentOfPreset('calm-election', wins));
     await expect(narration(page)).toContainText(sentence);
     await page.keyboard.press('w');
     await expect(difference).toContainText(sentence);
@@ -85,7 +85,7 @@ test('etcd vs. paper: a paused step says how they differ; ordinary steps and pla
     await expect(narration(page)).not.toContainText('In etcd');
   });
   await test.step('in the default layout, behind a link that is gone during playback', async () => {
-    await new ClusterPage(page).open(win, 'learn');
+    await new ClusterPage(page).open(await momentOf(figureEight().scenario, wins), 'learn');
     const link = page.getByRole('button', { name: 'etcd vs. paper' });
     await link.click();
     await expect(difference).toContainText(sentence);
@@ -111,7 +111,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     const cluster = await openAt(page, await momentOfPreset('minority-partition', twoApart));
     await page.keyboard.press('Shift+W');
     await cluster.button('Why is entry 2 of term 1 not committed?').click();
-    await expect(answer(page)).toContainText('It is acknowledged by nodes 2 and 3 (2 of 3 needed).');
+    await expect(answer(page)).toContainText('It is acknowledged by nodes 2 and 3 (2 so far, needs 3).');
     await expect(answer(page).getByRole('list', { name: 'What node 2, the leader, knows' }).getByRole('img', { name: 'no' })).toHaveCount(
       1,
     );
@@ -120,7 +120,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
   await test.step('why not leader: asked at the node itself; it follows one, and others would or would not vote for it', async () => {
     const cluster = await openAt(page, await momentOfPreset('leader-crash', ({ nodes }) => nodes.every((node) => node.commit > 1)));
     const follower = ((await cluster.leaderId()) % 5) + 1;
-    await cluster.node(follower).click();
+    await cluster.node(follower).press('Enter');
     await cluster.button(`Why not leader? Why is node ${follower} not the leader?`).click();
     await expect(page.getByRole('heading', { name: 'Why not?' })).toBeFocused();
     await expect(answer(page)).toContainText(/It follows node \d, whose heartbeats reset its election timer/);
@@ -144,7 +144,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     const leader = frames[calm]?.nodes.find((node) => node.state === 'StateLeader')?.id ?? 0;
     const down = (leader % 5) + 1;
     const cluster = await openAt(page, `#calm-election?step=${calm + 30}`);
-    await cluster.node(down).click();
+    await cluster.node(down).press('Enter');
     await cluster.button('Crash').click();
     await cluster.settled();
     await page.keyboard.press('Shift+W');
@@ -155,7 +155,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
   await test.step('read not served: a leader that is cut off has one confirmation of the three needed', async () => {
     const cluster = await openAt(page, await momentOfPreset('calm-election', ({ nodes }) => nodes.every((node) => node.commit === 1)));
     const leader = await cluster.leaderId();
-    await cluster.node(leader).click();
+    await cluster.node(leader).press('Enter');
     await cluster.button('Isolate').click();
     await cluster.settled();
     await page.getByRole('tab', { name: 'Client' }).click();
@@ -163,7 +163,9 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     await cluster.button('Send').click();
     await cluster.settled();
     await cluster.button(/^Why no response\? Why is there no response to get/).click();
-    await expect(answer(page)).toContainText(`A heartbeat sent after the read arrived was acknowledged by node ${leader} (1 of 3 needed).`);
+    await expect(answer(page)).toContainText(
+      `A heartbeat sent after the read arrived was acknowledged by node ${leader} (1 so far, needs 3).`,
+    );
     await expect(answer(page)).toContainText('thesis §6.4');
   });
 });

@@ -28,11 +28,9 @@ export function Strip() {
   const silent = isPast && frame.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
   const told = isPrelude
     ? story.state.prelude
-    : silent
-      ? story.state.silence
-      : calm || moment === null
-        ? stateText(text, frame, session.setup())
-        : headline(text, moment, (number) => session.frame(number), frame.number);
+    : silent || calm || moment === null
+      ? stateText(text, frame, session.setup())
+      : headline(text, moment, (number) => session.frame(number), frame.number);
   const idea = calm ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
   const position = [
     ...(scene === undefined ? [] : [story.scene(place, of), ...(isAtScene ? [] : [scene.name])]),
