@@ -88,6 +88,7 @@ test('etcd vs. paper: a paused step says how they differ; ordinary steps and pla
     await new ClusterPage(page).open(await momentOf(figureEight().scenario, wins), 'learn');
     const link = page.getByRole('button', { name: 'etcd vs. paper' });
     await link.click();
+    await expect(difference.getByRole('heading')).toBeFocused();
     await expect(difference).toContainText(sentence);
     await page.getByRole('button', { name: /^Play/ }).first().click();
     await expect(link).toHaveCount(0);

@@ -4,7 +4,7 @@ import { narrate } from '#view/narrate';
 import { lineAsked } from '#view/story';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
-import { askWhy } from '../why/asking.ts';
+import { askDifference, askWhy } from '../why/asking.ts';
 import { useDifference } from '../why/use-difference.ts';
 import styles from './story.module.css';
 
@@ -38,7 +38,7 @@ export function EventSentence({ silent }: { readonly silent: boolean }) {
       <div className={styles.line}>
         <p className={styles.sentence}>{text.screen.sentences(said)}</p>
         {difference !== undefined && (
-          <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={askWhy}>
+          <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={askDifference}>
             {text.differences.title}
           </button>
         )}

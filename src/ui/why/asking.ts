@@ -3,12 +3,14 @@ import { create } from 'zustand';
 import type { Question } from '#view/why';
 import { openTab } from '../tabs.ts';
 
+export type Part = 'why' | 'difference' | 'not';
+
 interface Asking {
   readonly question: Question | null;
   /** The scenario that the question is about; undefined: the one that is open. */
   readonly of: string | undefined;
   /** Which part of the panel was asked for last, and how often: each time the focus goes there. */
-  readonly part: 'why' | 'not';
+  readonly part: Part;
   readonly times: number;
 }
 
@@ -16,6 +18,12 @@ export const useAsking = create<Asking>(() => ({ question: null, of: undefined, 
 
 export function askWhy(): void {
   useAsking.setState(({ times }) => ({ part: 'why', times: times + 1 }));
+  openTab('why');
+}
+
+/** Opens the panel at the sentence that compares etcd with the paper. */
+export function askDifference(): void {
+  useAsking.setState(({ times }) => ({ part: 'difference', times: times + 1 }));
   openTab('why');
 }
 

@@ -5,7 +5,7 @@ import { narrate } from '#view/narrate';
 import { useIsAsking } from '../open-lesson.ts';
 import { useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
-import { useAsking } from './asking.ts';
+import { type Part, useAsking } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
 import { useDifference } from './use-difference.ts';
@@ -26,7 +26,7 @@ export function WhyPanel() {
 }
 
 /** The focus goes to the part that was asked for by key or button. */
-function useFocus(part: 'why' | 'not'): RefObject<HTMLHeadingElement | null> {
+function useFocus(part: Part): RefObject<HTMLHeadingElement | null> {
   const ref = useRef<HTMLHeadingElement>(null);
   const times = useAsking((state) => (state.part === part ? state.times : 0));
   useEffect(() => {
@@ -42,6 +42,7 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
   const [frame, previous] = useTold();
   const { what, because } = narrate(frame, previous, text);
   const difference = useDifference();
+  const differenceHeading = useFocus('difference');
   return (
     <section className={styles.section} aria-labelledby="why-heading">
       <h2 id="why-heading" ref={heading} tabIndex={-1} className={styles.heading}>
@@ -51,7 +52,9 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
       {because !== undefined && <p>{because}</p>}
       {difference !== undefined && (
         <aside className={styles.difference} aria-label={text.differences.title}>
-          <h3>{text.differences.title}</h3>
+          <h3 ref={differenceHeading} tabIndex={-1}>
+            {text.differences.title}
+          </h3>
           <p>{difference}</p>
         </aside>
       )}
