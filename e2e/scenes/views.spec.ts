@@ -133,7 +133,7 @@ for (const viewport of [
     await enter('Log analysis');
     await expect(page.getByRole('tabpanel', { name: 'Server logs' })).toBeInViewport();
     await enter('Lessons');
-    await expect(page.getByRole('dialog').getByRole('button', { name: /Log replication/ })).toBeVisible();
+    await expect(page.getByRole('dialog').getByRole('link', { name: /Log replication/ })).toBeVisible();
   });
 }
 

@@ -12,6 +12,8 @@ interface CellProps {
   readonly id: string;
   readonly cell: LogCell;
   readonly left: number;
+  /** How many letters of the command fit. */
+  readonly letters: number;
   /** Column of the grid, from 1. */
   readonly column: number;
   readonly selected: boolean;
@@ -22,7 +24,7 @@ interface CellProps {
 }
 
 export const LogCellView = memo(
-  function LogCellView({ id, cell, left, column, selected, lit, broken, onSelect }: CellProps) {
+  function LogCellView({ id, cell, left, letters, column, selected, lit, broken, onSelect }: CellProps) {
     const text = useText();
     const name = useCellName(cell);
     if (cell.type !== 'entry') {
@@ -71,12 +73,13 @@ export const LogCellView = memo(
       >
         {cell.struck !== undefined && <del className={styles.struck}>{cell.struck}</del>}
         <span className={styles.term}>{cell.term}</span>
-        <span className={styles.value}>{cellText(text, cell.entry)}</span>
+        <span className={styles.value}>{cellText(text, cell.entry, letters)}</span>
       </span>
     );
   },
   (a, b) =>
     a.left === b.left &&
+    a.letters === b.letters &&
     a.selected === b.selected &&
     a.lit === b.lit &&
     a.broken === b.broken &&

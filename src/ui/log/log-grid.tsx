@@ -4,7 +4,7 @@ import type { Index } from '#raft';
 import { type Frame, leaderOf } from '#sim';
 import { successorOf } from '#view/frame';
 import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#view/log';
-import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, rowMembers } from '#view/log';
+import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
 import { useView } from '../current-view.ts';
 import { useLit } from '../lit.ts';
 import { useText } from '../session-context.tsx';
@@ -29,7 +29,8 @@ interface LogGridProps {
 }
 
 export function LogGrid({ frame, previous, place, checks, view, box }: LogGridProps) {
-  const { screen } = useText();
+  const text = useText();
+  const { screen } = text;
   const id = useId();
   const lit = useLit();
   const isBroken = useMemo(() => brokenAt(frame), [frame]);
@@ -41,6 +42,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
     hasSnapshots: axis.snapshots,
     highestTerm: Math.max(...frame.nodes.map(({ term }) => term)),
     lastIndex: axis.last,
+    commandLetters: recentCommandLetters(text, frame),
     wantsFlags: !usePlainWords(),
   });
   const { column, names, snapshots, stats, width } = geometry;
@@ -55,7 +57,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
   const firstSeen = columns.find((each) => 'index' in each && each.column * column >= view.left);
   const leader = leaderOf(frame);
   const sizes = { '--names': `${names}px`, '--snapshots': `${snapshots}px`, '--column': `${column}px`, '--stats': `${stats}px` };
-  const heights = { '--row': `${geometry.row}px`, '--cell': `${geometry.cell}px` };
+  const heights = { '--row': `${geometry.row}px`, '--cell': `${geometry.cell}px`, '--cell-font': `${geometry.fontSize}px` };
   return (
     <div
       className={styles.sheet}

@@ -61,6 +61,7 @@ export function LogRowView({ gridId, row, place, axis, geometry, lit, isBroken, 
           cell={cell}
           column={cell.column + (axis.snapshots ? 3 : 2)}
           left={left + cell.column * geometry.column}
+          letters={geometry.letters}
           selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
           lit={cell.type === 'entry' && isLit(lit, cell)}
           broken={isBroken(node.id, cell.index)}

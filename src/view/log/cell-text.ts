@@ -2,7 +2,7 @@
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry } from '#raft';
 import { assertNever } from '#raft';
-import type { ClientCall } from '#sim';
+import { type ClientCall, type Frame, lastIndexOf, type NodeView } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { entryGlyph } from './rows.ts';
@@ -10,15 +10,26 @@ import { entryGlyph } from './rows.ts';
 /** Letters that a cell has room for. */
 const ROOM = 6;
 
-export function cellText(text: Catalogue, entry: Entry): string {
+export function cellText(text: Catalogue, entry: Entry, room: number = ROOM): string {
   const { cell } = text.stage;
   const glyph = entryGlyph(entry);
   if (glyph !== 'none') return cell[glyph];
   const request = entry.data === undefined ? undefined : decodeRequest(entry.data);
-  if (request !== undefined) return commandText(text, request.op);
+  if (request !== undefined) return commandText(text, request.op, room);
   if (decodeSplit(entry.data) !== undefined) return cell.split;
   const name = entry.data && nameRequest(entry.data);
-  return name === undefined ? cell.unknown : cut(name, ROOM);
+  return name === undefined ? cell.unknown : cut(name, room);
+}
+
+/** The longest command that a cell is widened for, and how many of a log's last entries are looked at. */
+const MAX_LETTERS = 14;
+const RECENT = 3;
+
+/** Returns the length of the longest command among the last entries of the logs. */
+export function recentCommandLetters(text: Catalogue, { nodes }: Frame): number {
+  const longest = nodes.reduce((best, { log }) => (lastIndexOf(log) > lastIndexOf(best) ? log : best), (nodes[0] as NodeView).log);
+  const recent = longest.buffer.slice(Math.max(0, longest.length - RECENT), longest.length);
+  return Math.max(0, ...recent.map((entry) => lettersOf(cellText(text, entry, MAX_LETTERS))));
 }
 
 /** A client's command in at most so many letters. */

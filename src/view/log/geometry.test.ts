@@ -7,6 +7,7 @@ const content = (columns, rows, more = {}) => ({
   hasSnapshots: false,
   highestTerm: 8,
   lastIndex: columns,
+  commandLetters: 3,
   wantsFlags: false,
   ...more,
 });
@@ -44,4 +45,10 @@ test('long indexes are labelled less often instead of overlapping', () => {
     column: 14,
     labelEvery: 5,
   });
+});
+
+test('cells grow to hold a long command where there is room', () => {
+  const long = { commandLetters: 'city=Berlin'.length };
+  expect(logGeometry('main', { width: 1000, height: 400 }, content(4, 3, long)).letters).toBeGreaterThanOrEqual(11);
+  expect(logGeometry('side', { width: 170, height: 160 }, content(20, 3, long)).letters).toBeGreaterThanOrEqual(11);
 });

@@ -9,6 +9,8 @@ export interface LogContent {
   readonly hasSnapshots: boolean;
   readonly highestTerm: number;
   readonly lastIndex: number;
+  /** The length of the longest recent command. */
+  readonly commandLetters: number;
   /** The letters S, C and A are wanted under the cells. */
   readonly wantsFlags: boolean;
 }
@@ -26,6 +28,9 @@ export interface LogGeometry {
   readonly cell: number;
   /** Cells show their commands, not only their terms. */
   readonly showsCommands: boolean;
+  /** How many letters of a command fit into a cell. */
+  readonly letters: number;
+  readonly fontSize: number;
   readonly showsFlags: boolean;
   /** Column titles and snapshots are abbreviated. */
   readonly isCompact: boolean;
@@ -38,7 +43,9 @@ const COMMAND_COLUMN = 46;
 const COMMAND_CELL = 29;
 /** The narrowest column with room for a term and a command on one line. */
 const ONE_LINE_COLUMN = 62;
+/** The widths of a digit in a label, and of a letter in a cell, at 12 pixels. */
 const DIGIT = 6.5;
+const LETTER = 7;
 /** The row of indexes and the label of the majority line. */
 const HEADER_AND_FOOTER = 40;
 /** The main view leaves room for this many entries, so that a short log does not move as it grows. */
@@ -64,7 +71,8 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
   const narrowest = Math.max(14, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
   // The main view has one more column, for a nextIndex after the last entry.
   const needed = Math.max(1, content.columns + (isMain ? 1 : 0));
-  const widest = isMain ? clamp(free / RESERVED_COLUMNS, ONE_LINE_COLUMN, 92) : 48;
+  const forCommand = clamp(content.commandLetters * LETTER + 6, 48, Math.max(48, Math.floor(free)));
+  const widest = isMain ? Math.max(forCommand, clamp(free / RESERVED_COLUMNS, ONE_LINE_COLUMN, 92)) : forCommand;
   // A small grid that cannot hold the whole log anyway shows the last entries with their commands.
   const column = isMain || needed * narrowest <= free ? clamp(free / needed, narrowest, widest) : widest;
   const columns = isMain ? Math.max(needed, Math.min(RESERVED_COLUMNS, Math.floor(free / column))) : needed;
@@ -73,13 +81,18 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
   const tallest = isMain ? clamp(column * 0.9, 34, 56) + rail : (content.rows < 8 || place === 'side' ? 34 : 19) + rail;
   const row = place === 'panel' ? tallest : clamp((box.height - HEADER_AND_FOOTER) / content.rows, isMain ? 22 : 18, tallest);
   const cell = row - (row < 28 ? Math.min(rail, isMain ? 7 : 3) : rail);
+  const isOneLine = cell < COMMAND_CELL;
+  const room = column - 4 - (isOneLine ? 14 : 0);
+  const fontSize = clamp(Math.min(cell * 0.36, (12 * room) / (LETTER * Math.max(6, content.commandLetters))), 12, 17);
   return {
     ...fixed,
     column,
     width: fixed.names + fixed.snapshots + columns * column + fixed.stats,
     row,
     cell,
-    showsCommands: column >= COMMAND_COLUMN && (cell >= COMMAND_CELL || column >= ONE_LINE_COLUMN),
+    showsCommands: column >= COMMAND_COLUMN && (!isOneLine || column >= ONE_LINE_COLUMN),
+    letters: Math.max(6, Math.floor((12 * room) / (LETTER * fontSize))),
+    fontSize,
     showsFlags: showsFlags && row - cell === rail,
     isCompact,
     labelEvery: [1, 2, 5, 10].find((every) => every * column >= digitsOf(content.lastIndex) * DIGIT + 2) ?? 10,

@@ -2,7 +2,7 @@
 export type { AppendCheck } from './append-check.ts';
 export { appendChecks } from './append-check.ts';
 export { brokenAt } from './broken.ts';
-export { cellText, commandText } from './cell-text.ts';
+export { cellText, commandText, recentCommandLetters } from './cell-text.ts';
 export type { AxisColumn, LogAxis } from './columns.ts';
 export { axisColumns, columnOf, logAxis } from './columns.ts';
 export type { LogGeometry, LogPlace } from './geometry.ts';
