@@ -3,9 +3,11 @@ import { resolve } from 'node:path';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { dragUntilSeen } from '../support/handing.ts';
-import { expect, OFTEN, type Page, test } from '../support/test.ts';
+import { expect, type Locator, OFTEN, type Page, test } from '../support/test.ts';
 
 const panelOf = (page: Page) => page.getByRole('region', { name: 'An etcd server on every node' });
+const workbenchOf = (page: Page) => page.getByRole('region', { name: 'etcd terminals and store' });
+const logOf = (page: Page, node: number) => page.getByRole('region', { name: `Terminal on n${node}` }).getByRole('log');
 
 class Terminals {
   private readonly page: Page;
@@ -15,7 +17,12 @@ class Terminals {
   }
 
   async at(node: number): Promise<void> {
-    await panelOf(this.page).getByText(`n${node}`).first().click();
+    await workbenchOf(this.page).getByRole('group', { name: 'Members' }).getByText(`n${node}`).click();
+  }
+
+  /** The terminal of the chosen member. */
+  get log(): Locator {
+    return workbenchOf(this.page).locator('section[data-chosen="true"]').getByRole('log');
   }
 
   /** Types a line at the member chosen, and waits until it has printed that. */
@@ -27,8 +34,7 @@ class Terminals {
 
   /** Something stands there after that line. */
   async prints(line: string, answer: string): Promise<void> {
-    const log = this.page.getByRole('log');
-    await expect.poll(async () => (await log.innerText()).split(line).at(-1), { ...OFTEN, timeout: 30_000 }).toContain(answer);
+    await expect.poll(async () => (await this.log.innerText()).split(line).at(-1), { ...OFTEN, timeout: 30_000 }).toContain(answer);
   }
 }
 
@@ -44,7 +50,7 @@ async function openCluster(page: Page): Promise<ClusterPage> {
   await dialog.getByRole('checkbox', { name: 'Run etcd on each node' }).check();
   await dialog.getByRole('spinbutton', { name: 'Database quota, KiB' }).fill('128');
   await dialog.getByRole('button', { name: 'Create' }).click();
-  await expect(panelOf(page)).toBeVisible();
+  await expect(workbenchOf(page)).toBeVisible();
   await cluster.settled();
   await cluster.faster();
   await cluster.faster();
@@ -55,23 +61,27 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
   const cluster = await openCluster(page);
   const terminals = new Terminals(page);
   await terminals.type('for i in 1 2 3 4 5 6 7; do dd if=/dev/zero bs=1024 count=24 | etcdctl put big; done', 'database space exceeded');
-  await expect(panelOf(page)).toContainText('Alarm NOSPACE: all members refuse writes');
+  await expect(workbenchOf(page)).toContainText('Alarm NOSPACE: all members reject writes');
   await terminals.at(2);
   await terminals.type('etcdctl put other 1', 'database space exceeded');
   await terminals.type('etcdctl compact 5', 'compacted revision 5');
   await terminals.type('etcdctl defrag --cluster', 'Finished defragmenting');
   await terminals.type('etcdctl alarm disarm', 'alarm:NOSPACE');
   await terminals.type('etcdctl put other 1', 'OK');
-  await expect(panelOf(page).getByRole('row', { name: 'other' })).toContainText('1');
+  await expect(workbenchOf(page).getByRole('row', { name: 'other' })).toContainText('1');
   await test.step('the terminal shows its newest line, but stays where it is scrolled to while nothing is printed', async () => {
-    const log = page.getByRole('log');
-    await expect.poll(() => log.evaluate((box) => box.scrollTop)).toBeGreaterThan(0);
+    const { log } = terminals;
     await expect(log.getByText('OK', { exact: true })).toBeInViewport();
-    await log.evaluate((box) => box.scrollTo({ top: 0 }));
+    // The box scrolls from its end.
+    const top = await log.evaluate((box) => {
+      box.scrollTo({ top: -box.scrollHeight });
+      return box.scrollTop;
+    });
+    expect(top).toBeLessThan(0);
     const shown = await cluster.frame();
     await expect.poll(() => cluster.frame(), OFTEN).toBeGreaterThan(shown);
     await cluster.button('Pause').click();
-    expect(await log.evaluate((box) => box.scrollTop)).toBe(0);
+    expect(await log.evaluate((box) => box.scrollTop)).toBe(top);
   });
   await expectNoViolation(page, ['light', 'dark'], 'etcd');
 });
@@ -92,9 +102,9 @@ test('a watch at a member that is cut off ends, and a new one hears of what was 
   await terminals.at(writer);
   await terminals.type('etcdctl put city Paris', 'OK');
   await terminals.at(watcher);
-  await expect(page.getByRole('log')).not.toContainText('Paris');
+  await expect(terminals.log).not.toContainText('Paris');
   const before = await cluster.frame();
-  await page.getByTitle('Heal all (Shift X)').click();
+  await page.locator('[data-part="stage"]').getByRole('button', { name: /^Heal/ }).click();
   // A read is answered as soon as the member has a leader again.
   await terminals.type('etcdctl get city', 'Paris');
   await terminals.type('etcdctl watch city --rev=3', 'PUT\ncity\nParis');
@@ -110,8 +120,8 @@ test('a watch at a member that is cut off ends, and a new one hears of what was 
   await cluster.button('Pause').click();
   await cluster.open(`${await cluster.share()}`.replace(/step=\d+/, `step=${before}`));
   await terminals.at(watcher);
-  await expect(page.getByRole('log')).toContainText('etcdctl watch city');
-  await expect(page.getByRole('log')).not.toContainText('Paris');
+  await expect(terminals.log).toContainText('etcdctl watch city');
+  await expect(terminals.log).not.toContainText('Paris');
 });
 
 test('the log of a real etcd is dropped on the page as its folder, stepped through by keys, and handed on as a link', async ({ page }) => {
@@ -150,6 +160,53 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expect(panelOf(page).getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
 });
 
+test('a table keeps one line per row and scrolls sideways; the panel has the terminal only beside another view', async ({ page }) => {
+  await openCluster(page);
+  const terminals = new Terminals(page);
+  await terminals.type('etcdctl endpoint status --cluster -w table', 'DOWNGRADE ENABLED');
+  const table = await terminals.log.getByText('IS LEADER').evaluate((box) => ({
+    lines: Math.round(box.clientHeight / Number.parseFloat(getComputedStyle(box).lineHeight)),
+    scrolls: box.scrollWidth > box.clientWidth,
+  }));
+  expect(table).toEqual({ lines: 7, scrolls: true });
+  await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
+  await expect(panelOf(page)).toContainText('Export to a real etcd');
+  await expect(workbenchOf(page)).toHaveCount(1);
+  await expect(panelOf(page).getByRole('log')).toHaveCount(0);
+  await page.locator('[data-part="stage"]').getByText('Cluster', { exact: true }).click();
+  await expect(panelOf(page).getByRole('log')).toContainText('IS LEADER');
+});
+
+test.describe('in Present', () => {
+  test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
+
+  test('racing transactions show both commands, both results and the store; the presenter can type', async ({ page }) => {
+    const cluster = new ClusterPage(page);
+    await cluster.open('#etcd-txn', 'learn');
+    await page.keyboard.press('p');
+    for (const scene of ['One item is left', 'The first in the log wins']) {
+      await expect(page.getByText(scene, { exact: true })).toBeVisible();
+      await page.keyboard.press('ArrowRight');
+    }
+    for (const text of ['put owner Ann', 'SUCCESS']) await expect(logOf(page, 2).getByText(text)).toBeInViewport({ ratio: 0.99 });
+    for (const text of ['put owner Bob', 'FAILURE']) await expect(logOf(page, 3).getByText(text)).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByRole('button', { name: 'Revision 3: put owner = Ann' })).toBeInViewport({ ratio: 0.99 });
+    // The line contains keys that are shortcuts of Present.
+    await page.getByRole('textbox', { name: 'Command on n3' }).pressSequentially('etcdctl put b for.now\n');
+    await new Terminals(page).prints('etcdctl put b for.now', 'OK');
+  });
+
+  test('a scene shows the columns of a wide table that differ, and the others on request', async ({ page }) => {
+    await new ClusterPage(page).open('#etcd-move-leader', 'learn');
+    await page.keyboard.press('p');
+    await expect(page.getByText('Which member is the leader?', { exact: true })).toBeVisible();
+    const table = logOf(page, 2).getByText('IS LEADER');
+    await expect.poll(() => table.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    await page.getByRole('button', { name: /^Show 13 more columns/ }).click();
+    await expect(table).toContainText('RAFT TERM');
+  });
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
@@ -159,8 +216,8 @@ test.describe('on a phone', () => {
     await cluster.open('#etcd-put?step=300', 'learn');
     for (let i = 0; i < 2; i += 1) await cluster.button('Faster').tap();
     await page.getByRole('textbox', { name: /^Command on n/ }).fill('etcdctl put fruit apple');
-    await panelOf(page).getByRole('button', { name: 'Run' }).tap();
+    await workbenchOf(page).getByRole('button', { name: 'Run' }).tap();
     await new Terminals(page).prints('etcdctl put fruit apple', 'OK');
-    await expect(panelOf(page).getByRole('row', { name: 'fruit' })).toContainText('apple');
+    await expect(workbenchOf(page).getByRole('row', { name: 'fruit' })).toContainText('apple');
   });
 });

@@ -6,7 +6,8 @@ import { expect, type Page, test } from '../support/test.ts';
 
 const inside = (page: Page, node: number | string = '\\d') => page.getByRole('region', { name: new RegExp(`^Inside node ${node}, `) });
 const steps = (page: Page) => page.getByRole('region', { name: 'Steps inside the node' });
-const written = () => momentOfPreset('inside-write', ({ calls }) => calls.length > 0);
+/** The moment of the write, seen from outside: the preset itself opens inside the leader. */
+const written = async () => `${await momentOfPreset('inside-write', ({ calls }) => calls.length > 0)}&view=cluster`;
 
 test('a write is followed through thirteen steps on three nodes, and told in words; out is where one came in', async ({ page }) => {
   const cluster = new ClusterPage(page);
@@ -67,10 +68,12 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
   await expect(inside(page)).toBeVisible();
   await page.keyboard.press('i');
   await expect(inside(page)).toHaveCount(0);
-  await cluster.node(leader).focus();
+  // The wheel leaves a node that the user opened. The leader's inside is the preset's own view.
+  const follower = (leader % 3) + 1;
+  await cluster.node(follower).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
-  await expect(inside(page, leader)).toBeVisible();
+  await expect(inside(page, follower)).toBeVisible();
   await inside(page).hover();
   await page.mouse.wheel(0, 200);
   await expect(inside(page)).toHaveCount(0);
@@ -81,22 +84,52 @@ test('a lesson leads into nodes, and out again where one of them is the answer',
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./?lesson=lessons/12b-inside-a-write');
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
-  await expect(lesson).toContainText('Now look inside the leader.');
-  await lesson.getByRole('button', { name: 'Go on' }).press('Enter');
+  await expect(lesson).toContainText('The next steps look inside the leader.');
+  await lesson.getByRole('button', { name: 'Start' }).press('Enter');
   await expect(inside(page, 3)).toBeVisible();
   for (const step of [1, 2, 3, 4, 5]) {
     await expect(lesson.getByRole('status')).toContainText(`Step ${step} of 13.`);
     await page.keyboard.press('ArrowRight');
   }
-  await lesson.getByRole('button', { name: "The leader's" }).click();
-  await expect(lesson).toContainText('Correct. One of three disks has the entry.');
+  await lesson.getByRole('button', { name: 'The leader' }).click();
+  await expect(lesson).toContainText('Correct. The leader’s fsync has completed');
   await expect(inside(page)).toHaveCount(0);
   await page.keyboard.press('ArrowRight');
-  await expect(lesson).toContainText('The message has reached node 1.');
+  await expect(lesson).toContainText('AppendEntries has reached node 1.');
   await page.keyboard.press('ArrowRight');
   await expect(inside(page, 1)).toBeVisible();
   // The lesson tells it, and nothing else does.
   await expect(steps(page)).toHaveCount(0);
+});
+
+test('a preset opens inside its node with the scene’s text and start button, and a button opens the source', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#inside-write', 'learn');
+  await expect(steps(page)).toContainText('Step 1 of 13');
+  await expect(page.getByText('Steps 1 to 5: the leader', { exact: true })).toBeVisible();
+  await expect(cluster.button('Start')).toBeVisible();
+  const [label, diskRow] = await Promise.all(
+    ['power failure', 'On disk'].map((text) => inside(page).locator('svg').getByText(text).boundingBox()),
+  );
+  expect((label?.y ?? Number.NaN) + (label?.height ?? 0)).toBeLessThan(diskRow?.y ?? 0);
+  await inside(page, 3).getByRole('button', { name: 'Source' }).click();
+  await expect(page.getByRole('region', { name: 'Location in the source code' })).toBeVisible();
+  await expect(inside(page, 3)).toBeVisible();
+});
+
+test('in Present a scene shows the outcome of its event, and the step’s text is under the picture', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await new ClusterPage(page).open('#inside-snapshot', 'learn');
+  await page.keyboard.press('p');
+  await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
+  await expect(page.getByText('Too far behind', { exact: true })).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  await expect(steps(page).getByRole('heading')).toHaveText('A message is sent to node 3.');
+  const [picture, caption] = await Promise.all([inside(page).getByRole('group').first().boundingBox(), steps(page).boundingBox()]);
+  expect((picture?.y ?? Number.NaN) + (picture?.height ?? 0)).toBeLessThanOrEqual((caption?.y ?? 0) + 1);
+  await expect(steps(page)).toBeInViewport({ ratio: 0.99 });
+  await expect(inside(page).getByRole('button', { name: 'Source' })).toBeHidden();
 });
 
 test.describe('on a phone', () => {

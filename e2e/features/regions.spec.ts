@@ -6,7 +6,7 @@ import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
 /** Leaders of the first preset before anything fails: region 1 has node 1, region 2 has node 3. */
-const LED = '#two-regions?step=60';
+const LED = '#two-regions?step=60&view=cluster';
 
 /** `r1` to `r16`, each on three of four nodes. */
 const SIXTEEN: Scenario = {
@@ -21,6 +21,15 @@ const SIXTEEN: Scenario = {
   acts: [],
 };
 
+const overview = (page: Page) => page.getByRole('region', { name: 'All regions by node' });
+const segment = (page: Page, name: RegExp) => overview(page).getByRole('list', { name: 'Key range' }).getByRole('button', { name });
+
+/** Opens the Regions panel through the list of all panels. */
+async function openPanel(page: Page, press = (what: Locator) => what.click()): Promise<void> {
+  await press(page.getByRole('button', { name: 'Panels', exact: true }).last());
+  await press(page.getByRole('dialog').getByRole('button', { name: /^Regions/ }));
+}
+
 const region = (page: Page, name: RegExp) => page.getByRole('radiogroup', { name: 'Region shown' }).getByRole('radio', { name });
 
 test('sixteen regions on four nodes are one worker and one database a node, and come out as they do in Node', async ({ page }) => {
@@ -34,7 +43,7 @@ test('sixteen regions on four nodes are one worker and one database a node, and 
   await expect.poll(() => page.workers().length).toBe(4);
   const databases = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name ?? ''));
   expect(databases.filter((name) => name.startsWith('flotilla/'))).toHaveLength(4);
-  await expect(region(page, /./)).toHaveCount(16);
+  await expect(segment(page, /./)).toHaveCount(16);
   // A step passes what happens in other regions.
   // Both at once: a frame and its hash.
   const { frame, hash } = await cluster.root.evaluate(({ dataset }: HTMLElement) => ({ ...dataset }));
@@ -65,13 +74,13 @@ test('a region that is chosen, by mouse or by keyboard, is what the whole page s
   await page.keyboard.press('k');
   await expect(cluster.node(4)).toHaveAccessibleName(/not a member/);
 
-  await cluster.button('All regions').click();
+  await openPanel(page);
   const panel = page.getByRole('region', { name: 'Regions', exact: true });
   await panel.getByRole('button', { name: /^Region 2 on node 4: follower, term 1, / }).click();
   await expect(region(page, /^Region 2/)).toBeChecked();
   await expect(cluster.node(4)).toHaveAttribute('aria-pressed', 'true');
   await expect(panel.getByRole('region', { name: 'Resources shared by the regions on node 4' })).toContainText(
-    /Last second: \d+ syncs? for \d+ writes?\./,
+    /Last second: \d+ fsyncs? for \d+ writes?\./,
   );
   await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'regions');
 
@@ -85,8 +94,10 @@ test('a region that is chosen, by mouse or by keyboard, is what the whole page s
 
 test('a region is split on the page: the new one has a leader of its own, and undo takes the border away', async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await cluster.open(LED);
-  await cluster.button('All regions').click();
+  // Without the preset's scenes, which select regions themselves.
+  const scenario: Scenario = { ...(presetScenario('two-regions', undefined) as Scenario), name: 'no scenes', acts: [] };
+  await cluster.open(await encodeLink({ scenario, step: 60, view: { name: 'cluster' } }, presetScenario));
+  await openPanel(page);
   await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');
   await page.keyboard.press('Enter');
   await cluster.settled();
@@ -110,7 +121,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
 
 /** `press`: by mouse, by keyboard or by touch. */
 async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: Locator) => Promise<void>): Promise<void> {
-  await cluster.open('#region-epochs?step=62');
+  await cluster.open('#region-epochs?step=62&view=cluster');
   await press(cluster.node(2));
   await press(page.getByRole('tab', { name: 'Details' }));
   await press(cluster.button('Transfer leadership here'));
@@ -118,7 +129,7 @@ async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: 
   for (const key of '+++') await page.keyboard.press(key);
   await press(cluster.button('Play'));
   await expect(region(page, /^Region 1, keys before t, leader: node 2$/)).toBeVisible();
-  await press(cluster.button('All regions'));
+  await openPanel(page, press);
   await page.getByRole('textbox', { name: 'Split region 1 at key' }).fill('g');
   await press(cluster.button('Split'));
   const steps = page.getByRole('region', { name: 'Move a replica of region 1' });
@@ -143,23 +154,61 @@ for (const [way, press] of [
 test('placement tells what it does and why, and why it does no more; a person can have a node emptied', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#machine-gone?step=1175');
-  await cluster.button('All regions').click();
+  await openPanel(page);
   const placement = page.getByRole('region', { name: 'Placement', exact: true });
   await expect(placement.getByRole('listitem').filter({ hasText: 'r1: node 2 → node 4' })).toContainText(
     'Node 2 had not reported for 6 s.',
   );
   await expect(placement).toContainText('2 operators are running, which is the limit.');
+  await expect(page.getByRole('button', { name: /^Region 1 on node 2: crashed/ })).toHaveText(/^t6·\d+\s\(3, 1\)$/, { useInnerText: true });
   await expect(page.getByRole('region', { name: 'Writes by key and time' }).getByRole('img')).toBeVisible();
   await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'placement');
   await placement.getByRole('checkbox', { name: 'Drain node 3' }).click();
   await cluster.settled();
   await expect(placement.getByRole('checkbox', { name: 'Drain node 3' })).toBeChecked();
 
-  await cluster.open('#region-zones?step=60');
+  await cluster.open('#region-zones?step=60&view=cluster');
   await expect(cluster.node(2)).toHaveAccessibleName(/^Node 2, not a member, zone 1, /);
   await expect(cluster.node(2).getByText('zone 1', { exact: true })).toBeVisible();
   await expect(cluster.node(3).getByText('follower, zone 2', { exact: true })).toBeVisible();
 });
+
+test('a click in the Regions view opens that group, and the key bar leads back', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#two-regions?step=60', 'learn');
+  await expect(segment(page, /^Region 1/)).toHaveAttribute('aria-current', 'true');
+  await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'Regions view');
+  await overview(page)
+    .getByRole('button', { name: /^Region 2 on node 3: leader/ })
+    .click();
+  await expect(overview(page)).toHaveCount(0);
+  await expect(region(page, /^Region 2/)).toBeChecked();
+  await expect(cluster.node(3)).toHaveAccessibleName(/^Node 3, leader, /);
+  await cluster.button('All regions').click();
+  await expect(segment(page, /^Region 2/)).toHaveAttribute('aria-current', 'true');
+  await segment(page, /^Region 1/).press('Enter');
+  await expect(region(page, /^Region 1/)).toBeChecked();
+});
+
+for (const [place, viewport] of [
+  ['in Present', { width: 1280, height: 720 }],
+  ['on a phone', { width: 390, height: 844 }],
+] as const) {
+  test(`${place}, all twelve regions fit, with those that lost a replica and those being repaired`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await new ClusterPage(page).open('#machine-gone?step=1199', 'learn');
+    if (place === 'in Present') {
+      await page.keyboard.press('p');
+      await expect(page.getByRole('button', { name: 'Share' })).toBeHidden();
+    }
+    await expect(segment(page, /./)).toHaveText(
+      ['2→4', '2→1', '', '2/3', '2/3', '2/3', '', '2/3', '2/3', '2/3', '', '2/3'].map((status, i) => new RegExp(`r${i + 1}${status}$`)),
+    );
+    const replicas = overview(page).locator('[data-node-column] button');
+    await expect(replicas).toHaveCount(38);
+    for (const each of await segment(page, /./).or(replicas).all()) await expect(each).toBeInViewport({ ratio: 0.99 });
+  });
+}
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
@@ -169,7 +218,7 @@ test.describe('on a phone', () => {
     await cluster.open(LED, 'remembered');
     await region(page, /^Region 2/).tap();
     await expect(cluster.node(3)).toHaveAccessibleName(/^Node 3, leader, /);
-    await cluster.button('All regions').tap();
+    await openPanel(page, (what) => what.tap());
     await page.getByRole('button', { name: /^r1 / }).tap();
     await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
     await leadSplitAndMove(page, cluster, (what) => what.tap());

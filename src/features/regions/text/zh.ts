@@ -21,7 +21,7 @@ export const REGIONS_ZH: Words<typeof REGIONS_EN> = {
   table: '副本：每个 Region 是分布在部分节点上的一个 Raft 组',
   column: 'Region',
   node: (node) => `节点 ${node}`,
-  leads: (count) => `${count} 个领导者`,
+  leads: (count) => `领导 ${count} 个`,
   member: (region, node, role, term, applied) => `Region ${region} 在节点 ${node} 上：${role}，任期 ${term}，已应用 ${applied}`,
   absent: (region, node) => `Region ${region} 在节点 ${node} 上没有副本`,
   state: (term, applied) => `t${term}·${applied}`,

@@ -29,7 +29,13 @@ export function KeyRange({ regions, shown, fresh, onOpen }: KeyRangeProps) {
   const perRow = regions.length > fitting && regions.length <= 2 * fitting ? Math.ceil(regions.length / 2) : regions.length;
   return (
     <div ref={box}>
-      <ol ref={scroller} className={styles.range} aria-label={words.keyRange} style={{ '--per-row': perRow } as CSSProperties}>
+      <ol
+        ref={scroller}
+        className={styles.range}
+        aria-label={words.keyRange}
+        data-wrapped={perRow < regions.length}
+        style={{ '--per-row': perRow } as CSSProperties}
+      >
         {regions.map((summary) => (
           <Segment
             key={summary.region}

@@ -8,7 +8,7 @@ import { Mark } from './mark.tsx';
 import styles from './regions.module.css';
 
 /** So many nodes have room for a member's mark beside its words. */
-const ROOMY = 4;
+const ROOMY = 3;
 
 export function Members({ regions }: { readonly regions: readonly Region[] }) {
   const { regions: words } = useWords(REGIONS_WORDS);
