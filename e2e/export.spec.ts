@@ -64,7 +64,7 @@ test('a trace is verified and opened; one that was changed is told, and nothing 
   await expect(said(page)).toContainText('The trace does not match the run: it differs at step 57.');
   await openTrace(cluster, join(import.meta.dirname, 'export.spec.ts'));
   await expect(said(page)).toHaveText('This is not a Flotilla trace.');
-  await expect(cluster.button(/^Scenario: Calm election/)).toHaveCount(1);
+  await expect(cluster.button(/^Scenario: Leader election/)).toHaveCount(1);
 });
 
 test('texts and tables of some steps', async ({ page }) => {
@@ -82,11 +82,28 @@ test('texts and tables of some steps', async ({ page }) => {
 
 /** A view, and what its picture says. */
 const VIEWS = [
-  ['Space-time diagram', 'Space-time diagram, steps 20 to 60'],
-  ['Logs', 'Logs, step 60'],
+  ['Space-time diagram of several steps', 'Space-time diagram, steps 20 to 60'],
+  ['Complete logs', 'Logs, step 60'],
   ['Timeline', 'Faults'],
   ['Calls', 'x: Linearizable'],
 ] as const;
+
+test('the dialog names the current view, and a video keeps that view from its first frame to its last', async ({ page }) => {
+  const cluster = await openExport(page, '#figure-7?step=352&view=space-time');
+  const region = page.getByRole('region', { name: 'Images and video' });
+  await expect(region.locator('option:checked')).toHaveText('Current view: Space-time');
+  expect((await take(cluster, 'Image (SVG)')).name).toBe('figure-7-space-time-view-352.svg');
+  const stage = page.locator('[data-part="stage"]');
+  await stage.evaluate((element: HTMLElement) => {
+    const record = () => element.setAttribute('data-view-changed', '');
+    new MutationObserver(record).observe(element, { attributeFilter: ['data-view'] });
+  });
+  await region.getByRole('spinbutton', { name: 'From step' }).fill('1');
+  await region.getByRole('spinbutton', { name: 'To step' }).fill('3');
+  await take(cluster, 'Video (WebM)');
+  await expect(stage).not.toHaveAttribute('data-view-changed');
+  expect(await cluster.frame()).toBe(352);
+});
 
 test('the stage and every other view as pictures of their own, and a film', async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
@@ -97,7 +114,8 @@ test('the stage and every other view as pictures of their own, and a film', asyn
   expect((await take(cluster, 'Image (PNG)')).bytes.subarray(1, 4).toString()).toBe('PNG');
 
   const region = page.getByRole('region', { name: 'Images and video' });
-  const choice = region.getByRole('combobox', { name: 'View' });
+  const choice = region.getByRole('combobox', { name: 'Image of' });
+  await expect(choice.locator('option:checked')).toHaveText('Current view: Cluster');
   for (const [view, said] of VIEWS) {
     await choice.selectOption(view);
     const { name, bytes } = await take(cluster, 'Image (SVG)');

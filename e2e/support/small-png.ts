@@ -5,7 +5,7 @@ const SIGNATURE = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
 /** Levels of each of red, green and blue. */
 const LEVELS = 6;
 
-interface Pixels {
+export interface Pixels {
   readonly width: number;
   readonly height: number;
   /** Bytes of a pixel: 3 or 4. */
@@ -51,7 +51,7 @@ function chunk(type: string, data: Buffer): Buffer {
   return out;
 }
 
-function decode(png: Buffer): Pixels {
+export function decode(png: Buffer): Pixels {
   const parts: Buffer[] = [];
   let width = 0;
   let height = 0;

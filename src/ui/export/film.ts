@@ -4,6 +4,7 @@
  */
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
+import { currentView } from '../current-view.ts';
 import { draw, type Picture } from '../picture/picture.ts';
 
 /** More would be a film of more than a minute. */
@@ -24,7 +25,7 @@ export function canFilm(): boolean {
 /** `noStage`: it is not on the screen. `noFilm`: the browser cannot write such a film. Undefined: it was stopped. */
 type Film = { readonly file: Blob } | { readonly problem: 'noStage' | 'noFilm' } | undefined;
 
-/** `take`: the stage as it is now. Ends where it began. */
+/** `take` returns the stage as it is now. The whole video shows the current view, whichever views the scenes ask for. */
 export async function filmStage(
   session: Session,
   take: () => Picture | undefined,
@@ -49,16 +50,19 @@ export async function filmStage(
   const track = new CanvasSource(canvas, { codec, bitrate: QUALITY_HIGH });
   output.addVideoTrack(track);
   await output.start();
-  const back = session.store.getState().cursor;
+  const { cursor, view: choice } = session.store.getState();
+  const view = currentView(session);
   for (let frame = from; frame <= to && !stop.aborted; frame++) {
     tell(frame);
     session.seek(frame);
+    session.chooseView(view);
     await drawn();
     const picture = take();
     if (picture !== undefined) await draw(picture, canvas);
     await track.add((frame - from) * SEEN, SEEN);
   }
-  session.seek(back);
+  session.seek(cursor);
+  session.chooseView(choice);
   if (stop.aborted) {
     await output.cancel();
     return undefined;

@@ -1,8 +1,9 @@
-/** Any view as a picture; the cluster as a film of some steps. */
+/** Saves the stage's current view or a drawing of the run as a picture, and the current view as a video. */
 import { useId, useState } from 'react';
 import { fileStem } from '#view/export';
 import { stampOf } from '#view/rulebook';
 import { Button } from '../controls/button.tsx';
+import { useView } from '../current-view.ts';
 import { fitsPng, pngOf } from '../picture/picture.ts';
 import { save } from '../picture/save.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
@@ -11,7 +12,7 @@ import styles from './export.module.css';
 import { canFilm, FILM_STEPS, type FilmKind, filmStage } from './film.ts';
 import { RangeFields } from './range-fields.tsx';
 import type { TakeProps } from './take.tsx';
-import { PICTURE_VIEWS, type PictureView, pictureWords, ViewPicture } from './view-picture.tsx';
+import { PICTURE_VIEWS, type PictureView, pictureWords, ViewPicture, viewTitle } from './view-picture.tsx';
 import { useWork } from './work.ts';
 
 export function PictureSection() {
@@ -23,6 +24,7 @@ export function PictureSection() {
   const name = useSessionState((state) => state.name);
   const head = useSessionState((state) => state.head);
   const cursor = useSessionState((state) => state.cursor);
+  const current = viewTitle(text, useView().name);
   const [view, setView] = useState<PictureView>('stage');
   const [from, setFrom] = useState(Math.max(0, cursor - 40));
   const [to, setTo] = useState(cursor);
@@ -58,11 +60,11 @@ export function PictureSection() {
   return (
     <section className={styles.section} aria-labelledby="export-picture">
       <h3 id="export-picture">{tabs.picture}</h3>
-      <ViewChoice view={view} onChoose={setView} />
-      <p className={styles.about}>{pictureWords(text, view).about}</p>
+      <ViewChoice view={view} current={current} onChoose={setView} />
+      <p className={styles.about}>{pictureWords(text, view, current).about}</p>
       {view === 'space-time' && range}
       <ViewPicture view={view} from={from} to={to} busy={busy} onTake={picture} />
-      <p className={styles.about}>{canFilm() ? words.filmAbout(FILM_STEPS) : words.noFilm}</p>
+      <p className={styles.about}>{canFilm() ? words.filmAbout(FILM_STEPS, current) : words.noFilm}</p>
       {canFilm() && view !== 'space-time' && range}
       {canFilm() && (
         <div className={styles.row}>
@@ -84,10 +86,11 @@ export function PictureSection() {
 
 interface ViewChoiceProps {
   readonly view: PictureView;
+  readonly current: string;
   readonly onChoose: (view: PictureView) => void;
 }
 
-function ViewChoice({ view, onChoose }: ViewChoiceProps) {
+function ViewChoice({ view, current, onChoose }: ViewChoiceProps) {
   const text = useText();
   const { picture: words } = text.exports;
   const id = useId();
@@ -98,7 +101,7 @@ function ViewChoice({ view, onChoose }: ViewChoiceProps) {
         <select id={id} value={view} onChange={({ target }) => onChoose(PICTURE_VIEWS.find((each) => each === target.value) ?? 'stage')}>
           {PICTURE_VIEWS.map((each) => (
             <option key={each} value={each}>
-              {pictureWords(text, each).name}
+              {pictureWords(text, each, current).name}
             </option>
           ))}
         </select>

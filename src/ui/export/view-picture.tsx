@@ -1,12 +1,14 @@
 /** One view of the run as a picture: each view knows what it is drawn from, and says it when there is nothing to draw. */
 import { type ComponentType, Suspense } from 'react';
 import { FEATURES, type Feature, type FeatureId, fetchScreen } from '#features';
+import type { ViewName } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { logDrawing } from '#view/log';
 import { stampOf } from '#view/rulebook';
 import { framePosition, spaceTimeDrawing, spaceTimeScene } from '#view/space-time';
 import type { Catalogue, Language } from '#view/text';
 import { timelineDrawing } from '#view/timeline';
+import { useView } from '../current-view.ts';
 import { later } from '../later.ts';
 import { FOLD_FROM } from '../log/columns.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
@@ -35,12 +37,23 @@ async function pictureOf(id: FeatureId): Promise<ComponentType<TakeProps>> {
   return Picture;
 }
 
-/** What a view is called, and what there is to see in its picture. */
-export function pictureWords({ exports, language }: Catalogue, view: PictureView): { readonly name: string; readonly about: string } {
+export function viewTitle({ layout, language }: Catalogue, name: ViewName): string {
+  if (name === 'cluster' || name === 'logs' || name === 'space-time') return layout.tabs[name];
+  const features: readonly Feature[] = FEATURES;
+  return features.find(({ view }) => view?.name === name)?.view?.title[language as Language] ?? name;
+}
+
+/** Returns the name and the description of a picture. `current`: the title of the stage's current view. */
+export function pictureWords(
+  { exports, language }: Catalogue,
+  view: PictureView,
+  current: string,
+): { readonly name: string; readonly about: string } {
   const feature: Feature | undefined = FEATURES.find(({ id }) => id === view);
   if (feature !== undefined) return { name: feature.title[language as Language], about: feature.picture?.[language as Language] ?? '' };
   const { views, about } = exports.picture;
-  return { name: views[view as keyof typeof views], about: about[view as keyof typeof about](DIAGRAM_STEPS) };
+  const name = view === 'stage' ? exports.picture.current(current) : views[view as keyof typeof views];
+  return { name, about: about[view as keyof typeof about](DIAGRAM_STEPS) };
 }
 
 /** A longer diagram is wider than a wall. */
@@ -83,8 +96,10 @@ function StagePicture(take: TakeProps) {
   const text = useText();
   const frame = useFrame();
   const { brokenRules } = useSetup();
+  const { name } = useView();
   const make = () => stagePicture(text.screen.stage.label, stampOf(text, brokenRules));
-  return <TakeButtons {...take} place={`${frame.number}`} make={make} />;
+  const place = name === 'cluster' ? `${frame.number}` : `${name}-view-${frame.number}`;
+  return <TakeButtons {...take} place={place} make={make} />;
 }
 
 function SpaceTimePicture({ first, last, ...take }: TakeProps & { readonly first: FrameNumber; readonly last: FrameNumber }) {

@@ -1,6 +1,8 @@
 /** An SVG element as a file that needs nothing else, and the PNG of such a file. */
 
-export const SVG = 'http://www.w3.org/2000/svg';
+import { svgElement } from './elements.ts';
+
+export { SVG } from './elements.ts';
 
 export interface Picture {
   /** A whole SVG file. */
@@ -8,6 +10,7 @@ export interface Picture {
   /** Pixels of the page. */
   readonly width: number;
   readonly height: number;
+  readonly background: string;
 }
 
 /** Device pixels of a PNG for each pixel of the page, and the fewest with which it can be read. */
@@ -17,17 +20,12 @@ const CANVAS_SIDE = 16_384;
 const CANVAS_AREA = 67_108_864;
 
 /** The element is made complete: size, ground and name space. What it says is escaped by the browser's own serializer. */
-export function pictureOf(svg: SVGSVGElement, width: number, height: number, ground: string): Picture {
-  const rect = document.createElementNS(SVG, 'rect');
-  rect.setAttribute('width', '100%');
-  rect.setAttribute('height', '100%');
-  rect.setAttribute('fill', ground);
-  svg.prepend(rect);
-  svg.setAttribute('xmlns', SVG);
+export function pictureOf(svg: SVGElement, width: number, height: number, ground: string): Picture {
+  svg.prepend(svgElement('rect', { width, height, fill: ground }));
   svg.setAttribute('width', `${width}`);
   svg.setAttribute('height', `${height}`);
   svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-  return { svg: new XMLSerializer().serializeToString(svg), width, height };
+  return { svg: new XMLSerializer().serializeToString(svg), width, height, background: ground };
 }
 
 function pngScale({ width, height }: Picture): number {
@@ -49,16 +47,20 @@ export async function pngOf(picture: Picture): Promise<Blob | undefined> {
   return new Promise((resolve) => canvas.toBlob((blob) => resolve(blob ?? undefined), 'image/png'));
 }
 
-/** Fills the canvas with the picture; false when the browser cannot. */
-export async function draw({ svg }: Picture, canvas: HTMLCanvasElement): Promise<boolean> {
+/** Draws the picture as large as fits the canvas, without distortion. Returns false when the browser cannot. */
+export async function draw({ svg, width, height, background }: Picture, canvas: HTMLCanvasElement): Promise<boolean> {
   const context = canvas.getContext('2d');
   const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   const image = new Image();
   try {
     image.src = address;
     await image.decode();
-    context?.drawImage(image, 0, 0, canvas.width, canvas.height);
-    return context !== null;
+    if (context === null) return false;
+    const scale = Math.min(canvas.width / width, canvas.height / height);
+    context.fillStyle = background;
+    context.fillRect(0, 0, canvas.width, canvas.height);
+    context.drawImage(image, 0, 0, width * scale, height * scale);
+    return true;
   } catch {
     return false;
   } finally {

@@ -2,10 +2,10 @@ import { afterEach, expect, test } from 'vitest';
 import { SVG } from './picture.ts';
 import { stagePicture } from './stage-picture.ts';
 
-/** As small as on a phone: a stage of these pixels, with the stamp that its screen has room for. */
 function showStage(width: number, height: number): void {
   const stage = document.createElement('section');
   stage.setAttribute('aria-label', 'Cluster');
+  stage.style.width = `${width}px`;
   const picture = document.createElementNS(SVG, 'svg');
   picture.setAttribute('role', 'group');
   picture.setAttribute('width', `${width}`);
@@ -13,10 +13,7 @@ function showStage(width: number, height: number): void {
   picture.style.display = 'block';
   const node = document.createElementNS(SVG, 'circle');
   node.setAttribute('r', '20');
-  const stamp = document.createElementNS(SVG, 'text');
-  stamp.setAttribute('data-stamp', '');
-  stamp.textContent = 'cut off';
-  picture.append(node, stamp);
+  picture.append(node);
   stage.append(picture);
   document.body.append(stage);
 }

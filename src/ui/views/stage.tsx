@@ -37,24 +37,26 @@ export function Stage({ bar, withLogs }: StageProps) {
       {bar}
       {brokenRules.length > 0 && <RulesBanner />}
       <StageNotices />
-      {view.name !== 'regions' && <RegionBar />}
-      <div className={styles.body}>
-        <div className={styles.views} data-inset={view.Body !== undefined} data-logs={hasLogs}>
-          {view.Body !== undefined && (
-            <div className={styles.main} data-part="main-view">
-              <Suspense>
-                <view.Body />
-              </Suspense>
+      <div className={styles.picture} data-part="picture">
+        {view.name !== 'regions' && <RegionBar />}
+        <div className={styles.body}>
+          <div className={styles.views} data-inset={view.Body !== undefined} data-logs={hasLogs}>
+            {view.Body !== undefined && (
+              <div className={styles.main} data-part="main-view">
+                <Suspense>
+                  <view.Body />
+                </Suspense>
+              </div>
+            )}
+            <div className={styles.ring} data-part="ring">
+              <ClusterView isInset={view.Body !== undefined} />
             </div>
-          )}
-          <div className={styles.ring} data-part="ring">
-            <ClusterView isInset={view.Body !== undefined} />
+            {hasLogs && (
+              <div className={styles.logs} data-part="side-logs">
+                <SideLogs />
+              </div>
+            )}
           </div>
-          {hasLogs && (
-            <div className={styles.logs} data-part="side-logs">
-              <SideLogs />
-            </div>
-          )}
         </div>
       </div>
       <SceneLoader />

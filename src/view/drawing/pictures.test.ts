@@ -35,7 +35,7 @@ test('logs: every entry of every node, every index, who has which role, and the 
   expect(words.filter((each) => each === 'follower')).toHaveLength(4);
   for (const letter of ['S', 'C', 'A']) expect(words.filter((each) => each === letter)).toHaveLength(5);
   for (let index = 2; index <= 31; index++) expect(words).toContain(`${index}`);
-  expect(words).toContain('on a majority');
+  expect(words).toContain('stored on a majority');
   const cells = drawing.layers.flatMap(({ shapes }) => shapes.filter((shape) => shape.type === 'path' && shape.fill === `term-${term}`));
   expect(cells).toHaveLength(5 * 31);
 });
@@ -58,6 +58,31 @@ test('logs: what is in memory alone is pale and dotted; equal logs share a row; 
   const shrunk = until(long.world, ({ nodes }) => nodes.every(({ log }) => log.snapshot.index > 0));
   const bands = shrunk.nodes.map(({ log: { snapshot } }) => EN.stage.log.snapshot(snapshot.index, snapshot.term));
   expect(wordsOf(logDrawing(shrunk, undefined, EN, '', false))).toEqual(expect.arrayContaining(bands));
+});
+
+test('logs: each row has its own commit index and committed cells, the leader’s progress, and the AppendEntries check', () => {
+  const { world, leader } = settledRun({ voters: 3 });
+  until(world, ({ nodes }) => nodes.every(({ applied }) => applied === 1));
+  const down = (leader % 3) + 1;
+  world.act({ type: 'crash', node: down });
+  world.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: '1' } });
+  const frame = until(world, ({ nodes }) => nodes[leader - 1]?.commit === 2);
+  const drawing = logDrawing(frame, undefined, EN, '', false);
+  expectInside(drawing);
+  const shapes = drawing.layers.flatMap((each) => each.shapes);
+  const table = new Map<number, string[]>();
+  for (const shape of shapes) {
+    if (shape.type === 'word' && shape.anchor === 'end') table.set(shape.y, [...(table.get(shape.y) ?? []), shape.word]);
+  }
+  // The commit index is volatile, so the crashed node has none.
+  const rowOf = (id: number) => (id === leader ? ['2'] : id === down ? ['0', '3', '1', 'replicate'] : ['1', '3', '2', 'replicate']);
+  expect([...table.values()].slice(0, 4)).toEqual([['commit', 'next', 'match', 'state'], ...[1, 2, 3].map(rowOf)]);
+  const opacities = shapes.flatMap((shape) => (shape.type === 'path' && shape.fill?.startsWith('term-') ? shape.opacity : []));
+  expect(opacities).toEqual([1, 2, 3].flatMap((id) => (id === leader ? [1, 1] : id === down ? [0.38] : [1, 0.38])));
+  expect(wordsOf(drawing)).toContain(EN.views.logs.majority);
+  const checked = until(world, ({ event }) => event.type === 'deliver' && event.flight.message.type === 'MsgApp');
+  expect(wordsOf(drawing)).not.toContain('✓');
+  expect(wordsOf(logDrawing(checked, world.frames[checked.number - 1], EN, '', false))).toContain('✓');
 });
 
 test('a cluster without any entry has logs that can be drawn', () => {

@@ -1,5 +1,5 @@
-/** The logs of all nodes at one frame as a picture: every row and every column, whatever the panel shows of them now. */
-import type { Frame, NodeView } from '#sim';
+/** Draws what the Logs view shows at one frame, with every row and column, however few of them fit on the screen. */
+import { type Frame, leaderOf, type NodeView } from '#sim';
 import type { Box, Drawing } from '../drawing/drawing.ts';
 import { hatching, headed, layer, MARGIN, rectangle, widthOf } from '../drawing/drawing.ts';
 import type { Shape } from '../drawing/shapes.ts';
@@ -8,6 +8,8 @@ import type { Role } from '../frame/looks.ts';
 import { roleOf, termLook } from '../frame/looks.ts';
 import { configurationOf } from '../network/reach.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { type AppendCheck, appendChecks } from './append-check.ts';
+import { brokenAt } from './broken.ts';
 import { cellText } from './cell-text.ts';
 import type { LogAxis } from './columns.ts';
 import { axisColumns, columnOf, logAxis } from './columns.ts';
@@ -15,14 +17,16 @@ import type { LogCell, LogRow } from './rows.ts';
 import { logRows, majorityStable } from './rows.ts';
 
 /** Pixels: a column and its cell, a row and its cell, the indexes above, the legend below. */
-const COLUMN = 48;
-const CELL = { width: 44, height: 32 };
-const ROW = 50;
+const COLUMN = 52;
+const CELL = { width: 48, height: 32 };
+const ROW = 58;
 const INDEXES = 22;
-const LEGEND = 56;
+const LEGEND = 68;
 /** The columns with names and with snapshots. */
 const NAMES = 150;
 const SNAPSHOTS = 92;
+/** The right edges of the columns commit, next, match and state, in pixels after the log. */
+const STATS = [56, 116, 176, 260] as const;
 
 /** `folded`: nodes whose logs are alike share a row. */
 export function logDrawing(frame: Frame, previous: Frame | undefined, text: Catalogue, title: string, folded: boolean): Drawing {
@@ -31,14 +35,95 @@ export function logDrawing(frame: Frame, previous: Frame | undefined, text: Cata
   const columns = axisColumns(axis, 0, axis.columns);
   const rows = logRows(frame, previous, columns, folded);
   const { legend, legendWidth } = legendOf(text, INDEXES + rows.length * ROW + 36);
+  const grid = { axis, left, right: left + (axis.columns + 1) * COLUMN };
+  const leader = leaderOf(frame);
+  const checks = appendChecks(frame, previous);
+  const isBroken = brokenAt(frame);
+  const { commit, next, match, state } = text.views.logs.columns;
   const shapes = [
     ...columns.map((each) => indexWord(each, left)),
-    ...rows.flatMap((row, i) => rowShapes(row, axis, left, INDEXES + i * ROW, text)),
+    ...statsWords([commit, next, match, state], grid, 13),
+    ...rows.flatMap((row, i) => {
+      const top = INDEXES + i * ROW;
+      const check = checks.find(({ node }) => row.members.includes(node));
+      return [
+        ...rowShapes(row, axis, left, top, text),
+        ...row.cells.flatMap(({ index }) => (isBroken(row.node.id, index) ? cellOutline(grid, index, top, 'violation') : [])),
+        ...progressShapes(row.node, leader, grid, top, text),
+        ...(check === undefined ? [] : checkShapes(check, grid, top)),
+      ];
+    }),
     ...majority(frame, axis, left, rows.length, text),
     ...legend,
   ];
-  const width = Math.max(left + Math.max(1, axis.columns) * COLUMN + MARGIN, legendWidth);
+  const width = Math.max(grid.right + STATS[3] + MARGIN, legendWidth);
   return headed(title, width, INDEXES + rows.length * ROW + LEGEND, [layer(shapes)]);
+}
+
+/** The horizontal extent of the cells. It includes one column after the last entry, at which nextIndex can point. */
+interface Grid {
+  readonly axis: LogAxis;
+  readonly left: number;
+  readonly right: number;
+}
+
+/** Returns the left edge of an index's cell, or undefined if the index has no column of its own. */
+function cellLeft({ axis, left }: Grid, index: number): number | undefined {
+  if (index === axis.last + 1) return left + axis.columns * COLUMN;
+  return axis.spans.some(({ from, to }) => from <= index && index <= to) ? left + columnOf(axis, index) * COLUMN : undefined;
+}
+
+function statsWords(values: readonly string[], { right }: Grid, y: number): readonly Shape[] {
+  return values.map((value, i) => word(right + (STATS[i] ?? 0), y, value, i === 0 ? 'ink' : 'ink-muted', { anchor: 'end', bold: i === 0 }));
+}
+
+/** The node's commit index, and the leader's nextIndex, matchIndex and state for it. */
+function progressShapes(node: NodeView, leader: NodeView | undefined, grid: Grid, top: number, text: Catalogue): readonly Shape[] {
+  const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
+  const values = progress === undefined ? [] : [`${progress.next}`, `${progress.match}`, text.views.logs.states[progress.state]];
+  const words = statsWords([`${node.commit}`, ...values], grid, top + 21);
+  if (progress === undefined) return words;
+  const matched = (columnOf(grid.axis, progress.match) + 1) * COLUMN;
+  const next = cellLeft(grid, progress.next);
+  return [
+    ...words,
+    ...(matched > 0 ? [matchBar(grid.left, top + 36, matched - (COLUMN - CELL.width))] : []),
+    ...(next === undefined ? [] : [nextSign(next + CELL.width / 2, top + 35)]),
+  ];
+}
+
+function matchBar(x: number, y: number, width: number): Shape {
+  return filled(rectangle({ x, y, width, height: 3 }), 'message-append');
+}
+
+function nextSign(x: number, y: number): Shape {
+  return filled(`M${x} ${y}l5 7h-10Z`, 'ink');
+}
+
+function cellOutline(grid: Grid, index: number, top: number, ink: string, dash?: string): readonly Shape[] {
+  const x = cellLeft(grid, index);
+  return x === undefined
+    ? []
+    : [stroke(rectangle({ x: x - 2, y: top - 1, width: CELL.width + 4, height: CELL.height + 4 }), ink, 2, { dash })];
+}
+
+const CHECKS = {
+  pending: { ink: 'focus', sign: '?', dash: '6 4' },
+  passed: { ink: 'good', sign: '✓', dash: undefined },
+  failed: { ink: 'violation', sign: '×', dash: undefined },
+} as const;
+
+/** Outlines the cell that AppendEntries compares, with the result in its corner. */
+function checkShapes({ prevLogIndex, result }: AppendCheck, grid: Grid, top: number): readonly Shape[] {
+  const x = cellLeft(grid, prevLogIndex);
+  if (x === undefined) return [];
+  const { ink, sign, dash } = CHECKS[result];
+  const corner = { x: x + CELL.width - 10, y: top - 2, width: 13, height: 13 };
+  return [
+    ...cellOutline(grid, prevLogIndex, top, ink, dash),
+    filled(rectangle(corner), ink),
+    word(corner.x + 6.5, corner.y + 11, sign, 'surface', { bold: true }),
+  ];
 }
 
 function indexWord(column: ReturnType<typeof axisColumns>[number], left: number): Shape {
@@ -48,12 +133,11 @@ function indexWord(column: ReturnType<typeof axisColumns>[number], left: number)
 
 function rowShapes(row: LogRow, axis: LogAxis, left: number, top: number, text: Catalogue): readonly Shape[] {
   const { node } = row;
-  const off = node.health !== 'up';
   const cells = row.cells.flatMap((cell) => cellShapes(cell, { x: left + cell.column * COLUMN, y: top + 1, ...CELL }, text));
   return [
     ...nameShapes(row, top, text),
     ...(axis.snapshots ? snapshotShapes(node, top, text) : []),
-    ...(off ? cells.map((shape) => (shape.type === 'path' ? { ...shape, opacity: shape.opacity * 0.62 } : shape)) : cells),
+    ...cells,
     ...flagShapes(row, axis, left, top, text),
   ];
 }
@@ -153,11 +237,11 @@ function flagShapes({ node, last }: LogRow, axis: LogAxis, left: number, top: nu
   }
   return [...at].flatMap(([column, letters]) => {
     const middle = left + column * COLUMN + CELL.width / 2;
-    return letters.map(([letter, ink], i) => word(middle + (i - (letters.length - 1) / 2) * 10, top + 46, letter, ink, { bold: true }));
+    return letters.map(([letter, ink], i) => word(middle + (i - (letters.length - 1) / 2) * 10, top + 53, letter, ink, { bold: true }));
   });
 }
 
-/** The line behind the last index that a majority has on disk. */
+/** The line after the last index that is stored on a majority. The entries before it that no node has committed are shaded. */
 function majority(frame: Frame, axis: LogAxis, left: number, rows: number, text: Catalogue): readonly Shape[] {
   const column = columnOf(axis, majorityStable(frame.nodes, configurationOf(frame)));
   if (column < 0) return [];
@@ -165,7 +249,11 @@ function majority(frame: Frame, axis: LogAxis, left: number, rows: number, text:
   const bottom = INDEXES + rows * ROW + 14;
   const words = text.views.logs.majority;
   const near = x - widthOf(words) > left;
+  const commit = Math.max(...frame.nodes.map((node) => node.commit));
+  const committed = left + (columnOf(axis, commit) + 1) * COLUMN - 2;
+  const uncommitted = { x: committed, y: INDEXES - 4, width: x - committed, height: rows * ROW };
   return [
+    ...(committed < x ? [filled(rectangle(uncommitted), 'good', { opacity: 0.1 })] : []),
     stroke(`M${x} ${INDEXES - 4}V${bottom}`, 'good', 2, { dash: '5 4' }),
     word(near ? x - 5 : x + 5, bottom, words, 'good', { anchor: near ? 'end' : 'start', rim: 'surface' }),
   ];
@@ -190,6 +278,10 @@ function legendOf(text: Catalogue, top: number): { readonly legend: readonly Sha
     shapes.push(word(x + 22, top, names[state], 'ink-muted', { anchor: 'start' }));
     x += 22 + widthOf(names[state]) + 14;
   }
-  shapes.push(word(x, top, markersMean, 'ink-muted', { anchor: 'start' }));
-  return { legend: shapes, legendWidth: x + widthOf(markersMean) + MARGIN };
+  const { matchIndex, nextIndex } = text.views.logs;
+  shapes.push(matchBar(x, top - 5, 14), word(x + 22, top, matchIndex, 'ink-muted', { anchor: 'start' }));
+  x += 22 + widthOf(matchIndex) + 14;
+  shapes.push(nextSign(x + 7, top - 8), word(x + 22, top, nextIndex, 'ink-muted', { anchor: 'start' }));
+  shapes.push(word(MARGIN, top + 20, markersMean, 'ink-muted', { anchor: 'start' }));
+  return { legend: shapes, legendWidth: Math.max(x + 22 + widthOf(nextIndex), MARGIN + widthOf(markersMean)) + MARGIN };
 }

@@ -17,7 +17,7 @@ export function ZoomButtons({ size }: { readonly size: Size }) {
   const middle = { x: size.width / 2, y: size.height / 2 };
   return (
     // biome-ignore lint/a11y/useSemanticElements: three buttons are no form's fieldset.
-    <div className={styles.zoom} role="group" aria-label={words.label}>
+    <div className={styles.zoom} role="group" aria-label={words.label} data-paper="no">
       <button
         type="button"
         className={styles.button}

@@ -129,10 +129,12 @@ export const EXPORT_EN = {
     name: (scenario: string, from: number, to: number, what: string) => `${scenario}-${from}-${to}.${what}`,
   },
   picture: {
-    view: 'View',
-    views: { stage: 'Stage', 'space-time': 'Space-time diagram', logs: 'Logs', timeline: 'Timeline' },
+    view: 'Image of',
+    current: (view: string) => `Current view: ${view}`,
+    views: { 'space-time': 'Space-time diagram of several steps', logs: 'Complete logs', timeline: 'Timeline' },
     about: {
-      stage: (_steps: number) => 'The cluster as currently shown.',
+      stage: (_steps: number) =>
+        'Saves what the stage shows now, without its controls. To save another view, close this dialog and switch to it.',
       'space-time': (steps: number) =>
         `The messages and events of these steps (at most ${whole(steps)}), with the current diagram settings.`,
       logs: (_steps: number) => 'The complete logs of all nodes at the current step.',
@@ -144,10 +146,11 @@ export const EXPORT_EN = {
     svg: 'Image (SVG)',
     png: 'Image (PNG)',
     film: 'Video (WebM)',
-    filmAbout: (most: number) => `A video of the cluster with one frame for each of these steps, at most ${most}.`,
+    filmAbout: (most: number, view: string) =>
+      `A video of the current view (${view}) with one frame for each of these steps, at most ${most}.`,
     filming: (frame: number, to: number) => `Recording step ${whole(frame)} of ${whole(to)}…`,
     noFilm: 'This browser cannot record videos. You can still export images.',
-    noStage: 'The cluster is not visible. Show it and try again.',
+    noStage: 'The stage is not visible. Show it and try again.',
     failed: 'The browser could not create this image.',
     tooLarge: 'This image is too large for PNG. Use SVG instead.',
     name: (scenario: string, place: string, kind: string) => `${scenario}-${place}.${kind}`,
