@@ -130,6 +130,24 @@ describe('a why-not answer', () => {
     );
   });
 
+  test('a disk write is given no end time during a pause, and no negative one after it', () => {
+    const paused = (): LocalRun => {
+      const world = cluster({ voters: 3 }, slowDisk(1, 100_000), get(1), put(1));
+      until(world, delivery('MsgHeartbeatResp'));
+      world.act({ type: 'pause', node: 1 });
+      return world;
+    };
+    expect(JSON.stringify(ask(paused(), { type: 'not-served', call: 1 }))).not.toContain('ends in');
+    const resumed = paused();
+    runFor(resumed, 140_000);
+    resumed.act({ type: 'resume', node: 1 });
+    expect(ask(resumed, { type: 'not-served', call: 1 }).answer).toMatch(/ends in 0 ms\.$/);
+    const voter = cluster({ voters: 3 }, { type: 'campaign', node: 2 }, { type: 'pause', node: 2 });
+    runFor(voter, 40_000);
+    voter.act({ type: 'resume', node: 2 });
+    expect(ask(voter, { type: 'not-voting', node: 3, candidate: 2 }).answer).toMatch(/ends in 0 ms\.$/);
+  });
+
   test('a read is lost with the crash of its node, even if the read index arrives after the restart', () => {
     const world = cluster({}, get(2), crash(2), { type: 'restart', node: 2 });
     until(world, delivery('MsgReadIndexResp'));

@@ -120,8 +120,9 @@ test('the next event and the preview of a delivery are what then happens', async
       `seed ${seed}`,
     ).toEqual(preview.sends);
     previews[preview.waitsForDisk ? 'waiting' : 'complete'] += 1;
-    // A request of the current term gets a reply, so a complete preview must list it.
-    const getsReply = (type === 'MsgHeartbeat' || type === 'MsgApp') && term >= view(before, to).term;
+    // A request of the current term gets a reply unless a disk error stops the node, so a complete preview must list it.
+    const getsReply =
+      (type === 'MsgHeartbeat' || type === 'MsgApp') && term >= view(before, to).term && !view(before, to).faults.failNextFlush;
     if (getsReply && !preview.waitsForDisk)
       expect(
         preview.sends.map((message) => message.to),

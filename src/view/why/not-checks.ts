@@ -1,6 +1,6 @@
 /** What the answers to "why not?" are made of, and the conditions that several of them share. */
 import type { Index, MessageType, NodeId, RuleName, Term } from '#raft';
-import type { ClusterSetup, Flight, Frame, FrameNumber, NodeView } from '#sim';
+import type { ClusterSetup, Flight, Frame, FrameNumber, NodeView, VirtualTime } from '#sim';
 import { entryAt, nodeOf } from '#sim';
 import { filterFate } from '../network/link-filter.ts';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -127,7 +127,12 @@ export function unsentCause(context: WhyNotContext, sender: NodeId, decided: Fra
   const node = nodeOf(frame.nodes, sender);
   if (node?.health !== 'up' || node.incarnation !== nodeOf(decided.nodes, sender)?.incarnation) return undefined;
   if (node.paused) return upCheck(context, node, sender);
-  return node.flushDue === 0 ? undefined : { reason: 'disk', detail: text.why.not.sending.behindDisk(sender, node.flushDue - frame.time) };
+  return node.flushDue === 0 ? undefined : { reason: 'disk', detail: text.why.not.sending.behindDisk(sender, writeTimeLeft(node, frame)) };
+}
+
+/** The time until the node's current disk write ends. One that ended during a pause completes at once on resume. */
+export function writeTimeLeft({ flushDue }: NodeView, { time }: Frame): VirtualTime {
+  return Math.max(0, flushDue - time);
 }
 
 /** The frames from `since` up to the one asked at, oldest first. */

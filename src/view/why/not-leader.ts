@@ -8,7 +8,7 @@ import type { FactOf } from '../narrate/scene.ts';
 import { refusalReason } from '../narrate/votes.ts';
 import { isRunning } from '../network/channels.ts';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, flightBetween, flightText, lookBack, upCheck, wayCheck } from './not-checks.ts';
+import { answerOf, check, flightBetween, flightText, lookBack, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-leader' }>;
 
@@ -133,7 +133,7 @@ function hasVoted(id: NodeId, node: NodeView, context: WhyNotContext): Check {
   }
   const voter = nodeOf(frame.nodes, id);
   if (isRunning(voter) && voter.flushDue > 0 && node.state === 'StateCandidate' && isWriting(voter, node.term, node.id)) {
-    const left = Math.max(0, voter.flushDue - frame.time);
+    const left = writeTimeLeft(voter, frame);
     return check(false, 'writing', claim, leader.writing(id, left), { rule: 'waitsForDisk' });
   }
   const answer = flightBetween(frame, id, node.id, ['MsgVoteResp', 'MsgPreVoteResp']);

@@ -5,7 +5,7 @@ import { decides, halvesOf, nodeOf } from '#sim';
 import { isVoter } from '../network/reach.ts';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
 import type { Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, framesSince, termAt, upCheck } from './not-checks.ts';
+import { answerOf, check, framesSince, termAt, upCheck, writeTimeLeft } from './not-checks.ts';
 import type { Confirmation } from './read-confirmation.ts';
 import { confirmationOf, isOnlyVoter, isSameLeadership } from './read-confirmation.ts';
 
@@ -161,7 +161,7 @@ function serveChecks(id: NodeId, index: Index, received: Frame, context: WhyNotC
   const { frame, text } = context;
   const { served } = text.why.not;
   const node = nodeOf(frame.nodes, id) as NodeView;
-  const { applied, term, flushDue } = node;
+  const { applied, term } = node;
   if (applied < index) return [check(false, 'not-applied', served.applied(id), served.notApplied(index, applied))];
   if (isOnlyVoter(node) && termAt(node, applied, 0) !== term)
     return [check(false, 'not-applied', served.applied(id), served.onlyVoter(term))];
@@ -169,6 +169,11 @@ function serveChecks(id: NodeId, index: Index, received: Frame, context: WhyNotC
     return [check(false, 'after-snapshot', served.applied(id), served.afterSnapshot(id))];
   return [
     check(true, '', served.applied(id), served.appliedDetail(index, applied)),
-    check(false, 'disk-at-node', served.diskFree(id), served.diskBusy(id, Math.max(0, flushDue - frame.time))),
+    check(
+      false,
+      'disk-at-node',
+      served.diskFree(id),
+      node.paused ? text.why.not.isPaused(id) : served.diskBusy(id, writeTimeLeft(node, frame)),
+    ),
   ];
 }

@@ -3,7 +3,7 @@ import type { MessageType, NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { firstIndexOf, lastIndexOf, nodeOf } from '#sim';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, lastArrival, upCheck, wayCheck } from './not-checks.ts';
+import { answerOf, check, lastArrival, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-sending' }>;
 type ProgressView = NodeView['progress'][number];
@@ -67,7 +67,7 @@ function leaderEyes({ node, to }: Asked, leader: NodeView, peer: ProgressView | 
     leads,
     member,
     // The progress below already counts queued messages as sent.
-    check(!busy, 'disk', sending.disk, busy ? sending.diskBusy(leader.flushDue - frame.time) : sending.diskFree),
+    check(!busy, 'disk', sending.disk, busy ? sending.diskBusy(writeTimeLeft(leader, frame)) : sending.diskFree),
     check(
       !snapshot,
       'snapshot',
