@@ -70,7 +70,7 @@ function Running({ node, server, isBrief }: StoreProps & { readonly server: Serv
           <div className={isRedundant ? layout.repeated : undefined}>
             <Read revision={at} isRefused={at < compacted} isCurrent={at === revision} table={table} />
           </div>
-          {compacted > 0 && <p className={styles.hint}>{words.compacted(compacted)}</p>}
+          {compacted > 1 && <p className={styles.hint}>{words.compacted(compacted)}</p>}
           {scene.olderRevisions > 0 && <p className={styles.hint}>{words.older(scene.olderRevisions)}</p>}
           {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
         </>

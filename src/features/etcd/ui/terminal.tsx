@@ -26,7 +26,7 @@ export function Terminal({ node, told, until, status, isChosen, onRun }: Termina
         <b>n{node}</b> {status !== undefined && screen.role[status]}
       </p>
       {parts.length > 0 ? (
-        <Transcript node={node} parts={parts} />
+        <Transcript node={node} parts={parts} isWhole={isChosen} />
       ) : (
         <div className={styles.examples} data-moves-run="">
           {status !== 'down' && (
@@ -45,7 +45,14 @@ export function Terminal({ node, told, until, status, isChosen, onRun }: Termina
   );
 }
 
-const Transcript = memo(function Transcript({ node, parts }: { readonly node: NodeId; readonly parts: readonly TerminalPart[] }) {
+interface TranscriptProps {
+  readonly node: NodeId;
+  readonly parts: readonly TerminalPart[];
+  /** False: only the newest command and its output are shown. */
+  readonly isWhole: boolean;
+}
+
+const Transcript = memo(function Transcript({ node, parts, isWhole }: TranscriptProps) {
   const box = useRef<HTMLDivElement>(null);
   // The box scrolls from its end, so 0 is the newest line. Only new output takes the reader away from older lines.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the dependencies identify the last line.
@@ -54,9 +61,11 @@ const Transcript = memo(function Transcript({ node, parts }: { readonly node: No
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
     <div ref={box} className={styles.transcript} role="log" tabIndex={0}>
       <div>
-        {commandBlocks(parts).map((block) => (
-          <Block key={block.frame} node={node} block={block} />
-        ))}
+        {commandBlocks(parts)
+          .slice(isWhole ? 0 : -1)
+          .map((block) => (
+            <Block key={block.frame} node={node} block={block} />
+          ))}
       </div>
     </div>
   );

@@ -67,7 +67,8 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
 /** Pixels by which a message may reach into the margins of its neighbors. */
 const OVERHANG = 8;
 
-const widthOf = (label: string): number => 7 * (2.5 + label.length);
+/** Returns the width of a message's pill in pixels. Chinese characters are wider than Latin ones. */
+const widthOf = (label: string): number => [...label].reduce((sum, character) => sum + (character > '\u2e7f' ? 12 : 7), 18);
 
 /** `room`: pixels between the transport and the peers. A label that would cover them is shortened, or left out. */
 function Message({ travelling: { flight, at }, room }: { readonly travelling: Travelling; readonly room: number }) {

@@ -10,10 +10,16 @@ import { useTraffic } from './use-traffic.ts';
 /** Operators that are named; the key range marks all of them. */
 const NAMED_OPERATORS = 2;
 
-export function Activity({ frame }: { readonly frame: Frame }) {
+interface ActivityProps {
+  readonly frame: Frame;
+  /** Every region hibernates. */
+  readonly isAsleep: boolean;
+}
+
+export function Activity({ frame, isAsleep }: ActivityProps) {
   return (
     <p className={styles.activity}>
-      {frame.placement === undefined ? <Traffic frame={frame} /> : <Scheduling placement={frame.placement} />}
+      {frame.placement === undefined ? <Traffic frame={frame} isAsleep={isAsleep} /> : <Scheduling placement={frame.placement} />}
     </p>
   );
 }
@@ -32,9 +38,11 @@ function Scheduling({ placement: { operators, refusals, reach } }: { readonly pl
   );
 }
 
-function Traffic({ frame }: { readonly frame: Frame }) {
+function Traffic({ frame, isAsleep }: ActivityProps) {
   const { regions: words, overview } = useWords(OVERVIEW_WORDS);
   const { packets, messages } = sentByAll(useTraffic(frame), frame, useSetup().heartbeats);
+  // No frames follow once everything is quiet, so the last second would stay the one before hibernation.
+  if (isAsleep && frame.support === undefined) return overview.allAsleep;
   const ended = (frame.support?.ended ?? []).map(([, node]) => node);
   return (
     <>

@@ -1,53 +1,45 @@
 /** The key range of the Regions view: one segment per region, with its first key and its health. */
 import type { CSSProperties } from 'react';
-import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { OVERVIEW_WORDS } from '../text/overview.ts';
-import { keyLabel, type RegionSummary } from '../view/index.ts';
+import { keyLabel, type RangeLayout, type RegionSummary } from '../view/index.ts';
 import styles from './regions-view.module.css';
 import { useRevealRegion } from './use-reveal-region.ts';
 
-/** Pixels of a segment: its least width, and the width from which it has room for words. */
-const WIDTHS = { least: 30, roomy: 136 } as const;
 /** Characters of keys that a segment lists before it only counts them. */
 const LISTED_KEYS = 8;
 
 interface KeyRangeProps {
   readonly regions: readonly RegionSummary[];
+  readonly layout: RangeLayout;
   readonly shown: number;
   /** Regions that were just split off. */
   readonly fresh: readonly number[];
   readonly onOpen: (region: number) => void;
 }
 
-export function KeyRange({ regions, shown, fresh, onOpen }: KeyRangeProps) {
+export function KeyRange({ regions, layout: { perRow, isRoomy }, shown, fresh, onOpen }: KeyRangeProps) {
   const { overview: words } = useWords(OVERVIEW_WORDS);
-  const [box, { width }] = useBox();
   const scroller = useRevealRegion<HTMLOListElement>(shown);
-  const fitting = Math.floor(width / WIDTHS.least);
-  // Two rows if that avoids scrolling.
-  const perRow = regions.length > fitting && regions.length <= 2 * fitting ? Math.ceil(regions.length / 2) : regions.length;
   return (
-    <div ref={box}>
-      <ol
-        ref={scroller}
-        className={styles.range}
-        aria-label={words.keyRange}
-        data-wrapped={perRow < regions.length}
-        style={{ '--per-row': perRow } as CSSProperties}
-      >
-        {regions.map((summary) => (
-          <Segment
-            key={summary.region}
-            summary={summary}
-            isShown={summary.region === shown}
-            isNew={fresh.includes(summary.region)}
-            isRoomy={width / perRow >= WIDTHS.roomy}
-            onOpen={onOpen}
-          />
-        ))}
-      </ol>
-    </div>
+    <ol
+      ref={scroller}
+      className={styles.range}
+      aria-label={words.keyRange}
+      data-wrapped={perRow < regions.length}
+      style={{ '--per-row': perRow } as CSSProperties}
+    >
+      {regions.map((summary) => (
+        <Segment
+          key={summary.region}
+          summary={summary}
+          isShown={summary.region === shown}
+          isNew={fresh.includes(summary.region)}
+          isRoomy={isRoomy}
+          onOpen={onOpen}
+        />
+      ))}
+    </ol>
   );
 }
 
@@ -92,7 +84,7 @@ function Segment({ summary, isShown, isNew, isRoomy, onOpen }: SegmentProps) {
           <b data-region={region}>{names.short(region)}</b>
           <span>{statusOf(summary, isNew, isRoomy, text)}</span>
         </span>
-        {isRoomy && <span className={styles.contents}>{contents.join(' · ')}</span>}
+        {isRoomy && <span className={styles.contents}>{contents.map((part) => part.replaceAll(' ', '\u00a0')).join(' · ')}</span>}
       </button>
     </li>
   );
@@ -105,10 +97,12 @@ function statusOf(summary: RegionSummary, isNew: boolean, isRoomy: boolean, { ov
   if (add !== undefined) return remove === undefined ? `+${add}` : `${remove}→${add}`;
   if (remove !== undefined) return `−${remove}`;
   if (lead !== undefined) return `→${lead}`;
-  if (splitKey !== undefined) return `✂${keyLabel(splitKey).text}`;
-  if (health !== 'healthy') return `${available}/${voters}${leader === 0 ? '?' : ''}`;
-  if (leader === 0) return isRoomy ? words.noLeader : '?';
+  if (splitKey !== undefined) return isRoomy ? words.splitting(keyLabel(splitKey).text) : `✂${keyLabel(splitKey).text}`;
+  const election = leader !== 0 ? '' : isRoomy ? ` ${words.noLeader}` : '?';
+  if (health !== 'healthy') return `${available}/${voters}${election}`;
+  if (leader === 0) return election;
   if (isJoint) return isRoomy ? words.joint : '±';
   if (isNew) return words.isNew;
-  return isAsleep ? 'z' : '';
+  if (!isAsleep) return '';
+  return isRoomy ? words.marks.asleep : 'z';
 }

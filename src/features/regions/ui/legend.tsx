@@ -8,19 +8,21 @@ import { ReplicaShape } from './replica-shape.tsx';
 
 interface LegendProps {
   readonly overview: Overview;
+  /** The key range shows symbols, for lack of room for words. */
+  readonly hasSymbols: boolean;
   readonly hasProgress: boolean;
   readonly hasSyncs: boolean;
 }
 
-export function Legend({ overview: { regions, columns }, hasProgress, hasSyncs }: LegendProps) {
+export function Legend({ overview: { regions, columns }, hasSymbols, hasProgress, hasSyncs }: LegendProps) {
   const { overview: words, regions: names } = useWords(OVERVIEW_WORDS);
   const replicas = columns.flatMap((column) => column.replicas);
   const states = REPLICA_STATES.filter((state) => state === 'leader' || replicas.some((replica) => replica.state === state));
   const impaired = regions.find(({ health }) => health !== 'healthy');
   const symbols: readonly (readonly [isShown: boolean, symbol: string, meaning: string])[] = [
     [impaired !== undefined, `${impaired?.available}/${impaired?.voters}`, words.marks.available],
-    [regions.some(({ leader }) => leader === 0), '?', words.marks.noLeader],
-    [regions.some(({ splitKey }) => splitKey !== undefined), '✂', words.marks.split],
+    [hasSymbols && regions.some(({ leader }) => leader === 0), '?', words.marks.noLeader],
+    [hasSymbols && regions.some(({ splitKey }) => splitKey !== undefined), '✂', words.marks.split],
     [replicas.some(({ isAsleep }) => isAsleep), MARKS.asleep, words.marks.asleep],
     [hasProgress, names.state(replicas[0]?.term ?? 0, replicas[0]?.applied ?? 0), words.marks.progress],
   ];

@@ -111,11 +111,12 @@ const ReplicaButton = memo(function ReplicaButton(props: ReplicaProps) {
       data-shown={isShown}
       onClick={() => onOpen(region)}
     >
-      {detail !== 'name' && <ReplicaShape state={state} />}
+      {detail !== 'name' && detail !== 'mark' && <ReplicaShape state={state} />}
       <b>
         {names.short(region)}
         {mark !== undefined && detail !== 'name' && ` ${MARKS[mark]}`}
       </b>
+      {detail === 'term' && hasProgress && <span>{words.term(term)}</span>}
       {detail === 'state' && hasProgress && <span>{names.state(term, applied)}</span>}
     </button>
   );

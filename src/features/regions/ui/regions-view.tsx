@@ -6,7 +6,7 @@ import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { OVERVIEW_WORDS } from '../text/overview.ts';
-import { columnLayout, newRegions, type Overview, overviewOf } from '../view/index.ts';
+import { columnLayout, newRegions, type Overview, overviewOf, rangeLayout } from '../view/index.ts';
 import { Activity } from './activity.tsx';
 import { HeatGrid, useHeat } from './heat-map.tsx';
 import { KeyRange } from './key-range.tsx';
@@ -40,6 +40,8 @@ export function RegionsView() {
     [session],
   );
   const { regions, columns } = overview;
+  const [rangeBox, range] = useBox();
+  const segments = rangeLayout(range.width, regions.length);
   const hasSyncs = frame.nodes.some(({ faults }) => faults.flushLatency >= SLOW_DISK);
   const isNarrow = width / columns.length < NARROW_COLUMN;
   const reserved =
@@ -48,7 +50,9 @@ export function RegionsView() {
   const layout = columnLayout({ width, height: height - reserved }, columns.length, regions.length, mostReplicas);
   return (
     <section className={styles.view} aria-label={words.title}>
-      <KeyRange regions={regions} shown={shown} fresh={fresh} onOpen={open} />
+      <div ref={rangeBox}>
+        <KeyRange regions={regions} layout={segments} shown={shown} fresh={fresh} onOpen={open} />
+      </div>
       <div className={styles.middle}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard. */}
         <section ref={box} className={styles.nodes} aria-label={words.nodes} tabIndex={0} data-narrow={isNarrow}>
@@ -58,8 +62,8 @@ export function RegionsView() {
         </section>
         {regionKeys > 0 && <Load frame={frame} overview={overview} />}
       </div>
-      <Activity frame={frame} />
-      <Legend overview={overview} hasProgress={layout.detail === 'state'} hasSyncs={hasSyncs} />
+      <Activity frame={frame} isAsleep={regions.every(({ isAsleep }) => isAsleep)} />
+      <Legend overview={overview} hasSymbols={!segments.isRoomy} hasProgress={layout.detail === 'state'} hasSyncs={hasSyncs} />
     </section>
   );
 }

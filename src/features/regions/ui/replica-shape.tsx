@@ -9,7 +9,8 @@ const PATHS: Readonly<Record<ReplicaState, string>> = {
   uninitialized: 'M6 2a4 4 0 1 0 .01 0ZM2 10l8-8',
   missing: 'M2 6h1M5.500 6h1M9 6h1',
   down: 'M2 2l8 8M10 2l-8 8',
-  stale: 'M2 6h8',
+  stale: 'M6 1.500v6M6 9v1.500',
+  removed: 'M2 6h8',
   tombstone: 'M6 1v10M3 4h6',
 };
 

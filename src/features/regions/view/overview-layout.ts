@@ -14,9 +14,17 @@ export interface ColumnLayout {
   readonly rows: number;
   /** True: each region has the same slot in every column. False: the replicas are packed to save space. */
   readonly hasSlots: boolean;
-  /** What a replica shows besides its name: the shape of its role, and then its term and applied index. */
-  readonly detail: 'name' | 'role' | 'state';
+  /** The level of detail of a replica. Each adds to the one before: its name, its mark, the shape of its role, its term, its applied index. */
+  readonly detail: 'name' | 'mark' | 'role' | 'term' | 'state';
 }
+
+/** The least width of a replica, in pixels, for each level of detail. */
+const DETAILS = [
+  ['state', 120],
+  ['term', 90],
+  ['role', 60],
+  ['mark', 44],
+] as const;
 
 /** `size`: the space for the replicas of all columns. `mostReplicas`: the number of replicas on the fullest node. */
 export function columnLayout(size: Size, nodes: number, regions: number, mostReplicas: number): ColumnLayout {
@@ -32,8 +40,24 @@ export function columnLayout(size: Size, nodes: number, regions: number, mostRep
     perRow,
     rows: Math.max(1, Math.ceil((hasSlots ? regions : mostReplicas) / perRow)),
     hasSlots,
-    detail: replicaWidth >= 120 ? 'state' : replicaWidth >= 60 ? 'role' : 'name',
+    detail: DETAILS.find(([, least]) => replicaWidth >= least)?.[0] ?? 'name',
   };
+}
+
+/** Pixels of a segment of the key range: its least width, and the width from which it has room for words. */
+const SEGMENT = { least: 30, roomy: 136 } as const;
+
+export interface RangeLayout {
+  readonly perRow: number;
+  /** Segments show words instead of symbols, and their keys and epoch. */
+  readonly isRoomy: boolean;
+}
+
+/** The key range takes two rows if that avoids scrolling. */
+export function rangeLayout(width: number, regions: number): RangeLayout {
+  const fitting = Math.floor(width / SEGMENT.least);
+  const perRow = regions > fitting && regions <= 2 * fitting ? Math.ceil(regions / 2) : regions;
+  return { perRow, isRoomy: width / perRow >= SEGMENT.roomy };
 }
 
 /** Characters of a key that the key range shows. */

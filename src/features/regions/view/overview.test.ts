@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { preparePlay, readScenarioFile, runScenarioFile } from '#scenario';
 import { type Frame, LIMITS } from '#sim';
-import { columnLayout, extendWrites, keyLabel, newRegions, type Overview, overviewOf } from './index.ts';
+import { columnLayout, extendWrites, keyLabel, newRegions, type Overview, overviewOf, rangeLayout } from './index.ts';
 import { SIZES } from './overview-layout.ts';
 
 async function play(id: string) {
@@ -46,7 +46,7 @@ test('a lost node degrades its nine regions, which are repaired two at a time', 
   ).toContain('2 down removing');
 
   expect(degraded(last)).toEqual([]);
-  expect(last.columns.map(({ replicas }) => replicas.filter(({ state }) => state !== 'stale').length)).toEqual([12, 0, 12, 12]);
+  expect(last.columns.map(({ replicas }) => replicas.filter(({ state }) => state !== 'removed').length)).toEqual([12, 0, 12, 12]);
 });
 
 test('a region without a majority of running, connected voters is unavailable', () => {
@@ -64,6 +64,12 @@ test('a move by hand shows the uninitialized replica, the joint configuration an
   const joint = first(({ regions }) => regions[0]?.isJoint === true);
   expect(replicasOf(joint, 1)).toEqual(['1 leader', '2 follower removing', '3 follower', '4 learner adding']);
   expect(replicasOf(first(hasState('tombstone')), 1)).toContain('2 tombstone');
+});
+
+test('a replica that missed its removal is stale, beside the tombstones of its former peers', async () => {
+  const { first } = await play('region-forgotten');
+  const moved = first((overview) => replicasOf(overview, 1).filter((replica) => replica.endsWith('tombstone')).length === 2);
+  expect(replicasOf(moved, 1).slice(0, 3)).toEqual(['1 stale', '2 tombstone', '3 tombstone']);
 });
 
 test('a split is pending in the log, and then its region is new and owns the moved keys', async () => {
@@ -106,6 +112,7 @@ describe('layout', () => {
   test('regions keep one slot in every column while they fit', () => {
     expect(columnLayout({ width: 1050, height: 320 }, 4, 12, 9)).toEqual({ perRow: 1, rows: 12, hasSlots: true, detail: 'state' });
     expect(columnLayout({ width: 577, height: 200 }, 4, 12, 9)).toEqual({ perRow: 2, rows: 6, hasSlots: true, detail: 'role' });
+    expect(columnLayout({ width: 577, height: 200 }, 3, 8, 8)).toEqual({ perRow: 2, rows: 4, hasSlots: true, detail: 'term' });
     expect(columnLayout({ width: 380, height: 90 }, 4, 12, 9)).toEqual({ perRow: 3, rows: 4, hasSlots: true, detail: 'name' });
   });
 
@@ -116,6 +123,15 @@ describe('layout', () => {
       expect(perRow * rows).toBeGreaterThanOrEqual(LIMITS.regions);
       expect(perRow * SIZES.replica).toBeLessThanOrEqual(Math.max(SIZES.column, 374 / nodes));
     }
+  });
+
+  test('the key range takes a second row only if all regions then fit', () => {
+    expect([3, 12, 20, 64].map((regions) => rangeLayout(450, regions))).toEqual([
+      { perRow: 3, isRoomy: true },
+      { perRow: 12, isRoomy: false },
+      { perRow: 10, isRoomy: false },
+      { perRow: 64, isRoomy: false },
+    ]);
   });
 
   test('long keys are shortened without splitting a character', () => {

@@ -8,7 +8,8 @@ import { type Region, regionsOf } from './region.ts';
 
 /**
  * `uninitialized`: created by a message, and waiting for a snapshot. `missing`: in the configuration or planned by an operator, but not
- * created yet. `stale`: removed from the configuration without knowing it. `tombstone`: removed and deleted.
+ * created yet. `stale`: removed from the configuration, but still running. `removed`: removed while its node is down.
+ * `tombstone`: removed and deleted.
  */
 export const REPLICA_STATES = [
   'leader',
@@ -19,6 +20,7 @@ export const REPLICA_STATES = [
   'missing',
   'down',
   'stale',
+  'removed',
   'tombstone',
 ] as const;
 export type ReplicaState = (typeof REPLICA_STATES)[number];
@@ -128,7 +130,7 @@ function replicaState(node: NodeView, region: Region, conf: ConfState, operator:
   if (member === undefined) return isWanted ? 'missing' : undefined;
   if (member.standing === 'gone') return isWanted ? 'missing' : 'tombstone';
   if (member.standing === 'empty' && node.health === 'up') return 'uninitialized';
-  if (!isWanted) return 'stale';
+  if (!isWanted) return node.health === 'up' ? 'stale' : 'removed';
   switch (member.role) {
     case 'off':
       return 'missing';
