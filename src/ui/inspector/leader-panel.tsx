@@ -88,7 +88,7 @@ function BeliefRow({ row, table }: { readonly row: ProgressRow; readonly table: 
         </td>
       </tr>
       {(row.paused || !row.active) && (
-        <tr>
+        <tr data-continues>
           <td />
           <td colSpan={5}>
             <WhyNotButton question={{ type: 'not-sending', node: table.leader.id, to: row.id }} />
@@ -96,7 +96,7 @@ function BeliefRow({ row, table }: { readonly row: ProgressRow; readonly table: 
         </tr>
       )}
       {row.rejected !== undefined && (
-        <tr>
+        <tr data-continues>
           <td colSpan={6}>
             <span className={styles.note}>
               {progress.rejected(row.id, row.rejected.index, row.rejected.hint.index, row.rejected.hint.term, row.next)}

@@ -37,7 +37,8 @@ export function useTraffic(space: Space, trips: readonly DrawnTrip[]): Register 
       else {
         draw(element, {
           transform: `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`,
-          opacity: trip.isSelected ? '1' : pose.opacity.toFixed(2),
+          // A lost message fades during playback only, so that a paused frame stays legible.
+          opacity: trip.isSelected || pace === 'paused' ? '1' : pose.opacity.toFixed(2),
           'data-look': at.hasLabel ? 'label' : 'sign',
           'data-crossed': String(pose.crossed),
         });
