@@ -64,7 +64,9 @@ const BRICK = 14;
 /** Adds the labels to `space`, which holds the nodes. */
 export function placeAnnotations(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
   const { walls } = request;
-  const roomy = reserved(layout, space, walls);
+  const walled = withWalls(layout, space, walls);
+  // On a large stage, the nodes' words move aside before a label takes a shorter wording.
+  const roomy = [withWords(layout, space, walled), ...(layout.terse ? [] : [walled])];
   const place = (target: Point, widths: readonly number[]) => space.place(plateCandidates(layout, roomy, walls, target, widths));
   const voters = request.voters.map(({ nodes, widths }, i) => {
     const others = request.voters[1 - i]?.nodes ?? [];
@@ -73,7 +75,7 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   });
   const sectors = layout.sectors.map(({ words }, i) => place(words, request.sectors[i] ?? []));
   const sides = request.sides.map(({ nodes, widths }) => place(targetOf(layout, nodes), widths));
-  const client = request.client && space.place(plateCandidates(layout, space, [], clientPlace(layout), request.client.widths));
+  const client = request.client && space.place(plateCandidates(layout, [space], [], clientPlace(layout), request.client.widths));
   const attempts = (request.client?.nodes ?? []).map((node) => client && space.place(along(placeOf(layout, node), client, 0, DISC_SIZE)));
   return {
     sides,
@@ -87,8 +89,8 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   };
 }
 
-/** `space`, with the walls, the client's place and the usual places of the nodes' words also taken. */
-function reserved(layout: StageLayout, space: Space, walls: readonly Wall[]): Space {
+/** Returns `space` with the walls and the client's place also taken. */
+function withWalls(layout: StageLayout, space: Space, walls: readonly Wall[]): Space {
   const roomy = space.fork();
   for (const wall of walls) {
     wall.slice(1).forEach((to, i) => {
@@ -99,6 +101,12 @@ function reserved(layout: StageLayout, space: Space, walls: readonly Wall[]): Sp
     });
   }
   roomy.take({ ...clientPlace(layout), width: 64, height: PLATE_HEIGHT });
+  return roomy;
+}
+
+/** Returns `walled` with the usual places of the nodes' words also taken. */
+function withWords(layout: StageLayout, space: Space, walled: Space): Space {
+  const roomy = walled.fork();
   const words = layout.terse ? { width: 76, height: WORDS.line } : { width: WORDS.width.full, height: 3 * WORDS.line };
   const worded = layout.sectors.length > 0 ? [...layout.large.keys()] : layout.places.map((_, i) => i + 1);
   const homes = space.fork();
@@ -109,15 +117,18 @@ function reserved(layout: StageLayout, space: Space, walls: readonly Wall[]): Sp
   return roomy;
 }
 
-function* plateCandidates(layout: StageLayout, roomy: Space, walls: readonly Wall[], target: Point, widths: readonly number[]) {
+/** Each wording near the target in one of the `roomy` spaces, then the shortest wording anywhere. */
+function* plateCandidates(layout: StageLayout, roomy: readonly Space[], walls: readonly Wall[], target: Point, widths: readonly number[]) {
   const candidates = function* (wording: number, radius: number): Generator<LabelPlace> {
     const width = widths[wording];
     if (width === undefined) return;
     for (const area of near(layout.bounds, target, radius, { width, height: PLATE_HEIGHT })) yield { ...area, wording };
   };
   for (const wording of widths.keys()) {
-    for (const area of candidates(wording, layout.terse && layout.sectors.length === 0 ? NEAR / 2 : NEAR))
-      if (roomy.isFree(area) && wallPart(walls, target, area) === undefined) yield area;
+    for (const space of roomy) {
+      for (const area of candidates(wording, layout.terse && layout.sectors.length === 0 ? NEAR / 2 : NEAR))
+        if (space.isFree(area) && wallPart(walls, target, area) === undefined) yield area;
+    }
   }
   yield* candidates(widths.length - 1, Math.max(layout.width, layout.height));
 }
@@ -144,7 +155,9 @@ function placeLetters(layout: StageLayout, space: Space, { sides, walls }: Annot
     const { x, y } = placeOf(layout, node);
     const offset = extentOf(layout, node) * 0.71 + DISC / 2 + 1;
     const corner = { x: x + offset, y: y - offset, ...DISC_SIZE };
-    const area = space.place([corner, { ...corner, x: x - offset }, ...aroundNode(layout, node, DISC_SIZE, false)]);
+    // The larger gap gets past the outlines of a joint configuration.
+    const around = [1, 6].flatMap((gap) => [...aroundNode(layout, node, DISC_SIZE, false, gap)]);
+    const area = space.place([corner, { ...corner, x: x - offset }, ...around]);
     if (area !== undefined) letters.set(node, area);
   }
   return letters;

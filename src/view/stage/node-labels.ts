@@ -14,7 +14,7 @@ import { codeWidth, textWidth } from './text-width.ts';
 export type Campaign = readonly [candidate: NodeId, voters: readonly number[]];
 
 /** The term chip of a small node, whose corners lie outside the node's disc. */
-const SMALL_CHIP = { y: 15, width: 24, height: 10 };
+const SMALL_CHIP = { y: 15, width: 26, height: 14 };
 
 /** The space taken by the nodes and their votes. `padding` is added around each node. */
 export function nodeSpace(layout: StageLayout, campaigns: readonly Campaign[], padding: number = 0): Space {

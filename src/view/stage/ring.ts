@@ -8,8 +8,8 @@ import { ringPoint } from './ring-point.ts';
 
 /** The shorter side of the stage that a node size needs, and the largest cluster that it is used for. */
 const LIMITS = { full: { side: 330, nodes: 7 }, medium: { side: 200, nodes: 15 } };
-/** Space between neighbours that leaves room for a message's sign. */
-const GAP: Record<Detail, number> = { full: 16, medium: 14, small: 2, tiny: 0, dot: 0 };
+/** The least space between neighbours; large nodes need it for a candidate's votes. */
+const GAP: Record<Detail, number> = { full: 16, medium: 11, small: 2, tiny: 0, dot: 0 };
 /** Below this shorter side, messages use short labels. */
 const TERSE_BELOW = 362;
 /** Limits of the ring's width relative to its height. A low stage needs a flat ring. */

@@ -66,8 +66,11 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
   const parts = hasWords && groups.length > 1 ? groups : [];
   const sides = parts.map((group) => (hasBadges ? sideWordings(text, group) : []));
   const voterSets = frame.nodes.length === 0 ? [] : jointVoters(configurationOf(frame));
+  // On a small stage, the longest wording would take the room of the partition's badges.
   const voters = voterSets.map(({ name, voters: ids }) =>
-    full([ring.voters[name].long(ids), ring.voters[name].short(ids), ring.voters[name].name]),
+    full(
+      [ring.voters[name].long(ids), ring.voters[name].short(ids), ring.voters[name].name].slice(layout.terse && parts.length > 0 ? 1 : 0),
+    ),
   );
   const upToDate = upToDateCounts(frame, layout.sectors);
   const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));

@@ -14,7 +14,8 @@ interface Size {
 export function ZoomButtons({ size }: { readonly size: Size }) {
   const { zoom: words } = useText().stage;
   const { zoom } = useLook();
-  const middle = { x: size.width / 2, y: size.height / 2 };
+  // The middle of a large ring holds only links, so the buttons zoom towards the nodes at its top.
+  const top = { x: size.width / 2, y: 0 };
   return (
     // biome-ignore lint/a11y/useSemanticElements: three buttons are no form's fieldset.
     <div className={styles.zoom} role="group" aria-label={words.label} data-paper="no">
@@ -24,7 +25,7 @@ export function ZoomButtons({ size }: { readonly size: Size }) {
         title={words.in}
         aria-label={words.in}
         disabled={zoom >= ZOOM.most}
-        onClick={() => zoomBy(ZOOM.step, middle, size)}
+        onClick={() => zoomBy(ZOOM.step, top, size)}
       >
         +
       </button>
@@ -34,7 +35,7 @@ export function ZoomButtons({ size }: { readonly size: Size }) {
         title={words.out}
         aria-label={words.out}
         disabled={zoom <= ZOOM.least}
-        onClick={() => zoomBy(1 / ZOOM.step, middle, size)}
+        onClick={() => zoomBy(1 / ZOOM.step, top, size)}
       >
         −
       </button>

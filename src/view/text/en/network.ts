@@ -8,7 +8,7 @@ const entries = (from: Index, to: Index): string => (from === to ? `entry ${from
 const counted = ({ incoming, outgoing }: Quorum): string =>
   outgoing === undefined
     ? `${incoming.voters} of ${incoming.of}`
-    : `${incoming.voters} of ${incoming.of} and ${outgoing.voters} of ${outgoing.of}`;
+    : `new ${incoming.voters}/${incoming.of}, old ${outgoing.voters}/${outgoing.of}`;
 const subject = (ids: readonly NodeId[]): string => `N${nodes(ids).slice(1)} ${ids.length === 1 ? 'is' : 'are'}`;
 const GROUP_NAMES = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const groupName = (place: number): string => GROUP_NAMES[place] ?? `${place + 1}`;
