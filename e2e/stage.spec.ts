@@ -158,7 +158,9 @@ test('a joint configuration outlines and names the old and the new voters, and t
   await cluster.open(`${await joint()}&view=cluster`, 'learn');
   const outlines = page.getByRole('img', { name: /^(old voters: 1, 2, 3|new voters: 1, 4, 5)$/ });
   await expect(outlines).toHaveCount(2);
-  await expect(page.locator('section[data-inset] text').filter({ hasText: /^(old|new)\b/ })).toHaveCount(2);
+  await expect(
+    page.locator('section[data-inset] text').filter({ hasText: /^(old( voters)?: 1, 2, 3|new( voters)?: 1, 4, 5)$/ }),
+  ).toHaveCount(2);
   await page.keyboard.press('v');
   await expect(page.locator('section[data-inset="true"]')).toBeVisible();
   await expect(outlines).toHaveCount(2);

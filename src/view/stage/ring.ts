@@ -72,7 +72,8 @@ function ringWithWords(count: number, width: number, height: number, detail: Det
   const { extent } = NODE_SIZE[detail];
   if (detail !== 'full' && detail !== 'medium') return layoutOf(fitRing(count, width, height, margins), detail, width, height);
   const beside = fitRing(count, width, height, { ...margins, side: extent + WORDS.gap + WORDS.width[detail] });
-  if (beside.aspect >= ASPECT.narrowest) return { ...layoutOf(beside, detail, width, height), words: 'beside' };
+  const narrow: StageLayout = { ...layoutOf(beside, detail, width, height), words: 'beside' };
+  if (beside.aspect >= ASPECT.narrowest && smallestGap(narrow) >= GAP[detail]) return narrow;
   const bottom = extent + WORDS.gap + WORDS.line * (detail === 'full' ? 2 : 1);
   return layoutOf(fitRing(count, width, height, { ...margins, side: margins.side + WORDS.gap, bottom }), detail, width, height);
 }
