@@ -234,6 +234,6 @@ test('a new cluster with asynchronous storage writes shows what waits in its two
   await cluster.button('Send').click();
   await cluster.settled();
   await page.getByRole('tab', { name: 'Details' }).click();
-  await expect(page.getByText(/^entr(y|ies) \d.* waits?, done in [\d.]+ ms$/)).toBeVisible();
+  await expect(page.getByText(/^entr(y|ies) \d.* pending, done in [\d.]+ ms$/)).toBeVisible();
   await expect(page.getByText('Apply thread')).toBeVisible();
 });

@@ -39,9 +39,9 @@ test('arrow keys walk from scenario to scenario', async ({ page }) => {
   await cluster.open();
   await page.keyboard.press('a');
   const card = (name: RegExp) => gallery(page).getByRole('button', { name });
-  await expect(card(/^Calm election/)).toBeVisible();
+  await expect(card(/^Leader election/)).toBeVisible();
   await page.keyboard.press('ArrowDown');
-  await expect(card(/^Calm election/)).toBeFocused();
+  await expect(card(/^Leader election/)).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await expect(card(/^Split vote/)).toBeFocused();
   await page.keyboard.press('ArrowDown');

@@ -54,7 +54,7 @@ test('a QR code, the browser’s own sheet, a file that opens again, and HTML fo
   await cluster.open('#leader-crash?step=30');
   const hash = await cluster.hash();
   await cluster.button('Share').click();
-  const menu = page.getByRole('dialog', { name: 'Share a link to this step' });
+  const menu = page.getByRole('dialog', { name: 'Share this step' });
   await menu.getByRole('button', { name: 'QR code' }).click();
   const code = menu.getByRole('img', { name: 'QR code of this step' });
   await expect(code).toBeVisible();

@@ -58,7 +58,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await page.setViewportSize({ width: 844, height: 390 });
   await cluster.node(leader).tap();
   await expect(panel.getByRole('button', { name: 'Crash', exact: true }).first()).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('region', { name: 'Story' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: 'Narration' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });
   for (const node of await page.getByRole('button', { name: /^Node \d, / }).all()) await expect(node).toBeInViewport({ ratio: 1 });
 });

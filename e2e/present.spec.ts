@@ -35,7 +35,7 @@ test('a clicker goes through the beats, blanks the screen, and starts anew', asy
   const cluster = await presenting(page);
   await page.keyboard.press('PageDown');
   await shows(page, 20);
-  await scene(page, '1 of 3', 'The vote');
+  await scene(page, 'Scene 1/3', 'The vote');
   await expect(page.getByText('Ask who wins')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await shows(page, 60);
@@ -56,7 +56,7 @@ test('a clicker goes through the beats, blanks the screen, and starts anew', asy
 test('keys that follow each other at once are all heeded, in their order', async ({ page }) => {
   await presenting(page);
   for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
-  await scene(page, '2 of 3', 'A leader');
+  await scene(page, 'Scene 2/3', 'A leader');
   await shows(page, 60);
   for (const key of ['.', '.', 'ArrowRight', '.']) await page.keyboard.press(key);
   await shows(page, 90);
@@ -84,11 +84,11 @@ test('without bookmarks and lesson the run has beats of its own', async ({ page 
 test('a preset opened by its name is told by the beats of its own file, up to where it was changed', async ({ page }) => {
   const cluster = await presenting(page, '#figure-8');
   await page.keyboard.press('PageDown');
-  await scene(page, '1 of 6', '\\(a\\) An entry on two of five');
+  await scene(page, 'Scene 1/6', '\\(a\\) An entry on two of five');
   await cluster.settled();
   const first = await cluster.frame();
   await page.keyboard.press('PageDown');
-  await scene(page, '2 of 6', '\\(b\\) Another leader');
+  await scene(page, 'Scene 2/6', '\\(b\\) Another leader');
   await page.keyboard.press('PageUp');
   await shows(page, first);
   await page.keyboard.press('2');
@@ -99,7 +99,7 @@ test('a preset opened by its name is told by the beats of its own file, up to wh
   // The way on is a natural beat, the way back the lesson that is left.
   await page.keyboard.press('PageUp');
   await shows(page, first);
-  await scene(page, '1 of 1', '\\(a\\) An entry on two of five');
+  await scene(page, 'Scene 1/1', '\\(a\\) An entry on two of five');
   await page.keyboard.press('Escape');
   expect(await cluster.share()).not.toMatch(/mark=|beats=/);
 });
@@ -125,7 +125,7 @@ test('words are large, the logs are there, controls go when nobody moves, and co
   await page.setViewportSize({ width: 1280, height: 720 });
   await presenting(page);
   await page.keyboard.press('PageDown');
-  await scene(page, '1 of 3', 'The vote');
+  await scene(page, 'Scene 1/3', 'The vote');
   const region = page.getByRole('region', { name: 'Presentation' });
   const words = page.getByRole('region', { name: 'What just happened' }).getByRole('paragraph');
   const sizeOf = (at: number) => words.nth(at).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));

@@ -26,7 +26,7 @@ async function searchForLong(page: Page): Promise<void> {
   await page.getByRole('combobox', { name: 'Time limit', exact: true }).selectOption('5 min');
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByRole('progressbar', { name: 'Searching' })).toBeVisible();
-  await expect(page.getByText(/[1-9]\d* runs?, [\d,]+ events, [\d,]+ a second/)).toBeVisible();
+  await expect(page.getByText(/[1-9]\d* runs?, [\d,]+ events, [\d,]+ per second/)).toBeVisible();
 }
 
 test('a rule says what it is for, how often it decided up to the step shown, and shows when it last said no', async ({ page }) => {

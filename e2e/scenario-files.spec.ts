@@ -81,7 +81,7 @@ test('a file that people write is played, its expectations are answered, and und
   await cluster.settled();
   await expect(cluster.button('Scenario: <b>Two leaders?</b>')).toBeVisible();
   await page.keyboard.press('Control+z');
-  await expect(cluster.button(/^Scenario: Calm election/)).toBeVisible();
+  await expect(cluster.button(/^Scenario: Leader election/)).toBeVisible();
 });
 
 test('mistakes are told with their lines while one types, and lead to their place', async ({ page }) => {
@@ -118,5 +118,5 @@ test('a step that waits in vain, a file that is none and one that is too large a
   writeFileSync(large, 'x'.repeat(800_000));
   await pick(cluster, large);
   await expect(part(page).getByText('This file is larger than 256 KiB')).toBeVisible();
-  await expect(cluster.button(/^Scenario: Calm election/)).toHaveCount(1);
+  await expect(cluster.button(/^Scenario: Leader election/)).toHaveCount(1);
 });

@@ -65,8 +65,8 @@ test('after one visit the page opens without a network, elects a leader on its w
   await expect(page.getByRole('dialog')).toBeVisible();
   // Lessons were never opened before, either.
   await page.goto(`${site.url}?lesson=lessons/01-why-replicate`);
-  await page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('button', { name: 'Go on' }).click();
-  await expect(page.getByRole('group', { name: 'Later the power comes back. Does it still know x?' })).toBeVisible();
+  await page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(page.getByRole('group', { name: 'When the server restarts, will it still have x?' })).toBeVisible();
 });
 
 test('a newer build is told of, changes nothing by itself, and is loaded by its button, at the same frame', async ({ page, context }) => {
