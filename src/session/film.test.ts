@@ -4,6 +4,7 @@ import { PRESETS, preparePresets, randomScenario, readScenarioFile, runScenarioF
 import type { FrameNumber } from '#sim';
 import { leaderOf, MOMENTS, type Moment } from '#sim';
 import { Film, type Foresight, isSame, type Telling } from './film.ts';
+import { lastBoot } from './revisions.ts';
 import { openDesk, testRoom } from './session.testkit.ts';
 import type { Session } from './session.ts';
 
@@ -86,6 +87,7 @@ test('of two acts at one instant each has its headline', async () => {
 
 test.each(PRESETS)('$id: no headline is shorter than its time, and none stands for ever', async ({ id, text }) => {
   const { session, pass } = await openDesk({ breath, fragment: `#${id}` });
+  session.seek(lastBoot(session.scenario()));
   session.setPlay({ from: firstSceneOf(text) });
   const told = await play(session, pass, 120);
   expect(told.length).toBeGreaterThan(1);

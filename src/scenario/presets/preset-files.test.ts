@@ -206,7 +206,7 @@ describe('the file of a run', () => {
   test('has the seed, the moment and the bookmarks of the run, and the preset’s own beats once', () => {
     const other = presetScenario('leader-crash', 19) ?? expect.unreachable();
     const own = bookmarksOf(played(fileOfRun({ scenario: other })).beats);
-    const bookmarks = [...own, { frame: 40, name: 'mine', note: 'Look: "here" # and there' }];
+    const bookmarks = [...own, { frame: 40, name: 'mine', note: 'Look: "here" # and there', view: { name: 'space-time' } }];
     const run = played(fileOfRun({ scenario: other, show: 60, bookmarks }));
     expect([run.scenario, run.show, bookmarksOf(run.beats)]).toEqual([other, 60, bookmarks.sort((a, b) => a.frame - b.frame)]);
     expect(own.length).toBeGreaterThan(2);

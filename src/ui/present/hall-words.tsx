@@ -1,5 +1,5 @@
 /** The text of a presented lesson: a scene with its note, or a question with its choices. */
-import { type CourseRun, type HallAnswer, saidIn } from '#scenario';
+import type { CourseRun, HallAnswer } from '#scenario';
 import { useAsking, useHidden, useOnPage, useStepView } from '../lesson/mark.ts';
 import { nextTitleOf, titleOf } from '../lesson/titles.ts';
 import { useText } from '../session-context.tsx';
@@ -75,18 +75,17 @@ function Told({ run, step, isEnd, answers }: HallScene) {
   );
 }
 
-/** What everybody can do now, and what comes. */
+/** The last slide of a lesson, which names the next one. */
 function End({ run }: { readonly run: CourseRun }) {
   const text = useText();
-  const { course, present, language } = text;
+  const { course, present } = text;
   const next = nextTitleOf(text, run);
-  const { file } = run;
-  const goal = saidIn(file.course.goal ?? file.title, file, language);
+  const line = next === undefined ? course.done : present.nextLesson(next);
   return (
     <>
-      <p className={styles.question}>{next === undefined ? course.done : present.nextLesson(next)}</p>
-      <p className={styles.sentence}>{goal}</p>
-      <Announcer text={goal} step={0} />
+      <p className={styles.title}>{present.lessonEnd}</p>
+      <p className={styles.sentence}>{line}</p>
+      <Announcer text={`${present.lessonEnd}. ${line}`} step={0} />
     </>
   );
 }

@@ -13,16 +13,33 @@ import { type HallScene, hallScene, onHall } from './hall.ts';
 import { currentBeat, upcomingBeat } from './show.ts';
 import type { Show } from './use-show.ts';
 
-export function useSpeaker(show: Show): { readonly open: () => void; readonly blocked: boolean } {
+interface Speaker {
+  readonly open: () => void;
+  /** The browser refused to open the window. */
+  readonly blocked: boolean;
+  /** This page has opened a speaker window, or heard from one. */
+  readonly isInUse: boolean;
+}
+
+let wasUsed = false;
+
+export function useSpeaker(show: Show): Speaker {
   const session = useSession();
   const text = useText();
   const [blocked, setBlocked] = useState(false);
+  const [isInUse, setInUse] = useState(wasUsed);
+  useEffect(() => {
+    wasUsed = isInUse;
+  }, [isInUse]);
   const { id, since } = useMemo(() => ({ id: channelId(), since: Date.now() }), []);
   const latest = useRef(show);
   latest.current = show;
   const tell = useRef(() => {});
   useEffect(() => {
-    const line = presenterLine(id, (act) => obey(act, latest.current, tell.current));
+    const line = presenterLine(id, (act) => {
+      setInUse(true);
+      obey(act, latest.current, tell.current);
+    });
     tell.current = () => line.send(newsOf(session, text, latest.current.dark, since));
     const stops = [session.store.subscribe(() => tell.current()), onPresetBeats(() => tell.current()), onHall(() => tell.current())];
     return () => {
@@ -40,7 +57,7 @@ export function useSpeaker(show: Show): { readonly open: () => void; readonly bl
     url.hash = '';
     setBlocked(window.open(url.href, `speaker-${id}`, 'popup,width=760,height=620') === null);
   };
-  return { open, blocked };
+  return { open, blocked, isInUse };
 }
 
 const CHANNEL_KEY = 'flotilla/speaker';

@@ -20,7 +20,7 @@ export function badgeText(network: Catalogue['network'], { quorum, canCommit, ob
 
 /** The reason for a side's badge; undefined if its count of voters says it all. */
 export function sideReason(text: Catalogue, frame: Frame, { nodes, obstacle, canCommit }: PartitionGroup): string | undefined {
-  const words = text.network.obstacle;
+  const { obstacle: words } = text.network;
   if (obstacle === undefined) return canCommit ? undefined : missingVotersText(text, frame, nodes);
   if (obstacle.type === 'stuck-leader')
     return obstacle.isCertain ? words.stuckLeader(obstacle.leader) : words.leaderMayStay(obstacle.leader);

@@ -137,7 +137,7 @@ function Table({ text, frame }: { readonly text: string; readonly frame: FrameNu
         {isFolded ? (folded?.text ?? text) : text}
       </pre>
       {folded !== undefined && (
-        <button type="button" className={styles.fold} data-low="" onClick={() => setChoice(!isFolded)}>
+        <button type="button" className={styles.fold} data-low="" data-paper="no" onClick={() => setChoice(!isFolded)}>
           {isFolded ? words.unfold(folded.hidden) : words.fold}
         </button>
       )}

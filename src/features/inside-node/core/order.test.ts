@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { chaosRun } from '#proof';
-import { PRESETS, presetScenario, type Scenario } from '#scenario';
+import { PRESETS, preparePresets, presetScenario, type Scenario } from '#scenario';
 import { LocalRun } from '#sim';
 import { isSame, toldBy, writtenDown, wrongSteps } from './order.testkit.ts';
+
+await preparePresets();
 
 /** Events that a run goes on for after the last thing that was done in it. */
 const AFTERWARDS = 200;

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
-import { PRESETS, presetScenario, type Scenario } from '#scenario';
+import { PRESETS, preparePresets, presetScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { extendInsides, type Insides, smallSteps } from './index.ts';
 import { WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';
+
+await preparePresets();
 
 interface Played {
   readonly insides: Insides;

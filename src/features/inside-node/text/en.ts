@@ -17,6 +17,7 @@ export const INSIDE_EN = {
   enter: (id: NodeId, role: string) => `Look inside node ${id}, ${role}`,
   more: (count: number) => `+${count}`,
   steps: 'Steps inside the node',
+  substep: (place: number, of: number) => `Substep ${place} of ${of}`,
   step: (step: number, of: number) => `Step ${step} of ${of}`,
   stepName: (step: number, of: number, what: string) => `Step ${step} of ${of}: ${what}`,
   previous: 'Previous step',

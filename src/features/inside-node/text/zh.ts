@@ -14,6 +14,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
   enter: (id, role) => `查看节点 ${id} 内部，${role}`,
   more: (count) => `+${count}`,
   steps: '节点内部的步骤',
+  substep: (place, of) => `子步骤 ${place}/${of}`,
   step: (step, of) => `第 ${step} 步，共 ${of} 步`,
   stepName: (step, of, what) => `第 ${step} 步，共 ${of} 步：${what}`,
   previous: '上一步',

@@ -27,7 +27,7 @@ export function Caption({ shown: { frame, previous, steps, at }, way, walk }: Ca
   const isHere = steps.length > 0;
   const { what, why } = isHere ? stepSentence(steps, at, frame, text) : { what: narrate(frame, previous, text).what, why: '' };
   const stop = follows ? way?.way.stops[way.at] : undefined;
-  const count = !isHere ? words.elsewhere : stop === undefined ? words.step(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
+  const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
   return (
     <section className={styles.caption} aria-label={words.steps}>
       <div className={styles.told}>
@@ -68,7 +68,7 @@ function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   if (event.type === 'origin' || event.node === 0) return null;
   return (
-    <button type="button" data-low="" className={styles.there} onClick={() => lookInside(session, event.node)}>
+    <button type="button" data-low="" data-paper="no" className={styles.there} onClick={() => lookInside(session, event.node)}>
       {words.goThere(event.node)}
     </button>
   );

@@ -54,7 +54,7 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     overtakes: '先于更早发出的消息到达',
     onDisk: '已落盘',
   },
-  cell: { empty: '空操作', config: '配置', deleted: '删', unknown: '…', split: '分裂' },
+  cell: { empty: 'no-op', config: '配置', deleted: '删', unknown: '…', split: '分裂' },
   log: {
     rows: (ids, role) => `节点 ${list(ids)}，${role}，日志相同`,
     row: (id, role) => `节点 ${id}，${role}`,
