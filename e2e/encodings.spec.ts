@@ -104,7 +104,7 @@ test('many nodes', async ({ page }) => {
   });
   await test.step('fifty nodes are groups, bundles and bars', async () => {
     await cluster.open('#fifty?step=700');
-    await expect(page.getByText('×46 up to date')).toBeVisible();
+    await expect(page.getByText('×46 following, 0 up to date')).toBeVisible();
     await expect(page.getByRole('img', { name: /^\d+ messages$/ })).not.toHaveCount(0);
     await expect(page.getByRole('img', { name: /^matchIndex values on node 12: commit index 2, 10 followers behind it$/ })).toBeVisible();
     await expect(page.getByRole('rowheader', { name: /^Nodes .* follower, identical logs/ })).not.toHaveCount(0);

@@ -62,6 +62,9 @@ const ASIDE = { label: [0, 9, -9, 18], sign: [0, 7, -7, 14, -14, 21, -21, 28, -2
 /** The fraction of a lane that labels may fill. */
 const ROOMY_LANE = 0.7;
 
+/** Pixels by which the corner of a label on a slanted link keeps it away from its sender. */
+const CORNER = 24;
+
 /** Orders each lane from its head to its tail, and spreads the wanted places so that the labels would not overlap. */
 function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller[])[] {
   const lanes = new Map<string, Traveller[]>();
@@ -70,10 +73,11 @@ function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller
     const ordered = lane.sort((a, b) => b.progress - a.progress);
     const labelSpans = ordered.map(({ curve, label }) => spanOn(curve, label ?? SIGN));
     // Each leaves room behind itself for the labels of those that follow, or on a short link for their signs.
-    const spans = sum(labelSpans) < ROOMY_LANE ? labelSpans : ordered.map(({ curve }) => spanOn(curve, SIGN));
+    const isRoomy = sum(labelSpans) < ROOMY_LANE;
+    const spans = isRoomy ? labelSpans : ordered.map(({ curve }) => spanOn(curve, SIGN));
     return ordered.map((each, i) => {
       const behind = sum(spans.slice(i + 1));
-      const least = behind === 0 ? 0 : behind + (labelSpans[i] ?? 0) / 2;
+      const least = behind === 0 ? 0 : behind + (labelSpans[i] ?? 0) / 2 + (isRoomy ? CORNER / lengthOf(each.curve) : 0);
       return { ...each, wanted: Math.max(each.wanted, Math.min(least, each.end)) };
     });
   });
