@@ -53,6 +53,7 @@ test.describe('on a phone', () => {
     await page.goto('./?lesson=lessons/04-log');
     const lesson = lessonOf(page);
     const stage = page.locator('[data-part="stage"]');
+    await expect(stage).toHaveAttribute('data-view', 'logs');
     const place = await stage.boundingBox();
     await lesson.getByRole('button', { name: 'Start' }).tap();
     await expect(lesson.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });
@@ -155,10 +156,12 @@ test.describe('with a screen reader on a phone', () => {
     await asked('How many leaders will there be in a moment?');
     await expect(nodes).toContainText('Node 2 is the leader of term 1');
     expect(await wordsOf(page)).not.toMatch(/two leaders|2 leaders|can elect|cannot commit|timer fires/i);
-    for (const panel of ['Events', 'Space-time']) {
-      await page.getByRole('tab', { name: panel, exact: true }).evaluate((tab: HTMLElement) => tab.click());
-      await expect(page.getByRole('tabpanel')).toContainText('hidden until you answer');
-    }
+    await page.getByRole('tab', { name: 'Events', exact: true }).evaluate((tab: HTMLElement) => tab.click());
+    await expect(page.getByRole('tabpanel')).toContainText('hidden until you answer');
+    // The diagram ends at the question, before the second term begins.
+    await page.getByRole('tab', { name: 'Space-time' }).evaluate((tab: HTMLElement) => tab.click());
+    await expect(page.getByRole('tabpanel')).toContainText('t1');
+    await expect(page.getByRole('tabpanel')).not.toContainText(/t2|term 2/);
     await page.getByRole('tab', { name: 'Text' }).evaluate((tab: HTMLElement) => tab.click());
     await lessonOf(page).getByRole('button', { name: 'Two' }).focus();
     await press('Enter');

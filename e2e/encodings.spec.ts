@@ -28,11 +28,11 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
     await expect(cluster.button(/^AppendEntries reply from node 5 to node 2, OK \d+, 2nd of \d in flight on this link$/)).toHaveCount(1);
     await expect(cluster.button(/^AppendEntries from node 2 to node \d, A 12 c9/)).not.toHaveCount(0);
   });
-  await test.step('the log is a grid: the leader first, every cell with its state in words, gaps and overwritten entries too', async () => {
+  await test.step('the log is a grid: rows in node order, every cell with its state in words, gaps and overwritten entries too', async () => {
     await cluster.open('#minority-partition?step=132');
     const grid = page.getByRole('grid', { name: 'Logs of all nodes by index' });
     const rows = grid.getByRole('row');
-    await expect(rows.nth(1).getByRole('rowheader')).toHaveAccessibleName(
+    await expect(rows.nth(5).getByRole('rowheader')).toHaveAccessibleName(
       /^Node 5, leader: on disk up to 3, committed up to 3, applied up to 3/,
     );
     const two = rows.filter({ has: page.getByRole('rowheader', { name: /^Node 2,/ }) });

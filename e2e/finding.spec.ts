@@ -30,7 +30,7 @@ test('scenarios stand in chapters, are found by everyday words, and one opens wi
   await expect(page.getByRole('button', { name: 'Scenario: Joint consensus' })).toContainText('Two members are replaced at once.');
   await expect(page.getByText('1 s shows 20 ms')).toBeVisible();
   await cluster.settled();
-  await cluster.button(/^Joint consensus$/).click();
+  await cluster.button('Start').click();
   await expect(cluster.leader().first()).toBeVisible();
 });
 

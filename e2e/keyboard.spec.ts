@@ -163,11 +163,10 @@ test('every key of the map does what the map says', async ({ page }) => {
     const on = await heartbeats.isChecked();
     await page.keyboard.press('h');
     await expect(heartbeats).toBeChecked({ checked: !on });
-    await page.keyboard.press('v');
-    await expect(page.getByRole('tab', { name: 'Leader', selected: true })).toBeVisible();
-    await expect(page.getByRole('status').filter({ hasText: 'Now showing: Progress' })).toBeVisible();
-    await page.keyboard.press('v');
-    await expect(page.getByRole('tab', { name: 'Space-time', selected: true })).toBeVisible();
+    for (const view of ['Logs', 'Space-time', 'Inside', 'Cluster']) {
+      await page.keyboard.press('v');
+      await expect(page.getByRole('button', { name: `${view} view`, pressed: true })).toBeVisible();
+    }
     await press('0');
     await press('i');
     await expect(page.getByRole('region', { name: /^Inside node/ })).toBeVisible();

@@ -76,32 +76,28 @@ async function lookAtBoxes(page: Page, { width, height }: (typeof SCREENS)[numbe
   // The halo of a node that acts is no part of it that could be misread.
   const nodes = await boxesOf(page, '[data-node] :is(path, rect, text):not([data-next])');
   expect(outside(nodes, stage), 'cut by the edge of the stage').toEqual([]);
-  expect(overlapping(await wholeNodes(page)), 'nodes over one another').toEqual([]);
+  const nodeParts = await partsOfNodes(page);
+  const collisions = nodeParts.flatMap((a) =>
+    nodeParts.filter((b) => a.name < b.name && overlap(a, b)).map((b) => `${a.name} / ${b.name}`),
+  );
+  expect(collisions, 'nodes over one another').toEqual([]);
   const badges = await boxesOf(page, 'rect[data-can]');
   expect(outside(badges, stage), 'badges cut').toEqual([]);
   expect(overlapping(badges), 'badges over one another').toEqual([]);
-  const covered = (await wholeNodes(page)).flatMap((node) => badges.filter((badge) => overlap(badge, node)).map(() => node.name));
+  const covered = nodeParts.flatMap((node) => badges.filter((badge) => overlap(badge, node)).map(() => node.name));
   expect(covered, 'nodes under a badge').toEqual([]);
   expect(await cutWords(page), 'words cut').toEqual([]);
   const scroll = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
   expect(scroll).toEqual([width, height]);
-  return { nodes: (await wholeNodes(page)).length, badges: badges.length };
+  return { nodes: new Set(nodeParts.map(({ name }) => name)).size, badges: badges.length };
 }
 
-/** One box a node: its shape, its timer, its words and its votes. */
-function wholeNodes(page: Page): Promise<readonly Box[]> {
+/** The boxes of every node's shape, timer, words and votes, each under its node's name. Words stand wherever there is room, so a box around a whole node would say little. */
+function partsOfNodes(page: Page): Promise<readonly Box[]> {
   return page.evaluate(() =>
-    [...document.querySelectorAll('[data-node]')].map((node) => {
-      const boxes = [...node.querySelectorAll('path, rect, text')]
-        .map((part) => part.getBoundingClientRect())
-        .filter(({ width }) => width > 0);
-      return {
-        name: node.getAttribute('aria-label') ?? '',
-        left: Math.min(...boxes.map(({ left }) => left)),
-        top: Math.min(...boxes.map(({ top }) => top)),
-        right: Math.max(...boxes.map(({ right }) => right)),
-        bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
-      };
+    [...document.querySelectorAll('[data-node] :is(path, rect, text)')].flatMap((part) => {
+      const { left, top, right, bottom, width } = part.getBoundingClientRect();
+      return width > 0 ? [{ name: part.closest('[data-node]').getAttribute('aria-label'), left, top, right, bottom }] : [];
     }),
   );
 }
@@ -123,7 +119,7 @@ for (const layout of ['learn', 'lab'] as const) {
     ];
     await cluster.open('', layout);
     for (const [moment, nodes, badges] of moments) {
-      if (moment !== '') await cluster.follow(moment);
+      if (moment !== '') await cluster.follow(`${moment}&view=cluster`);
       for (const screen of SCREENS) {
         await test.step(`${moment}, ${screen.width}x${screen.height}`, async () => {
           await page.setViewportSize(screen);
@@ -159,11 +155,13 @@ test('while a run plays, the stage stays where it is, whatever is said, opened o
   // Selecting opens details; a link that cannot be read brings a notice.
   await cluster.leader().click();
   await expect(page.getByRole('tab', { name: 'Details', selected: true })).toBeVisible();
+  expect(await stage.boundingBox()).toEqual(before);
   await page.evaluate(() => {
     location.hash = '#v1/broken';
   });
-  await expect(page.getByRole('alert')).toBeVisible();
-  expect(await stage.boundingBox()).toEqual(before);
+  // The notice takes a row of its own, and gives it back.
+  await page.getByRole('alert').getByRole('button').click();
+  await expect.poll(() => stage.boundingBox()).toEqual(before);
   const sizes = await page.evaluate(() => [...(window as unknown as { stageSizes: Set<string> }).stageSizes]);
   expect(sizes).toHaveLength(1);
 });
@@ -276,7 +274,7 @@ test('on a phone all is on one screen', async ({ page }) => {
     );
     expect(parts).toHaveLength(5);
     const screen: Box = { name: 'screen', left: 0, top: 0, right: 390, bottom: 844 };
-    expect(outside([...parts, ...(await wholeNodes(page))], screen)).toEqual([]);
+    expect(outside([...parts, ...(await partsOfNodes(page))], screen)).toEqual([]);
     expect(overlapping(parts)).toEqual([]);
     const scroll = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
     expect(scroll).toEqual([390, 844]);

@@ -37,7 +37,7 @@ test('the disk of a node shows its records, and the bytes of one with their mean
   await cluster.open();
   await cluster.elect();
   await page.getByRole('tab', { name: 'Disk' }).click();
-  const disk = page.getByRole('region', { name: /^The disk of node \d$/ });
+  const disk = page.getByRole('region', { name: /^Disk of node \d$/ });
   await expect(disk.getByText('wal/0000000000000000-0000000000000000.wal')).toBeVisible();
   await disk.getByRole('button', { name: 'state' }).first().click();
   await expect(disk.getByText('running crc')).toBeVisible();

@@ -18,7 +18,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   };
   const shows = (node: Locator, name: RegExp) => () => expect(node).toHaveAccessibleName(name);
 
-  await page.getByRole('button', { name: /^Watch an election/ }).tap();
+  await cluster.button('Play').tap();
   for (let i = 0; i < 2; i += 1) await cluster.button('Faster').tap();
   await expect(cluster.leader()).toBeVisible();
   await cluster.button('Pause').tap();
@@ -31,7 +31,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
   await tab('Partitions').tap();
-  await cluster.button('Isolate the leader').tap();
+  await panel.getByRole('button', { name: 'Isolate the leader' }).tap();
   const next = page.getByRole('button', { name: new RegExp(`^Node [^${leader}], leader, `) });
   await playUntil(() => expect(next).toBeVisible());
   await panel.getByRole('button', { name: 'Heal all' }).first().tap();

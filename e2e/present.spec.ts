@@ -36,7 +36,7 @@ test('a clicker goes through the beats, blanks the screen, and starts anew', asy
   await page.keyboard.press('PageDown');
   await shows(page, 20);
   await scene(page, 'Scene 1/3', 'The vote');
-  await expect(page.getByText('Ask who wins')).toHaveCount(0);
+  await expect(page.getByRole('paragraph').filter({ hasText: 'Ask who wins' }).first()).toBeVisible();
   await page.keyboard.press('PageDown');
   await shows(page, 60);
   await page.keyboard.press('ArrowDown');
@@ -83,12 +83,11 @@ test('without bookmarks and lesson the run has beats of its own', async ({ page 
 
 test('a preset opened by its name is told by the beats of its own file, up to where it was changed', async ({ page }) => {
   const cluster = await presenting(page, '#figure-8');
-  await page.keyboard.press('PageDown');
   await scene(page, 'Scene 1/6', '\\(a\\) An entry on two of five');
   await cluster.settled();
   const first = await cluster.frame();
   await page.keyboard.press('PageDown');
-  await scene(page, 'Scene 2/6', '\\(b\\) Another leader');
+  await scene(page, 'Scene 2/6', '\\(b\\) Node 5 is elected');
   await page.keyboard.press('PageUp');
   await shows(page, first);
   await page.keyboard.press('2');
@@ -130,7 +129,7 @@ test('words are large, the logs are there, controls go when nobody moves, and co
   const words = page.getByRole('region', { name: 'What just happened' }).getByRole('paragraph');
   const sizeOf = (at: number) => words.nth(at).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
   expect(await sizeOf(0)).toBeGreaterThanOrEqual(40);
-  expect(await sizeOf(1)).toBeGreaterThanOrEqual(24);
+  expect(await sizeOf(2)).toBeGreaterThanOrEqual(24);
   await expect(region.getByRole('grid', { name: 'Logs of all nodes by index' })).toBeVisible();
   const sizes = await region.getByRole('button', { name: /^Node / }).evaluateAll((nodes) =>
     nodes.flatMap((node) =>
@@ -163,8 +162,7 @@ test('words are large, the logs are there, controls go when nobody moves, and co
       const parts = [...(await region.getByRole('button', { name: /^Node / }).all()), ...(await words.all())];
       const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
       if (bar === null) throw new Error('no controls');
-      // The place of the scene gives way: it stands where the controls come.
-      const covered = boxes.slice(0, -1).filter((box) => box === null || overlap(box, bar));
+      const covered = boxes.filter((box) => box === null || overlap(box, bar));
       expect([boxes.length, covered]).toEqual([8, []]);
     }).toPass();
   }
@@ -198,7 +196,7 @@ for (const [width, height, reducedMotion] of [
       await momentOfPreset('leader-crash', oneCrashed),
       '#figure-8?step=140',
     ]) {
-      await cluster.open(moment);
+      await cluster.open(`${moment}&view=cluster`);
       await page.keyboard.press('p');
       await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
       await expect(async () => {
@@ -276,6 +274,7 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   await speaker.getByRole('button', { name: 'Next scene' }).click();
   await shows(page, 20);
   await expect(speaker.getByText('Ask who wins')).toBeVisible();
+  await expect(page.getByText('Ask who wins')).toHaveCount(0);
   await expect(speaker.getByText('A leader', { exact: true })).toBeVisible();
   await expect(speaker.getByText(/^\d+:\d\d$/)).toHaveCount(2);
   await speaker.keyboard.press('.');

@@ -6,7 +6,7 @@ const view = (page: Page) => page.getByRole('article', { name: 'State as text' }
 const section = (page: Page, name: string) => view(page).getByRole('region', { name });
 const spoken = (page: Page) => page.getByRole('region', { name: 'What just happened' }).first().getByRole('status');
 
-async function listening(page: Page, fragment = '#calm-election'): Promise<ClusterPage> {
+async function listening(page: Page, fragment = '#calm-election?step=5'): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(fragment);
   await page.getByRole('tab', { name: 'Text' }).click();

@@ -49,7 +49,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
 /** Opens the way in, and pastes into it. */
 async function pasteField(page: Page): Promise<(text: string) => Promise<void>> {
   await page.getByRole('button', { name: /^Scenario:/ }).click();
-  await page.getByRole('button', { name: 'Open server logs' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Log analysis' }).click();
   const field = page.getByRole('textbox', { name: 'or paste log lines' });
   return (text) =>
     field.evaluate((element, content) => {
@@ -139,7 +139,7 @@ test('by keyboard alone: logs are opened, the real cluster is seen step by step 
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('a');
-  await tabTo(page, page.getByRole('button', { name: 'Open server logs' }));
+  await tabTo(page, page.getByRole('dialog').getByRole('button', { name: 'Log analysis' }));
   await page.keyboard.press('Enter');
   // The browser is told to hand the choice over; on a busy machine that takes longer than the key does.
   const choosing = page.waitForEvent('filechooser');

@@ -50,7 +50,7 @@ test('the example page moves the run in it and hears what happens', async ({ pag
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(inside(page).getByRole('button', { name: 'Pause' })).toBeVisible();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(inside(page).getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(inside(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Show a split vote instead' }).click();
   await expect(shown(page)).toHaveAttribute('data-frame', '20');
 });
@@ -123,7 +123,7 @@ test('hostile messages do nothing', async ({ page }) => {
   for (const message of hostile) await say(page, message);
   await expect.poll(async () => (await told(page, 'refused')).length).toBeGreaterThanOrEqual(8);
   await expect(shown(page)).toHaveAttribute('data-frame', '40');
-  await expect(inside(page).getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(inside(page).getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 
   await page.evaluate(() => {
     const frame = document.querySelector('iframe')?.contentWindow;

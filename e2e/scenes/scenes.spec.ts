@@ -6,6 +6,7 @@
  * E2E_SCENES_SHOTS=DIR saves a screenshot of each scene, and E2E_SCENES_LANG=zh walks in Chinese.
  */
 import fc from 'fast-check';
+import { offerProgram, prepareProgram } from '#node';
 import {
   COURSE,
   PRESETS,
@@ -58,7 +59,8 @@ async function open(page: Page, place: string, parameters: Record<string, string
 
 async function walkPreset(page: Page, { id, text }, place: string, inspect: Inspect): Promise<void> {
   const { file } = readScenarioFile(text);
-  await preparePlay(file);
+  offerProgram(async () => (await import('../../src/features/etcd/core/program.ts')).PROGRAM);
+  await Promise.all([prepareProgram(), preparePlay(file)]);
   const run = runScenarioFile(file);
   const cluster = await open(page, place, {}, `#${id}`);
   // Scenes at one frame are shown as one.
@@ -104,6 +106,12 @@ async function walkLesson(page: Page, { id, kind }, place: string, inspect: Insp
   for (let at = placeAt(0); at.step < steps.length; at = placeAfter(steps, at)) {
     await expect(caption.locator('[data-stop]')).toHaveAttribute('data-stop', `${at.step} ${at.hasActed}`);
     await look(at, true);
+    // After a wrong answer the correction comes alone, before the step's own question or command.
+    const step = steps[at.step];
+    if (!at.hasActed && steps[at.step - 1]?.question && (step.question || step.you)) {
+      await caption.locator('button[data-kind="strong"]').press('Enter');
+      await look(at, true);
+    }
     const question = wantedAct(run, at) === undefined ? steps[at.step].question : undefined;
     // A wrong answer gets the longest feedback. The keyboard is used because after a click a lesson goes on by itself.
     const wrong = question?.choices.findIndex(({ isRight }) => !isRight);

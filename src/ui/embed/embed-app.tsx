@@ -44,7 +44,7 @@ function Screen({ session }: { readonly session: Session }) {
   return (
     <Workspace
       mode={layout === undefined ? 'bare' : 'panels'}
-      embed={{ label: text.share.frame.label, height, hasControls: controls.length > 0 }}
+      embed={{ label: text.share.frame.label, height, controls }}
       header={<h1 className="hidden-text">{text.share.frame.label}</h1>}
       footer={<Foot controls={shown} />}
     >

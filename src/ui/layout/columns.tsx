@@ -69,7 +69,7 @@ function FoldSheet() {
 }
 
 /** The stage with its caption. Without panels, the stage shows the logs itself and offers no commands. */
-export function Middle({ hasPanels = true, hasBar = true }: { readonly hasPanels?: boolean; readonly hasBar?: boolean | undefined }) {
+export function Middle({ hasPanels = true, hasBar = true }: { readonly hasPanels?: boolean; readonly hasBar?: boolean }) {
   const view = useView().name;
   const hasCaption = !useLayout(hasSentenceBesideEvents);
   const below = useLayout((state) => isOpen(state, 'below')) && view !== 'space-time';

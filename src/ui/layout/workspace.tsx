@@ -18,8 +18,8 @@ interface WorkspaceProps {
   readonly footer: ReactNode;
   /** `bare`: the stage and its caption without panels. `hidden`: nothing but the children, which cover the screen. */
   readonly mode: 'panels' | 'bare' | 'hidden';
-  /** Settings of an embed: its label, its height in pixels, and whether readers can move the run. */
-  readonly embed?: { readonly label: string; readonly height: number | undefined; readonly hasControls: boolean };
+  /** Settings of an embed: its label, its height in pixels, and the controls that readers get. */
+  readonly embed?: { readonly label: string; readonly height: number | undefined; readonly controls: readonly string[] };
   readonly children?: ReactNode;
 }
 
@@ -47,10 +47,10 @@ export function Workspace({ header, footer, mode, embed, children }: WorkspacePr
       data-layout={name}
       data-lesson={lesson?.kind}
       data-mode={mode}
-      data-embed={embed === undefined ? undefined : embed.hasControls ? 'controls' : 'still'}
+      data-controls={embed?.controls.join(' ')}
     >
       <MayWait>{isShown && header}</MayWait>
-      <MayWait>{mode === 'bare' ? <Middle hasPanels={false} hasBar={embed?.hasControls} /> : isShown && <Columns />}</MayWait>
+      <MayWait>{mode === 'bare' ? <Middle hasPanels={false} hasBar={embed?.controls.length !== 0} /> : isShown && <Columns />}</MayWait>
       <MayWait>{isShown && footer}</MayWait>
       <MayWait>{mode === 'panels' && shape === 'narrow' && <Sheet />}</MayWait>
       {children}

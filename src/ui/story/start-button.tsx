@@ -9,7 +9,7 @@ export function StartButton() {
   const { views } = useText();
   const { next } = useScene(useSessionState(({ cursor }) => cursor));
   return (
-    <Button kind="strong" title={views.startHint} data-moves-run="" onClick={() => session.play(next?.frame)}>
+    <Button kind="strong" title={views.startHint} data-moves-run="play" onClick={() => session.play(next?.frame)}>
       <Icon name="play" size={18} />
       {views.start}
     </Button>

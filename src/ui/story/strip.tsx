@@ -24,7 +24,7 @@ export function Strip() {
   const playing = useSessionState((state) => state.playing);
   const { scene, place, of, next } = useScene(frame.number);
   const isAtScene = !playing && scene?.frame === frame.number;
-  const isAtStart = useSessionState((state) => state.isAtStart && !playing) || (isAtScene && place === 1);
+  const isAtStart = useSessionState((state) => state.isAtStart && !playing);
   const silent = isPast && frame.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
   const told = isPrelude
     ? story.state.prelude
@@ -56,13 +56,13 @@ export function Strip() {
         )}
       </div>
       {idea?.act !== undefined && (
-        <Button kind="strong" data-moves-run="" onClick={() => idea.act && doAct(session, idea.act)}>
+        <Button kind="strong" data-moves-run="play" onClick={() => idea.act && doAct(session, idea.act)}>
           {actText(text, idea.act, frame)}
         </Button>
       )}
       {isAtStart && <StartButton />}
       {next !== undefined && idea === undefined && !isAtStart && (
-        <Button kind="strong" data-moves-run="" label={story.nextHint} onClick={() => session.play(next.frame)}>
+        <Button kind="strong" data-moves-run="play" label={story.nextHint} onClick={() => session.play(next.frame)}>
           {story.next}
           <Icon name="forward" size={18} />
         </Button>

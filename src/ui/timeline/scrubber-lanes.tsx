@@ -26,7 +26,7 @@ export const ScrubberLanes = memo(function ScrubberLanes({ end, width }: LanesPr
   const rows = Math.min(lanes.roles.length, ROLE_ROWS + 1) > ROLE_ROWS ? 1 : lanes.roles.length;
   return (
     <div className={styles.lanes} aria-hidden="true">
-      <Tape run={run} end={end} />
+      <Tape run={run} end={end} width={width} />
       <Lane name="roles" word={words.roles} paths={paths.roles} rows={rows} width={width} />
       <Lane name="faults" word={words.faults} paths={paths.faults} rows={FAULT_ROWS} width={width} />
       <Lane name="clients" word={words.clients} paths={paths.calls} rows={CALL_ROWS} width={width} />
@@ -67,7 +67,7 @@ function Hatch() {
   );
 }
 
-function Tape({ run: { tape, last }, end }: { readonly run: RunIndex; readonly end: number }) {
+function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: RunIndex }) {
   const { screen, timeline } = useText();
   const scale = frameScale(end);
   return (
@@ -92,7 +92,10 @@ function Tape({ run: { tape, last }, end }: { readonly run: RunIndex; readonly e
                 color: `var(--term-${look.slot}-ink)`,
               }}
             >
-              {to - from > 0.03 && piece.term > 0 && piece.term !== tape[i - 1]?.term && `t${piece.term}`}
+              {(to - from) * width > 7 + 7.5 * `t${piece.term}`.length &&
+                piece.term > 0 &&
+                piece.term !== tape[i - 1]?.term &&
+                `t${piece.term}`}
             </span>
           );
         })}

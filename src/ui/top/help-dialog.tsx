@@ -10,6 +10,7 @@ import { KEYBOARD_MAP, type MapRow } from '../keys/keyboard-map.ts';
 import { setSingleKeys, useSingleKeys } from '../keys/single-keys.ts';
 import { openDialog } from '../page-dialogs.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
+import { EntryPoints } from './entry-points.tsx';
 
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const { keys, top } = useText();
@@ -20,6 +21,9 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
       <p className={styles.note}>{help.whatText}</p>
       <h3>{help.tryThis}</h3>
       <TryThis onDone={onClose} />
+      <p>
+        <EntryPoints kind="plain" onOpen={onClose} />
+      </p>
       <h3>{keys.title}</h3>
       <p className={styles.note}>{keys.note}</p>
       <SingleKeys />

@@ -25,3 +25,12 @@ test('the tape has a piece for each term with and without a leader', () => {
     [1, leader],
   ]);
 });
+
+test('of two marks closer than the gap only one is kept, also across slots', () => {
+  const marks = [
+    { type: 'bookmark', frame: 19, node: 0 },
+    { type: 'bookmark', frame: 21, node: 0 },
+    { type: 'bookmark', frame: 60, node: 0 },
+  ];
+  expect(placeMarks(marks, 100, 100, 20).map(({ mark }) => mark.frame)).toEqual([19, 60]);
+});

@@ -95,7 +95,13 @@ export function placeMarks<M extends TimelineMark>(
     const there = bySlot.get(slot);
     if (there === undefined || IMPORTANCE[mark.type] < IMPORTANCE[there.type]) bySlot.set(slot, mark);
   }
-  return [...bySlot.values()].sort((a, b) => a.frame - b.frame).map((mark) => ({ mark, at: scale(mark.frame) }));
+  // Marks in neighbouring slots can still be closer than the gap.
+  const kept = new Map<number, M>();
+  for (const [slot, mark] of [...bySlot].sort(([, a], [, b]) => IMPORTANCE[a.type] - IMPORTANCE[b.type] || a.frame - b.frame)) {
+    const isTooClose = (other: M | undefined) => other !== undefined && Math.abs(scale(other.frame) - scale(mark.frame)) * width < gap;
+    if (!isTooClose(kept.get(slot - 1)) && !isTooClose(kept.get(slot + 1))) kept.set(slot, mark);
+  }
+  return [...kept.values()].sort((a, b) => a.frame - b.frame).map((mark) => ({ mark, at: scale(mark.frame) }));
 }
 
 /** A stretch of frames with the same highest term and the same leader (0 = nobody leads). */

@@ -39,7 +39,7 @@ export const PALETTE_EN = {
     freeze: 'Pause or resume the selected node',
     transfer: 'Transfer leadership to the selected node',
     snapshot: 'Take a snapshot on the selected node',
-    client: 'Send a client request',
+    client: 'Send a client request: write or read',
     lasso: 'Draw a network partition',
     healAll: 'Heal the network',
     nextMessage: 'Select the next message in flight',
