@@ -20,8 +20,13 @@ function findFaults(): string[] {
   const quote = (text) => `“${text.trim().slice(0, 40)}”`;
   const nameOf = (element) =>
     quote(element.getAttribute('aria-label') || element.textContent || `${element.tagName} ${element.getAttribute('class')}`);
+  // checkVisibility() misses an SVG group that is not displayed.
+  const isInHiddenGroup = (element) =>
+    element instanceof SVGElement && (getComputedStyle(element).display === 'none' || isInHiddenGroup(element.parentElement));
   const isShown = (element) =>
-    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest('.hidden-text, title');
+    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
+    !element.closest('.hidden-text, title') &&
+    !isInHiddenGroup(element);
   const intersect = (a, b) => ({
     left: Math.max(a.left, b.left),
     top: Math.max(a.top, b.top),

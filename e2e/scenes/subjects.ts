@@ -49,8 +49,8 @@ export function hiddenSubjects(page: Page, subjects: readonly Subject[]): Promis
   return page.evaluate((wanted) => {
     const isInSight = (element) => {
       const isNode = element.matches('[data-mark="node"]');
-      // A node's box includes its words, so its halo is measured instead.
-      const { left, top, width, height } = (isNode ? element.firstElementChild : element).getBoundingClientRect();
+      // A node's box includes its words, so its halo is measured instead. Of wrapped text, the first line is measured.
+      const { left, top, width, height } = (isNode ? element.firstElementChild : element).getClientRects()[0] ?? new DOMRect();
       const hitAt = (x, y) => document.elementsFromPoint(left + width * x, top + height * y);
       if (isNode) return width > 8 && hitAt(0.5, 0.5)[0]?.closest('svg') === element.closest('svg');
       const isUnderHeader = (stack) =>

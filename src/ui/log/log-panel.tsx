@@ -25,9 +25,10 @@ function Logs({ place }: { readonly place: LogPlace }) {
   const { screen } = useText();
   const [frame, previous] = useTold();
   const follow = useFollow();
+  const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';
   const checks = place === 'main' ? appendChecks(frame, previous) : NO_CHECKS;
   return (
-    <section className={styles.panel} aria-label={screen.log.title} data-place={place}>
+    <section className={styles.panel} aria-label={screen.log.title} data-place={place} data-histogram={hasHistogram}>
       <header className={styles.head}>
         {place === 'panel' && <h2>{screen.log.title}</h2>}
         <LogLegend withProgress={place === 'main'} />
@@ -37,7 +38,7 @@ function Logs({ place }: { readonly place: LogPlace }) {
           </Button>
         )}
       </header>
-      {frame.nodes.length >= HISTOGRAM_FROM && place !== 'side' && (
+      {hasHistogram && (
         <Suspense>
           <MatchHistogram frame={frame} />
         </Suspense>

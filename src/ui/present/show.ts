@@ -1,6 +1,7 @@
 /** Moving through a demonstration by its beats, and back to where it was left. */
 import type { LinkContent } from '#scenario';
 import type { Session } from '#session';
+import type { FrameNumber } from '#sim';
 import type { Beat } from '#view/time';
 import { beatAt } from '#view/time';
 import { beatsKnown, roadNow } from '../story/preset-beats.ts';
@@ -36,10 +37,18 @@ export function upcomingBeat(session: Session): Beat | undefined {
   return moment && { frame: moment.frame, name: '' };
 }
 
+/** A run stops at a violated property, but a scene may lie beyond it. */
+async function runToScene(session: Session, frame: FrameNumber): Promise<void> {
+  const { violations } = session.frame(session.store.getState().cursor);
+  await session.runTo(frame);
+  const { cursor } = session.store.getState();
+  if (cursor < frame && session.frame(cursor).violations.length > violations.length) await runToScene(session, frame);
+}
+
 async function next(session: Session): Promise<void> {
   await beatsKnown();
   const beat = upcomingBeat(session);
-  if (beat !== undefined) await session.runTo(beat.frame);
+  if (beat !== undefined) await runToScene(session, beat.frame);
   else if (roadNow(session).until < Number.MAX_SAFE_INTEGER) await session.nextMoment();
 }
 
