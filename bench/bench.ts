@@ -1,5 +1,6 @@
 /**
  * The figures that we hold ourselves to, in one run: `npm run bench`. The last ones need a build and a browser.
+ * `npm run bench -- --against ff16131` only compares playback with that commit or dist folder, and `--views` with the Cluster view; `--runs 5`: runs of each side;
  * `npm run bench -- --logs` only has the page read 200 MB of Raft's lines;
  * `npm run bench -- --soak 20` only leaves the page alone for so many minutes, and says what it costs after each run;
  * `npm run bench -- --links 100000` only plays so many links by chance, and names those that cost too much; `--from 20000`: beginning with that one.
@@ -8,6 +9,7 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { presetLinkLengths, sessionLinkLengths } from '#scenario';
 import '../scripts/with-etcd.ts';
+import { compareBuilds, compareViews } from './compare-playback.ts';
 import { measureCore, printCore } from './core.ts';
 import { measureRealStore, measureStore } from './etcd.ts';
 import { measureActs } from './first-act.ts';
@@ -17,6 +19,7 @@ import { measureLinks } from './links.ts';
 import { type Kind, measureLogsInPage } from './logs-in-page.ts';
 import { measureOpening } from './open-link.ts';
 import { measurePage } from './page-bytes.ts';
+import type { PlaybackCost } from './playback.ts';
 import { measureBreadth, measureChaos, measureCores, measureHistory } from './proof.ts';
 import { measureSeek } from './seek.ts';
 import { measureLogs } from './server-logs.ts';
@@ -29,6 +32,29 @@ const root = resolve('.');
 
 function line(what: string, value: string): void {
   console.log(`${what.padEnd(58)} ${value.padStart(12)}`);
+}
+
+function playbackLine(what: string, { cpu, script, framesPerSecond, eventsPerSecond }: PlaybackCost): void {
+  line(`  ${what}`, `${cpu.toFixed(1)} (${script.toFixed(1)}) ms; ${framesPerSecond.toFixed(0)}; ${eventsPerSecond.toFixed(1)}`);
+}
+
+/** Returns the word after a flag; undefined if the flag is absent. */
+function flagValue(flag: string): string | undefined {
+  if (!process.argv.includes(flag)) return undefined;
+  const value = process.argv[process.argv.indexOf(flag) + 1];
+  if (value === undefined || value.startsWith('--')) throw new Error(`${flag} needs a value.`);
+  return value;
+}
+
+/** Runs the comparisons that the flags ask for. Returns false if one of them is not valid. */
+async function comparePlayback(): Promise<boolean> {
+  const other = flagValue('--against');
+  const runs = flagValue('--runs') ?? '5';
+  if (!/^[1-9]\d*$/.test(runs)) throw new Error(`--runs needs a positive whole number, not "${runs}".`);
+  if (other === undefined && !process.argv.includes('--views')) throw new Error('--runs needs --against or --views.');
+  const areBuildsComparable = other === undefined || (await compareBuilds(root, other, Number(runs)));
+  const areViewsComparable = !process.argv.includes('--views') || (await compareViews(root, Number(runs)));
+  return areBuildsComparable && areViewsComparable;
 }
 
 /** False: one is beyond a bound. */
@@ -44,6 +70,11 @@ async function tellLinks(count: number, from = 1): Promise<boolean> {
 }
 
 const WHOLE = { maximumFractionDigits: 0 };
+
+if (['--against', '--views', '--runs'].some((flag) => process.argv.includes(flag))) {
+  const isValid = await comparePlayback().catch((error: Error) => console.error(error.message));
+  process.exit(isValid ? 0 : 1);
+}
 
 const minutes = Number(/--soak (\d+)/.exec(process.argv.join(' '))?.[1] ?? 0);
 if (minutes > 0) {
@@ -126,12 +157,8 @@ if (bytes === undefined) {
   line(`all work of a seek in ${seek.frames} frames, forward; back, p95`, `${seek.forward.toFixed(1)}; ${seek.back.toFixed(1)} ms`);
   line(`heap of the page; with ${seek.frames} frames`, `${seek.heapBefore.toFixed(0)}; ${seek.heapAfter.toFixed(0)} MiB`);
   line(`from a link to frame ${seek.frames}, drawn`, `${seek.opening.toFixed(1)} s`);
-  for (const { nodes, flights, rate, script, task } of await measureFrames(root, dist)) {
-    line(`script a frame, ${nodes} nodes, ${flights} messages in flight`, `${script.toFixed(2)} ms`);
-    line('  all work of the main thread; frames a second', `${task.toFixed(1)} ms; ${rate.toFixed(0)}`);
-  }
-  const regions = await measureRegions(root, dist);
-  line('script a frame, 16 regions on 4 nodes; frames a second', `${regions.script.toFixed(2)} ms; ${regions.rate.toFixed(0)}`);
-  for (const { layout, rate, script } of await measureInside(root, dist))
-    line(`script a frame inside a node, layout ${layout}; frames a second`, `${script.toFixed(2)} ms; ${rate.toFixed(0)}`);
+  line('playback at a fixed speed: CPU time per animation frame (script);', 'frames a second; events a second');
+  for (const cost of await measureFrames(root, dist)) playbackLine(`${cost.nodes} nodes, ${cost.flights} messages in flight`, cost);
+  playbackLine('16 regions on 4 nodes', await measureRegions(root, dist));
+  for (const cost of await measureInside(root, dist)) playbackLine(`inside a node, layout ${cost.layout}`, cost);
 }

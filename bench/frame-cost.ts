@@ -3,23 +3,18 @@ import type { Browser, Page } from 'playwright';
 import { type Act, encodeLink, presetScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP, type Frame, leaderOf, NEW_REGIONS, prepareWorld } from '#sim';
 import { inBrowser } from './in-browser.ts';
+import { measurePlayback, openAtSpeed, type PlaybackCost } from './playback.ts';
 
-export interface FrameCost {
+export interface FrameCost extends PlaybackCost {
   readonly nodes: number;
   readonly flights: number;
-  /** Animation frames a second. */
-  readonly rate: number;
-  /** Milliseconds of script, and of script, style, layout and painting together, in one animation frame. */
-  readonly script: number;
-  readonly task: number;
 }
 
+/** Virtual microseconds a second: the constant speed that the page starts with. */
+const SPEED = 20_000;
 const SECONDS = 4;
 export const NODES = [7, 25, 50] as const;
 export const FLIGHTS = [50, 200, 800] as const;
-
-/** Milliseconds without a fetch after which all is there: what nobody has opened yet comes after two seconds. */
-const QUIET = 3_000;
 
 /** Microseconds between two heartbeats, each one message out and one back to every follower. */
 const HEARTBEAT = 50_000;
@@ -50,7 +45,7 @@ export async function measureInside(root: string, dist: string): Promise<readonl
   });
 }
 
-/** Sixteen regions on four nodes, each led and written to again and again, while the panel shows them all. */
+/** Sixteen regions on four nodes, each led and written to again and again, while the Regions view shows them all. */
 export async function measureRegions(root: string, dist: string): Promise<FrameCost> {
   const regions = [...'abcdefghijklmnop'].map((from, at) => ({ from, on: [0, 1, 2].map((next) => ((at + next) % 4) + 1) }));
   const cluster = { ...DEFAULT_SETUP, ...NEW_REGIONS, voters: 4, tick: 100_000, electionTick: 10, heartbeatTick: 2, regions };
@@ -65,13 +60,7 @@ export async function measureRegions(root: string, dist: string): Promise<FrameC
   });
   const scenario = { ...empty, acts };
   return inBrowser(root, dist, (browser, address) =>
-    measureScenario(browser, `${address}?layout=lab`, scenario, 4, { step: led, flights: 0 }, async (page) => {
-      const all = page.getByRole('button', { name: 'All regions' });
-      await all.click();
-      await page.getByRole('region', { name: 'Regions', exact: true }).waitFor();
-      // The space bar is for the run, not for the button.
-      await all.blur();
-    }),
+    measureScenario(browser, `${address}?view=regions&layout=lab`, scenario, 4, { step: led, flights: 0 }),
   );
 }
 
@@ -101,20 +90,10 @@ async function measureScenario(
   { step, flights }: Moment,
   prepare?: (page: Page) => Promise<void>,
 ): Promise<FrameCost> {
-  const page = await browser.newPage({ viewport: { width: 1_440, height: 900 } });
+  const page = await openAtSpeed(browser, `${address}${await encodeLink({ scenario, step }, presetScenario)}`, SPEED);
   try {
-    await page.goto(`${address}${await encodeLink({ scenario, step }, presetScenario)}`);
-    await page.waitForSelector('[data-settled="true"]');
-    // What is fetched in idle time is no part of a frame.
-    await page.waitForFunction((quiet) => {
-      const fetched = performance.getEntriesByType('resource').map((each) => (each as PerformanceResourceTiming).responseEnd);
-      return performance.now() - Math.max(...fetched) > quiet;
-    }, QUIET);
     await prepare?.(page);
-    await page.keyboard.press('Space');
-    // The machines come up first.
-    await page.waitForFunction((start) => Number(document.querySelector('[data-frame]')?.getAttribute('data-frame')) > start, step);
-    return { nodes, flights, ...(await cost(page)) };
+    return { nodes, flights, ...(await measurePlayback(page, { seconds: SECONDS })) };
   } finally {
     await page.close();
   }
@@ -145,32 +124,4 @@ function fullAt(scenario: Scenario): Moment {
   const from = STANDS + 4 * scenario.cluster.latency + SETTLED;
   const full = frames.find((frame) => frame.time > from) ?? frames.at(-1);
   return { step: full?.number ?? 0, flights: full?.flights.length ?? 0 };
-}
-
-async function cost(page: Page): Promise<Omit<FrameCost, 'nodes' | 'flights'>> {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Performance.enable');
-  const read = async () => {
-    const { metrics } = await devtools.send('Performance.getMetrics');
-    return (name: string) => metrics.find((metric) => metric.name === name)?.value ?? 0;
-  };
-  const before = await read();
-  const frames = await page.evaluate(countFrames, SECONDS * 1_000);
-  const after = await read();
-  const millisOf = (name: string) => ((after(name) - before(name)) * 1_000) / frames;
-  return { rate: frames / SECONDS, script: millisOf('ScriptDuration'), task: millisOf('TaskDuration') };
-}
-
-/** Runs in the page. */
-function countFrames(millis: number): Promise<number> {
-  return new Promise((resolve) => {
-    const start = performance.now();
-    let frames = 0;
-    const frame = () => {
-      frames += 1;
-      if (performance.now() - start < millis) requestAnimationFrame(frame);
-      else resolve(frames);
-    };
-    requestAnimationFrame(frame);
-  });
 }

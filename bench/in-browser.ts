@@ -5,7 +5,19 @@ import { preview } from 'vite';
 import { launchOptions } from '../scripts/testing/find-browser.mjs';
 
 /** `dist`: where the page has been built; `address`: where it is served meanwhile. */
-export async function inBrowser<T>(root: string, dist: string, measure: (browser: Browser, address: string) => Promise<T>): Promise<T> {
+export function inBrowser<T>(root: string, dist: string, measure: (browser: Browser, address: string) => Promise<T>): Promise<T> {
+  return whileServed(root, dist, async (address) => {
+    const browser = await chromium.launch(launchOptions());
+    try {
+      return await measure(browser, address);
+    } finally {
+      await browser.close();
+    }
+  });
+}
+
+/** Serves a build on the first free loopback port from 8391 on. */
+export async function whileServed<T>(root: string, dist: string, use: (address: string) => Promise<T>): Promise<T> {
   const server = await preview({
     root,
     configFile: join(root, 'vite.config.ts'),
@@ -13,11 +25,9 @@ export async function inBrowser<T>(root: string, dist: string, measure: (browser
     build: { outDir: dist },
     preview: { host: '127.0.0.1', port: 8391, open: false },
   });
-  const browser = await chromium.launch(launchOptions());
   try {
-    return await measure(browser, server.resolvedUrls?.local[0] ?? '');
+    return await use(server.resolvedUrls?.local[0] ?? '');
   } finally {
-    await browser.close();
     await server.close();
   }
 }

@@ -1,0 +1,164 @@
+/** Compares the cost of playback between two builds, or between the views of one build. The two sides alternate, so that load affects both. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpus, loadavg, tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import type { Browser } from 'playwright';
+import { inBrowser, median, whileServed } from './in-browser.ts';
+import { measurePlayback, openAtSpeed, type PlaybackCost } from './playback.ts';
+
+/** A part of a preset's run. Both sides play the same events at the same speed. */
+interface Passage {
+  readonly preset: string;
+  readonly from: number;
+  readonly to: number;
+  /** Virtual microseconds a second. */
+  readonly speed: number;
+}
+
+/** A write, the crash of the leader and the start of the silence after it. The scenes change from Cluster to Logs and back. */
+const LEADER_CRASH: Passage = { preset: 'leader-crash', from: 30, to: 90, speed: 20_000 };
+/** The election, seven writes, two crashes and a partition. */
+const TWENTY_FIVE: Passage = { preset: 'twenty-five', from: 60, to: 540, speed: 20_000 };
+/** Two puts and a crash. */
+const ETCD_PUT: Passage = { preset: 'etcd-put', from: 175, to: 250, speed: 200_000 };
+/** The first elections of twelve regions. */
+const MACHINE_GONE: Passage = { preset: 'machine-gone', from: 60, to: 300, speed: 200_000 };
+
+/** Builds from before the views ignore `view`, and always show the ring. */
+const BUILD_CASES: readonly (readonly [query: string, passage: Passage])[] = [
+  ['?view=cluster&layout=debug', LEADER_CRASH],
+  ['?layout=debug', LEADER_CRASH],
+  ['?layout=lab', TWENTY_FIVE],
+  ['?view=cluster&layout=learn', LEADER_CRASH],
+  ['?layout=learn', LEADER_CRASH],
+];
+
+const VIEW_CASES: readonly (readonly [view: string, passage: Passage])[] = [
+  ['logs', LEADER_CRASH],
+  ['space-time', LEADER_CRASH],
+  ['present', LEADER_CRASH],
+  ['etcd', ETCD_PUT],
+  ['regions', MACHINE_GONE],
+];
+
+/** Two sides whose events a second differ by more than this part did not play at the same speed. */
+const SPEED_TOLERANCE = 0.05;
+
+interface Side {
+  readonly label: string;
+  /** Without the fragment. */
+  readonly url: string;
+  readonly isPresented?: boolean;
+}
+
+/** `other`: a commit, or the `dist` folder of a build. Returns false if the builds did not keep the same speed in some case. */
+export async function compareBuilds(root: string, other: string, runs: number): Promise<boolean> {
+  const dist = builtPage(root);
+  return withBuild(root, other, (otherDist) =>
+    whileServed(root, otherDist, (otherAddress) =>
+      inBrowser(root, dist, async (browser, address) => {
+        printHeader(browser, runs);
+        const results: boolean[] = [];
+        for (const [query, passage] of BUILD_CASES) {
+          const sides = [
+            { label: other, url: otherAddress + query },
+            { label: 'this build', url: address + query },
+          ] as const;
+          results.push(await compare(browser, query, passage, sides, runs));
+        }
+        return results.every(Boolean);
+      }),
+    ),
+  );
+}
+
+/** Compares each main view, and Present, with the Cluster view of the same run. Returns false if some view did not keep the speed. */
+export async function compareViews(root: string, runs: number): Promise<boolean> {
+  return inBrowser(root, builtPage(root), async (browser, address) => {
+    printHeader(browser, runs);
+    const cluster: Side = { label: 'cluster', url: `${address}?view=cluster&layout=learn` };
+    const results: boolean[] = [];
+    for (const [label, passage] of VIEW_CASES) {
+      const side = label === 'present' ? { ...cluster, label, isPresented: true } : { label, url: `${address}?view=${label}&layout=learn` };
+      results.push(await compare(browser, '?layout=learn', passage, [cluster, side], runs));
+    }
+    return results.every(Boolean);
+  });
+}
+
+async function compare(browser: Browser, query: string, passage: Passage, sides: readonly [Side, Side], runs: number): Promise<boolean> {
+  const costs: [PlaybackCost[], PlaybackCost[]] = [[], []];
+  for (let run = 0; run < runs; run += 1) {
+    for (const side of run % 2 === 0 ? ([0, 1] as const) : ([1, 0] as const)) costs[side].push(await play(browser, sides[side], passage));
+  }
+  const [reference, subject] = [medians(costs[0]), medians(costs[1])];
+  const ratio = (subject.cpu / reference.cpu).toFixed(2);
+  const isSameSpeed = Math.abs(subject.eventsPerSecond / reference.eventsPerSecond - 1) <= SPEED_TOLERANCE;
+  console.log(`\n${query}${fragmentOf(passage)} to step ${passage.to}, 1 s shows ${passage.speed / 1_000} ms`);
+  printCost(sides[0].label, reference);
+  printCost(sides[1].label, subject);
+  console.log(`  ratio ${ratio}, load ${loadavg()[0]?.toFixed(1)}${isSameSpeed ? '' : '; NOT COMPARABLE: one side fell behind the speed'}`);
+  return isSameSpeed;
+}
+
+async function play(browser: Browser, { url, isPresented }: Side, passage: Passage): Promise<PlaybackCost> {
+  const page = await openAtSpeed(browser, url + fragmentOf(passage), passage.speed);
+  try {
+    if (isPresented) {
+      await page.keyboard.press('p');
+      await page.locator('[data-mode="hidden"] [data-part="stage"]').waitFor();
+    }
+    return await measurePlayback(page, { step: passage.to });
+  } finally {
+    await page.close();
+  }
+}
+
+function fragmentOf({ preset, from }: Passage): string {
+  return `#${preset}?step=${from}`;
+}
+
+function medians(costs: readonly PlaybackCost[]): PlaybackCost {
+  const of = (figure: keyof PlaybackCost) => median(costs.map((cost) => cost[figure]));
+  return { cpu: of('cpu'), script: of('script'), framesPerSecond: of('framesPerSecond'), eventsPerSecond: of('eventsPerSecond') };
+}
+
+function printHeader(browser: Browser, runs: number): void {
+  console.log(`Main-thread CPU time per animation frame at 1366x768, medians of ${runs} alternating runs`);
+  console.log(`Chromium ${browser.version()} without a GPU, ${cpus().length} cores of ${cpus()[0]?.model.trim()}`);
+}
+
+function printCost(label: string, { cpu, framesPerSecond, eventsPerSecond }: PlaybackCost): void {
+  const figures = [`${cpu.toFixed(2)} ms`, `${framesPerSecond.toFixed(0)} frames/s`, `${eventsPerSecond.toFixed(1)} events/s`];
+  console.log(`  ${label.padEnd(24)}${figures.map((figure) => figure.padStart(16)).join('')}`);
+}
+
+function isBuilt(dist: string): boolean {
+  return existsSync(join(dist, 'index.html')) && existsSync(join(dist, 'assets'));
+}
+
+function builtPage(root: string): string {
+  const dist = join(root, 'dist');
+  if (!isBuilt(dist)) throw new Error('The page is not built: run `npm run build` first.');
+  return dist;
+}
+
+/** Passes on a `dist` folder as it is. A commit is built in a temporary folder, which is removed afterwards. */
+async function withBuild<T>(root: string, other: string, use: (dist: string) => Promise<T>): Promise<T> {
+  if (isBuilt(other)) return use(resolve(other));
+  const commit = spawnSync('git', ['rev-parse', '--verify', '--end-of-options', `${other}^{commit}`], { cwd: root, encoding: 'utf8' });
+  if (commit.status !== 0) throw new Error(`"${other}" is neither a commit nor the dist folder of a build.`);
+  const folder = mkdtempSync(join(tmpdir(), 'flotilla-bench-'));
+  try {
+    console.log(`Building ${other} in ${folder}`);
+    const run = (command: string, ...args: string[]) => execFileSync(command, args, { cwd: folder, stdio: 'pipe' });
+    run('git', 'clone', '--shared', '--no-checkout', root, '.');
+    run('git', 'checkout', '--detach', commit.stdout.trim());
+    run('npm', 'ci');
+    run('npm', 'run', 'build');
+    return await use(join(folder, 'dist'));
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

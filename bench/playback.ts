@@ -1,0 +1,94 @@
+/** Plays the built page at a fixed speed and measures the CPU time of its main thread. */
+import type { Browser, Page } from 'playwright';
+import { SPEEDS } from '#ui/timeline/speeds.ts';
+
+export interface PlaybackCost {
+  /** Milliseconds of main-thread CPU time for each animation frame: script, style, layout and paint. Waiting for a core does not count. */
+  readonly cpu: number;
+  /** The part of `cpu` that is script. */
+  readonly script: number;
+  readonly framesPerSecond: number;
+  readonly eventsPerSecond: number;
+}
+
+/** Where a measurement ends: at a step of the run, or after so many seconds. */
+export type PlaybackEnd = { readonly step: number } | { readonly seconds: number };
+
+/** The page prefetches its unopened parts after two seconds. This many milliseconds without a fetch mean that it has finished. */
+const QUIET = 3_000;
+
+/** Milliseconds after which a run that has not reached its last step counts as stuck. */
+const PATIENCE = 120_000;
+
+/** Opens a link, paused, at a constant `speed` in virtual microseconds a second. Automatic speed differs between scenarios and builds. */
+export async function openAtSpeed(browser: Browser, url: string, speed: number): Promise<Page> {
+  const position = SPEEDS.indexOf(speed);
+  if (position < 0) throw new Error(`The speed control has no step of ${speed} microseconds a second.`);
+  const page = await browser.newPage({ viewport: { width: 1_366, height: 768 }, locale: 'en-US' });
+  await page.goto(url);
+  await page.waitForSelector('[data-settled="true"]');
+  const toConstant = page.getByTitle('Click for constant speed');
+  if (await toConstant.isVisible()) await toConstant.dispatchEvent('click');
+  const slider = page.getByRole('slider', { name: 'Speed', exact: true });
+  await slider.fill(`${position}`);
+  await slider.blur();
+  await page.waitForFunction(
+    (quiet) => {
+      const fetched = performance.getEntriesByType('resource').map((each) => (each as PerformanceResourceTiming).responseEnd);
+      return performance.now() - Math.max(...fetched) > quiet;
+    },
+    QUIET,
+    { polling: 250 },
+  );
+  return page;
+}
+
+/** Starts playback and measures from the first event on, when the workers have started. */
+export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<PlaybackCost> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const readMetrics = async () => {
+    const { metrics } = await devtools.send('Performance.getMetrics');
+    return new Map(metrics.map(({ name, value }) => [name, value]));
+  };
+  const start = Number(await page.locator('[data-frame]').first().getAttribute('data-frame'));
+  await page.keyboard.press('Space');
+  await page.evaluate(watch, { step: start + 1, millis: PATIENCE });
+  const before = await readMetrics();
+  const limit = 'step' in end ? { step: end.step, millis: PATIENCE } : { step: Number.MAX_SAFE_INTEGER, millis: end.seconds * 1_000 };
+  const { frames, events, seconds, step } = await page.evaluate(watch, limit);
+  const after = await readMetrics();
+  const expected = 'step' in end ? end.step : start + 1;
+  if (step < expected) throw new Error(`Playback of ${page.url()} stopped at step ${step}, before step ${expected}.`);
+  const millisPerFrame = (name: string) => (((after.get(name) ?? Number.NaN) - (before.get(name) ?? Number.NaN)) * 1_000) / frames;
+  return {
+    cpu: millisPerFrame('ThreadTime'),
+    script: millisPerFrame('ScriptDuration'),
+    framesPerSecond: frames / seconds,
+    eventsPerSecond: events / seconds,
+  };
+}
+
+interface Watched {
+  readonly frames: number;
+  readonly events: number;
+  readonly seconds: number;
+  readonly step: number;
+}
+
+/** Runs in the page. Counts animation frames until the step or the time limit is reached. */
+function watch(limit: { readonly step: number; readonly millis: number }): Promise<Watched> {
+  const root = document.querySelector('[data-frame]');
+  const currentStep = () => Number(root?.getAttribute('data-frame'));
+  const first = { step: currentStep(), time: performance.now() };
+  let frames = 0;
+  return new Promise((resolve) => {
+    const count = () => {
+      frames += 1;
+      const [step, millis] = [currentStep(), performance.now() - first.time];
+      if (step < limit.step && millis < limit.millis) requestAnimationFrame(count);
+      else resolve({ frames, events: step - first.step, seconds: millis / 1_000, step });
+    };
+    requestAnimationFrame(count);
+  });
+}
