@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { type CampaignReport, emptyReport, PROBES, reportIn } from '#proof';
-import { chaosCommand } from './chaos-command.ts';
+import { chaosCommand } from '../src/cli/chaos.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-chaos-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,8 @@
 /** `npm run chaos -- --help` says what it can do. */
-import { onThreads, shareOfThread, tellPieces } from './all-cores.ts';
-import { type Campaign, chaosCommand, runsOf } from './chaos-command.ts';
-import { TERMINAL } from './command-line.ts';
+import './with-etcd.ts';
+import { type Campaign, chaosCommand, runsOf } from '../src/cli/chaos.ts';
+import { TERMINAL } from '../src/cli/command.ts';
+import { onThreads, shareOfThread, tellPieces } from '../src/cli/threads.ts';
 
 const share = shareOfThread<Campaign>();
 if (share === undefined) {

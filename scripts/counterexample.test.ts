@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { type Raced, racedIn, raceText } from '#proof';
 import { decodeLink, presetScenario, runScenario } from '#scenario';
-import { counterexampleCommand } from './counterexample-command.ts';
+import { counterexampleCommand } from '../src/cli/counterexample.ts';
 import { NODE_FLAGS } from './testing/node-flags.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'flotilla-race-'));

@@ -1,8 +1,9 @@
 /** `npm run counterexample -- --help` says what it can do. */
-import { onThreads, shareOfThread, tellPieces } from './all-cores.ts';
-import { type BreadthOrder, exploredByThreads, shareInBreadth } from './breadth-threads.ts';
-import { TERMINAL } from './command-line.ts';
-import { counterexampleCommand, type Hunt, hunted } from './counterexample-command.ts';
+import './with-etcd.ts';
+import { type BreadthOrder, exploredByThreads, shareInBreadth } from '../src/cli/breadth-threads.ts';
+import { TERMINAL } from '../src/cli/command.ts';
+import { counterexampleCommand, type Hunt, hunted } from '../src/cli/counterexample.ts';
+import { onThreads, shareOfThread, tellPieces } from '../src/cli/threads.ts';
 
 const share = shareOfThread<Hunt | BreadthOrder>();
 if (share === undefined) {

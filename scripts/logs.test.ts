@@ -3,6 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { logsCommand } from '../src/cli/logs.ts';
+import { compare, type Truth, truthIn } from '../src/cli/logs-truth.ts';
 import {
   diagnose,
   LogReader,
@@ -14,9 +16,7 @@ import {
   type Summary,
   summaryOf,
 } from '../src/features/server-logs/core/index.ts';
-import { logsCommand } from './logs-command.ts';
 import { FORMS, type LogFile, TEXT_FORMS, ZAP_FORMS } from './logs-forms.testkit.ts';
-import { compare, type Truth, truthIn } from './logs-truth.ts';
 
 const FOLDER = resolve(import.meta.dirname, '../../shared/logs');
 

@@ -10,12 +10,15 @@ const FEATURES = 'src/features';
 const names = readdirSync(FEATURES, { withFileTypes: true }).flatMap((each) => (each.isDirectory() ? each.name : []));
 const isTest = (path: string) => /\.(test|testkit)\.tsx?$/.test(path);
 
+/** The command line is an entry point: `logs` and `transcripts` are commands of features, and are deleted with them. */
+const CLI = 'src/cli';
+
 const root = mkdtempSync(join(tmpdir(), 'flotilla-features-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 test('of all that stands outside a feature, one line of the list names it', () => {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).map((file) => posix.join('src', file.replaceAll('\\', '/')));
-  const sources = files.filter((path) => /\.tsx?$/.test(path) && !isTest(path));
+  const sources = files.filter((path) => /\.tsx?$/.test(path) && !isTest(path) && !path.startsWith(`${CLI}/`));
   const named = sources.flatMap((path) =>
     edgesOf(readFileSync(path, 'utf8')).flatMap(({ specifier }) => {
       const target = specifier.startsWith('.') ? posix.join(posix.dirname(path), specifier) : specifier;
@@ -28,7 +31,7 @@ test('of all that stands outside a feature, one line of the list names it', () =
 
 /** One at a time would say no more, since no feature names another, and takes half a minute. */
 test('without any feature all the rest fits together', () => {
-  const isKept = (path: string) => !isTest(path) && !names.some((name) => path === resolve(FEATURES, name));
+  const isKept = (path: string) => !isTest(path) && path !== resolve(CLI) && !names.some((name) => path === resolve(FEATURES, name));
   cpSync(resolve('src'), join(root, 'src'), { recursive: true, filter: isKept });
   for (const file of ['package.json', 'tsconfig.json']) cpSync(resolve(file), join(root, file));
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');

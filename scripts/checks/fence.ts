@@ -16,6 +16,8 @@ interface Rights {
 
 const UI = ['#view/', '#session', '#scenario', '#sim', '#raft', 'react', 'react-dom', 'zustand', 'zustand/react/shallow', 'd3'];
 
+const PURE = ['#raft', '#wal', '#node', '#sim', '#scenario', '#proof'];
+
 const RIGHTS: readonly Rights[] = [
   { of: /^raft\//, may: [] },
   { of: /^wal\/idb-/, may: ['#raft', 'idb'] },
@@ -40,6 +42,8 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },
+  { of: /^cli\//, may: [...PURE, '#node/conformance', '#view/', '#features/', 'node:', 'comlink', 'sirv'] },
+  { of: /^library\//, may: [...PURE, '#view/', '#programs'] },
   { of: /^main\.tsx$/, may: ['#node', '#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
 ];
 
@@ -129,7 +133,7 @@ function complaintAbout(path: string, edge: Edge): string | undefined {
   // Tests may look anywhere, by name.
   if (isTest(path)) return undefined;
   const may = RIGHTS.find(({ of }) => of.test(path.slice('src/'.length)))?.may ?? [];
-  const isAllowed = may.some((each) => each === specifier || (each.endsWith('/') && specifier.startsWith(each)));
+  const isAllowed = may.some((each) => each === specifier || (/[/:]$/.test(each) && specifier.startsWith(each)));
   if (!isAllowed) return `${path}: '${specifier}' may not be imported here. See the table of floors in src/README.md.`;
   const floor = path.split('/')[path.startsWith('src/features/') ? 3 : 1];
   const allowed = TYPES_ONLY[`${floor} -> ${specifier}`];

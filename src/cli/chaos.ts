@@ -15,7 +15,7 @@ import {
   seedsOf,
 } from '#proof';
 import { encodeLink, presetScenario } from '#scenario';
-import { answer, commandLine, type Terminal, UsageError, wholeNumber } from './command-line.ts';
+import { answer, commandLine, type Terminal, UsageError, wholeNumber } from './command.ts';
 
 const USAGE = `npm run chaos -- [options]            runs of chaos on a sound cluster
 npm run chaos -- --merge FILES        joins what shards have written with --out

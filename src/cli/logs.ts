@@ -10,10 +10,10 @@ import {
   type ObservedRun,
   observedRun,
   summaryOf,
-} from '../src/features/server-logs/core/index.ts';
-import { LOGS_WORDS } from '../src/features/server-logs/text/index.ts';
-import { findingText, lengthText } from '../src/features/server-logs/view/index.ts';
-import { answer, commandLine, type Terminal, UsageError } from './command-line.ts';
+} from '#features/server-logs/core/index.ts';
+import { LOGS_WORDS } from '#features/server-logs/text/index.ts';
+import { findingText, lengthText } from '#features/server-logs/view/index.ts';
+import { answer, commandLine, type Terminal, UsageError } from './command.ts';
 import { logFilesIn, quoted, readLogs } from './logs-files.ts';
 import { compare, type Truth, truthIn } from './logs-truth.ts';
 

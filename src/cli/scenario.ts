@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { encodeLink, FILE_LIMIT, type FileRun, preparePlay, presetScenario, readScenarioFile, runScenarioFile } from '#scenario';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import { EN } from '#view/text';
-import { answer, commandLine, type Terminal, UsageError } from './command-line.ts';
+import { answer, commandLine, type Terminal, UsageError } from './command.ts';
 import { filesAt } from './files-at.ts';
 
 const USAGE = `npm run scenario -- [options] FILE…   plays scenario files, of a folder all below it, and checks what they expect

@@ -6,10 +6,10 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 // The runner of transcripts is for tests only, so it is no part of the floor's public face.
-import { checkSession, isLeftOut, isSession } from '../src/features/etcd/core/conformance/session.ts';
-import { checkStory, isStory } from '../src/features/etcd/core/conformance/story.ts';
-import type { TranscriptFailure } from '../src/node/conformance/transcripts.ts';
-import { answerTranscript, checkTranscript } from '../src/node/conformance/transcripts.ts';
+import { checkSession, isLeftOut, isSession } from '#features/etcd/core/conformance/session.ts';
+import { checkStory, isStory } from '#features/etcd/core/conformance/story.ts';
+import type { TranscriptFailure } from '#node/conformance';
+import { answerTranscript, checkTranscript } from '#node/conformance';
 import { filesAt } from './files-at.ts';
 
 const args = process.argv.slice(2);

@@ -1,5 +1,5 @@
 /** What is known of a recorded incident (a JSON block in its truth.md), and whether a reading of its logs agrees. */
-import type { Summary } from '../src/features/server-logs/core/index.ts';
+import type { Summary } from '#features/server-logs/core/index.ts';
 
 /** Times as in a summary. Of a fragment only the diagnosis is known. */
 export interface Truth {

@@ -1,6 +1,5 @@
 /** What the commands of proof have in common: options that are understood, or a sentence that says what is not, and exit code 2. */
 import { type ParseArgsConfig, parseArgs } from 'node:util';
-import './with-etcd.ts';
 
 /** Where a command says what it finds, and what is wrong with the question. */
 export interface Terminal {

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { type Endpoint, expose, wrap } from 'comlink';
 import { type Breadth, type BreadthReport, BreadthShare, breadthTogether } from '#proof';
-import type { Share } from './all-cores.ts';
+import type { Share } from './threads.ts';
 
 /** What one of the threads does, and where it is asked to. */
 export interface BreadthOrder {

@@ -22,7 +22,7 @@ import {
 } from '#proof';
 import { BREAK_IDS, BREAKS, type BreakId, isOfRegions } from '#raft';
 import { encodeLink, presetScenario } from '#scenario';
-import { answer, commandLine, type Terminal, UsageError, wholeNumber } from './command-line.ts';
+import { answer, commandLine, type Terminal, UsageError, wholeNumber } from './command.ts';
 
 const USAGE = `npm run counterexample -- [RULES] [options]    RULES: M01 M02 …; without: all broken rules
 

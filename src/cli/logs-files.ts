@@ -1,7 +1,7 @@
 /** Log files from the disk, in pieces: a file may be larger than a string can be. */
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { decoderOf, LogReader, lineForm, type Place, type ReadLogs } from '../src/features/server-logs/core/index.ts';
+import { decoderOf, LogReader, lineForm, type Place, type ReadLogs } from '#features/server-logs/core/index.ts';
 
 const PIECE = 1_048_576;
 /** What stands beside logs and is none. */
