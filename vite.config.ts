@@ -12,7 +12,6 @@ import { windowlessOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
-import { plainExports } from './scripts/testing/plain-exports.ts';
 
 /** Loading a module of these floors does nothing by itself: so what only a lazily loaded panel takes from a floor's index comes with that panel. */
 const FLOORS = /\/src\/(raft|wal|node|sim|scenario|session|view)\//;
@@ -84,7 +83,6 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        plugins: [plainExports()],
         test: {
           name: 'node',
           environment: 'node',
@@ -102,7 +100,7 @@ export default defineConfig({
       },
       {
         extends: true,
-        plugins: [oneFileWorkers(), plainExports()],
+        plugins: [oneFileWorkers()],
         test: {
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],
