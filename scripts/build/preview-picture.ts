@@ -1,5 +1,5 @@
 /** The picture that chats show beside a link to a scenario: its nodes in a ring, as a PNG, drawn without a browser. */
-import { crc32, deflateSync } from 'node:zlib';
+import { encode } from 'fast-png';
 import type { Ring, RingNode } from '#view/library';
 
 /** Pixels, as chats want them. */
@@ -40,10 +40,8 @@ export function previewPicture({ nodes, radius, wall }: Ring): Buffer {
 }
 
 class Picture {
-  /** Each begins with a byte that says how it is written: 0, as it is. */
-  readonly #rows = Buffer.concat(
-    Array<Buffer>(PREVIEW.height).fill(Buffer.concat([Buffer.of(0), Buffer.alloc(3 * PREVIEW.width, INK.ground.toString(16), 'hex')])),
-  );
+  /** Red, green and blue of each pixel, row by row. */
+  readonly #pixels = Buffer.alloc(3 * PREVIEW.width * PREVIEW.height, INK.ground.toString(16), 'hex');
 
   node([cx, cy]: Point, radius: number, role: RingNode['role']): void {
     const edge = Math.max(3, radius / 9);
@@ -72,13 +70,7 @@ class Picture {
   }
 
   png(): Buffer {
-    const header = Buffer.alloc(13);
-    header.writeUInt32BE(PREVIEW.width, 0);
-    header.writeUInt32BE(PREVIEW.height, 4);
-    // Eight bits for each of red, green and blue.
-    header.set([8, 2, 0, 0, 0], 8);
-    const signature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
-    return Buffer.concat([signature, chunk('IHDR', header), chunk('IDAT', deflateSync(this.#rows)), chunk('IEND', Buffer.alloc(0))]);
+    return Buffer.from(encode({ ...PREVIEW, channels: 3, data: this.#pixels }));
   }
 
   /** Pixels at the edge are mixed with what is there. */
@@ -87,21 +79,12 @@ class Picture {
       for (let x = Math.max(0, Math.floor(left)); x < Math.min(PREVIEW.width, right); x++) {
         const covered = Math.max(0, Math.min(1, 0.5 - distance(x, y)));
         if (covered === 0) continue;
-        const at = y * (PREVIEW.width * 3 + 1) + 1 + x * 3;
+        const at = (y * PREVIEW.width + x) * 3;
         for (let channel = 0; channel < 3; channel++) {
-          const there = this.#rows[at + channel] ?? 0;
-          this.#rows[at + channel] = there + (((colour >> (16 - 8 * channel)) & 0xff) - there) * covered;
+          const there = this.#pixels[at + channel] ?? 0;
+          this.#pixels[at + channel] = there + (((colour >> (16 - 8 * channel)) & 0xff) - there) * covered;
         }
       }
     }
   }
-}
-
-function chunk(type: string, data: Buffer): Buffer {
-  const body = Buffer.concat([Buffer.from(type, 'latin1'), data]);
-  const out = Buffer.alloc(body.length + 8);
-  out.writeUInt32BE(data.length, 0);
-  body.copy(out, 4);
-  out.writeUInt32BE(crc32(body), body.length + 4);
-  return out;
 }
