@@ -3,8 +3,9 @@
  * program on other members. Whole etcd servers are such; their code is a feature, so whoever starts the page or a worker says how to fetch it.
  */
 import type { ConfChangeSingle, ConfChangeV2, Index, Message, NodeId, Peer, RawNode, ReadState } from '#raft';
+import type { EndpointOutcome, TerminalOp } from './etcd-protocol.ts';
 import type { Outbox } from './outbox.ts';
-import type { ClientRequest, EndpointOutcome, MachineFact, NodeConfig, TerminalOp } from './protocol.ts';
+import type { ClientRequest, MachineFact, NodeConfig } from './protocol.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export interface Application extends StateMachine {

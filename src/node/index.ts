@@ -2,13 +2,14 @@
  * A machine: a consensus core and a key-value state machine over a write-ahead log.
  *
  * In goes one `NodeInput` at a time, out comes one `NodeOutput`; nothing else crosses, so a machine runs the same in this process
- * (`LocalHost`) and in a worker of its own (worker.ts). protocol.ts is the whole wire.
+ * (`LocalHost`) and in a worker of its own (worker.ts). protocol.ts defines both.
  */
 
 export type { DirectoryFile, DiskPicture, FieldPicture, FilePicture, PortableFile, RecordContent, RecordPicture } from '#wal';
 export { directoryOf, packFile } from '#wal';
 export type { Application, Program, Surroundings } from './application.ts';
 export { endpointTried, jobEnded, jobStarted, offerProgram, prepareProgram, printed } from './application.ts';
+export type { EndpointOutcome, EtcdOptions, ServerView, TerminalOp } from './etcd-protocol.ts';
 export { prepareGroups } from './groups.ts';
 export { decodeRequest, decodeSplit, nameRequest } from './key-value.ts';
 export { LocalHost } from './local-host.ts';
@@ -26,16 +27,10 @@ export type {
   DamagePlace,
   DiskOp,
   DurableView,
-  EndpointOutcome,
-  Epoch,
-  EtcdOptions,
-  GroupConfig,
   GroupInput,
   GroupOutput,
-  Letter,
   LogDelta,
   MachineFact,
-  MemberView,
   NodeConfig,
   NodeDelta,
   NodeFailure,
@@ -44,12 +39,9 @@ export type {
   NodeOutput,
   PairChange,
   ProgressView,
-  Refusal,
-  RegionInfo,
-  ServerView,
   StorageThread,
   StorageWork,
-  TerminalOp,
   VoteView,
 } from './protocol.ts';
+export type { Epoch, GroupConfig, Letter, MemberView, Refusal, RegionInfo } from './region-protocol.ts';
 export type { Applied, StateMachine } from './state-machine.ts';

@@ -1,5 +1,6 @@
 /**
- * The whole wire between the simulation and one machine: plain data, one input, one output, never anything in between.
+ * The protocol between the simulation and one machine: plain data, exactly one output for each input. The types for Multi-Raft are in
+ * region-protocol.ts, and those for the etcd server in etcd-protocol.ts.
  *
  * A node is a deterministic function of its inputs: same inputs, same outputs, wherever it runs (in process or in a worker,
  * over memory or over IndexedDB). It has no clock: every input says how many ticks have passed since the last one, and
@@ -21,9 +22,11 @@ import type {
   Term,
 } from '#raft';
 import type { PortableFile, WalFailureKind } from '#wal';
+import type { EtcdOptions, ServerView, TerminalFact, TerminalOp } from './etcd-protocol.ts';
+import type { MemberView, MultiRaftConfig, Refusal, RegionFact, SplitOp } from './region-protocol.ts';
 
 /** Everything that is constant in the life of a machine. Sizes in bytes, times in ticks. */
-export interface NodeConfig {
+export interface NodeConfig extends MultiRaftConfig {
   readonly id: NodeId;
   /** The founding membership (etcd's initial-cluster): the configuration at index 0, before any entry. */
   readonly initial: ConfState;
@@ -47,80 +50,8 @@ export interface NodeConfig {
   readonly segmentBytes: number;
   /** Rules replaced by their broken form, on purpose and labelled; empty in a sound cluster. */
   readonly brokenRules: readonly BreakId[];
-  /** A whole etcd server stands above the core, and no table. */
+  /** Runs an etcd server on the core, in place of the key-value table. */
   readonly etcd?: EtcdOptions;
-  /** The groups that the machine has members of, where it may have several: they share its disk, its log and its syncs. Ascending. */
-  readonly groups?: readonly GroupConfig[];
-  /** Their regions have epochs. */
-  readonly epochs?: boolean;
-  /** A region with nothing to do sleeps. */
-  readonly hibernate?: boolean;
-}
-
-/** Of one Raft group among many: its number, from 1, and its founding membership. */
-export interface GroupConfig {
-  readonly region: number;
-  readonly initial: ConfState;
-  /** The first of its keys, and the first behind them ('': there is none). The first region has all keys before it, too. */
-  readonly keys: readonly [from: string, to: string];
-}
-
-/** Which description of a region is newer: changes of its members and of its borders are counted apart (TiKV's conf_ver and version). */
-export interface Epoch {
-  readonly members: number;
-  readonly keys: number;
-}
-
-/** A region as one of its members describes it: the keys [from, to), '' = no border there. */
-export interface RegionInfo {
-  /** Counts from 1. */
-  readonly region: number;
-  readonly from: string;
-  readonly to: string;
-  readonly epoch: Epoch;
-  /** By node, ascending: where it has a member, and which of those that have been there in turn (see MemberView.life). */
-  readonly members: readonly (readonly [node: NodeId, life: number])[];
-}
-
-/** One member among many groups, where regions have epochs. */
-export interface MemberView {
-  /** Undefined: it has had no snapshot yet, and knows neither keys nor members. */
-  readonly info: RegionInfo | undefined;
-  /**
-   * Which of those that the node has had here in turn: the count of membership changes when it was added; 0 for a founding member. Whoever comes
-   * back after it was removed is another member, for its votes and acknowledgements are gone. (TiKV's peer ids do the same.)
-   */
-  readonly life: number;
-  /** It was removed, and has left only this number (a tombstone). */
-  readonly isGone: boolean;
-  /** Its clock stands still. */
-  readonly isAsleep?: true;
-}
-
-/** Around a message between members of a region with epochs. */
-export interface Envelope {
-  /** Of the sender's region; a member without a snapshot has none. */
-  readonly epoch: Epoch | undefined;
-  /** MemberView.life of the two. */
-  readonly from: number;
-  readonly to: number;
-  /** The receiver was removed, and must go. */
-  readonly isFarewell?: true;
-  /** With a heartbeat: the leader has nothing more to say, and sleeps. */
-  readonly isLast?: true;
-}
-
-export interface Letter extends Message {
-  readonly envelope?: Envelope;
-}
-
-export interface EtcdOptions {
-  /** Microseconds of one tick. */
-  readonly tick: number;
-  /** Bytes that its database may have; 0: etcd's own limit. */
-  readonly quota: number;
-  /** Milliseconds of history that it keeps; 0: all. */
-  readonly retention: number;
 }
 
 /** What a client may ask of the key-value state machine. Keys and values are short text. */
@@ -136,7 +67,7 @@ export interface ClientRequest {
   readonly client: number;
   readonly seq: number;
   readonly op: ClientOp;
-  /** Of a region with epochs: the count of its borders as the client knows it. */
+  /** The region's version (`Epoch.keys`) as the client knows it; only for regions that have epochs. */
   readonly version?: number;
 }
 
@@ -146,22 +77,12 @@ export type ClientResult =
   | { readonly ok: false; readonly reason: 'dropped' | 'cas-mismatch' | 'not-member' | 'too-large' }
   | Refusal;
 
-/** Of regions with epochs: it has no effect, and the client learns whom to ask instead (TiKV's errorpb). */
-export type Refusal = { readonly ok: false; readonly refused: true } & (
-  | { /** 0: it knows none. */ readonly reason: 'not-leader'; readonly leader: NodeId }
-  | { readonly reason: 'epoch-not-match'; readonly regions: readonly RegionInfo[] }
-  | { readonly reason: 'region-not-found' }
-);
-
 export interface ClientAnswer {
   readonly call: number;
   readonly result: ClientResult;
-  /** The request had taken effect before, and this is its result of then. */
+  /** The request had already taken effect; this is its original result. */
   readonly repeated?: true;
 }
-
-/** What is typed in a terminal of an etcd member: a command line, or Ctrl-C for the job of that number. */
-export type TerminalOp = { readonly type: 'run'; readonly line: string } | { readonly type: 'interrupt'; readonly job: number };
 
 /** What an operator may ask of one node. */
 export type AdminOp =
@@ -176,8 +97,7 @@ export type AdminOp =
       readonly v1: boolean;
     }
   | { readonly type: 'snapshot' }
-  /** Of many groups: the keys from `key` on become the region of that number. */
-  | { readonly type: 'split'; readonly key: string; readonly region: number }
+  | SplitOp
   | TerminalOp
   | { readonly type: 'report-unreachable'; readonly peer: NodeId }
   | { readonly type: 'report-snapshot'; readonly peer: NodeId; readonly ok: boolean };
@@ -194,9 +114,9 @@ export interface CrashSpec {
 export type StorageThread = 'append' | 'apply';
 
 export type NodeInput = SingleInput & {
-  /** Members that a connection stands to; of etcd members only. */
+  /** The peers that this member is connected to; only for etcd members. */
   readonly connected?: readonly NodeId[];
-  /** Of a machine with many groups: what each of those concerned is told; the rest of the input only says whether its process begins or ends. */
+  /** The input for each affected region of a Multi-Raft machine. The other fields then only say whether the process starts or ends. */
   readonly groups?: readonly GroupInput[];
 };
 
@@ -212,8 +132,8 @@ export interface GroupOutput {
 
 type SingleInput =
   /**
-   * Boot, or restart after a crash: recover from the disk. `seed`: of this incarnation's election jitter.
-   * `electionTimeout`: the first timeout in ticks for a staged opening; 0 = drawn by chance.
+   * Boot, or restart after a crash: recover from the disk. `seed` drives the election jitter until the next crash.
+   * `electionTimeout`: the first timeout in ticks for a staged opening; 0 = random.
    */
   | {
       readonly type: 'start';
@@ -222,7 +142,7 @@ type SingleInput =
       readonly electionTimeout: number;
       /** Bytes that the disk holds; absent: without limit. */
       readonly capacity?: number;
-      /** Of a member that comes to be with this start: see MemberView. */
+      /** The ID of the replica that this start creates (`MemberView.life`). */
       readonly life?: number;
     }
   /** Nothing but time. */
@@ -234,7 +154,7 @@ type SingleInput =
       readonly ticks: number;
       readonly thread: StorageThread;
       readonly id: number;
-      /** How a flush ended that did not do its work: with an error, or with a lie (it says that it is done). Absent: well. */
+      /** Set if the flush did not persist its data: it returned an error (`failed`) or reported success (`lied`). */
       readonly outcome?: 'failed' | 'lied';
     }
   | { readonly type: 'request'; readonly ticks: number; readonly request: ClientRequest }
@@ -243,7 +163,7 @@ type SingleInput =
   /** Something happens to the disk itself. */
   | { readonly type: 'disk'; readonly ticks: 0; readonly op: DiskOp };
 
-/** Where a bit turns over, in the files of a machine that is down. */
+/** Where a bit is flipped in the files of a machine that is down. */
 export type DamagePlace =
   /** In the newest record. */
   | 'tail'
@@ -279,7 +199,7 @@ export interface StorageWork {
   readonly ready?: true;
 }
 
-/** What a leader believes of one peer (itself included), ascending by id: the core's own words for it. */
+/** A leader's record of one peer's progress (its own included). */
 export type ProgressView = ProgressStatus;
 
 export interface VoteView {
@@ -373,34 +293,10 @@ export interface NodeDelta {
   readonly pairs: readonly PairChange[] | undefined;
   /** True when `pairs` replaces the whole table (start, snapshot). */
   readonly pairsReset: boolean;
-  /** What an etcd server tells of itself; undefined: as before. Null: none runs. */
+  /** The etcd server's state; undefined if unchanged, null if no server runs. */
   readonly server: ServerView | null | undefined;
-  /** Where regions have epochs; undefined: as before. */
+  /** The replica's state, for regions that have epochs; undefined if unchanged. */
   readonly member?: MemberView | undefined;
-}
-
-/** What an etcd server has beside its keys. Revisions as in etcd's answers; times in milliseconds of its own clock. */
-export interface ServerView {
-  readonly clock: number;
-  readonly revision: number;
-  /** Reads below are refused; -1: nothing was compacted. */
-  readonly compacted: number;
-  /** The database file, in bytes. */
-  readonly database: { readonly size: number; readonly inUse: number; readonly quota: number };
-  readonly alarms: readonly string[];
-  readonly leases: readonly LeaseView[];
-  /** `next`: the first revision that the watch has not been told of. */
-  readonly watches: readonly { readonly key: string; readonly rangeEnd: string; readonly next: number }[];
-}
-
-export interface LeaseView {
-  /** As etcdctl prints it. */
-  readonly id: string;
-  /** Seconds. */
-  readonly ttl: number;
-  /** By the server's clock; undefined: only the leader counts the time. */
-  readonly end: number | undefined;
-  readonly keys: readonly string[];
 }
 
 export interface PairChange {
@@ -429,7 +325,7 @@ export type MachineFact =
     }
   | { readonly type: 'Crashed'; readonly lostOps: number; readonly lostBytes: number; readonly keptOps: number }
   | { readonly type: 'Stopped'; readonly failure: NodeFailure }
-  /** A bit has turned over at rest. */
+  /** A bit was flipped while the machine was down. */
   | { readonly type: 'Damaged'; readonly file: string; readonly offset: number; readonly bit: number }
   /** The place of the damage does not exist (no snapshot file yet, for example): nothing has changed. */
   | { readonly type: 'NothingToDamage' }
@@ -441,47 +337,19 @@ export type MachineFact =
   | { readonly type: 'FlushStarted'; readonly id: number; readonly bytes: number }
   | { readonly type: 'Flushed'; readonly id: number }
   | { readonly type: 'Applied'; readonly index: Index; readonly call: number; readonly op: ClientOp }
-  /** The entry repeats a request that took effect before, at `first`; the table of sessions gives the result of then. */
+  /** The entry repeats a request that took effect before, at `first`; the session table supplies the original result. */
   | { readonly type: 'RequestRepeated'; readonly index: Index; readonly call: number; readonly op: ClientOp; readonly first: Index }
   | { readonly type: 'ConfApplied'; readonly index: Index; readonly conf: ConfState }
   /** A committed configuration change that would leave no voter (or is impossible otherwise): nothing has changed. */
   | { readonly type: 'ConfCancelled'; readonly index: Index }
   | { readonly type: 'SnapshotTaken'; readonly snapshot: EntryId; readonly compactedTo: Index }
   | { readonly type: 'SnapshotInstalled'; readonly snapshot: EntryId }
-  /** A region has more keys than it may (`most`), and its leader splits it at `key`. The simulation says so: it measures. */
-  | { readonly type: 'RegionTooLarge'; readonly keys: number; readonly most: number; readonly key: string }
-  /** The entry was proposed while the region had other borders or members: it changes nothing. */
-  | { readonly type: 'EpochPassed'; readonly index: Index; readonly asked: number; readonly now: number }
-  /** It has had no leader for so long that it asked placement: it is no member any more. The simulation says so. */
-  | { readonly type: 'PlacementAsked' }
-  /** It was removed from its group and has deleted all that it had of it. */
-  | { readonly type: 'MemberLeft'; readonly life: number }
-  /** A message was not for this member, or came from one that was removed, or would bring keys that another region here still has. */
-  | { readonly type: 'LetterIgnored'; readonly from: NodeId; readonly reason: 'receiver' | 'sender' | 'keys' }
-  /** Its region has nothing to do, so its clock stands still until something wakes it. */
-  | { readonly type: 'FellAsleep' }
-  | { readonly type: 'WokeUp' }
-  /** From `key` on the keys are of another region now, which has a member here too. `isNew`: it had none before. */
-  | { readonly type: 'SplitOff'; readonly key: string; readonly region: number; readonly isNew: boolean }
   | { readonly type: 'RequestDropped'; readonly call: number }
-  /** A terminal. Jobs count from 1 in each life of a member; `exit`: -1 after Ctrl-C. */
-  | { readonly type: 'JobStarted'; readonly job: number; readonly line: string }
-  | { readonly type: 'Printed'; readonly job: number; readonly text: string; readonly isError: boolean }
-  | { readonly type: 'JobEnded'; readonly job: number; readonly exit: number }
-  /** A client with several endpoints, typed here, turns to `node` (0: nobody listens at that address) with a call, named as in etcd's API. */
-  | { readonly type: 'EndpointTried'; readonly node: NodeId; readonly call: string; readonly outcome: EndpointOutcome }
   | { readonly type: 'ReadServed'; readonly call: number; readonly index: Index }
-  /** The network's own, the last of its frame: it holds as many messages as it can, so it dropped `count` of those that the node sent. */
-  | { readonly type: 'MessagesDropped'; readonly count: number };
-
-export type EndpointOutcome =
-  | 'asked'
-  /** No connection stands: the next endpoint is tried. */
-  | 'unreachable'
-  /** No answer came, and the call is made again at the next endpoint. */
-  | 'repeated'
-  /** No answer came, and the call may have had its effect: it is not made again. */
-  | 'given-up';
+  /** The network is full and dropped `count` of the node's messages. Reported by the simulation, as the last fact of its frame. */
+  | { readonly type: 'MessagesDropped'; readonly count: number }
+  | RegionFact
+  | TerminalFact;
 
 export type AnyFact = Fact | MachineFact;
 
@@ -494,6 +362,6 @@ export interface NodeOutput {
   readonly answers: readonly ClientAnswer[];
   readonly facts: readonly AnyFact[];
   readonly node: NodeDelta;
-  /** What each group answers that was told something, where there are many; the rest of the output is the first one's. */
+  /** The output of each affected region of a Multi-Raft machine. The other fields repeat the first region's output. */
   readonly groups?: readonly GroupOutput[];
 }

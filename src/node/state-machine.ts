@@ -1,7 +1,9 @@
 /** What stands above a log: the same entries give the same answers, and the same bytes in a snapshot, on every member. */
 import type { ConfState, Entry, Index, NodeId } from '#raft';
+import type { ServerView } from './etcd-protocol.ts';
 import type { Outbox } from './outbox.ts';
-import type { ClientOp, ClientRequest, ClientResult, Epoch, MachineFact, PairChange, Refusal, RegionInfo, ServerView } from './protocol.ts';
+import type { ClientOp, ClientRequest, ClientResult, MachineFact, PairChange } from './protocol.ts';
+import type { Epoch, Refusal, RegionInfo } from './region-protocol.ts';
 
 /** What an entry did. */
 export interface Applied {

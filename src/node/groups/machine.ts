@@ -23,7 +23,8 @@ import {
 import type { AnyNode } from '../groups.ts';
 import { CLUSTER_ID, type Found, type Journal, POWER_CUT, type Store } from '../journal.ts';
 import { Node, type WatchRules } from '../node.ts';
-import type { GroupConfig, GroupOutput, NodeConfig, NodeFailure, NodeInput, NodeOutput } from '../protocol.ts';
+import type { GroupOutput, NodeConfig, NodeFailure, NodeInput, NodeOutput } from '../protocol.ts';
+import type { GroupConfig } from '../region-protocol.ts';
 import type { StateMachine } from '../state-machine.ts';
 import { foundingInfo, RegionTable } from './region-table.ts';
 import { TableWithEnd } from './table.ts';

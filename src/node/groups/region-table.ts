@@ -4,7 +4,8 @@
  */
 import type { ConfState, Entry, Index, NodeId, Rules } from '#raft';
 import { decodeRequest, decodeSplit, encode, KeyValue, parse } from '../key-value.ts';
-import type { ClientRequest, Epoch, GroupConfig, Refusal, RegionInfo } from '../protocol.ts';
+import type { ClientRequest } from '../protocol.ts';
+import type { Epoch, GroupConfig, Refusal, RegionInfo } from '../region-protocol.ts';
 import type { Applied, BorderKeeper, Split } from '../state-machine.ts';
 import { applySplit, encodeSplit } from './borders.ts';
 

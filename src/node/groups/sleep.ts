@@ -4,7 +4,8 @@
  * notices that the leader of a sleeping region is dead.
  */
 import type { NodeId, RawNode } from '#raft';
-import type { Letter, NodeConfig, NodeInput } from '../protocol.ts';
+import type { NodeConfig, NodeInput } from '../protocol.ts';
+import type { Letter } from '../region-protocol.ts';
 
 export type SleepConfig = Pick<NodeConfig, 'hibernate' | 'leaseReads' | 'electionTick' | 'heartbeatTick'>;
 

@@ -6,7 +6,8 @@ import { type Index, type Message, message, type NodeId, type Rules, type Term }
 import type { Disk, SharedLog } from '#wal';
 import type { AnyNode } from '../groups.ts';
 import type { Node } from '../node.ts';
-import type { Epoch, Letter, MachineFact, MemberView, NodeFailure, NodeInput, NodeOutput, RegionInfo } from '../protocol.ts';
+import type { MachineFact, NodeFailure, NodeInput, NodeOutput } from '../protocol.ts';
+import type { Epoch, Letter, MemberView, RegionInfo } from '../region-protocol.ts';
 import { infoIn } from './region-table.ts';
 import { Sleep, type SleepConfig } from './sleep.ts';
 

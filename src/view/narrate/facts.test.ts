@@ -11,17 +11,21 @@ import { factSentences } from './facts.ts';
 const ELSEWHERE = ['Applied', 'Recovered', 'RequestRepeated', 'Stopped'];
 
 /** The `type` literals of a source file from a line on: what a core or a machine can notice. */
-function kindsIn(file: string, from: string, to: string): readonly string[] {
+function kindsIn(file: string, from: string, to?: string): readonly string[] {
   const source = readFileSync(resolve(import.meta.dirname, '..', '..', file), 'utf8');
   const begin = source.indexOf(from);
-  const end = source.indexOf(to, begin);
+  const end = to === undefined ? source.length : source.indexOf(to, begin);
   if (begin < 0 || end < 0) throw new Error(`${file} is written otherwise`);
   return [...source.slice(begin, end).matchAll(/type: '([A-Z]\w+)'/g)].map((found) => found[1] ?? '');
 }
 
 test('every kind of fact that the core and the machine declare has a sentence, and no sentence is left over', () => {
   const core = kindsIn('raft/fact.ts', 'export type RoleFact', 'export type Fact =');
-  const machine = kindsIn('node/protocol.ts', 'export type MachineFact', 'export type AnyFact');
+  const machine = [
+    ...kindsIn('node/protocol.ts', 'export type MachineFact', 'export type AnyFact'),
+    ...kindsIn('node/region-protocol.ts', 'export type RegionFact'),
+    ...kindsIn('node/etcd-protocol.ts', 'export type TerminalFact'),
+  ];
   expect(core.length).toBeGreaterThan(60);
   expect([...Object.keys(FACTS_EN), ...ELSEWHERE].sort()).toEqual([...new Set([...core, ...machine])].sort());
 });
