@@ -4,7 +4,7 @@
  * `npm run mutants [-- --concurrency N] [--sample N [--seed S]] [PLACE…]`: PLACEs are names in src/raft (`config.ts`), or files and folders with their
  * floor (`node/process.ts`, `sim/network`, `session`); default: all of src/raft. With --sample only N lines by chance are changed: five to fifteen
  * minutes for 30 of them on a machine that does nothing else, where a whole floor takes hours. Says of each mutant that survives where it is as soon
- * as it is known; at the end those that are not listed as equivalent in the floor's mutants.md, and the share killed; fails if there is such a
+ * as it is known; at the end those that are not listed in equivalent-mutants.json, and the share killed; fails if there is such a
  * survivor. No part of `npm run check`.
  */
 import { createHash } from 'node:crypto';
@@ -70,18 +70,12 @@ function inline(code) {
   return code.replace(/\s+/g, ' ').replaceAll('`', "'").trim().slice(0, 90);
 }
 
-/** The lines of a floor's mutants.md, "- `code` → `replacement`: reason" under the file's heading, as keys. */
-function equivalents(floor) {
-  const list = resolve(source, floor, 'mutants.md');
-  if (!existsSync(list)) return new Set();
-  const keys = new Set();
-  let file = '';
-  for (const line of readFileSync(list, 'utf8').split('\n')) {
-    file = /^## (\S+\.ts)$/.exec(line)?.[1] ?? file;
-    const [, code, replacement] = /^- `(.*?)` → `(.*?)`: \S/.exec(line) ?? [];
-    if (code !== undefined) keys.add(keyOf(`${floor}/${file}`, code, replacement));
-  }
-  return keys;
+/** Returns the keys of the mutants that cannot change behaviour. The list gives the reason for each, by file under src. */
+function equivalents() {
+  const byFile = JSON.parse(readFileSync(resolve(import.meta.dirname, 'equivalent-mutants.json'), 'utf8'));
+  return new Set(
+    Object.entries(byFile).flatMap(([file, mutants]) => mutants.map(({ code, replacement }) => keyOf(file, code, replacement))),
+  );
 }
 
 function keyOf(file, code, replacement) {
@@ -147,7 +141,7 @@ async function mutantsOf(floor) {
 const results = [];
 for (const floor of FLOORS) results.push(...(await mutantsOf(floor)));
 
-const listed = new Set(FLOORS.flatMap((floor) => [...equivalents(floor)]));
+const listed = equivalents();
 const seen = new Set();
 const open = [];
 let [killed, timeouts, equivalent] = [0, 0, 0];

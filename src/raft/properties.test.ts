@@ -1,4 +1,8 @@
-/** Bare cores on a network that loses, repeats and reorders, with crashes: the five properties of Raft (paper, figure 3), and progress. */
+/**
+ * Bare cores on a network that loses, repeats and reorders, with crashes: the five properties of Raft (paper, figure 3), and progress.
+ * Also covers the behaviour of etcd's TestLeaderElectionOverwriteNewerLogsPreVote, TestCandidateSelfVoteAfterLostElectionPreVote,
+ * TestBasicProgress, TestRestart, TestPause.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { AppliedChange, Options } from './cluster.testkit.ts';

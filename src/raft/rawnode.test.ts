@@ -1,3 +1,7 @@
+/**
+ * Also covers the behaviour of etcd's TestRawNodeStart, TestNodeRestart, TestNodeRestartFromSnapshot,
+ * TestNodeCommitPaginationAfterRestart.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes, coreOf, entries, entry, TestNode } from './cluster.testkit.ts';
 import { EMPTY_CONF_STATE, MemoryStorage } from './log/storage.ts';

@@ -1,3 +1,4 @@
+/** Also covers the behaviour of etcd's TestFindConflict, TestAppend, TestCompaction, TestCompactionSideEffects, TestLogRestore. */
 import { describe, expect, test } from 'vitest';
 import { entries, entry } from '../cluster.testkit.ts';
 import type { Fact } from '../fact.ts';

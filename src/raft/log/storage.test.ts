@@ -1,3 +1,4 @@
+/** Also covers the behaviour of etcd's TestStorage*. */
 import { beforeEach, expect, test } from 'vitest';
 import { entries } from '../cluster.testkit.ts';
 import { NO_LIMIT } from '../types.ts';

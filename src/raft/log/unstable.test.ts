@@ -1,3 +1,7 @@
+/**
+ * Also covers the behaviour of etcd's TestNextUnstableEnts, TestStableTo, TestStableToWithSnap, TestUnstableMaybeTerm,
+ * TestUnstableRestore, TestUnstableStableTo.
+ */
 import { beforeEach, expect, test } from 'vitest';
 import { entries } from '../cluster.testkit.ts';
 import type { Fact } from '../fact.ts';

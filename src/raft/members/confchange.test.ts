@@ -1,3 +1,4 @@
+/** Also covers the behaviour of etcd's TestConfChangeQuick, TestRestore, TestConfState_Equivalent, TestLeaveJoint. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_CONF_STATE } from '../log/storage.ts';

@@ -1,3 +1,4 @@
+/** Also covers the behaviour of etcd's TestProgressIsPaused, TestProgressResume. */
 import { expect, test } from 'vitest';
 import type { ProgressState } from '../fact.ts';
 import { Progress } from './progress.ts';

@@ -1,3 +1,4 @@
+/** Also covers the behaviour of etcd's TestQuick. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RULES } from '../rules.ts';

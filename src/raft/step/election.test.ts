@@ -1,3 +1,7 @@
+/**
+ * Also covers the behaviour of etcd's TestVoteFromAnyState, TestVoter, TestCandidateConcede, TestConfChangeV2CheckBeforeCampaign,
+ * TestPreCampaignWhileLeader, TestPromotable, TestDisruptiveFollowerPreVote.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes, cluster, TestCluster, TestNode } from '../cluster.testkit.ts';
 import type { MessageType } from '../message.ts';

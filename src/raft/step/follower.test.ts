@@ -1,3 +1,7 @@
+/**
+ * Also covers the behaviour of etcd's TestHandleMsgApp, TestHandleHeartbeat, TestRestoreWithLearner, TestRestoreWithVotersOutgoing,
+ * TestRestoreVoterToLearner, TestRestoreLearnerPromotion, TestLearnerReceiveSnapshot.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes, entries, TestNode } from '../cluster.testkit.ts';
 import { message } from '../message.ts';

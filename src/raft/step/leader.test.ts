@@ -1,3 +1,7 @@
+/**
+ * Also covers the behaviour of etcd's TestHandleHeartbeatResp, TestLeaderCommitPrecedingEntries, TestCommitWithoutNewTermEntry,
+ * TestRawNodeBoundedLogGrowthWithPartition, TestLeaderTransferToSelf, TestAppendPagination, TestSendAppendForProgressProbe.
+ */
 import { describe, expect, test } from 'vitest';
 import { bytes, cluster, coreOf, entries, TestCluster, TestNode } from '../cluster.testkit.ts';
 import { encodeConfChange } from '../members/confchange-codec.ts';

@@ -1,3 +1,7 @@
+/**
+ * Also covers the behaviour of etcd's TestNodeProposeAddDuplicateNode, TestNodeProposeAddLearnerNode, TestLearnerElectionTimeout,
+ * TestLearnerPromotion, TestRawNodeProposeAndConfChange.
+ */
 import { describe, expect, test } from 'vitest';
 import { brokenRules } from '../breaks.ts';
 import { bytes, cluster, coreOf, entry, TestNode } from '../cluster.testkit.ts';

@@ -1,3 +1,4 @@
+/** Also covers the behaviour of etcd's TestRawNodeReadIndex. */
 import { describe, expect, test } from 'vitest';
 import { bytes, cluster, TestNode } from '../cluster.testkit.ts';
 import { message } from '../message.ts';

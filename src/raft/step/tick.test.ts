@@ -1,3 +1,4 @@
+/** Also covers the behaviour of etcd's TestFollowerStartElection, TestCandidateStartNewElection, TestNodeTick, TestPastElectionTimeout. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Options } from '../cluster.testkit.ts';
