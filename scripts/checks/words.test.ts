@@ -1,4 +1,4 @@
-/** The words of src/WORDS.md are held to: none of those that it rules out stands in the English catalogue, the presets or the README. */
+/** Checks that the English catalogue, presets, lessons and README use no phrase that docs/terminology.md rules out. */
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { parseSync } from 'vite';
@@ -43,7 +43,7 @@ function wordsOfPreset(path: string): readonly Place[] {
   return [comment, ...lines].map((text) => ({ path: relative('.', path), text }));
 }
 
-const FIND = finder(ruledOut(readFileSync('src/WORDS.md', 'utf8')));
+const FIND = finder(ruledOut(readFileSync('docs/terminology.md', 'utf8')));
 
 test('what the field calls otherwise stands in no text', () => {
   const places = [

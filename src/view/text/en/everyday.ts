@@ -1,5 +1,5 @@
 /**
- * English: what people type when they search, other than the words that the page uses (src/WORDS.md). Groups of words that mean the same; the
+ * English: what people type when they search, other than the words that the page uses (docs/terminology.md). Groups of words that mean the same; the
  * first group is left out of what is typed.
  */
 export const EVERYDAY_EN = [

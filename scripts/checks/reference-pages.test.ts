@@ -1,0 +1,91 @@
+/** Checks the tables, figures and tutorial of the reference pages in docs/ against the code. */
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { HEARTBEAT_WAYS } from '#sim';
+import { COMMANDS } from '../../src/features/etcd/core/shell/etcdctl/etcdctl.ts';
+import { PROGRAMS } from '../../src/features/etcd/core/shell/programs.ts';
+import { CODES } from '../../src/features/server-logs/core/index.ts';
+import { complaintsAbout } from './fence.ts';
+import { filesUnder } from './literals.ts';
+
+/** Returns the text between a second-level heading and the next one. */
+function section(page: string, heading: string): string {
+  const sections = readFileSync(`docs/${page}.md`, 'utf8').split(/^## /m);
+  return sections.find((text) => text.startsWith(`${heading}\n`)) ?? expect.fail(`docs/${page}.md has no section "${heading}"`);
+}
+
+/** Returns the cells of the body rows of a section's table; `position` counts its tables from 0. */
+function tableRows(page: string, heading: string, position = 0): readonly (readonly string[])[] {
+  const table = section(page, heading).match(/^(?:\|.*\n)+/gm)?.[position] ?? '';
+  const rows = table.trim().split('\n').slice(2);
+  return rows.map((row) => row.split('|').slice(1, -1));
+}
+
+function codeSpans(text = ''): readonly string[] {
+  return [...text.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
+}
+
+test('etcd.md lists every etcdctl command with its subcommands, and marks those that are refused', () => {
+  const documented = tableRows('etcd', 'etcdctl commands').flatMap(([names, subcommands, support]) =>
+    codeSpans(names).map((name) => [name, { subcommands: codeSpans(subcommands), isRefused: support?.trim() === 'No' }]),
+  );
+  const implemented = Object.entries(COMMANDS).map(([name, { commands = {}, summary }]) => [
+    name,
+    { subcommands: Object.keys(commands), isRefused: summary.includes('left out') },
+  ]);
+  expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(implemented));
+});
+
+test('etcd.md lists every program of the shell', () => {
+  const documented = tableRows('etcd', 'The shell').flatMap(([, programs]) => codeSpans(programs));
+  expect(documented.sort()).toEqual([...PROGRAMS.keys()].sort());
+});
+
+test('server-logs.md lists every diagnosis, in order of precedence', () => {
+  expect(tableRows('server-logs', 'Diagnoses').flatMap(([code]) => codeSpans(code))).toEqual(CODES);
+});
+
+test('regions.md lists every heartbeat mode', () => {
+  expect(tableRows('regions', 'Options', 1).flatMap(([mode]) => codeSpans(mode))).toEqual(HEARTBEAT_WAYS);
+});
+
+test('formats.md lists every key in browser storage', () => {
+  const sources = filesUnder('src', /(?<!\.test|\.testkit)\.tsx?$/).map((path) => readFileSync(path, 'utf8'));
+  const declarations = sources.flatMap((source) => [...source.matchAll(/const (\w+) = '(flotilla\/[^']+)'/g)]);
+  const keys = declarations.filter(([, name]) => name !== 'CHANNEL').map(([, , key]) => key);
+  const documented = tableRows('formats', 'Browser storage').flatMap(([key]) => codeSpans(key));
+  expect(documented.map((key) => key.replace('NAME', '')).sort()).toEqual(keys.sort());
+});
+
+test('the panel and the view of contributing.md compile and obey the import rules', () => {
+  const root = mkdtempSync(join(tmpdir(), 'flotilla-tutorial-'));
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  cpSync('src', join(root, 'src'), { recursive: true, filter: (path) => !/\.(test|testkit)\.tsx?$/.test(path) });
+  for (const file of ['package.json', 'tsconfig.json']) cpSync(file, join(root, file));
+  symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
+
+  const blocks = [...section('contributing', 'Add a panel').matchAll(/```tsx?\n\/\/ (\S+)\n([^`]*(?:`[^`]+)*)```/g)];
+  expect(blocks).toHaveLength(6);
+  for (const [, path = '', code = ''] of blocks) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    appendFileSync(join(root, path), code);
+  }
+
+  const snippets = codeSpans(section('contributing', 'Add a view'));
+  const snippet = (start: string) => snippets.find((code) => code.startsWith(start)) ?? expect.fail(`no snippet starts with ${start}`);
+  const edit = (path: string, pattern: RegExp, addition: string) =>
+    writeFileSync(join(root, path), readFileSync(join(root, path), 'utf8').replace(pattern, `$&${addition}`));
+  edit('src/scenario/stage-view.ts', /VIEW_NAMES = \[[^\]]*/, `, ${snippet("'terms'")}`);
+  edit('src/features/terms/about.ts', /dock: 'right',/, snippet('view:'));
+  edit('src/features/terms/ui/index.tsx', /$/, snippet('export const View'));
+
+  const project = { extends: './tsconfig.json', include: ['src'], exclude: ['src/pure-globals.d.ts', 'src/cli'] };
+  writeFileSync(join(root, 'tutorial.json'), JSON.stringify(project));
+  const compiler = spawnSync(resolve('node_modules/.bin/tsc'), ['--noEmit', '--pretty', 'false', '-p', join(root, 'tutorial.json')], {
+    encoding: 'utf8',
+  });
+  expect([compiler.stdout, compiler.status, complaintsAbout(root)]).toEqual(['', 0, []]);
+});
