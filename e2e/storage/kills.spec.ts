@@ -42,7 +42,7 @@ test('60 workers killed at random moments while they write lose nothing that the
 
 /**
  * What was acknowledged since the log began. Whatever is acknowledged is found again after every kill, with one exception that is
- * Chromium's own (DECISIONS, "What Chromium loses"): a kill between two writes of its store tears that store's log; the next start appends
+ * Chromium's own (docs/formats.md, "IndexedDB"): a kill between two writes of its store tears that store's log; the next start appends
  * after the tear, and the start after that takes it for corruption and deletes all databases of the page.
  */
 class Witness {

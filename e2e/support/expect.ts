@@ -1,4 +1,4 @@
-/** Playwright's `expect` with the same verdicts, and less work while it waits (DECISIONS 132). */
+/** Playwright's `expect` with the same verdicts, and less work while it waits. */
 import { expect as base, errors, type Locator } from 'playwright/test';
 
 /** For `expect.poll`, which by itself soon looks only once a second, while the page plays on. Milliseconds. */

@@ -58,7 +58,7 @@ class Walk {
   }
 }
 
-/** The stage of UX 5.1 to 5.5: roles, votes, faults, selections, sizes of clusters. */
+/** States of the stage: roles, votes, faults, selections, sizes of clusters. */
 export async function lookAtTheStage(page: Page, text: Catalogue, look: Look): Promise<void> {
   const walk = new Walk(page, text, look);
   await walk.open('', 'learn');

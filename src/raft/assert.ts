@@ -1,6 +1,6 @@
 /** The two ways to say that our own code is wrong. Expected errors are values and never come here. */
 
-/** Ends the node: an invariant is broken, and going on could lose data (SEMANTICS 25). */
+/** Ends the node: an invariant is broken, and going on could lose data. */
 export function panic(text: string): never {
   throw new Error(text);
 }

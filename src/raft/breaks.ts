@@ -1,6 +1,6 @@
 /**
  * Broken forms of the rules, each one line, each a mistake that somebody has really made: to see what a rule was for. A core that is given one
- * is a wrong core, on purpose. The numbers are those of the team's list of mutants. M45 is missing: it needs a state machine that outlives a crash.
+ * is a wrong core, on purpose. Links and files store these ids. M45 is missing: it needs a state machine that outlives a crash.
  */
 
 import type { MessageType } from './message.ts';

@@ -31,7 +31,7 @@ export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
 /**
  * One log entry. `data` undefined means the field is absent on the wire (the leader's empty entry), which is not the same as
  * an empty array. `typeSet` says whether the type field was present on the wire: configuration changes set it, ordinary
- * proposals do not; it counts two bytes in the encoded size (CONFORMANCE 13.2) and in the WAL.
+ * proposals do not; it counts two bytes in the encoded size and in the WAL.
  */
 export interface Entry {
   readonly type: EntryType;

@@ -1,6 +1,6 @@
 /**
  * Bookmarks: places of a run by name, and what their author wants to say there. They are the beats of a demonstration. People type
- * `name | note` (bookmark-text.ts); how a link carries them is bookmark-link.ts.
+ * `name | note` (bookmark-text.ts); how a link carries them is link/bookmarks.ts.
  */
 import type { FrameNumber } from '#sim';
 import type { StageView } from './stage-view.ts';

@@ -176,7 +176,7 @@ export const NEW_REGIONS = { epochs: true, leaderMissing: 60_000_000 } as const 
 export const LIMITS = {
   /** A frame grows by 8 bytes for each. */
   regions: 64,
-  /** Workers cost 2.3 MB each; the picture is designed for up to 101 (UX 5.2). */
+  /** Workers cost 2.3 MB each; the picture is designed for up to 101. */
   machines: 101,
   /** Frames kept by a session: about 1 KB each. */
   frames: 200_000,

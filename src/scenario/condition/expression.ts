@@ -2,7 +2,7 @@
  * A condition that a person writes, about one frame: `nodes[1].term > 4 and inflight(1, 3) == 0`.
  *
  * Read once by precedence (a Pratt parser) into functions of a frame, with the kind of every part known, so that asking it can
- * neither fail nor do anything but look. No names but those of expression-names.ts; limits on length and depth.
+ * neither fail nor do anything but look. No names but those of names.ts; limits on length and depth.
  */
 import type { Frame } from '#sim';
 import { type ExpressionProblem, ExpressionTrouble, FIELDS, FUNCTIONS, type Kind, NAMES, NOBODY, type Part, type Who } from './names.ts';

@@ -18,7 +18,7 @@
  *
  * A step is taken at a moment (`at 200ms`, `after 20ms`, `when …`, `step 120`), or at once after the one before. `past 20ms` is the first
  * frame after that time, so that the step has no moment of its own; `unless … within 60ms` leaves the step out if that comes true.
- * This file reads; file-run.ts plays, file-print.ts writes.
+ * This file reads; run.ts plays, print.ts writes.
  */
 import type { ClusterSetup, FrameNumber, VirtualTime } from '#sim';
 import { LIMITS } from '#sim';

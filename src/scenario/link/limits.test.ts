@@ -1,4 +1,4 @@
-/** Every limit of a link: what is just within is taken, one more is refused. What a bomb costs is in codec-bomb.browser.test.ts. */
+/** Every limit of a link: what is just within is taken, one more is refused. What a bomb costs is in bomb.browser.test.ts. */
 import { randomBytes } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';

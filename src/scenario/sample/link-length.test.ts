@@ -6,7 +6,7 @@ import type { Scenario } from '../scenario.ts';
 import { sessionLinkLengths } from './link-length.ts';
 import { recordedSession } from './recorded-session.ts';
 
-/** Those of presets are measured in codec-fuzz.test.ts, which has them all. */
+/** Those of presets are measured in link/fuzz.test.ts, which has them all. */
 test('links of ten sessions of five minutes have fewer than 2,000 characters at the median', async () => {
   const sessions = await sessionLinkLengths();
   expect(sessions.sessions).toBe(10);

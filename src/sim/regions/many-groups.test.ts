@@ -11,7 +11,7 @@ import { prepareWorld } from '../world.ts';
 import { ManyGroups, seedOfRegion } from './groups.ts';
 import { regionFrame } from './region-frame.ts';
 
-/** The question of the notes: four nodes, region 1 on 1, 2, 3 and region 2 on 1, 3, 4. */
+/** Four nodes, region 1 on 1, 2, 3 and region 2 on 1, 3, 4. */
 const TWO: ClusterSetup = {
   ...DEFAULT_SETUP,
   voters: 4,

@@ -1,4 +1,4 @@
-/** How the client that was typed last finds a member that answers: each try, in turn, and what it speaks there (ETCD.md, section 15). */
+/** How the client that was typed last finds a member that answers: each try, in turn, and what it speaks there. */
 import type { NodeId } from '#raft';
 import type { Frame, FrameNumber, VirtualTime } from '#sim';
 import { nodeAt } from '../core/index.ts';

@@ -1,4 +1,4 @@
-/** The way of one write through all nodes that it needs, in the 13 steps that people know from the notes about etcd's raftexample. */
+/** The path of one write through the nodes, in 13 steps. */
 import type { Index, NodeId } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
 import { type Insides, machineOf, smallSteps } from './insides.ts';

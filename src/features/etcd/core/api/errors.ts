@@ -1,4 +1,4 @@
-/** What a call is refused with: gRPC's code and etcd's text, letter for letter (ETCD.md, section 13). */
+/** What a call is refused with: gRPC's code and etcd's text, letter for letter. */
 
 /** gRPC's codes and their numbers. */
 export const ERROR_CODES = {

@@ -1,6 +1,6 @@
 /**
  * Locks and elections as etcd makes them of txns and watches: whoever wants the turn puts a key of its lease under the name, and the oldest key
- * has it (ETCD.md, section 12).
+ * has it.
  */
 import { type EtcdError, isError } from '../api/errors.ts';
 import type { LeaseId, Revision } from '../api/requests.ts';

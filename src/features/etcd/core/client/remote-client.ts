@@ -1,5 +1,5 @@
 /**
- * A client with several endpoints, as etcd's own (ETCD.md, section 15): each call goes to the next member that can be reached; what is tried
+ * A client with several endpoints, as etcd's own: each call goes to the next member that can be reached; what is tried
  * again, and what is not, depends on the call.
  */
 import type { EndpointOutcome } from '#node';

@@ -1,4 +1,4 @@
-/** What differs from run to run, and how the recorded sessions stand in for it (README.md of the transcripts). */
+/** What differs from run to run, and how the recorded sessions stand in for it. */
 
 /** Ids that the server draws are {1}, {2}… in the order of their coming. */
 export class DrawnIds {

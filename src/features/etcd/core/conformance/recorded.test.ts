@@ -1,4 +1,7 @@
-/** Corners that the shared transcripts leave out, as a real etcd 3.4.23 has answered them; only where 3.6 has the same rules. */
+/**
+ * Cases that the etcd 3.6 transcripts lack, recorded from etcd 3.4.23 and 3.5.30. Output that differs in 3.6 is omitted: errors repeated
+ * after a help text, `"Revision" : 0` in the fields format, newer columns, table borders, and the order of a transaction's checks.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

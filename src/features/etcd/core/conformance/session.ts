@@ -1,4 +1,4 @@
-/** Plays recorded sessions of etcdctl on a cluster of members (README.md of the transcripts describes them). */
+/** Plays recorded sessions of etcdctl on a cluster of members. */
 import { bytesOfText, textOfBytes } from '../bytes.ts';
 import { addressOf, Cluster, type MemberSetup, type Settings } from '../cluster/cluster.ts';
 import { Job } from '../shell/shell.ts';

@@ -1,4 +1,4 @@
-/** Plays the commands of a story on a fresh member (README.md of the transcripts describes them). */
+/** Plays the commands of a story on a fresh member. */
 import type { Answer, Call, CallType, LeaderKey } from '../api/calls.ts';
 import { isError } from '../api/errors.ts';
 import { ALARMS, type AlarmAction, type AlarmType } from '../api/requests.ts';

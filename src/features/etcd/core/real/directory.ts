@@ -1,5 +1,5 @@
 /**
- * The data directory of a member, as a real etcd starts from it: the whole log from its first entry on, and no database file (REAL.md). On one
+ * The data directory of a member, as a real etcd starts from it: the whole log from its first entry on, and no database file. On one
  * machine the members listen at the ports of etcd's own Procfile.
  */
 import { decodeConfChange, type Entry, encodeConfChange, type HardState, type NodeId } from '#raft';

@@ -1,4 +1,4 @@
-/** Alarms: who raised which. As long as one stands, all members refuse what it forbids (ETCD.md, section 10). */
+/** Alarms: who raised which. As long as one stands, all members refuse what it forbids. */
 import type { AlarmRequest, AlarmType } from '../api/requests.ts';
 import type { AlarmMember } from '../api/responses.ts';
 

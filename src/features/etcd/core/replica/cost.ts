@@ -1,4 +1,4 @@
-/** Bytes that a request may add to the database file, by etcd's rule of thumb (ETCD.md, section 10); 0: none. */
+/** Bytes that a request may add to the database file, by etcd's rule of thumb; 0: none. */
 import type { RequestOp, TxnRequest } from '../api/requests.ts';
 import type { EntryRequest } from '../wire/entry.ts';
 

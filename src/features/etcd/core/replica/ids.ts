@@ -1,4 +1,4 @@
-/** How the ids of members and of their cluster come about (ETCD.md, section 11). */
+/** How the ids of members and of their cluster come about. */
 import type { MemberId } from '../api/requests.ts';
 import { type Bytes, dataOf } from '../bytes.ts';
 import { sha1 } from './sha1.ts';

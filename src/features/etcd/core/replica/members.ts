@@ -1,4 +1,4 @@
-/** Who belongs to the cluster, as the applied configuration changes have it (ETCD.md, section 11). */
+/** Who belongs to the cluster, as the applied configuration changes have it. */
 import type { ConfChangeV2, NodeId } from '#raft';
 import { ERRORS, type EtcdError } from '../api/errors.ts';
 import type { MemberId } from '../api/requests.ts';

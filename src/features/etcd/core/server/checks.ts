@@ -1,4 +1,4 @@
-/** What a member refuses before anything is proposed: the form of a request (ETCD.md, sections 3 and 13). */
+/** What a member refuses before anything is proposed: the form of a request. */
 import { ERRORS, type EtcdError } from '../api/errors.ts';
 import type { PutRequest, RequestOp, Span, TxnRequest } from '../api/requests.ts';
 import type { Bytes } from '../bytes.ts';

@@ -1,4 +1,4 @@
-/** What automatic compaction compacts, and when (ETCD.md, section 4). */
+/** What automatic compaction compacts, and when. */
 import { expect, test } from 'vitest';
 import { Compactor } from './compactor.ts';
 import type { ServerConfig } from './config.ts';

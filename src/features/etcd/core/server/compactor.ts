@@ -1,4 +1,4 @@
-/** Automatic compaction, by the leader's member alone (ETCD.md, section 4). Times in milliseconds. */
+/** Automatic compaction, by the leader's member alone. Times in milliseconds. */
 import type { Revision } from '../api/requests.ts';
 import type { ServerConfig } from './config.ts';
 

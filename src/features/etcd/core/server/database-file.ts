@@ -1,5 +1,5 @@
 /**
- * How large a member's database file is, and how much of it is in use (ETCD.md, section 10): a model of bbolt, etcd's storage.
+ * How large a member's database file is, and how much of it is in use: a model of bbolt, etcd's storage.
  *
  * Records stand in leaves, in the order in which they came. A leaf that changes is written anew, to free pages if enough of them lie side by side, else
  * at the end of the file; its old pages are free for the next commit. So the file grows by more than what is put in, and never shrinks by itself.

@@ -1,4 +1,4 @@
-/** Leases that are asked about, or kept alive: no log entry, but the leader's word, since it alone counts their time (ETCD.md, section 8). */
+/** Leases that are asked about, or kept alive: no log entry, but the leader's word, since it alone counts their time. */
 import type { Answer, Calls } from '../api/calls.ts';
 import { ERRORS, isError } from '../api/errors.ts';
 import type { Server } from './server.ts';

@@ -1,4 +1,4 @@
-/** Who counts the time of leases: the leader's member alone (ETCD.md, section 8). On the others leases never end. Times in milliseconds. */
+/** Who counts the time of leases: the leader's member alone. On the others leases never end. Times in milliseconds. */
 import type { LeaseId } from '../api/requests.ts';
 import type { Leases } from '../store/leases.ts';
 

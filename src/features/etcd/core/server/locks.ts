@@ -1,4 +1,4 @@
-/** The calls of locks and elections: the member itself is the client that queues up (ETCD.md, section 12). */
+/** The calls of locks and elections: the member itself is the client that queues up. */
 import type { Answer, Calls, LeaderKey } from '../api/calls.ts';
 import { ERRORS, type EtcdError, isError } from '../api/errors.ts';
 import type { LeaseId } from '../api/requests.ts';

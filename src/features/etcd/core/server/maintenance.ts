@@ -1,4 +1,4 @@
-/** Status, hash, defragmentation and moving the lead: asked of one member, about itself (ETCD.md, sections 11 and 12). */
+/** Status, hash, defragmentation and moving the lead: asked of one member, about itself. */
 import { NONE } from '#raft';
 import type { Answer, Calls } from '../api/calls.ts';
 import { ERRORS, isError } from '../api/errors.ts';

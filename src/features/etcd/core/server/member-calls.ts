@@ -1,4 +1,4 @@
-/** Members: listed, added, removed, updated, promoted; with the checks that keep a quorum (ETCD.md, section 11). */
+/** Members: listed, added, removed, updated, promoted; with the checks that keep a quorum. */
 import type { ConfChangeType, NodeId } from '#raft';
 import type { Answer, Calls } from '../api/calls.ts';
 import { ERRORS, type EtcdError, isError } from '../api/errors.ts';

@@ -1,5 +1,5 @@
 /**
- * One etcd member above its Raft core: it answers calls, serves watches, and proposes what only time brings about (ETCD.md, sections 5 to 12).
+ * One etcd member above its Raft core: it answers calls, serves watches, and proposes what only time brings about.
  *
  * Whoever hosts it gives it what the core has committed and confirmed, and tells it the time. Times in milliseconds.
  */

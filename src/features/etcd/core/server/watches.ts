@@ -1,5 +1,5 @@
 /**
- * Watches of one member (ETCD.md, section 9). A stream carries many. Those that are up to date get each txn as it is applied; those that
+ * Watches of one member. A stream carries many. Those that are up to date get each txn as it is applied; those that
  * start in the past, or before a compaction, are served from the store in `catchUp`, every 100 ms.
  */
 import type { Revision, Span } from '../api/requests.ts';

@@ -1,4 +1,4 @@
-/** HashKV: by it members find out whether they hold the same (ETCD.md, section 12). */
+/** HashKV: by it members find out whether they hold the same. */
 import { crc32c } from '#wal';
 import type { Revision } from '../api/requests.ts';
 import { dataOf } from '../bytes.ts';

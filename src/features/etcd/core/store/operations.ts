@@ -1,4 +1,4 @@
-/** Range, put and delete, as they run alone and within a txn (ETCD.md, section 2). */
+/** Range, put and delete, as they run alone and within a txn. */
 import { ERRORS, type EtcdError } from '../api/errors.ts';
 import type { DeleteRangeRequest, PutRequest, RangeRequest, SortTarget } from '../api/requests.ts';
 import { type DeleteRangeResponse, headerOf, type KeyValue, type PutResponse, type RangeResponse } from '../api/responses.ts';

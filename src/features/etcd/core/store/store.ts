@@ -1,6 +1,5 @@
 /**
- * The store of all revisions: every write txn that changes something makes the next one, and each can be read until it is compacted
- * (ETCD.md, sections 1, 2 and 4).
+ * The store of all revisions: every write txn that changes something makes the next one, and each can be read until it is compacted.
  */
 
 import { ERRORS, type EtcdError } from '../api/errors.ts';

@@ -1,4 +1,4 @@
-/** Txns: the way through all nested ones is decided on the state before any write, then checked, then run (ETCD.md, section 3). */
+/** Txns: the way through all nested ones is decided on the state before any write, then checked, then run. */
 import { ERRORS, type EtcdError } from '../api/errors.ts';
 import type { Compare, CompareResult, RequestOp, Revision, Span, TxnRequest } from '../api/requests.ts';
 import { headerOf, type KeyValue, type ResponseOp, type TxnResponse } from '../api/responses.ts';

@@ -1,4 +1,4 @@
-/** `curl` on the ports of members: what etcd tells by HTTP (ETCD.md, section 15). */
+/** `curl` on the ports of members: what etcd tells by HTTP. */
 import { bytesOfText } from '../../bytes.ts';
 import { type Task, untilLate } from '../../server/task.ts';
 import type { Process } from '../world.ts';

@@ -1,4 +1,4 @@
-/** etcd's JSON gateway: each call at a path of its own, bytes in base64 (ETCD.md, section 15). */
+/** etcd's JSON gateway: each call at a path of its own, bytes in base64. */
 import type { Call, Calls, CallType } from '../../api/calls.ts';
 import { ERROR_CODES, type EtcdError, isError } from '../../api/errors.ts';
 import type { Client } from '../../client/client.ts';

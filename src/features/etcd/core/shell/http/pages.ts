@@ -1,4 +1,4 @@
-/** What a member answers to HTTP, on its port for clients and on the one for its peers (ETCD.md, section 15). */
+/** What a member answers to HTTP, on its port for clients and on the one for its peers. */
 import { isError } from '../../api/errors.ts';
 import { textOfBytes } from '../../bytes.ts';
 import type { Client } from '../../client/client.ts';
