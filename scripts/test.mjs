@@ -1,10 +1,7 @@
 /**
- * `npm test`: every stage, then one line with the counts of all of them. Red when anything failed.
+ * `npm test`: runs every stage, then prints one line with the total counts. See HELP for the options.
  *
- * --only=check|unit|browser|build|e2e runs one stage (e2e builds first). A stage that counts no tests counts as one failure
- * when it is red, and a stage that is red although all its tests passed (a file that does not load) as one as well.
- * --whole-campaigns makes ten times as much chaos, thirteen million events in all, which takes some minutes more.
- * --install-engines tries to install Firefox and WebKit for the journeys that are walked through in every engine.
+ * A failed stage counts as at least one failure, even if it has no tests or all of them passed (a file may fail to load).
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -48,18 +45,40 @@ const STAGES = [
   },
 ];
 
-function chosen() {
+const STAGE_NAMES = STAGES.map(({ name }) => name);
+
+const HELP = `Usage: npm test -- [options]
+
+Runs these stages in order: ${STAGE_NAMES.join(', ')}. The last line is "N passed, N failed".
+If no browser is found, says so and installs Chromium; on a terminal it asks first.
+
+Options:
+  --only STAGE       run one stage (e2e builds first)
+  --no-install       never install a browser; fail if a stage needs one and there is none
+  --install-engines  try to install Firefox and WebKit with apt-get, for the cross-browser tests
+  --whole-campaigns  run the chaos campaigns at ten times their size, as CI does
+  -h, --help         print this text
+
+Environment:
+  FLOTILLA_CHROMIUM       the browser's executable
+  FLOTILLA_EXTERNAL_DATA  a folder of optional test data; without it those tests are skipped (recordings/README.md)
+
+Exit code: 0 if everything passed, otherwise 1.`;
+
+function readOptions() {
+  const flag = { type: 'boolean', default: false };
   const { values } = parseArgs({
     options: {
       only: { type: 'string' },
-      'install-engines': { type: 'boolean', default: false },
-      'whole-campaigns': { type: 'boolean', default: false },
+      'no-install': flag,
+      'install-engines': flag,
+      'whole-campaigns': flag,
+      help: { ...flag, short: 'h' },
     },
   });
-  if (values['whole-campaigns']) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
-  const stages = STAGES.filter(({ name, for: others }) => [undefined, name, ...(others ?? [])].includes(values.only));
-  if (stages.length === 0) throw new Error(`--only is one of ${STAGES.map((stage) => stage.name).join(', ')}.`);
-  return { stages, installsEngines: values['install-engines'] && stages.some((stage) => stage.needsEngines) };
+  if (values.only !== undefined && !STAGE_NAMES.includes(values.only)) throw new Error(`--only is one of ${STAGE_NAMES.join(', ')}.`);
+  if (values['no-install'] && values['install-engines']) throw new Error('--no-install and --install-engines contradict each other.');
+  return values;
 }
 
 /** Goes on beside the stages that need no engine. Gives what waits for its end, and prints what it said. */
@@ -105,20 +124,30 @@ function summary(outcomes) {
   return total('failed');
 }
 
-try {
-  const { stages, installsEngines } = chosen();
-  if (stages.some((stage) => stage.needsBrowser)) ensureBrowser();
+async function runStages(options) {
+  const stages = STAGES.filter(({ name, for: others }) => [undefined, name, ...(others ?? [])].includes(options.only));
+  if (options['whole-campaigns']) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
+  if (stages.some((stage) => stage.needsBrowser)) ensureBrowser({ mayInstall: !options['no-install'] });
   // Reports of an earlier run must never be counted for this one.
   rmSync(results, { recursive: true, force: true });
   mkdirSync(results, { recursive: true });
-  const installed = installsEngines ? installEngines() : undefined;
+  const installed = options['install-engines'] && stages.some((stage) => stage.needsEngines) ? installEngines() : undefined;
   const outcomes = [];
   for (const [place, stage] of stages.entries()) {
     if (stage.needsEngines) await installed?.();
     outcomes.push(run(stage, place, stages));
   }
   console.log(`\nall stages: ${minutes(BEGAN)}`);
+  if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
+    console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');
+  }
   process.exitCode = summary(outcomes) > 0 ? 1 : 0;
+}
+
+try {
+  const options = readOptions();
+  if (options.help) console.log(HELP);
+  else await runStages(options);
 } catch (error) {
   console.error(error.message);
   console.log('0 passed, 1 failed');

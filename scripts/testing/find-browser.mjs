@@ -5,8 +5,9 @@
  * Playwright call `findBrowser` (never installs); the test command calls `ensureBrowser` first.
  */
 import { spawnSync } from 'node:child_process';
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants, existsSync, readSync, writeSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
+import { isatty } from 'node:tty';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright';
 
@@ -118,9 +119,13 @@ function run(command, args) {
   return spawnSync(command, args, { stdio: 'inherit', env }).status === 0;
 }
 
-function install() {
-  if (process.getuid?.() === 0 && onPath(['apt-get'])) {
-    // Some machines have a package list that is good enough although a part of the update fails: so the install decides.
+const INSTALL_YOURSELF = 'Install Chromium, Chrome or Edge, or name one with FLOTILLA_CHROMIUM=/path/to/chromium.';
+
+const canUseApt = () => process.getuid?.() === 0 && onPath(['apt-get']) !== undefined;
+
+function installChromium() {
+  if (canUseApt()) {
+    // A partly failed update may still leave a usable package list, so only the install's result counts.
     run('apt-get', ['update']);
     const installs = (...packages) => run('apt-get', ['install', '-y', '--no-install-recommends', ...packages]);
     if (installs('chromium', 'chromium-headless-shell') || installs('chromium')) return;
@@ -128,14 +133,37 @@ function install() {
   run(process.execPath, [resolve(import.meta.dirname, '../../node_modules/playwright/cli.js'), 'install', 'chromium']);
 }
 
-/** Path of a browser, installed if need be. Throws with one sentence that says what to install. */
-export function ensureBrowser() {
-  const found = findBrowser();
+/** Returns the user's answer, or undefined when nobody can be asked: in CI, or without a terminal. */
+function askOnTerminal(question) {
+  if (process.env.CI || !isatty(0) || !isatty(2)) return undefined;
+  writeSync(2, question);
+  const line = Buffer.alloc(256);
+  return line.toString('utf8', 0, readSync(0, line));
+}
+
+/**
+ * Returns the path of a browser. If there is none, announces the installation, asks for consent on a terminal, and installs Chromium.
+ * Throws if `mayInstall` is false, the user declines, or the installation fails. The other options are for tests.
+ */
+export function ensureBrowser({
+  mayInstall = true,
+  find = findBrowser,
+  say = console.error,
+  ask = askOnTerminal,
+  install = installChromium,
+} = {}) {
+  const found = find();
   if (found !== undefined) return found;
+  if (!mayInstall) throw new Error(`The tests need a browser, and --no-install forbids installing one. ${INSTALL_YOURSELF}`);
+  const download = "by downloading it into Playwright's cache";
+  const method = canUseApt() ? `system-wide with apt-get or, if that fails, ${download}` : download;
+  say(`The tests need a browser, and none was found. Chromium will be installed ${method}. To forbid this: npm test -- --no-install`);
+  const answer = ask('Install Chromium? [y/N] ');
+  if (answer !== undefined && !/^y(?:es)?$/i.test(answer.trim())) throw new Error(`No browser was installed. ${INSTALL_YOURSELF}`);
   install();
-  const installed = findBrowser();
-  if (installed !== undefined) return installed;
-  throw new Error('The tests need a browser: install Chromium, Chrome or Edge, or name one by FLOTILLA_CHROMIUM=/path/to/chromium.');
+  const installed = find();
+  if (installed === undefined) throw new Error(`Chromium could not be installed. ${INSTALL_YOURSELF}`);
+  return installed;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

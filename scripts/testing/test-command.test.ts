@@ -1,0 +1,65 @@
+/** The options of `npm test`, and when it installs a browser. No test here installs anything. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { ensureBrowser } from './find-browser.mjs';
+
+const emptyFolder = mkdtempSync(join(tmpdir(), 'no-browser-'));
+afterAll(() => rmSync(emptyFolder, { recursive: true }));
+
+/** Runs the test command where no browser can be found. */
+function runTestCommand(...args: readonly string[]) {
+  const env = { ...process.env, PATH: emptyFolder, PLAYWRIGHT_BROWSERS_PATH: emptyFolder, FLOTILLA_CHROMIUM: '' };
+  return spawnSync(process.execPath, ['scripts/test.mjs', ...args], { encoding: 'utf8', env });
+}
+
+test('--help lists the options and runs nothing', () => {
+  const { stdout, status } = runTestCommand('--help', '--no-install');
+  expect(status).toBe(0);
+  expect(stdout.match(/--[a-z-]+/g)).toEqual(['--only', '--no-install', '--install-engines', '--whole-campaigns', '--help']);
+});
+
+test.each([
+  [[], '--no-install forbids installing one'],
+  [['--install-engines'], 'contradict'],
+  [['--only=everything'], '--only is one of check, unit, browser, build, e2e.'],
+  [['--quick'], "'--quick'"],
+])('--no-install with %j fails before the first stage', (args, message) => {
+  expect(runTestCommand('--no-install', ...args)).toMatchObject({
+    status: 1,
+    stdout: '0 passed, 1 failed\n',
+    stderr: expect.stringContaining(message),
+  });
+});
+
+/** Returns the steps that `ensureBrowser` takes, and then its result or error message. */
+function stepsWith({ answer, isPresent = false, installWorks = true }: { answer?: string; isPresent?: boolean; installWorks?: boolean }) {
+  const steps: string[] = [];
+  const find = () => (isPresent || (installWorks && steps.includes('install')) ? 'chromium' : undefined);
+  const ask = () => {
+    if (answer !== undefined) steps.push('ask');
+    return answer;
+  };
+  try {
+    steps.push(ensureBrowser({ find, ask, say: () => steps.push('announce'), install: () => steps.push('install') }));
+  } catch (error) {
+    steps.push((error as Error).message.split('.')[0] ?? '');
+  }
+  return steps;
+}
+
+test('a browser that is present is used without a word', () => {
+  expect(stepsWith({ isPresent: true, answer: 'n\n' })).toEqual(['chromium']);
+});
+
+test('without a terminal, the installation is announced first', () => {
+  expect(stepsWith({})).toEqual(['announce', 'install', 'chromium']);
+  expect(stepsWith({ installWorks: false })).toEqual(['announce', 'install', 'Chromium could not be installed']);
+});
+
+test('on a terminal, only yes installs', () => {
+  for (const answer of ['y\n', 'Yes\r\n']) expect(stepsWith({ answer })).toEqual(['announce', 'ask', 'install', 'chromium']);
+  for (const answer of ['n\n', '\n', '', 'why\n']) expect(stepsWith({ answer })).toEqual(['announce', 'ask', 'No browser was installed']);
+});
