@@ -1,8 +1,9 @@
 /** Recorded incidents of real clusters: what the reader finds is what was done, whatever form the logs come in. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { EXTERNAL_VARIABLE, externalFolders, recordingFolder } from '#recordings';
 import { logsCommand } from '../src/cli/logs.ts';
 import { compare, type Truth, truthIn } from '../src/cli/logs-truth.ts';
 import {
@@ -18,11 +19,9 @@ import {
 } from '../src/features/server-logs/core/index.ts';
 import { FORMS, type LogFile, TEXT_FORMS, ZAP_FORMS } from './logs-forms.testkit.ts';
 
-const FOLDER = resolve(import.meta.dirname, '../../shared/logs');
-
-const present = existsSync(FOLDER);
-if (!present && process.env.CI !== undefined) throw new Error(`the logs of real clusters are missing: ${FOLDER}`);
-if (!present) console.warn(`skipped: the logs of real clusters are not on this machine (${FOLDER})`);
+const FOLDER = recordingFolder('incidents');
+const RECORDED = readdirSync(FOLDER).map((name) => join(FOLDER, name));
+const EXTERNAL = externalFolders('incidents');
 
 interface Incident {
   readonly name: string;
@@ -30,16 +29,15 @@ interface Incident {
   readonly truth: Truth;
 }
 
-function incidents(): readonly Incident[] {
-  return readdirSync(FOLDER).flatMap((name) => {
-    const path = join(FOLDER, name);
-    if (!existsSync(join(path, 'truth.md'))) return [];
-    const truth = truthIn(readFileSync(join(path, 'truth.md'), 'utf8'));
-    const logs = readdirSync(path).filter((file) => file.endsWith('.log'));
-    const files = logs.map((file) => ({ name: file.replace('.log', ''), text: readFileSync(join(path, file), 'utf8') }));
-    return truth === undefined ? [] : [{ name, files, truth }];
-  });
+function readIncident(folder: string): Incident {
+  const truth = truthIn(readFileSync(join(folder, 'truth.md'), 'utf8'));
+  if (truth === undefined) throw new Error(`${folder}/truth.md has no JSON block.`);
+  const logs = readdirSync(folder).filter((file) => file.endsWith('.log'));
+  const files = logs.map((file) => ({ name: file.replace('.log', ''), text: readFileSync(join(folder, file), 'utf8') }));
+  return { name: basename(folder), files, truth };
 }
+
+const INCIDENTS = [...RECORDED, ...EXTERNAL].map(readIncident);
 
 function logsOf(files: readonly LogFile[], truth: Truth): ReadLogs {
   const reader = new LogReader(Date.parse('2026-12-31') * 1_000, truth.pattern === undefined ? undefined : new RegExp(truth.pattern));
@@ -62,16 +60,19 @@ const read = (files: readonly LogFile[], truth: Truth) => summaryOfLogs(logsOf(f
 
 const wrong = (summary: Summary, truth: Truth) => compare(summary, truth).flatMap(({ ok, what }) => (ok ? [] : what));
 
-describe.skipIf(!present)('logs of real clusters', () => {
-  const all = present ? incidents() : [];
-  const whole = all.filter(({ truth }) => truth.elections !== undefined && truth.elections[0]?.t !== undefined);
+describe('logs of real clusters', () => {
+  const whole = INCIDENTS.filter(({ truth }) => truth.elections !== undefined && truth.elections[0]?.t !== undefined);
   const plain = whole.filter(({ name }) => !name.startsWith('wrapped'));
 
-  test('all incidents with a known truth are there', () => {
-    expect(all.length).toBeGreaterThanOrEqual(42);
+  test('all recorded incidents are there', () => {
+    expect(RECORDED).toHaveLength(33);
   });
 
-  test.each(all)('$name: elections, votes, restarts, times without a leader, and the cause', ({ files, truth }) => {
+  test.skipIf(EXTERNAL.length === 0)(`the field and lab logs are among the incidents (${EXTERNAL_VARIABLE})`, () => {
+    expect(INCIDENTS.length - RECORDED.length).toBeGreaterThanOrEqual(10);
+  });
+
+  test.each(INCIDENTS)('$name: elections, votes, restarts, times without a leader, and the cause', ({ files, truth }) => {
     expect(wrong(read(files, truth), truth)).toEqual([]);
   });
 
@@ -112,18 +113,16 @@ function fromShortlyBefore({ files, truth }: Incident, before: number): readonly
   });
 }
 
-test.skipIf(!present)('logs that begin shortly before the leader is lost tell the same cause', () => {
-  const lost = incidents().filter(
-    ({ truth }) => /^(?:leader-|quorum)/.test(truth.diagnosis[0] ?? '') && (truth.leaderless?.length ?? 0) > 0,
-  );
+test('logs that begin shortly before the leader is lost tell the same cause', () => {
+  const lost = INCIDENTS.filter(({ truth }) => /^(?:leader-|quorum)/.test(truth.diagnosis[0] ?? '') && (truth.leaderless?.length ?? 0) > 0);
   expect(lost.length).toBeGreaterThan(8);
   for (const incident of lost) {
     expect(read(fromShortlyBefore(incident, 3_000), incident.truth).diagnosis[0], incident.name).toBe(incident.truth.diagnosis[0]);
   }
 });
 
-test.skipIf(!present)('what a link holds tells the same run, in some kB', () => {
-  for (const { name, files, truth } of incidents()) {
+test('what a link holds tells the same run, in some kB', () => {
+  for (const { name, files, truth } of INCIDENTS) {
     const text = reducedText(logsOf(files, truth)) ?? '';
     const again = logsFrom(text);
     expect(again && wrong(summaryOfLogs(again), truth), name).toEqual([]);
@@ -131,8 +130,8 @@ test.skipIf(!present)('what a link holds tells the same run, in some kB', () => 
   }
 });
 
-test.skipIf(!present)('in the simulator the same faults elect the same leaders', () => {
-  const replays = incidents().flatMap(({ name, files, truth }) => {
+test('in the simulator the same faults elect the same leaders', () => {
+  const replays = INCIDENTS.flatMap(({ name, files, truth }) => {
     const { replay } = reportOf(logsOf(files, truth));
     return replay === undefined ? [] : [{ name, isSame: replay.leaders.join() === replay.simulated.join() }];
   });
@@ -147,7 +146,7 @@ async function logs(...args: readonly string[]) {
   return { out: said.join('\n'), complaints: complaints.join('\n'), code };
 }
 
-test.skipIf(!present)('the command says the cause first, with its lines, and whether all agrees', async () => {
+test('the command says the cause first, with its lines, and whether all agrees', async () => {
   const { out, complaints, code } = await logs(join(FOLDER, 'leader-killed'), join(FOLDER, 'first-boot'));
   expect(out).toMatch(/leader-killed\n {2}The process of the leader m1 ended at 15:23:01\.52\d; m3 became leader after 0\.5 s\.\n/);
   expect(out).toContain(
@@ -157,7 +156,7 @@ test.skipIf(!present)('the command says the cause first, with its lines, and whe
   expect([complaints, code]).toEqual(['', 0]);
 });
 
-test.skipIf(!present)('one object for scripts, and nothing else', async () => {
+test('one object for scripts, and nothing else', async () => {
   const { out } = await logs('--json', join(FOLDER, 'two-of-three-lost'));
   const summary = JSON.parse(out) as Summary;
   expect(Object.keys(summary)).toEqual(['elections', 'leaderless', 'restarts', 'diagnosis']);

@@ -8,14 +8,13 @@
  * survivor. No part of `npm run check`.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Stryker } from '@stryker-mutator/core';
 
 const root = resolve(import.meta.dirname, '../..');
 const source = resolve(root, 'src');
-const temporary = resolve(root, '.stryker-tmp');
 const FLOORS = ['raft', 'node', 'wal', 'sim', 'scenario', 'proof', 'session'];
 /** Tested by runs of many clusters, or checks themselves, or tables: they are changed only if they are named. */
 const APART = /\/(?:groups|regions|conformance|check|presets|course)\//;
@@ -105,10 +104,10 @@ function isUnreachable(code) {
   return /^default:\s*return assertNever\([^)]*\);$/.test(code.trim());
 }
 
-// The sandbox is two folders deeper than the project; from there, too, ../shared holds the transcripts.
-mkdirSync(temporary, { recursive: true });
-const shared = resolve(root, '../shared');
-if (existsSync(shared) && !existsSync(resolve(temporary, 'shared'))) symlinkSync(shared, resolve(temporary, 'shared'), 'dir');
+// Tests run in a sandbox, where a relative path would name another folder.
+const external = process.env.FLOTILLA_EXTERNAL_DATA;
+if (external) process.env.FLOTILLA_EXTERNAL_DATA = resolve(root, external);
+else console.warn("FLOTILLA_EXTERNAL_DATA is unset: mutants that only etcd's own transcripts kill will survive. See recordings/README.md.");
 
 /** What became of the mutants of one floor's files. */
 async function mutantsOf(floor) {
@@ -124,7 +123,7 @@ async function mutantsOf(floor) {
     // Their modules are loaded once for all tests: what is worked out then cannot be changed later.
     ignoreStatic: floor !== 'raft',
     mutate: own.map((file) => `src/${file}`),
-    ignorePatterns: ['**', '!package.json', '!scripts/testing/mutants.vitest.ts', '!scripts/with-etcd.ts', '!src/**'],
+    ignorePatterns: ['**', '!package.json', '!scripts/testing/mutants.vitest.ts', '!scripts/with-etcd.ts', '!src/**', '!recordings/**'],
     concurrency: Number(values.concurrency),
     dryRunTimeoutMinutes: 60,
     // Beside the time that the tests take: on a busy machine a mutant must not count as killed for being slow. One that never ends is known by

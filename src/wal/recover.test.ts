@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { recordingFolder } from '#recordings';
 import { Disk } from './disk.ts';
 import { diskOf } from './golden-format.ts';
 import { readLog } from './read.ts';
@@ -209,7 +210,7 @@ test('an older whole disk is accepted: nothing on it can tell (the fault is outs
 
 // What etcd's own reading accepts in silence, recovery refuses.
 
-const GOLDEN = join(import.meta.dirname, '..', '..', '..', 'shared', 'raft', 'wal', 'golden-v3.7');
+const GOLDEN = join(recordingFolder('golden-wal'), 'golden-v3.7');
 const DAMAGED: Readonly<Record<string, string>> = {
   '20-torn-mid-record': 'repaired',
   '22-torn-after-length': 'repaired',
@@ -229,7 +230,7 @@ const DAMAGED: Readonly<Record<string, string>> = {
   '50-entry-gap': 'entry-gap',
 };
 
-for (const [name, kind] of existsSync(GOLDEN) ? Object.entries(DAMAGED) : []) {
+for (const [name, kind] of Object.entries(DAMAGED)) {
   test(`the golden log ${name} is ${kind === 'repaired' ? 'repaired' : `refused as ${kind}`}`, () => {
     const files = new Map<string, Uint8Array>();
     const folder = join(GOLDEN, name, 'wal');

@@ -1,22 +1,18 @@
-/** etcd's own transcripts, one test a file, so that a failure names its file. All others (and other timeouts): transcripts.test.ts. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { sharedData } from '#testkit/shared-data';
+/** Replays etcd's own transcripts, which are optional external data. Each file has its own test, so that a failure names it. */
+import { describe, expect, test } from 'vitest';
+import { EXTERNAL_VARIABLE, externalFolders, transcriptsIn } from '#recordings';
+import { parseTranscript } from './file.ts';
 import { checkTranscript } from './transcripts.ts';
 
-const FOLDER = sharedData('raft', 'transcripts') ?? '';
-const present = FOLDER !== '';
-const files = (present ? ['interaction', 'confchange', 'quorum'] : []).flatMap((folder) =>
-  readdirSync(join(FOLDER, folder))
-    .filter((name) => name.endsWith('.txt'))
-    .map((name) => `${folder}/${name}`),
-);
+const OFFICIAL = externalFolders('transcripts').flatMap(transcriptsIn);
 
-test.skipIf(!present).each(files)('the core answers %s letter for letter', (file) => {
-  expect(checkTranscript(readFileSync(join(FOLDER, file), 'utf8'), { random: () => 0 })).toBeUndefined();
-});
+describe.skipIf(OFFICIAL.length === 0)(`etcd's own transcripts (${EXTERNAL_VARIABLE})`, () => {
+  test('all 41 are there, with 743 directives', () => {
+    expect(OFFICIAL).toHaveLength(41);
+    expect(OFFICIAL.flatMap(({ text }) => parseTranscript(text).directives)).toHaveLength(743);
+  });
 
-test.skipIf(!present)('etcd has 41 transcripts', () => {
-  expect(files).toHaveLength(41);
+  test.each(OFFICIAL)('the core answers $name letter for letter', ({ text }) => {
+    expect(checkTranscript(text, { random: () => 0 })).toBeUndefined();
+  });
 });

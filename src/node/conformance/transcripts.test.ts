@@ -1,25 +1,14 @@
-/** The core answers etcd's own transcripts, and those made by running etcd's library on random schedules, letter for letter. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** The core answers the transcripts recorded from etcd's library on random schedules, and etcd's own if present, exactly. */
 import { describe, expect, test } from 'vitest';
 import { Random } from '#raft';
-import { sharedData } from '#testkit/shared-data';
+import { EXTERNAL_VARIABLE, externalFolders, recordingFolder, type Transcript, transcriptsIn } from '#recordings';
 import { parseTranscript } from './file.ts';
 import type { TranscriptOptions } from './transcripts.ts';
 import { answerTranscript, checkTranscript } from './transcripts.ts';
 
-const FOLDER = sharedData('raft', 'transcripts') ?? '';
-const OFFICIAL = ['interaction', 'confchange', 'quorum'];
-const present = FOLDER !== '';
-
-function textsOf(folders: readonly string[]): { readonly name: string; readonly text: string }[] {
-  return folders.flatMap((folder) =>
-    readdirSync(join(FOLDER, folder))
-      .filter((name) => name.endsWith('.txt'))
-      .sort()
-      .map((name) => ({ name: `${folder}/${name}`, text: readFileSync(join(FOLDER, folder, name), 'utf8') })),
-  );
-}
+const GENERATED = transcriptsIn(recordingFolder('raft-generated'));
+const EXTENDED = transcriptsIn(recordingFolder('raft-extended'));
+const OFFICIAL = externalFolders('transcripts').flatMap(transcriptsIn);
 
 function seeded(seed: number): TranscriptOptions {
   const random = new Random(seed);
@@ -28,16 +17,14 @@ function seeded(seed: number): TranscriptOptions {
 
 const SHORTEST: TranscriptOptions = { random: () => 0 };
 
-describe.skipIf(!present)('conformance', () => {
-  const official = present ? textsOf(OFFICIAL) : [];
-  const all = present ? [...official, ...textsOf(['generated', 'extended'])] : [];
+test('all 400 recorded transcripts are there', () => {
+  expect([GENERATED.length, EXTENDED.length]).toEqual([300, 100]);
+});
 
-  test('all 441 transcripts are there', () => {
-    expect(official).toHaveLength(41);
-    expect(all).toHaveLength(441);
-    expect(official.flatMap(({ text }) => parseTranscript(text).directives)).toHaveLength(743);
-  });
+describe('recorded transcripts', () => defineConformanceTests([...GENERATED, ...EXTENDED]));
+describe.skipIf(OFFICIAL.length === 0)(`etcd's own transcripts (${EXTERNAL_VARIABLE})`, () => defineConformanceTests(OFFICIAL));
 
+function defineConformanceTests(all: readonly Transcript[]): void {
   test.each([
     ['the longest', { random: (n: number) => n - 1 }],
     ['random (seed 1)', seeded(1)],
@@ -49,7 +36,9 @@ describe.skipIf(!present)('conformance', () => {
   });
 
   test('one flipped byte of expected output is found, at exactly its directive', () => {
-    for (const [i, { name, text }] of official.entries()) {
+    // Between 40 and 80 files, evenly spread.
+    const sample = all.filter((_, i) => i % Math.floor(all.length / 40) === 0);
+    for (const [i, { name, text }] of sample.entries()) {
       const { directives } = parseTranscript(text);
       // A different place in each file, among the directives that answer anything.
       const place = (i * 7) % directives.length;
@@ -61,7 +50,7 @@ describe.skipIf(!present)('conformance', () => {
   test('rewriting an unchanged transcript, with the shortest election timeouts, reproduces it byte for byte', () => {
     for (const { name, text } of all) expect({ name, text: answerTranscript(text, SHORTEST) }).toEqual({ name, text });
   });
-});
+}
 
 /** Changes the first character of what directive `place` is expected to answer. */
 function flipByte(text: string, place: number): string {

@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sharedData } from '#testkit/shared-data';
+import { recordingFolder } from '#recordings';
 import type { GoldenDirectory, GoldenExpectation } from '../golden-format.ts';
 import { checkGolden } from './golden.ts';
 
-const ROOT = sharedData('raft', 'wal');
+const ROOT = recordingFolder('golden-wal');
 
 function load(folder: string): GoldenDirectory {
   const files = new Map<string, Uint8Array>();
@@ -23,12 +23,12 @@ function sha256(bytes: Uint8Array): string {
   return createHash('sha256').update(bytes).digest('hex');
 }
 
-test.skipIf(ROOT === undefined)('there are golden logs of two versions', () => {
-  expect(readdirSync(ROOT ?? '').filter((name) => name.startsWith('golden-'))).toEqual(['golden-v3.6', 'golden-v3.7']);
+test('there are golden logs of two versions', () => {
+  expect(readdirSync(ROOT).filter((name) => name.startsWith('golden-'))).toEqual(['golden-v3.6', 'golden-v3.7']);
 });
 
-test.skipIf(ROOT === undefined)('a byte or a record that differs from etcd’s is found, at its place', () => {
-  const golden = load(join(ROOT ?? '', 'golden-v3.7', '03-three-entries'));
+test('a byte or a record that differs from etcd’s is found, at its place', () => {
+  const golden = load(join(ROOT, 'golden-v3.7', '03-three-entries'));
   const records = golden.expected.records.toReversed();
   const [, read] = checkGolden({ ...golden, expected: { ...golden.expected, records } }, sha256);
   expect(read).toMatchObject({ what: 'records', problem: expect.stringMatching(/^record 0: /) });
@@ -38,7 +38,7 @@ test.skipIf(ROOT === undefined)('a byte or a record that differs from etcd’s i
   expect(written).toMatchObject({ what: 'write', problem: expect.stringContaining(`${path}: byte 40 is`) });
 });
 
-for (const folder of ROOT === undefined ? [] : [join(ROOT, 'golden-v3.7'), join(ROOT, 'golden-v3.6')]) {
+for (const folder of [join(ROOT, 'golden-v3.7'), join(ROOT, 'golden-v3.6')]) {
   const version = basename(folder);
   const names = readdirSync(folder).sort();
 

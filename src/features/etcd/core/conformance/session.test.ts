@@ -1,16 +1,16 @@
 /** The terminal prints what etcdctl 3.6 has printed against a real cluster, letter for letter. */
 import { describe, expect, test } from 'vitest';
 import { checkSession, isLeftOut, isSession } from './session.ts';
-import { isShared, textsOf, withChangedByte } from './shared.testkit.ts';
+import { textsOf, withChangedByte } from './transcripts.testkit.ts';
 
-describe.skipIf(!isShared)('recorded sessions of etcdctl', () => {
+describe('recorded sessions of etcdctl', () => {
   const sessions = textsOf('etcdctl');
   const played = sessions.filter(([, text]) => !isLeftOut(text));
 
   test('all sessions are there, and one is left out on purpose', () => {
     expect(sessions).toHaveLength(25);
     expect(sessions.every(([, text]) => isSession(text))).toBe(true);
-    expect(sessions.filter(([, text]) => isLeftOut(text)).map(([name]) => name)).toEqual(['users-and-roles.txt']);
+    expect(sessions.filter(([, text]) => isLeftOut(text)).map(([name]) => name)).toEqual(['etcdctl/users-and-roles.txt']);
   });
 
   test.each(played)('%s prints the same', (_, text) => {

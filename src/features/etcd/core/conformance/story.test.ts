@@ -1,11 +1,11 @@
 /** The store answers what a real etcd 3.6 has answered, letter for letter. */
 import { describe, expect, test } from 'vitest';
-import { isShared, textsOf, withChangedByte } from './shared.testkit.ts';
 import { checkStory, isStory } from './story.ts';
+import { textsOf, withChangedByte } from './transcripts.testkit.ts';
 
-describe.skipIf(!isShared)('conformance with etcd', () => {
-  const stories = textsOf('stories');
-  const random = textsOf('random');
+describe('conformance with etcd', () => {
+  const stories = textsOf('etcd-stories');
+  const random = textsOf('etcd-random');
 
   test('all stories and random transcripts are there', () => {
     expect([stories.length, random.length]).toEqual([78, 300]);

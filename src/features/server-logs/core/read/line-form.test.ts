@@ -6,15 +6,15 @@ import { lineForm } from './line-form.ts';
 
 /** Server 0 leads, is cut off, and server 2 takes over. */
 const LOG = [
-  'Test (3A): election after network failure (reliable network)...',
-  '2026/11/20 10:12:07.368588 [server 0, term 1, candidate] election timeout, becomes candidate',
-  '2026/11/20 10:12:07.369644 [server 2, term 1, follower] votes for server 0',
-  '2026/11/20 10:12:07.369665 [server 1, term 1, follower] votes for server 0',
-  '2026/11/20 10:12:07.370136 [server 0, term 1, leader] becomes leader with 2 votes',
+  'Starting three servers',
+  '2026/03/02 09:00:01.250000 [server 0, term 1, candidate] timer fired, becomes candidate',
+  '2026/03/02 09:00:01.251000 [server 1, term 1, follower] votes for server 0',
+  '2026/03/02 09:00:01.251500 [server 2, term 1, follower] votes for server 0',
+  '2026/03/02 09:00:01.252000 [server 0, term 1, leader] becomes leader',
   '--- test: disconnect(0)',
-  '2026/11/20 10:12:08.197136 [server 2, term 2, candidate] election timeout, becomes candidate',
-  '2026/11/20 10:12:08.197438 [server 1, term 2, follower] votes for server 2',
-  '2026/11/20 10:12:08.199663 [server 2, term 2, leader] becomes leader with 2 votes',
+  '2026/03/02 09:00:02.100000 [server 2, term 2, candidate] timer fired, becomes candidate',
+  '2026/03/02 09:00:02.101000 [server 1, term 2, follower] votes for server 2',
+  '2026/03/02 09:00:02.102000 [server 2, term 2, leader] becomes leader',
 ];
 
 const PLAIN = '{time} [server {member}, term {term}, {role}] {text}';
