@@ -1,4 +1,4 @@
-/** What an embedded page and the page around it say to each other: version 1. README.md beside this file is for those who write such a page. */
+/** The messages between an embed and its parent page, version 1. They are documented in docs/embedding.md. */
 import { FRAGMENT_LIMIT } from '#scenario';
 import { LIMITS } from '#sim';
 

@@ -1,4 +1,4 @@
-/** The element that shows a moment in another page, alone or as an oEmbed answer; see ui/embed/README.md for what its attributes do. */
+/** The element that shows a moment in another page, alone or as an oEmbed answer; see docs/embedding.md for what its attributes do. */
 
 /** Pixels: the picture, its sentence and the controls, in a column of text. */
 const HEIGHT = 480;
