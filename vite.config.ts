@@ -8,6 +8,7 @@ import { compiledAhead } from './scripts/build/compiled-ahead.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
 import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
 import { thirdParty } from './scripts/build/third-party.ts';
+import { manual } from './scripts/manual/plugin.ts';
 import { windowlessOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
@@ -52,6 +53,7 @@ export default defineConfig({
   plugins: [
     react(),
     contentSecurityPolicy,
+    manual(POLICY),
     ...[compiledAhead(), previews(), thirdParty(), serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
   ],
   worker: { format: 'es' },

@@ -58,7 +58,8 @@ async function keep(cache: Cache, file: string, digest: string): Promise<void> {
   const old = await caches.match(href, ANY_HEADERS);
   const response = old !== undefined && (await isFile(old, digest)) ? old : await fetch(new Request(href, { cache: 'no-cache' }));
   if (response !== old && !(await isFile(response, digest))) throw new Error(`${file} is not the file of this build`);
-  await cache.put(href, response);
+  // Some hosts redirect page.html to page, and browsers refuse a redirected response to a navigation.
+  await cache.put(href, response.redirected ? new Response(response.body, response) : response);
 }
 
 /** Whatever answers with 200 is not yet the file: hosts give their first page for one that is missing, proxies a page of their own. */

@@ -22,6 +22,8 @@ export class StaticSite {
   edit: (file: string, text: string) => string = (_file, text) => text;
   /** Files that break off in the middle. */
   breaksOff: (file: string) => boolean = () => false;
+  /** Redirects page.html to page, as some hosts do. */
+  dropsExtensions = false;
   /** Everything that was asked for outside of the page's folder. */
   readonly strays: string[] = [];
   /** The files that were asked for, in order. */
@@ -34,6 +36,8 @@ export class StaticSite {
     this.#path = path;
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
     server.on('request', ({ url = '' }, response) => {
+      if (this.dropsExtensions && /(?<!index)\.html$/.test(url))
+        return void response.writeHead(308, { location: url.slice(0, -'.html'.length) }).end();
       void this.#answer(url).then(
         ({ type, body, isWhole }) => {
           // Many hosts answer any page that asks, and say so.
@@ -67,7 +71,8 @@ export class StaticSite {
       this.strays.push(pathname);
       throw new Error('not ours');
     }
-    const file = pathname.slice(this.#path.length) || 'index.html';
+    const name = pathname.slice(this.#path.length) || 'index.html';
+    const file = this.dropsExtensions && extname(name) === '' ? `${name}.html` : name;
     this.asked.push(file);
     const body = await readFile(join(DIST, file));
     const type = TYPES[extname(file)] ?? 'application/octet-stream';

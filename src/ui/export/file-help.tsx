@@ -1,5 +1,6 @@
 /** How a scenario file is written, on one folded page. */
 import { FILE_CLAIMS, FILE_VERBS, VIEW_NAMES } from '#scenario';
+import { ManualLink } from '../controls/manual-link.tsx';
 import { useText } from '../session-context.tsx';
 import styles from './export.module.css';
 
@@ -20,6 +21,7 @@ export function FileHelp() {
       <p>
         {help.claims} <Words words={FILE_CLAIMS} /> {help.conditions}
       </p>
+      <ManualLink page="scenarios">{help.reference}</ManualLink>
     </details>
   );
 }

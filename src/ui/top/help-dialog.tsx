@@ -1,9 +1,10 @@
-/** What this page is, what to try first, and the keyboard map. */
+/** The Help dialog: an introduction, a link to the manual, first things to try, and the keyboard map. */
 import type { Session } from '#session';
 import { leaderOf } from '#sim';
 import { Button } from '../controls/button.tsx';
 import styles from '../controls/dialog.module.css';
 import { Dialog } from '../controls/dialog.tsx';
+import { ManualLink } from '../controls/manual-link.tsx';
 import { ACTS } from '../keys/acts.ts';
 import { ChangeKeys, Key } from '../keys/change-keys.tsx';
 import { KEYBOARD_MAP, type MapRow } from '../keys/keyboard-map.ts';
@@ -19,6 +20,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={`${help.title} · ${keys.title}`} onClose={onClose}>
       <h3>{help.what}</h3>
       <p className={styles.note}>{help.whatText}</p>
+      <ManualLink>{help.manual}</ManualLink>
       <h3>{help.tryThis}</h3>
       <TryThis onDone={onClose} />
       <p>

@@ -14,7 +14,7 @@ import { Seed } from './seed.tsx';
 import styles from './view-menu.module.css';
 
 export function ViewMenu() {
-  const { layout } = useText();
+  const { layout, screen } = useText();
   const { view } = layout;
   const name = useLayout((state) => state.name);
   const narrow = useLayout((state) => state.shape === 'narrow');
@@ -42,6 +42,17 @@ export function ViewMenu() {
             <Icon name="panels" />
             {layout.docks.all}
           </Button>
+          {narrow && (
+            <Button
+              onClick={() => {
+                close();
+                openDialog('help');
+              }}
+            >
+              <Icon name="help" />
+              {screen.top.help}
+            </Button>
+          )}
           {!narrow && <Layouts />}
           {!narrow && <Parts />}
           <Themes />

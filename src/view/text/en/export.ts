@@ -94,6 +94,7 @@ export const EXPORT_EN = {
       'An expectation is checked now, by a time, or within a time: “expect leader not old by 2s”. A beat names a scene: “beat "the crash": a note”.',
     views:
       '“view: logs” in the head sets the main view; “view logs” before a scene sets it from that scene on. “view logs 10” highlights index 10; “view etcd 2” and “view inside 2” show node 2. Views:',
+    reference: 'Full reference in the manual',
     commands: 'Commands:',
     claims: 'Conditions for when and expect:',
     conditions: 'and any breakpoint condition, such as nodes[1].term > 4.',

@@ -63,7 +63,7 @@ export const SCREEN_EN = {
     safetyTitle: 'Safety properties',
     share: 'Share',
     shareTitle: 'Share a link to this step',
-    help: 'Keyboard shortcuts',
+    help: 'Help',
   },
   property: {
     'election-safety': 'Election safety',

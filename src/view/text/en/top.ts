@@ -57,6 +57,7 @@ export const TOP_EN = {
     what: 'What is this?',
     whatText:
       'A cluster of real Raft nodes, running in this page. Raft keeps a replicated log consistent across servers, even when some of them crash or the network is partitioned.',
+    manual: 'Open the manual',
     tryThis: 'Try this',
     crash: 'Crash the leader',
     write: 'Write a value',

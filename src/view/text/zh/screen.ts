@@ -171,7 +171,7 @@ export const SCREEN_ZH: Screen = {
     safetyTitle: '安全性质',
     share: '分享',
     shareTitle: '分享当前步骤的链接',
-    help: '键盘快捷键',
+    help: '帮助',
   },
   property: PROPERTY,
 

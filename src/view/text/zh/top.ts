@@ -89,6 +89,7 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
     title: '帮助',
     what: '这是什么？',
     whatText: '这是一个在本页面中运行的真实 Raft 集群。即使部分服务器宕机或出现网络分区，Raft 也能保证各服务器上的复制日志一致。',
+    manual: '打开使用手册（英文）',
     tryThis: '试一试',
     crash: '让领导者宕机',
     write: '写入一个值',

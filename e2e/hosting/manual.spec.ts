@@ -1,0 +1,45 @@
+/** The manual opens from Help, under a sub-path and without a network. */
+import { ClusterPage } from '../support/cluster-page.ts';
+import { StaticSite } from '../support/static-site.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+test.use({ serviceWorkers: 'allow', savesData: false });
+
+async function openManual(page: Page, linkName: string): Promise<Page> {
+  const opened = page.context().waitForEvent('page');
+  await page.getByRole('dialog').getByRole('link', { name: linkName }).click();
+  const manual = await opened;
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Flotilla manual');
+  return manual;
+}
+
+test('Help opens the manual in both languages, on a phone, and offline', async ({ page, context }) => {
+  const site = await StaticSite.open('/course/lab/');
+  site.dropsExtensions = true;
+  const errors: string[] = [];
+  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  await page.goto(`${site.url}?lang=zh#leader-crash`);
+  await new ClusterPage(page).settled();
+  await page.getByRole('button', { name: '帮助', exact: true }).click();
+  await (await openManual(page, '使用手册')).close();
+
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await site.close();
+  await context.setOffline(true);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${site.url}?lang=en#leader-crash`);
+  await new ClusterPage(page).settled();
+  await page.getByRole('button', { name: 'View', exact: true }).click();
+  await page.getByRole('button', { name: 'Dark', exact: true }).click();
+  await page.getByRole('button', { name: 'Help', exact: true }).click();
+  const manual = await openManual(page, 'Open the manual');
+  await manual.setViewportSize({ width: 390, height: 844 });
+
+  // This page was not visited while the site was up.
+  await manual.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Scenario files' }).click();
+  await manual.getByRole('navigation', { name: 'On this page' }).getByRole('link', { name: 'Commands' }).click();
+  await expect(manual.getByRole('heading', { name: 'Commands', exact: true })).toBeInViewport();
+  await expect(manual.locator('html')).toHaveCSS('color-scheme', 'dark');
+  expect(await manual.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+  expect({ errors, strays: site.strays }).toEqual({ errors: [], strays: [] });
+});

@@ -1,0 +1,91 @@
+/** The manual lists the keys, URL parameters and embed messages that the page handles. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { COURSE, decodeLink, preparePresets, presetScenario, VIEW_NAMES } from '#scenario';
+import { written } from '../../src/ui/keys/chord.ts';
+import { DEFAULT_KEYS, KEY_ACTS, OTHER_KEYS } from '../../src/ui/keys/default-keys.ts';
+import { embedHtml } from '../../src/ui/share/embed-html.ts';
+import { PALETTE_EN } from '../../src/view/text/en/palette.ts';
+import { MESSAGE_NAMINGS } from '../../src/view/text/message-names.ts';
+import { readPage, tokensOfType } from './markdown.ts';
+import { codeIn, matchesIn, rowsOf, sortedSet } from './tables.testkit.ts';
+
+const INTERFACE = 'docs/interface.md';
+const EMBEDDING = 'docs/embedding.md';
+
+const sourceFiles = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test|\.testkit)\.tsx?$/.test(file))
+    .map((file) => `${folder}/${file}`);
+
+const FEATURE_FILES = sourceFiles('src/features');
+
+test('the tables list every shortcut with its action', () => {
+  const documented = rowsOf(INTERFACE, 'Key').map(([keys, action]) => [action?.text.split(';')[0], keys?.code]);
+  const bound = KEY_ACTS.map((action) => {
+    const others = Object.keys(OTHER_KEYS).filter((chord) => OTHER_KEYS[chord] === action);
+    return [PALETTE_EN.acts[action], [DEFAULT_KEYS[action], ...others].map(written)];
+  });
+  expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(bound));
+});
+
+test('the table lists every key of Present', () => {
+  const names: Readonly<Record<string, string>> = { ' ': 'Space', ArrowDown: '↓', ArrowUp: '↑' };
+  // P is only kept from reaching the page.
+  const handled = matchesIn('src/ui/present/use-presenter-keys.ts', /case '(.+)':/g).filter((key) => key !== 'p');
+  expect(codeIn(INTERFACE, 'Presenter key').toSorted()).toEqual(sortedSet(handled.map((key) => names[key] ?? written(key))));
+});
+
+/** Returns the names of the URL parameters that these files read. */
+function parametersReadIn(paths: readonly string[]): readonly string[] {
+  const read =
+    /(?:(?:[pP]arameters|[sS]earchParams|URLSearchParams\([\w.]+\))\.(?:get|getAll|has)\(|\(parameters, | PARAMETER = )'([\w-]+)'/g;
+  return paths.flatMap((path) => matchesIn(path, read));
+}
+
+test('the tables list every URL parameter', () => {
+  const page = [...codeIn(INTERFACE, 'Page parameter'), ...codeIn(EMBEDDING, 'Parameter')];
+  expect(page.toSorted()).toEqual(sortedSet(parametersReadIn([...sourceFiles('src/ui'), 'src/main.tsx'])));
+  const ofFeatures = FEATURE_FILES.flatMap((path) => matchesIn(path, /broughtFor\('([\w-]+)'\)/g));
+  const ofRun = parametersReadIn(sourceFiles('src/scenario/link'));
+  expect(codeIn(INTERFACE, 'Run parameter').toSorted()).toEqual(sortedSet([...ofRun, ...ofFeatures]));
+});
+
+function valuesOf(path: string, firstColumn: string, parameter: string): readonly string[] {
+  return rowsOf(path, firstColumn).find(([name]) => name?.text === parameter)?.[1]?.code ?? [];
+}
+
+test('the table lists the values of each page parameter', () => {
+  const values = (parameter: string): readonly string[] => valuesOf(INTERFACE, 'Page parameter', parameter);
+  const tabs = matchesIn('src/ui/tabs.ts', /^ {2}'?([\w-]+)'?: '(?:left|right)',$/gm);
+  const features = FEATURE_FILES.filter((path) => path.endsWith('about.ts')).flatMap((path) => matchesIn(path, /^ {2}id: '(.+)',$/gm));
+  expect(values('tab').toSorted()).toEqual(sortedSet([...tabs, ...features]));
+  expect(values('view')).toEqual(VIEW_NAMES);
+  expect(values('names')).toEqual(MESSAGE_NAMINGS);
+  expect(values('layout')).toEqual(matchesIn('src/ui/layout/layout.ts', /const LAYOUTS = \[(.*)\]/g)[0]?.match(/\w+/g));
+  const lessons = values('lesson').filter((id) => !id.startsWith('practice/'));
+  expect(COURSE.map(({ kind, id }) => `${kind}/${id}`)).toEqual(expect.arrayContaining(lessons));
+});
+
+test('the examples of run parameters open whole', async () => {
+  await preparePresets();
+  const examples = codeIn(INTERFACE, 'Run parameter', 1).filter((code) => code.includes('='));
+  expect(examples).not.toEqual([]);
+  for (const example of examples) {
+    const link = decodeLink(`#leader-crash?${example}`, presetScenario);
+    expect(link.ok && link.value.leftOut !== true, example).toBe(true);
+  }
+});
+
+test('the tables list every embed message', () => {
+  const [requests = '', events = ''] = readFileSync('src/ui/embed/wire.ts', 'utf8').split('export type EmbedEvent');
+  const typesIn = (source: string): readonly string[] => [...source.matchAll(/readonly type: '(\w+)'/g)].map(([, type = '']) => type);
+  expect(codeIn(EMBEDDING, 'Request')).toEqual(typesIn(requests));
+  expect(codeIn(EMBEDDING, 'Event')).toEqual(typesIn(events));
+});
+
+test('the iframe example is what Share writes', () => {
+  const example = tokensOfType(readPage(EMBEDDING).blocks, 'code').find(({ lang }) => lang === 'html');
+  const written = embedHtml('https://example.org/flotilla/#leader-crash?step=30', 'Flotilla: leader crash');
+  expect(example?.text.replace(/\s+/g, ' ')).toBe(written.replaceAll('%2C', ','));
+});

@@ -1,0 +1,104 @@
+/** docs/limits.md gives the limits that the code enforces. */
+import { expect, test } from 'vitest';
+import {
+  BOOKMARK_LENGTH,
+  BOOKMARKS_KEPT,
+  BREAKPOINTS_KEPT,
+  EXPRESSION_LENGTH,
+  FILE_LIMIT,
+  FRAGMENT_LIMIT,
+  NOTE_LENGTH,
+  TRACE_LIMIT,
+} from '#scenario';
+import { DEFAULT_SETUP, LIMITS } from '#sim';
+import { INFLATED_LIMIT } from '../../src/scenario/link/deflate.ts';
+import { codeIn, matchesIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
+
+const PAGE = 'docs/limits.md';
+
+const UNITS: Readonly<Record<string, number>> = { '': 1, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30, us: 1, ms: 1_000, s: 1_000_000 };
+
+/** Converts `200,000`, `1 GiB` or `600s` to a count, bytes or microseconds. */
+function parseQuantity(text: string): number {
+  const [, digits = '', unit = ''] = /^([\d,]+) ?(\w*)$/.exec(text) ?? [];
+  return Number.parseInt(digits.replaceAll(',', ''), 10) * (UNITS[unit] ?? Number.NaN);
+}
+
+/** Reads a constant that is private, or whose module needs a browser. */
+function constantIn(path: string, name: string): number {
+  return Number(matchesIn(path, new RegExp(`\\b${name}(?: =|:) (\\d[\\d_]*)`, 'g'))[0]?.replaceAll('_', ''));
+}
+
+const RUN_LIMIT_LABELS: Record<keyof typeof LIMITS, string> = {
+  machines: 'Nodes',
+  regions: 'Regions',
+  frames: 'Events in a run',
+  keptBytes: 'Memory for those events, estimated',
+  acts: 'Commands in a run',
+  flights: 'Messages in flight',
+  micros: 'A duration in a command or option',
+  perMille: 'Loss or duplication, per thousand',
+  text: 'Key or value, outside the etcd terminal',
+  line: 'Input to the etcd terminal',
+  diskBytes: 'Bytes in disk-capacity; this value means unlimited',
+  diskRecords: 'Records in crash or stale-disk',
+  tornBytes: 'Torn bytes in crash',
+  bit: 'Bit number in damage',
+  diskFiles: 'Files in a loaded disk',
+  diskFileBytes: 'One loaded file',
+  diskFilesBytes: 'All files of a loaded disk',
+  loadedBytes: 'Data loaded in a run, without trailing zeros',
+};
+
+test('the tables give every limit of a run, a text and a file', () => {
+  const lesson = (name: string): number => constantIn('src/scenario/file/lesson.ts', name);
+  const documented = rowsOf(PAGE, 'Limit').map(([label, value]) => [label?.text, parseQuantity(value?.text ?? '')]);
+  expect(Object.fromEntries(documented)).toEqual({
+    ...Object.fromEntries(Object.entries(LIMITS).map(([name, value]) => [RUN_LIMIT_LABELS[name as keyof typeof LIMITS] ?? name, value])),
+    'Scenes or bookmarks': BOOKMARKS_KEPT,
+    Breakpoints: BREAKPOINTS_KEPT,
+    Expression: EXPRESSION_LENGTH,
+    'Scenario name or title': constantIn('src/scenario/file/cluster.ts', 'NAME'),
+    'Scene name': BOOKMARK_LENGTH,
+    'Scene note': NOTE_LENGTH,
+    Question: lesson('ask'),
+    Choice: lesson('choice'),
+    'Reply to a choice': lesson('reply'),
+    'Instruction in you': lesson('you'),
+    'Name of a goal part': lesson('part'),
+    'Characters in a scenario file': FILE_LIMIT,
+    'Characters in a trace': TRACE_LIMIT,
+    'Characters in a link, from the #': FRAGMENT_LIMIT,
+    'Run in a link, uncompressed': INFLATED_LIMIT,
+    'Characters in a link that needs no warning': constantIn('src/ui/share/moment.ts', 'LONG_LINK'),
+    'Characters in a QR code': constantIn('src/ui/share/qr.tsx', 'QR_LIMIT'),
+    'Steps in a video': constantIn('src/ui/export/film.ts', 'FILM_STEPS'),
+    'Steps in an exported space-time diagram': constantIn('src/ui/export/view-picture.tsx', 'DIAGRAM_STEPS'),
+  });
+});
+
+/** The settings under which an option has its widest range. */
+const WIDEST: Readonly<Record<string, readonly string[]>> = {
+  learners: ['voters: 1'],
+  electionTick: ['heartbeatTick: 1'],
+  heartbeatTick: ['electionTick: 100000'],
+};
+
+test('every numeric option has a range, whose ends are accepted and whose neighbours are not', () => {
+  const numeric = Object.entries(DEFAULT_SETUP).flatMap(([name, value]) => (typeof value === 'number' ? [name] : []));
+  expect(codeIn(PAGE, 'Options').toSorted()).toEqual(sortedSet([...numeric, 'firstTimeouts', 'zones']));
+  for (const [options, minimum, maximum] of rowsOf(PAGE, 'Options')) {
+    const [low, high] = [parseQuantity(minimum?.text ?? ''), parseQuantity(maximum?.text ?? '')];
+    for (const name of options?.code ?? []) {
+      const isAccepted = (value: unknown): boolean => readOptions([...(WIDEST[name] ?? []), `${name}: ${value}`]).ok;
+      expect([low - 1, minimum?.text, maximum?.text, high + 1].map(isAccepted), name).toEqual([false, true, true, false]);
+    }
+  }
+});
+
+test('each example of conflicting options is rejected as a conflict', () => {
+  for (const [rule, example] of rowsOf(PAGE, 'Rule')) {
+    const result = readOptions(example?.code ?? []);
+    expect(result.ok ? 'accepted' : result.problems[0]?.code, rule?.text).toMatch(/^bad-(option|ticks)$/);
+  }
+});

@@ -1,0 +1,58 @@
+import { createServer as createHttpServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { createServer } from 'vite';
+import { expect, onTestFinished, test } from 'vitest';
+import { INDEX, parsePage, readManual } from './markdown.ts';
+import { manual } from './plugin.ts';
+import { renderManual } from './site.ts';
+
+const POLICY = "default-src 'none'";
+
+test('every link in the rendered manual leads to one of its files and anchors', () => {
+  const files = renderManual(readManual(), POLICY);
+  const links = [...files].flatMap(([name, source]) =>
+    name.endsWith('.html') ? [...`${source}`.matchAll(/ (?:href|src)="([^"]*)"/g)].map(([, href = '']) => ({ name, href })) : [],
+  );
+  const broken = links.filter(({ name, href }) => {
+    if (URL.canParse(href) || href === '../' || href === '../favicon.svg') return false;
+    const [file, anchor] = href.split('#');
+    const target = files.get(file || name);
+    return target === undefined || (anchor !== undefined && !`${target}`.includes(` id="${anchor}"`));
+  });
+  expect(links.length).toBeGreaterThan(files.size);
+  expect(broken).toEqual([]);
+});
+
+test('a page gets navigation, the policy, its images, and paths in place of links to source files', () => {
+  const index = parsePage(INDEX, '# Manual\n\n## Basics\n\n| Page |\n| --- |\n| [A & B](a.md) |');
+  const source = '# A\n\n[Home](README.md#basics), [the entry](../src/main.tsx), ![Icon](../public/favicon.svg)\n\n```html\n<b>\n```';
+  const files = renderManual([index, parsePage('docs/a.md', source)], POLICY);
+  expect([...files.keys()].sort()).toEqual(['a.html', 'index.html', 'manual.css', 'public-favicon.svg', 'theme.js']);
+  const html = files.get('a.html');
+  expect(html).toContain('<h2>Basics</h2><ul><li><a href="a.html" aria-current="page">A &amp; B</a></li></ul>');
+  expect(html).toContain(`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`);
+  expect(html).toContain(
+    '<a href="index.html#basics">Home</a>, the entry (<code>src/main.tsx</code>), <img src="public-favicon.svg" alt="Icon">',
+  );
+  expect(html).toContain('<code>&lt;b&gt;</code>');
+});
+
+test('the development server serves the manual', async () => {
+  const vite = await createServer({
+    configFile: false,
+    plugins: [manual(POLICY)],
+    optimizeDeps: { noDiscovery: true },
+    server: { middlewareMode: true, ws: false, watch: null },
+  });
+  const server = createHttpServer(vite.middlewares);
+  onTestFinished(async () => {
+    server.close();
+    server.closeAllConnections();
+    await vite.close();
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const get = (name: string): Promise<Response> => fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/manual/${name}`);
+  expect(await (await get('')).text()).toContain('<title>Flotilla manual</title>');
+  expect((await get('manual.css')).headers.get('content-type')).toContain('text/css');
+  expect((await get('none.html')).status).toBe(404);
+});

@@ -1,0 +1,131 @@
+/** Renders the manual as static HTML. All links are relative, so the pages work under any path. */
+import { readFileSync } from 'node:fs';
+import { posix, resolve } from 'node:path';
+import { Marked, type RendererObject, type Tokens } from 'marked';
+import { type Heading, headingsOf, INDEX, type Page, plainText, ROOT, resolveLink, tokensOfType } from './markdown.ts';
+
+/** Pages with fewer sections get no table of contents. */
+const MIN_SECTIONS = 4;
+/** On a phone, a table with three or more columns and a longer cell shows its cells one below the other. */
+const MAX_NARROW_CELL = 60;
+
+/** Returns the contents of each file of the manual by its name. `policy` is the Content-Security-Policy of the pages. */
+export function renderManual(pages: readonly Page[], policy: string): ReadonlyMap<string, string | Buffer> {
+  const read = (path: string): Buffer => readFileSync(resolve(ROOT, path));
+  const files = new Map<string, string | Buffer>([
+    ['manual.css', `${read('src/ui/styles/tokens.css')}\n${read('scripts/manual/manual.css')}`],
+    ['theme.js', read('scripts/manual/theme.js')],
+  ]);
+  for (const page of pages) {
+    files.set(pageFileName(page.path), renderPage(page, pages, policy));
+    for (const { href } of tokensOfType(page.blocks, 'image')) {
+      const image = resolveLink(page, href);
+      if (image !== undefined) files.set(imageFileName(image.path), read(image.path));
+    }
+  }
+  return files;
+}
+
+function pageFileName(path: string): string {
+  return path === INDEX ? 'index.html' : `${posix.basename(path, '.md')}.html`;
+}
+
+function imageFileName(path: string): string {
+  return path.replaceAll('/', '-');
+}
+
+function escapeHtml(text: string): string {
+  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+}
+
+function renderPage(page: Page, pages: readonly Page[], policy: string): string {
+  const headings = headingsOf(page);
+  const title = page.path === INDEX ? 'Flotilla manual' : `${headings[0]?.text ?? page.path} · Flotilla manual`;
+  const body = new Marked({ renderer: createRenderer(page, pages, headings) }).parser([...page.blocks]);
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${escapeHtml(policy)}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escapeHtml(title)}</title>
+<link rel="icon" type="image/svg+xml" href="../favicon.svg">
+<link rel="stylesheet" href="manual.css">
+<script src="theme.js"></script>
+</head>
+<body>
+<header><a href="index.html">Flotilla manual</a><a href="../">Open Flotilla</a></header>
+<main>
+${body}</main>
+${renderNavigation(page, pages)}
+</body>
+</html>
+`;
+}
+
+/** The navigation repeats the index: its sections, and the link that starts each table row. */
+function renderNavigation(current: Page, pages: readonly Page[]): string {
+  const index = pages.find(({ path }) => path === INDEX);
+  if (index === undefined) throw new Error(`The manual has no index: ${INDEX} is missing.`);
+  const parts = index.blocks.map((block) => {
+    if (block.type === 'heading' && block.depth === 2) return `<h2>${escapeHtml(plainText(block.tokens))}</h2>`;
+    if (block.type !== 'table') return '';
+    const links = block.rows.flatMap(([cell]) => tokensOfType(cell?.tokens ?? [], 'link'));
+    const items = links.map(({ href, tokens }) => {
+      const { path = '' } = resolveLink(index, href) ?? {};
+      const state = path === current.path ? ' aria-current="page"' : '';
+      return `<li><a href="${escapeHtml(pageFileName(path))}"${state}>${escapeHtml(plainText(tokens))}</a></li>`;
+    });
+    return `<ul>${items.join('')}</ul>`;
+  });
+  return `<nav class="pages" aria-label="Pages">${parts.join('')}</nav>`;
+}
+
+function renderContents(headings: readonly Heading[]): string {
+  const sections = headings.filter(({ depth }) => depth === 2);
+  if (sections.length < MIN_SECTIONS) return '';
+  const items = sections.map(({ id, text }) => `<li><a href="#${id}">${escapeHtml(text)}</a></li>`);
+  return `<nav class="contents" aria-label="On this page"><ul>${items.join('')}</ul></nav>\n`;
+}
+
+function createRenderer(page: Page, pages: readonly Page[], headings: readonly Heading[]): RendererObject {
+  let headingCount = 0;
+  return {
+    heading({ depth, tokens }) {
+      const html = `<h${depth} id="${headings[headingCount++]?.id}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+      return depth === 1 && page.path !== INDEX ? html + renderContents(headings) : html;
+    },
+    link({ href, tokens }) {
+      const label = this.parser.parseInline(tokens);
+      const target = resolveLink(page, href);
+      if (target === undefined) return `<a href="${escapeHtml(href)}" rel="noreferrer">${label}</a>`;
+      if (pages.some(({ path }) => path === target.path))
+        return `<a href="${escapeHtml(pageFileName(target.path) + (target.anchor && `#${target.anchor}`))}">${label}</a>`;
+      // Other files of the repository are not in the build, so the reader gets their path.
+      const path = `<code>${escapeHtml(target.path)}</code>`;
+      return target.path.endsWith(plainText(tokens)) ? path : `${label} (${path})`;
+    },
+    image({ href, text }) {
+      const target = resolveLink(page, href);
+      return `<img src="${escapeHtml(target === undefined ? href : imageFileName(target.path))}" alt="${escapeHtml(text)}">`;
+    },
+    // Code and tables can scroll sideways, so they must be reachable by keyboard.
+    code({ text }) {
+      return `<pre tabindex="0"><code>${escapeHtml(text)}</code></pre>\n`;
+    },
+    table({ header, rows }) {
+      const isStacked = header.length > 2 && rows.some((row) => row.some(({ tokens }) => plainText(tokens).length > MAX_NARROW_CELL));
+      const renderRow = (cells: readonly Tokens.TableCell[]): string => {
+        const html = cells.map((cell, column) => {
+          const tag = cell.header ? 'th' : 'td';
+          const align = cell.align === null ? '' : ` align="${cell.align}"`;
+          const label = isStacked && column > 0 ? ` data-label="${escapeHtml(plainText(header[column]?.tokens ?? []))}"` : '';
+          return `<${tag}${align}${label}>${this.parser.parseInline(cell.tokens)}</${tag}>`;
+        });
+        return `<tr>${html.join('')}</tr>\n`;
+      };
+      const table = `<table><thead>${renderRow(header)}</thead><tbody>${rows.map(renderRow).join('')}</tbody></table>`;
+      return `<div class="table${isStacked ? ' stacked' : ''}" tabindex="0">${table}</div>\n`;
+    },
+  };
+}
