@@ -115,6 +115,10 @@ export const INSIDE_EN = {
       'Only now is the reply sent.',
       `It goes to ${nodes(to)}; the state that it reports is now persisted.`,
     ],
+    requestAfter: (to: readonly NodeId[]) => [
+      'Only now are the requests sent.',
+      `They go to ${nodes(to)}; the new term and the vote are now persisted.`,
+    ],
     send: (to: readonly NodeId[], count: number) => [
       count === 1 ? `A message is sent to ${nodes(to)}.` : `${count} messages are sent to ${nodes(to)}.`,
       'The node loop passes messages to the transport.',
@@ -123,7 +127,7 @@ export const INSIDE_EN = {
       `${Entries(from, to)} ${is(from, to)} written.`,
       'The write goes to the write-ahead log and MemoryStorage. Until the fsync, a power failure can lose it.',
     ],
-    writeState: ['Term and vote are written.', 'A node that forgot its vote could vote twice in a term.'],
+    writeState: ['Term, vote and commit index are written.', 'A node that forgot its vote could vote twice in a term.'],
     flush: ['The fsync starts.', 'Everything that depends on this write waits for it.'],
     flushed: ['The fsync completes.', 'The write is now durable and survives a power failure.'],
     install: (index: Index) => [`The snapshot up to entry ${index} is installed.`, 'The state machine is restored from it.'],

@@ -4,6 +4,7 @@ import { type Frame, lastIndexOf, regionFrame, sentBy } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { extendInsides, machineOf, type SmallStep, smallSteps, writtenBy } from '../core/index.ts';
 import { innerAfter } from './inner.ts';
+import { insideScene } from './scene.ts';
 
 await preparePresets();
 
@@ -54,4 +55,17 @@ test('after its last small step a node holds what the frame says, in each region
     );
   });
   expect(wrong).toEqual([]);
+});
+
+test('a node stays down while its disk is damaged', () => {
+  const scenario = presetScenario('flipped-bit', undefined);
+  const { frames } = playedOnce(scenario);
+  const insides = extendInsides(undefined, scenario.cluster, (number) => frames[number], frames.length - 1);
+  const shown = frames.slice(1).flatMap((frame) => {
+    const previous = frames[frame.number - 1];
+    const steps = smallSteps(insides, previous, frame);
+    if (steps[0]?.kind !== 'disk') return [];
+    return insideScene({ frame, previous, node: machineOf(frame), steps, at: 0, written: 0, size: { width: 800, height: 500 } }).isUp;
+  });
+  expect(shown).toEqual([false]);
 });

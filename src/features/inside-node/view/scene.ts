@@ -81,7 +81,8 @@ export function insideScene({ frame, previous, node, steps, at, written, size }:
   const xOf = (index: Index) => columns.x + (index - first) * columns.width;
   const peerAt = (id: NodeId) => peers.find((peer) => peer.node.id === id)?.at;
   const cells = cellsOf(moment, inner, before, first, xOf);
-  const isUp = step === undefined ? now.health === 'up' : step.kind !== 'stop';
+  // A disk fault does not start a node that is down.
+  const isUp = step === undefined || step.kind === 'disk' ? now.health === 'up' : step.kind !== 'stop';
   const [from, to] = [xOf(first), columns.x + columns.count * columns.width];
   const within = (x: number) => Math.max(from, Math.min(to, x));
   return {
@@ -148,6 +149,8 @@ function peersOf(frame: Frame, node: NodeId): readonly NodeView[] {
 
 /** Pixels between two messages that meet. */
 const BELOW = 24;
+/** The width that a message label needs, in pixels. */
+const LABEL_WIDTH = 64;
 
 /** Messages between this node and the others; those of this event once they have left, and heartbeats only then. A small stage has these alone. */
 function travellingOf(
@@ -174,8 +177,11 @@ function travellingOf(
     const done = flight.due > flight.sentAt ? (time - flight.sentAt) / (flight.due - flight.sentAt) : 0;
     const part = places.roomy ? 0.42 + 0.3 * Math.min(1, done) : 0.5;
     const at = onLine(peer, places, from === node ? part : 1 - part);
-    // What comes the other way stands below.
-    found.push({ flight, at: taken.has(`${to} ${from}`) ? { ...at, y: at.y + BELOW } : at });
+    // A label moves below or above a newer one. An older message without a free place is left out.
+    const free = [0, BELOW, -BELOW]
+      .map((shift) => ({ ...at, y: at.y + shift }))
+      .find(({ x, y }) => found.every((other) => Math.abs(other.at.x - x) >= LABEL_WIDTH || Math.abs(other.at.y - y) >= BELOW - 1));
+    if (free !== undefined || isNew) found.push({ flight, at: free ?? at });
   }
   return found.reverse();
 }

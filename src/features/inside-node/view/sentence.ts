@@ -62,7 +62,8 @@ function pairOf(steps: readonly SmallStep[], at: number, frame: Frame, text: Ins
       const savesNext = steps.slice(at + 1).find(({ kind }) => kind !== 'send')?.kind === 'write';
       if (leads && savesNext) return says.sendFirst(receivers);
       const isAfterFsync = steps.slice(0, at).every(({ kind }) => kind === 'flushed' || kind === 'send') && at > 0;
-      return isAfterFsync && !leads ? says.sendAfter(receivers) : says.send(receivers, flights.length);
+      if (!isAfterFsync || leads) return says.send(receivers, flights.length);
+      return flights.some(({ message }) => message.type === 'MsgVote') ? says.requestAfter(receivers) : says.sendAfter(receivers);
     }
     case 'write':
       return to === 0 ? says.writeState : says.write(from, to);

@@ -66,7 +66,8 @@ function wordsOf({ text, setup, plain, few }: Wording, model: NodeModel): Pick<N
   const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;
   const title = few && isOrdinary ? undefined : roleWords(text, setup, model).title;
   if (votes !== undefined) return { title, facts: [votesText(stage, votes)] };
-  const trouble = troubleWord(text, node, setup);
+  const trouble =
+    troubleWord(text, node, setup) ?? (role === 'follower' && isOutsideConfiguration(node) ? stage.node.notMember : undefined);
   const only = (...facts: readonly (string | undefined)[]) => ({ title, facts: facts.filter((fact) => fact !== undefined).slice(0, 2) });
   if (few) return only(trouble);
   const vote = node.vote !== 0 && role !== 'leader' ? screen.stage.votedFor(node.vote) : undefined;
@@ -76,6 +77,11 @@ function wordsOf({ text, setup, plain, few }: Wording, model: NodeModel): Pick<N
   const isKnown = setup.logs === undefined || setup.logs.hasIndexes === true;
   const commit = node.failure === undefined && isKnown ? screen.stage.commitOf(node.commit, lastIndexOf(node.log)) : undefined;
   return only(trouble, commit, news.drew === undefined ? vote : stage.node.drew(news.drew));
+}
+
+/** Whether the configuration that the node has applied leaves it out. A node that has none yet does not know. */
+function isOutsideConfiguration({ id, conf }: NodeView): boolean {
+  return conf.voters.length > 0 && ![...conf.voters, ...conf.votersOutgoing, ...conf.learners].includes(id);
 }
 
 /** A candidate's votes; in a joint configuration both counts. */

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { PRESETS, readScenarioFile, runScenarioFile } from '#scenario';
+import { roleOf } from '#sim';
+import { EN } from '#view/text';
+import { nodeLines } from './node-lines.ts';
+
+test('a removed node is labelled as not a member, also in a presentation', () => {
+  const { file } = readScenarioFile(PRESETS.find(({ id }) => id === 'joint-consensus').text);
+  const { scenario, frames } = runScenarioFile(file);
+  const { nodes } = frames.at(-1);
+  const wording = { text: EN, setup: scenario.cluster, plain: true, few: true };
+  const labelled = nodes.filter((node) =>
+    nodeLines(wording, { node, role: roleOf(node), crashed: false, news: {} }, 'full').facts.includes('not a member'),
+  );
+  expect(labelled.map(({ id }) => id)).toEqual([2, 3]);
+});
