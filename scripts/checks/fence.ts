@@ -57,7 +57,7 @@ const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
   'view -> #node': ['decodeRequest', 'decodeSplit', 'nameRequest'],
   // One file of proof (breadth/life.ts) runs machines, each by itself.
   'proof -> #node': ['LocalHost', 'decodeRequest'],
-  'proof -> #raft': ['BREAKS', 'BREAK_IDS', 'NONE', 'RULES', 'Random', 'assert', 'assertNever'],
+  'proof -> #raft': ['ALL_RULES', 'BREAKS', 'BREAK_IDS', 'NONE', 'RULES', 'Random', 'assert', 'assertNever'],
   'session -> #raft': ['NONE', 'assert', 'assertNever'],
   'view -> #raft': ['BREAKS', 'NONE', 'RULES', 'assert', 'assertNever'],
   'ui -> #raft': ['NONE', 'assertNever'],

@@ -42,7 +42,7 @@ export interface Store {
   /** What a start finds; a new log where there is none. */
   open(): Found;
   /** The state machine of one group among many; undefined: a table without an end. */
-  table?(rules: Rules): StateMachine;
+  table?(): StateMachine;
   /** What a start would find after a power cut right now. */
   afterPowerCut(): Recovery | Found;
   crash(survive: CrashSurvivors): CrashLoss;

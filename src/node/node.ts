@@ -15,8 +15,8 @@ import { Process } from './process.ts';
 import type { DiskOp, DurableView, LogDelta, MachineFact, NodeConfig, NodeFailure, NodeInput, NodeOutput } from './protocol.ts';
 import { lifeless, Viewer } from './view.ts';
 
-/** Puts something around the rules that a machine decides by, to see what they are asked; it must answer as they do. */
-export type WatchRules = (rules: Rules) => Rules;
+/** Wraps the rules that a machine consults, to observe their calls. The result has the same rules and must give the same answers. */
+export type WatchRules = <R extends Rules>(rules: R) => R;
 
 export class Node {
   readonly config: NodeConfig;
@@ -83,7 +83,7 @@ export class Node {
     storage.append(entries);
     const raw = this.rawNode(storage, seed, snapshot?.metadata.index ?? 0);
     const application = this.config.etcd && this.program().start({ config: this.config, raw, out: this.out, seed });
-    const machine = application ?? this.store.table?.(this.rules) ?? new KeyValue(this.rules);
+    const machine = application ?? this.store.table?.() ?? new KeyValue(this.rules);
     if (snapshot !== undefined && !machine.restore(snapshot.data)) {
       return { code: 'snapshot-unreadable', index: snapshot.metadata.index };
     }

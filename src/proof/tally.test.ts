@@ -20,9 +20,7 @@ test.each([1, 2, 3, 4, 5, 6])('counting changes no frame of random scenario %i',
   expect([run.head, run.hash]).toEqual([plain.number, plain.hash]);
 });
 
-/** Those of regions: view/rulebook/regions.test.ts. */
-const OF_REGIONS: readonly RuleName[] = BREAK_IDS.filter(isOfRegions).map((id) => BREAKS[id].rule);
-
+/** The region rules are tested in view/rulebook/regions.test.ts. */
 const OF_ONE_CLUSTER = BREAK_IDS.filter((id) => !isOfRegions(id));
 
 test.each(OF_ONE_CLUSTER)('counting changes no frame where %s is broken, and only that rule can decide otherwise', (id) => {
@@ -78,7 +76,7 @@ test('a run that goes on is taken further; one that went another way is not', ()
 
 test('every rule is asked in some run, and every one that can refuse does so in some run', () => {
   const runs = ['leader-crash', 'disruptive-returner', 'disruptive-returner-prevote', 'follower-far-behind', 'lost-disk', 'async-writes'];
-  const names = (Object.keys(RULES) as RuleName[]).filter((name) => !OF_REGIONS.includes(name));
+  const names = Object.keys(RULES) as RuleName[];
   // The core refuses to begin.
   const lease: Scenario = { version: 1, name: 'lease', seed: 1, cluster: { ...DEFAULT_SETUP, leaseReads: true }, acts: [] };
   const tallies = [

@@ -2,7 +2,7 @@
  * How often each rule decided in a run, when it last said no, and where its broken form decided otherwise: the run is made again, on machines
  * whose rules count. Counting changes nothing: the frames are the same, hash by hash (a test).
  */
-import { RULES, type RuleName, type Rules } from '#raft';
+import { ALL_RULES, type AllRules, type RuleName, type Rules } from '#raft';
 import type { Scenario } from '#scenario';
 import { type FrameNumber, LocalRun } from '#sim';
 
@@ -21,10 +21,10 @@ export interface RuleTally {
 
 export type Tally = Readonly<Record<RuleName, RuleTally>>;
 
-const RULE_NAMES = Object.keys(RULES) as readonly RuleName[];
+const RULE_NAMES = Object.keys(ALL_RULES) as readonly RuleName[];
 
 /** True where the answer held something back. A rule that only says how much, and holds nothing back, has none. */
-const REFUSES: { readonly [R in RuleName]?: (answer: ReturnType<Rules[R]>, ...asked: Parameters<Rules[R]>) => boolean } = {
+const REFUSES: { readonly [R in RuleName]?: (answer: ReturnType<AllRules[R]>, ...asked: Parameters<AllRules[R]>) => boolean } = {
   needsOutgoing: (needed) => needed,
   deciders: (_deciders, _voters, learners) => learners.length > 0,
   adoptsTerm: (adopts) => !adopts,
@@ -101,7 +101,7 @@ export class CountedRun {
       RULE_NAMES.map((name) => [name, { asked: new Series(), refused: new Series(), differed: new Series() }]),
     ) as Counts;
     // What a machine decides belongs to the frame that is being made.
-    const watch = (rules: Rules) => counting(rules, this.#counts, () => this.#run.head.number + 1);
+    const watch = <R extends Rules>(rules: R) => counting(rules, this.#counts, () => this.#run.head.number + 1);
     this.#run = new LocalRun(scenario.cluster, scenario.seed, {}, watch);
   }
 
@@ -143,15 +143,15 @@ export class CountedRun {
 }
 
 /** Rules that answer as `rules` do and count what they are asked. */
-function counting(rules: Rules, counts: Counts, frame: () => FrameNumber): Rules {
-  return Object.fromEntries(RULE_NAMES.map((name) => [name, countingRule(name, rules, counts[name], frame)])) as unknown as Rules;
+function counting<R extends Rules>(rules: R, counts: Counts, frame: () => FrameNumber): R {
+  const entries = Object.entries(rules) as [RuleName, AnyRule][];
+  return Object.fromEntries(entries.map(([name, rule]) => [name, countingRule(name, rule, counts[name], frame)])) as unknown as R;
 }
 
 type AnyRule = (...asked: readonly unknown[]) => unknown;
 
-function countingRule(name: RuleName, rules: Rules, counts: Counts[RuleName], frame: () => FrameNumber): AnyRule {
-  const rule = rules[name] as AnyRule;
-  const sound = RULES[name] as AnyRule;
+function countingRule(name: RuleName, rule: AnyRule, counts: Counts[RuleName], frame: () => FrameNumber): AnyRule {
+  const sound = ALL_RULES[name] as AnyRule;
   const refuses = REFUSES[name] as ((answer: unknown, ...asked: readonly unknown[]) => boolean) | undefined;
   return (...asked) => {
     const answer = rule(...asked);

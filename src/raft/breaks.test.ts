@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
-import { BREAK_IDS, BREAKS, brokenRules } from './breaks.ts';
+import { ALL_RULES } from './all-rules.ts';
+import { BREAK_IDS, BREAKS, brokenRules, isOfRegions } from './breaks.ts';
 import { TestNode } from './cluster.testkit.ts';
 import { resolveConfig } from './config.ts';
+import { REGION_RULES } from './region-rules.ts';
 import { RULES } from './rules.ts';
 
 test('a sound cluster has the sound rules themselves', () => {
@@ -12,8 +14,15 @@ test('each break changes its one rule and no other', () => {
   for (const id of BREAK_IDS) {
     const { rule, broken } = BREAKS[id];
     expect(brokenRules([id])).toEqual({ ...RULES, [rule]: broken });
-    expect(broken).not.toBe(RULES[rule]);
+    expect(broken).not.toBe(ALL_RULES[rule]);
   }
+});
+
+test('the core has no region rule, and the forms that break region rules keep the IDs that links store', () => {
+  expect(Object.keys(REGION_RULES).filter((name) => name in RULES)).toEqual([]);
+  const ids = BREAK_IDS.filter(isOfRegions);
+  expect(ids).toEqual(['M46', 'M47', 'M48', 'M49', 'M50', 'M51', 'M52', 'M53', 'M54', 'M55', 'M56']);
+  expect(new Set(ids.map((id) => BREAKS[id].rule))).toEqual(new Set(Object.keys(REGION_RULES)));
 });
 
 test('several are broken at once; of two breaks of one rule the later counts', () => {

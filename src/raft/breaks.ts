@@ -3,17 +3,19 @@
  * is a wrong core, on purpose. Links and files store these ids. M45 is missing: it needs a state machine that outlives a crash.
  */
 
+import type { AllRules, RuleName } from './all-rules.ts';
 import type { MessageType } from './message.ts';
-import { RULES, type RuleName, type Rules } from './rules.ts';
+import { REGION_RULES, type RegionRules } from './region-rules.ts';
+import { RULES, type Rules } from './rules.ts';
 import type { Index, NodeId, Term } from './types.ts';
 import { NONE } from './types.ts';
 
 interface Break<R extends RuleName = RuleName> {
   readonly rule: R;
-  readonly broken: Rules[R];
+  readonly broken: AllRules[R];
 }
 
-const breaks = <R extends RuleName>(rule: R, broken: Rules[R]): Break<R> => ({ rule, broken });
+const breaks = <R extends RuleName>(rule: R, broken: AllRules[R]): Break<R> => ({ rule, broken });
 
 const acceptsOld = (accepted: MessageType) => (type: MessageType, messageTerm: Term, term: Term) => messageTerm < term && type !== accepted;
 const sendsEarly = (early: MessageType) => (type: MessageType) => type !== early && RULES.waitsForDisk(type);
@@ -110,7 +112,7 @@ export const BREAKS = {
   M43: breaks('isStableReport', () => true),
   /** Who has stopped answering appends is never sent any more. etcd-io/raft e419ba5. */
   M44: breaks('staysPaused', (paused) => paused),
-  // Of regions, up to the end.
+  // The remaining forms break region rules (region-rules.ts).
   /** A request that was proposed before a split is applied behind it. */
   M46: breaks('isSameVersion', () => true),
   /** A vote is forgotten when a split brings the region. TiKV #8381. */
@@ -139,13 +141,16 @@ export type BreakId = keyof typeof BREAKS;
 
 export const BREAK_IDS: readonly BreakId[] = Object.keys(BREAKS) as BreakId[];
 
-/** Its rule is asked only where nodes have many groups, so no other run can go wrong by it. */
+/** Whether the form breaks a region rule, which cannot affect a single Raft group. */
 export function isOfRegions(id: BreakId): boolean {
-  return id >= 'M46';
+  return BREAKS[id].rule in REGION_RULES;
 }
 
-/** The sound rules, but for those that are broken. Of two breaks of one rule the later counts. */
-export function brokenRules(ids: readonly BreakId[]): Rules {
+/**
+ * Returns the Raft rules with the given broken forms in place; of two forms of one rule the later wins. A region rule is present only if it
+ * is broken, so Multi-Raft code spreads the result over `REGION_RULES`.
+ */
+export function brokenRules(ids: readonly BreakId[]): Rules & Partial<RegionRules> {
   if (ids.length === 0) return RULES;
   return Object.assign({}, RULES, ...ids.map((id) => ({ [BREAKS[id].rule]: BREAKS[id].broken })));
 }

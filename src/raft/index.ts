@@ -5,6 +5,8 @@
  * `Storage`, decides through `Rules`, reports what it noticed as `Fact`s, and touches nothing else: no clock, no chance of its own,
  * no promise. Start with rawnode.ts (the public face), then raft.ts (the state) and step.ts (what a message does).
  */
+export type { AllRules, RuleName } from './all-rules.ts';
+export { ALL_RULES } from './all-rules.ts';
 export { assert, assertNever, panic } from './assert.ts';
 export type { BreakId } from './breaks.ts';
 export { BREAK_IDS, BREAKS, brokenRules, isOfRegions } from './breaks.ts';
@@ -64,8 +66,10 @@ export { Random } from './random.ts';
 export type { Peer, Status } from './rawnode.ts';
 export { RawNode } from './rawnode.ts';
 export type { ReadState, Ready } from './ready.ts';
+export type { RegionRules } from './region-rules.ts';
+export { REGION_RULES } from './region-rules.ts';
 export type { StepError, StepResult } from './result.ts';
-export type { RuleName, Rules } from './rules.ts';
+export type { Rules } from './rules.ts';
 export { RULES } from './rules.ts';
 export { entriesSize, entrySize, payloadSize } from './size.ts';
 export type {

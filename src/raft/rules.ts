@@ -6,7 +6,7 @@
  * Ongaro and Ousterhout 2014 (extended version); "thesis" is Ongaro 2014.
  */
 import type { MessageType } from './message.ts';
-import type { ConfState, EntryId, HardState, Index, NodeId, Term } from './types.ts';
+import type { ConfState, HardState, Index, NodeId, Term } from './types.ts';
 import { NONE } from './types.ts';
 
 export interface Rules {
@@ -130,32 +130,7 @@ export interface Rules {
   readonly confirmedReads: (quorumAcked: number, newest: number) => number;
   /** No proposals while leadership is being handed over. Thesis 3.10. */
   readonly mayPropose: (leadTransferee: NodeId) => boolean;
-
-  // Many groups on the same nodes (regions). A member's number says which of those it is that its node has had in that group in turn.
-
-  /** A request takes effect only if the region's borders are those that it was proposed for: it is asked again when it is applied. TiKV. */
-  readonly isSameVersion: (asked: number, now: number) => boolean;
-  /** What a member has promised before it had its region stays when a split brings that. TiKV. */
-  readonly stateBefore: (state: HardState) => HardState;
-  /** Behind which entry the log of a region begins that has split off: so who has missed the split gets a snapshot, and with it the keys. TiKV. */
-  readonly firstEntry: (entry: EntryId) => EntryId;
-  /** The old region with its new border and the region that has split off are written in one record: after a crash both are there or neither. TiKV. */
-  readonly isOneRecord: (isOne: boolean) => boolean;
-  /** How soon the new region's member beside the old leader campaigns, in ticks: at once, so that there is a leader without a timeout. 0: by chance. TiKV. */
-  readonly firstTimeout: (ticks: number) => number;
-  /** A snapshot is refused while another region on the node still has some of its keys. TiKV. */
-  readonly mayTakeKeys: (overlaps: boolean) => boolean;
-  /** For whom a message is: the member with the number that it names, and no earlier or later one. TiKV. */
-  readonly isReceiver: (to: number, own: number) => boolean;
-  /** Who was removed, as the region's newer epoch shows, is not heard, and is told so. TiKV. */
-  readonly isRemoved: (isMember: boolean, isOlder: boolean) => boolean;
-  /** What a removed member leaves: its number, so that no late message to it brings it back. TiKV. */
-  readonly tombstone: (own: number) => number;
-  /** Whoever is added gets a number that none had before: the region's count of membership changes. TiKV. */
-  readonly newNumber: (changes: number) => number;
 }
-
-export type RuleName = keyof Rules;
 
 /** The sound rules. */
 export const RULES: Rules = {
@@ -211,15 +186,4 @@ export const RULES: Rules = {
   ackedReads: (echoed) => echoed,
   confirmedReads: (quorumAcked) => quorumAcked,
   mayPropose: (leadTransferee) => leadTransferee === NONE,
-
-  isSameVersion: (asked, now) => asked === now,
-  stateBefore: (state) => state,
-  firstEntry: (entry) => entry,
-  isOneRecord: (isOne) => isOne,
-  firstTimeout: (ticks) => ticks,
-  mayTakeKeys: (overlaps) => !overlaps,
-  isReceiver: (to, own) => to === own,
-  isRemoved: (isMember, isOlder) => !isMember && isOlder,
-  tombstone: (own) => own,
-  newNumber: (changes) => changes,
 };

@@ -2,8 +2,8 @@
  * One log for many Raft groups: every record is a batch of what groups want saved, in the frames and the crc chain of etcd's log. Nothing is ever cut
  * out of the middle: the oldest file goes when no group needs anything in it, and a group that has been silent for long is copied to the end.
  */
-import type { Entry, HardState, Snapshot } from '#raft';
-import { RULES } from '#raft';
+import type { Entry, HardState, RegionRules, Snapshot } from '#raft';
+import { REGION_RULES, RULES } from '#raft';
 import type { Disk } from './disk.ts';
 import { type DurableSummary, DurableTracker, EMPTY_SUMMARY } from './durable.ts';
 import { failure, type WalFailure } from './failure.ts';
@@ -14,13 +14,18 @@ import { RecordReader } from './record-reader.ts';
 import { SegmentWriter } from './segment-writer.ts';
 import { isNewestMissing, listSegments, noteNewest, segmentName, walPath } from './segments.ts';
 import { decodeBatch, encodeBatch, type Part, type Tenure } from './shared-batch.ts';
-import type { CreateOptions } from './wal.ts';
+import type { CreateOptions, WalRules } from './wal.ts';
 
 /** Files that may stand before a silent group is copied out of the oldest. */
 const FILES_KEPT = 5;
 
 /** A region that has split off begins as if cut off behind this entry (TiKV's RAFT_INIT_LOG_TERM and _INDEX). */
 export const FIRST_STATE = { index: 5, term: 5 } as const;
+
+export interface SharedLogOptions extends CreateOptions {
+  /** The log's rules, and any region rules that replace the correct ones. */
+  readonly rules?: WalRules & Partial<RegionRules>;
+}
 
 /** What the log holds of one group. */
 export interface GroupLog {
@@ -46,12 +51,12 @@ export class SharedLog {
   /** Where a torn tail was cut off at the start. */
   readonly cut: { readonly file: string; readonly offset: number } | undefined;
   private readonly disk: Disk;
-  private readonly options: CreateOptions;
+  private readonly options: SharedLogOptions;
   private readonly groups = new Map<number, Group>();
   private writer: SegmentWriter;
   private sequence: number;
 
-  private constructor(disk: Disk, options: CreateOptions, writer: SegmentWriter, sequence: number, cut: SharedLog['cut']) {
+  private constructor(disk: Disk, options: SharedLogOptions, writer: SegmentWriter, sequence: number, cut: SharedLog['cut']) {
     this.disk = disk;
     this.options = options;
     this.metadata = options.metadata;
@@ -61,7 +66,7 @@ export class SharedLog {
   }
 
   /** Reads all files once; makes the log where there is none. A torn tail is cut off, any other damage is a failure. */
-  static open(disk: Disk, options: CreateOptions): SharedLogResult {
+  static open(disk: Disk, options: SharedLogOptions): SharedLogResult {
     if (isNewestMissing(disk)) return { ok: false, failure: failure('newest-segment-missing', 'the newest segment is missing') };
     if (listSegments(disk).length === 0) return { ok: true, log: SharedLog.create(disk, options) };
     const found = read(disk);
@@ -76,7 +81,7 @@ export class SharedLog {
       : { ok: true, log: SharedLog.goOn(disk, options, { ...rest, cut: { file, offset } }) };
   }
 
-  private static create(disk: Disk, options: CreateOptions): SharedLog {
+  private static create(disk: Disk, options: SharedLogOptions): SharedLog {
     const name = segmentName(0, 0);
     const writer = SegmentWriter.begin(disk, `wal.tmp/${name}`, options.segmentBytes, 0, options.metadata);
     disk.rename(writer.path, walPath(name));
@@ -86,7 +91,7 @@ export class SharedLog {
     return new SharedLog(disk, options, writer, 0, undefined);
   }
 
-  private static goOn(disk: Disk, options: CreateOptions, { reader, metadata, parts, cut }: Contents): SharedLog {
+  private static goOn(disk: Disk, options: SharedLogOptions, { reader, metadata, parts, cut }: Contents): SharedLog {
     const newest = listSegments(disk).at(-1);
     const writer = new SegmentWriter(disk, walPath(newest?.name ?? ''), reader.position, reader.crc);
     const log = new SharedLog(disk, { ...options, metadata }, writer, newest?.sequence ?? 0, cut);
@@ -145,7 +150,7 @@ export class SharedLog {
     const before = this.of(newRegion);
     const { life: last = 0, isGone = false } = before.tenure ?? {};
     const isNew = before.snapshot === undefined && !isGone && last <= (life ?? 0);
-    const rules = this.options.rules ?? RULES;
+    const rules = { ...REGION_RULES, ...this.options.rules };
     const first = rules.firstEntry(FIRST_STATE);
     const { term, vote } = rules.stateBefore(before.hardState);
     const born: Part = {

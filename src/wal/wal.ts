@@ -14,10 +14,7 @@ import { SegmentWriter } from './segment-writer.ts';
 import { listSegments, noteNewest, type Segment, segmentName, walPath } from './segments.ts';
 
 /** What a log asks before it does what cannot be taken back. */
-export type WalRules = Pick<
-  Rules,
-  'firstCrc' | 'mayCutOff' | 'mayRemove' | 'isUsableSnapshot' | 'stateBefore' | 'firstEntry' | 'isOneRecord'
->;
+export type WalRules = Pick<Rules, 'firstCrc' | 'mayCutOff' | 'mayRemove' | 'isUsableSnapshot'>;
 
 export interface WalOptions {
   /** A segment that has grown to this many bytes is followed by a new one. */

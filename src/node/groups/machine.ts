@@ -1,13 +1,15 @@
 /** A machine that has members of many Raft groups: each a core and a state machine of its own, all over one disk, one log and one sync. */
 import {
+  ALL_RULES,
+  type AllRules,
   brokenRules,
   type ConfState,
   EMPTY_CONF_STATE,
   type Entry,
   type HardState,
   type NodeId,
+  REGION_RULES,
   RULES,
-  type Rules,
   type Snapshot,
 } from '#raft';
 import {
@@ -38,7 +40,7 @@ export class MachineOfGroups implements AnyNode {
   /** Where regions have epochs. */
   private readonly parts = new Map<number, PartOfShelf>();
   private readonly shelf: Shelf;
-  private readonly rules: Rules;
+  private readonly rules: AllRules;
   /** By region, ascending. */
   private readonly members: Map<number, Member>;
   private readonly make: (region: number, initial: ConfState) => Member;
@@ -46,7 +48,7 @@ export class MachineOfGroups implements AnyNode {
   constructor(disk: Disk, config: NodeConfig, watch?: WatchRules) {
     this.disk = disk;
     this.id = config.id;
-    const broken = brokenRules(config.brokenRules);
+    const broken = { ...REGION_RULES, ...brokenRules(config.brokenRules) };
     this.rules = watch?.(broken) ?? broken;
     // The log that they share is cut off by the sound rule only.
     const { mayCutOff } = watch?.(RULES) ?? RULES;
@@ -112,12 +114,12 @@ const LOOK: NodeInput = { type: 'tick', ticks: 0 };
 class Shelf {
   readonly disk: Disk;
   readonly config: NodeConfig;
-  private readonly rules: Rules;
+  readonly rules: AllRules;
   private log: ReturnType<typeof SharedLog.open> | undefined;
   private onDisk: ReturnType<typeof SharedLog.open> | undefined;
   private loss: CrashLoss | undefined;
 
-  constructor(disk: Disk, config: NodeConfig, rules: Rules) {
+  constructor(disk: Disk, config: NodeConfig, rules: AllRules) {
     this.disk = disk;
     this.config = config;
     this.rules = rules;
@@ -166,8 +168,9 @@ class PartOfShelf implements Store {
     this.founding = founding;
   }
 
-  table(rules: Rules): StateMachine {
-    if (!this.shelf.config.epochs) return new TableWithEnd(rules);
+  table(): StateMachine {
+    const { config, rules } = this.shelf;
+    if (!config.epochs) return new TableWithEnd(rules);
     this.newest = new RegionTable(rules);
     return this.newest;
   }
@@ -189,7 +192,7 @@ class PartOfShelf implements Store {
     const { founding, region, shelf } = this;
     if (founding === undefined || !shelf.config.epochs) return;
     const metadata = { confState: founding.initial, ...FIRST_STATE };
-    const data = new RegionTable(RULES, foundingInfo(founding)).encode();
+    const data = new RegionTable(ALL_RULES, foundingInfo(founding)).encode();
     log.save(region, { term: FIRST_STATE.term, vote: 0, commit: FIRST_STATE.index }, [], { data, metadata });
     shelf.disk.sync();
   }

@@ -2,7 +2,7 @@
  * The table of a region with epochs. It describes its region, and asks twice whether a request means the region as it is: when that is proposed, and when
  * it is applied, for borders and members may have changed in between. "Means" is equal, not at least: who knows more than this member waits for it.
  */
-import type { ConfState, Entry, Index, NodeId, Rules } from '#raft';
+import type { AllRules, ConfState, Entry, Index, NodeId } from '#raft';
 import { decodeRequest, decodeSplit, encode, KeyValue, parse } from '../key-value.ts';
 import type { ClientRequest } from '../protocol.ts';
 import type { Epoch, GroupConfig, Refusal, RegionInfo } from '../region-protocol.ts';
@@ -10,12 +10,12 @@ import type { Applied, BorderKeeper, Split } from '../state-machine.ts';
 import { applySplit, encodeSplit } from './borders.ts';
 
 export class RegionTable extends KeyValue {
-  declare protected readonly rules: Rules;
+  declare protected readonly rules: AllRules;
   /** The same object until it changes. Undefined: it has had no snapshot yet. */
   info: RegionInfo | undefined;
   splits: readonly Split[] = [];
 
-  constructor(rules: Rules, info?: RegionInfo) {
+  constructor(rules: AllRules, info?: RegionInfo) {
     super(rules);
     this.info = info;
   }

@@ -2,7 +2,7 @@
  * A member of a region with epochs: it comes, and it goes. Every message says of which members it is the word, so that nothing reaches one that was meant
  * for another on the same node, and who was cut off while it was removed is told so (TiKV's `check_msg`).
  */
-import { type Index, type Message, message, type NodeId, type Rules, type Term } from '#raft';
+import { type Index, type Message, message, type NodeId, type RegionRules, type Term } from '#raft';
 import type { Disk, SharedLog } from '#wal';
 import type { AnyNode } from '../groups.ts';
 import type { Node } from '../node.ts';
@@ -31,7 +31,7 @@ export class Tenant implements Omit<AnyNode, 'disk'> {
   private readonly id: NodeId;
   private readonly region: number;
   private readonly house: House;
-  private readonly rules: Rules;
+  private readonly rules: RegionRules;
   private node: Node;
   private life = 0;
   private member: MemberView | undefined;
@@ -42,7 +42,7 @@ export class Tenant implements Omit<AnyNode, 'disk'> {
   private begunWith: Index = 0;
   private readonly sleep: Sleep;
 
-  constructor(id: NodeId, region: number, house: House, config: SleepConfig, rules: Rules) {
+  constructor(id: NodeId, region: number, house: House, config: SleepConfig, rules: RegionRules) {
     this.sleep = new Sleep(config);
     this.id = id;
     this.region = region;

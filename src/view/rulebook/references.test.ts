@@ -1,8 +1,8 @@
-/** Every reference names a place that exists, and the sections that raft/rules.ts itself names. */
+/** Every reference names a place that exists, and the sections that the rule's own comment names. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RuleName } from '#raft';
-import { MESSAGE_TYPES, RULES } from '#raft';
+import { ALL_RULES, MESSAGE_TYPES } from '#raft';
 import { framesOfActs, PRESETS, preparePresets, presetScenario, type Scenario } from '#scenario';
 import { playedOnce } from '#testkit/scenario/played';
 import { groundsOf } from '../why/grounds.ts';
@@ -21,7 +21,7 @@ function bodyOf({ file, code }: Reference): string {
   return text.slice(head.index, end < 0 ? undefined : end);
 }
 
-const rules = Object.keys(RULES) as RuleName[];
+const rules = Object.keys(ALL_RULES) as RuleName[];
 
 test('every rule has its section, and the function named asks it', () => {
   expect(Object.keys(RULE_REFERENCES).sort()).toEqual([...rules].sort());
@@ -33,7 +33,7 @@ test('every rule has its section, and the function named asks it', () => {
 });
 
 test('the sections are those that the comment of the rule names', () => {
-  const text = source('raft/rules.ts');
+  const text = source('raft/rules.ts') + source('raft/region-rules.ts');
   for (const rule of rules) {
     const comment = text.slice(text.lastIndexOf('/**', text.indexOf(`readonly ${rule}:`)), text.indexOf(`readonly ${rule}:`));
     const { paper, thesis, etcd, tikv } = RULE_REFERENCES[rule];

@@ -50,7 +50,7 @@ const ONCE: Source = { paper: '8', thesis: '6.3' };
 const ETCD: Source = { etcd: true };
 const TIKV_PEER: Source = { tikv: 'fsm/peer.rs' };
 
-/** Where the core asks each rule of raft/rules.ts. */
+/** Where each rule of raft/rules.ts and raft/region-rules.ts is consulted. */
 export const RULE_REFERENCES: Readonly<Record<RuleName, Reference>> = {
   quorumSize: at('members/quorum.ts:majorityIndex', ELECTION),
   needsOutgoing: at('members/quorum.ts:jointIndex', JOINT),

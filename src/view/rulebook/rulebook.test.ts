@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BREAK_IDS, BREAKS, RULES } from '#raft';
+import { ALL_RULES, BREAK_IDS, BREAKS } from '#raft';
 import { DEFAULT_SETUP } from '#sim';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
@@ -10,7 +10,7 @@ import { brokenText, findRules, RULEBOOK, stampOf, switchBreak, upTo, withBroken
 const entries = RULEBOOK.flatMap((group) => group.entries);
 
 test('every rule stands in the book once, in the order of the code, with its broken forms', () => {
-  expect(entries.map(({ rule }) => rule)).toEqual(Object.keys(RULES));
+  expect(entries.map(({ rule }) => rule)).toEqual(Object.keys(ALL_RULES));
   expect(entries.flatMap(({ breaks }) => breaks).sort()).toEqual([...BREAK_IDS].sort());
   for (const { rule, breaks } of entries) expect(breaks.map((id) => BREAKS[id].rule)).toEqual(breaks.map(() => rule));
 });

@@ -44,7 +44,7 @@ const GROUPS: Readonly<Record<RuleGroup, readonly RuleName[]>> = {
 
 const BREAK_LIST = Object.keys(BREAKS) as readonly BreakId[];
 
-/** In the order of raft/rules.ts. */
+/** In the order of raft/rules.ts, then raft/region-rules.ts. */
 export const RULEBOOK: readonly { readonly group: RuleGroup; readonly entries: readonly RulebookEntry[] }[] = (
   Object.keys(GROUPS) as RuleGroup[]
 ).map((group) => ({
