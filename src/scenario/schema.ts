@@ -226,7 +226,7 @@ const cluster = v.pipe(
   v.check((setup) => setup.voters + setup.learners <= LIMITS.machines, 'machines'),
   v.check(({ regions, voters, etcd }) => regions.every(({ on }) => !etcd && on.every((machine) => machine <= voters)), 'regions'),
   v.check(({ placement, epochs, regions }) => !placement || (epochs && regions.length > 0), 'placement'),
-  v.check((setup) => !setup.liveness || (setup.hibernate && setup.epochs && !setup.placement && setup.regions.length > 0), 'liveness'),
+  v.check((setup) => !setup.liveness || (setup.hibernate && setup.epochs && setup.regions.length > 0), 'liveness'),
   v.check((setup) => setup.electionTick > setup.heartbeatTick, 'electionTick'),
   // Where the rule against it is broken, a lease without the quorum check is what there is to see.
   v.check((setup) => !setup.leaseReads || setup.checkQuorum || setup.brokenRules.includes('M23'), 'leaseReads'),

@@ -82,10 +82,7 @@ export interface ClusterSetup {
   readonly regionKeys: number;
   /** Regions with nothing to do sleep, as in TiKV (`hibernate-regions`) and CockroachDB. Only of regions with epochs. */
   readonly hibernate: boolean;
-  /**
-   * Nodes tell each other that they are alive, and wake the regions of one that does not (CockroachDB's store liveness). Only where regions sleep, and
-   * without placement.
-   */
+  /** Nodes monitor each other and wake the regions of a failed node (CockroachDB's store liveness). Requires `hibernate`. */
   readonly liveness: boolean;
   /**
    * A member that has had no leader for so long asks placement whether it is one still (TiKV: max-leader-missing-duration, 2 h), and a client that asks

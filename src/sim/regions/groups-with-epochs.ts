@@ -3,7 +3,6 @@ import type { Letter, NodeOutput, RegionInfo } from '#node';
 import type { NodeId } from '#raft';
 import type { Command, VirtualTime } from '../command.ts';
 import type { Frame, NodeView } from '../frame.ts';
-import { hashTogether } from '../frame-hash.ts';
 import { lastIndexOf } from '../log-view.ts';
 import type { DiskClock } from '../machine.ts';
 import { leaderOf, nodeOf } from '../role.ts';
@@ -55,11 +54,6 @@ export class GroupsWithEpochs extends ManyGroups {
       this.lost.look(region, own);
     }
     return frame;
-  }
-
-  /** After an event in which no region has a turn. */
-  protected frameOfNone({ time, event }: SimEvent): Frame {
-    return { ...this.frame, number: this.frame.number + 1, time, event, facts: [], hash: hashTogether(this.frame.hash, []) };
   }
 
   protected override between({ watched }: SimulationOptions): Pick<Shared, 'begins' | 'watch'> {

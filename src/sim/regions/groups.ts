@@ -312,9 +312,6 @@ function inputOf(groups: readonly GroupInput[]): NodeInput | undefined {
   return input.type === 'start' || input.type === 'crash' ? { ...input, groups } : { type: 'tick', ticks: 0, groups };
 }
 
-/** Of an event in which no region has one. */
-export const NO_TURNS = (): readonly Turn[] => [];
-
 function elsewhere(time: VirtualTime): SimEvent {
   return { time, node: 0, input: undefined, event: { type: 'elsewhere', node: 0, region: 0, on: 0 } };
 }

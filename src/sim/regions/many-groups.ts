@@ -2,12 +2,13 @@
 import type { ClusterSetup } from '../setup.ts';
 import type { SimulationOptions, World } from '../simulation.ts';
 import { ManyGroups } from './groups.ts';
+import { GroupsWithComponents } from './groups-with-components.ts';
 import { GroupsWithEpochs } from './groups-with-epochs.ts';
-import { LiveGroups } from './live-groups.ts';
-import { PlacedGroups } from './placed-groups.ts';
+import { LivenessComponent } from './liveness-component.ts';
+import { PlacementComponent } from './placement-component.ts';
 
 export function worldOfGroups(setup: ClusterSetup, seed: number, options?: SimulationOptions): World {
-  if (setup.placement) return new PlacedGroups(setup, seed, options);
-  if (setup.liveness) return new LiveGroups(setup, seed, options);
+  const components = [...(setup.placement ? [PlacementComponent] : []), ...(setup.liveness ? [LivenessComponent] : [])];
+  if (components.length > 0) return new GroupsWithComponents(setup, seed, components, options);
   return setup.epochs ? new GroupsWithEpochs(setup, seed, options) : new ManyGroups(setup, seed, options);
 }

@@ -105,10 +105,15 @@ function narrateEvent(scene: Scene): Narration {
     case 'line':
       return say('');
     case 'elsewhere':
-      return say(event.region === 0 && scene.frame.support ? scene.t.supports() : scene.t.elsewhere(event.region, event.on));
+      return say(event.region === 0 && isLivenessRound(scene) ? scene.t.supports() : scene.t.elsewhere(event.region, event.on));
     default:
       return assertNever(event);
   }
+}
+
+/** Tells a liveness round from a round of the placement driver: only the former replaces `support`. */
+function isLivenessRound({ frame, previous }: Scene): boolean {
+  return frame.support !== previous?.support;
 }
 
 /** A client that a region has refused asks where it was told to. */

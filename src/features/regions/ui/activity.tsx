@@ -17,9 +17,12 @@ interface ActivityProps {
 }
 
 export function Activity({ frame, isAsleep }: ActivityProps) {
+  const { overview } = useWords(OVERVIEW_WORDS);
+  const unsupported = [...new Set(frame.support?.ended.map(([, node]) => node))];
   return (
     <p className={styles.activity}>
-      {frame.placement === undefined ? <Traffic frame={frame} isAsleep={isAsleep} /> : <Scheduling placement={frame.placement} />}
+      {frame.placement === undefined ? <Traffic frame={frame} isAsleep={isAsleep} /> : <Scheduling placement={frame.placement} />}{' '}
+      {unsupported.length > 0 && <b>{overview.unsupported(unsupported)}</b>}
     </p>
   );
 }
@@ -43,10 +46,5 @@ function Traffic({ frame, isAsleep }: ActivityProps) {
   const { packets, messages } = sentByAll(useTraffic(frame), frame, useSetup().heartbeats);
   // No frames follow once everything is quiet, so the last second would stay the one before hibernation.
   if (isAsleep && frame.support === undefined) return overview.allAsleep;
-  const ended = (frame.support?.ended ?? []).map(([, node]) => node);
-  return (
-    <>
-      {words.packets(packets, messages)} {ended.length > 0 && <b>{overview.unsupported([...new Set(ended)])}</b>}
-    </>
-  );
+  return words.packets(packets, messages);
 }

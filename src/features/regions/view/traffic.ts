@@ -34,8 +34,8 @@ export function extendTraffic(traffic: Traffic | undefined, frameAt: (number: Fr
   for (let frame = (known?.last.number ?? 0) + 1; frame <= end.number; frame += 1) {
     const { regions = [], time, event: first, support } = frameAt(frame);
     if (first.type === 'command' && first.command.type === 'heartbeats') ways.push({ frame, way: first.command.way });
-    // Nodes speak for no region, each message by itself.
-    if (first.type === 'elsewhere')
+    // A liveness round replaces `support`. Its messages belong to no region, and each is a packet of its own.
+    if (first.type === 'elsewhere' && support !== frameAt(frame - 1).support)
       for (const node of support?.sent ?? []) sent.push({ frame, time, node, region: 0, bundle: -1 - sent.length });
     for (const [at, { number, event, flights }] of regions.entries()) {
       if (number !== frame) continue;

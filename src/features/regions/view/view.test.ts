@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
-import { preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { decodeLink, encodeLink, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
+import { narrate } from '#view/narrate';
+import { EN } from '#view/text';
 import { diskOf, extendTraffic, regionsOf, sentBy, sentByAll } from './index.ts';
 
 await preparePresets();
@@ -56,4 +58,19 @@ test('while all regions sleep the counter has the messages of the nodes: six req
   const { frame, traffic } = until('region-liveness', ({ time }) => time > 5_000_000);
   expect(sentByAll(traffic, frame, 'bundled')).toEqual({ packets: 60, messages: 60, way: 'bundled' });
   expect(sentBy(traffic, frame, 2)).toEqual({ onWay: [], packets: 20, messages: 20 });
+});
+
+test('a link may have both liveness and placement; the rounds of the driver are not counted or narrated as liveness rounds', async () => {
+  const preset = presetScenario('region-liveness', undefined) as Scenario;
+  const link = await encodeLink(
+    { scenario: { ...preset, cluster: { ...preset.cluster, placement: true } }, step: undefined },
+    presetScenario,
+  );
+  const decoded = decodeLink(link, presetScenario);
+  const { frames } = runScenario({ ...(decoded.ok ? decoded.value.scenario : expect.unreachable()), acts: [] }, 1_500);
+  const frame = frames.find(({ time, support }, at) => time > 5_000_000 && support !== frames[at - 1]?.support) ?? expect.unreachable();
+  const traffic = extendTraffic(undefined, (number) => frames[number] as Frame, frame.number);
+  expect(sentByAll(traffic, frame, 'bundled').messages).toBe(60);
+  const sentences = frames.slice(frame.number - 1, frame.number + 1).map((each) => narrate(each, frames[each.number - 1], EN).what);
+  expect(sentences).toEqual(['The placement driver receives reports.', 'The nodes exchange liveness support messages.']);
 });
