@@ -1,5 +1,4 @@
 /** `npm run chaos -- --help` says what it can do. */
-import './with-etcd.ts';
 import { type Campaign, chaosCommand, runsOf } from '../src/cli/chaos.ts';
 import { TERMINAL } from '../src/cli/command.ts';
 import { onThreads, shareOfThread, tellPieces } from '../src/cli/threads.ts';

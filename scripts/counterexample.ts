@@ -1,5 +1,4 @@
 /** `npm run counterexample -- --help` says what it can do. */
-import './with-etcd.ts';
 import { type BreadthOrder, exploredByThreads, shareInBreadth } from '../src/cli/breadth-threads.ts';
 import { TERMINAL } from '../src/cli/command.ts';
 import { counterexampleCommand, type Hunt, hunted } from '../src/cli/counterexample.ts';

@@ -3,7 +3,6 @@
  *
  *     npm run etcd-chaos -- [events] [seed]
  */
-import './with-etcd.ts';
 import { storm } from '../src/features/etcd/core/chaos/storm.ts';
 import { complaintsAbout, watched } from '../src/features/etcd/core/chaos/verdict.ts';
 

@@ -5,7 +5,7 @@
  *     npm run regions-chaos -- [events] [seed] [step] [broken rule…]
  */
 import { BREAK_IDS } from '#raft';
-import { type ClusterSetup, type Frame, HEARTBEAT_WAYS, prepareWorld } from '#sim';
+import { type ClusterSetup, type Frame, HEARTBEAT_WAYS } from '#sim';
 import { inWeather } from '#testkit/sim/regions/weather';
 
 const ACTS = 120;
@@ -44,7 +44,6 @@ function look({ number, regions = [], placement }: Frame): void {
   }
 }
 
-await prepareWorld({ regions: [{ from: 'a', on: [1] }], etcd: false });
 let [events, runs, failures] = [0, 0, 0];
 for (let seed = first; events < wanted; seed += step) {
   const { run, broken } = inWeather(seed, ACTS, optionsOf(seed), look);

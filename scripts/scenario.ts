@@ -1,5 +1,4 @@
 /** `npm run scenario -- --help` says what it can do. */
-import './with-etcd.ts';
 import { TERMINAL } from '../src/cli/command.ts';
 import { scenarioCommand } from '../src/cli/scenario.ts';
 

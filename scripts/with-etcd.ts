@@ -1,4 +1,4 @@
-/** For whoever plays scenarios beside the page: the members of etcd clusters can run. */
+/** Registers the etcd program for tests and benchmarks, so that they can omit `{ program }`. The product passes it explicitly. */
 import { offerProgram, prepareProgram } from '#node';
 import { fetchProgram } from '#programs';
 

@@ -1,10 +1,10 @@
 /** Boot: open this page's session and mount the screen; or what stands inside another page, or beside one that presents. */
 
 import './ui/embed/no-storage.ts';
+import './page-features.ts';
 import './ui/styles/first-picture.css';
 import { type ReactNode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
-import { offerProgram } from '#node';
 import { fetchProgram } from '#programs';
 import { browserUpdates, openBrowserSession, openEmbeddedSession, type Session, trustOwnScripts } from '#session';
 import { App } from './ui/app.tsx';
@@ -22,11 +22,11 @@ const SOON = 400;
 async function screen(): Promise<ReactNode> {
   switch (pageOf(location.search)) {
     case 'embed':
-      return <EmbedApp session={openEmbeddedSession()} />;
+      return <EmbedApp session={openEmbeddedSession(fetchProgram)} />;
     case 'speaker':
       return <SpeakerApp />;
     default: {
-      const session = openBrowserSession();
+      const session = openBrowserSession(fetchProgram);
       await opened(session);
       return (
         <UpdatesContext value={browserUpdates()}>
@@ -53,6 +53,5 @@ const root = document.getElementById('root');
 if (root !== null) {
   trustOwnScripts();
   startTheme();
-  offerProgram(fetchProgram);
   void screen().then((drawn) => createRoot(root).render(<Suspense>{drawn}</Suspense>));
 }

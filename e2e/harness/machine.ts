@@ -21,7 +21,7 @@ export interface Recovered {
 }
 
 export class Machine {
-  readonly worker = new Worker(new URL('../../src/node/worker.ts', import.meta.url), { type: 'module' });
+  readonly worker = new Worker(new URL('../../src/worker.ts', import.meta.url), { type: 'module' });
   readonly #node: Remote<NodeWorker> = wrap<NodeWorker>(this.worker);
 
   /** Recovers from the database; undefined: it is stuck. */

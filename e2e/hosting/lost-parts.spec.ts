@@ -17,7 +17,7 @@ async function laterParts(page: Page): Promise<readonly string[]> {
   return readdirSync(ASSETS).filter(
     (file) =>
       /\.(js|css)$/.test(file) &&
-      !/^(worker|search-worker|history-worker|zh|worker-room|src|many-groups|machine|program|raft|log-link)-|-worker-/.test(file) &&
+      !/^(worker|search-worker|history-worker|zh|worker-room|src|multi-raft-engine|machine|program|raft|log-link)-|-worker-/.test(file) &&
       !html.includes(file),
   );
 }
@@ -47,7 +47,7 @@ test('what only some runs need is refused once, too: another language, many grou
   page,
 }) => {
   const asked = new Map<string, number>();
-  await page.route(/\/assets\/(zh|many-groups|machine|program)-/, (route) => {
+  await page.route(/\/assets\/(zh|multi-raft-engine|machine|program)-/, (route) => {
     const file = basename(new URL(route.request().url()).pathname);
     const times = (asked.get(file) ?? 0) + 1;
     asked.set(file, times);
@@ -62,7 +62,7 @@ test('what only some runs need is refused once, too: another language, many grou
   await expect(page.getByText('could not be loaded')).toBeHidden();
   // By file: another part may begin with the same word.
   const cameAgain = [...asked].flatMap(([file, times]) => (times > 1 ? [file.replace(/-.{8}\.js$/, '')] : []));
-  expect(cameAgain).toEqual(expect.arrayContaining(['machine', 'many-groups', 'program', 'zh']));
+  expect(cameAgain).toEqual(expect.arrayContaining(['multi-raft-engine', 'program', 'zh']));
 });
 
 test('without a network a panel says so in its place, the run goes on, and a button fetches it when the network is back', async ({

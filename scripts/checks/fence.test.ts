@@ -157,7 +157,9 @@ describe('the fence', () => {
     ['raft imports its own files', 'src/raft/a.ts', './log.ts'],
     ['wal imports raft', 'src/wal/a.ts', '#raft'],
     ['one file of wal knows IndexedDB', 'src/wal/idb-wal.ts', 'idb'],
-    ['one file of node knows it is in a worker', 'src/node/worker.ts', 'comlink'],
+    ['the entry point of a worker exposes it', 'src/worker.ts', 'comlink'],
+    ['the entry point of a worker composes it', 'src/search-worker.ts', '#programs'],
+    ['the entry point of the page composes it', 'src/page-features.ts', '#features'],
     ['scenario checks shapes with valibot', 'src/scenario/a.ts', 'valibot'],
     ['a preset imports its own floor', 'src/scenario/presets/a.ts', '../scenario.ts'],
     ['proof runs scenarios', 'src/proof/a.ts', '#scenario'],
@@ -191,6 +193,11 @@ describe('the fence', () => {
     ['view does not import session', 'src/view/stage/a.ts', '#session'],
     ['view does not import react', 'src/view/stage/a.ts', 'react'],
     ['ui does not import node', 'src/ui/stage/a.tsx', '#node'],
+    ['ui does not import the features', 'src/ui/a.tsx', '#features'],
+    ['ui does not import the programs', 'src/ui/a.tsx', '#programs'],
+    ['session does not import the programs', 'src/session/beside/search-server.ts', '#programs'],
+    ['node does not import the programs', 'src/node/node-worker.ts', '#programs'],
+    ['new code does not read the registered program', 'src/sim/a.ts', '#compat'],
     ['ui does not import wal', 'src/ui/stage/a.tsx', '#wal'],
     ['a feature does not import another', 'src/features/etcd/ui/a.tsx', '../../regions/core/a.ts'],
     ['the core of a feature draws nothing', 'src/features/etcd/core/a.ts', '#view/stage'],
@@ -198,6 +205,18 @@ describe('the fence', () => {
     ['no floor knows a feature', 'src/view/stage/a.ts', '../../features/etcd/core/a.ts'],
     ['a test reaches other floors only by name', 'src/sim/a.test.ts', '../raft/log.ts'],
   ])('%s', (_, path, specifier) => fails(path, uses(specifier)));
+
+  test('a pure layer has no module-level variable', () => {
+    for (const path of ['src/sim/a.ts', 'src/node/node-worker.ts', 'src/features/etcd/core/a.ts']) fails(path, 'let loaded: unknown;\n');
+    passes('src/sim/a.ts', 'function f() {\n  let count = 0;\n}\n');
+    passes('src/ui/a.ts', 'let loaded: unknown;\n');
+  });
+
+  test('the product does not register a program', () => {
+    fails('src/session/a.ts', "import { offerProgram } from '#node';\n");
+    fails('src/ui/a.ts', "import { preparePlay } from '#scenario';\n");
+    passes('src/sim/a.test.ts', "import { offerProgram } from '#node';\n");
+  });
 
   test('what is handed on or loaded later is imported, too', () => {
     fails('src/raft/a.ts', "export { thing } from '#sim';\n");

@@ -22,19 +22,19 @@ const RIGHTS: readonly Rights[] = [
   { of: /^raft\//, may: [] },
   { of: /^wal\/idb-/, may: ['#raft', 'idb'] },
   { of: /^wal\//, may: ['#raft'] },
-  { of: /^node\/worker\.ts$/, may: ['#raft', '#wal', '#programs', 'comlink'] },
+  { of: /^compat\//, may: ['#node'] },
   { of: /^node\//, may: ['#raft', '#wal'] },
   { of: /^sim\//, may: ['#raft', '#node'] },
-  { of: /^scenario\//, may: ['#raft', '#sim', 'valibot', 'pako/lib/inflate.js'] },
+  { of: /^scenario\//, may: ['#raft', '#node', '#sim', 'valibot', 'pako/lib/inflate.js'] },
   { of: /^proof\//, may: ['#raft', '#node', '#sim', '#scenario'] },
-  { of: /^session\/beside\/search-worker\.ts$/, may: ['#node', '#programs', '#proof', '#scenario', 'comlink'] },
+  { of: /^session\/beside\/search-server\.ts$/, may: ['#node', '#proof', '#scenario', 'comlink'] },
   { of: /^session\/beside\//, may: ['#raft', '#sim', '#scenario', '#proof'] },
   { of: /^session\/machines\/worker-host\.ts$/, may: ['#raft', '#node', '#sim', '#scenario', 'comlink'] },
   { of: /^session\//, may: ['#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
   { of: /^ui\/export\/film\.ts$/, may: ['#session', '#sim', 'mediabunny'] },
-  { of: /^ui\//, may: [...UI, '#features'] },
+  { of: /^ui\//, may: UI },
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
   { of: /^features\/[^/]+\/core\//, may: ['#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
   { of: /^features\/[^/]+\/view\//, may: ['#raft', '#sim', '#view/', 'd3'] },
@@ -42,9 +42,12 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },
-  { of: /^cli\//, may: [...PURE, '#node/conformance', '#view/', '#features/', 'node:', 'comlink', 'sirv'] },
+  { of: /^cli\//, may: [...PURE, '#node/conformance', '#view/', '#features/', '#programs', 'node:', 'comlink', 'sirv'] },
   { of: /^library\//, may: [...PURE, '#view/', '#programs'] },
-  { of: /^main\.tsx$/, may: ['#node', '#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
+  { of: /^main\.tsx$/, may: ['#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
+  { of: /^page-features\.ts$/, may: ['#features', '#programs'] },
+  { of: /^worker\.ts$/, may: ['#wal', '#programs', 'comlink'] },
+  { of: /^search-worker\.ts$/, may: ['#programs'] },
 ];
 
 /**
@@ -53,7 +56,9 @@ const RIGHTS: readonly Rights[] = [
  */
 const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
   // One file of sim (local-run.ts) runs machines in process, for tests, presets and looking back.
-  'sim -> #node': ['LocalHost', 'decodeRequest', 'prepareGroups', 'prepareProgram'],
+  'sim -> #node': ['LocalHost', 'decodeRequest'],
+  'scenario -> #node': [],
+  'compat -> #node': [],
   'view -> #node': ['decodeRequest', 'decodeSplit', 'nameRequest'],
   // One file of proof (breadth/life.ts) runs machines, each by itself.
   'proof -> #node': ['LocalHost', 'decodeRequest'],
@@ -119,8 +124,25 @@ function roomOf(path: string): string {
   return rest.length === 0 ? path : house + first;
 }
 
-/** What a feature says of itself is of this type. */
-const FEATURE = 'src/features/feature.ts';
+/** The deprecated functions that register or load a program for all later calls. */
+const REGISTRATION = ['offerProgram', 'prepareProgram', 'prepareGroups', 'prepareWorld', 'preparePlay', 'preparePresets'];
+
+/** The only files that may import `#compat`: each uses it as the default of an omitted argument, or exports it. */
+const COMPAT_USERS = ['node/index.ts', 'node/node.ts', 'node/node-worker.ts', 'sim/world.ts', 'session/session.ts'];
+
+/** The files that define or export the deprecated functions. Entry points and all other code pass programs as arguments. */
+const REGISTRATION_USERS = [
+  'node/index.ts',
+  'sim/index.ts',
+  'sim/world.ts',
+  'scenario/index.ts',
+  'scenario/file/run.ts',
+  'scenario/presets/library.ts',
+  'scenario/sample/link-length.ts',
+];
+
+/** The layers whose results depend on their arguments alone. A worker's entry point inside one is exempt. */
+const PURE_FILE = /^src\/(?:raft|wal|node|sim|scenario|proof|view|features\/[^/]+\/(?:core|view|text))\/(?!(?:calls|logs)-worker\.ts$)/;
 
 const isTest = (path: string) => /\.(test|testkit)\.tsx?$/.test(path);
 
@@ -128,10 +150,11 @@ function complaintAbout(path: string, edge: Edge): string | undefined {
   const { specifier } = edge;
   if (specifier.startsWith('.')) {
     const target = posix.join(posix.dirname(path), specifier);
-    return target.startsWith(houseOf(path)) || target === FEATURE ? undefined : `${path}: '${specifier}' leaves its floor; use #floor.`;
+    return target.startsWith(houseOf(path)) ? undefined : `${path}: '${specifier}' leaves its floor; use #floor.`;
   }
   // Tests may look anywhere, by name.
   if (isTest(path)) return undefined;
+  if (specifier === '#compat' && COMPAT_USERS.includes(path.slice('src/'.length))) return undefined;
   const may = RIGHTS.find(({ of }) => of.test(path.slice('src/'.length)))?.may ?? [];
   const isAllowed = may.some((each) => each === specifier || (/[/:]$/.test(each) && specifier.startsWith(each)));
   if (!isAllowed) return `${path}: '${specifier}' may not be imported here. See the table of floors in src/README.md.`;
@@ -144,7 +167,23 @@ function complaintAbout(path: string, edge: Edge): string | undefined {
 
 /** What is wrong with one file; `path` from the project's root, with forward slashes. */
 export function complaints(path: string, source: string): readonly string[] {
-  return edgesOf(source).flatMap((edge) => complaintAbout(path, edge) ?? []);
+  const edges = edgesOf(source);
+  return [...edges.flatMap((edge) => complaintAbout(path, edge) ?? []), ...hiddenState(path, source, edges)];
+}
+
+/** Reports module-level variables in the pure layers, and any use of the deprecated registration functions. */
+function hiddenState(path: string, source: string, edges: readonly Edge[]): readonly string[] {
+  if (isTest(path)) return [];
+  const variables = PURE_FILE.test(path) ? [...source.matchAll(/^(?:export )?(?:let|var) ([\w$]+)/gm)] : [];
+  const imported = REGISTRATION_USERS.includes(path.slice('src/'.length)) ? [] : edges.flatMap(({ values }) => values);
+  return [
+    ...variables.map(([, name]) => `${path}: '${name}' is a module-level variable in a pure layer. Pass the value as an argument.`),
+    ...imported
+      .filter((name) => REGISTRATION.includes(name))
+      .map(
+        (name) => `${path}: ${name} is deprecated. Pass { program } to the run, for example from loadRunOptions(scenario, fetchProgram).`,
+      ),
+  ];
 }
 
 /** Rooms that need each other to be loaded, each circle once. `sources`: text by path. */

@@ -1,6 +1,16 @@
 /** `npm run scenario`: plays scenario files and says of each expectation whether it held, and at which frame. */
 import { readFileSync, statSync } from 'node:fs';
-import { encodeLink, FILE_LIMIT, type FileRun, preparePlay, presetScenario, readScenarioFile, runScenarioFile } from '#scenario';
+import { fetchProgram } from '#programs';
+import {
+  encodeLink,
+  FILE_LIMIT,
+  type FileRun,
+  loadPresetOptions,
+  loadRunOptions,
+  presetScenario,
+  readScenarioFile,
+  runScenarioFile,
+} from '#scenario';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import { EN } from '#view/text';
 import { answer, commandLine, type Terminal, UsageError } from './command.ts';
@@ -67,8 +77,7 @@ async function played(path: string, tally: Tally): Promise<FileRun | undefined> 
     for (const problem of found.problems) tally.fail(`${path}:${problem.line}:${problem.column} ${fileProblemText(EN, problem)}`);
     return undefined;
   }
-  await preparePlay(found.file);
-  const run = runScenarioFile(found.file);
+  const run = runScenarioFile(found.file, await loadRunOptions(found.file, fetchProgram));
   tell(path, run, tally);
   return run;
 }
@@ -93,6 +102,7 @@ function tell(path: string, { expectations, trouble, frames }: FileRun, tally: T
   else if (expectations.length === 0) tally.pass(`${frames.length - 1} frames`);
 }
 
-function linkTo({ scenario, frames }: FileRun): Promise<string> {
-  return encodeLink({ scenario, step: frames.length - 1 }, presetScenario);
+async function linkTo({ scenario, frames }: FileRun): Promise<string> {
+  const options = await loadPresetOptions(scenario.name, fetchProgram);
+  return encodeLink({ scenario, step: frames.length - 1 }, (id, seed) => presetScenario(id, seed, options));
 }

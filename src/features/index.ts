@@ -1,11 +1,11 @@
-/** What one Raft cluster does not need: each feature is a folder with rooms of its own, and one line in list.ts. */
-import type { Feature } from './feature.ts';
+/** The features of the page. Each is a folder here and one line in list.ts. Only entry points import this module. */
+import type { Feature } from '#ui/feature.ts';
 import * as LIST from './list.ts';
 
-export type { Feature, Label } from './feature.ts';
-export { fetchScreen, type Screen } from './screens.ts';
+export type { Feature, Label, Screen } from '#ui/feature.ts';
+export { fetchScreen } from './screens.ts';
 
-/** Never, where there is no feature. */
+/** `never` if the list is empty. */
 type Listed = Extract<(typeof LIST)[keyof typeof LIST], Feature>;
 
 export type FeatureId = Listed['id'];

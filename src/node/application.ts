@@ -1,11 +1,11 @@
 /**
  * A state machine that is more than a table: it has work of its own that goes on over time, proposes entries by itself, and talks to the same
- * program on other members. Whole etcd servers are such; their code is a feature, so whoever starts the page or a worker says how to fetch it.
+ * program on other members. Whole etcd servers are such; their code is a feature, so an entry point passes it down as a `Program`.
  */
 import type { ConfChangeSingle, ConfChangeV2, Index, Message, NodeId, Peer, RawNode, ReadState } from '#raft';
 import type { EndpointOutcome, TerminalOp } from './etcd-protocol.ts';
 import type { Outbox } from './outbox.ts';
-import type { ClientRequest, MachineFact, NodeConfig } from './protocol.ts';
+import type { MachineFact, NodeConfig } from './protocol.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export interface Application extends StateMachine {
@@ -36,33 +36,13 @@ export interface Surroundings {
   readonly seed: number;
 }
 
-/** The code of such a program. */
+/** The code of an application. A node whose configuration has `etcd` needs one. */
 export interface Program {
   start(surroundings: Surroundings): Application;
-  /** What a client or a person has asked by this entry; undefined: none of them did, or the bytes say something else. */
-  readEntry(data: Uint8Array): ClientRequest | undefined;
-  /** What kind of request an entry is, in one short word; undefined: none that is known. */
-  nameEntry(data: Uint8Array): string | undefined;
 }
 
-let fetchIt: (() => Promise<Program>) | undefined;
-let program: Program | undefined;
-
-/** Says how to get it. Once, where the page, a worker or a command begins. */
-export function offerProgram(fetch: () => Promise<Program>): void {
-  fetchIt = fetch;
-}
-
-/** Must be awaited before machines run it. Rejects when it cannot be fetched; the next call tries again. */
-export async function prepareProgram(): Promise<void> {
-  if (program !== undefined) return;
-  if (fetchIt === undefined) throw new Error('nobody has said where the etcd server is');
-  program = await fetchIt();
-}
-
-export function preparedProgram(): Program | undefined {
-  return program;
-}
+/** Loads the etcd program. It is called whenever the program is needed, and rejects if the code cannot be fetched. */
+export type ProgramLoader = () => Promise<Program>;
 
 // What a terminal tells.
 

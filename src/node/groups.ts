@@ -1,6 +1,7 @@
-/** A machine with one group, or with many. What many need is fetched when the first cluster with regions is opened. */
+/** Creates the node that a configuration describes: a member of one Raft group, or of many. */
 import type { Disk } from '#wal';
-import type * as Many from './groups/machine.ts';
+import type { Program } from './application.ts';
+import { MachineOfGroups } from './groups/machine.ts';
 import { Node, type WatchRules } from './node.ts';
 import type { NodeConfig, NodeInput, NodeOutput } from './protocol.ts';
 
@@ -9,15 +10,12 @@ export interface AnyNode {
   handle(input: NodeInput): NodeOutput;
 }
 
-let many: typeof Many | undefined;
-
-/** Must be awaited before a machine has several groups. Rejects when the code cannot be fetched; the next call tries again. */
-export async function prepareGroups(): Promise<void> {
-  many ??= await import('./groups/machine.ts');
+/** @deprecated A node with many groups needs no preparation. */
+export function prepareGroups(): Promise<void> {
+  return Promise.resolve();
 }
 
-export function nodeOn(disk: Disk, config: NodeConfig, watch?: WatchRules): AnyNode {
-  if (config.groups === undefined) return new Node(config, disk, watch);
-  if (many === undefined) throw new Error('the code for many groups has not been fetched');
-  return new many.MachineOfGroups(disk, config, watch);
+/** Throws if `config.etcd` is set and there is no `program`. */
+export function nodeOn(disk: Disk, config: NodeConfig, watch?: WatchRules, program?: Program): AnyNode {
+  return config.groups === undefined ? new Node(config, disk, watch, undefined, program) : new MachineOfGroups(disk, config, watch);
 }

@@ -2,17 +2,19 @@
  * A machine: a consensus core and a key-value state machine over a write-ahead log.
  *
  * In goes one `NodeInput` at a time, out comes one `NodeOutput`; nothing else crosses, so a machine runs the same in this process
- * (`LocalHost`) and in a worker of its own (worker.ts). protocol.ts defines both.
+ * (`LocalHost`) and in a worker of its own (`NodeWorker`). protocol.ts defines both.
  */
 
+export { offerProgram, prepareProgram } from '#compat';
 export type { DirectoryFile, DiskPicture, FieldPicture, FilePicture, PortableFile, RecordContent, RecordPicture } from '#wal';
 export { directoryOf, packFile } from '#wal';
-export type { Application, Program, Surroundings } from './application.ts';
-export { endpointTried, jobEnded, jobStarted, offerProgram, prepareProgram, printed } from './application.ts';
+export type { Application, Program, ProgramLoader, Surroundings } from './application.ts';
+export { endpointTried, jobEnded, jobStarted, printed } from './application.ts';
 export type { EndpointOutcome, EtcdOptions, ServerView, TerminalOp } from './etcd-protocol.ts';
 export { prepareGroups } from './groups.ts';
 export { decodeRequest, decodeSplit, nameRequest } from './key-value.ts';
 export { LocalHost } from './local-host.ts';
+export { type MemoryHost, singleGroupHost } from './memory-host.ts';
 export { Node, type WatchRules } from './node.ts';
 export type { OpenStore } from './node-worker.ts';
 export { NodeWorker } from './node-worker.ts';

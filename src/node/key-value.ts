@@ -6,7 +6,7 @@
  */
 import type { Rules } from '#raft';
 import { RULES } from '#raft';
-import { preparedProgram } from './application.ts';
+import { decodeEtcdRequest, nameEtcdRequest } from './etcd-entry.ts';
 import type { ClientOp, ClientRequest, ClientResult, PairChange } from './protocol.ts';
 import type { Applied, Split, StateMachine } from './state-machine.ts';
 
@@ -58,19 +58,24 @@ export function decodeSplit(data: Uint8Array | undefined): Split | undefined {
   return isCount(members) && isCount(keys) ? { ...split, epoch: { members, keys } } : split;
 }
 
-/** Undefined if the bytes are no request of ours, nor of the program that is prepared. */
+/** Returns the client request in a log entry of this state machine or of etcd, or undefined if the entry holds none. */
 export function decodeRequest(data: Uint8Array): ClientRequest | undefined {
+  return data[0] === LIST ? decodeOwnRequest(data) : decodeEtcdRequest(data);
+}
+
+/** Decodes the format that `encodeRequest` writes. It is the only one that this state machine applies. */
+export function decodeOwnRequest(data: Uint8Array): ClientRequest | undefined {
   const tuple = data[0] === LIST ? parse(data) : undefined;
-  if (!Array.isArray(tuple)) return preparedProgram()?.readEntry(data);
+  if (!Array.isArray(tuple)) return undefined;
   const [client, seq, call, type, key, value, expect] = tuple as unknown as CommandTuple;
   if (![client, seq, call].every(isCount) || typeof key !== 'string') return undefined;
   const op = opOf(type, key, value, expect);
   return op === undefined ? undefined : { client, seq, call, op };
 }
 
-/** Of an entry that no client has asked for: what the prepared program calls it. */
+/** Returns the kind of request in an etcd entry as one word, or undefined for any other entry. */
 export function nameRequest(data: Uint8Array): string | undefined {
-  return data[0] === LIST ? undefined : preparedProgram()?.nameEntry(data);
+  return data[0] === LIST ? undefined : nameEtcdRequest(data);
 }
 
 function opOf(type: ClientOp['type'], key: string, value: unknown, expect: unknown): ClientOp | undefined {
@@ -108,7 +113,7 @@ export class KeyValue implements StateMachine {
 
   /** A request that has taken effect already changes nothing and gets its old result. */
   apply(data: Uint8Array | undefined, index: number): Applied | undefined {
-    const request = data && decodeRequest(data);
+    const request = data && decodeOwnRequest(data);
     if (request === undefined) return undefined;
     const { client, seq, call, op } = request;
     const session = this.session(client);

@@ -2,9 +2,12 @@
  * A machine whose disk is mirrored in a page store: what runs in a worker. It answers an input only when all that became durable by
  * it has been committed, so the world never goes on before the medium has.
  */
+
+import { loadOfferedProgram } from '#compat';
 import { Disk, type DiskImage, type PageStore } from '#wal';
-import { prepareProgram } from './application.ts';
-import { type AnyNode, nodeOn, prepareGroups } from './groups.ts';
+import type { ProgramLoader } from './application.ts';
+import type { AnyNode } from './groups.ts';
+import { Node } from './node.ts';
 import type { NodeConfig, NodeInput, NodeOutput } from './protocol.ts';
 
 /** The store of that name; undefined for null: the disk is then this worker's memory. */
@@ -13,21 +16,25 @@ export type OpenStore = (database: string | null) => PageStore | undefined;
 /** Asked one thing at a time. Every method rejects when the store fails, with the store's reason; the machine is then lost. */
 export class NodeWorker {
   readonly #openStore: OpenStore;
+  readonly #loadProgram: ProgramLoader;
   #node: AnyNode | undefined;
   #store: PageStore | undefined;
 
-  constructor(openStore: OpenStore) {
+  /** `loadProgram` is called only for a node that runs etcd. */
+  constructor(openStore: OpenStore, loadProgram: ProgramLoader = loadOfferedProgram) {
+    this.#loadProgram = loadProgram;
     this.#openStore = openStore;
   }
 
   /** A machine over what its store holds. Nothing runs before a `start`. */
   async open(config: NodeConfig, database: string | null): Promise<void> {
-    if (config.etcd !== undefined) await prepareProgram();
-    if (config.groups !== undefined) await prepareGroups();
+    const program = config.etcd && (await this.#loadProgram());
+    const multiRaft = config.groups && (await import('./groups/machine-chunk.ts'));
     this.#store = this.#openStore(database);
     const loaded = await this.#store?.load();
     if (loaded?.ok === false) throw storeError(loaded.failure);
-    this.#node = nodeOn(loaded === undefined ? new Disk() : Disk.load(loaded.image), config);
+    const disk = loaded === undefined ? new Disk() : Disk.load(loaded.image);
+    this.#node = multiRaft ? new multiRaft.MachineOfGroups(disk, config) : new Node(config, disk, undefined, undefined, program);
   }
 
   /** At a crash the survivors are committed and the store is closed: what is left for the host is to end the worker. */

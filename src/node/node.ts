@@ -2,10 +2,12 @@
  * A machine: a disk, and at times a process. `handle` is synchronous and deterministic: the same inputs give the same outputs, in
  * process or in a worker, over memory or over IndexedDB.
  */
+
+import { offeredProgram } from '#compat';
 import type { Index, NodeId } from '#raft';
 import { assertNever, brokenRules, MemoryStorage, Random, RawNode, type Rules, type Snapshot } from '#raft';
 import { Disk, decodeMetadata } from '#wal';
-import { type Program, preparedProgram } from './application.ts';
+import type { Program } from './application.ts';
 import { damage, load, lose, restoreOld } from './disk-faults.ts';
 import { brokenAssumption, diskFailure, logFailure } from './failure.ts';
 import { believed, CLUSTER_ID, type Found, OwnStore, POWER_CUT, type Store } from './journal.ts';
@@ -23,14 +25,19 @@ export class Node {
   readonly disk: Disk;
   private readonly rules: Rules;
   private readonly store: Store;
+  private readonly program: Program | undefined;
   private readonly out = new Outbox();
   private process: Process | undefined;
   private viewer = new Viewer();
   /** Why there is no process, if it was not a crash. */
   private failure: NodeFailure | undefined;
 
-  /** `store`: where its log stands, if the disk is not for it alone. */
-  constructor(config: NodeConfig, disk: Disk = new Disk(), watch: WatchRules = (rules) => rules, store?: Store) {
+  /**
+   * `store`: where its log stands, if the disk is not for it alone.
+   * `program`: the etcd server. The constructor throws if `config.etcd` is set and there is none.
+   */
+  constructor(config: NodeConfig, disk: Disk = new Disk(), watch: WatchRules = (rules) => rules, store?: Store, program?: Program) {
+    this.program = config.etcd && requireProgram(program);
     this.config = config;
     this.disk = disk;
     this.rules = watch(brokenRules(config.brokenRules));
@@ -82,7 +89,7 @@ export class Node {
     storage.setHardState(hardState);
     storage.append(entries);
     const raw = this.rawNode(storage, seed, snapshot?.metadata.index ?? 0);
-    const application = this.config.etcd && this.program().start({ config: this.config, raw, out: this.out, seed });
+    const application = this.program?.start({ config: this.config, raw, out: this.out, seed });
     const machine = application ?? this.store.table?.() ?? new KeyValue(this.rules);
     if (snapshot !== undefined && !machine.restore(snapshot.data)) {
       return { code: 'snapshot-unreadable', index: snapshot.metadata.index };
@@ -108,12 +115,6 @@ export class Node {
     this.out.facts.push(recovered(recovery, raw));
     this.process.goOn();
     return undefined;
-  }
-
-  private program(): Program {
-    const program = preparedProgram();
-    if (program === undefined) throw new Error('the etcd server has not been fetched');
-    return program;
   }
 
   private rawNode(storage: MemoryStorage, seed: number, applied: Index): RawNode {
@@ -219,4 +220,11 @@ function foreignDisk(id: NodeId, metadata: Uint8Array | undefined): NodeFailure 
   const owner = metadata && decodeMetadata(metadata);
   if (owner?.nodeId === id && owner.clusterId === CLUSTER_ID) return undefined;
   return owner === undefined ? { code: 'foreign-disk' } : { code: 'foreign-disk', owner: owner.nodeId };
+}
+
+function requireProgram(program: Program | undefined = offeredProgram()): Program {
+  if (program !== undefined) return program;
+  throw new Error(
+    "This cluster runs etcd servers, but no etcd program was given. Pass the option `program`, for example `{ program: await fetchProgram() }` with `fetchProgram` from '#programs'.",
+  );
 }

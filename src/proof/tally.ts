@@ -4,7 +4,7 @@
  */
 import { ALL_RULES, type AllRules, type RuleName, type Rules } from '#raft';
 import type { Scenario } from '#scenario';
-import { type FrameNumber, LocalRun } from '#sim';
+import { type FrameNumber, LocalRun, type RunOptions } from '#sim';
 
 /** Ascending; `totals[i]`: how often it has happened up to frame `frames[i]`, that one included. */
 export interface Times {
@@ -95,14 +95,14 @@ export class CountedRun {
   /** Acts done. */
   #done = 0;
 
-  constructor(scenario: Scenario) {
+  constructor(scenario: Scenario, { program }: RunOptions = {}) {
     this.#scenario = scenario;
     this.#counts = Object.fromEntries(
       RULE_NAMES.map((name) => [name, { asked: new Series(), refused: new Series(), differed: new Series() }]),
     ) as Counts;
     // What a machine decides belongs to the frame that is being made.
     const watch = <R extends Rules>(rules: R) => counting(rules, this.#counts, () => this.#run.head.number + 1);
-    this.#run = new LocalRun(scenario.cluster, scenario.seed, {}, watch);
+    this.#run = new LocalRun(scenario.cluster, scenario.seed, { program }, watch);
   }
 
   get hash(): number {

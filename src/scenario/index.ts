@@ -4,6 +4,8 @@
  * In comes a link's fragment, the name of a preset, or nothing; out comes a `Scenario` (seed, cluster, commands), or one problem that
  * people can be told. `runScenario` makes its frames on machines in this process.
  */
+export type { ProgramLoader } from '#node';
+export type { RunOptions } from '#sim';
 export type { Bookmark } from './bookmark.ts';
 export { BOOKMARK_LENGTH, BOOKMARKS_KEPT, NOTE_LENGTH } from './bookmark.ts';
 export { bookmarkOf, bookmarksOf } from './bookmark-text.ts';
@@ -41,7 +43,17 @@ export { decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS } from './link/code
 export { deflate, inflate } from './link/deflate.ts';
 export { plainOf } from './plain-text.ts';
 export type { ChapterName, Preset, PresetWords } from './presets/library.ts';
-export { CHAPTERS, PRESETS, preparePresets, presetScenario, presetStart, presetView, presetWords, realBugOf } from './presets/library.ts';
+export {
+  CHAPTERS,
+  loadPresetOptions,
+  PRESETS,
+  preparePresets,
+  presetScenario,
+  presetStart,
+  presetView,
+  presetWords,
+  realBugOf,
+} from './presets/library.ts';
 export { openingScenario } from './presets/opening.ts';
 export { playPresetBeats } from './presets/preset-beats.ts';
 export { fileOfRun } from './presets/preset-file.ts';
@@ -49,7 +61,7 @@ export type { Sketch } from './presets/sketch.ts';
 export { presetSketch } from './presets/sketch.ts';
 export type { Decoded, Problem, ProblemCode } from './problem.ts';
 export type { ScenarioRun } from './run.ts';
-export { framesOfActs, runScenario } from './run.ts';
+export { framesOfActs, loadRunOptions, runScenario } from './run.ts';
 export type { LinkLengths } from './sample/link-length.ts';
 export { presetLinkLengths, sessionLinkLengths } from './sample/link-length.ts';
 export { randomScenario } from './sample/random.ts';

@@ -1,5 +1,6 @@
 /** From a scenario to its frames. */
-import type { Frame, FrameNumber, LocalRunOptions } from '#sim';
+import type { ProgramLoader } from '#node';
+import type { Frame, FrameNumber, LocalRunOptions, RunOptions } from '#sim';
 import { LocalRun } from '#sim';
 import type { Scenario } from './scenario.ts';
 
@@ -11,7 +12,15 @@ export interface ScenarioRun {
   readonly journals: LocalRun['journals'];
 }
 
-/** Runs up to frame `upTo`; by default to the frame of the last act. Acts beyond `upTo` are left out. */
+/** Returns the options that a scenario or a scenario file needs. Calls `loadProgram` only if its cluster runs etcd. */
+export async function loadRunOptions({ cluster }: Pick<Scenario, 'cluster'>, loadProgram: ProgramLoader): Promise<RunOptions> {
+  return cluster.etcd ? { program: await loadProgram() } : {};
+}
+
+/**
+ * Runs up to frame `upTo`; by default to the frame of the last act. Acts beyond `upTo` are left out.
+ * Throws if the cluster runs etcd and `options.program` is missing.
+ */
 export function runScenario(scenario: Scenario, upTo: FrameNumber = framesOfActs(scenario), options: LocalRunOptions = {}): ScenarioRun {
   const run = new LocalRun(scenario.cluster, scenario.seed, options);
   for (const { after, command, at } of scenario.acts) {

@@ -1,4 +1,5 @@
 /** The session of this page: every edge to the browser, put together. */
+import type { ProgramLoader } from '#node';
 import { browserAddress } from './keep/address.ts';
 import { saveSlot } from './keep/saved.ts';
 import { sharedSlot } from './keep/shared-slot.ts';
@@ -9,7 +10,7 @@ import { Session } from './session.ts';
 import type { Breath } from './simulated-run.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
-export function openBrowserSession(): Session {
+export function openBrowserSession(loadProgram?: ProgramLoader): Session {
   const storage = tabStorage();
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
@@ -21,6 +22,7 @@ export function openBrowserSession(): Session {
     address: browserAddress(),
     slot: sharedSlot(saveSlot(storage), lease),
     lease,
+    loadProgram,
   });
 }
 

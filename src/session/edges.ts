@@ -1,5 +1,6 @@
 /** What a session needs from the world outside. */
 
+import type { ProgramLoader } from '#node';
 import type { AddressBar } from './keep/address.ts';
 import type { SaveSlot } from './keep/saved.ts';
 import type { Lease } from './machines/lease.ts';
@@ -19,4 +20,6 @@ export interface SessionEdges {
   readonly slot: SaveSlot;
   /** Undefined: nobody else can have this run. */
   readonly lease?: Lease;
+  /** Loads the etcd server. Without it, opening a cluster that runs etcd fails. */
+  readonly loadProgram?: ProgramLoader | undefined;
 }

@@ -3,11 +3,12 @@
  * ten of them costs its readers no workers and leaves nothing behind.
  */
 
+import type { ProgramLoader } from '#node';
 import { animationFrames, browserBreath } from './browser.ts';
 import { type AddressBar, browserAddress } from './keep/address.ts';
 import { Session } from './session.ts';
 
-export function openEmbeddedSession(): Session {
+export function openEmbeddedSession(loadProgram?: ProgramLoader): Session {
   return new Session({
     room: undefined,
     animate: animationFrames,
@@ -15,6 +16,7 @@ export function openEmbeddedSession(): Session {
     breath: browserBreath,
     address: readOnly(browserAddress()),
     slot: { read: () => undefined, write: () => {} },
+    loadProgram,
   });
 }
 

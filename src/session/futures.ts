@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#scenario';
 import { type Branch, branchesOf } from './branches.ts';
-import { decodeEnds } from './keep/links.ts';
+import type { Links } from './keep/links.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Player } from './player.ts';
 import { actsUpTo, lastCommonFrame, NO_REVISIONS, type Revision, type Revisions, record, redo, undo } from './revisions.ts';
@@ -11,12 +11,14 @@ import { type SessionState, stop } from './store.ts';
 export class Futures {
   readonly #run: LiveRun;
   readonly #player: Player;
+  readonly #links: Links;
   readonly #store: StoreApi<SessionState>;
   #revisions: Revisions = NO_REVISIONS;
   /** What `branches()` last gave out, and of what. */
   #branches: { readonly of: Revisions; readonly scenario: Scenario; readonly list: readonly Branch[] } | undefined;
 
-  constructor(run: LiveRun, player: Player, store: StoreApi<SessionState>) {
+  constructor(run: LiveRun, player: Player, store: StoreApi<SessionState>, links: Links) {
+    this.#links = links;
     this.#run = run;
     this.#player = player;
     this.#store = store;
@@ -81,7 +83,7 @@ export class Futures {
 
   /** After a reload: the branches of before, latest first, as links; what cannot be read is left out. */
   async comeBack(links: readonly string[]): Promise<void> {
-    const read = await decodeEnds(links);
+    const read = await this.#links.decodeBranches(links);
     const lost = read.toReversed().flatMap((link): readonly Revision[] => {
       if (!link.ok) return [];
       const head = link.value.step ?? 0;

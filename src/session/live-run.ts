@@ -4,14 +4,16 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
+import type { ProgramLoader } from '#node';
 import type { Scenario } from '#scenario';
 import { type Command, type Frame, type FrameNumber, LIMITS, type VirtualTime } from '#sim';
+import { loadEngine } from './engine.ts';
 import type { Frames } from './frames.ts';
 import { differingDisks } from './machines/compare-disks.ts';
 import type { MachineRoom } from './machines/machines.ts';
 import { actsUpTo, lastCommonFrame } from './revisions.ts';
 import type { Run, StepResult } from './run.ts';
-import { type Breath, SimulatedRun, SLICE } from './simulated-run.ts';
+import { type Breath, type GoesOn, SimulatedRun, SLICE } from './simulated-run.ts';
 import { notify, type SessionState, stop, update } from './store.ts';
 
 /** Making a run takes long when it takes longer than this, and is told of so often. Milliseconds. */
@@ -24,6 +26,7 @@ type WhenLeft = 'partly' | 'not-at-all' | 'never-left';
 export class LiveRun implements Run {
   readonly #store: StoreApi<SessionState>;
   readonly #breath: Breath;
+  readonly #loadProgram: ProgramLoader;
   /** Undefined once it is known to have no machines. */
   #room: MachineRoom | undefined;
   #world: SimulatedRun;
@@ -36,7 +39,16 @@ export class LiveRun implements Run {
   /** Why the run that is being made is left; undefined while somebody waits for it. */
   #left: 'stopped' | 'outdated' | undefined;
 
-  constructor(first: Scenario, room: MachineRoom | undefined, breath: Breath, store: StoreApi<SessionState>, mayWrite = () => true) {
+  /** `first` must be a single Raft group without etcd. */
+  constructor(
+    first: Scenario,
+    room: MachineRoom | undefined,
+    breath: Breath,
+    store: StoreApi<SessionState>,
+    loadProgram: ProgramLoader,
+    mayWrite = () => true,
+  ) {
+    this.#loadProgram = loadProgram;
     this.#mayWrite = mayWrite;
     this.#world = SimulatedRun.origin(first);
     this.#room = room;
@@ -141,8 +153,8 @@ export class LiveRun implements Run {
   }
 
   /** The world of another scenario before anything: what can be shown truly until it is made. */
-  begin(scenario: Scenario): void {
-    this.take(SimulatedRun.origin(scenario));
+  async begin(scenario: Scenario): Promise<void> {
+    this.take(SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, this.#loadProgram)));
     update(this.#store, { name: scenario.name, seed: scenario.seed });
   }
 
@@ -159,13 +171,15 @@ export class LiveRun implements Run {
     this.#left = undefined;
     const begun = this.#breath.millis();
     let tellAt = begun + LONG;
-    const world = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#breath, (made, of) => {
+    const goesOn: GoesOn = (made, of) => {
       if (whenLeft !== 'never-left' && this.#breath.millis() >= tellAt) {
         this.#store.setState({ opening: { name: scenario.name, made, of } });
         tellAt = this.#breath.millis() + TELL_EVERY;
       }
       return whenLeft === 'never-left' || this.#left === undefined;
-    });
+    };
+    const engine = await loadEngine(scenario.cluster, this.#loadProgram);
+    const world = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#breath, goesOn, engine);
     update(this.#store, { opening: null });
     return this.#left === undefined || whenLeft === 'never-left' || (this.#left === 'stopped' && whenLeft === 'partly') ? world : undefined;
   }
@@ -203,7 +217,14 @@ export class LiveRun implements Run {
   async past(number: FrameNumber, isWanted: () => boolean): Promise<SimulatedRun | undefined> {
     const scenario = this.#world.scenario();
     const acts = actsUpTo(scenario, number);
-    const past = await SimulatedRun.build({ ...scenario, acts }, number, this.frames().upTo(number), this.#breath, isWanted);
+    const past = await SimulatedRun.build(
+      { ...scenario, acts },
+      number,
+      this.frames().upTo(number),
+      this.#breath,
+      isWanted,
+      this.#world.engine,
+    );
     return isWanted() ? past : undefined;
   }
 

@@ -1,5 +1,6 @@
 /** A session without a browser: the edges are values, the clock is the test's. */
 import { LocalHost, type NodeOutput } from '#node';
+import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
 import { memoryAddress } from './keep/address.ts';
 import type { RunStore } from './keep/kept-runs.ts';
@@ -80,6 +81,7 @@ export function beginDesk(options: DeskOptions): Desk {
     breath: options.breath ?? testBreath,
     address,
     slot: saveSlot(options.storage ?? memoryStorage()),
+    loadProgram: fetchProgram,
   });
   const pass = async (realMillis: number) => {
     for (let left = realMillis; left > 0; left -= 16) {
@@ -121,7 +123,7 @@ export function testRoom(
     trouble: () => undefined,
     bringUp: async (id, config, journal) => {
       broughtUp.push(id);
-      const host = new LocalHost(config);
+      const host = new LocalHost(config, undefined, config.etcd && (await fetchProgram()));
       for (const input of journal) host.handle(input);
       disks.set(id, host.durableFiles());
       return {

@@ -7,6 +7,7 @@
  */
 
 import type { StoreApi } from 'zustand/vanilla';
+import { loadOfferedProgram } from '#compat';
 import { type DirectoryFile, type DiskPicture, directoryOf } from '#node';
 import type { NodeId } from '#raft';
 import { openingScenario, type Scenario, type StageView } from '#scenario';
@@ -19,7 +20,7 @@ import type { SessionEdges } from './edges.ts';
 import { Film } from './film.ts';
 import { Futures } from './futures.ts';
 import { Keeper } from './keep/keeper.ts';
-import { codecIsHere, decodePlace, encodeLink, NotFetched, presetScenario, presetStart } from './keep/links.ts';
+import { Links, NotFetched } from './keep/links.ts';
 import type { Saved } from './keep/saved.ts';
 import { applyLinkContent, linkContentOf } from './link-state.ts';
 import type { DiskFiles } from './machines/machines.ts';
@@ -40,6 +41,7 @@ export class Session {
   readonly breakpoints: Breakpoints = new Breakpoints(this.store, () => this.#publish());
   readonly bookmarks: Bookmarks = new Bookmarks(this.store, () => this.#publish());
   readonly #edges: SessionEdges;
+  readonly #links: Links;
   readonly #keeper: Keeper;
   readonly #stops: readonly (() => void)[];
   readonly #turns: Turns;
@@ -54,13 +56,15 @@ export class Session {
 
   constructor(edges: SessionEdges) {
     this.#edges = edges;
-    this.#keeper = new Keeper(edges.address, edges.slot, () => notify(this.store, 'run-not-kept', ''));
+    const { loadProgram = loadOfferedProgram } = edges;
+    this.#links = new Links(loadProgram);
+    this.#keeper = new Keeper(edges.address, edges.slot, this.#links, () => notify(this.store, 'run-not-kept', ''));
     this.#turns = new Turns((outcome) => (outcome.ok ? this.#finish() : this.#fail(outcome.error)));
-    this.#run = new SeenRun(openingScenario(), edges.room, edges.breath, this.store, () => this.#isMine());
+    this.#run = new SeenRun(openingScenario(), edges.room, edges.breath, this.store, loadProgram, () => this.#isMine());
     this.#player = new Player(this.#run, new Film(new Scout(this.#run, edges.breath)), this.store, this.#turns, this.breakpoints, () =>
       this.#publish(),
     );
-    this.#futures = new Futures(this.#run, this.#player, this.store);
+    this.#futures = new Futures(this.#run, this.#player, this.store, this.#links);
     this.#previewer = new Previewer(this.#run);
     this.#stops = [
       this.#player.animateBy(edges.animate),
@@ -136,11 +140,8 @@ export class Session {
   /** Run to here: that frame; the events that are missing are made. */
   async runTo(number: FrameNumber): Promise<void> {
     if (number <= this.#run.head()) return this.seek(number);
-    return this.#player.runUntil({
-      name: 'frame',
-      happens: (_previous, frame) => frame.number === number,
-      within: Number.POSITIVE_INFINITY,
-    });
+    const happens: Errand['happens'] = (_previous, frame) => frame.number === number;
+    return this.#player.runUntil({ name: 'frame', happens, within: Number.POSITIVE_INFINITY });
   }
 
   /** Forward to the first frame at which it happens, made if need be; see Player.runUntil. */
@@ -212,14 +213,17 @@ export class Session {
   reseed(seed: number): Promise<void> {
     return this.#openNext(async () => {
       const scenario = this.#run.scenario();
-      return this.#replace((await presetScenario(scenario.name, seed >>> 0)) ?? { ...scenario, seed: seed >>> 0, acts: [] }, undefined);
+      return this.#replace(
+        (await this.#links.presetScenario(scenario.name, seed >>> 0)) ?? { ...scenario, seed: seed >>> 0, acts: [] },
+        undefined,
+      );
     });
   }
 
   /** Opens a scenario of the library. Undo goes back. Unknown id: notice `unknown-preset`. */
   openPreset(id: string): Promise<void> {
     return this.#openNext(async () => {
-      const scenario = await presetScenario(id, undefined);
+      const scenario = await this.#links.presetScenario(id, undefined);
       if (scenario === undefined) return notify(this.store, 'unknown-preset', id);
       return this.#replace(scenario, undefined);
     });
@@ -247,7 +251,7 @@ export class Session {
 
   /** The fragment (with `#`) that opens this scenario at the frame shown, with its breakpoints and bookmarks; those with their notes, or without. */
   share(notes = true): Promise<string> {
-    return encodeLink(linkContentOf(this, this.#player.cursor(), notes));
+    return this.#links.encodeLink(linkContentOf(this, this.#player.cursor(), notes));
   }
 
   select(selection: Selection | null): void {
@@ -375,9 +379,9 @@ export class Session {
     }
     // Another run than the one that the other tab has.
     await this.#edges.lease?.startAnew();
-    const link = address === '' ? undefined : await decodePlace(address, this.#edges.slot.runs);
+    const link = address === '' ? undefined : await this.#links.decodeAddress(address, this.#edges.slot.runs);
     if (link?.ok === true) {
-      this.#run.begin(link.value.scenario);
+      await this.#run.begin(link.value.scenario);
       await this.#open(link.value.scenario, link.value.step);
       return applyLinkContent(this, link.value);
     }
@@ -390,16 +394,16 @@ export class Session {
   /** The part that reads links is not here: the address is opened when it is, unless something else is open by then. */
   #openLater(error: unknown): never {
     const [address, opened] = [this.#edges.address.read(), this.#opened];
-    void codecIsHere(address).then(() => (opened === this.#opened ? this.#arrive(address) : undefined));
+    void this.#links.whenAvailable(address).then(() => (opened === this.#opened ? this.#arrive(address) : undefined));
     throw error;
   }
 
   /** Comes back to where the person was before a reload; false when the save cannot be read. */
   async #restore(saved: Saved): Promise<boolean> {
-    const link = await decodePlace(saved.link, this.#edges.slot.runs);
+    const link = await this.#links.decodeAddress(saved.link, this.#edges.slot.runs);
     if (!link.ok || saved.head > LIMITS.frames) return false;
     const { scenario } = link.value;
-    if (this.store.getState().status === 'opening') this.#run.begin(scenario);
+    if (this.store.getState().status === 'opening') await this.#run.begin(scenario);
     const run = await this.#run.make(scenario, saved.head, 'partly');
     if (run === undefined) return true;
     this.#run.take(run);
@@ -424,7 +428,7 @@ export class Session {
 
   /** `turns`: the present run stays behind in the browser's history. */
   async #openLink(fragment: string, turns: boolean): Promise<void> {
-    const link = await decodePlace(fragment, this.#edges.slot.runs);
+    const link = await this.#links.decodeAddress(fragment, this.#edges.slot.runs);
     if (!link.ok) return notify(this.store, `kept.link.${link.problem.code}`, link.problem.detail);
     await this.#replace(link.value.scenario, link.value.step, turns);
     applyLinkContent(this, link.value);
@@ -452,7 +456,7 @@ export class Session {
    * new one took long, and something else is wanted now.
    */
   async #open(scenario: Scenario, wanted: FrameNumber | undefined, leave?: () => Promise<void>): Promise<boolean> {
-    const step = wanted ?? (await presetStart(scenario)) ?? lastBoot(scenario);
+    const step = wanted ?? (await this.#links.presetStart(scenario)) ?? lastBoot(scenario);
     const run = await this.#run.make(scenario, step, 'partly');
     if (run === undefined) return false;
     await leave?.();

@@ -1,19 +1,9 @@
 /** The run itself: every frame so far, and at its end the simulation with the machines that it asks. */
-import { type DiskPicture, LocalHost, type NodeConfig, type NodeInput, type NodeOutput } from '#node';
+import type { DiskPicture, MemoryHost, NodeConfig, NodeInput, NodeOutput } from '#node';
 import { assert, type NodeId } from '#raft';
 import { type Act, framesOfActs, type Scenario } from '#scenario';
-import {
-  type Command,
-  type Frame,
-  type FrameNumber,
-  LIMITS,
-  prepareWorld,
-  type SimEvent,
-  type Upcoming,
-  type VirtualTime,
-  type World,
-  worldOf,
-} from '#sim';
+import { type Command, type Frame, type FrameNumber, LIMITS, type SimEvent, type Upcoming, type VirtualTime, type World } from '#sim';
+import { type Engine, singleGroupEngine } from './engine.ts';
 import { Frames } from './frames.ts';
 import type { DiskFiles, MachineHost, MachineRoom } from './machines/machines.ts';
 import type { StepResult } from './run.ts';
@@ -33,9 +23,10 @@ export interface Breath {
 
 export class SimulatedRun {
   readonly frames: Frames;
+  readonly engine: Engine;
   #scenario: Scenario;
   readonly #simulation: World;
-  readonly #locals = new Map<NodeId, LocalHost>();
+  readonly #locals = new Map<NodeId, MemoryHost>();
   /** What the local machines were told, for those that take over. */
   readonly #journals = new Map<NodeId, NodeInput[]>();
   /** The machines that took over, and where new ones come from; undefined while all are local. */
@@ -44,16 +35,17 @@ export class SimulatedRun {
   /** The event whose machine is being asked now. */
   #asking: SimEvent | undefined;
 
-  private constructor(scenario: Scenario, simulation: World, origin: Frame) {
+  private constructor(scenario: Scenario, engine: Engine, simulation: World, origin: Frame) {
+    this.engine = engine;
     this.#scenario = scenario;
     this.#simulation = simulation;
     this.frames = new Frames(origin, scenario.cluster);
   }
 
   /** Frame 0 and nothing else yet, whatever acts the scenario has. */
-  static origin(scenario: Scenario, origin?: Frame): SimulatedRun {
-    const simulation = worldOf(scenario.cluster, scenario.seed);
-    return new SimulatedRun({ ...scenario, acts: [] }, simulation, origin ?? simulation.origin);
+  static origin(scenario: Scenario, origin?: Frame, engine: Engine = singleGroupEngine()): SimulatedRun {
+    const simulation = engine.createWorld(scenario.cluster, scenario.seed);
+    return new SimulatedRun({ ...scenario, acts: [] }, engine, simulation, origin ?? simulation.origin);
   }
 
   /**
@@ -65,10 +57,10 @@ export class SimulatedRun {
     head: FrameNumber,
     known: readonly Frame[],
     breath: Breath,
-    goesOn: GoesOn = () => true,
+    goesOn: GoesOn,
+    engine: Engine,
   ): Promise<SimulatedRun> {
-    if (scenario.cluster.regions.length > 0 || scenario.cluster.etcd) await prepareWorld(scenario.cluster);
-    const world = SimulatedRun.origin(scenario, known[0]);
+    const world = SimulatedRun.origin(scenario, known[0], engine);
     const target = Math.min(Math.max(head, scenario.acts.length === 0 ? 0 : framesOfActs(scenario)), LIMITS.frames);
     let sliceEnd = breath.millis() + SLICE;
     let acts = 0;
@@ -203,7 +195,7 @@ export class SimulatedRun {
   #askLocal(id: NodeId, input: NodeInput): NodeOutput {
     let machine = this.#locals.get(id);
     if (machine === undefined) {
-      machine = new LocalHost(this.#simulation.configOf(id));
+      machine = this.engine.createHost(this.#simulation.configOf(id));
       this.#locals.set(id, machine);
       this.#journals.set(id, []);
     }

@@ -37,7 +37,7 @@ export type {
 } from './frame.ts';
 export { sentBy, stillTrue } from './frames.ts';
 export { finish, mixText } from './hash.ts';
-export { LocalRun, type LocalRunOptions } from './local-run.ts';
+export { LocalRun, type LocalRunOptions, type RunOptions } from './local-run.ts';
 export { emptyLog, entriesOf, entryAt, firstIndexOf, foldLog, lastIdOf, lastIndexOf } from './log-view.ts';
 export { foldNode, Machine, tickOf, unborn } from './machine.ts';
 export type { Happening, Moment, MomentType, Pace } from './moments/index.ts';

@@ -2,7 +2,7 @@
  * A run on machines in this process: the main loop without a wait. Everything that plays a scenario without a screen uses it:
  * presets, fast checks, tests.
  */
-import type { DiskPicture, NodeInput, NodeOutput, WatchRules } from '#node';
+import type { DiskPicture, NodeInput, NodeOutput, Program, WatchRules } from '#node';
 import { LocalHost } from '#node';
 import type { NodeId } from '#raft';
 import type { Command, FrameNumber, VirtualTime } from './command.ts';
@@ -11,7 +11,13 @@ import { type ClusterSetup, nodeConfig } from './setup.ts';
 import type { SimulationOptions, World } from './simulation.ts';
 import { worldOf } from './world.ts';
 
-export interface LocalRunOptions extends SimulationOptions {
+/** The code that a run needs in addition to the engine. */
+export interface RunOptions {
+  /** The etcd server. A cluster with `etcd: true` throws at its first event without it; other clusters do not use it. */
+  readonly program?: Program | undefined;
+}
+
+export interface LocalRunOptions extends SimulationOptions, RunOptions {
   /** Only the newest frame is kept, and no journals: for long runs that nobody looks back at. */
   readonly forgets?: boolean;
 }
@@ -26,12 +32,14 @@ export class LocalRun {
   readonly #forgets: boolean;
   readonly #hosts = new Map<NodeId, LocalHost>();
   readonly #watch: WatchRules | undefined;
+  readonly #program: Program | undefined;
 
   /** `watch`: sees what the rules of all machines are asked. */
   constructor(setup: ClusterSetup, seed: number, options: LocalRunOptions = {}, watch?: WatchRules) {
     this.setup = setup;
     this.#forgets = options.forgets ?? false;
     this.#watch = watch;
+    this.#program = options.program;
     this.#simulation = worldOf(setup, seed, options);
     this.frames = [this.#simulation.origin];
   }
@@ -91,7 +99,7 @@ export class LocalRun {
   #ask(node: NodeId, input: NodeInput): NodeOutput {
     let host = this.#hosts.get(node);
     if (host === undefined) {
-      host = new LocalHost(nodeConfig(this.setup, node), this.#watch);
+      host = new LocalHost(nodeConfig(this.setup, node), this.#watch, this.#program);
       this.#hosts.set(node, host);
       this.journals.set(node, []);
     }

@@ -1,7 +1,8 @@
 /** The panels that share places on the screen, and which of them shows in each place. A panel is put in by one line in layout/panels.tsx. */
 import { create } from 'zustand';
-import { FEATURES, type Feature, type FeatureId } from '#features';
 import type { Catalogue, Language } from '#view/text';
+import type { Feature } from './feature.ts';
+import { type FeatureId, features } from './installed-features.ts';
 
 /** Two places hold panels: the left one for acting and for what happened, the right one for state. */
 export const DOCKS = ['left', 'right'] as const;
@@ -27,18 +28,20 @@ const PAGE_TABS = {
 
 export type TabName = keyof typeof PAGE_TABS | FeatureId;
 
-export const TABS = { ...PAGE_TABS, ...Object.fromEntries(FEATURES.map(({ id, dock }) => [id, dock])) } as Readonly<Record<TabName, Dock>>;
+export const TABS = { ...PAGE_TABS, ...Object.fromEntries(features().list.map(({ id, dock }) => [id, dock])) } as Readonly<
+  Record<TabName, Dock>
+>;
 
 export const TAB_NAMES = Object.keys(TABS) as readonly TabName[];
 
 export function tabTitle({ layout, language }: Catalogue, tab: TabName): string {
-  const feature: Feature | undefined = FEATURES.find(({ id }) => id === tab);
+  const feature: Feature | undefined = features().list.find(({ id }) => id === tab);
   return feature?.title[language as Language] ?? layout.tabs[tab as keyof typeof PAGE_TABS];
 }
 
 /** With a line about what it shows; its words come later than the page. */
 export function panelWords(text: Catalogue, tab: TabName): { readonly title: string; readonly about: string } {
-  const feature: Feature | undefined = FEATURES.find(({ id }) => id === tab);
+  const feature: Feature | undefined = features().list.find(({ id }) => id === tab);
   const about =
     feature === undefined
       ? text.top.panels[tab as keyof typeof PAGE_TABS]
@@ -73,13 +76,13 @@ export function chooseTab(tab: TabName): void {
 }
 
 export function tabIcon(tab: TabName): { readonly name: keyof typeof PAGE_TABS } | { readonly path: string } {
-  const feature = FEATURES.find(({ id }) => id === tab);
+  const feature = features().list.find(({ id }) => id === tab);
   return feature === undefined ? { name: tab as keyof typeof PAGE_TABS } : { path: feature.icon };
 }
 
 /** Things are selected in the panel that is in front of this dock, so nothing takes its place for them. */
 export function isSelectedIn(): boolean {
-  return isInFront('space-time') || FEATURES.some((feature: Feature) => feature.selects && isInFront(feature.id as FeatureId));
+  return isInFront('space-time') || features().list.some((feature: Feature) => feature.selects && isInFront(feature.id as FeatureId));
 }
 
 /** What a link brings for a feature stands behind its run: `…&server-logs=…`. The address soon holds the run alone. */

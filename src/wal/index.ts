@@ -37,6 +37,7 @@ export type { DiskPicture, FieldPicture, FilePicture, RecordContent, RecordPictu
 export { pictureOf } from './picture.ts';
 export type { PortableFile } from './portable.ts';
 export { packFile, replaceFiles } from './portable.ts';
+export { BYTES, FieldReader, VARINT } from './protobuf.ts';
 export type { Recovery } from './recover.ts';
 export { recover } from './recover.ts';
 export type { GroupLog } from './shared-log.ts';

@@ -1,5 +1,5 @@
 /** The history of client calls, and whether it is linearizable. */
-import type { Feature } from '../feature.ts';
+import type { Feature } from '#ui/feature.ts';
 
 export const CALLS = {
   id: 'calls',

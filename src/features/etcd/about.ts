@@ -1,5 +1,5 @@
 /** A whole etcd on every node: a terminal at each, and the picture of its store. */
-import type { Feature } from '../feature.ts';
+import type { Feature } from '#ui/feature.ts';
 
 const ICON = 'M3 4.500h14v11H3zM5.500 8l2.500 2-2.500 2M10 12.500h4';
 

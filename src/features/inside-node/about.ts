@@ -1,5 +1,5 @@
 /** The inside of a node as a view of the stage, and where each part of it is in the source. */
-import type { Feature } from '../feature.ts';
+import type { Feature } from '#ui/feature.ts';
 
 export const INSIDE_NODE = {
   id: 'inside-node',

@@ -1,5 +1,5 @@
 /** Many Raft groups on the same nodes: who leads where, and what they share. */
-import type { Feature } from '../feature.ts';
+import type { Feature } from '#ui/feature.ts';
 
 const ICON = 'M3 4h14v12H3zM3 8h14M3 12h14M8 4v12M13 4v12';
 

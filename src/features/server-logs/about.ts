@@ -1,5 +1,5 @@
 /** Logs of a real cluster: what happened, and why. */
-import type { Feature } from '../feature.ts';
+import type { Feature } from '#ui/feature.ts';
 
 export const SERVER_LOGS = {
   id: 'server-logs',

@@ -3,7 +3,7 @@
  * it is applied, for borders and members may have changed in between. "Means" is equal, not at least: who knows more than this member waits for it.
  */
 import type { AllRules, ConfState, Entry, Index, NodeId } from '#raft';
-import { decodeRequest, decodeSplit, encode, KeyValue, parse } from '../key-value.ts';
+import { decodeOwnRequest, decodeSplit, encode, KeyValue, parse } from '../key-value.ts';
 import type { ClientRequest } from '../protocol.ts';
 import type { Epoch, GroupConfig, Refusal, RegionInfo } from '../region-protocol.ts';
 import type { Applied, BorderKeeper, Split } from '../state-machine.ts';
@@ -59,7 +59,7 @@ export class RegionTable extends KeyValue {
   }
 
   override apply(data: Uint8Array | undefined, index: Index): Applied | undefined {
-    const request = data && decodeRequest(data);
+    const request = data && decodeOwnRequest(data);
     const version = data && versionIn(data);
     const now = this.info?.epoch.keys ?? 0;
     if (request === undefined || version === undefined || this.rules.isSameVersion(version, now)) return super.apply(data, index);

@@ -5,7 +5,7 @@
 import type { NodeId } from '#raft';
 import { NONE } from '#raft';
 import type { Command, Frame, FrameNumber, MessageId, VirtualTime } from '#sim';
-import { LIMITS, LocalRun, leaderOf, nodeOf, prepareWorld, regionFrame } from '#sim';
+import { LIMITS, LocalRun, leaderOf, nodeOf, prepareWorld, type RunOptions, regionFrame } from '#sim';
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
@@ -119,12 +119,12 @@ function giveUp(code: RunTroubleCode, found: string): never {
   throw new Trouble(code, found);
 }
 
-/** Must be awaited before a file with regions is played. Rejects when the code for many groups cannot be fetched. */
+/** @deprecated Regions need no preparation. For etcd, pass the result of `loadRunOptions` to the run. */
 export const preparePlay = ({ cluster }: Pick<Scenario, 'cluster'>): Promise<void> => prepareWorld(cluster);
 
-/** Plays it at once. */
-export function runScenarioFile(file: ScenarioFile): FileRun {
-  const pieces = playScenarioFile(file);
+/** Plays the whole file. Throws if its cluster runs etcd and `options.program` is missing. */
+export function runScenarioFile(file: ScenarioFile, options?: RunOptions): FileRun {
+  const pieces = playScenarioFile(file, options);
   for (;;) {
     const { done, value } = pieces.next();
     if (done) return value;
@@ -132,24 +132,24 @@ export function runScenarioFile(file: ScenarioFile): FileRun {
 }
 
 /** Plays it up to its last command, without what it expects after that. */
-export function runCommands(file: ScenarioFile): FileRun {
+export function runCommands(file: ScenarioFile, options?: RunOptions): FileRun {
   const last = file.steps.findLastIndex(({ action }) => action.type === 'command');
-  return runScenarioFile({ ...file, steps: file.steps.slice(0, last + 1) });
+  return runScenarioFile({ ...file, steps: file.steps.slice(0, last + 1) }, options);
 }
 
 /** Returns the frame of the first scene, or undefined if the file has none or its run ends before it. */
-export function firstSceneFrame(file: ScenarioFile): FrameNumber | undefined {
+export function firstSceneFrame(file: ScenarioFile, options?: RunOptions): FrameNumber | undefined {
   const first = file.steps.findIndex(({ action }) => action.type === 'beat');
-  const { beats, expectations } = runScenarioFile({ ...file, steps: file.steps.slice(0, first + 1) });
+  const { beats, expectations } = runScenarioFile({ ...file, steps: file.steps.slice(0, first + 1) }, options);
   return expectations.every(({ ok }) => ok) ? beats[0]?.frame : undefined;
 }
 
 /** What it does, as acts. */
-export const scenarioOfFile = (file: ScenarioFile): Scenario => runCommands(file).scenario;
+export const scenarioOfFile = (file: ScenarioFile, options?: RunOptions): Scenario => runCommands(file, options).scenario;
 
 /** Plays it in pieces: gives the frame that it has come to, and at the end the run. */
-export function playScenarioFile(file: ScenarioFile): Generator<FrameNumber, FileRun> {
-  return new FilePlayer(file).play();
+export function playScenarioFile(file: ScenarioFile, options?: RunOptions): Generator<FrameNumber, FileRun> {
+  return new FilePlayer(file, options).play();
 }
 
 class FilePlayer implements Cast {
@@ -173,10 +173,10 @@ class FilePlayer implements Cast {
   /** Not before the newest frame. */
   #now: VirtualTime = 0;
 
-  constructor(file: ScenarioFile) {
+  constructor(file: ScenarioFile, { program }: RunOptions = {}) {
     this.#file = file;
     this.#view = file.view;
-    this.#run = new LocalRun(file.cluster, file.seed);
+    this.#run = new LocalRun(file.cluster, file.seed, { program });
   }
 
   *play(): Generator<FrameNumber, FileRun> {

@@ -3,7 +3,7 @@
  * is named. So a trace is evidence: of what an engine did, or that somebody has changed it.
  */
 import type { Frame, FrameNumber } from '#sim';
-import { LIMITS, LocalRun } from '#sim';
+import { LIMITS, LocalRun, type RunOptions } from '#sim';
 import { type Decoded, problem } from '../problem.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
@@ -73,8 +73,8 @@ export function readTrace(text: string): Decoded<Trace> {
 }
 
 /** Makes the run again, in pieces: gives the frame that it has come to, and at the end the verdict. */
-export function* verifyTrace({ scenario, frames }: Trace): Generator<FrameNumber, TraceVerdict> {
-  const run = new LocalRun(scenario.cluster, scenario.seed);
+export function* verifyTrace({ scenario, frames }: Trace, { program }: RunOptions = {}): Generator<FrameNumber, TraceVerdict> {
+  const run = new LocalRun(scenario.cluster, scenario.seed, { program });
   let acts = 0;
   for (const [number, claimed] of frames.entries()) {
     if (number > 0) {

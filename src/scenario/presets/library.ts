@@ -4,10 +4,13 @@
  *
  * `npm run scenario -- src/scenario/presets/*.raft` asks whether each still tells what it says.
  */
+
+import type { ProgramLoader } from '#node';
 import type { BreakId } from '#raft';
-import type { FrameNumber } from '#sim';
+import type { FrameNumber, RunOptions } from '#sim';
 import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
 import { firstSceneFrame, preparePlay, scenarioOfFile } from '../file/run.ts';
+import { loadRunOptions } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import type { StageView } from '../stage-view.ts';
 import { TEXTS } from './texts.ts';
@@ -93,12 +96,15 @@ export function presetView(id: string): StageView | undefined {
 }
 
 /** Returns the frame at which a preset opens: its first scene. Undefined if the scenario is not that preset, or has no scene. */
-export function presetStart(scenario: Scenario): FrameNumber | undefined {
+export function presetStart(scenario: Scenario, options?: RunOptions): FrameNumber | undefined {
   const { name, seed } = scenario;
   const file = presetFile(name);
-  if (file === undefined || JSON.stringify(presetScenario(name, seed === file.seed ? undefined : seed)) !== JSON.stringify(scenario))
+  if (
+    file === undefined ||
+    JSON.stringify(presetScenario(name, seed === file.seed ? undefined : seed, options)) !== JSON.stringify(scenario)
+  )
     return undefined;
-  return firstSceneFrame({ ...file, seed });
+  return firstSceneFrame({ ...file, seed }, options);
 }
 
 /** The bug that an implementation has really had by breaking that rule, as a run with this one rule broken. */
@@ -106,28 +112,43 @@ export function realBugOf(rule: BreakId): string | undefined {
   return PRESETS.find(({ id, chapter }) => chapter === 'bugs' && presetHead(id)?.cluster.brokenRules.includes(rule))?.id;
 }
 
-/** Must be awaited before a preset with many groups is played: that one, or any of them. Rejects when their code cannot be fetched. */
+/** @deprecated Regions need no preparation. For etcd, pass the result of `loadPresetOptions` to the function that plays the preset. */
 export async function preparePresets(id?: string): Promise<void> {
   const heads = PRESETS.filter((preset) => id === undefined || preset.id === id).map((preset) => presetHead(preset.id));
   await Promise.all(heads.map(async (head) => head && preparePlay(head)));
 }
 
+/** Returns the options that playing the preset `id` needs. They are empty if there is no such preset. */
+export async function loadPresetOptions(id: string, loadProgram: ProgramLoader): Promise<RunOptions> {
+  const head = presetHead(id);
+  return head === undefined ? {} : loadRunOptions(head, loadProgram);
+}
+
+/** A cached result is valid only for the program that produced it. */
+interface PlayedPreset extends RunOptions {
+  readonly scenario: Scenario;
+}
+
 /** Played ones: links, sharing and reseeding ask for the same few again and again. */
-const own = new Map<string, Scenario>();
+const own = new Map<string, PlayedPreset>();
 /** With another seed than their own, newest last; as many as KEPT. */
-const reseeded = new Map<string, Scenario>();
+const reseeded = new Map<string, PlayedPreset>();
 const KEPT = 32;
 
-/** The preset `id` as a scenario, with its own seed or another one; undefined if there is no such preset. */
-export function presetScenario(id: string, seed: number | undefined): Scenario | undefined {
+/**
+ * The preset `id` as a scenario, with its own seed or another one; undefined if there is no such preset.
+ * Throws if the preset runs etcd and `options.program` is missing.
+ */
+export function presetScenario(id: string, seed: number | undefined, options: RunOptions = {}): Scenario | undefined {
+  const file = presetFile(id);
+  if (file === undefined) return undefined;
+  const program = file.cluster.etcd ? options.program : undefined;
   const key = seed === undefined ? id : `${id} ${seed}`;
   const played = seed === undefined ? own : reseeded;
   const known = played.get(key);
-  if (known !== undefined) return known;
-  const file = presetFile(id);
-  if (file === undefined) return undefined;
-  const scenario = scenarioOfFile(seed === undefined ? file : { ...file, seed });
-  played.set(key, scenario);
+  if (known !== undefined && known.program === program) return known.scenario;
+  const scenario = scenarioOfFile(seed === undefined ? file : { ...file, seed }, { program });
+  played.set(key, { scenario, program });
   const [oldest] = reseeded.keys();
   if (oldest !== undefined && reseeded.size > KEPT) reseeded.delete(oldest);
   return scenario;

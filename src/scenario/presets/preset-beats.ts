@@ -1,5 +1,5 @@
 /** The beats of a preset: the moments that its own file names, with what there is to say about each. */
-import type { FrameNumber } from '#sim';
+import type { FrameNumber, RunOptions } from '#sim';
 import type { ScenarioFile } from '../file/read.ts';
 import { type Beat, playScenarioFile } from '../file/run.ts';
 import type { Scenario } from '../scenario.ts';
@@ -16,12 +16,17 @@ export interface PresetBeats {
  * Plays the preset in pieces, each the frame that it has come to. With another seed than its own the run may tell another story: from where
  * an expectation of the file does not come true there are no beats. Undefined: there is no such preset.
  */
-export function* playPresetBeats(id: string, seed: number, language = 'en'): Generator<FrameNumber, PresetBeats | undefined> {
+export function* playPresetBeats(
+  id: string,
+  seed: number,
+  language = 'en',
+  options?: RunOptions,
+): Generator<FrameNumber, PresetBeats | undefined> {
   const file = presetFile(id);
   if (file === undefined) return undefined;
   // To read it has taken some time already.
   yield 0;
-  const { scenario, beats, expectations } = yield* playScenarioFile({ ...file, seed });
+  const { scenario, beats, expectations } = yield* playScenarioFile({ ...file, seed }, options);
   const off = expectations.find(({ ok }) => !ok)?.frame ?? Number.POSITIVE_INFINITY;
   return { scenario, beats: beats.filter(({ frame }) => frame < off).map((beat) => inLanguage(beat, file, language)) };
 }

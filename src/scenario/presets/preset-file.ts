@@ -1,4 +1,5 @@
 /** The run that is open as a file: a preset's own, with its comments; any other is printed. */
+import type { RunOptions } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
 import { bookmarksOf } from '../bookmark-text.ts';
 import { beatsOf, type Printed, printScenarioFile, stepLines } from '../file/print.ts';
@@ -7,25 +8,25 @@ import { runScenarioFile } from '../file/run.ts';
 import { PRESETS, presetScenario } from './library.ts';
 
 /** What people read when they ask for the file of a run; playing it gives the run again. */
-export function fileOfRun(run: Printed): string {
-  return fileOfPreset(run) ?? printScenarioFile(run);
+export function fileOfRun(run: Printed, options?: RunOptions): string {
+  return fileOfPreset(run, options) ?? printScenarioFile(run);
 }
 
 /** Its very file, but for the seed, the frame to open at and bookmarks that are not beats of it already. Undefined: it is no preset. */
-function fileOfPreset({ scenario, show, bookmarks = [] }: Printed): string | undefined {
+function fileOfPreset({ scenario, show, bookmarks = [] }: Printed, options?: RunOptions): string | undefined {
   const { name, seed } = scenario;
   const preset = PRESETS.find(({ id }) => id === name);
-  if (preset === undefined || JSON.stringify(presetScenario(name, seed)) !== JSON.stringify(scenario)) return undefined;
+  if (preset === undefined || JSON.stringify(presetScenario(name, seed, options)) !== JSON.stringify(scenario)) return undefined;
   const head = show === undefined ? `seed: ${seed}` : `seed: ${seed}\nshow: ${show}`;
   const text = preset.text.replace(/^zh:\n[\s\S]*/m, '').replace(/^seed: .*$/m, () => head);
-  const own = bookmarks.length === 0 ? [] : ownBookmarks(text);
+  const own = bookmarks.length === 0 ? [] : ownBookmarks(text, options);
   const more = bookmarks.filter(({ frame, name: called }) => !own.some((each) => each.frame === frame && each.name === called));
   const file = text + stepLines(beatsOf(more));
   // Beats of both may be more than a file has: then it is printed, with the bookmarks alone.
   return more.length === 0 || readScenarioFile(file).ok ? file : undefined;
 }
 
-function ownBookmarks(text: string): readonly Bookmark[] {
+function ownBookmarks(text: string, options?: RunOptions): readonly Bookmark[] {
   const read = readScenarioFile(text);
-  return read.ok ? bookmarksOf(runScenarioFile(read.file).beats) : [];
+  return read.ok ? bookmarksOf(runScenarioFile(read.file, options).beats) : [];
 }

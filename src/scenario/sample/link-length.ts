@@ -1,4 +1,5 @@
 /** How long links are in practice: of every preset, and of ten recorded sessions of five minutes. Characters of the fragment. */
+import type { RunOptions } from '#sim';
 import { encodeLink } from '../link/codec.ts';
 import { PRESETS, preparePresets, presetScenario } from '../presets/library.ts';
 import type { Scenario } from '../scenario.ts';
@@ -16,10 +17,12 @@ export interface LinkLengths {
 }
 
 /** Presets as the library has them, by their names; and all that they do written out, as after an act of a person's own. */
-export async function presetLinkLengths(): Promise<{ readonly named: LinkLengths; readonly packed: LinkLengths }> {
-  await preparePresets();
-  const scenarios = PRESETS.map(({ id }) => preset(id));
-  const named = await Promise.all(scenarios.map((scenario) => encodeLink({ scenario, step: 120 }, presetScenario)));
+export async function presetLinkLengths(options: RunOptions = {}): Promise<{ readonly named: LinkLengths; readonly packed: LinkLengths }> {
+  if (options.program === undefined) await preparePresets();
+  const scenarios = PRESETS.map(({ id }) => preset(id, options));
+  const named = await Promise.all(
+    scenarios.map((scenario) => encodeLink({ scenario, step: 120 }, (id, seed) => presetScenario(id, seed, options))),
+  );
   const packed = await Promise.all(scenarios.map((scenario) => encodeLink({ scenario, step: 120 }, () => undefined)));
   return { named: lengths(named), packed: lengths(packed) };
 }
@@ -30,8 +33,8 @@ export async function sessionLinkLengths(): Promise<LinkLengths & { readonly ses
   return { ...lengths(links), sessions: contents.length, acts: contents.reduce((sum, { scenario }) => sum + scenario.acts.length, 0) };
 }
 
-function preset(id: string): Scenario {
-  const scenario = presetScenario(id, undefined);
+function preset(id: string, options?: RunOptions): Scenario {
+  const scenario = presetScenario(id, undefined, options);
   if (scenario === undefined) throw new Error(`${id} is in the library`);
   return scenario;
 }

@@ -1,6 +1,6 @@
 /** The work of the worker of proofs, in slices: between two of them it can be asked something else. Real time is handed in. */
 import { CountedRun, type Found, goalOf, type Helped, help, type SearchOptions, type SearchProgress, search } from '#proof';
-import { framesOfActs } from '#scenario';
+import { framesOfActs, type RunOptions } from '#scenario';
 import { DEFAULT_SETUP, type FrameNumber } from '#sim';
 import type { CountOrder, CountReport, Made, SearchEffort, SearchOrder, SearchReport } from './search-protocol.ts';
 
@@ -81,8 +81,8 @@ export class Counter {
   #run: CountedRun | undefined;
 
   /** Undefined after every slice but the last. */
-  *count({ scenario, head }: CountOrder, millis: () => number): Generator<undefined, CountReport> {
-    if (this.#run?.continues(scenario) !== true) this.#run = new CountedRun(scenario);
+  *count({ scenario, head }: CountOrder, millis: () => number, options: RunOptions = {}): Generator<undefined, CountReport> {
+    if (this.#run?.continues(scenario) !== true) this.#run = new CountedRun(scenario, options);
     const run = this.#run;
     let sliceEnd = millis() + SLICE;
     while (!run.runTo(scenario, head, FRAMES)) {

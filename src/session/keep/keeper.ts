@@ -3,7 +3,7 @@ import type { Bookmark, Scenario, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
 import type { Branch } from '../branches.ts';
 import type { AddressBar } from './address.ts';
-import { codecIsHere, encodeEnds, encodePlace } from './links.ts';
+import type { Links } from './links.ts';
 import type { SaveSlot } from './saved.ts';
 
 /** Where a person is, and in what. */
@@ -35,6 +35,7 @@ const WRITE_EVERY = 1_000;
 export class Keeper {
   readonly #address: AddressBar;
   readonly #slot: SaveSlot;
+  readonly #links: Links;
   readonly #refused: () => void;
   /** It has been said that the run is not kept. */
   #told = false;
@@ -52,9 +53,10 @@ export class Keeper {
   #left: Scenario | undefined;
 
   /** `refused`: the run is too long for a link, and the storage does not take it; the address stays at what was kept last. */
-  constructor(address: AddressBar, slot: SaveSlot, refused: () => void) {
+  constructor(address: AddressBar, slot: SaveSlot, links: Links, refused: () => void) {
     this.#address = address;
     this.#slot = slot;
+    this.#links = links;
     this.#refused = refused;
     this.#addresses = [address.read()];
   }
@@ -118,12 +120,12 @@ export class Keeper {
     const { scenario, region, view, breakpoints, bookmarks } = place;
     // While the codec cannot be fetched there is no address to keep; the run goes on.
     const at = this.#turns(place) ? '' : (this.#link?.fragment ?? this.#address.read());
-    const fragment = await encodePlace({ scenario, step: undefined, region, view, breakpoints, bookmarks }, this.#slot.runs, at).catch(
-      () => {
-        void codecIsHere().then(() => (this.#place === place ? this.#encode(place) : undefined));
+    const fragment = await this.#links
+      .encodeAddress({ scenario, step: undefined, region, view, breakpoints, bookmarks }, this.#slot.runs, at)
+      .catch(() => {
+        void this.#links.whenAvailable(scenario.name).then(() => (this.#place === place ? this.#encode(place) : undefined));
         return null;
-      },
-    );
+      });
     if (fragment === null || this.#place === undefined || !sameLink(place, this.#place)) return;
     this.#tell(fragment === undefined);
     if (fragment === undefined) return;
@@ -134,7 +136,7 @@ export class Keeper {
   async #encodeBranches(branches: readonly Branch[]): Promise<void> {
     this.#branchesOf = branches;
     const kept = branches.slice(0, BRANCHES_KEPT).map(({ revision: { scenario, head } }) => ({ scenario, step: head }));
-    const links = await encodeEnds(kept).catch(() => []);
+    const links = await this.#links.encodeBranches(kept).catch(() => []);
     if (this.#branchesOf === branches) this.#branches = links;
   }
 

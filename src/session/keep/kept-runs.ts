@@ -4,7 +4,16 @@
  *
  *   #kept/0f1k…?step=120
  */
-import { type Decoded, decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS, type LinkContent, presetScenario } from '#scenario';
+import {
+  type Decoded,
+  decodeLink,
+  encodeLink,
+  FRAGMENT_LIMIT,
+  KEPT_LIMITS,
+  type LinkContent,
+  type PresetLookup,
+  presetScenario,
+} from '#scenario';
 import { randomName } from '../machines/databases.ts';
 
 /** A tab's storage: synchronous, a few million characters, gone with the tab. It may refuse anything. */
@@ -23,22 +32,27 @@ const ENDS_ROOM = 1_048_576;
  * What stands in the address for a run: its link, or the name under which it is kept where that is too long. `at` is the address that the
  * run has so far, whose name it goes on with. Undefined: the storage refuses.
  */
-export async function encodePlace(content: LinkContent, runs: RunStore | undefined, at: string): Promise<string | undefined> {
-  const link = await encodeLink(content, presetScenario);
+export async function encodePlace(
+  content: LinkContent,
+  runs: RunStore | undefined,
+  at: string,
+  presets: PresetLookup = presetScenario,
+): Promise<string | undefined> {
+  const link = await encodeLink(content, presets);
   if (link.length <= FRAGMENT_LIMIT || runs === undefined) return link;
   const name = ADDRESS.exec(at)?.[1] ?? randomName();
   return keepRun(runs, name, link) ? `#kept/${name}` : undefined;
 }
 
 /** A link, or the name of a kept run: both are checked alike. */
-export function decodePlace(fragment: string, runs: RunStore | undefined): Decoded<LinkContent> {
+export function decodePlace(fragment: string, runs: RunStore | undefined, presets: PresetLookup = presetScenario): Decoded<LinkContent> {
   const [kept, , query = ''] = ADDRESS.exec(fragment) ?? [];
-  if (kept === undefined) return decodeLink(fragment, presetScenario);
+  if (kept === undefined) return decodeLink(fragment, presets);
   const { link } = keptRun(fragment, runs) ?? {};
   if (link === undefined) return { ok: false, problem: { code: 'not-kept-here', detail: '' } };
   const step = new URLSearchParams(query).get('step');
   const place = step === null ? '' : `${link.includes('?') ? '&' : '?'}step=${encodeURIComponent(step)}`;
-  return decodeLink(link + place, presetScenario, KEPT_LIMITS);
+  return decodeLink(link + place, presets, KEPT_LIMITS);
 }
 
 /** The run that the fragment names. Undefined: it names none, or one that is not here. */
@@ -49,8 +63,8 @@ export function keptRun(fragment: string, runs: RunStore | undefined): { readonl
 }
 
 /** The links of other futures, in their order, as many as there is room for. */
-export async function encodeEnds(ends: readonly LinkContent[]): Promise<readonly string[]> {
-  const links = await Promise.all(ends.map((end) => encodeLink(end, presetScenario)));
+export async function encodeEnds(ends: readonly LinkContent[], presets: PresetLookup = presetScenario): Promise<readonly string[]> {
+  const links = await Promise.all(ends.map((end) => encodeLink(end, presets)));
   let room = ENDS_ROOM;
   return links.filter(({ length }) => {
     if (length > room) return false;
@@ -59,8 +73,8 @@ export async function encodeEnds(ends: readonly LinkContent[]): Promise<readonly
   });
 }
 
-export function decodeEnd(link: string): Decoded<LinkContent> {
-  return decodeLink(link, presetScenario, KEPT_LIMITS);
+export function decodeEnd(link: string, presets: PresetLookup = presetScenario): Decoded<LinkContent> {
+  return decodeLink(link, presets, KEPT_LIMITS);
 }
 
 /** Older runs make room. False: there is none, and what was kept of the run before stays. */

@@ -1,8 +1,6 @@
-/**
- * Links, read and written, and presets by their names. The codec and the library are fetched when the first of them is asked for: the first picture of a
- * first visit needs none.
- */
-import type { Decoded, LinkContent, Scenario } from '#scenario';
+/** Reads and writes links, and looks up presets. The codec and the preset library are fetched on first use: the first page needs neither. */
+import type { ProgramLoader } from '#node';
+import type { Decoded, LinkContent, PresetLookup, RunOptions, Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
 import type { Lease } from '../machines/lease.ts';
 import { Part } from '../part.ts';
@@ -10,62 +8,93 @@ import type { RunStore } from './kept-runs.ts';
 import type * as Codec from './link-codec.ts';
 import type { Saved, SaveSlot } from './saved.ts';
 
-/** A request for the codec was lost: what needed it did nothing, and can be asked for again. */
+/** The codec, or code that a preset needs, could not be fetched. The operation had no effect and can be repeated. */
 export class NotFetched extends Error {}
 
-const load = (): Promise<typeof Codec> => import('./link-codec.ts');
-const part = new Part(() => codec());
+const importCodec = (): Promise<typeof Codec> => import('./link-codec.ts');
 
-/** `place`: a link, or the name of a preset, that is to be opened with it. */
-async function codec(place = ''): Promise<typeof Codec> {
-  try {
-    const code = await load();
-    await code.preparePresets(place.replace(/^#|\?.*$/gs, ''));
-    return code;
-  } catch (error) {
-    throw new NotFetched('the codec of links', { cause: error });
+/** The codec with everything that is needed to play some presets. */
+interface LoadedCodec {
+  readonly codec: typeof Codec;
+  readonly options: RunOptions;
+  readonly presets: PresetLookup;
+}
+
+/** Every method but `whenAvailable` rejects with `NotFetched` if code cannot be fetched. */
+export class Links {
+  readonly #loadProgram: ProgramLoader;
+  /** One retry loop for each preset id, however many callers wait for it. */
+  readonly #retries = new Map<string, Part<LoadedCodec>>();
+
+  constructor(loadProgram: ProgramLoader) {
+    this.#loadProgram = loadProgram;
+  }
+
+  /** Resolves once the codec, and any code that `fragment` needs, has been fetched. Retries for as long as the network is down. */
+  async whenAvailable(fragment: string): Promise<void> {
+    const id = presetIdIn(fragment);
+    const part = this.#retries.get(id) ?? new Part(() => this.#load([id]));
+    this.#retries.set(id, part);
+    await part.fetch();
+  }
+
+  /** Decodes a link, or the name of a run that this tab has stored. */
+  async decodeAddress(fragment: string, runs: RunStore | undefined): Promise<Decoded<LinkContent>> {
+    const { codec, presets } = await this.#load([presetIdIn(fragment)]);
+    return codec.decodePlace(fragment, runs, presets);
+  }
+
+  /** Encodes a run for the address bar; see `encodePlace`. */
+  async encodeAddress(content: LinkContent, runs: RunStore | undefined, current: string): Promise<string | undefined> {
+    const { codec, presets } = await this.#load([content.scenario.name]);
+    return codec.encodePlace(content, runs, current, presets);
+  }
+
+  /** Encodes a link that can be shared. */
+  async encodeLink(content: LinkContent): Promise<string> {
+    const { codec, presets } = await this.#load([content.scenario.name]);
+    return codec.encodeLink(content, presets);
+  }
+
+  async encodeBranches(branches: readonly LinkContent[]): Promise<readonly string[]> {
+    const { codec, presets } = await this.#load(branches.map(({ scenario }) => scenario.name));
+    return codec.encodeEnds(branches, presets);
+  }
+
+  async decodeBranches(links: readonly string[]): Promise<readonly Decoded<LinkContent>[]> {
+    const { codec, presets } = await this.#load(links.map(presetIdIn));
+    return links.map((link) => codec.decodeEnd(link, presets));
+  }
+
+  /** Returns the preset with `seed`, or with its own seed if that is undefined. Returns undefined if there is no such preset. */
+  async presetScenario(id: string, seed: number | undefined): Promise<Scenario | undefined> {
+    return (await this.#load([id])).presets(id, seed);
+  }
+
+  /** Returns the frame of a preset's first scene; undefined for any other scenario. */
+  async presetStart(scenario: Scenario): Promise<FrameNumber | undefined> {
+    const { codec, options } = await this.#load([scenario.name]);
+    return codec.presetStart(scenario, options);
+  }
+
+  async #load(presetIds: readonly string[]): Promise<LoadedCodec> {
+    try {
+      const codec = await importCodec();
+      const needed = await Promise.all(presetIds.map((id) => codec.loadPresetOptions(id, this.#loadProgram)));
+      const options = needed.find(({ program }) => program !== undefined) ?? {};
+      return { codec, options, presets: (id, seed) => codec.presetScenario(id, seed, options) };
+    } catch (error) {
+      throw new NotFetched('The link codec or the code of a preset could not be fetched.', { cause: error });
+    }
   }
 }
 
-/** Resolves when the codec is here, and whatever this place needs besides, however long the network is away. */
-export async function codecIsHere(place?: string): Promise<void> {
-  await (place === undefined ? part : new Part(() => codec(place))).fetch();
+/** Returns the part of a fragment that names a preset, if it names one. */
+function presetIdIn(fragment: string): string {
+  return fragment.replace(/^#|\?.*$/gs, '');
 }
 
-/** A link, or what stands for a run that this tab keeps. */
-export async function decodePlace(fragment: string, runs: RunStore | undefined): Promise<Decoded<LinkContent>> {
-  return (await codec(fragment)).decodePlace(fragment, runs);
-}
-
-export async function encodePlace(content: LinkContent, runs: RunStore | undefined, at: string): Promise<string | undefined> {
-  return (await codec()).encodePlace(content, runs, at);
-}
-
-export async function encodeLink(content: LinkContent): Promise<string> {
-  const { encodeLink: encode, presetScenario: preset } = await codec();
-  return encode(content, preset);
-}
-
-export async function encodeEnds(ends: readonly LinkContent[]): Promise<readonly string[]> {
-  return (await codec()).encodeEnds(ends);
-}
-
-export async function decodeEnds(links: readonly string[]): Promise<readonly Decoded<LinkContent>[]> {
-  const codecs = await Promise.all(links.map(codec));
-  return links.map((link, i) => (codecs[i] as typeof Codec).decodeEnd(link));
-}
-
-/** Undefined where the codec cannot be fetched: then nobody is told. */
+/** Returns a function that sends a save to the other tabs, or undefined if the codec cannot be fetched. */
 export async function openSaveLine(own: SaveSlot, lease: Lease): Promise<((saved: Saved) => void) | undefined> {
-  return (await codec().catch(() => undefined))?.saveLine(own, lease);
-}
-
-/** `seed` undefined: the preset's own. Undefined: there is no such preset. */
-export async function presetScenario(id: string, seed: number | undefined): Promise<Scenario | undefined> {
-  return (await codec(id)).presetScenario(id, seed);
-}
-
-/** Returns the frame of a preset's first scene; undefined for any other scenario. */
-export async function presetStart(scenario: Scenario): Promise<FrameNumber | undefined> {
-  return (await codec()).presetStart(scenario);
+  return (await importCodec().catch(() => undefined))?.saveLine(own, lease);
 }

@@ -23,7 +23,7 @@ export async function differingDisks(world: SimulatedRun, room: MachineRoom, bre
   const disks = new Map(await Promise.all(ids.map(async (id) => [id, await room.inspect(id, world.configOf(id))] as const)));
   let differing = stillDiffering(ids, world, disks);
   if (differing.length === 0) return { gone: [], changed: [] };
-  const ahead = await SimulatedRun.build(world.scenario(), world.frames.head(), [], breath);
+  const ahead = await SimulatedRun.build(world.scenario(), world.frames.head(), [], breath, () => true, world.engine);
   for (let made = 0; made < EVENTS_AHEAD && differing.length > 0; made += 1) {
     if ((await ahead.step()) !== 'stepped') break;
     differing = stillDiffering(differing, ahead, disks);

@@ -2,8 +2,10 @@
 import { type Remote, wrap } from 'comlink';
 import { expect, inject, test } from 'vitest';
 import type { NodeConfig, NodeInput, NodeWorker } from '#node';
+import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
 import { preparePresets, presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { loadEngine } from '../engine.ts';
 import { SimulatedRun } from '../simulated-run.ts';
 import type { MachineHost, MachineRoom } from './machines.ts';
 
@@ -86,7 +88,7 @@ class Lane implements MachineRoom {
   }
 
   async hashOf(scenario: Scenario, last: number): Promise<number> {
-    const world = SimulatedRun.origin(scenario);
+    const world = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
     await world.bringUp(this);
     const acts = [...scenario.acts];
     while (world.frames.head() < last) {
@@ -108,7 +110,7 @@ class Lane implements MachineRoom {
   #nodeOf(id: NodeId): Remote<NodeWorker> {
     let found = this.#nodes.get(id);
     if (found === undefined) {
-      const worker = new Worker(new URL('../../node/worker.ts', import.meta.url), { type: 'module' });
+      const worker = new Worker(new URL('../../worker.ts', import.meta.url), { type: 'module' });
       found = { worker, node: wrap<NodeWorker>(worker) };
       this.#nodes.set(id, found);
     }

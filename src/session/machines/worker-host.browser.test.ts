@@ -1,6 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
+import { fetchProgram } from '#programs';
 import { PRESETS, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP, nodeConfig } from '#sim';
+import { loadEngine } from '../engine.ts';
 import { memoryStorage, openDesk, shown, testBreath } from '../session.testkit.ts';
 import { SimulatedRun } from '../simulated-run.ts';
 import { databaseName, deleteDatabase, type Identity, sweepDatabases } from './databases.ts';
@@ -56,7 +58,7 @@ afterEach(async () => {
 
 /** Plays the scenario on workers from its very first frame. */
 async function playOnWorkers(scenario: Scenario, last: number): Promise<SimulatedRun> {
-  const world = SimulatedRun.origin(scenario);
+  const world = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
   const workers = room();
   await world.bringUp(workers);
   const acts = [...scenario.acts];
@@ -101,7 +103,14 @@ test.each(presetsForEachCommand())('preset %s makes the same frames on workers o
 test('a cluster brought up from journals goes on exactly like one that was played', async () => {
   const scenario = presetScenario('follower-far-behind', undefined) as Scenario;
   const start = Math.floor(runScenario(scenario).last.number / 2);
-  const world = await SimulatedRun.build({ ...scenario, acts: scenario.acts.filter((act) => act.after < start) }, start, [], testBreath);
+  const world = await SimulatedRun.build(
+    { ...scenario, acts: scenario.acts.filter((act) => act.after < start) },
+    start,
+    [],
+    testBreath,
+    () => true,
+    await loadEngine(scenario.cluster, fetchProgram),
+  );
   await world.bringUp(room());
   for (let i = 0; i < 200; i += 1) await world.step();
   const local = runScenario(world.scenario(), start + 200);

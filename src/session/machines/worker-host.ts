@@ -116,7 +116,7 @@ class NodeProcess {
   constructor(patience = PATIENCE) {
     this.#patience = patience;
     try {
-      this.#worker = new Worker(new URL('../../node/worker.ts', import.meta.url), { type: 'module' });
+      this.#worker = new Worker(new URL('../../worker.ts', import.meta.url), { type: 'module' });
     } catch {
       // No workers here, or none for pages like this one.
       return;

@@ -1,9 +1,10 @@
 /** A run as a scenario file: written, edited with its mistakes told line by line, played, opened. */
 import { type DragEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
-import { FILE_LIMIT, fileOfRun, readScenarioFile } from '#scenario';
+import { FILE_LIMIT, fileOfRun, loadPresetOptions, readScenarioFile } from '#scenario';
 import { fileProblemText, fileStem } from '#view/export';
 import { Button } from '../controls/button.tsx';
+import { features } from '../installed-features.ts';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { currentRun } from './current.ts';
@@ -35,7 +36,7 @@ export function FileSection() {
   };
   const write = async () => {
     const { scenario, step, view, bookmarks = [] } = currentRun(session);
-    const written = fileOfRun({ scenario, show: step, view, bookmarks });
+    const written = fileOfRun({ scenario, show: step, view, bookmarks }, await loadPresetOptions(scenario.name, features().loadProgram));
     if (written.length > FILE_LIMIT) return say(words.tooLarge(FILE_LIMIT / 1_024), true);
     show(written);
   };

@@ -1,8 +1,9 @@
 /** A scenario file or a trace, opened: each tells how far it has come, and in the end how it went. */
-import { playScenarioFile, preparePlay, readTrace, type ScenarioFile, TRACE_LIMIT, verifyTrace } from '#scenario';
+import { loadRunOptions, playScenarioFile, readTrace, type ScenarioFile, TRACE_LIMIT, verifyTrace } from '#scenario';
 import type { Session } from '#session';
 import { fileTroubleText } from '#view/export';
 import type { Catalogue } from '#view/text';
+import { features } from '../installed-features.ts';
 import { openRun } from './current.ts';
 import { inPieces } from './in-pieces.ts';
 import type { Work } from './work.ts';
@@ -10,8 +11,8 @@ import type { Work } from './work.ts';
 /** Plays it; opens the run unless a step of it waited in vain. Undefined: it was stopped. */
 export async function openScenarioFile(session: Session, text: Catalogue, file: ScenarioFile, say: Work['say'], stop: AbortSignal) {
   const { file: words } = text.exports;
-  await preparePlay(file);
-  const played = await inPieces(playScenarioFile(file), (frame) => say(words.playing(frame)), stop);
+  const options = await loadRunOptions(file, features().loadProgram);
+  const played = await inPieces(playScenarioFile(file, options), (frame) => say(words.playing(frame)), stop);
   if (played === undefined) return undefined;
   const { trouble, scenario, frames, beats } = played;
   if (trouble !== undefined) say(words.line(trouble.line, fileTroubleText(text, trouble)), true);
@@ -31,8 +32,8 @@ export async function openTrace(session: Session, text: Catalogue, content: stri
   if (content.length > TRACE_LIMIT) return say(words.problem['too-long'], true);
   const trace = readTrace(content);
   if (!trace.ok) return say(problemText(words.problem, trace.problem.code), true);
-  await preparePlay(trace.value.scenario);
-  const verdict = await inPieces(verifyTrace(trace.value), (frame) => say(words.verifying(frame)), stop);
+  const options = await loadRunOptions(trace.value.scenario, features().loadProgram);
+  const verdict = await inPieces(verifyTrace(trace.value, options), (frame) => say(words.verifying(frame)), stop);
   if (verdict === undefined) return;
   const { difference, same } = verdict;
   if (difference !== undefined) {

@@ -1,6 +1,5 @@
 /** One view of the run as a picture: each view knows what it is drawn from, and says it when there is nothing to draw. */
 import { type ComponentType, Suspense } from 'react';
-import { FEATURES, type Feature, type FeatureId, fetchScreen } from '#features';
 import type { ViewName } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { logDrawing } from '#view/log';
@@ -9,6 +8,8 @@ import { framePosition, spaceTimeDrawing, spaceTimeScene } from '#view/space-tim
 import type { Catalogue, Language } from '#view/text';
 import { timelineDrawing } from '#view/timeline';
 import { useView } from '../current-view.ts';
+import type { Feature } from '../feature.ts';
+import { type FeatureId, features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { FOLD_FROM } from '../log/columns.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
@@ -21,7 +22,7 @@ import { useTold } from '../told-frame.ts';
 import { TakeButtons, type TakeProps, useDrawn } from './take.tsx';
 
 const VIEWS = ['stage', 'space-time', 'logs', 'timeline'] as const;
-const OF_FEATURES = FEATURES.filter(hasPicture);
+const OF_FEATURES = features().list.filter(hasPicture);
 
 export type PictureView = (typeof VIEWS)[number] | FeatureId;
 export const PICTURE_VIEWS: readonly PictureView[] = [...VIEWS, ...OF_FEATURES.map(({ id }) => id)];
@@ -33,14 +34,13 @@ function hasPicture(feature: Feature): boolean {
 }
 
 async function pictureOf(id: FeatureId): Promise<ComponentType<TakeProps>> {
-  const { Picture = () => null } = await fetchScreen(id);
+  const { Picture = () => null } = await features().fetchScreen(id);
   return Picture;
 }
 
 export function viewTitle({ layout, language }: Catalogue, name: ViewName): string {
   if (name === 'cluster' || name === 'logs' || name === 'space-time') return layout.tabs[name];
-  const features: readonly Feature[] = FEATURES;
-  return features.find(({ view }) => view?.name === name)?.view?.title[language as Language] ?? name;
+  return features().list.find(({ view }) => view?.name === name)?.view?.title[language as Language] ?? name;
 }
 
 /** Returns the name and the description of a picture. `current`: the title of the stage's current view. */
@@ -49,7 +49,7 @@ export function pictureWords(
   view: PictureView,
   current: string,
 ): { readonly name: string; readonly about: string } {
-  const feature: Feature | undefined = FEATURES.find(({ id }) => id === view);
+  const feature: Feature | undefined = features().list.find(({ id }) => id === view);
   if (feature !== undefined) return { name: feature.title[language as Language], about: feature.picture?.[language as Language] ?? '' };
   const { views, about } = exports.picture;
   const name = view === 'stage' ? exports.picture.current(current) : views[view as keyof typeof views];

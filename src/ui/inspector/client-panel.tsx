@@ -2,7 +2,6 @@
 
 import type { FormEvent } from 'react';
 import { useState } from 'react';
-import { FEATURES, type Feature, type FeatureId } from '#features';
 import { plainOf } from '#scenario';
 import type { ClientCall, Frame } from '#sim';
 import { leaderOf } from '#sim';
@@ -10,6 +9,8 @@ import type { ClientOp } from '#view/narrate';
 import { opText, resultText } from '#view/narrate';
 import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
+import type { Feature } from '../feature.ts';
+import { type FeatureId, features } from '../installed-features.ts';
 import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
@@ -180,7 +181,7 @@ function Outcome({ call }: { readonly call: ClientCall }) {
 /** Features that have more to say about what clients were answered. */
 function ForClients() {
   const { language } = useText();
-  return FEATURES.map(
+  return features().list.map(
     ({ id, forClients }: Feature<FeatureId>) =>
       forClients && (
         <Button key={id} onClick={() => openTab(id)}>

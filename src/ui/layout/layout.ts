@@ -3,7 +3,7 @@
  * the others. Of this viewer alone, and remembered in this browser; a page address with `?layout=lab` starts in that layout.
  */
 import { create } from 'zustand';
-import { FEATURES } from '#features';
+import { features } from '../installed-features.ts';
 import type { TabName } from '../tabs.ts';
 import { broughtFor, onOpenTab, openTab, TABS } from '../tabs.ts';
 import { speakPlainly } from '../wording.ts';
@@ -57,7 +57,7 @@ onOpenTab((tab) => {
   openPart(partOf(tab, store.getState()), true);
   openSheet(true);
 });
-for (const { id } of FEATURES) if (broughtFor(id) !== null) openTab(id);
+for (const { id } of features().list) if (broughtFor(id) !== null) openTab(id);
 
 export function useLayout<T>(selector: (state: LayoutState) => T): T {
   return store(selector);

@@ -1,6 +1,6 @@
 /** Every panel of the screen, in the order of their tabs. A new one: a line here, its name in tabs.ts, its word in the catalogue; those of features come by themselves. */
 import { type ComponentType, Suspense } from 'react';
-import { FEATURES, fetchScreen } from '#features';
+import { features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { LogPanel } from '../log/log-panel.tsx';
 import { useText } from '../session-context.tsx';
@@ -30,7 +30,7 @@ export const PANELS: Partial<Record<TabName, Panel>> = {
   text: { Body: later(async () => (await import('../text-view/text-panel.tsx')).TextPanel) },
   legend: { Body: LegendPanel, bare: true },
   rules: { Body: later(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel) },
-  ...Object.fromEntries(FEATURES.map(({ id }) => [id, { Body: later(async () => (await fetchScreen(id)).Panel) }])),
+  ...Object.fromEntries(features().list.map(({ id }) => [id, { Body: later(async () => (await features().fetchScreen(id)).Panel) }])),
 };
 
 export const PANEL_NAMES = Object.keys(PANELS) as readonly TabName[];

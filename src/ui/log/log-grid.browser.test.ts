@@ -1,4 +1,5 @@
 /** The rendered log grid agrees with each node's own state, in seeded random runs with faults. */
+import '#testkit/page-features';
 import { createElement } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';

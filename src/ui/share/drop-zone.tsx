@@ -1,9 +1,10 @@
 /** Files that are let fall anywhere on the page. Fetched when the first is dragged over it. */
 import { useEffect, useRef, useState } from 'react';
-import { FEATURES, type Feature, fetchScreen } from '#features';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useWork } from '../export/work.ts';
+import type { Feature } from '../feature.ts';
+import { features } from '../installed-features.ts';
 import { useSession, useText } from '../session-context.tsx';
 import styles from './drop-zone.module.css';
 import { dropped, hasFolder } from './dropped.ts';
@@ -48,8 +49,8 @@ export function DropZone() {
 
 /** One of the features opens them. */
 async function isForFeature(files: readonly File[]): Promise<boolean> {
-  for (const { id, opensFiles } of FEATURES as readonly Feature[]) {
-    if (opensFiles !== undefined && (await (await fetchScreen(id)).takeFiles?.(files))) return true;
+  for (const { id, opensFiles } of features().list as readonly Feature[]) {
+    if (opensFiles !== undefined && (await (await features().fetchScreen(id)).takeFiles?.(files))) return true;
   }
   return false;
 }

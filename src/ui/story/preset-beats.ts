@@ -1,10 +1,11 @@
 /** The beats of the preset that is shown, from its own file: played in the background when somebody presents. They are nobody's bookmarks. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { type Bookmark, bookmarksOf, playPresetBeats, type Scenario } from '#scenario';
+import { type Bookmark, bookmarksOf, loadPresetOptions, playPresetBeats, type Scenario } from '#scenario';
 import { lastCommonFrame, type Session, whenIdle } from '#session';
 import { type Road, roadOf } from '#view/time';
 import { inPieces } from '../export/in-pieces.ts';
+import { features } from '../installed-features.ts';
 import { currentCatalogue } from '../language.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 
@@ -46,8 +47,10 @@ export function loadPresetBeats(session: Session): Promise<void> {
 
 async function learn(name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
   await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
+  // If the preset's code cannot be fetched, the session reports it and the preset has no scenes.
+  const options = await loadPresetOptions(name, features().loadProgram).catch(() => undefined);
   if (stop.aborted) return;
-  const played = await inPieces(playPresetBeats(name, seed, language), () => {}, stop);
+  const played = options && (await inPieces(playPresetBeats(name, seed, language, options), () => {}, stop));
   if (stop.aborted) return;
   store.setState({ preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
 }

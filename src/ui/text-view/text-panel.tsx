@@ -1,9 +1,9 @@
 /** The whole state as text: headings and nested lists, at the step shown; while it plays, anew once a second. */
 import { type ComponentType, type ReactNode, Suspense, useEffect, useState } from 'react';
-import { FEATURES, fetchScreen } from '#features';
 import type { FrameNumber } from '#sim';
 import type { SectionName, TextLine } from '#view/text-view';
 import { textView } from '#view/text-view';
+import { features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { useIsAsking } from '../open-lesson.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
@@ -11,9 +11,9 @@ import styles from './text-panel.module.css';
 
 /** What happens inside a node. */
 const NOTHING: ComponentType<{ readonly number: FrameNumber }> = () => null;
-const INSIDES = FEATURES.filter(({ view }) => view?.name === 'inside').map(({ id }) =>
-  later(async () => (await fetchScreen(id)).Told ?? NOTHING),
-);
+const INSIDES = features()
+  .list.filter(({ view }) => view?.name === 'inside')
+  .map(({ id }) => later(async () => (await features().fetchScreen(id)).Told ?? NOTHING));
 
 /** Milliseconds between two texts while playing: who reads along must come to an end. */
 const PACE = 1_000;

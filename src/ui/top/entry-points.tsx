@@ -1,8 +1,9 @@
 /** The buttons that lead to the features: in the top bar where it has room, and at the top of the scenario list. */
-import { FEATURES } from '#features';
+
 import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { features } from '../installed-features.ts';
 import { leaveLesson } from '../open-lesson.ts';
 import { useSession, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
@@ -16,7 +17,7 @@ interface EntryPointsProps {
 export function EntryPoints({ kind, onOpen }: EntryPointsProps) {
   const session = useSession();
   const language = useText().language as Language;
-  return FEATURES.map(
+  return features().list.map(
     ({ id, icon, entry }) =>
       entry && (
         <Button

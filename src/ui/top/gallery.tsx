@@ -1,11 +1,12 @@
 /** All scenarios in chapters, to be looked through or searched; and the way to a cluster of one's own. */
 import { type KeyboardEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
-import { FEATURES, type Feature, type FeatureId } from '#features';
 import { CHAPTERS } from '#scenario';
 import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
+import type { Feature } from '../feature.ts';
+import { type FeatureId, features } from '../installed-features.ts';
 import { type Listed, listedScenarios, scenarioWords } from '../library.ts';
 import { openDialog } from '../page-dialogs.ts';
 import { present } from '../present/presenting.ts';
@@ -69,7 +70,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
           {text.screen.top.course}
         </Button>
         <EntryPoints kind="quiet" onOpen={onClose} />
-        {FEATURES.map(
+        {features().list.map(
           ({ id, icon, entry, opensFiles }: Feature<FeatureId>) =>
             opensFiles &&
             entry?.preset !== undefined && (

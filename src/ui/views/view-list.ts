@@ -1,10 +1,11 @@
 /** The main views of the stage, in the order of the view switch. Features add theirs through `Feature.view`. */
 import type { ComponentType } from 'react';
-import { FEATURES, type Feature, fetchScreen } from '#features';
 import { isViewAvailable, VIEW_NAMES, type ViewName } from '#scenario';
 import type { ClusterSetup } from '#sim';
 import type { Catalogue, Language } from '#view/text';
 import type { IconName } from '../controls/icon.tsx';
+import type { Feature } from '../feature.ts';
+import { features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { LogsView } from '../log/log-panel.tsx';
 
@@ -32,7 +33,7 @@ const BUILT_IN: readonly MainView[] = [
 
 function viewsOf({ id, view }: Feature): readonly MainView[] {
   if (view === undefined) return [];
-  const Body = later(async () => (await fetchScreen(id)).View ?? (() => null));
+  const Body = later(async () => (await features().fetchScreen(id)).View ?? (() => null));
   return [
     {
       name: view.name,
@@ -44,7 +45,7 @@ function viewsOf({ id, view }: Feature): readonly MainView[] {
   ];
 }
 
-const VIEWS = [...BUILT_IN, ...FEATURES.flatMap(viewsOf)].sort((a, b) => VIEW_NAMES.indexOf(a.name) - VIEW_NAMES.indexOf(b.name));
+const VIEWS = [...BUILT_IN, ...features().list.flatMap(viewsOf)].sort((a, b) => VIEW_NAMES.indexOf(a.name) - VIEW_NAMES.indexOf(b.name));
 
 export function availableViews(setup: ClusterSetup): readonly MainView[] {
   return VIEWS.filter(({ name }) => isViewAvailable(name, setup));

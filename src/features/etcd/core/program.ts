@@ -1,6 +1,5 @@
 /** What a machine of an etcd cluster runs above its core: fetched when the first such cluster is opened, by the page and by each machine's worker. */
 import type { Program } from '#node';
-import { nameEntry, readEntry } from './member/acts.ts';
 import { EtcdMember } from './member/member.ts';
 
 export const PROGRAM: Program = {
@@ -9,6 +8,4 @@ export const PROGRAM: Program = {
     if (etcd === undefined) throw new Error('this machine runs no etcd');
     return new EtcdMember(surroundings, etcd);
   },
-  readEntry,
-  nameEntry,
 };

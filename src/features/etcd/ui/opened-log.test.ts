@@ -1,4 +1,5 @@
 /** Files that are opened: what becomes of them, and of those that others take the place of. */
+import '#testkit/page-features';
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Random } from '#raft';

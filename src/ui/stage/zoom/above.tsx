@@ -1,7 +1,7 @@
 /** The parts that the ring loads after its first picture: the features' additions, the zoom wheel, and tooltips. */
 import { type ComponentType, type RefObject, Suspense } from 'react';
-import { FEATURES, fetchScreen } from '#features';
 import type { StageLayout } from '#view/stage';
+import { features } from '../../installed-features.ts';
 import { later } from '../../later.ts';
 import { useSetup } from '../../session-context.tsx';
 import { Tips } from '../../tips/tips.tsx';
@@ -9,8 +9,10 @@ import { useWheel } from './zoom-buttons.tsx';
 
 const NOTHING: ComponentType = () => null;
 
-const OVERLAYS = FEATURES.flatMap(({ id, option }) =>
-  option === undefined ? [] : [{ id, option, Overlay: later(async () => (await fetchScreen(id)).OnStage ?? NOTHING, 'nowhere') }],
+const OVERLAYS = features().list.flatMap(({ id, option }) =>
+  option === undefined
+    ? []
+    : [{ id, option, Overlay: later(async () => (await features().fetchScreen(id)).OnStage ?? NOTHING, 'nowhere') }],
 );
 
 interface AboveProps {

@@ -2,6 +2,7 @@
 import type { Operation } from '#proof';
 import { type NodeId, Random } from '#raft';
 import { type Command, DEFAULT_SETUP, LocalRun, leaderOf } from '#sim';
+import { PROGRAM } from '../program.ts';
 import { Clients, LEASED, LOCK } from './clients.ts';
 
 const SETUP = { ...DEFAULT_SETUP, voters: 3, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, etcd: true };
@@ -24,7 +25,7 @@ function commandOf(node: NodeId, op: Operation['op']): Command {
 
 /** The same for the same seed, on every machine. */
 export function storm(seed: number): Clients {
-  const clients = new Clients(new LocalRun(SETUP, seed, { forgets: true }));
+  const clients = new Clients(new LocalRun(SETUP, seed, { forgets: true, program: PROGRAM }));
   const { run } = clients;
   const chance = new Random(seed);
   const nodes = () => run.head.nodes;

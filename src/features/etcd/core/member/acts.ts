@@ -1,11 +1,10 @@
 /** What people do by buttons, as etcd's requests, and back: `x=7` in a cell of a log is an entry of etcd's own bytes. */
-import type { ClientOp, ClientRequest, ClientResult } from '#node';
+import type { ClientOp, ClientResult } from '#node';
 import type { Index } from '#raft';
 import { isError } from '../api/errors.ts';
-import type { RequestOp } from '../api/requests.ts';
 import { bytesOfText, textOfBytes } from '../bytes.ts';
 import type { Applied } from '../replica/replica.ts';
-import { decodeEntry, type EntryRequest } from '../wire/entry.ts';
+import type { EntryRequest } from '../wire/entry.ts';
 import { COMPARE, DELETE_RANGE_REQUEST, PUT_REQUEST } from '../wire/requests.ts';
 import { make } from '../wire/schema.ts';
 
@@ -23,46 +22,8 @@ export function entryOf(op: ClientOp): EntryRequest {
   return { txn: { compare: [op.expect === null ? isNew : isThere], success: [{ put }], failure: [] } };
 }
 
-/** What an entry says that a person could have done by a button; call 0: nobody has. */
-export function readEntry(data: Uint8Array): ClientRequest | undefined {
-  const content = decodeEntry(data);
-  const op = content && opOf(content);
-  if (content === undefined || op === undefined) return undefined;
-  return { call: callOf(content.header.id), client: 0, seq: 0, op };
-}
-
-const NAMES: Readonly<Record<keyof EntryRequest, string>> = {
-  range: 'range',
-  put: 'put',
-  deleteRange: 'delete',
-  txn: 'txn',
-  compaction: 'compact',
-  leaseGrant: 'lease',
-  leaseRevoke: 'revoke',
-  alarm: 'alarm',
-  clusterVersionSet: 'version',
-  clusterMemberAttrSet: 'member',
-};
-
-/** Which request the entry holds, in a word. */
-export function nameEntry(data: Uint8Array): string | undefined {
-  const content = decodeEntry(data);
-  const found = (Object.keys(NAMES) as (keyof EntryRequest)[]).find((name) => content?.[name] !== undefined);
-  return found && NAMES[found];
-}
-
 export function callOf(id: bigint): number {
   return id <= CALLS ? Number(id) : 0;
-}
-
-function opOf({ put, deleteRange, txn }: RequestOp): ClientOp | undefined {
-  if (put !== undefined) return { type: 'put', key: textOfBytes(put.key), value: textOfBytes(put.value) };
-  if (deleteRange !== undefined) return { type: 'delete', key: textOfBytes(deleteRange.key) };
-  const [condition] = txn?.compare ?? [];
-  const change = txn?.success[0]?.put;
-  if (condition === undefined || change === undefined || condition.key !== change.key) return undefined;
-  const expect = condition.target === 'VALUE' ? textOfBytes(condition.value ?? '') : null;
-  return { type: 'cas', key: textOfBytes(change.key), value: textOfBytes(change.value), expect };
 }
 
 export function resultOf({ answer }: Applied, index: Index): ClientResult {

@@ -11,7 +11,7 @@ import type {
   Surroundings,
   TerminalOp,
 } from '#node';
-import { endpointTried } from '#node';
+import { decodeRequest, endpointTried } from '#node';
 import type { ConfChangeSingle, ConfChangeV2, Index, Message, NodeId, Peer, ReadState } from '#raft';
 import { textOfBytes } from '../bytes.ts';
 import type { Client } from '../client/client.ts';
@@ -21,7 +21,7 @@ import { contextOf, Server } from '../server/server.ts';
 import type { Task } from '../server/task.ts';
 import type { World } from '../shell/world.ts';
 import { encodeEntry } from '../wire/entry.ts';
-import { callOf, entryOf, readEntry, resultOf } from './acts.ts';
+import { callOf, entryOf, resultOf } from './acts.ts';
 import { clusterOf, foundingId, nameOf, nodeAt, type Port, urlOf } from './addresses.ts';
 import { Calls } from './calls.ts';
 import { Shown } from './shown.ts';
@@ -181,7 +181,7 @@ export class EtcdMember implements Application, World {
     if (applied === undefined) return undefined;
     for (const { kv, isDeletion } of applied.changes) this.changes.set(textOfBytes(kv.key), isDeletion ? null : textOfBytes(kv.value));
     const call = callOf(applied.id);
-    const op = call === 0 || data === undefined ? undefined : readEntry(data)?.op;
+    const op = call === 0 || data === undefined ? undefined : decodeRequest(data)?.op;
     return op && { call, op, result: resultOf(applied, index), repeated: false };
   }
 

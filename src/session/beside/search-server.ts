@@ -1,14 +1,11 @@
-/** The entry of the worker of proofs: searches and counts, beside the page. What goes wrong here ends it, and its host is told by the browser. */
+/** Answers the page's requests in the search worker: searches, explorations and rule counts. */
 import { expose, wrap } from 'comlink';
-import { offerProgram } from '#node';
-import { fetchProgram } from '#programs';
+import type { ProgramLoader } from '#node';
 import { BreadthShare, type Helped } from '#proof';
-import { preparePlay } from '#scenario';
+import { loadRunOptions, type RunOptions } from '#scenario';
 import { breadthOf, explore } from './search-explore.ts';
 import type { ExploreReport, ProofReply, ProofRequest } from './search-protocol.ts';
 import { Counter, helpInSlices, searchInSlices } from './search-work.ts';
-
-offerProgram(fetchProgram);
 
 const millis = (): number => performance.now();
 const reply = (message: ProofReply): void => postMessage(message);
@@ -19,7 +16,12 @@ const known: Helped['known'] = new Map();
 /** Counts asked for before this one are no longer wanted. */
 let wanted = 0;
 
-addEventListener('message', ({ data }: MessageEvent<ProofRequest>) => {
+/** Starts listening to the worker's messages. Call it once. `loadProgram` is called when the rules of an etcd cluster are counted. */
+export function serveSearches(loadProgram: ProgramLoader): void {
+  addEventListener('message', ({ data }: MessageEvent<ProofRequest>) => answer(data, loadProgram));
+}
+
+function answer(data: ProofRequest, loadProgram: ProgramLoader): void {
   if (data.type === 'search') {
     const work = searchInSlices(data.order, millis, { of: data.of, known });
     return inTurns(() => told(work, (report) => reply({ type: 'search', report })));
@@ -46,8 +48,8 @@ addEventListener('message', ({ data }: MessageEvent<ProofRequest>) => {
   if (data.type === 'share') return expose(new BreadthShare(breadthOf(data.order), data.index, data.of), data.port);
   const { id, order } = data;
   wanted = id;
-  const begin = () => {
-    const work = counter.count(order, millis);
+  const begin = (options: RunOptions) => {
+    const work = counter.count(order, millis, options);
     inTurns(() => {
       if (id !== wanted) return false;
       const { done, value } = work.next();
@@ -55,8 +57,8 @@ addEventListener('message', ({ data }: MessageEvent<ProofRequest>) => {
       return done !== true;
     });
   };
-  preparePlay(order.scenario).then(begin, fail);
-});
+  loadRunOptions(order.scenario, loadProgram).then(begin, fail);
+}
 
 /** What goes wrong in a promise is nobody's error: it is thrown outside of it. */
 function fail(error: unknown): void {

@@ -1,6 +1,9 @@
-/** What the page knows of a feature before anybody opens it: `about.ts` of its folder. All else is fetched with its panel. */
+/** What a feature gives the page: a description that is always loaded (`about.ts`), and a screen that is fetched on demand. */
 
+import type { ComponentType } from 'react';
 import type { ViewName } from '#scenario';
+import type { StageLayout } from '#view/stage';
+import type { TakeProps } from './export/take.tsx';
 
 /** By language. */
 export interface Label {
@@ -39,4 +42,21 @@ export interface Feature<Id extends string = string> {
   readonly entry?: { readonly title: Label; readonly preset?: string };
   /** Its screen has a `Picture`: what there is to see in it. */
   readonly picture?: Label;
+}
+
+/** What `ui/index.tsx` of a feature gives. */
+export interface Screen {
+  readonly Panel: ComponentType;
+  /** Buttons that save its view as a picture. */
+  readonly Picture?: ComponentType<TakeProps>;
+  /** The feature's main view. It fills the stage. */
+  readonly View?: ComponentType;
+  /** The inside of a node in words, for the text view. */
+  readonly Told?: ComponentType<{ readonly number: number }>;
+  /** Stands over the stage in clusters that the feature is about. */
+  readonly Bar?: ComponentType;
+  /** Over the picture of clusters that have the feature's option. */
+  readonly OnStage?: ComponentType<{ readonly layout: StageLayout }>;
+  /** Files that were dropped on the page. False: they are nothing that it can open. */
+  readonly takeFiles?: (files: readonly File[]) => Promise<boolean>;
 }

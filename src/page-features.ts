@@ -1,0 +1,10 @@
+/** Installs the features in the UI. An entry point imports this module before any component. */
+import { FEATURES, fetchScreen, type FeatureId as ListedId } from '#features';
+import { fetchProgram } from '#programs';
+import { installFeatures } from './ui/installed-features.ts';
+
+declare module './ui/installed-features.ts' {
+  interface FeatureIds extends Record<ListedId, true> {}
+}
+
+installFeatures({ list: FEATURES, fetchScreen, loadProgram: fetchProgram });

@@ -1,0 +1,27 @@
+/** Loads the code that a cluster needs. A single Raft group is part of the first page; Multi-Raft and etcd are fetched on demand. */
+import { type MemoryHost, type NodeConfig, type Program, type ProgramLoader, singleGroupHost } from '#node';
+import { assert } from '#raft';
+import { type ClusterSetup, Simulation, type World } from '#sim';
+
+/** Creates the simulation and the in-process nodes of a run. */
+export interface Engine {
+  createWorld(cluster: ClusterSetup, seed: number): World;
+  createHost(config: NodeConfig): MemoryHost;
+}
+
+/** Returns an engine for clusters without regions. `program` is needed if they run etcd. */
+export function singleGroupEngine(program?: Program): Engine {
+  return {
+    createWorld: (cluster, seed) => {
+      assert(cluster.regions.length === 0, 'a cluster with regions needs the engine that loadEngine() returns');
+      return new Simulation(cluster, seed);
+    },
+    createHost: (config) => singleGroupHost(config, program),
+  };
+}
+
+/** Rejects if the code cannot be fetched; the next call tries again. */
+export async function loadEngine({ regions, etcd }: ClusterSetup, loadProgram: ProgramLoader): Promise<Engine> {
+  if (regions.length > 0) return (await import('./multi-raft-engine.ts')).MULTI_RAFT_ENGINE;
+  return singleGroupEngine(etcd ? await loadProgram() : undefined);
+}
