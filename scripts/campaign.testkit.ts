@@ -99,7 +99,8 @@ export function dailyCampaignOfRegions(shard: number): void {
 
 /** A command in a process of its own, from one bundle: a fifth faster than module by module. Gives all that it says. */
 function saidBy(command: 'chaos' | 'regions-chaos', ...args: readonly string[]): Promise<string> {
-  const child = spawn(process.execPath, [...NODE_FLAGS, 'scripts/run.mjs', `scripts/${command}.ts`, ...args], {
+  const entry = command === 'chaos' ? ['scripts/cli.ts', command] : [`scripts/${command}.ts`];
+  const child = spawn(process.execPath, [...NODE_FLAGS, 'scripts/run.mjs', ...entry, ...args], {
     cwd: resolve(import.meta.dirname, '..'),
   });
   let said = '';

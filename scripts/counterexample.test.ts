@@ -59,7 +59,7 @@ test('that all behaviours were looked at is said with the bound; of sound rules 
 });
 
 test('on two threads as much is looked at, and the same is said, as on one', async () => {
-  const command = [...NODE_FLAGS, 'scripts/run.mjs', 'scripts/counterexample.ts', 'sound', '--breadth', '12', '--states', '60000'];
+  const command = [...NODE_FLAGS, 'scripts/run.mjs', 'scripts/cli.ts', 'counterexample', 'sound', '--breadth', '12', '--states', '60000'];
   const said = [1, 2].map(async (threads) => {
     const { stdout } = await promisify(execFile)(process.execPath, [...command, '--threads', String(threads)]);
     return stdout.replace(/\d+ states a second/, '');

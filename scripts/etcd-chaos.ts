@@ -1,30 +1,37 @@
-/**
- * Clients of etcd clusters in bad weather, for so many events:
- *
- *     npm run etcd-chaos -- [events] [seed]
- */
+/** `npm run etcd-chaos`: clients of etcd clusters under random faults. */
+import { atMost, runCommand, wholeNumber } from '../src/cli/command.ts';
+import { processTerminal } from '../src/cli/terminal.ts';
 import { storm } from '../src/features/etcd/core/chaos/storm.ts';
 import { complaintsAbout, watched } from '../src/features/etcd/core/chaos/verdict.ts';
+import { ETCD_CHAOS } from './campaign-commands.ts';
 
-const wanted = Number(process.argv[2] ?? 3_000_000);
-const first = Number(process.argv[3] ?? 1);
+const terminal = processTerminal();
+process.exitCode = await runCommand(ETCD_CHAOS, process.argv.slice(2), terminal, ({ values, positionals }) => {
+  atMost(2, positionals);
+  const wanted = wholeNumber(positionals[0] ?? '3000000', 'EVENTS', 1);
+  const first = wholeNumber(positionals[1] ?? '1', 'SEED', 0);
+  const say = values.json ? () => {} : terminal.say;
 
-const began = performance.now();
-let [events, calls, told, locked, leases, wrong] = [0, 0, 0, 0, 0, 0];
-let seed = first;
-for (; events < wanted; seed += 1) {
-  const clients = storm(seed);
-  events += clients.run.head.number;
-  calls += clients.history.filter(({ ended }) => Number.isFinite(ended)).length;
-  told += watched(clients).length;
-  locked += clients.locked;
-  leases += clients.leases;
-  for (const complaint of complaintsAbout(clients)) {
-    wrong += 1;
-    console.log(`seed ${seed}: ${complaint}`);
+  const began = performance.now();
+  const failures: { readonly seed: number; readonly message: string }[] = [];
+  let [events, calls, writes, locks, leases] = [0, 0, 0, 0, 0];
+  let seed = first;
+  for (; events < wanted; seed += 1) {
+    terminal.progress?.(`${events} of ${wanted} events`);
+    const clients = storm(seed);
+    events += clients.run.head.number;
+    calls += clients.history.filter(({ ended }) => Number.isFinite(ended)).length;
+    writes += watched(clients).length;
+    locks += clients.locked;
+    leases += clients.leases;
+    for (const message of complaintsAbout(clients)) {
+      failures.push({ seed, message });
+      say(`seed ${seed}: ${message}`);
+    }
   }
-}
-const seconds = Math.round((performance.now() - began) / 1_000);
-console.log(`${seed - first} clusters, seeds ${first} to ${seed - 1}, ${events} events, ${seconds} s`);
-console.log(`${calls} calls answered, ${told} writes watched, ${locked} locks given, ${leases} leases ended, ${wrong} wrong`);
-process.exitCode = wrong === 0 ? 0 : 1;
+  const seconds = Math.round((performance.now() - began) / 1_000);
+  say(`${seed - first} clusters, seeds ${first} to ${seed - 1}, ${events} events, ${seconds} s`);
+  say(`${calls} calls answered, ${writes} writes watched, ${locks} locks given, ${leases} leases ended, ${failures.length} wrong`);
+  if (values.json) terminal.say(JSON.stringify({ clusters: seed - first, events, seconds, calls, writes, locks, leases, failures }));
+  return failures.length === 0 ? 0 : 1;
+});

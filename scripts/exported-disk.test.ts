@@ -88,7 +88,7 @@ test('a downloaded archive, unpacked, passes the command that verifies directori
     const { name, blob } = diskArchive(1, (await session.exportDisk(1)) ?? []);
     writeFileSync(join(folder, name), new Uint8Array(await blob.arrayBuffer()));
     expect(spawnSync('tar', ['-xf', name], { cwd: folder }).status).toBe(0);
-    const verified = spawnSync(process.execPath, ['scripts/run.mjs', 'src/cli/wal.ts', 'verify', folder], { encoding: 'utf8' });
+    const verified = spawnSync(process.execPath, ['scripts/run.mjs', 'scripts/cli.ts', 'wal', 'verify', folder], { encoding: 'utf8' });
     expect(verified.stdout.trim().split('\n').at(-1)).toBe('4 passed, 0 failed');
     expect(verified.status).toBe(0);
   } finally {

@@ -1,17 +1,12 @@
-/**
- * Regions that split and move in bad weather, for so many events; every run has other options, by its seed. Names the seeds that break something, and
- * says last what was met how often, as JSON:
- *
- *     npm run regions-chaos -- [events] [seed] [step] [broken rule…]
- */
-import { BREAK_IDS } from '#raft';
+/** `npm run regions-chaos`: regions that split and move under random faults. The seed of a run also chooses its options. */
+import { BREAK_IDS, type BreakId } from '#raft';
 import { type ClusterSetup, type Frame, HEARTBEAT_WAYS } from '#sim';
 import { inWeather } from '#testkit/sim/regions/weather';
+import { atMost, runCommand, UsageError, wholeNumber } from '../src/cli/command.ts';
+import { processTerminal } from '../src/cli/terminal.ts';
+import { REGIONS_CHAOS } from './campaign-commands.ts';
 
 const ACTS = 120;
-const args = process.argv.slice(2);
-const brokenRules = BREAK_IDS.filter((id) => args.includes(id));
-const [wanted = 1_000_000, first = 1, step = 1] = args.map(Number).filter((each) => !Number.isNaN(each));
 
 /** Regions with epochs alone, then with one thing more and another. */
 const OPTIONS: readonly Partial<ClusterSetup>[] = [
@@ -24,7 +19,7 @@ const OPTIONS: readonly Partial<ClusterSetup>[] = [
   { flushLatency: 15_000 },
 ];
 
-function optionsOf(seed: number): Partial<ClusterSetup> {
+function optionsOf(seed: number, brokenRules: readonly BreakId[]): Partial<ClusterSetup> {
   return { brokenRules, ...OPTIONS[seed % OPTIONS.length], heartbeats: HEARTBEAT_WAYS[seed % HEARTBEAT_WAYS.length] ?? 'bundled' };
 }
 
@@ -44,14 +39,28 @@ function look({ number, regions = [], placement }: Frame): void {
   }
 }
 
-let [events, runs, failures] = [0, 0, 0];
-for (let seed = first; events < wanted; seed += step) {
-  const { run, broken } = inWeather(seed, ACTS, optionsOf(seed), look);
-  runs += 1;
-  events += run.head.number;
-  if (broken === undefined) continue;
-  failures += 1;
-  console.log(`seed ${seed}: ${broken}`);
-}
-console.log(JSON.stringify({ runs, events, failures, met }));
-process.exitCode = failures === 0 ? 0 : 1;
+const terminal = processTerminal();
+process.exitCode = await runCommand(REGIONS_CHAOS, process.argv.slice(2), terminal, ({ values, positionals }) => {
+  const brokenRules = BREAK_IDS.filter((id) => positionals.includes(id));
+  const numbers = positionals.filter((arg) => !brokenRules.some((id) => id === arg));
+  const unknown = numbers.find((arg) => /^\D/.test(arg));
+  if (unknown !== undefined) throw new UsageError(`${unknown} is neither a number nor a rule. The rules are ${BREAK_IDS.join(', ')}.`);
+  atMost(3, numbers);
+  const wanted = wholeNumber(numbers[0] ?? '1000000', 'EVENTS', 1);
+  const first = wholeNumber(numbers[1] ?? '1', 'SEED', 0);
+  const step = wholeNumber(numbers[2] ?? '1', 'STEP', 1);
+
+  const failed: { readonly seed: number; readonly message: string }[] = [];
+  let [events, runs] = [0, 0];
+  for (let seed = first; events < wanted; seed += step) {
+    terminal.progress?.(`${events} of ${wanted} events`);
+    const { run, broken } = inWeather(seed, ACTS, optionsOf(seed, brokenRules), look);
+    runs += 1;
+    events += run.head.number;
+    if (broken === undefined) continue;
+    failed.push({ seed, message: broken });
+    if (!values.json) terminal.say(`seed ${seed}: ${broken}`);
+  }
+  terminal.say(JSON.stringify({ runs, events, failures: failed.length, met, ...(values.json && { failed }) }));
+  return failed.length === 0 ? 0 : 1;
+});

@@ -54,8 +54,8 @@ test('a browser that is named but is not there is reported in one sentence', () 
   expect(stderr).toMatch(/^FLOTILLA_CHROMIUM is \/no\/such\/browser, which is no program: [^\n]+\n$/);
 });
 
-test('a port that is no port is reported in one sentence', () => {
+test('an invalid port is reported in one sentence, followed by the help text', () => {
   const { stderr, status } = node(['scripts/start.mjs', '--no-build', '--no-open', '--port=70000']);
   expect(status).toBe(1);
-  expect(stderr).toBe('A port is a whole number from 1 to 65535.\n');
+  expect(stderr).toMatch(/^A port is a whole number from 1 to 65535\.\n\nnpm run start -- \[options\]\n/);
 });

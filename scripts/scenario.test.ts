@@ -24,7 +24,7 @@ async function scenario(...args: readonly string[]): Promise<Outcome> {
 
 /** As people call it: another process, its exit code and its streams. */
 function spawned(...args: readonly string[]): Outcome {
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['scripts/run.mjs', 'scripts/scenario.ts', ...args], {
+  const { stdout, stderr, status } = spawnSync(process.execPath, ['scripts/run.mjs', 'scripts/cli.ts', 'scenario', ...args], {
     cwd: root,
     encoding: 'utf8',
   });

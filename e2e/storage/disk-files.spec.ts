@@ -68,7 +68,7 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   await show(page, node);
   const before = await onDisk(cluster);
   const unpacked = await download(cluster, node);
-  const verified = spawnSync(process.execPath, ['scripts/run.mjs', 'src/cli/wal.ts', 'verify', unpacked], { encoding: 'utf8' });
+  const verified = spawnSync(process.execPath, ['scripts/run.mjs', 'scripts/cli.ts', 'wal', 'verify', unpacked], { encoding: 'utf8' });
   expect(verified.stdout).toContain('4 passed, 0 failed');
 
   await expect(cluster.button('Load a directory…')).toBeDisabled();

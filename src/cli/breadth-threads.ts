@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { type Endpoint, expose, wrap } from 'comlink';
-import { type Breadth, type BreadthReport, BreadthShare, breadthTogether } from '#proof';
+import { type Breadth, type BreadthProgress, type BreadthReport, BreadthShare, breadthTogether } from '#proof';
 import type { Share } from './threads.ts';
 
 /** What one of the threads does, and where it is asked to. */
@@ -16,18 +16,23 @@ export function shareInBreadth({ order, index, of }: Share<BreadthOrder>): void 
 }
 
 /** `program`: the bundle that is running (import.meta.url), which its threads run too. */
-export async function exploredByThreads(program: string, breadth: Breadth, threads: number): Promise<BreadthReport> {
+export async function exploredByThreads(
+  program: string,
+  breadth: Breadth,
+  threads: number,
+  tell: (progress: BreadthProgress) => void,
+): Promise<BreadthReport> {
   const workers: Worker[] = [];
   const begin = (index: number, reject: (error: unknown) => void) => {
     const { port1, port2: port } = new MessageChannel();
-    const workerData: Share<BreadthOrder> = { order: { breadth, port }, index, of: threads };
+    const workerData: Share<BreadthOrder> = { command: 'counterexample', order: { breadth, port }, index, of: threads };
     workers.push(new Worker(fileURLToPath(program), { workerData, transferList: [port] }).on('error', reject));
     return wrap<BreadthShare>(endpointOf(port1));
   };
   try {
     return await new Promise((resolve, reject) => {
       const others = Array.from({ length: threads - 1 }, (_, i) => begin(i + 1, reject));
-      breadthTogether(breadth, others).then(resolve, reject);
+      breadthTogether(breadth, others, { tell }).then(resolve, reject);
     });
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));

@@ -1,4 +1,4 @@
-/** `npm run chaos`: campaigns of chaos in shards, and the joining of what shards have written. */
+/** `flotilla chaos`: runs campaigns of random faults, optionally in shards, and merges the shards' reports. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import {
@@ -15,27 +15,43 @@ import {
   seedsOf,
 } from '#proof';
 import { encodeLink, presetScenario } from '#scenario';
-import { answer, commandLine, type Terminal, UsageError, wholeNumber } from './command.ts';
+import { type CommandSpec, JSON_OPTION, programName, rejectWith, runCommand, UsageError, type Values, wholeNumber } from './command.ts';
+import type { Subcommand } from './main.ts';
+import type { Terminal } from './terminal.ts';
+import { onThreads, shareOfThread, tellPieces } from './threads.ts';
 
-const USAGE = `npm run chaos -- [options]            runs of chaos on a sound cluster
-npm run chaos -- --merge FILES        joins what shards have written with --out
+const CHAOS = {
+  name: 'chaos',
+  summary: 'Runs clusters with random faults and checks safety, linearizability and liveness.',
+  forms: ['[options]', '--merge FILE…'],
+  options: {
+    seed: { type: 'string', value: 'S', default: '1', about: 'the seed of the first run' },
+    runs: { type: 'string', value: 'N', default: '200', about: 'the number of runs in the whole campaign' },
+    minutes: { type: 'string', value: 'M', about: 'runs for M minutes of real time, instead of --runs' },
+    twice: { type: 'string', value: 'N', default: '1', about: 'repeats every N-th run and checks that the result is the same' },
+    shard: { type: 'string', value: 'I/N', default: '0/1', about: 'executes only every N-th run, starting with run I' },
+    threads: { type: 'string', value: 'T', about: 'the number of threads (default: one per core); the report does not depend on it' },
+    out: { type: 'string', value: 'FILE', about: 'writes the report to FILE as JSON' },
+    merge: { type: 'boolean', about: 'merges reports that shards wrote with --out' },
+    json: JSON_OPTION,
+  },
+  details: (program) => `A campaign on several machines; the last line merges it:
+  CI matrix:                ${program} --runs 100000 --shard $JOB/8 --out part-$JOB.json     (JOB: 0 to 7)
+  Kubernetes indexed job:   ${program} --runs 100000 --shard $JOB_COMPLETION_INDEX/8 --out /out/part-$JOB_COMPLETION_INDEX.json
+  one machine:              seq 0 7 | xargs -P 8 -I{} ${program} --runs 100000 --shard {}/8 --out part-{}.json
+  ${program} --merge part-*.json`,
+  exitCodes: { 0: 'no run failed', 1: 'a run failed, or a campaign of at least 1000 runs never reached one of its coverage probes' },
+} as const satisfies CommandSpec;
 
-  --seed S      the seed of the first run (1)
-  --runs N      runs of the whole campaign (200)
-  --twice N     every N-th run is made a second time, which must give the same (1: each)
-  --minutes M   in place of --runs: for so many minutes of real time
-  --shard I/N   only every N-th run, from the I-th on (0/1)
-  --threads T   how many run at once (one a core); the report is the same with any number
-  --out FILE    writes the report there, as JSON
-  --help
-
-A campaign on several machines; the last line joins it:
-  CI matrix:                npm run chaos -- --runs 100000 --shard $JOB/8 --out part-$JOB.json     (JOB: 0 to 7)
-  Kubernetes indexed job:   npm run chaos -- --runs 100000 --shard $JOB_COMPLETION_INDEX/8 --out /out/part-$JOB_COMPLETION_INDEX.json
-  one machine:              seq 0 7 | xargs -P 8 -I{} npm run chaos -- --runs 100000 --shard {}/8 --out part-{}.json
-  npm run chaos -- --merge part-*.json
-
-Exit code: 0 sound; 1 something failed, or a campaign of at least 1000 runs never met one of its situations; 2 the question is not understood.`;
+export const COMMAND: Subcommand = {
+  spec: CHAOS,
+  run: (args, terminal, { entry }) =>
+    chaosCommand(args, terminal, (campaign, threads) => (threads === 1 ? runsOf(campaign) : onThreads(entry, 'chaos', campaign, threads))),
+  runThread: async () => {
+    const share = shareOfThread<Campaign>();
+    if (share !== undefined) await tellPieces(runsOf(share.order, share));
+  },
+};
 
 /** A shard of a campaign; `runs`: of the whole, infinite when time ends it. */
 export interface Campaign {
@@ -66,37 +82,28 @@ export function chaosCommand(
   terminal: Terminal,
   spread: Spread = (campaign) => runsOf(campaign),
 ): Promise<number> {
-  return answer(terminal, USAGE, args, async () => {
-    const { values, positionals } = commandLine(args, {
-      seed: { type: 'string', default: '1' },
-      runs: { type: 'string', default: '200' },
-      twice: { type: 'string', default: '1' },
-      minutes: { type: 'string', default: '0' },
-      shard: { type: 'string', default: '0/1' },
-      threads: { type: 'string', default: String(availableParallelism()) },
-      out: { type: 'string' },
-      merge: { type: 'boolean', default: false },
-    });
+  return runCommand(CHAOS, args, terminal, async ({ values, positionals, given }) => {
     if (!values.merge && positionals.length > 0) throw new UsageError(`${positionals[0]} is not understood: files go with --merge.`);
-    const report = values.merge ? merged(positionals) : await campaign(values, spread);
-    terminal.say(reportText(report));
+    if (values.merge) rejectWith('merge', ['seed', 'runs', 'minutes', 'twice', 'shard'], given);
+    if (minutesIn(values.minutes) > 0) rejectWith('minutes', ['runs'], given);
+    const report = values.merge ? merged(positionals, programName('chaos', terminal)) : await campaign(values, spread, terminal);
+    terminal.say(values.json ? JSON.stringify(report) : reportText(report));
     if (values.out !== undefined) write(values.out, report);
     return isSound(report) ? 0 : 1;
   });
 }
 
-async function campaign(
-  values: { seed: string; runs: string; twice: string; minutes: string; shard: string; threads: string },
-  spread: Spread,
-): Promise<CampaignReport> {
+async function campaign(values: Values<typeof CHAOS.options>, spread: Spread, terminal: Terminal): Promise<CampaignReport> {
   const shard = shardIn(values.shard);
-  const [seed, runs, minutes] = [wholeNumber(values.seed, 'seed', 0), wholeNumber(values.runs, 'runs', 1), minutesIn(values.minutes)];
-  const twice = wholeNumber(values.twice, 'twice', 1);
+  const [seed, runs, minutes] = [wholeNumber(values.seed, '--seed', 0), wholeNumber(values.runs, '--runs', 1), minutesIn(values.minutes)];
+  const twice = wholeNumber(values.twice, '--twice', 1);
   const began = performance.now();
   let report = emptyReport(`seed ${seed} shard ${shard.index}/${shard.of}`);
-  const threads = wholeNumber(values.threads, 'threads', 1);
+  const threads = wholeNumber(values.threads ?? String(availableParallelism()), '--threads', 1);
   for await (const found of spread({ seed, runs: minutes > 0 ? Number.POSITIVE_INFINITY : runs, twice, shard }, threads)) {
     report = joined(report, found);
+    const total = minutes > 0 ? '' : ` of ${Math.ceil((runs - shard.index) / shard.of)}`;
+    terminal.progress?.(`${report.runs}${total} runs, ${report.events} events, ${report.failures.length} failures`);
     if (minutes > 0 && performance.now() - began > minutes * 60_000) break;
   }
   return { ...report, seconds: (performance.now() - began) / 1_000 };
@@ -117,21 +124,21 @@ function shardIn(text: string): Shard {
   return shard;
 }
 
-function minutesIn(text: string): number {
-  const minutes = Number(text);
+function minutesIn(text = '0'): number {
+  const minutes = text.trim() === '' ? Number.NaN : Number(text);
   if (!(minutes >= 0 && minutes < 1_000_000)) throw new UsageError(`--minutes ${text}: a number of minutes is needed.`);
   return minutes;
 }
 
-function merged(files: readonly string[]): CampaignReport {
+function merged(files: readonly string[], program: string): CampaignReport {
   if (files.length === 0) throw new UsageError('--merge: names of files are needed.');
-  const whole = files.map(read).reduce(joined);
+  const whole = files.map((file) => read(file, program)).reduce(joined);
   const twice = whole.parts.find((part, i) => whole.parts.indexOf(part) !== i);
   if (twice !== undefined) throw new UsageError(`${twice} is in these files twice, and would be counted twice.`);
   return whole;
 }
 
-function read(file: string): CampaignReport {
+function read(file: string, program: string): CampaignReport {
   let text: string;
   try {
     text = readFileSync(file, 'utf8');
@@ -140,7 +147,7 @@ function read(file: string): CampaignReport {
   }
   const report = reportIn(text);
   if (report === undefined)
-    throw new UsageError(`${file} is no report of a campaign, or not a whole one: npm run chaos writes them with --out.`);
+    throw new UsageError(`${file} is no report of a campaign, or not a whole one: ${program} --out FILE writes one.`);
   return report;
 }
 

@@ -1,4 +1,4 @@
-/** `npm run counterexample`: for each broken rule a run that goes wrong, found, made small, and printed as a link that opens it one step before. */
+/** `flotilla counterexample`: finds and minimizes a violating run for each broken rule, and prints a link to the step before the violation. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import {
@@ -22,25 +22,64 @@ import {
 } from '#proof';
 import { BREAK_IDS, BREAKS, type BreakId, isOfRegions } from '#raft';
 import { encodeLink, presetScenario } from '#scenario';
-import { answer, commandLine, type Terminal, UsageError, wholeNumber } from './command.ts';
+import { type BreadthOrder, exploredByThreads, shareInBreadth } from './breadth-threads.ts';
+import {
+  type Arguments,
+  CommandError,
+  type CommandSpec,
+  JSON_OPTION,
+  messageOf,
+  rejectWith,
+  runCommand,
+  UsageError,
+  wholeNumber,
+} from './command.ts';
+import type { Subcommand } from './main.ts';
+import type { Terminal } from './terminal.ts';
+import { onThreads, shareOfThread, tellPieces } from './threads.ts';
 
-const USAGE = `npm run counterexample -- [RULES] [options]    RULES: M01 M02 …; without: all broken rules
+const COUNTEREXAMPLE = {
+  name: 'counterexample',
+  summary: 'Breaks a rule of Raft and searches for a small run that violates a property.',
+  forms: ['[options] [RULE…]'],
+  options: {
+    seed: { type: 'string', value: 'S', default: '1', about: 'the first seed' },
+    events: { type: 'string', value: 'N', default: '2000000', about: 'the number of events that each search may try' },
+    race: { type: 'boolean', about: 'runs five searches per rule and prints a table row: events, properties, strategies, size' },
+    out: { type: 'string', value: 'FILE', about: 'with --race: writes the table to FILE, keeping the rows of other rules' },
+    breadth: { type: 'string', value: 'D', about: 'explores all behaviours of three nodes with at most D choices, shortest first' },
+    campaigns: { type: 'string', value: 'N', about: 'with --breadth: election timeouts per behaviour (default: 2)' },
+    requests: { type: 'string', value: 'N', about: 'with --breadth: client requests per behaviour (default: 1)' },
+    crashes: { type: 'string', value: 'N', about: 'with --breadth: crashes per behaviour (default: 1)' },
+    flights: { type: 'string', value: 'N', about: 'with --breadth: messages in flight at once (default: no limit)' },
+    states: { type: 'string', value: 'N', about: 'with --breadth: states to explore (default: 4000000)' },
+    pin: { type: 'boolean', about: 'prints the seed, strategy and property of each hit as a line for the regression tests' },
+    threads: { type: 'string', value: 'T', about: 'the number of threads (default: one per core); the result does not depend on it' },
+    json: JSON_OPTION,
+  },
+  details: (program) => `RULE is M01, M02, …; the default is every rule. With --breadth, RULE may be "sound", which breaks nothing.
+Without --breadth, a tenth of the time goes to an exhaustive search and the rest to random runs.
+Example: ${program} M06`,
+  exitCodes: { 0: 'a violation was found for every broken rule, and none for "sound"', 1: 'a search ended otherwise' },
+} as const satisfies CommandSpec;
 
-  --seed S      where the seeds begin (1)
-  --events N    what each search may try (2000000)
-  --race        five searches from fresh seeds for each rule: events, properties, strategies, and how small the first hit becomes
-  --out FILE    with --race: writes the table there; lines of rules that are not named stay
-  --breadth D   in place of chance: all behaviours of three members with at most D choices, the shortest first; RULES may be: sound
-  --campaigns N, --requests N, --crashes N, --flights N, --states N
-                with --breadth: how often each may be chosen (2, 1, 1), messages on their way at once (without limit), states to look at (4000000)
-  --pin         prints the lines of src/proof/pinned.ts
-  --threads T   how many rules are looked for at once, or with --breadth how many threads look for each (one a core);
-                what is said is the same with any number
-  --help
-
-Without --breadth a tenth of the time goes to all small behaviours, the rest to chance.
-
-Exit code: 0 every rule was found (of sound rules: nothing); 1 one was not; 2 the question is not understood.`;
+export const COMMAND: Subcommand = {
+  spec: COUNTEREXAMPLE,
+  run: (args, terminal, { entry }) =>
+    counterexampleCommand(args, terminal, (hunt, threads) => {
+      if (hunt.breadth !== undefined) {
+        return hunted(hunt, undefined, (breadth, tell) => exploredByThreads(entry, breadth, threads, tell), terminal.progress);
+      }
+      const used = Math.min(threads, hunt.rules.length);
+      return used === 1 ? hunted(hunt, undefined, undefined, terminal.progress) : onThreads(entry, 'counterexample', hunt, used);
+    }),
+  runThread: async () => {
+    const share = shareOfThread<Hunt | BreadthOrder>();
+    if (share === undefined) return;
+    if ('port' in share.order) shareInBreadth({ ...share, order: share.order });
+    else await tellPieces(hunted(share.order, share));
+  },
+};
 
 /** Rules to look for, each by itself: by all small behaviours alone if `breadth` is given. */
 export interface Hunt {
@@ -51,30 +90,47 @@ export interface Hunt {
   readonly breadth: { readonly bounds: Bounds; readonly states: number } | undefined;
 }
 
-/** What is said of one rule. */
+/** The outcome of one search: a line for people, and the same as data for --json. */
 export interface Trophy {
   readonly text: string;
   readonly asExpected: boolean;
+  readonly result: SearchResult;
+}
+
+interface SearchResult {
+  readonly rule: BreakId | typeof SOUND;
+  readonly found: boolean;
+  readonly property?: string;
+  readonly link?: string;
+  /** Of a random search. */
+  readonly events?: number;
+  readonly seed?: number;
+  readonly strategy?: string;
+  /** Of an exhaustive search. `exhausted`: every behaviour within the bounds was explored. */
+  readonly states?: number;
+  readonly exhausted?: boolean;
 }
 
 /** What each rule gives, in their order. */
 type Spread = (hunt: Hunt, threads: number) => AsyncIterable<Trophy>;
 
-/** To the end of a breadth-first search. */
-type Explore = (breadth: Breadth) => Promise<BreadthReport>;
+/** Runs a breadth-first search to its end, reporting progress to `tell`. */
+type Explore = (breadth: Breadth, tell: (progress: BreadthProgress) => void) => Promise<BreadthReport>;
 
 /** `part`: only every `of`-th rule, from the `index`-th on. */
 export async function* hunted(
   { rules, ...how }: Hunt,
   part: Shard = { index: 0, of: 1 },
-  explore: Explore = (breadth) => breadthTogether(breadth, []),
+  explore: Explore = (breadth, tell) => breadthTogether(breadth, [], { tell }),
+  progress: Terminal['progress'] = undefined,
 ): AsyncGenerator<Trophy, void> {
   for (let i = part.index; i < rules.length; i += part.of) {
     const id = rules[i] ?? SOUND;
-    if (how.breadth !== undefined) yield await breadthOf(id, how.breadth, explore);
+    if (how.breadth !== undefined) yield await breadthOf(id, how.breadth, explore, progress);
     else if (id !== SOUND) {
-      const line = how.pin ? pin(id, how.seed, how.events) : await one(id, how.seed, how.events);
-      yield { text: line ?? `${id} ${BREAKS[id].rule}: not found in ${how.events} events`, asExpected: line !== undefined };
+      const hit = how.pin ? pin(id, how.seed, how.events) : await one(id, how.seed, how.events, progress);
+      const text = `${nameOf(id)}: not found in ${how.events} events`;
+      yield hit ?? { text, asExpected: false, result: { rule: id, found: false, events: how.events } };
     }
   }
 }
@@ -84,44 +140,38 @@ export function counterexampleCommand(
   terminal: Terminal,
   spread: Spread = (hunt) => hunted(hunt),
 ): Promise<number> {
-  return answer(terminal, USAGE, args, async () => {
-    const { values, positionals } = commandLine(args, {
-      seed: { type: 'string', default: '1' },
-      events: { type: 'string', default: '2000000' },
-      race: { type: 'boolean', default: false },
-      out: { type: 'string' },
-      breadth: { type: 'string' },
-      campaigns: { type: 'string' },
-      requests: { type: 'string' },
-      crashes: { type: 'string' },
-      flights: { type: 'string' },
-      states: { type: 'string' },
-      pin: { type: 'boolean', default: false },
-      threads: { type: 'string', default: String(availableParallelism()) },
-    });
-    const seed = wholeNumber(values.seed, 'seed', 0);
-    const events = wholeNumber(values.events, 'events', 1);
-    if (values.out !== undefined && !values.race) throw new UsageError('--out goes with --race.');
-    const { breadth } = values;
-    if (breadth === undefined)
-      for (const name of BREADTH_ONLY) if (values[name] !== undefined) throw new UsageError(`--${name} goes with --breadth.`);
-    if (values.race)
-      return race(positionals.length > 0 ? positionals.map(ruleNamed) : RULES_OF_ONE_CLUSTER, seed, events, values.out, terminal);
-    const named = positionals.map((name) => (name === SOUND && breadth !== undefined ? SOUND : ruleNamed(name)));
-    const hunt: Hunt = {
-      rules: named.length > 0 ? named : RULES_OF_ONE_CLUSTER,
-      seed,
-      events,
-      pin: values.pin,
-      breadth: breadth === undefined ? undefined : boundsIn({ ...values, breadth }),
-    };
-    let missed = 0;
-    for await (const { text, asExpected } of spread(hunt, wholeNumber(values.threads, 'threads', 1))) {
-      terminal.say(text);
-      if (!asExpected) missed += 1;
+  return runCommand(COUNTEREXAMPLE, args, terminal, async (parsed) => {
+    const { values } = parsed;
+    const hunt = huntOf(parsed);
+    const threads = wholeNumber(values.threads ?? String(availableParallelism()), '--threads', 1);
+    if (values.race) return race(hunt, values, terminal);
+    const searches: Trophy[] = [];
+    const showProgress = () => terminal.progress?.(`${searches.length} of ${hunt.rules.length} rules`);
+    showProgress();
+    for await (const search of spread(hunt, threads)) {
+      searches.push(search);
+      if (!values.json) terminal.say(search.text);
+      showProgress();
     }
-    return missed > 0 ? 1 : 0;
+    if (values.json) terminal.say(JSON.stringify({ rules: searches.map(({ result }) => result) }));
+    return searches.every(({ asExpected }) => asExpected) ? 0 : 1;
   });
+}
+
+function huntOf({ values, positionals, given }: Arguments<typeof COUNTEREXAMPLE.options>): Hunt {
+  const { breadth } = values;
+  if (values.out !== undefined && !values.race) throw new UsageError('--out goes with --race.');
+  if (values.race) rejectWith('race', ['breadth', 'pin'], given);
+  if (breadth !== undefined) rejectWith('breadth', ['pin', 'seed', 'events'], given);
+  else for (const name of BREADTH_ONLY) if (given.has(name)) throw new UsageError(`--${name} goes with --breadth.`);
+  const named = positionals.map((name) => (name === SOUND && breadth !== undefined ? SOUND : ruleNamed(name)));
+  return {
+    rules: named.length > 0 ? named : RULES_OF_ONE_CLUSTER,
+    seed: wholeNumber(values.seed, '--seed', 0),
+    events: wholeNumber(values.events, '--events', 1),
+    pin: values.pin,
+    breadth: breadth === undefined ? undefined : boundsIn({ ...values, breadth }),
+  };
 }
 
 const RULES_OF_ONE_CLUSTER = BREAK_IDS.filter((id) => !isOfRegions(id));
@@ -129,7 +179,8 @@ const RULES_OF_ONE_CLUSTER = BREAK_IDS.filter((id) => !isOfRegions(id));
 function ruleNamed(name: string): BreakId {
   const found = BREAK_IDS.find((id) => id === name);
   if (found === undefined) throw new UsageError(`${name} is no broken rule; there are ${RULES_OF_ONE_CLUSTER.join(', ')}.`);
-  if (isOfRegions(found)) throw new UsageError(`${name} is a rule of regions: npm run regions-chaos -- ${name}`);
+  if (isOfRegions(found))
+    throw new UsageError(`${name} is a rule of regions. In a checkout, test it with: npm run regions-chaos -- ${name}`);
   return found;
 }
 
@@ -139,7 +190,7 @@ const SMALL: Bounds = { campaigns: 3, requests: 2, crashes: 1, flights: 3 };
 const SHARE = 20;
 const MOST_STATES = 4_000_000;
 
-async function one(id: BreakId, seed: number, events: number): Promise<string | undefined> {
+async function one(id: BreakId, seed: number, events: number, progress: Terminal['progress']): Promise<Trophy | undefined> {
   const began = performance.now();
   const seconds = () => ((performance.now() - began) / 1_000).toFixed(1);
   const chance = search({ brokenRules: [id], seed, events });
@@ -147,23 +198,32 @@ async function one(id: BreakId, seed: number, events: number): Promise<string | 
   let next = chance.next();
   while (!next.done) {
     if (next.value.phase === 'searching') all.goOn(SHARE);
-    if (all.found !== undefined) return `${await breadthLine(id, all.found, all.progress)}, ${seconds()} s`;
+    if (all.found !== undefined) {
+      const hit = await breadthHit(id, all.found, all.progress);
+      return { ...hit, text: `${hit.text}, ${seconds()} s` };
+    }
+    progress?.(`${id}: ${next.value.phase}, ${next.value.events} events`);
     next = chance.next();
   }
   const found = next.value;
   if (found === undefined) return undefined;
   const { acts } = (found.minimised ?? found).scenario;
   const link = await linkOf(found);
-  return (
-    `${id} ${BREAKS[id].rule}: ${whatOf(found)} after ${found.schedules} runs, ${found.events} events (${found.strategy}); ` +
-    `${acts.length} acts, frame ${found.minimised?.frame}, ${link.length} characters: ${link}, ${seconds()} s`
-  );
+  const text =
+    `${nameOf(id)}: ${whatOf(found)} after ${found.schedules} runs, ${found.events} events (${found.strategy}); ` +
+    `${acts.length} acts, frame ${found.minimised?.frame}, ${link.length} characters: ${link}, ${seconds()} s`;
+  return { text, asExpected: true, result: { ...randomResult(id, found), link } };
 }
 
-async function breadthLine(id: BreakId | typeof SOUND, found: BreadthFound, { states }: BreadthProgress): Promise<string> {
+function randomResult(rule: BreakId, found: Found): SearchResult {
+  return { rule, found: true, property: whatOf(found), events: found.events, seed: found.seed, strategy: found.strategy };
+}
+
+async function breadthHit(id: BreakId | typeof SOUND, found: BreadthFound, { states }: BreadthProgress): Promise<Trophy> {
   const { property, depth, scenario, frame } = found;
   const link = await encodeLink({ scenario, step: frame - 1 }, presetScenario);
-  return `${nameOf(id)}: ${property} after ${depth} choices, ${states} states; ${scenario.acts.length} acts, frame ${frame}, ${link.length} characters: ${link}`;
+  const text = `${nameOf(id)}: ${property} after ${depth} choices, ${states} states; ${scenario.acts.length} acts, frame ${frame}, ${link.length} characters: ${link}`;
+  return { text, asExpected: id !== SOUND, result: { rule: id, found: true, property, states, link } };
 }
 
 const SOUND = 'sound';
@@ -174,14 +234,14 @@ type BreadthValues = { readonly breadth: string } & { readonly [name in (typeof 
 function boundsIn(values: BreadthValues): { readonly bounds: Bounds; readonly states: number } {
   const number = (name: (typeof BREADTH_ONLY)[number], otherwise: number) => {
     const value = values[name];
-    return value === undefined ? otherwise : wholeNumber(value, name, 0);
+    return value === undefined ? otherwise : wholeNumber(value, `--${name}`, 0);
   };
   const bounds: Bounds = {
-    depth: wholeNumber(values.breadth, 'breadth', 1),
+    depth: wholeNumber(values.breadth, '--breadth', 1),
     campaigns: number('campaigns', 2),
     requests: number('requests', 1),
     crashes: number('crashes', 1),
-    ...(values.flights !== undefined && { flights: wholeNumber(values.flights, 'flights', 1) }),
+    ...(values.flights !== undefined && { flights: wholeNumber(values.flights, '--flights', 1) }),
   };
   return { bounds, states: number('states', MOST_STATES) };
 }
@@ -190,12 +250,16 @@ async function breadthOf(
   id: BreakId | typeof SOUND,
   { bounds, states }: { readonly bounds: Bounds; readonly states: number },
   explore: Explore,
+  progress: Terminal['progress'],
 ): Promise<Trophy> {
   const began = performance.now();
-  const all = await explore({ voters: 3, brokenRules: id === SOUND ? [] : [id], bounds, states });
+  const all = await explore({ voters: 3, brokenRules: id === SOUND ? [] : [id], bounds, states }, (now) =>
+    progress?.(`${id}: ${now.states} states, depth ${now.depth}`),
+  );
+  if (all.found !== undefined) return breadthHit(id, all.found, all);
   const rate = Math.round((all.states / (performance.now() - began)) * 1_000);
-  const text = all.found === undefined ? nothingLine(id, bounds, all, rate) : await breadthLine(id, all.found, all);
-  return { text, asExpected: (all.found !== undefined) !== (id === SOUND) };
+  const result: SearchResult = { rule: id, found: false, states: all.states, exhausted: all.exhausted };
+  return { text: nothingLine(id, bounds, all, rate), asExpected: id === SOUND, result };
 }
 
 function nothingLine(id: BreakId | typeof SOUND, bounds: Bounds, all: BreadthReport, rate: number): string {
@@ -226,28 +290,43 @@ function nameOf(id: BreakId | typeof SOUND): string {
   return id === SOUND ? SOUND : `${id} ${BREAKS[id].rule}`;
 }
 
-function pin(id: BreakId, from: number, events: number): string | undefined {
+function pin(id: BreakId, from: number, events: number): Trophy | undefined {
   const found = searched({ brokenRules: [id], seed: from, events, small: false });
   if (found?.failure?.type !== 'violation') return undefined;
   const { seed, strategy, failure } = found;
-  return `  ${id}: { seed: ${seed}, strategy: '${strategy}', property: '${failure.violation.property}' },`;
+  const text = `  ${id}: { seed: ${seed}, strategy: '${strategy}', property: '${failure.violation.property}' },`;
+  return { text, asExpected: true, result: randomResult(id, found) };
 }
 
-async function race(rules: readonly BreakId[], seed: number, events: number, out: string | undefined, terminal: Terminal): Promise<number> {
+async function race(
+  { rules, seed, events }: Hunt,
+  { out, json }: { readonly out: string | undefined; readonly json: boolean },
+  terminal: Terminal,
+): Promise<number> {
   // Far apart from one another.
   const seeds = [1, 2, 3, 4, 5].map((start) => seed + start * 1_000_000);
   const known = out !== undefined && existsSync(out) ? racedIn(readFileSync(out, 'utf8')) : [];
   const rows = new Map<BreakId, Raced>(known.map((row) => [row.rule, row]));
-  let missed = 0;
-  for (const id of rules) {
+  const results: Raced[] = [];
+  for (const id of rules.filter((rule) => rule !== SOUND)) {
+    terminal.progress?.(`${results.length} of ${rules.length} rules`);
     const { raced, first } = raceRule(id, seeds, events);
     const row = { ...raced, link: first && (await linkOf(first)).length };
     rows.set(id, row);
-    terminal.say(rowOf(row));
-    if (row.hits === 0) missed += 1;
-    if (out !== undefined) writeFileSync(out, raceText([...rows.values()], seed, events));
+    results.push(row);
+    if (!json) terminal.say(rowOf(row));
+    if (out !== undefined) writeTable(out, raceText([...rows.values()], seed, events));
   }
-  return missed > 0 ? 1 : 0;
+  if (json) terminal.say(JSON.stringify({ race: results }));
+  return results.some(({ hits }) => hits === 0) ? 1 : 0;
+}
+
+function writeTable(path: string, text: string): void {
+  try {
+    writeFileSync(path, text);
+  } catch (error) {
+    throw new CommandError(`${path} cannot be written: ${messageOf(error)}.`);
+  }
 }
 
 function linkOf({ minimised, scenario }: Found): Promise<string> {

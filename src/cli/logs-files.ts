@@ -28,11 +28,15 @@ function* piecesOf(path: string): Generator<string> {
   }
 }
 
-export function readLogs(paths: readonly string[], pattern: string | undefined): ReadLogs {
+export function readLogs(paths: readonly string[], pattern: string | undefined, progress?: (text: string) => void): ReadLogs {
   const reader = new LogReader(Date.now() * 1_000, pattern === undefined ? undefined : lineForm(pattern));
   for (const path of paths) {
     reader.open(path);
-    for (const piece of piecesOf(path)) reader.feed(piece);
+    let mebibytes = 0;
+    for (const piece of piecesOf(path)) {
+      progress?.(`${mebibytes++} MiB of ${path}`);
+      reader.feed(piece);
+    }
   }
   return reader.end();
 }

@@ -1,4 +1,4 @@
-/** `npm run logs`: says what happened to a cluster by the logs in a folder, and compares it with what is known of it. */
+/** `flotilla logs`: explains an incident from a cluster's log files, and compares the result with a truth.md if there is one. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -13,25 +13,37 @@ import {
 } from '#features/server-logs/core/index.ts';
 import { LOGS_WORDS } from '#features/server-logs/text/index.ts';
 import { findingText, lengthText } from '#features/server-logs/view/index.ts';
-import { answer, commandLine, type Terminal, UsageError } from './command.ts';
+import { type CommandSpec, runCommand, UsageError } from './command.ts';
 import { logFilesIn, quoted, readLogs } from './logs-files.ts';
 import { compare, type Truth, truthIn } from './logs-truth.ts';
+import type { Subcommand } from './main.ts';
+import type { Terminal } from './terminal.ts';
 
-const USAGE = `npm run logs -- [options] DIR…   says what happened to the cluster whose logs are in a folder
+const LOGS = {
+  name: 'logs',
+  summary: "Explains an incident from the log files of a cluster's members.",
+  forms: ['[options] DIR…'],
+  options: {
+    pattern: {
+      type: 'string',
+      value: 'PATTERN',
+      about: "the line format of a 6.5840 lab: '{time} S{member} T{term} {text}', or a regular expression with these named groups",
+    },
+    json: { type: 'boolean', about: 'prints one JSON object for one folder: elections, leaderless, restarts, diagnosis' },
+  },
+  details: (program) => `A folder holds the logs of one incident: one file per member, or all in one file. If it has a truth.md,
+the result is compared with it.
+Example: ${program} incident/`,
+  exitCodes: {
+    0: 'the logs were read and agree with truth.md; always with --json',
+    1: 'no line was recognized, or the result differs from truth.md',
+  },
+} as const satisfies CommandSpec;
 
-A folder has the logs of one incident: a file a member, or all in one. What its truth.md knows is compared.
-
-  --json             prints one object for one folder and nothing else: elections, leaderless, restarts, diagnosis
-  --pattern=PATTERN  how lines of a 6.5840 lab are built: '{time} S{member} T{term} {text}', or a regular
-                     expression with these named parts
-  --help
-
-Exit code: 0 all agrees; 1 something does not, or there are no logs; 2 the question is not understood.
-Examples: npm run logs -- ../shared/logs/leader-killed`;
+export const COMMAND: Subcommand = { spec: LOGS, run: (args, terminal) => logsCommand(args, terminal) };
 
 export function logsCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  return answer(terminal, USAGE, args, async () => {
-    const { values, positionals } = commandLine(args, { json: { type: 'boolean', default: false }, pattern: { type: 'string' } });
+  return runCommand(LOGS, args, terminal, ({ values, positionals }) => {
     if (positionals.length === 0) throw new UsageError('There is no folder to read.');
     if (values.json && positionals.length > 1) throw new UsageError('--json takes one folder.');
     if (values.pattern !== undefined && lineForm(values.pattern) === undefined) {
@@ -40,7 +52,7 @@ export function logsCommand(args: readonly string[], terminal: Terminal): Promis
     let passed = 0;
     let failed = 0;
     for (const folder of positionals) {
-      const incident = incidentIn(folder, values.pattern);
+      const incident = incidentIn(folder, values.pattern, terminal);
       if (values.json) {
         terminal.say(JSON.stringify(summaryOf(incident.run, incident.findings), null, 1));
         return 0;
@@ -66,12 +78,12 @@ interface Incident {
   readonly truth: Truth | undefined;
 }
 
-function incidentIn(folder: string, pattern: string | undefined): Incident {
+function incidentIn(folder: string, pattern: string | undefined, terminal: Terminal): Incident {
   if (!existsSync(folder) || !statSync(folder).isDirectory()) throw new UsageError(`${folder} is no folder.`);
   const known = join(folder, 'truth.md');
   const truth = existsSync(known) ? truthIn(readFileSync(known, 'utf8')) : undefined;
   const paths = logFilesIn(folder);
-  const logs = readLogs(paths, pattern ?? truth?.pattern);
+  const logs = readLogs(paths, pattern ?? truth?.pattern, terminal.progress);
   const run = observedRun(logs);
   return { paths, lines: logs.lines, run, findings: diagnose(run), truth };
 }

@@ -1,4 +1,4 @@
-/** `npm run scenario`: plays scenario files and says of each expectation whether it held, and at which frame. */
+/** `flotilla scenario`: runs scenario files and reports whether each expectation held, and at which frame. */
 import { readFileSync, statSync } from 'node:fs';
 import { fetchProgram } from '#programs';
 import {
@@ -13,76 +13,84 @@ import {
 } from '#scenario';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import { EN } from '#view/text';
-import { answer, commandLine, type Terminal, UsageError } from './command.ts';
+import { type CommandSpec, JSON_OPTION, runCommand, UsageError } from './command.ts';
 import { filesAt } from './files-at.ts';
+import type { Subcommand } from './main.ts';
+import type { Terminal } from './terminal.ts';
 
-const USAGE = `npm run scenario -- [options] FILE…   plays scenario files, of a folder all below it, and checks what they expect
+const SCENARIO = {
+  name: 'scenario',
+  summary: 'Runs scenario files and checks their expectations.',
+  forms: ['[options] FILE…'],
+  options: {
+    link: { type: 'boolean', about: 'also prints the URL fragment that opens each run at its last frame' },
+    json: JSON_OPTION,
+  },
+  details: (program) => `A folder stands for all .raft files below it.\nExample: ${program} election.raft homework/`,
+  exitCodes: { 0: 'every expectation holds', 1: 'an expectation fails, a step cannot be taken, or a file cannot be read' },
+} as const satisfies CommandSpec;
 
-  --link   also prints a link's fragment that opens the run at its end
-  --help
+export const COMMAND: Subcommand = { spec: SCENARIO, run: (args, terminal) => scenarioCommand(args, terminal) };
 
-Exit code: 0 everything holds; 1 an expectation fails, a step cannot be taken, or a file cannot be read; 2 the question is not understood.
-Examples: npm run scenario -- src/scenario/presets/*.raft`;
+/** One line of the report: an expectation, an error, or the frame count of a file that expects nothing. */
+interface Check {
+  readonly ok: boolean;
+  readonly text: string;
+  readonly line?: number;
+  readonly column?: number;
+  /** Of an expectation: where it came true or was given up. `time` is in microseconds. */
+  readonly frame?: number;
+  readonly time?: number;
+}
+
+interface FileResult {
+  readonly path: string;
+  readonly checks: readonly Check[];
+  /** The number and hash of the last frame. Absent if the file cannot be read. */
+  readonly frames?: number;
+  readonly hash?: number;
+  readonly link?: string;
+}
 
 export function scenarioCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  return answer(terminal, USAGE, args, async () => {
-    const { values, positionals } = commandLine(args, { link: { type: 'boolean', default: false } });
+  return runCommand(SCENARIO, args, terminal, async ({ values, positionals }) => {
     const paths = positionals.flatMap((path) => filesAt(path, '.raft'));
     if (paths.length === 0) throw new UsageError('There is no file to play.');
-    const tally = new Tally(terminal);
+    const files: FileResult[] = [];
     for (const path of paths) {
-      terminal.say(path);
-      const run = await played(path, tally);
-      if (run !== undefined && values.link) terminal.say(`  ${await linkTo(run)}`);
+      terminal.progress?.(`${files.length + 1} of ${paths.length}: ${path}`);
+      const result = await runFile(path, values.link);
+      files.push(result);
+      if (!values.json) terminal.say(resultText(result));
     }
-    return tally.end();
+    const checks = files.flatMap((file) => file.checks);
+    const passed = checks.filter(({ ok }) => ok).length;
+    const failed = checks.length - passed;
+    terminal.say(values.json ? JSON.stringify({ passed, failed, files }) : `${passed} passed, ${failed} failed`);
+    return failed > 0 ? 1 : 0;
   });
 }
 
-class Tally {
-  readonly #terminal: Terminal;
-  #passed = 0;
-  #failed = 0;
-
-  constructor(terminal: Terminal) {
-    this.#terminal = terminal;
-  }
-
-  pass(text: string): void {
-    this.#passed += 1;
-    this.#terminal.say(`  ✓ ${text}`);
-  }
-
-  fail(text: string): void {
-    this.#failed += 1;
-    this.#terminal.say(`  ✗ ${text}`);
-  }
-
-  /** The exit code. */
-  end(): number {
-    this.#terminal.say(`${this.#passed} passed, ${this.#failed} failed`);
-    return this.#failed > 0 ? 1 : 0;
-  }
-}
-
-/** Undefined: it cannot be read. */
-async function played(path: string, tally: Tally): Promise<FileRun | undefined> {
+async function runFile(path: string, withLink: boolean): Promise<FileResult> {
   const text = contentOf(path);
-  if (text === undefined) {
-    tally.fail(`${path} cannot be read, or has more than ${(4 * FILE_LIMIT) / 1_024} KiB`);
-    return undefined;
+  if (text === undefined)
+    return { path, checks: [{ ok: false, text: `${path} cannot be read, or has more than ${(4 * FILE_LIMIT) / 1_024} KiB` }] };
+  const read = readScenarioFile(text);
+  if (!read.ok) {
+    const checks = read.problems.map((each) => ({ ok: false, text: fileProblemText(EN, each), line: each.line, column: each.column }));
+    return { path, checks };
   }
-  const found = readScenarioFile(text);
-  if (!found.ok) {
-    for (const problem of found.problems) tally.fail(`${path}:${problem.line}:${problem.column} ${fileProblemText(EN, problem)}`);
-    return undefined;
-  }
-  const run = runScenarioFile(found.file, await loadRunOptions(found.file, fetchProgram));
-  tell(path, run, tally);
-  return run;
+  const run = runScenarioFile(read.file, await loadRunOptions(read.file, fetchProgram));
+  const { number = 0, hash = 0 } = run.frames.at(-1) ?? {};
+  return { path, checks: checksOf(run), frames: number, hash, ...(withLink && { link: await linkTo(run) }) };
 }
 
-/** Undefined: there is none, or it is far larger than any scenario file (a UTF-16 unit takes up to three bytes). */
+async function linkTo({ scenario, frames }: FileRun): Promise<string> {
+  const options = await loadPresetOptions(scenario.name, fetchProgram);
+  return encodeLink({ scenario, step: frames.length - 1 }, (id, seed) => presetScenario(id, seed, options));
+}
+
+/** Returns undefined if the file is missing, or far larger than any scenario file (a UTF-16 unit takes up to three bytes). */
 function contentOf(path: string): string | undefined {
   try {
     return statSync(path).size > 4 * FILE_LIMIT ? undefined : readFileSync(path, 'utf8');
@@ -91,18 +99,18 @@ function contentOf(path: string): string | undefined {
   }
 }
 
-function tell(path: string, { expectations, trouble, frames }: FileRun, tally: Tally): void {
-  for (const { line, text, ok, frame, time } of expectations) {
-    const where = `line ${line}, frame ${frame}, ${(time / 1_000).toFixed(3)} ms: ${text}`;
-    if (ok) tally.pass(where);
-    else tally.fail(where);
-  }
-  if (trouble !== undefined) tally.fail(`${path}:${trouble.line} ${fileTroubleText(EN, trouble)}`);
-  // A file that expects nothing has still been played to its end.
-  else if (expectations.length === 0) tally.pass(`${frames.length - 1} frames`);
+function checksOf({ expectations, trouble, frames }: FileRun): readonly Check[] {
+  if (trouble !== undefined) return [...expectations, { ok: false, text: fileTroubleText(EN, trouble), line: trouble.line }];
+  return expectations.length > 0 ? expectations : [{ ok: true, text: `${frames.length - 1} frames` }];
 }
 
-async function linkTo({ scenario, frames }: FileRun): Promise<string> {
-  const options = await loadPresetOptions(scenario.name, fetchProgram);
-  return encodeLink({ scenario, step: frames.length - 1 }, (id, seed) => presetScenario(id, seed, options));
+function resultText({ path, checks, link }: FileResult): string {
+  const lines = checks.map((check) => `${check.ok ? '✓' : '✗'} ${positionText(path, check)}${check.text}`);
+  return [path, ...lines, ...(link === undefined ? [] : [link])].join('\n  ');
+}
+
+function positionText(path: string, { line, column, frame, time }: Check): string {
+  if (time !== undefined) return `line ${line}, frame ${frame}, ${(time / 1_000).toFixed(3)} ms: `;
+  if (line === undefined) return '';
+  return column === undefined ? `${path}:${line} ` : `${path}:${line}:${column} `;
 }

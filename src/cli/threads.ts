@@ -7,6 +7,8 @@ import { isMainThread, parentPort, Worker, workerData } from 'node:worker_thread
 
 /** What a thread of this program does: the order, and which share of its pieces. */
 export interface Share<Order> {
+  /** The subcommand that started the thread. */
+  readonly command: string;
   readonly order: Order;
   readonly index: number;
   readonly of: number;
@@ -22,9 +24,9 @@ export async function tellPieces<Piece>(pieces: AsyncIterable<Piece>): Promise<v
   for await (const piece of pieces) parentPort?.postMessage({ piece });
 }
 
-/** All pieces in order. `program`: the bundle that is running (import.meta.url), which its threads run too. */
-export async function* onThreads<Order, Piece>(program: string, order: Order, threads: number): AsyncGenerator<Piece, void> {
-  const shares = Array.from({ length: threads }, (_, index) => new Thread<Piece>(program, { order, index, of: threads }));
+/** Yields all pieces in order. `entry`: the URL of the running bundle, which the threads run too. */
+export async function* onThreads<Order, Piece>(entry: string, command: string, order: Order, threads: number): AsyncGenerator<Piece, void> {
+  const shares = Array.from({ length: threads }, (_, index) => new Thread<Piece>(entry, { command, order, index, of: threads }));
   try {
     for (let number = 0; ; number++) {
       const next = await shares[number % threads]?.next();

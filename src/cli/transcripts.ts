@@ -1,58 +1,68 @@
-/**
- * Runs conformance transcripts: `npm run transcripts -- [--rewrite] [PATH…]`
- *
- * Every .txt file that is given, or found below a given folder, is run; without a path all that are shared: those of Raft and those of etcd.
- * `--rewrite` writes our own answers into the files (those of Raft alone).
- */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-// The runner of transcripts is for tests only, so it is no part of the floor's public face.
+/** `flotilla transcripts`: runs conformance transcripts of etcd's Raft library and of etcd. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { checkSession, isLeftOut, isSession } from '#features/etcd/core/conformance/session.ts';
 import { checkStory, isStory } from '#features/etcd/core/conformance/story.ts';
 import type { TranscriptFailure } from '#node/conformance';
 import { answerTranscript, checkTranscript } from '#node/conformance';
+import { type CommandSpec, JSON_OPTION, messageOf, runCommand, UsageError } from './command.ts';
 import { filesAt } from './files-at.ts';
+import type { Subcommand } from './main.ts';
 
-const args = process.argv.slice(2);
-const rewrite = args.includes('--rewrite');
-const SHARED = ['../shared/raft/transcripts', '../shared/etcd/transcripts'];
-const given = args.filter((arg) => arg !== '--rewrite');
-const paths = given.length > 0 ? given : SHARED.filter((path) => existsSync(path));
-if (paths.length === 0 || (rewrite && given.length === 0)) {
-  console.error(`usage: npm run transcripts -- [--rewrite] [PATH…] (without a path: ${SHARED.join(', ')})`);
-  process.exit(2);
-}
+const TRANSCRIPTS = {
+  name: 'transcripts',
+  summary: "Runs conformance transcripts and compares the output with etcd's.",
+  forms: ['[options] PATH…'],
+  options: {
+    rewrite: { type: 'boolean', about: "replaces the expected output in the given Raft transcripts with Flotilla's" },
+    json: JSON_OPTION,
+  },
+  details: () => `A folder stands for all .txt files below it. The package contains no transcripts; in a checkout,
+the recorded ones are run if no path is given.`,
+  exitCodes: { 0: 'every transcript matches', 1: 'a transcript differs or cannot be run' },
+} as const satisfies CommandSpec;
 
 /** No transcript depends on the election jitter. */
 const options = { random: () => 0 };
-const files = paths.flatMap((path) => filesAt(path, '.txt'));
-if (files.length === 0) {
-  console.error('no .txt files there');
-  process.exit(2);
-}
-let failed = 0;
-let skipped = 0;
-for (const file of files) {
-  if (isLeftOut(readFileSync(file, 'utf8'))) {
-    console.log(`${file}: left out on purpose`);
-    skipped++;
-  } else if (!run(file)) failed++;
-}
-console.log(`${files.length - failed - skipped} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
-process.exit(failed > 0 ? 1 : 0);
 
-function run(file: string): boolean {
-  const text = readFileSync(file, 'utf8');
+interface TranscriptResult {
+  readonly path: string;
+  readonly status: 'passed' | 'failed' | 'skipped';
+  /** Why the transcript failed or was skipped. */
+  readonly message?: string;
+}
+
+export const COMMAND: Subcommand = {
+  spec: TRANSCRIPTS,
+  run: (args, terminal, { defaultTranscripts }) =>
+    runCommand(TRANSCRIPTS, args, terminal, ({ values, positionals }) => {
+      const paths = positionals.length > 0 || values.rewrite ? positionals : (defaultTranscripts?.() ?? []);
+      if (paths.length === 0) throw new UsageError('There is nothing to run. Give the path of a transcript or of a folder of transcripts.');
+      const files = paths.flatMap((path) => filesAt(path, '.txt'));
+      if (files.length === 0) throw new UsageError(`There is no .txt file in ${paths.join(', ')}.`);
+      const transcripts = files.map((path, done) => {
+        terminal.progress?.(`${done + 1} of ${files.length}: ${path}`);
+        const result = run(path, values.rewrite);
+        if (!values.json && result.message !== undefined) terminal.say(result.message);
+        return result;
+      });
+      const count = (status: TranscriptResult['status']) => transcripts.filter((result) => result.status === status).length;
+      const [passed, failed, skipped] = [count('passed'), count('failed'), count('skipped')];
+      if (values.json) terminal.say(JSON.stringify({ passed, failed, skipped, transcripts }));
+      else terminal.say(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
+      return failed > 0 ? 1 : 0;
+    }),
+};
+
+function run(path: string, rewrite: boolean): TranscriptResult {
   try {
-    if (rewrite) {
-      writeFileSync(file, answerTranscript(text, options));
-      return true;
-    }
-    const failure = check(text);
-    if (failure !== undefined) console.log(describeFailure(file, failure));
-    return failure === undefined;
+    const text = readFileSync(path, 'utf8');
+    if (isLeftOut(text)) return { path, status: 'skipped', message: `${path}: left out on purpose` };
+    if (!/^----\r?$/m.test(text)) throw new Error('not a transcript: no command is followed by a "----" line');
+    if (rewrite) writeFileSync(path, answerTranscript(text, options));
+    const failure = rewrite ? undefined : check(text);
+    return failure === undefined ? { path, status: 'passed' } : { path, status: 'failed', message: describeFailure(path, failure) };
   } catch (error) {
-    console.log(`${file}: ${error instanceof Error ? error.message : String(error)}`);
-    return false;
+    return { path, status: 'failed', message: `${path}: ${messageOf(error)}` };
   }
 }
 

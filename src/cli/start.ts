@@ -1,0 +1,29 @@
+/** `npm start`: `serve` for a checkout, where the page must be built first. */
+import { CommandError, type CommandSpec, messageOf, runCommand } from './command.ts';
+import { SERVE, serve, serveSettings } from './serve.ts';
+import { processTerminal, type Terminal } from './terminal.ts';
+
+export const START = {
+  ...SERVE,
+  name: 'start',
+  summary: 'Builds the page, serves it and opens it in the browser.',
+  options: { ...SERVE.options, 'no-build': { type: 'boolean', about: 'serves the existing dist/' } },
+  exitCodes: { ...SERVE.exitCodes, 1: 'a bad argument, or the server cannot start' },
+  usageExitCode: 1,
+} as const satisfies CommandSpec;
+
+export function startCommand(
+  args: readonly string[],
+  root: string,
+  build: () => Promise<unknown>,
+  terminal: Terminal = processTerminal(),
+): Promise<number> {
+  return runCommand(START, args, terminal, async (parsed) => {
+    const settings = serveSettings(parsed);
+    if (!parsed.values['no-build']) {
+      terminal.say('Building Flotilla…');
+      await build().catch((error: unknown) => Promise.reject(new CommandError(messageOf(error))));
+    }
+    return serve(root, settings, terminal);
+  });
+}
