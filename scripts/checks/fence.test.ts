@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { circles, complaints, complaintsAbout } from './fence.ts';
+import { circles, complaints, complaintsAbout, cyclesIn } from './fence.ts';
 
 interface Case {
   readonly name: string;
@@ -249,6 +249,19 @@ describe('the fence', () => {
     expect(others).toEqual([]);
     expect(circles(rooms("import type { Thing } from '../log/d.ts';\n"))).toEqual([]);
     expect(circles(rooms("export const later = () => import('../log/d.ts');\n"))).toEqual([]);
+  });
+
+  test('in the session, a type import closes a cycle between files or between folders', () => {
+    const type = (specifier: string) => `import type { Thing } from '${specifier}';\n`;
+    const cycles = (files: Record<string, string>) =>
+      cyclesIn('src/session/', new Map(Object.entries(files).map(([path, source]) => [`src/session/${path}`, source])));
+    expect(cycles({ 'run/a.ts': uses('./b.ts'), 'run/b.ts': type('./a.ts') })).toEqual([
+      expect.stringContaining('src/session/run/a.ts -> src/session/run/b.ts -> src/session/run/a.ts'),
+    ]);
+    expect(cycles({ 'run/a.ts': uses('../state/b.ts'), 'state/c.ts': type('../run/d.ts') })).toEqual([
+      expect.stringContaining('src/session/run -> src/session/state -> src/session/run'),
+    ]);
+    expect(cycles({ 'run/a.ts': uses('../state/b.ts'), 'state/b.test.ts': uses('../run/a.ts') })).toEqual([]);
   });
 
   test('a floor without a table of contents is reported, and a folder too full to look through', () => {

@@ -206,6 +206,25 @@ export function circles(sources: ReadonlyMap<string, string>): readonly string[]
   });
 }
 
+/** Reports import cycles in a layer, between its files and between its folders. Type imports and dynamic imports count. */
+export function cyclesIn(layer: string, sources: ReadonlyMap<string, string>): readonly string[] {
+  const imports = [...sources]
+    .filter(([path]) => path.startsWith(layer) && !isTest(path))
+    .flatMap(([path, source]) => edgesOf(source).map(({ specifier }) => [path, specifier] as const))
+    .filter(([, specifier]) => specifier.startsWith('.'))
+    .map(([path, specifier]) => [path, posix.join(posix.dirname(path), specifier)] as const);
+  const cycles = [(path: string) => path, roomOf].flatMap((unitOf) => {
+    const needs = new Map<string, Map<string, string>>();
+    for (const [path, target] of imports) {
+      const [from, to] = [unitOf(path), unitOf(target)];
+      if (from !== to) needs.set(from, (needs.get(from) ?? new Map()).set(to, path));
+    }
+    const cycle = [...needs.keys()].map((unit) => wayBack(needs, unit)).find((way) => way !== undefined);
+    return cycle === undefined ? [] : [`Import cycle, counting type imports: ${[...cycle, cycle[0]].join(' -> ')}.`];
+  });
+  return [...new Set(cycles)];
+}
+
 /** The shortest way from a room back to itself. */
 function wayBack(needs: ReadonlyMap<string, ReadonlyMap<string, string>>, room: string): readonly string[] | undefined {
   const ways = [[room]];
@@ -246,6 +265,7 @@ export function complaintsAbout(root: string): readonly string[] {
     ...faces.filter((face) => !existsSync(join(root, face))).map((face) => `${face} is missing: the public names stand there.`),
     ...[...sources].flatMap(([path, source]) => complaints(path, source)),
     ...circles(sources),
+    ...cyclesIn('src/session/', sources),
     ...folders.filter((folder) => filesIn(folder) > MOST_FILES).map((folder) => `${folder} has more than ${MOST_FILES} files.`),
   ];
 }

@@ -7,7 +7,7 @@ import { sweepDatabases } from './machines/databases.ts';
 import { laterRoom } from './machines/later-room.ts';
 import { webLease } from './machines/lease.ts';
 import { Session } from './session.ts';
-import type { Breath } from './simulated-run.ts';
+import type { Scheduler } from './state/scheduler.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
 export function openBrowserSession(loadProgram?: ProgramLoader): Session {
@@ -18,7 +18,7 @@ export function openBrowserSession(loadProgram?: ProgramLoader): Session {
     room: laterRoom(async () => (await import('./machines/worker-room.ts')).workerRoom(lease.identity)),
     animate: animationFrames,
     onHide: pageHides,
-    breath: browserBreath,
+    breath: browserScheduler,
     address: browserAddress(),
     slot: sharedSlot(saveSlot(storage), lease),
     lease,
@@ -26,7 +26,7 @@ export function openBrowserSession(loadProgram?: ProgramLoader): Session {
   });
 }
 
-export const browserBreath: Breath = {
+export const browserScheduler: Scheduler = {
   millis: () => performance.now(),
   pause: () => new Promise((resolve) => setTimeout(resolve, 0)),
 };

@@ -5,17 +5,16 @@ import type { AddressBar } from './keep/address.ts';
 import type { SaveSlot } from './keep/saved.ts';
 import type { Lease } from './machines/lease.ts';
 import type { MachineRoom } from './machines/machines.ts';
-import type { Breath } from './simulated-run.ts';
+import type { Animate, Scheduler } from './state/scheduler.ts';
 
 /** What a session touches of the world outside; all of it handed in. */
 export interface SessionEdges {
   /** Undefined: machines stay in process. */
   readonly room: MachineRoom | undefined;
-  /** Calls back once an animation frame with the real milliseconds since the last; returns how to stop. */
-  readonly animate: (tick: (realMillis: number) => void) => () => void;
+  readonly animate: Animate;
   /** Calls back when the page may be about to go; returns how to stop. */
   readonly onHide: (listener: () => void) => () => void;
-  readonly breath: Breath;
+  readonly breath: Scheduler;
   readonly address: AddressBar;
   readonly slot: SaveSlot;
   /** Undefined: nobody else can have this run. */

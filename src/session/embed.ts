@@ -4,7 +4,7 @@
  */
 
 import type { ProgramLoader } from '#node';
-import { animationFrames, browserBreath } from './browser.ts';
+import { animationFrames, browserScheduler } from './browser.ts';
 import { type AddressBar, browserAddress } from './keep/address.ts';
 import { Session } from './session.ts';
 
@@ -13,7 +13,7 @@ export function openEmbeddedSession(loadProgram?: ProgramLoader): Session {
     room: undefined,
     animate: animationFrames,
     onHide: () => () => {},
-    breath: browserBreath,
+    breath: browserScheduler,
     address: readOnly(browserAddress()),
     slot: { read: () => undefined, write: () => {} },
     loadProgram,

@@ -5,8 +5,19 @@
  * small store that panels share. Inside: the history of frames, the simulation at its live end, and the machines: in
  * workers over IndexedDB, or in process when only looking back.
  *
- * This is the one floor where virtual time, workers and people meet; the edges to the browser (workers, storage, address,
- * animation frames) are one file each, and all of them are handed in.
+ * The browser's services (workers, storage, address bar, animation frames) are passed in as `SessionEdges`.
+ *
+ * state/     the shared store, the task queue and the scheduler
+ * run/       the frames, and the simulation that extends them
+ * playback/  the playhead, its pacing and breakpoints
+ * history/   undo, redo and branches
+ * opening/   opening presets and links, and restoring after a reload
+ * keep/      the address bar and the saved state
+ * machines/  nodes in workers, and their databases
+ * beside/    searches in background workers
+ * disk/      import and export of data directories
+ *
+ * No import cycle is allowed between these folders or their files, not even of types (scripts/checks/fence.ts).
  */
 
 import type { Session as PlayedSession } from './session.ts';
@@ -27,23 +38,22 @@ export type {
   SearchOrder,
   SearchReport,
 } from './beside/search-protocol.ts';
-export type { Branch } from './branches.ts';
-export type { ListedBreakpoint } from './breakpoints.ts';
 export { openBrowserSession } from './browser.ts';
 export type { DiskProblem, DiskRead, PickedFile } from './disk/files.ts';
 export { diskArchive, readDisk } from './disk/files.ts';
 export { writeTar } from './disk/tar.ts';
 export type { SessionEdges } from './edges.ts';
 export { openEmbeddedSession } from './embed.ts';
+export type { Branch } from './history/branches.ts';
 export { whenIdle } from './idle.ts';
 export { randomName } from './machines/databases.ts';
 export { Part, type PartState } from './part.ts';
-export type { Errand, FrameTest } from './player.ts';
+export type { FrameTest, StopCondition, StopCondition as Errand } from './playback/stop-condition.ts';
 export type { SpeakerAct, SpeakerLine, SpeakerNews } from './presenter-channel.ts';
 export { presenterLine, speakerLine } from './presenter-channel.ts';
 export { RecordedSession, type Recording } from './recorded-session.ts';
-export { lastCommonFrame } from './revisions.ts';
+export { lastCommonFrame } from './run/acts.ts';
 export { trustOwnScripts } from './script-addresses.ts';
-export type { Notice, Opening, Selection, SessionState } from './store.ts';
-export { SPEED } from './store.ts';
+export type { ListedBreakpoint, Notice, Opening, Selection, SessionState } from './state/store.ts';
+export { SPEED } from './state/store.ts';
 export { browserUpdates, type Updates } from './update.ts';

@@ -5,17 +5,18 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#scenario';
 import { type ClusterSetup, type Frame, type FrameNumber, type Moment, type Pace, paceOf, type Upcoming, type VirtualTime } from '#sim';
-import { Bookmarks } from './bookmarks.ts';
-import { Breakpoints } from './breakpoints.ts';
 import { animationFrames } from './browser.ts';
-import { Film } from './film.ts';
-import { Frames } from './frames.ts';
-import { type Errand, Player } from './player.ts';
-import { clampSpeed } from './playhead.ts';
-import type { Run } from './run.ts';
+import { Breakpoints } from './playback/breakpoints.ts';
+import { Pacer } from './playback/pacer.ts';
+import { Player } from './playback/player.ts';
+import { clampSpeed } from './playback/playhead.ts';
+import type { StopCondition } from './playback/stop-condition.ts';
+import { Frames } from './run/frames.ts';
+import type { Run } from './run/run.ts';
 import type { Session } from './session.ts';
-import { createSessionStore, type Selection, type SessionState, stop, update } from './store.ts';
-import { Turns } from './turns.ts';
+import { Bookmarks } from './state/bookmarks.ts';
+import { createSessionStore, type Selection, type SessionState, stop, update } from './state/store.ts';
+import { TaskQueue } from './state/task-queue.ts';
 
 export interface Recording {
   readonly name: string;
@@ -34,7 +35,7 @@ export class RecordedSession implements Pick<Session, keyof Session> {
   readonly #frames: Frames;
   readonly #scenario: Scenario;
   readonly #player: Player;
-  readonly #turns = new Turns(() => {});
+  readonly #queue = new TaskQueue(() => {});
   readonly #end: () => void;
 
   constructor({ name, setup, frames: [origin, ...others] }: Recording, animate: typeof animationFrames = animationFrames) {
@@ -43,7 +44,7 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     this.#frames = frames;
     this.#scenario = { version: 1, name, seed: 0, cluster: setup, acts: [] };
     const pace = { ...paceOf(setup), ...QUIET };
-    const film = new Film({
+    const pacer = new Pacer({
       look: () => Number.POSITIVE_INFINITY,
       lookFar: () => Promise.resolve(),
       moments: () => frames.moments(),
@@ -51,7 +52,7 @@ export class RecordedSession implements Pick<Session, keyof Session> {
       quietAfter: (number) => frames.quietAfter(number),
       timeOf: (number) => frames.at(number).time,
     });
-    this.#player = new Player(whole(frames), film, this.store, this.#turns, this.breakpoints, () =>
+    this.#player = new Player(whole(frames), pacer, this.store, this.#queue, this.breakpoints, () =>
       update(this.store, { cursor: this.#player.cursor() }),
     );
     this.store.setState({ status: 'ready', name, head: frames.head(), byMeaning: true, access: 'look' });
@@ -117,12 +118,12 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     this.seek(number);
   }
 
-  runUntil(errand: Errand): Promise<void> {
-    return this.#player.runUntil(errand);
+  runUntil(condition: StopCondition): Promise<void> {
+    return this.#player.runUntil(condition);
   }
 
-  runBack(errand: Errand): void {
-    this.#player.runBack(errand);
+  runBack(condition: StopCondition): void {
+    this.#player.runBack(condition);
   }
 
   select(selection: Selection | null): void {
@@ -150,7 +151,7 @@ export class RecordedSession implements Pick<Session, keyof Session> {
   }
 
   settled(): Promise<void> {
-    return this.#turns.idle();
+    return this.#queue.idle();
   }
 
   dispose(): void {
@@ -202,6 +203,6 @@ function whole(frames: Frames): Run {
     isResting: () => false,
     goLive: () => Promise.resolve(),
     step: () => Promise.resolve('quiet'),
-    breathe: () => Promise.resolve(),
+    yieldIfDue: () => Promise.resolve(),
   };
 }

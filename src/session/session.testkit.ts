@@ -7,7 +7,7 @@ import type { RunStore } from './keep/kept-runs.ts';
 import { saveSlot } from './keep/saved.ts';
 import type { DiskFiles, MachineRoom } from './machines/machines.ts';
 import { Session } from './session.ts';
-import type { Breath } from './simulated-run.ts';
+import type { Scheduler } from './state/scheduler.ts';
 
 export interface Desk {
   readonly session: Session;
@@ -20,7 +20,7 @@ export interface Desk {
   readonly hide: () => void;
 }
 
-export const testBreath: Breath = { millis: () => performance.now(), pause: () => new Promise((resolve) => setTimeout(resolve, 0)) };
+export const testBreath: Scheduler = { millis: () => performance.now(), pause: () => new Promise((resolve) => setTimeout(resolve, 0)) };
 
 /** Obeys the Storage contract where the session uses it. */
 export function memoryStorage(): RunStore {
@@ -37,7 +37,7 @@ export function memoryStorage(): RunStore {
 }
 
 /** A machine so slow that every event takes long. */
-export function slowBreath(): Breath {
+export function slowBreath(): Scheduler {
   let now = 0;
   return {
     millis: () => {
@@ -52,7 +52,7 @@ interface DeskOptions {
   readonly fragment?: string;
   readonly storage?: RunStore;
   readonly room?: MachineRoom;
-  readonly breath?: Breath;
+  readonly breath?: Scheduler;
 }
 
 export async function openDesk(options: DeskOptions = {}): Promise<Desk> {

@@ -1,9 +1,7 @@
 /**
- * One open scenario being played by one person: what the panels call.
+ * The interface through which the UI controls one open run. It connects the parts in the folders beside this file.
  *
- * Looking (frame, now, seek in what is known) never waits; everything that takes time goes through one queue (turns.ts), in the
- * order asked. How time is moved through is player.ts; the run and its machines are live-run.ts; here is what changes them:
- * opening, acting, undoing, sharing.
+ * Reading frames and seeking within known frames never wait. Everything that takes time goes through one task queue, in request order.
  */
 
 import type { StoreApi } from 'zustand/vanilla';
@@ -11,30 +9,27 @@ import { loadOfferedProgram } from '#compat';
 import { type DirectoryFile, type DiskPicture, directoryOf } from '#node';
 import type { NodeId } from '#raft';
 import { openingScenario, type Scenario, type StageView } from '#scenario';
-import { type ClusterSetup, type Command, type Frame, type FrameNumber, LIMITS, type Moment, type Upcoming, type VirtualTime } from '#sim';
-import { limitReached } from './act-limits.ts';
-import { Bookmarks } from './bookmarks.ts';
-import type { Branch } from './branches.ts';
-import { Breakpoints } from './breakpoints.ts';
+import type { ClusterSetup, Command, Frame, FrameNumber, Moment, Upcoming, VirtualTime } from '#sim';
 import type { SessionEdges } from './edges.ts';
-import { Film } from './film.ts';
-import { Futures } from './futures.ts';
+import type { Branch } from './history/branches.ts';
+import { History } from './history/history.ts';
 import { Keeper } from './keep/keeper.ts';
 import { Links, NotFetched } from './keep/links.ts';
-import type { Saved } from './keep/saved.ts';
-import { applyLinkContent, linkContentOf } from './link-state.ts';
 import type { DiskFiles } from './machines/machines.ts';
-import { type Errand, Player } from './player.ts';
-import { clampSpeed } from './playhead.ts';
-import { Previewer } from './preview.ts';
-import { actsUpTo, lastBoot } from './revisions.ts';
-import { Scout } from './scout.ts';
-import { SeenRun } from './seen-run.ts';
-import { createSessionStore, notify, type Selection, type SessionState, SPEED, stop, update } from './store.ts';
-import { Turns } from './turns.ts';
-
-/** Before the first election a person gets this much virtual time to see it come. */
-const LEAD_IN: VirtualTime = 20_000;
+import { linkContentOf } from './opening/link-state.ts';
+import { Opener } from './opening/opener.ts';
+import { Breakpoints } from './playback/breakpoints.ts';
+import { RunLookahead } from './playback/lookahead.ts';
+import { Pacer } from './playback/pacer.ts';
+import { Player } from './playback/player.ts';
+import type { StopCondition } from './playback/stop-condition.ts';
+import { limitReached } from './run/act-limits.ts';
+import { actsUpTo } from './run/acts.ts';
+import { Previewer } from './run/preview.ts';
+import { RegionRun } from './run/region-run.ts';
+import { Bookmarks } from './state/bookmarks.ts';
+import { createSessionStore, notify, type Selection, type SessionState, stop, update } from './state/store.ts';
+import { TaskQueue } from './state/task-queue.ts';
 
 export class Session {
   readonly store: StoreApi<SessionState> = createSessionStore();
@@ -43,36 +38,50 @@ export class Session {
   readonly #edges: SessionEdges;
   readonly #links: Links;
   readonly #keeper: Keeper;
-  readonly #stops: readonly (() => void)[];
-  readonly #turns: Turns;
-  readonly #run: SeenRun;
+  readonly #unsubscribers: readonly (() => void)[];
+  readonly #queue: TaskQueue;
+  readonly #run: RegionRun;
   readonly #player: Player;
-  readonly #futures: Futures;
+  readonly #history: History;
   readonly #previewer: Previewer;
-  /** Counts what was asked to be opened. */
-  #opened = 0;
-  /** The frame at which the run opened by itself, until the playhead leaves it. */
-  #start: FrameNumber | undefined;
+  readonly #opener: Opener;
 
   constructor(edges: SessionEdges) {
     this.#edges = edges;
     const { loadProgram = loadOfferedProgram } = edges;
     this.#links = new Links(loadProgram);
     this.#keeper = new Keeper(edges.address, edges.slot, this.#links, () => notify(this.store, 'run-not-kept', ''));
-    this.#turns = new Turns((outcome) => (outcome.ok ? this.#finish() : this.#fail(outcome.error)));
-    this.#run = new SeenRun(openingScenario(), edges.room, edges.breath, this.store, loadProgram, () => this.#isMine());
-    this.#player = new Player(this.#run, new Film(new Scout(this.#run, edges.breath)), this.store, this.#turns, this.breakpoints, () =>
-      this.#publish(),
+    this.#queue = new TaskQueue((outcome) => (outcome.ok ? this.#finish() : this.#fail(outcome.error)));
+    this.#run = new RegionRun(openingScenario(), edges.room, edges.breath, this.store, loadProgram, () => this.#ownsRun());
+    this.#player = new Player(
+      this.#run,
+      new Pacer(new RunLookahead(this.#run, edges.breath)),
+      this.store,
+      this.#queue,
+      this.breakpoints,
+      () => this.#publish(),
     );
-    this.#futures = new Futures(this.#run, this.#player, this.store, this.#links);
+    this.#history = new History(this.#run, this.#player, this.store);
     this.#previewer = new Previewer(this.#run);
-    this.#stops = [
+    this.#opener = new Opener({
+      session: this,
+      edges,
+      links: this.#links,
+      keeper: this.#keeper,
+      run: this.#run,
+      player: this.#player,
+      history: this.#history,
+      ownsRun: () => this.#ownsRun(),
+      change: (task) => this.#change(task),
+      publish: () => this.#publish(),
+    });
+    this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
-      edges.address.onChange((fragment) => void this.#arrive(fragment)),
+      edges.address.onChange((fragment) => void this.#opener.followAddress(fragment)),
     ];
-    edges.lease?.onTaken(() => void this.#turns.take(() => this.#takeOver()));
-    void this.#turns.take(() => this.#openFirst().catch((error: unknown) => this.#openLater(error)));
+    edges.lease?.onTaken(() => void this.#queue.enqueue(() => this.#opener.takeOver()));
+    void this.#queue.enqueue(() => this.#opener.openFirst());
   }
 
   /** The frame with that number; the nearest one that exists when there is none. */
@@ -93,7 +102,7 @@ export class Session {
   /** Stops play, a search, or what takes long to open: there the steps made so far are the run. */
   pause(): void {
     const { playing, lookingFor, opening } = this.store.getState();
-    if (opening !== null) this.#run.leave('stopped');
+    if (opening !== null) this.#run.cancelBuild('stopped');
     if (!playing && lookingFor === null) return;
     this.#player.pause();
     this.#keeper.flush();
@@ -112,7 +121,7 @@ export class Session {
 
   /** By meaning, or at constant speed. `from`: the first scene of the scenario that is open; 0: it has none. */
   setPlay({ from, ...play }: { readonly byMeaning?: boolean; readonly tempo?: number; readonly from?: FrameNumber }): void {
-    if (from !== undefined) this.#player.tellFrom(from);
+    if (from !== undefined) this.#player.setFirstScene(from);
     this.store.setState(play);
   }
 
@@ -140,18 +149,18 @@ export class Session {
   /** Run to here: that frame; the events that are missing are made. */
   async runTo(number: FrameNumber): Promise<void> {
     if (number <= this.#run.head()) return this.seek(number);
-    const happens: Errand['happens'] = (_previous, frame) => frame.number === number;
+    const happens: StopCondition['happens'] = (_previous, frame) => frame.number === number;
     return this.#player.runUntil({ name: 'frame', happens, within: Number.POSITIVE_INFINITY });
   }
 
   /** Forward to the first frame at which it happens, made if need be; see Player.runUntil. */
-  runUntil(errand: Errand): Promise<void> {
-    return this.#player.runUntil(errand);
+  runUntil(condition: StopCondition): Promise<void> {
+    return this.#player.runUntil(condition);
   }
 
   /** Back to the last frame at which it happened. */
-  runBack(errand: Errand): void {
-    this.#player.runBack(errand);
+  runBack(condition: StopCondition): void {
+    this.#player.runBack(condition);
   }
 
   /** Does the command right after the frame shown, then `others`: undo takes back all of them. In the past this cuts the future, which undo brings back. Keeps playing. */
@@ -162,7 +171,7 @@ export class Session {
       const cursor = this.#player.cursor();
       const limit = limitReached(scenario, cursor, command);
       if (limit !== undefined) return stop(this.store, limit);
-      const before = this.#futures.here();
+      const before = this.#history.current();
       const at = Math.floor(this.now());
       if (!this.#player.isAtHead() || this.#run.world().isLocal()) this.#run.setBusy();
       const isThere = this.#player.isAtHead() || (await this.#run.rebuild({ ...scenario, acts: actsUpTo(scenario, cursor) }, cursor));
@@ -171,7 +180,7 @@ export class Session {
       await this.#run.act(command, at);
       for (const other of others) await this.#run.act(this.#run.inRegion(other), at);
       if (command.type === 'request') this.chooseRegion(command.region ?? 1);
-      this.#futures.leave(before);
+      this.#history.record(before);
       this.#player.show(this.#run.head(), this.#run.frames().last().time);
       await this.#run.goLive();
     });
@@ -179,70 +188,60 @@ export class Session {
 
   /** From the frame shown on without what was done after it: that future stays as a branch. A notice says so, or that there is nothing to do. */
   fork(): Promise<void> {
-    return this.#change(() => this.#futures.fork());
+    return this.#change(() => this.#history.fork());
   }
 
   undo(): Promise<void> {
-    return this.#change(() => this.#futures.undo());
+    return this.#change(() => this.#history.undo());
   }
 
   redo(): Promise<void> {
-    return this.#change(() => this.#futures.redo());
+    return this.#change(() => this.#history.redo());
   }
 
   /** The other futures of this run, latest first; the same array until one comes or goes. */
   branches(): readonly Branch[] {
-    return this.#futures.branches();
+    return this.#history.branches();
   }
 
   /** Shows another future as it was left; this one becomes a branch, and undo comes back to it. */
   switchTo(branch: Branch): Promise<void> {
-    return this.#change(() => this.#futures.switchTo(branch));
+    return this.#change(() => this.#history.switchTo(branch));
   }
 
   /** All frames of another future, as far as it was seen; what both have in common are the same objects. Undefined when it took long and was left. */
   async framesOf({ revision }: Branch): Promise<readonly Frame[] | undefined> {
     let frames: readonly Frame[] | undefined;
-    await this.#turns.take(async () => {
-      frames = (await this.#run.make(revision.scenario, revision.head, 'not-at-all'))?.frames.upTo(revision.head);
+    await this.#queue.enqueue(async () => {
+      frames = (await this.#run.make(revision.scenario, revision.head, 'discard'))?.frames.upTo(revision.head);
     });
     return frames;
   }
 
   /** The same cluster and preset with another seed (32-bit unsigned), from its start. Undo goes back. */
   reseed(seed: number): Promise<void> {
-    return this.#openNext(async () => {
-      const scenario = this.#run.scenario();
-      return this.#replace(
-        (await this.#links.presetScenario(scenario.name, seed >>> 0)) ?? { ...scenario, seed: seed >>> 0, acts: [] },
-        undefined,
-      );
-    });
+    return this.#opener.reseed(seed >>> 0);
   }
 
   /** Opens a scenario of the library. Undo goes back. Unknown id: notice `unknown-preset`. */
   openPreset(id: string): Promise<void> {
-    return this.#openNext(async () => {
-      const scenario = await this.#links.presetScenario(id, undefined);
-      if (scenario === undefined) return notify(this.store, 'unknown-preset', id);
-      return this.#replace(scenario, undefined);
-    });
+    return this.#opener.openPreset(id);
   }
 
   /** Opens a link's fragment. Undo goes back. A bad one leaves everything as it is and gives a notice `kept.link.<problem code>`. */
   openLink(fragment: string): Promise<void> {
-    return this.#openNext(() => this.#openLink(fragment, true));
+    return this.#opener.openLink(fragment);
   }
 
   /** Opens a scenario that somebody has made, at a step. Undo goes back. */
   openScenario(scenario: Scenario, step: FrameNumber): Promise<void> {
-    return this.#openNext(() => this.#replace(scenario, step));
+    return this.#opener.openScenario(scenario, step);
   }
 
   /** While another tab has this run: goes on here with a copy of it, on disks of its own. */
   takeCopy(): Promise<void> {
-    return this.#turns.take(async () => {
-      if (this.#isMine()) return;
+    return this.#queue.enqueue(async () => {
+      if (this.#ownsRun()) return;
       await this.#edges.lease?.startAnew();
       update(this.store, { access: 'write' });
       notify(this.store, 'own-copy', '');
@@ -290,7 +289,7 @@ export class Session {
    */
   async exportDisk(node: NodeId): Promise<readonly DirectoryFile[] | undefined> {
     let files: DiskFiles | undefined;
-    await this.#turns.take(async () => {
+    await this.#queue.enqueue(async () => {
       if (this.#player.isAtHead()) files = await this.#run.world().filesOf(node);
       else files = (await this.#run.past(this.#player.cursor(), () => true))?.durableFiles().get(node);
     });
@@ -327,170 +326,40 @@ export class Session {
 
   /** Resolves when no work is pending: every act, step and opening asked for so far has been done. */
   async settled(): Promise<void> {
-    await this.#turns.idle();
+    await this.#queue.idle();
     await this.#keeper.ready();
   }
 
   dispose(): void {
     this.store.setState({ playing: false });
-    for (const stopIt of this.#stops) stopIt();
+    for (const unsubscribe of this.#unsubscribers) unsubscribe();
     this.#keeper.dispose();
     this.#run.dispose();
     this.#edges.lease?.release();
   }
 
-  #isMine(): boolean {
+  #ownsRun(): boolean {
     return this.#edges.lease?.isMine() ?? true;
   }
 
-  /** What changes the run, or what is open; only looking is free while another tab has it. */
+  /** Queues a task that changes the run. While another tab owns the run, it shows a notice instead. */
   #change(work: () => Promise<void> | void): Promise<void> {
-    return this.#turns.take(() => (this.#isMine() ? work() : stop(this.store, 'other-tab')));
+    return this.#queue.enqueue(() => (this.#ownsRun() ? work() : stop(this.store, 'other-tab')));
   }
 
-  /** As `#change`, to open another run. A newer wish ends the older one, whether it waits or is being made. */
-  #openNext(work: () => Promise<void>): Promise<void> {
-    this.#run.leave('outdated');
-    this.#opened += 1;
-    const mine = this.#opened;
-    return this.#change(() => (mine === this.#opened ? work() : undefined));
-  }
-
-  /** The other tab is gone: this one goes on where that one was, and still looks where it looked. */
-  async #takeOver(): Promise<void> {
-    const { notice } = this.store.getState();
-    const saved = this.#edges.slot.read();
-    const cursor = this.#player.cursor();
-    const now = this.now();
-    if (saved !== undefined) await this.#restore({ ...saved, cursor: Math.min(cursor, saved.head), now });
-    update(this.store, { access: 'write' });
-    // What became of the disks matters more.
-    if (this.store.getState().notice === notice) notify(this.store, 'tab-taken-over', '');
-  }
-
-  async #openFirst(): Promise<void> {
-    await this.#edges.lease?.decided;
-    const saved = this.#edges.slot.read();
-    const address = this.#edges.address.read();
-    if (saved !== undefined && (address === '' || saved.addresses.includes(address)) && (await this.#restore(saved))) {
-      if (this.#isMine()) return;
-      update(this.store, { access: 'look' });
-      return notify(this.store, 'other-tab', '');
-    }
-    // Another run than the one that the other tab has.
-    await this.#edges.lease?.startAnew();
-    const link = address === '' ? undefined : await this.#links.decodeAddress(address, this.#edges.slot.runs);
-    if (link?.ok === true) {
-      await this.#run.begin(link.value.scenario);
-      await this.#open(link.value.scenario, link.value.step);
-      return applyLinkContent(this, link.value);
-    }
-    await this.#open(openingScenario(), lastBoot(openingScenario()));
-    this.#start = this.#player.cursor();
-    this.store.setState({ isFirst: link === undefined });
-    if (link?.ok === false) notify(this.store, `link.${link.problem.code}`, link.problem.detail);
-  }
-
-  /** The part that reads links is not here: the address is opened when it is, unless something else is open by then. */
-  #openLater(error: unknown): never {
-    const [address, opened] = [this.#edges.address.read(), this.#opened];
-    void this.#links.whenAvailable(address).then(() => (opened === this.#opened ? this.#arrive(address) : undefined));
-    throw error;
-  }
-
-  /** Comes back to where the person was before a reload; false when the save cannot be read. */
-  async #restore(saved: Saved): Promise<boolean> {
-    const link = await this.#links.decodeAddress(saved.link, this.#edges.slot.runs);
-    if (!link.ok || saved.head > LIMITS.frames) return false;
-    const { scenario } = link.value;
-    if (this.store.getState().status === 'opening') await this.#run.begin(scenario);
-    const run = await this.#run.make(scenario, saved.head, 'partly');
-    if (run === undefined) return true;
-    this.#run.take(run);
-    this.store.setState({ speed: clampSpeed(saved.speed) });
-    applyLinkContent(this, link.value);
-    await this.#futures.comeBack(saved.branches ?? []);
-    this.#keepRest(scenario, saved.head);
-    if (saved.live) await this.#run.comeBack();
-    this.#player.show(Math.floor(saved.cursor), saved.now);
-    return true;
-  }
-
-  /** The address bar shows another link: somebody has put it there, or gone back to it. */
-  #arrive(fragment: string): Promise<void> {
-    return this.#openNext(async () => {
-      await this.#openLink(fragment, false);
-      this.#publish();
-      await this.#keeper.ready();
-      this.#keeper.flush();
-    });
-  }
-
-  /** `turns`: the present run stays behind in the browser's history. */
-  async #openLink(fragment: string, turns: boolean): Promise<void> {
-    const link = await this.#links.decodeAddress(fragment, this.#edges.slot.runs);
-    if (!link.ok) return notify(this.store, `kept.link.${link.problem.code}`, link.problem.detail);
-    await this.#replace(link.value.scenario, link.value.step, turns);
-    applyLinkContent(this, link.value);
-  }
-
-  /** Another scenario takes the place of this one; undo brings this one back. */
-  async #replace(scenario: Scenario, step: FrameNumber | undefined, turns = true): Promise<void> {
-    this.store.setState({ playing: false, notice: null });
-    const before = this.#futures.here();
-    const isOther = scenario.name !== this.#run.scenario().name;
-    const leave = async () => {
-      if (turns) await this.#keeper.turnPage();
-      // Each opens at its own pace; the same with another seed keeps the one chosen.
-      this.chooseRegion(1);
-      this.store.setState({ selection: null, bookmarks: [], ...(isOther && { speed: SPEED.initial, tempo: 1, view: null }) });
-      this.#run.restLocally();
-      this.#futures.leave(before);
-    };
-    if (await this.#open(scenario, step, leave)) this.#publish();
-  }
-
-  /**
-   * Shows a scenario at a step. Without one, a preset opens at its first scene and any other run when its machines have booted; then nothing happens until the first election, so the playhead stands
-   * just before it. Machines stay local until somebody plays or acts. `leave`: what must be done before the run that is open goes. False: the
-   * new one took long, and something else is wanted now.
-   */
-  async #open(scenario: Scenario, wanted: FrameNumber | undefined, leave?: () => Promise<void>): Promise<boolean> {
-    const step = wanted ?? (await this.#links.presetStart(scenario)) ?? lastBoot(scenario);
-    const run = await this.#run.make(scenario, step, 'partly');
-    if (run === undefined) return false;
-    await leave?.();
-    this.#run.take(run);
-    this.#keepRest(scenario, step);
-    const frame = this.frame(step);
-    this.#start = undefined;
-    this.#player.show(frame.number, frame.time);
-    if (wanted === undefined) this.#start = frame.number;
-    const next = this.upcoming();
-    if (frame.event.type === 'boot' && next !== undefined) this.#player.show(frame.number, next.time - LEAD_IN);
-    return true;
-  }
-
-  /** A run that was left before all its acts were done: the whole stays as a branch. */
-  #keepRest(scenario: Scenario, head: FrameNumber): void {
-    if (!this.#run.isStopped() || this.#run.scenario() === scenario) return;
-    this.#futures.keep({ ...this.#futures.here(), scenario, head, cursor: head, now: 0 });
-  }
-
-  /** Tells panels, address and save where we are. */
+  /** Publishes the position to the store, the address bar and the saved state. */
   #publish(): void {
     const scenario = this.#run.scenario();
     // Undo may have come back to a cluster with fewer.
     this.chooseRegion(this.#run.region);
     const head = this.#run.head();
     const cursor = this.#player.cursor();
-    if (cursor !== this.#start || this.store.getState().playing) this.#start = undefined;
     update(this.store, {
-      isAtStart: this.#start !== undefined,
+      isAtStart: this.#opener.trackStart(),
       cursor,
       head,
-      canUndo: this.#futures.canUndo(),
-      canRedo: this.#futures.canRedo(),
+      canUndo: this.#history.canUndo(),
+      canRedo: this.#history.canRedo(),
       name: scenario.name,
       seed: scenario.seed,
       acts: scenario.acts.length,
@@ -505,7 +374,7 @@ export class Session {
     update(this.store, { status: 'ready' });
   }
 
-  /** A broken invariant of our own code ends the session's work with a notice, not in silence. */
+  /** Reports a failed task as a notice. Code that could not be fetched leaves the session usable. */
   #fail(error: unknown): void {
     this.#publish();
     if (error instanceof NotFetched) {

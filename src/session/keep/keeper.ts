@@ -1,7 +1,7 @@
 /** Keeps the address bar and the save in step with what the session shows, without spamming either. */
 import type { Bookmark, Scenario, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
-import type { Branch } from '../branches.ts';
+import type { Branch } from '../history/branches.ts';
 import type { AddressBar } from './address.ts';
 import type { Links } from './links.ts';
 import type { SaveSlot } from './saved.ts';

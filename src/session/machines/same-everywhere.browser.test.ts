@@ -5,8 +5,8 @@ import type { NodeConfig, NodeInput, NodeWorker } from '#node';
 import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
 import { preparePresets, presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
-import { loadEngine } from '../engine.ts';
-import { SimulatedRun } from '../simulated-run.ts';
+import { loadEngine } from '../run/engine.ts';
+import { SimulatedRun } from '../run/simulated-run.ts';
 import type { MachineHost, MachineRoom } from './machines.ts';
 
 await preparePresets();

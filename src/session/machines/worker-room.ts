@@ -19,7 +19,7 @@ const LISTING_PATIENCE = 1_000;
 class WorkerRoom implements MachineRoom {
   readonly #identity: Promise<Identity>;
   readonly #patience: number | undefined;
-  /** Turns to memory, and stays there, when the browser refuses a database. */
+  /** TaskQueue to memory, and stays there, when the browser refuses a database. */
   #storage: 'memory' | 'indexeddb' = 'indexeddb';
   #trouble: Trouble | undefined;
   readonly #rotations = new Map<NodeId, number>();

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { PRESETS, preparePresets, randomScenario, readScenarioFile, runScenarioFile } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { leaderOf, MOMENTS, type Moment } from '#sim';
-import { Film, type Foresight, isSame, type Telling } from './film.ts';
-import { lastBoot } from './revisions.ts';
-import { openDesk, testRoom } from './session.testkit.ts';
-import type { Session } from './session.ts';
+import { lastBoot } from '../run/acts.ts';
+import { openDesk, testRoom } from '../session.testkit.ts';
+import type { Session } from '../session.ts';
+import { isSame, type Lookahead, type Narration, Pacer } from './pacer.ts';
 
 await preparePresets();
 
@@ -17,7 +17,7 @@ const EIGHT_TERMS = 'figure-7';
 const breath = { millis: () => 0, pause: () => Promise.resolve() };
 
 interface Told {
-  readonly telling: Telling;
+  readonly telling: Narration;
   /** Seconds. */
   readonly stood: number;
 }
@@ -31,7 +31,7 @@ function firstSceneOf(text: string): FrameNumber {
 
 /** Plays until all is calm, or so many seconds, and gives what was told and how long it stood. */
 async function play(session: Session, pass: (millis: number) => Promise<void>, seconds: number): Promise<readonly Told[]> {
-  const told: { telling: Telling; stood: number }[] = [];
+  const told: { telling: Narration; stood: number }[] = [];
   const { acts } = session.store.getState();
   const last = acts === 0 ? 0 : (session.scenario().acts.at(-1)?.after ?? 0) + 1;
   session.setPlay({ byMeaning: true });
@@ -156,7 +156,7 @@ test('on the way to the first moment an election timeout takes a second; between
   const election = 1_000_000;
   const win: Moment = { type: 'win', frame: 900, time: 100 * election, parts: [] };
   const speedBetween = (first: readonly Moment[]) => {
-    const foresight: Foresight = {
+    const foresight: Lookahead = {
       look: () => win.time,
       lookFar: () => Promise.resolve(),
       moments: () => [...first, win],
@@ -164,7 +164,7 @@ test('on the way to the first moment an election timeout takes a second; between
       quietAfter: () => 0,
       timeOf: () => 0,
     };
-    const film = new Film(foresight);
+    const film = new Pacer(foresight);
     film.begin(10, 0);
     // What the first one says has been read.
     film.advance(10, 0, 60);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
-import { openDesk, shown, testRoom } from './session.testkit.ts';
-import type { Session } from './session.ts';
+import { openDesk, shown, testRoom } from '../session.testkit.ts';
+import type { Session } from '../session.ts';
 
 async function deskWithFlights() {
   const desk = await openDesk({ room: testRoom() });

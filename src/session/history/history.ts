@@ -1,42 +1,40 @@
-/** The other futures of the run that is open: undo, redo, fork and branches. All of it changes the run, so it is called in a turn of the session's. */
+/** Undo, redo, fork and branches. Methods that change the run must be called from a task in the session's queue. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Scenario } from '#scenario';
+import type { Decoded, LinkContent, Scenario } from '#scenario';
+import type { Player } from '../playback/player.ts';
+import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
+import type { LiveRun } from '../run/live-run.ts';
+import { type SessionState, stop } from '../state/store.ts';
 import { type Branch, branchesOf } from './branches.ts';
-import type { Links } from './keep/links.ts';
-import type { LiveRun } from './live-run.ts';
-import type { Player } from './player.ts';
-import { actsUpTo, lastCommonFrame, NO_REVISIONS, type Revision, type Revisions, record, redo, undo } from './revisions.ts';
-import { type SessionState, stop } from './store.ts';
+import { NO_REVISIONS, type Revision, type Revisions, record, redo, undo } from './revisions.ts';
 
-export class Futures {
+export class History {
   readonly #run: LiveRun;
   readonly #player: Player;
-  readonly #links: Links;
   readonly #store: StoreApi<SessionState>;
   #revisions: Revisions = NO_REVISIONS;
-  /** What `branches()` last gave out, and of what. */
+  /** The cached result of `branches()`, with its inputs. */
   #branches: { readonly of: Revisions; readonly scenario: Scenario; readonly list: readonly Branch[] } | undefined;
 
-  constructor(run: LiveRun, player: Player, store: StoreApi<SessionState>, links: Links) {
-    this.#links = links;
+  constructor(run: LiveRun, player: Player, store: StoreApi<SessionState>) {
     this.#run = run;
     this.#player = player;
     this.#store = store;
   }
 
-  /** Where the person is now. */
-  here(): Revision {
+  /** Returns the current scenario and position. */
+  current(): Revision {
     const { bookmarks } = this.#store.getState();
     return { scenario: this.#run.scenario(), head: this.#run.head(), cursor: this.#player.cursor(), now: this.#player.now(), bookmarks };
   }
 
-  /** Something new was done at `before`: undo goes back there. */
-  leave(before: Revision): void {
+  /** Records `before` as the revision that the next undo returns to. */
+  record(before: Revision): void {
     this.#revisions = record(this.#revisions, before);
   }
 
-  /** A future that was never shown to its end. */
-  keep(branch: Revision): void {
+  /** Keeps a revision as a branch without making it an undo step. */
+  addBranch(branch: Revision): void {
     this.#revisions = { ...this.#revisions, lost: [...this.#revisions.lost, branch] };
   }
 
@@ -49,42 +47,41 @@ export class Futures {
   }
 
   undo(): Promise<void> {
-    return this.#travel(undo(this.#revisions, this.here()));
+    return this.#travel(undo(this.#revisions, this.current()));
   }
 
   redo(): Promise<void> {
-    return this.#travel(redo(this.#revisions, this.here()));
+    return this.#travel(redo(this.#revisions, this.current()));
   }
 
   /** Shows another future as it was left; this one becomes a branch, and undo comes back to it. */
   switchTo({ revision }: Branch): Promise<void> {
-    return this.#travel({ target: revision, revisions: record(this.#revisions, this.here()) });
+    return this.#travel({ target: revision, revisions: record(this.#revisions, this.current()) });
   }
 
   /** From the frame shown on without what was done after it: that future stays as a branch. A notice says so, or that there is nothing to do. */
   async fork(): Promise<void> {
-    const [scenario, before] = [this.#run.scenario(), this.here()];
+    const [scenario, before] = [this.#run.scenario(), this.current()];
     const acts = actsUpTo(scenario, before.cursor);
     if (acts.length === scenario.acts.length) return stop(this.#store, 'nothing-to-fork', `${before.cursor}`);
     if (!(await this.#rebuild({ ...scenario, acts }, before.cursor))) return;
-    this.leave(before);
+    this.record(before);
     this.#player.show(before.cursor, before.now);
     stop(this.#store, 'forked', `${before.cursor}`);
   }
 
-  /** Latest first; the same array until one comes or goes. */
+  /** Returns the branches, latest first. The array keeps its identity until they change. */
   branches(): readonly Branch[] {
     const [of, scenario] = [this.#revisions, this.#run.scenario()];
     if (this.#branches?.of !== of || this.#branches.scenario !== scenario) {
-      this.#branches = { of, scenario, list: branchesOf(of, this.here()) };
+      this.#branches = { of, scenario, list: branchesOf(of, this.current()) };
     }
     return this.#branches.list;
   }
 
-  /** After a reload: the branches of before, latest first, as links; what cannot be read is left out. */
-  async comeBack(links: readonly string[]): Promise<void> {
-    const read = await this.#links.decodeBranches(links);
-    const lost = read.toReversed().flatMap((link): readonly Revision[] => {
+  /** Replaces the history with the branches saved before a reload, latest first. Links that could not be decoded are skipped. */
+  restoreBranches(links: readonly Decoded<LinkContent>[]): void {
+    const lost = links.toReversed().flatMap((link): readonly Revision[] => {
       if (!link.ok) return [];
       const head = link.value.step ?? 0;
       return [{ scenario: link.value.scenario, head, cursor: head, now: 0, bookmarks: [] }];
@@ -102,7 +99,7 @@ export class Futures {
     this.#player.show(cursor, now);
   }
 
-  /** False: it took long and was left; everything is as it was. */
+  /** Returns false, with nothing changed, if the rebuild was cancelled. */
   async #rebuild(scenario: Scenario, head: number): Promise<boolean> {
     if (!(await this.#run.rebuild(scenario, head))) return false;
     if (this.#run.isLive()) await this.#run.goLive();

@@ -3,15 +3,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { BREAKPOINTS_KEPT, type Breakpoint, breakpointTest, type SetBreakpoint, writeBreakpoint } from '#scenario';
 import type { Frame, FrameNumber } from '#sim';
-import type { Frames } from './frames.ts';
-import type { FrameTest } from './player.ts';
-import { notify, type SessionState } from './store.ts';
-
-export interface ListedBreakpoint extends SetBreakpoint {
-  readonly id: number;
-  /** How often it has stopped play. */
-  readonly hits: number;
-}
+import type { Frames } from '../run/frames.ts';
+import { type ListedBreakpoint, notify, type SessionState } from '../state/store.ts';
+import type { FrameTest } from './stop-condition.ts';
 
 export class Breakpoints {
   readonly #store: StoreApi<SessionState>;

@@ -16,5 +16,5 @@ export interface Run {
   /** One event more. */
   step(): Promise<StepResult>;
   /** Lets the browser draw, once in a while. */
-  breathe(): Promise<void>;
+  yieldIfDue(): Promise<void>;
 }

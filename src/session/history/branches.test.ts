@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { memoryStorage, openDesk, shown } from './session.testkit.ts';
+import { memoryStorage, openDesk, shown } from '../session.testkit.ts';
 
 test('acting in the past keeps the old future as a branch: where it parted, what was done there, how long it is', async () => {
   const { session } = await openDesk({ fragment: '#leader-crash?step=40' });

@@ -5,10 +5,9 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Index, NodeId, Term } from '#raft';
-import type { Bookmark, StageView } from '#scenario';
+import type { Bookmark, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, MessageId } from '#sim';
-import type { ListedBreakpoint } from './breakpoints.ts';
-import { NOTHING_TOLD, type Telling } from './film.ts';
+import { type Narration, NO_NARRATION } from './narration.ts';
 
 /** What is selected, in every view at once. */
 export type Selection =
@@ -23,6 +22,12 @@ export type Selection =
 export interface Notice {
   readonly code: string;
   readonly detail: string;
+}
+
+export interface ListedBreakpoint extends SetBreakpoint {
+  readonly id: number;
+  /** How often it has stopped playback. */
+  readonly hits: number;
 }
 
 export interface Opening {
@@ -43,7 +48,7 @@ export interface SessionState {
   readonly playing: boolean;
   /** The name of what is being looked for at the live end; null = nothing. */
   readonly lookingFor: string | null;
-  /** Play goes by meaning, see film.ts; else at constant speed. */
+  /** Playback slows down near moments (playback/pacer.ts); otherwise its speed is constant. */
   readonly byMeaning: boolean;
   /** Of play by meaning: 2 = twice as fast. */
   readonly tempo: number;
@@ -52,7 +57,7 @@ export interface SessionState {
   /** At constant speed: virtual microseconds shown in one real second; 10_000 = "1 s shows 10 ms". */
   readonly speed: number;
   /** What there is to say of the moment shown. */
-  readonly telling: Telling;
+  readonly telling: Narration;
   readonly selection: Selection | null;
   /** Of many Raft groups on the same machines the one that is looked at, from 1. */
   readonly region: number;
@@ -92,7 +97,7 @@ export function createSessionStore(): StoreApi<SessionState> {
     tempo: 1,
     opening: null,
     speed: SPEED.initial,
-    telling: NOTHING_TOLD,
+    telling: NO_NARRATION,
     selection: null,
     region: 1,
     view: null,

@@ -1,7 +1,8 @@
 /** After a reload: do the disks hold what the frames say is durable? */
 import type { NodeId } from '#raft';
-import { type Breath, SimulatedRun } from '../simulated-run.ts';
-import type { DiskFiles, MachineRoom } from './machines.ts';
+import type { DiskFiles, MachineRoom } from '../machines/machines.ts';
+import type { Scheduler } from '../state/scheduler.ts';
+import { SimulatedRun } from './simulated-run.ts';
 
 /**
  * A tab that is killed has no time to note its last events, but its machines wrote them. So a disk may be ahead of the saved
@@ -18,12 +19,12 @@ export interface DiskDifferences {
 }
 
 /** The machines whose disks are not as the frames say. `world` has local machines and stands at the saved head. */
-export async function differingDisks(world: SimulatedRun, room: MachineRoom, breath: Breath): Promise<DiskDifferences> {
+export async function differingDisks(world: SimulatedRun, room: MachineRoom, scheduler: Scheduler): Promise<DiskDifferences> {
   const ids = [...world.durableFiles().keys()].sort((a, b) => a - b);
   const disks = new Map(await Promise.all(ids.map(async (id) => [id, await room.inspect(id, world.configOf(id))] as const)));
   let differing = stillDiffering(ids, world, disks);
   if (differing.length === 0) return { gone: [], changed: [] };
-  const ahead = await SimulatedRun.build(world.scenario(), world.frames.head(), [], breath, () => true, world.engine);
+  const ahead = await SimulatedRun.build(world.scenario(), world.frames.head(), [], scheduler, () => true, world.engine);
   for (let made = 0; made < EVENTS_AHEAD && differing.length > 0; made += 1) {
     if ((await ahead.step()) !== 'stepped') break;
     differing = stillDiffering(differing, ahead, disks);

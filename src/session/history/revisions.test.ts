@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
-import { actsUpTo, lastCommonFrame, NO_REVISIONS, type Revision, record, redo, undo } from './revisions.ts';
+import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
+import { NO_REVISIONS, type Revision, record, redo, undo } from './revisions.ts';
 
 const BASE = presetScenario('leader-crash', undefined) as Scenario;
 

@@ -1,6 +1,6 @@
 /** How virtual time flows while a person watches. */
 import type { VirtualTime } from '#sim';
-import { SPEED } from './store.ts';
+import { SPEED } from '../state/store.ts';
 
 /** A longer pause between two animation frames (a hidden tab, a breakpoint) is not made up for. Milliseconds. */
 const LONGEST_TICK = 100;

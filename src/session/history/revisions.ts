@@ -51,39 +51,3 @@ export function redo(revisions: Revisions, current: Revision): { readonly target
   if (target === undefined) return undefined;
   return { target, revisions: { ...revisions, past: [...revisions.past, current], future: revisions.future.slice(0, -1) } };
 }
-
-/** The acts whose frames are numbered up to `last`. Each act makes a frame of its own. */
-export function actsUpTo({ acts }: Scenario, last: FrameNumber): Scenario['acts'] {
-  let head = 0;
-  const beyond = acts.findIndex((act) => {
-    head = Math.max(head, act.after) + 1;
-    return head > last;
-  });
-  return beyond < 0 ? acts : acts.slice(0, beyond);
-}
-
-/** The last frame that two scenarios certainly have in common; -1 when not even their beginnings are the same. */
-export function lastCommonFrame(a: Scenario, b: Scenario): FrameNumber {
-  if (a.seed !== b.seed || !same(a.cluster, b.cluster)) return -1;
-  let head = 0;
-  for (let i = 0; ; i += 1) {
-    const ours = a.acts[i];
-    const theirs = b.acts[i];
-    if (ours === undefined && theirs === undefined) return Number.MAX_SAFE_INTEGER;
-    if (!same(ours, theirs)) {
-      return Math.max(head, Math.min(ours?.after ?? Number.MAX_SAFE_INTEGER, theirs?.after ?? Number.MAX_SAFE_INTEGER));
-    }
-    head = Math.max(head, ours?.after ?? 0) + 1;
-  }
-}
-
-/** Plain data; mostly the very same objects. */
-function same(a: unknown, b: unknown): boolean {
-  return a === b || JSON.stringify(a) === JSON.stringify(b);
-}
-
-/** The frame after which every founder has been started: each has a boot, and acts may come before them, one frame each. */
-export function lastBoot({ cluster, acts }: Scenario): FrameNumber {
-  const later = acts.findIndex((act, i) => act.after !== i);
-  return cluster.voters + cluster.learners + (later < 0 ? acts.length : later);
-}

@@ -1,5 +1,5 @@
 /**
- * How a person moves through time: play, pause, step, seek.
+ * Moves the playhead: play, pause, step and seek.
  *
  * The playhead is a virtual time; the frame shown is the last one at or before it. Looking at known frames never waits; new ones
  * are made in the session's queue.
@@ -7,26 +7,16 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
-import type { Frame, FrameNumber, Moment, VirtualTime } from '#sim';
+import type { FrameNumber, Moment, VirtualTime } from '#sim';
+import type { Run } from '../run/run.ts';
+import type { Narration } from '../state/narration.ts';
+import type { Animate } from '../state/scheduler.ts';
+import { notify, type SessionState, stop, update } from '../state/store.ts';
+import type { TaskQueue } from '../state/task-queue.ts';
 import type { Breakpoints } from './breakpoints.ts';
-import type { SessionEdges } from './edges.ts';
-import { type Film, isSame, type Telling } from './film.ts';
+import { isSame, type Pacer } from './pacer.ts';
 import { advance, clampSpeed, pictureOf } from './playhead.ts';
-import type { Run } from './run.ts';
-import { notify, type SessionState, stop, update } from './store.ts';
-import type { Turns } from './turns.ts';
-
-/** True at a frame; `previous` is the one before it. */
-export type FrameTest = (previous: Frame, frame: Frame) => boolean;
-
-/** What a person wants to see next. */
-export interface Errand {
-  /** What the notice names when it does not come. */
-  readonly name: string;
-  readonly happens: FrameTest;
-  /** How much virtual time it may take; by default SEARCH. */
-  readonly within?: VirtualTime;
-}
+import type { FrameTest, StopCondition } from './stop-condition.ts';
 
 /** How far ahead something is looked for: no timeout of a sensible cluster is near it. Virtual time. */
 const SEARCH: VirtualTime = 60_000_000;
@@ -37,40 +27,40 @@ const EVENTS_PER_REPORT = 50;
 /** Events made in one go before whoever else waits in the queue gets a turn. */
 const EVENTS_PER_TURN = 100;
 
-/** While play waits for the machines, panels are drawn at one of so many animation frames: every answer waits for the drawing (DECISIONS 136). */
+/** While play waits for the machines, panels are drawn at one of so many animation frames: every answer waits for the drawing. */
 const PICTURES_BEHIND = 4;
 
 export class Player {
   readonly #run: Run;
   readonly #store: StoreApi<SessionState>;
-  readonly #turns: Turns;
+  readonly #queue: TaskQueue;
   readonly #breakpoints: Breakpoints;
-  /** Panels, address and save are told where we are. */
-  readonly #moved: () => void;
+  /** Publishes the position to the store, the address bar and the saved state. */
+  readonly #onMove: () => void;
   #now: VirtualTime = 0;
   /** What `store.cursor` will be told at the next publishing; ahead of it within one tick. */
   #cursor: FrameNumber = 0;
   #extending = false;
-  /** Animation frames in a row at which the panels were told nothing. */
-  #leftOut = 0;
+  /** Consecutive animation frames in which the position was not published. */
+  #skippedUpdates = 0;
   /** Virtual time up to which play asks for events. */
   #wanted: VirtualTime = 0;
-  /** Counts what a person has asked for; a search ends when something else is asked. */
-  #asked = 0;
+  /** Incremented by every navigation request. A search ends when it changes. */
+  #requestCount = 0;
 
-  readonly #film: Film;
+  readonly #pacer: Pacer;
   /** The last frame that play may show now. */
-  #most: FrameNumber = Number.MAX_SAFE_INTEGER;
+  #frameLimit: FrameNumber = Number.MAX_SAFE_INTEGER;
   /** Where play stops by itself; infinite: nowhere. */
   #until: FrameNumber = Number.POSITIVE_INFINITY;
 
-  constructor(run: Run, film: Film, store: StoreApi<SessionState>, turns: Turns, breakpoints: Breakpoints, moved: () => void) {
-    this.#film = film;
+  constructor(run: Run, pacer: Pacer, store: StoreApi<SessionState>, queue: TaskQueue, breakpoints: Breakpoints, onMove: () => void) {
+    this.#pacer = pacer;
     this.#run = run;
     this.#breakpoints = breakpoints;
     this.#store = store;
-    this.#turns = turns;
-    this.#moved = moved;
+    this.#queue = queue;
+    this.#onMove = onMove;
   }
 
   /** The frame shown; never beyond the head, also when the run has just been made again and is shorter. */
@@ -89,51 +79,51 @@ export class Player {
 
   /** `until`: the frame at which it stops by itself. */
   play(until: FrameNumber = Number.POSITIVE_INFINITY): void {
-    this.#asked += 1;
+    this.#requestCount += 1;
     this.#until = until;
     this.#store.setState({ playing: true, notice: null });
-    if (this.#run.isResting()) void this.#turns.take(() => this.#run.goLive());
+    if (this.#run.isResting()) void this.#queue.enqueue(() => this.#run.goLive());
   }
 
   /** Ends a search. */
   interrupt(): void {
-    this.#asked += 1;
+    this.#requestCount += 1;
   }
 
   /** Also ends a search. */
   pause(): void {
     this.interrupt();
     this.#store.setState({ playing: false });
-    this.#moved();
+    this.#onMove();
   }
 
   /** The next moment worth telling; undefined, with a notice, when none is to come by itself, and when something else was asked meanwhile. */
   async nextMoment(): Promise<Moment | undefined> {
-    const [cursor, asked] = [this.cursor(), this.#asked];
-    const found = await this.#film.after(cursor, this.#now);
-    if (this.#asked !== asked || this.cursor() !== cursor) return undefined;
+    const [cursor, asked] = [this.cursor(), this.#requestCount];
+    const found = await this.#pacer.after(cursor, this.#now);
+    if (this.#requestCount !== asked || this.cursor() !== cursor) return undefined;
     if (found === undefined) notify(this.#store, 'calm', '');
     return found;
   }
 
   previousMoment(): void {
-    this.seek(this.#film.before(this.cursor())?.frame ?? 0);
+    this.seek(this.#pacer.before(this.cursor())?.frame ?? 0);
   }
 
-  tellFrom(frame: FrameNumber): void {
-    this.#film.tellFrom(frame);
+  setFirstScene(frame: FrameNumber): void {
+    this.#pacer.setFirstScene(frame);
   }
 
   setSpeed(microsPerSecond: number): void {
     this.#store.setState({ speed: clampSpeed(microsPerSecond) });
-    this.#moved();
+    this.#onMove();
   }
 
   /** One event forward; at the head it is made. */
   async next(): Promise<void> {
-    if (!this.isAtHead()) return this.seek(this.#passOthers(1));
-    return this.#turns.take(async () => {
-      if (!this.isAtHead()) return this.seek(this.#passOthers(1));
+    if (!this.isAtHead()) return this.seek(this.#nextInRegion(1));
+    return this.#queue.enqueue(async () => {
+      if (!this.isAtHead()) return this.seek(this.#nextInRegion(1));
       const last = this.#run.head() + EVENTS_PER_TURN;
       let result = await this.#run.step();
       while (result === 'stepped' && this.#isElsewhere(this.#run.head()) && this.#run.head() < last) result = await this.#run.step();
@@ -144,11 +134,11 @@ export class Player {
 
   /** One event back. */
   previous(): void {
-    this.seek(this.#passOthers(-1));
+    this.seek(this.#nextInRegion(-1));
   }
 
   /** The next frame that way in which something happens in the region that is looked at. */
-  #passOthers(way: 1 | -1): FrameNumber {
+  #nextInRegion(way: 1 | -1): FrameNumber {
     let number = this.cursor() + way;
     while (number > 0 && number < this.#run.head() && this.#isElsewhere(number)) number += way;
     return number;
@@ -160,7 +150,7 @@ export class Player {
 
   /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */
   seek(number: FrameNumber): void {
-    this.#asked += 1;
+    this.#requestCount += 1;
     this.#store.setState({ playing: false });
     const frame = this.#run.frames().at(Math.floor(number));
     this.show(frame.number, frame.time);
@@ -170,17 +160,17 @@ export class Player {
    * Goes forward to the first frame at which it happens: known frames are looked through at once, then events are made until it comes.
    * Where it does not come in time, the playhead stays at the end and a notice says so. Anything else that is asked for ends the search.
    */
-  async runUntil(errand: Errand): Promise<void> {
+  async runUntil(condition: StopCondition): Promise<void> {
     this.#store.setState({ playing: false, notice: null });
-    if (this.#findForward(errand)) return;
-    this.#asked += 1;
-    const mine = this.#asked;
-    await this.#turns.take(() => this.#search(errand, () => mine === this.#asked));
+    if (this.#findForward(condition)) return;
+    this.#requestCount += 1;
+    const mine = this.#requestCount;
+    await this.#queue.enqueue(() => this.#search(condition, () => mine === this.#requestCount));
   }
 
   /** Goes back to the last frame before this one at which it happened; a notice when there is none. */
-  runBack({ name, happens }: Errand): void {
-    this.#asked += 1;
+  runBack({ name, happens }: StopCondition): void {
+    this.#requestCount += 1;
     this.#store.setState({ playing: false, notice: null });
     const frames = this.#run.frames();
     let number = this.cursor() - 1;
@@ -190,7 +180,7 @@ export class Player {
   }
 
   /** True when the search ends among the frames that are known. */
-  #findForward({ happens }: Errand): boolean {
+  #findForward({ happens }: StopCondition): boolean {
     const frames = this.#run.frames();
     const from = this.cursor();
     let number = from + 1;
@@ -201,21 +191,21 @@ export class Player {
     return stopped !== undefined || number <= frames.head();
   }
 
-  async #search(errand: Errand, goesOn: () => boolean): Promise<void> {
-    if (!goesOn() || this.#findForward(errand)) return;
-    const until = this.#run.frames().last().time + (errand.within ?? SEARCH);
-    update(this.#store, { lookingFor: errand.name });
+  async #search(condition: StopCondition, shouldContinue: () => boolean): Promise<void> {
+    if (!shouldContinue() || this.#findForward(condition)) return;
+    const until = this.#run.frames().last().time + (condition.within ?? SEARCH);
+    update(this.#store, { lookingFor: condition.name });
     await this.#run.goLive();
-    const found = await this.#makeUntil(errand.happens, until, goesOn);
+    const found = await this.#makeUntil(condition.happens, until, shouldContinue);
     update(this.#store, { lookingFor: null });
-    if (!goesOn()) return;
+    if (!shouldContinue()) return;
     this.seek(this.#run.head());
-    if (!found && this.#store.getState().notice === null) notify(this.#store, 'not-within', errand.name);
+    if (!found && this.#store.getState().notice === null) notify(this.#store, 'not-within', condition.name);
   }
 
   /** Makes events until one is as wanted; false when none was up to `until`, or something else stopped the search. */
-  async #makeUntil(happens: FrameTest, until: VirtualTime, goesOn: () => boolean): Promise<boolean> {
-    for (let made = 1; goesOn(); made += 1) {
+  async #makeUntil(happens: FrameTest, until: VirtualTime, shouldContinue: () => boolean): Promise<boolean> {
+    for (let made = 1; shouldContinue(); made += 1) {
       const due = this.#run.horizon();
       if (Number.isFinite(due) && due > until) return false;
       const result = await this.#run.step();
@@ -223,11 +213,11 @@ export class Player {
       const head = frames.head();
       if (result === 'quiet') return false;
       if (result === 'stepped') {
-        const stopped = goesOn() && this.#stopWithin(head - 1, head) !== undefined;
+        const stopped = shouldContinue() && this.#stopWithin(head - 1, head) !== undefined;
         if (stopped || happens(frames.at(head - 1), frames.last())) return true;
       }
-      if (made % EVENTS_PER_REPORT === 0) this.#moved();
-      await this.#run.breathe();
+      if (made % EVENTS_PER_REPORT === 0) this.#onMove();
+      await this.#run.yieldIfDue();
     }
     return false;
   }
@@ -253,13 +243,13 @@ export class Player {
     const frame = this.#run.frames().at(cursor);
     this.#cursor = frame.number;
     this.#now = Math.max(frame.time, now);
-    this.#film.begin(this.#cursor, this.#now);
-    this.#tell(this.#film.telling(this.#cursor));
-    this.#moved();
+    this.#pacer.begin(this.#cursor, this.#now);
+    this.#publishNarration(this.#pacer.telling(this.#cursor));
+    this.#onMove();
   }
 
   /** Takes animation frames while it plays, and none while it is paused, so that the browser can rest. Returns how to stop. */
-  animateBy(animate: SessionEdges['animate']): () => void {
+  animateBy(animate: Animate): () => void {
     let end: (() => void) | undefined;
     const follow = (playing: boolean) => {
       if (playing) end ??= animate((realMillis) => this.#tick(realMillis));
@@ -279,20 +269,20 @@ export class Player {
   #tick(realMillis: number): void {
     const { status, speed, byMeaning, tempo, telling } = this.#store.getState();
     if (!this.#isPlaying() || status !== 'ready') return;
-    const reach = byMeaning ? this.#film.advance(this.cursor(), this.#now, pictureOf(realMillis) * tempo) : undefined;
-    if (reach !== undefined) this.#most = reach.most;
+    const reach = byMeaning ? this.#pacer.advance(this.cursor(), this.#now, pictureOf(realMillis) * tempo) : undefined;
+    if (reach !== undefined) this.#frameLimit = reach.most;
     const wanted = reach?.time ?? advance(this.#now, realMillis, speed);
-    this.#flow(Math.min(wanted, this.#run.horizon()));
-    if (reach !== undefined) this.#tell(this.#film.arrive(this.#cursor, reach));
+    this.#advanceTo(Math.min(wanted, this.#run.horizon()));
+    if (reach !== undefined) this.#publishNarration(this.#pacer.arrive(this.#cursor, reach));
     const isBehind = this.#extending;
     if (wanted >= this.#run.horizon()) this.#extend(wanted);
     else if (this.#run.horizon() === Number.POSITIVE_INFINITY && this.isAtHead()) stop(this.#store, 'quiet');
     const isNews = !this.#isPlaying() || this.#store.getState().telling !== telling;
-    this.#leftOut = isBehind && !isNews ? (this.#leftOut + 1) % PICTURES_BEHIND : 0;
-    if (this.#leftOut === 0) this.#moved();
+    this.#skippedUpdates = isBehind && !isNews ? (this.#skippedUpdates + 1) % PICTURES_BEHIND : 0;
+    if (this.#skippedUpdates === 0) this.#onMove();
   }
 
-  #tell(telling: Telling): void {
+  #publishNarration(telling: Narration): void {
     const { telling: told } = this.#store.getState();
     if (isSame(told.moment, telling.moment) && told.leap === telling.leap && told.isPast === telling.isPast && told.calm === telling.calm)
       return;
@@ -300,9 +290,9 @@ export class Player {
   }
 
   /** Moves the playhead forward to `time`, but not beyond a frame at which time has to stop. */
-  #flow(time: VirtualTime): void {
+  #advanceTo(time: VirtualTime): void {
     const frames = this.#run.frames();
-    const most = this.#store.getState().byMeaning ? Math.min(this.#most, this.#until) : this.#until;
+    const most = this.#store.getState().byMeaning ? Math.min(this.#frameLimit, this.#until) : this.#until;
     const next = Math.max(this.cursor(), Math.min(frames.numberAt(time), most));
     const stopped = this.#stopWithin(this.cursor(), next);
     this.#cursor = stopped ?? next;
@@ -316,8 +306,8 @@ export class Player {
     this.#wanted = wanted;
     if (this.#extending) return;
     this.#extending = true;
-    void this.#turns
-      .take(() => this.#playOn())
+    void this.#queue
+      .enqueue(() => this.#playOn())
       .then(() => {
         this.#extending = false;
       });
@@ -325,12 +315,12 @@ export class Player {
 
   async #playOn(): Promise<void> {
     await this.#run.goLive();
-    for (let made = 0; made < EVENTS_PER_TURN && (made === 0 || !this.#turns.isWanted()); made += 1) {
+    for (let made = 0; made < EVENTS_PER_TURN && (made === 0 || !this.#queue.hasWaiting()); made += 1) {
       if (!this.#isPlaying() || this.#run.horizon() > this.#wanted || (await this.#run.step()) !== 'stepped') break;
       const { time } = this.#run.frames().last();
-      if (this.#isPlaying() || time <= this.#now) this.#flow(time);
+      if (this.#isPlaying() || time <= this.#now) this.#advanceTo(time);
     }
-    if (this.#isPlaying()) this.#flow(Math.min(this.#wanted, this.#run.horizon()));
+    if (this.#isPlaying()) this.#advanceTo(Math.min(this.#wanted, this.#run.horizon()));
   }
 
   #isPlaying(): boolean {

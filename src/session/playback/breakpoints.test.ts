@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { BREAKPOINTS_KEPT, type Breakpoint } from '#scenario';
 import { roleOf } from '#sim';
-import { memoryStorage, openDesk, testRoom } from './session.testkit.ts';
-import type { Session } from './session.ts';
+import { memoryStorage, openDesk, testRoom } from '../session.testkit.ts';
+import type { Session } from '../session.ts';
 
 const LEADER: Breakpoint = { type: 'role', role: 'leader', node: 0 };
 

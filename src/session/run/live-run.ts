@@ -7,25 +7,26 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { ProgramLoader } from '#node';
 import type { Scenario } from '#scenario';
 import { type Command, type Frame, type FrameNumber, LIMITS, type VirtualTime } from '#sim';
+import type { MachineRoom } from '../machines/machines.ts';
+import { type Scheduler, SLICE } from '../state/scheduler.ts';
+import { notify, type SessionState, stop, update } from '../state/store.ts';
+import { actsUpTo, lastCommonFrame } from './acts.ts';
+import { differingDisks } from './compare-disks.ts';
 import { loadEngine } from './engine.ts';
 import type { Frames } from './frames.ts';
-import { differingDisks } from './machines/compare-disks.ts';
-import type { MachineRoom } from './machines/machines.ts';
-import { actsUpTo, lastCommonFrame } from './revisions.ts';
 import type { Run, StepResult } from './run.ts';
-import { type Breath, type GoesOn, SimulatedRun, SLICE } from './simulated-run.ts';
-import { notify, type SessionState, stop, update } from './store.ts';
+import { type ProgressCallback, SimulatedRun } from './simulated-run.ts';
 
-/** Making a run takes long when it takes longer than this, and is told of so often. Milliseconds. */
+/** A build reports its progress after LONG milliseconds, and then every REPORT_EVERY milliseconds. */
 const LONG = 500;
-const TELL_EVERY = 100;
+const REPORT_EVERY = 100;
 
-/** Who stops it gets the frames made so far, or nothing changes; or it cannot be stopped. */
-type WhenLeft = 'partly' | 'not-at-all' | 'never-left';
+/** What happens when the user stops a build: the frames made so far are used, they are discarded, or the request is ignored. */
+type OnCancel = 'keep-partial' | 'discard' | 'ignore';
 
 export class LiveRun implements Run {
   readonly #store: StoreApi<SessionState>;
-  readonly #breath: Breath;
+  readonly #scheduler: Scheduler;
   readonly #loadProgram: ProgramLoader;
   /** Undefined once it is known to have no machines. */
   #room: MachineRoom | undefined;
@@ -34,16 +35,16 @@ export class LiveRun implements Run {
   #live = false;
   /** False while another tab has this run: then it is only looked at. */
   readonly #mayWrite: () => boolean;
-  /** Real time of the next breath, milliseconds. */
-  #breathAt = 0;
-  /** Why the run that is being made is left; undefined while somebody waits for it. */
-  #left: 'stopped' | 'outdated' | undefined;
+  /** The real time, in milliseconds, at which to yield next. */
+  #nextYieldAt = 0;
+  /** Why the current build was cancelled; undefined if it was not. */
+  #cancelReason: 'stopped' | 'outdated' | undefined;
 
   /** `first` must be a single Raft group without etcd. */
   constructor(
     first: Scenario,
     room: MachineRoom | undefined,
-    breath: Breath,
+    scheduler: Scheduler,
     store: StoreApi<SessionState>,
     loadProgram: ProgramLoader,
     mayWrite = () => true,
@@ -52,7 +53,7 @@ export class LiveRun implements Run {
     this.#mayWrite = mayWrite;
     this.#world = SimulatedRun.origin(first);
     this.#room = room;
-    this.#breath = breath;
+    this.#scheduler = scheduler;
     this.#store = store;
   }
 
@@ -121,7 +122,7 @@ export class LiveRun implements Run {
   async #recover(result: StepResult): Promise<void> {
     if (result !== 'lost') return;
     notify(this.#store, this.#room?.trouble() ?? 'machine-lost', '');
-    const world = await this.make(this.#world.scenario(), this.head(), 'never-left');
+    const world = await this.make(this.#world.scenario(), this.head(), 'ignore');
     if (world !== undefined) this.take(world);
     await this.goLive();
   }
@@ -143,10 +144,10 @@ export class LiveRun implements Run {
   }
 
   /** The machines of before a reload start again; their disks are compared with what the frames say is durable. */
-  async comeBack(): Promise<void> {
+  async restoreMachines(): Promise<void> {
     const room = this.#room;
     if (room === undefined || !this.#mayWrite()) return;
-    const differing = await differingDisks(this.#world, room, this.#breath);
+    const differing = await differingDisks(this.#world, room, this.#scheduler);
     if (differing.gone.length > 0) notify(this.#store, 'disk-gone', differing.gone.join(', '));
     else if (differing.changed.length > 0) notify(this.#store, 'disk-differs', differing.changed.join(', '));
     await this.goLive();
@@ -158,40 +159,42 @@ export class LiveRun implements Run {
     update(this.#store, { name: scenario.name, seed: scenario.seed });
   }
 
-  /** Makes the world of `scenario` up to `head` and takes it. False: it was left, and nothing has changed. */
+  /** Makes the world of `scenario` up to `head` and takes it. Returns false, with nothing changed, if the build was cancelled. */
   async rebuild(scenario: Scenario, head: FrameNumber): Promise<boolean> {
-    const world = await this.make(scenario, head, 'not-at-all');
+    const world = await this.make(scenario, head, 'discard');
     if (world !== undefined) this.take(world);
     return world !== undefined;
   }
 
-  /** Makes the world of `scenario` up to `head`, on local machines of its own; undefined when it was left. Frames that it has in common with this run are the same objects. */
-  async make(scenario: Scenario, head: FrameNumber, whenLeft: WhenLeft): Promise<SimulatedRun | undefined> {
+  /** Makes the world of `scenario` up to `head`, on local machines of its own; undefined if the build was cancelled. Frames that it has in common with this run are the same objects. */
+  async make(scenario: Scenario, head: FrameNumber, onCancel: OnCancel): Promise<SimulatedRun | undefined> {
     this.setBusy();
-    this.#left = undefined;
-    const begun = this.#breath.millis();
-    let tellAt = begun + LONG;
-    const goesOn: GoesOn = (made, of) => {
-      if (whenLeft !== 'never-left' && this.#breath.millis() >= tellAt) {
+    this.#cancelReason = undefined;
+    const begun = this.#scheduler.millis();
+    let reportAt = begun + LONG;
+    const onProgress: ProgressCallback = (made, of) => {
+      if (onCancel !== 'ignore' && this.#scheduler.millis() >= reportAt) {
         this.#store.setState({ opening: { name: scenario.name, made, of } });
-        tellAt = this.#breath.millis() + TELL_EVERY;
+        reportAt = this.#scheduler.millis() + REPORT_EVERY;
       }
-      return whenLeft === 'never-left' || this.#left === undefined;
+      return onCancel === 'ignore' || this.#cancelReason === undefined;
     };
     const engine = await loadEngine(scenario.cluster, this.#loadProgram);
-    const world = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#breath, goesOn, engine);
+    const world = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#scheduler, onProgress, engine);
     update(this.#store, { opening: null });
-    return this.#left === undefined || whenLeft === 'never-left' || (this.#left === 'stopped' && whenLeft === 'partly') ? world : undefined;
+    return this.#cancelReason === undefined || onCancel === 'ignore' || (this.#cancelReason === 'stopped' && onCancel === 'keep-partial')
+      ? world
+      : undefined;
   }
 
-  /** Nobody waits any longer for the run that is being made. `stopped`: a person has seen enough; `outdated`: something newer is wanted. */
-  leave(why: 'stopped' | 'outdated'): void {
-    this.#left = why;
+  /** Cancels the current build. `stopped`: the user stopped it; `outdated`: a newer request replaces it. */
+  cancelBuild(reason: 'stopped' | 'outdated'): void {
+    this.#cancelReason = reason;
   }
 
   /** The run that was made last was stopped on the way. */
   isStopped(): boolean {
-    return this.#left === 'stopped';
+    return this.#cancelReason === 'stopped';
   }
 
   take(world: SimulatedRun): void {
@@ -202,13 +205,13 @@ export class LiveRun implements Run {
   }
 
   /** Lets the browser draw, once in a while: machines in this process answer without a wait. */
-  async breathe(): Promise<void> {
-    if (this.#breath.millis() < this.#breathAt) return;
-    await this.#breath.pause();
-    this.#breathAt = this.#breath.millis() + SLICE;
+  async yieldIfDue(): Promise<void> {
+    if (this.#scheduler.millis() < this.#nextYieldAt) return;
+    await this.#scheduler.pause();
+    this.#nextYieldAt = this.#scheduler.millis() + SLICE;
   }
 
-  /** Play holds its breath until the work in hand is done. */
+  /** Suspends playback until the current task is done. */
   setBusy(): void {
     if (this.#store.getState().status === 'ready') this.#store.setState({ status: 'busy' });
   }
@@ -221,7 +224,7 @@ export class LiveRun implements Run {
       { ...scenario, acts },
       number,
       this.frames().upTo(number),
-      this.#breath,
+      this.#scheduler,
       isWanted,
       this.#world.engine,
     );

@@ -4,7 +4,8 @@
  */
 import type { Act } from '#scenario';
 import type { FrameNumber } from '#sim';
-import { lastCommonFrame, type Revision, type Revisions } from './revisions.ts';
+import { lastCommonFrame } from '../run/acts.ts';
+import type { Revision, Revisions } from './revisions.ts';
 
 export interface Branch {
   readonly revision: Revision;

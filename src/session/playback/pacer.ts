@@ -1,41 +1,23 @@
 /**
- * Play by meaning: how far the playhead goes in one picture, so that every headline can be read. Near a moment time is slow, far from all it is
- * fast, and the next moment never comes before the headline of this one has stood its time.
+ * Decides how far the playhead moves in one animation frame, so that every headline can be read. Playback is slow near a moment and fast
+ * between moments, and it does not reach the next moment before the current headline has been shown for its minimum time.
  */
 import { crossing, type FrameNumber, lastAtMost, MOMENTS, type Moment, speedAt, type VirtualTime } from '#sim';
-import type { Scout } from './scout.ts';
+import { type Narration, NO_NARRATION } from '../state/narration.ts';
+import type { Lookahead } from './lookahead.ts';
 
-/** What it asks of who knows what is to come. */
-export type Foresight = Pick<Scout, 'look' | 'lookFar' | 'moments' | 'pace' | 'quietAfter' | 'timeOf'>;
-
-/** On the way to the first moment, in shortest election timeouts a second: the timers that run down are the tension of the picture. */
+/** The top speed before the first moment, in minimum election timeouts per second. It is low so that the timers can be watched. */
 const FIRST_TOP = 1;
 /** Seconds that the time between two heartbeats takes when nothing else is to come. */
 const IDLE = 2;
 /** Seconds that a stretch takes in which nothing happens at all, however long it is. */
 const QUIET = 1.5;
-/** So many times faster than near a moment is a leap, and is named until so many seconds after it. */
+/** Playback above LEAP times the slowest speed counts as fast-forward; its label stays for LEAP_STANDS seconds afterwards. */
 const LEAP = 3;
 const LEAP_STANDS = 0.9;
 
-/** What comes before the first scene of a scenario is only its preparation: more moments than that are not told, and take so many seconds. */
+/** If more than `moments` moments precede the first scene, they are not narrated and are played in `seconds` seconds. */
 const PRELUDE = { moments: 6, seconds: 4 };
-
-/** What is told while time flows. */
-export interface Telling {
-  /** The newest moment at or before the frame shown. */
-  readonly moment: Moment | null;
-  /** Virtual time that is being passed over quickly; 0: none. */
-  readonly leap: VirtualTime;
-  /** Time has been passed over since the moment. */
-  readonly isPast: boolean;
-  /** On the way to the first scene, which leaves its moments out. */
-  readonly isPrelude: boolean;
-  /** Nothing is to come by itself, and all has been read. */
-  readonly calm: boolean;
-}
-
-export const NOTHING_TOLD: Telling = { moment: null, leap: 0, isPast: false, isPrelude: false, calm: false };
 
 /** Where the playhead may go: no further than `time`, and not beyond frame `most`, since several frames may have one time. */
 interface Reach {
@@ -43,58 +25,58 @@ interface Reach {
   readonly most: FrameNumber;
 }
 
-export class Film {
-  readonly #scout: Foresight;
+export class Pacer {
+  readonly #lookahead: Lookahead;
   #moment: Moment | null = null;
-  /** Seconds that its headline has stood. */
-  #read = 0;
+  /** Seconds for which the current headline has been shown. */
+  #shownSeconds = 0;
   #leap = { micros: 0, left: 0 };
   #isPast = false;
-  /** The first scene; what is before it is left out if it is long. 0: there is none. */
-  #storyFrom: FrameNumber = 0;
-  /** Where time began to flow: before the first moment there is none to count from. */
+  /** The frame of the first scene; 0 if there is none. */
+  #firstScene: FrameNumber = 0;
+  /** The time at which playback started. It stands in for the previous moment until there is one. */
   #began: VirtualTime = 0;
 
-  constructor(scout: Foresight) {
-    this.#scout = scout;
+  constructor(lookahead: Lookahead) {
+    this.#lookahead = lookahead;
   }
 
-  /** The playhead was put there by a person, or an act was just done: its headline begins now. */
+  /** Restarts the headline after a seek or a command. */
   begin(cursor: FrameNumber, now: VirtualTime): void {
     this.#began = now;
     this.#leap = { micros: 0, left: 0 };
     this.#moment = this.#at(cursor);
-    this.#read = 0;
+    this.#shownSeconds = 0;
     this.#isPast = false;
   }
 
-  tellFrom(storyFrom: FrameNumber): void {
-    this.#storyFrom = storyFrom;
+  setFirstScene(firstScene: FrameNumber): void {
+    this.#firstScene = firstScene;
   }
 
-  /** After so many seconds of play. */
-  advance(cursor: FrameNumber, now: VirtualTime, seconds: number): Reach & Telling {
-    const known = this.#scout.look(now);
+  /** Returns how far the playhead may move in `seconds` of real time, and the narration for that stretch. */
+  advance(cursor: FrameNumber, now: VirtualTime, seconds: number): Reach & Narration {
+    const known = this.#lookahead.look(now);
     const prelude = this.#prelude(cursor);
     if (prelude > 0) {
       const time = now + (prelude / PRELUDE.seconds) * seconds;
-      return { time, most: this.#storyFrom, moment: null, leap: prelude, isPast: true, isPrelude: true, calm: false };
+      return { time, most: this.#firstScene, moment: null, leap: prelude, isPast: true, isPrelude: true, calm: false };
     }
     const moment = this.#at(cursor);
-    if (isSame(moment, this.#moment)) this.#read += seconds;
+    if (isSame(moment, this.#moment)) this.#shownSeconds += seconds;
     else {
-      this.#read = 0;
+      this.#shownSeconds = 0;
       this.#isPast = false;
     }
     this.#moment = moment;
     const [next, after] = this.#comingAfter(cursor);
-    const unread = moment === null ? 0 : Math.max(0, MOMENTS[moment.type].hold - this.#read);
-    const pace = this.#scout.pace();
+    const unread = moment === null ? 0 : Math.max(0, MOMENTS[moment.type].hold - this.#shownSeconds);
+    const pace = this.#lookahead.pace();
     const back = now - Math.max(moment?.time ?? this.#began, 0);
     const slow = speedAt(pace, 0, 0);
     const isKnown = next !== undefined || known >= now + 2 * pace.election;
     if (next === undefined && isKnown) {
-      const quiet = this.#scout.quietAfter(cursor);
+      const quiet = this.#lookahead.quietAfter(cursor);
       const leap = unread === 0 && quiet > 2 * pace.election ? quiet : 0;
       const speed = Math.max(slow, pace.heartbeat / IDLE, leap / QUIET);
       return {
@@ -117,47 +99,47 @@ export class Film {
     return { time, most: (most ?? Number.MAX_SAFE_INTEGER) - 1, moment, ...leap, isPrelude: false, calm: false };
   }
 
-  /** The playhead has come to a frame: its headline comes with it, not one picture later. */
-  arrive(cursor: FrameNumber, { moment, leap, isPast, isPrelude, calm }: Telling): Telling {
+  /** Returns the narration for the frame that the playhead has reached, so that its headline appears in the same animation frame. */
+  arrive(cursor: FrameNumber, { moment, leap, isPast, isPrelude, calm }: Narration): Narration {
     const here = this.#prelude(cursor) > 0 ? moment : this.#at(cursor);
-    return isSame(here, moment) ? { moment, leap, isPast, isPrelude, calm } : { ...NOTHING_TOLD, moment: here, leap };
+    return isSame(here, moment) ? { moment, leap, isPast, isPrelude, calm } : { ...NO_NARRATION, moment: here, leap };
   }
 
   /** The time from where play began to the first scene, if that is left out. */
   #prelude(cursor: FrameNumber): VirtualTime {
-    if (cursor >= this.#storyFrom) return 0;
-    const before = this.#scout.moments().filter(({ frame, time }) => frame < this.#storyFrom && time > this.#began);
-    return before.length > PRELUDE.moments ? this.#scout.timeOf(this.#storyFrom) - this.#began : 0;
+    if (cursor >= this.#firstScene) return 0;
+    const before = this.#lookahead.moments().filter(({ frame, time }) => frame < this.#firstScene && time > this.#began);
+    return before.length > PRELUDE.moments ? this.#lookahead.timeOf(this.#firstScene) - this.#began : 0;
   }
 
-  telling(cursor: FrameNumber): Telling {
-    return { ...NOTHING_TOLD, moment: this.#at(cursor) };
+  telling(cursor: FrameNumber): Narration {
+    return { ...NO_NARRATION, moment: this.#at(cursor) };
   }
 
   /** The next moment, looked for as far as an election timeout reaches. */
   async after(cursor: FrameNumber, now: VirtualTime): Promise<Moment | undefined> {
-    if (this.#comingAfter(cursor)[0] === undefined) await this.#scout.lookFar(now);
+    if (this.#comingAfter(cursor)[0] === undefined) await this.#lookahead.lookFar(now);
     return this.#comingAfter(cursor)[0];
   }
 
   before(cursor: FrameNumber): Moment | undefined {
-    return this.#scout.moments().findLast(({ frame }) => frame < cursor);
+    return this.#lookahead.moments().findLast(({ frame }) => frame < cursor);
   }
 
   /** The first moment after a frame, and the one after that. */
   #comingAfter(cursor: FrameNumber): readonly (Moment | undefined)[] {
-    const moments = this.#scout.moments();
+    const moments = this.#lookahead.moments();
     const place = placeOf(moments, cursor) + 1;
     return [moments[place], moments[place + 1]];
   }
 
   #at(cursor: FrameNumber): Moment | null {
-    const moments = this.#scout.moments();
+    const moments = this.#lookahead.moments();
     return moments[placeOf(moments, cursor)] ?? null;
   }
 
   /** The whole stretch is named at once, since its end is known. */
-  #leapOf(micros: VirtualTime, seconds: number): Pick<Telling, 'leap' | 'isPast'> {
+  #leapOf(micros: VirtualTime, seconds: number): Pick<Narration, 'leap' | 'isPast'> {
     if (micros > 0) this.#leap = { micros, left: LEAP_STANDS };
     else this.#leap = { ...this.#leap, left: Math.max(0, this.#leap.left - seconds) };
     this.#isPast ||= micros > 0;
@@ -169,7 +151,7 @@ function placeOf(moments: readonly Moment[], cursor: FrameNumber): number {
   return lastAtMost(moments.length, (place) => (moments[place] as Moment).frame, cursor);
 }
 
-/** A list that is told anew has other objects. */
+/** Compares by value, because a rebuilt list of moments holds new objects. */
 export function isSame(a: Moment | null, b: Moment | null): boolean {
   return a === b || (a !== null && b !== null && a.frame === b.frame && a.type === b.type);
 }

@@ -3,23 +3,14 @@ import type { DiskPicture, MemoryHost, NodeConfig, NodeInput, NodeOutput } from 
 import { assert, type NodeId } from '#raft';
 import { type Act, framesOfActs, type Scenario } from '#scenario';
 import { type Command, type Frame, type FrameNumber, LIMITS, type SimEvent, type Upcoming, type VirtualTime, type World } from '#sim';
+import type { DiskFiles, MachineHost, MachineRoom } from '../machines/machines.ts';
+import { type Scheduler, SLICE } from '../state/scheduler.ts';
 import { type Engine, singleGroupEngine } from './engine.ts';
 import { Frames } from './frames.ts';
-import type { DiskFiles, MachineHost, MachineRoom } from './machines/machines.ts';
 import type { StepResult } from './run.ts';
 
-/** How long making frames may hold the main thread before it lets the browser draw. Milliseconds. */
-export const SLICE = 8;
-
-/** Asked at every breath: how many frames are made, of how many. False: nobody waits for more. */
-export type GoesOn = (made: FrameNumber, of: FrameNumber) => boolean;
-
-/** Real time, only to share it fairly with the browser; never part of a run. */
-export interface Breath {
-  readonly millis: () => number;
-  /** Resolves after the browser had its turn. */
-  readonly pause: () => Promise<void>;
-}
+/** Called each time a build yields, with the frames made so far and the target. Returning false ends the build. */
+export type ProgressCallback = (made: FrameNumber, target: FrameNumber) => boolean;
 
 export class SimulatedRun {
   readonly frames: Frames;
@@ -56,13 +47,13 @@ export class SimulatedRun {
     scenario: Scenario,
     head: FrameNumber,
     known: readonly Frame[],
-    breath: Breath,
-    goesOn: GoesOn,
+    scheduler: Scheduler,
+    onProgress: ProgressCallback,
     engine: Engine,
   ): Promise<SimulatedRun> {
     const world = SimulatedRun.origin(scenario, known[0], engine);
     const target = Math.min(Math.max(head, scenario.acts.length === 0 ? 0 : framesOfActs(scenario)), LIMITS.frames);
-    let sliceEnd = breath.millis() + SLICE;
+    let sliceEnd = scheduler.millis() + SLICE;
     let acts = 0;
     while (world.frames.head() < target && !world.isFull()) {
       const next = world.frames.head() + 1;
@@ -72,10 +63,10 @@ export class SimulatedRun {
         acts += 1;
       }
       if (!world.#stepLocally(known[next])) break;
-      if (breath.millis() < sliceEnd) continue;
-      await breath.pause();
-      if (!goesOn(world.frames.head(), target)) break;
-      sliceEnd = breath.millis() + SLICE;
+      if (scheduler.millis() < sliceEnd) continue;
+      await scheduler.pause();
+      if (!onProgress(world.frames.head(), target)) break;
+      sliceEnd = scheduler.millis() + SLICE;
     }
     // A quiet world never reaches the frames that later acts follow. All done: the very object, so that `===` says "unchanged".
     world.#scenario = acts === scenario.acts.length ? scenario : { ...scenario, acts: scenario.acts.slice(0, acts) };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { openDesk } from './session.testkit.ts';
-import { SPEED } from './store.ts';
+import { openDesk } from '../session.testkit.ts';
+import { SPEED } from '../state/store.ts';
 
 test('another scenario opens at its own pace; another seed of the same keeps the speed that was chosen', async () => {
   const { session } = await openDesk();

@@ -1,8 +1,8 @@
 /** Whatever takes long can be left: it says how far it is, and a newer wish ends it. */
 import { expect, test } from 'vitest';
-import { beginDesk, openDesk, slowBreath } from './session.testkit.ts';
-import type { Session } from './session.ts';
-import type { Opening } from './store.ts';
+import { beginDesk, openDesk, slowBreath } from '../session.testkit.ts';
+import type { Session } from '../session.ts';
+import type { Opening } from '../state/store.ts';
 
 const STEPS = 200_000;
 const LONG = `#leader-crash?step=${STEPS}`;

@@ -1,4 +1,4 @@
-/** The live run as the region sees it that is looked at. Where there is one group it is the run itself. */
+/** The live run as the selected region sees it. With a single Raft group it is the run itself. */
 import {
   type ClusterSetup,
   type Command,
@@ -13,7 +13,7 @@ import {
 import type { Frames } from './frames.ts';
 import { LiveRun } from './live-run.ts';
 
-export class SeenRun extends LiveRun {
+export class RegionRun extends LiveRun {
   /** From 1. */
   region = 1;
   #setup: { readonly of: ClusterSetup; readonly region: number; readonly seen: ClusterSetup } | undefined;

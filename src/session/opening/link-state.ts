@@ -1,0 +1,30 @@
+/** Converts between a session and what a link holds beside the run: the step, region, view, breakpoints and bookmarks. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { LinkContent, Scenario } from '#scenario';
+import type { Breakpoints } from '../playback/breakpoints.ts';
+import type { Bookmarks } from '../state/bookmarks.ts';
+import { notify, type SessionState, update } from '../state/store.ts';
+
+/** The parts of a session that a link describes. */
+export interface LinkTarget {
+  readonly store: StoreApi<SessionState>;
+  readonly breakpoints: Breakpoints;
+  readonly bookmarks: Bookmarks;
+  scenario(): Scenario;
+  chooseRegion(region: number): void;
+}
+
+export function linkContentOf(session: LinkTarget, step: number, withNotes: boolean): LinkContent {
+  const { region, view, breakpoints, bookmarks: all } = session.store.getState();
+  const bookmarks = withNotes ? all : all.map(({ note, ...bookmark }) => bookmark);
+  return { scenario: session.scenario(), step, region, view: view ?? undefined, breakpoints, bookmarks };
+}
+
+/** A link without breakpoints leaves the user's own in place. */
+export function applyLinkContent(session: LinkTarget, { region = 1, view, breakpoints, bookmarks = [], leftOut }: LinkContent): void {
+  update(session.store, { view: view ?? null });
+  session.chooseRegion(region);
+  if (breakpoints !== undefined) session.breakpoints.replace(breakpoints);
+  session.bookmarks.replace(bookmarks);
+  if (leftOut === true) notify(session.store, 'link.left-out', '');
+}

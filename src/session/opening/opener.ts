@@ -1,0 +1,214 @@
+/** Opens runs: at page load from the address or the saved state, and later from presets, links and scenarios. */
+import { openingScenario, type Scenario } from '#scenario';
+import { type FrameNumber, LIMITS, type VirtualTime } from '#sim';
+import type { SessionEdges } from '../edges.ts';
+import type { History } from '../history/history.ts';
+import type { Keeper } from '../keep/keeper.ts';
+import type { Links } from '../keep/links.ts';
+import type { Saved } from '../keep/saved.ts';
+import type { Player } from '../playback/player.ts';
+import { clampSpeed } from '../playback/playhead.ts';
+import { lastBoot } from '../run/acts.ts';
+import type { RegionRun } from '../run/region-run.ts';
+import { notify, SPEED, update } from '../state/store.ts';
+import { applyLinkContent, type LinkTarget } from './link-state.ts';
+
+/** A run that opens after its nodes have booted starts this long before its first event. */
+const LEAD_IN: VirtualTime = 20_000;
+
+/** The parts of a session that opening a run uses. */
+export interface OpenerContext {
+  readonly session: LinkTarget;
+  readonly edges: Pick<SessionEdges, 'address' | 'slot' | 'lease'>;
+  readonly links: Links;
+  readonly keeper: Keeper;
+  readonly run: RegionRun;
+  readonly player: Player;
+  readonly history: History;
+  /** Returns false while another tab owns the run. */
+  readonly ownsRun: () => boolean;
+  /** Queues a task that changes the run. The task is refused while another tab owns the run. */
+  readonly change: (task: () => Promise<void> | void) => Promise<void>;
+  /** Publishes the position to the store, the address bar and the saved state. */
+  readonly publish: () => void;
+}
+
+export class Opener {
+  readonly #context: OpenerContext;
+  /** Incremented by every request to open a run. Only the latest request is carried out. */
+  #requestCount = 0;
+  /** The frame at which the run opened by default, until the playhead leaves it. */
+  #startFrame: FrameNumber | undefined;
+
+  constructor(context: OpenerContext) {
+    this.#context = context;
+  }
+
+  /** Opens the first run of the page. Call it from the task queue. If it fails, the address is opened again once its code is available. */
+  async openFirst(): Promise<void> {
+    try {
+      await this.#restoreOrOpenAddress();
+    } catch (error) {
+      const { edges, links } = this.#context;
+      const [address, request] = [edges.address.read(), this.#requestCount];
+      void links.whenAvailable(address).then(() => (request === this.#requestCount ? this.followAddress(address) : undefined));
+      throw error;
+    }
+  }
+
+  /** Continues from the saved state of a tab that has closed, and keeps this tab's playhead. Call it from the task queue. */
+  async takeOver(): Promise<void> {
+    const { session, edges, player } = this.#context;
+    const { notice } = session.store.getState();
+    const saved = edges.slot.read();
+    if (saved !== undefined) await this.#restore({ ...saved, cursor: Math.min(player.cursor(), saved.head), now: player.now() });
+    update(session.store, { access: 'write' });
+    // A notice about the disks takes precedence.
+    if (session.store.getState().notice === notice) notify(session.store, 'tab-taken-over', '');
+  }
+
+  reseed(seed: number): Promise<void> {
+    return this.#request(async () => {
+      const { run, links } = this.#context;
+      const scenario = run.scenario();
+      return this.#replace((await links.presetScenario(scenario.name, seed)) ?? { ...scenario, seed, acts: [] }, undefined);
+    });
+  }
+
+  openPreset(id: string): Promise<void> {
+    return this.#request(async () => {
+      const { session, links } = this.#context;
+      const scenario = await links.presetScenario(id, undefined);
+      return scenario === undefined ? notify(session.store, 'unknown-preset', id) : this.#replace(scenario, undefined);
+    });
+  }
+
+  openLink(fragment: string): Promise<void> {
+    return this.#request(() => this.#openLink(fragment, true));
+  }
+
+  openScenario(scenario: Scenario, step: FrameNumber): Promise<void> {
+    return this.#request(() => this.#replace(scenario, step));
+  }
+
+  /** Opens the link that the address bar now shows, after an edit or the browser's Back button. */
+  followAddress(fragment: string): Promise<void> {
+    return this.#request(async () => {
+      const { keeper, publish } = this.#context;
+      await this.#openLink(fragment, false);
+      publish();
+      await keeper.ready();
+      keeper.flush();
+    });
+  }
+
+  /** Returns true while the playhead rests where the run opened by default. Once it has moved or played, false until the next open. */
+  trackStart(): boolean {
+    const { session, player } = this.#context;
+    if (player.cursor() !== this.#startFrame || session.store.getState().playing) this.#startFrame = undefined;
+    return this.#startFrame !== undefined;
+  }
+
+  /** Queues a task that opens a run, and cancels any pending open. */
+  #request(task: () => Promise<void>): Promise<void> {
+    this.#context.run.cancelBuild('outdated');
+    this.#requestCount += 1;
+    const request = this.#requestCount;
+    return this.#context.change(() => (request === this.#requestCount ? task() : undefined));
+  }
+
+  async #restoreOrOpenAddress(): Promise<void> {
+    const { session, edges, links, run, player, ownsRun } = this.#context;
+    await edges.lease?.decided;
+    const saved = edges.slot.read();
+    const address = edges.address.read();
+    if (saved !== undefined && (address === '' || saved.addresses.includes(address)) && (await this.#restore(saved))) {
+      if (ownsRun()) return;
+      update(session.store, { access: 'look' });
+      return notify(session.store, 'other-tab', '');
+    }
+    // This is not the run that another tab may own, so it needs a lease of its own.
+    await edges.lease?.startAnew();
+    const link = address === '' ? undefined : await links.decodeAddress(address, edges.slot.runs);
+    if (link?.ok === true) {
+      await run.begin(link.value.scenario);
+      await this.#open(link.value.scenario, link.value.step);
+      return applyLinkContent(session, link.value);
+    }
+    await this.#open(openingScenario(), lastBoot(openingScenario()));
+    this.#startFrame = player.cursor();
+    session.store.setState({ isFirst: link === undefined });
+    if (link?.ok === false) notify(session.store, `link.${link.problem.code}`, link.problem.detail);
+  }
+
+  /** Restores the run, the position and the branches from before a reload. Returns false if the saved state cannot be read. */
+  async #restore(saved: Saved): Promise<boolean> {
+    const { session, edges, links, run, player, history } = this.#context;
+    const link = await links.decodeAddress(saved.link, edges.slot.runs);
+    if (!link.ok || saved.head > LIMITS.frames) return false;
+    const { scenario } = link.value;
+    if (session.store.getState().status === 'opening') await run.begin(scenario);
+    const built = await run.make(scenario, saved.head, 'keep-partial');
+    if (built === undefined) return true;
+    run.take(built);
+    session.store.setState({ speed: clampSpeed(saved.speed) });
+    applyLinkContent(session, link.value);
+    history.restoreBranches(await links.decodeBranches(saved.branches ?? []));
+    this.#keepUnfinishedAsBranch(scenario, saved.head);
+    if (saved.live) await run.restoreMachines();
+    player.show(Math.floor(saved.cursor), saved.now);
+    return true;
+  }
+
+  async #openLink(fragment: string, addsBrowserEntry: boolean): Promise<void> {
+    const { session, edges, links } = this.#context;
+    const link = await links.decodeAddress(fragment, edges.slot.runs);
+    if (!link.ok) return notify(session.store, `kept.link.${link.problem.code}`, link.problem.detail);
+    await this.#replace(link.value.scenario, link.value.step, addsBrowserEntry);
+    applyLinkContent(session, link.value);
+  }
+
+  /** Replaces the open run as one undo step. With `addsBrowserEntry`, the browser's Back button returns to it too. */
+  async #replace(scenario: Scenario, step: FrameNumber | undefined, addsBrowserEntry = true): Promise<void> {
+    const { session, keeper, run, history, publish } = this.#context;
+    session.store.setState({ playing: false, notice: null });
+    const before = history.current();
+    const isOtherScenario = scenario.name !== run.scenario().name;
+    const beforeSwitch = async () => {
+      if (addsBrowserEntry) await keeper.turnPage();
+      session.chooseRegion(1);
+      // The same scenario with another seed keeps the chosen speed and view.
+      session.store.setState({ selection: null, bookmarks: [], ...(isOtherScenario && { speed: SPEED.initial, tempo: 1, view: null }) });
+      run.restLocally();
+      history.record(before);
+    };
+    if (await this.#open(scenario, step, beforeSwitch)) publish();
+  }
+
+  /**
+   * Builds a scenario on in-process nodes and shows it at `wanted`. By default a preset opens at its first scene, and any other run after its
+   * nodes have booted. `beforeSwitch` runs just before the open run is replaced. Returns false if a newer request cancelled the build.
+   */
+  async #open(scenario: Scenario, wanted: FrameNumber | undefined, beforeSwitch?: () => Promise<void>): Promise<boolean> {
+    const { links, run, player } = this.#context;
+    const step = wanted ?? (await links.presetStart(scenario)) ?? lastBoot(scenario);
+    const built = await run.make(scenario, step, 'keep-partial');
+    if (built === undefined) return false;
+    await beforeSwitch?.();
+    run.take(built);
+    this.#keepUnfinishedAsBranch(scenario, step);
+    const frame = run.frames().at(step);
+    this.#startFrame = undefined;
+    player.show(frame.number, frame.time);
+    if (wanted === undefined) this.#startFrame = frame.number;
+    const next = run.upcoming(player.cursor());
+    if (frame.event.type === 'boot' && next !== undefined) player.show(frame.number, next.time - LEAD_IN);
+    return true;
+  }
+
+  /** If the user stopped the build before its last command, keeps the whole scenario as a branch. */
+  #keepUnfinishedAsBranch(scenario: Scenario, head: FrameNumber): void {
+    const { run, history } = this.#context;
+    if (run.isStopped() && run.scenario() !== scenario) history.addBranch({ ...history.current(), scenario, head, cursor: head, now: 0 });
+  }
+}

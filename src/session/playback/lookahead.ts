@@ -1,0 +1,112 @@
+/**
+ * Tells the pacer what is about to happen, by running an in-process copy of the run slightly ahead of it. The run's own nodes stay at the
+ * playhead, so a new command invalidates only the copy.
+ */
+import { framesOfActs, type Scenario } from '#scenario';
+import { type FrameNumber, type Moment, type Pace, paceOf, type VirtualTime } from '#sim';
+import type { Frames } from '../run/frames.ts';
+import type { LiveRun } from '../run/live-run.ts';
+import type { SimulatedRun } from '../run/simulated-run.ts';
+import type { Scheduler } from '../state/scheduler.ts';
+
+/** The lookahead window, in minimum election timeouts. A follower starts an election within two. */
+const AHEAD = 2.2;
+/** Milliseconds of one animation frame that looking ahead may take. */
+const SLICE = 4;
+/** After this many frames the copy is rebuilt, so that it shares the run's frames again. */
+const MAX_UNSHARED_FRAMES = 5_000;
+
+/** The queries that playback pacing makes about future frames. */
+export interface Lookahead {
+  pace(): Pace;
+  /** Computes a little further if needed. Returns the time up to which events are known; infinite if nothing more happens by itself. */
+  look(now: VirtualTime): VirtualTime;
+  /** Resolves once the whole lookahead window after `now` is known, or cannot be computed. */
+  lookFar(now: VirtualTime): Promise<void>;
+  /** Returns the moments of the run, followed by the future ones that are known. */
+  moments(): readonly Moment[];
+  /** Returns the time of a past frame or a known future one. */
+  timeOf(frame: FrameNumber): VirtualTime;
+  /** Returns the time between a frame and the next; 0 if the next is not known. */
+  quietAfter(frame: FrameNumber): VirtualTime;
+}
+
+export class RunLookahead implements Lookahead {
+  readonly #run: LiveRun;
+  readonly #scheduler: Scheduler;
+  #copy: SimulatedRun | undefined;
+  #builtTo = 0;
+  /** The scenario that the copy replays, or is being built from. */
+  #copiedScenario: Scenario | undefined;
+  /** A scenario whose replay failed, so that no copy exists for it. */
+  #unreplayableScenario: Scenario | undefined;
+
+  constructor(run: LiveRun, scheduler: Scheduler) {
+    this.#run = run;
+    this.#scheduler = scheduler;
+  }
+
+  pace(): Pace {
+    return paceOf(this.#run.scenario().cluster);
+  }
+
+  look(now: VirtualTime): VirtualTime {
+    const copy = this.#current();
+    const end = this.#run.frames().last().time;
+    if (copy === undefined) return end;
+    const wanted = now + AHEAD * this.pace().election;
+    const until = this.#scheduler.millis() + SLICE;
+    while (copy.frames.last().time < wanted && this.#scheduler.millis() < until) {
+      if (!copy.stepLocally()) return Number.POSITIVE_INFINITY;
+    }
+    if (copy.frames.head() - this.#builtTo > MAX_UNSHARED_FRAMES) this.#copiedScenario = undefined;
+    return Math.max(end, copy.frames.last().time);
+  }
+
+  moments(): readonly Moment[] {
+    return this.#known().moments();
+  }
+
+  timeOf(frame: FrameNumber): VirtualTime {
+    return this.#known().at(frame).time;
+  }
+
+  quietAfter(frame: FrameNumber): VirtualTime {
+    return this.#known().quietAfter(frame);
+  }
+
+  #known(): Frames {
+    const own = this.#run.frames();
+    return this.#current()?.frames.seenBy(own.region()) ?? own;
+  }
+
+  async lookFar(now: VirtualTime): Promise<void> {
+    const isAhead = () => this.#current() !== undefined && this.look(now) >= now + AHEAD * this.pace().election;
+    while (!isAhead() && this.#unreplayableScenario !== this.#run.scenario()) await this.#scheduler.pause();
+  }
+
+  /** Returns the copy, or undefined while it is being built. */
+  #current(): SimulatedRun | undefined {
+    const scenario = this.#run.scenario();
+    if (this.#copiedScenario !== scenario) {
+      // An act belongs to the scenario before its machine has answered.
+      if (framesOfActs(scenario) > this.#run.head()) return undefined;
+      this.#copiedScenario = scenario;
+      this.#copy = undefined;
+      void this.#make(scenario);
+    }
+    return this.#copy;
+  }
+
+  async #make(scenario: Scenario): Promise<void> {
+    const isWanted = () => this.#copiedScenario === scenario && this.#run.scenario() === scenario;
+    const copy = await this.#run.past(this.#run.head(), isWanted).catch(() => {
+      // A disk was taken away from outside: the run is not what its scenario makes, so nothing can look ahead of it.
+      this.#unreplayableScenario = scenario;
+      return undefined;
+    });
+    if (copy === undefined) return;
+    this.#copy = copy;
+    this.#builtTo = copy.frames.head();
+  }
+}

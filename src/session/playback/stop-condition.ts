@@ -1,0 +1,13 @@
+/** Conditions at which running forward or backward stops. */
+import type { Frame, VirtualTime } from '#sim';
+
+/** Returns true if the condition is met at `frame`. `previous` is the frame before it. */
+export type FrameTest = (previous: Frame, frame: Frame) => boolean;
+
+export interface StopCondition {
+  /** Shown in the notice if the condition is never met. */
+  readonly name: string;
+  readonly happens: FrameTest;
+  /** The virtual time after which a forward search gives up. The default is one minute. */
+  readonly within?: VirtualTime;
+}

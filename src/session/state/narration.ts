@@ -1,0 +1,17 @@
+/** What the page says about the playhead's position during playback. */
+import type { Moment, VirtualTime } from '#sim';
+
+export interface Narration {
+  /** The latest moment at or before the frame shown. */
+  readonly moment: Moment | null;
+  /** The length of the stretch that is being fast-forwarded; 0 if there is none. */
+  readonly leap: VirtualTime;
+  /** Playback has fast-forwarded since `moment`. */
+  readonly isPast: boolean;
+  /** Playback is skipping to the first scene, and the moments before it are not narrated. */
+  readonly isPrelude: boolean;
+  /** No further moment will occur by itself, and the last headline has been shown long enough. */
+  readonly calm: boolean;
+}
+
+export const NO_NARRATION: Narration = { moment: null, leap: 0, isPast: false, isPrelude: false, calm: false };
