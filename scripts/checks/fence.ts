@@ -1,5 +1,5 @@
 /**
- * Who may import whom: the floors, their rooms and the features (the table in src/README.md).
+ * Who may import whom: the floors, their rooms and the features (the table in docs/architecture.md).
  *
  * `npm run check` runs this over src/. Import statements are found by their text; the formatter has already given every one
  * the same shape. Within a floor imports are relative; across floors they name the floor (`#sim`), and a room of view (`#view/stage`).
@@ -52,7 +52,7 @@ const RIGHTS: readonly Rights[] = [
 
 /**
  * Edges that carry types only, and the values that may cross nevertheless: constants and tiny pure functions of the types
- * themselves. A floor that runs the floor below is another matter, and needs a decision in src/DECISIONS.md.
+ * themselves. A floor that runs the floor below is another matter, and needs a reason in docs/architecture.md.
  */
 const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
   // One file of sim (local-run.ts) runs machines in process, for tests, presets and looking back.
@@ -157,7 +157,7 @@ function complaintAbout(path: string, edge: Edge): string | undefined {
   if (specifier === '#compat' && COMPAT_USERS.includes(path.slice('src/'.length))) return undefined;
   const may = RIGHTS.find(({ of }) => of.test(path.slice('src/'.length)))?.may ?? [];
   const isAllowed = may.some((each) => each === specifier || (/[/:]$/.test(each) && specifier.startsWith(each)));
-  if (!isAllowed) return `${path}: '${specifier}' may not be imported here. See the table of floors in src/README.md.`;
+  if (!isAllowed) return `${path}: '${specifier}' may not be imported here. See the layers in docs/architecture.md.`;
   const floor = path.split('/')[path.startsWith('src/features/') ? 3 : 1];
   const allowed = TYPES_ONLY[`${floor} -> ${specifier}`];
   const taken = allowed === undefined ? [] : edge.values.filter((name) => !allowed.includes(name));

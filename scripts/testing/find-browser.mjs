@@ -57,7 +57,7 @@ function without(...features) {
 }
 
 /**
- * For pages that live a few seconds (DECISIONS 135): only code that is very hot is optimised, a tab keeps its compositor from one document
+ * For pages that live a few seconds: only code that is very hot is optimised, a tab keeps its compositor from one document
  * to the next, and no stand-in for a graphics card is started. Benchmarks run without these.
  */
 const SHORT_LIVED_ARGS = [

@@ -1,4 +1,4 @@
-/** How Node runs unit tests and campaigns (DECISIONS 133). */
+/** How Node runs unit tests and campaigns. */
 
 /** Frames outlive a small young generation. */
 const HEAP = ['--max-semi-space-size=64'];

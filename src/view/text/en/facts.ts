@@ -3,7 +3,7 @@ import type { ConfState, EntryId, NodeId } from '#raft';
 import type { AnyFact, FactOf } from '../../narrate/scene.ts';
 import type { MessageNamer } from '../message-names.ts';
 
-/** These are told with sentences of the catalogue; see fact-sentences.ts. */
+/** These are told with sentences of the catalogue; see narrate/facts.ts. */
 export type ToldElsewhere = 'Recovered' | 'Stopped' | 'Applied' | 'RequestRepeated';
 type Told = { readonly [T in Exclude<AnyFact['type'], ToldElsewhere>]: (fact: FactOf<T>, nameOf: MessageNamer) => string };
 

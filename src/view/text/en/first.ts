@@ -1,4 +1,4 @@
-/** English, what the first picture says: it comes with the page. A text that no first visit shows belongs into text-en-later.ts. */
+/** English, what the first picture says: it comes with the page. A text that no first visit shows belongs in later.ts. */
 import { LAYOUT_EN } from './layout.ts';
 import { MESSAGE_NAME_EN } from './messages.ts';
 import { RING_EN } from './ring.ts';

@@ -1,4 +1,4 @@
-/** Chinese: why a member did what it did, and what that changed. Each is a sentence that stands behind one of text-zh-events.ts. */
+/** Chinese: why a member did what it did, and what that changed. Each is a sentence that stands behind one of events.ts. */
 
 import type { Words } from '../catalogue.ts';
 import type { REASONS_EN } from '../en/reasons.ts';
