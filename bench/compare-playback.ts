@@ -1,8 +1,6 @@
 /** Compares the cost of playback between two builds, or between the views of one build. The two sides alternate, so that load affects both. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { cpus, loadavg, tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { cpus, loadavg } from 'node:os';
+import { join } from 'node:path';
 import type { Browser } from 'playwright';
 import { inBrowser, median, whileServed } from './in-browser.ts';
 import { measurePlayback, openAtSpeed, type PlaybackCost } from './playback.ts';
@@ -52,34 +50,36 @@ interface Side {
   readonly isPresented?: boolean;
 }
 
-/** `other`: a commit, or the `dist` folder of a build. Returns false if the builds did not keep the same speed in some case. */
-export async function compareBuilds(root: string, other: string, runs: number): Promise<boolean> {
-  const dist = builtPage(root);
-  return withBuild(root, other, (otherDist) =>
-    whileServed(root, otherDist, (otherAddress) =>
-      inBrowser(root, dist, async (browser, address) => {
-        printHeader(browser, runs);
-        const results: boolean[] = [];
-        for (const [query, passage] of BUILD_CASES) {
-          const sides = [
-            { label: other, url: otherAddress + query },
-            { label: 'this build', url: address + query },
-          ] as const;
-          results.push(await compare(browser, query, passage, sides, runs));
-        }
-        return results.every(Boolean);
-      }),
-    ),
+/** Compares the build in `root` with another. Returns false if the builds did not keep the same speed in some case. */
+export async function compareBuilds(
+  root: string,
+  other: { readonly label: string; readonly dist: string },
+  runs: number,
+  isSmoke = false,
+): Promise<boolean> {
+  return whileServed(root, other.dist, (otherAddress) =>
+    inBrowser(root, join(root, 'dist'), async (browser, address) => {
+      printHeader(browser, runs);
+      const results: boolean[] = [];
+      for (const [query, passage] of isSmoke ? BUILD_CASES.slice(0, 1) : BUILD_CASES) {
+        const sides = [
+          { label: other.label, url: otherAddress + query },
+          { label: 'this build', url: address + query },
+        ] as const;
+        results.push(await compare(browser, query, passage, sides, runs));
+      }
+      return results.every(Boolean);
+    }),
   );
 }
 
 /** Compares each main view, and Present, with the Cluster view of the same run. Returns false if some view did not keep the speed. */
-export async function compareViews(root: string, runs: number): Promise<boolean> {
-  return inBrowser(root, builtPage(root), async (browser, address) => {
+export async function compareViews(root: string, runs: number, isSmoke = false): Promise<boolean> {
+  return inBrowser(root, join(root, 'dist'), async (browser, address) => {
     printHeader(browser, runs);
     const cluster: Side = { label: 'cluster', url: `${address}?view=cluster&layout=learn` };
     const results: boolean[] = [];
-    for (const [label, passage] of VIEW_CASES) {
+    for (const [label, passage] of isSmoke ? VIEW_CASES.slice(0, 1) : VIEW_CASES) {
       const side = label === 'present' ? { ...cluster, label, isPresented: true } : { label, url: `${address}?view=${label}&layout=learn` };
       results.push(await compare(browser, '?layout=learn', passage, [cluster, side], runs));
     }
@@ -132,33 +132,4 @@ function printHeader(browser: Browser, runs: number): void {
 function printCost(label: string, { cpu, framesPerSecond, eventsPerSecond }: PlaybackCost): void {
   const figures = [`${cpu.toFixed(2)} ms`, `${framesPerSecond.toFixed(0)} frames/s`, `${eventsPerSecond.toFixed(1)} events/s`];
   console.log(`  ${label.padEnd(24)}${figures.map((figure) => figure.padStart(16)).join('')}`);
-}
-
-function isBuilt(dist: string): boolean {
-  return existsSync(join(dist, 'index.html')) && existsSync(join(dist, 'assets'));
-}
-
-function builtPage(root: string): string {
-  const dist = join(root, 'dist');
-  if (!isBuilt(dist)) throw new Error('The page is not built: run `npm run build` first.');
-  return dist;
-}
-
-/** Passes on a `dist` folder as it is. A commit is built in a temporary folder, which is removed afterwards. */
-async function withBuild<T>(root: string, other: string, use: (dist: string) => Promise<T>): Promise<T> {
-  if (isBuilt(other)) return use(resolve(other));
-  const commit = spawnSync('git', ['rev-parse', '--verify', '--end-of-options', `${other}^{commit}`], { cwd: root, encoding: 'utf8' });
-  if (commit.status !== 0) throw new Error(`"${other}" is neither a commit nor the dist folder of a build.`);
-  const folder = mkdtempSync(join(tmpdir(), 'flotilla-bench-'));
-  try {
-    console.log(`Building ${other} in ${folder}`);
-    const run = (command: string, ...args: string[]) => execFileSync(command, args, { cwd: folder, stdio: 'pipe' });
-    run('git', 'clone', '--shared', '--no-checkout', root, '.');
-    run('git', 'checkout', '--detach', commit.stdout.trim());
-    run('npm', 'ci');
-    run('npm', 'run', 'build');
-    return await use(join(folder, 'dist'));
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
 }

@@ -1,18 +1,7 @@
-/** The core's own speed on the workloads that etcd's library benchmarks, beside Go's figures. */
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
+/** Measures CPU time and allocation of the Raft core's operations. */
 import type { Message, Ready } from '#raft';
 import { EMPTY_CONF_STATE, jointIndex, MemoryStorage, NO_LIMIT, NONE, RawNode, RULES } from '#raft';
-
-export interface CoreFigure {
-  readonly workload: string;
-  /** Nanoseconds an operation. */
-  readonly time: number;
-  /** Bytes of JavaScript heap allocated an operation. */
-  readonly bytes: number;
-  /** Nanoseconds an operation in Go, on another machine: for comparison only. */
-  readonly go: number;
-}
+import { type Context, collectGarbage, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 /** Runs `count` operations; the work before it is not measured. */
 type Workload = (count: number) => void;
@@ -123,34 +112,27 @@ function committedIndexes(voters: number): Workload {
   };
 }
 
-const WORKLOADS: readonly { readonly name: string; readonly make: () => Workload; readonly go: number }[] = [
-  { name: 'one voter, propose to commit', make: () => proposals(1), go: 6_100 },
-  { name: 'two voters, propose to commit', make: () => proposals(2), go: 10_100 },
-  { name: 'three nodes over a network in memory, propose to commit', make: () => proposals(3), go: 23_000 },
-  { name: 'one status of three nodes', make: statuses, go: 2_100 },
-  { name: 'committed index of 3 voters', make: () => committedIndexes(3), go: 200 },
-  { name: 'committed index of 7 voters', make: () => committedIndexes(7), go: 300 },
+const WORKLOADS: readonly { readonly name: string; readonly make: () => Workload }[] = [
+  { name: 'one voter, propose to commit', make: () => proposals(1) },
+  { name: 'two voters, propose to commit', make: () => proposals(2) },
+  { name: 'three voters, propose to commit', make: () => proposals(3) },
+  { name: 'one status of three nodes', make: statuses },
+  { name: 'committed index of 3 voters', make: () => committedIndexes(3) },
+  { name: 'committed index of 7 voters', make: () => committedIndexes(7) },
 ];
 
-/** Nanoseconds to measure one workload for, in rounds of a tenth; the median round counts, so that a pause of the machine does not. */
-const MEASURED = 1e9;
 const ROUNDS = 9;
 
 function nanoseconds(workload: Workload, count: number): number {
-  const start = process.hrtime.bigint();
+  const start = cpuMillis();
   workload(count);
-  return Number(process.hrtime.bigint() - start);
+  return (cpuMillis() - start) * 1e6;
 }
 
-/** Operations in a tenth of the time; finding it warms up, too. */
-function roundSize(workload: Workload): number {
+/** Returns nanoseconds per operation in the median round. Each round lasts at least about `roundNanos`; finding its size also warms up. */
+function timeOf(workload: Workload, roundNanos: number): number {
   let count = 100;
-  while (nanoseconds(workload, count) < MEASURED / 20) count *= 2;
-  return count * 2;
-}
-
-function timeOf(workload: Workload): number {
-  const count = roundSize(workload);
+  while (nanoseconds(workload, count / 2) < roundNanos / 2) count *= 2;
   const rounds = Array.from({ length: ROUNDS }, () => nanoseconds(workload, count) / count).sort((a, b) => a - b);
   return rounds[ROUNDS >>> 1] as number;
 }
@@ -163,10 +145,9 @@ const COUNTED = 500;
  * smallest of several growths counts: whatever else the engine allocates now and then (compiled code, a growing array) is not the core's.
  */
 function bytesOf(workload: Workload): number {
-  const collect = collector();
   let least = Number.POSITIVE_INFINITY;
   for (let attempt = 0; attempt < 7; attempt++) {
-    collect();
+    collectGarbage();
     const before = process.memoryUsage().heapUsed;
     workload(COUNTED);
     const grown = process.memoryUsage().heapUsed - before;
@@ -175,28 +156,12 @@ function bytesOf(workload: Workload): number {
   return least / COUNTED;
 }
 
-/** The engine's own collector, without asking people for a flag. */
-function collector(): () => void {
-  setFlagsFromString('--expose-gc');
-  return runInNewContext('gc') as () => void;
-}
-
-export function measureCore(): readonly CoreFigure[] {
-  return WORKLOADS.map(({ name, make, go }) => {
+export function benchmark({ isSmoke }: Context): readonly Figure[] {
+  return WORKLOADS.flatMap(({ name, make }) => {
     const workload = make();
-    return { workload: name, time: timeOf(workload), bytes: bytesOf(workload), go };
+    return [
+      figure(`${name}: CPU time`, timeOf(workload, isSmoke ? 0 : 1e8) / 1_000, 'µs'),
+      figure(`${name}: allocated`, bytesOf(workload), 'B'),
+    ];
   });
-}
-
-/** One line a workload. */
-export function printCore(figures: readonly CoreFigure[]): void {
-  console.log(`${'the core, an operation'.padEnd(58)} ${'time'.padStart(12)} ${'allocated'.padStart(12)} ${'Go'.padStart(12)}`);
-  for (const { workload, time, bytes, go } of figures) {
-    const cells = [micros(time), `${Math.round(bytes).toLocaleString('en')} B`, micros(go)];
-    console.log(`${workload.padEnd(58)} ${cells.map((cell) => cell.padStart(12)).join(' ')}`);
-  }
-}
-
-function micros(time: number): string {
-  return `${(time / 1_000).toFixed(time < 1_000 ? 3 : 1)} µs`;
 }

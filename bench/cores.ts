@@ -1,12 +1,13 @@
 /**
- * Prints how many times the events of one thread as many threads as there are cores make in chaos. All are warm, and one and all take turns every few seconds, since the speed
- * of a shared machine changes within a minute. A process of its own, whose threads run this file too.
+ * Measures the chaos throughput of one thread per core relative to one thread. The two settings alternate every few seconds, because the
+ * speed of a shared machine drifts. The worker threads run this module too.
  */
 import { availableParallelism } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 import { chaosRun, STRATEGIES } from '#proof';
+import { type Context, type Figure, figure } from './benchmark.ts';
 
 /** Milliseconds until the code is compiled, and of one turn. */
 const WARM = 25_000;
@@ -27,7 +28,7 @@ function work({ shared, index }: Share): void {
   }
 }
 
-async function gain(): Promise<number> {
+async function gain(warm: number, turn: number, pairs: number): Promise<number> {
   const cores = availableParallelism();
   const shared = new Int32Array(new SharedArrayBuffer(4 * (1 + cores)));
   const start = (index: number) => new Worker(fileURLToPath(import.meta.url), { workerData: { shared, index } satisfies Share });
@@ -38,18 +39,24 @@ async function gain(): Promise<number> {
     Atomics.store(shared, 0, threads);
     Atomics.notify(shared, 0);
     const [before, began] = [made(), performance.now()];
-    await wait(millis);
+    do await wait(millis);
+    while (made() === before);
     return (made() - before) / (performance.now() - began);
   };
-  await rateOf(cores, WARM);
+  await rateOf(cores, warm);
   let [one, all] = [0, 0];
-  for (let pair = 0; pair < PAIRS; pair++) {
-    one += await rateOf(1, TURN);
-    all += await rateOf(cores, TURN);
+  for (let pair = 0; pair < pairs; pair++) {
+    one += await rateOf(1, turn);
+    all += await rateOf(cores, turn);
   }
   await Promise.all(workers.map((worker) => worker.terminate()));
   return all / one;
 }
 
-if (isMainThread) console.log(await gain());
-else work(workerData as Share);
+if (!isMainThread) work(workerData as Share);
+
+export async function benchmark({ isSmoke }: Context): Promise<readonly Figure[]> {
+  return [
+    figure(`${availableParallelism()} threads relative to one`, await (isSmoke ? gain(10, 10, 1) : gain(WARM, TURN, PAIRS)), 'times'),
+  ];
+}

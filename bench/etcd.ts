@@ -8,6 +8,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type EntryRequest, encodeEntry, Replica, WATCH, WatchStream } from '../src/features/etcd/core/index.ts';
+import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 const KEYS = 10_000;
 const VALUE = 'x'.repeat(100);
@@ -32,9 +33,9 @@ export function measureStore(count: number): { readonly puts: number; readonly t
     heard: (changes: NonNullable<ReturnType<Replica['apply']>>['changes']) => void,
   ) => {
     const entries = Array.from({ length: count }, (_, i) => encodeEntry(BigInt(i), requestOf(i)));
-    const began = performance.now();
+    const began = cpuMillis();
     for (const entry of entries) heard(replica.apply(entry, ++index)?.changes ?? []);
-    return (count * 1_000) / (performance.now() - began);
+    return (count * 1_000) / (cpuMillis() - began);
   };
   const puts = rateOf(
     (i) => ({ put: putOf(i) }),
@@ -98,4 +99,16 @@ function freePort(): Promise<number> {
       server.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
     });
   });
+}
+
+export async function benchmark({ isSmoke }: Context): Promise<readonly Figure[]> {
+  const count = isSmoke ? 500 : 20_000;
+  const { puts, txns, watchEvents } = measureStore(count);
+  const real = await measureRealStore(count);
+  return [
+    figure('puts, store alone', puts, '/CPU s'),
+    figure('transactions, store alone', txns, '/CPU s'),
+    figure('events to 100 watches', watchEvents, '/CPU s'),
+    ...(real === undefined ? [] : [figure('puts of a real etcd over HTTP, 128 per transaction', real, '/s')]),
+  ];
 }

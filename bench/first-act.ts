@@ -1,5 +1,6 @@
 /** How long the first act on a page takes to be answered, against those after it: nothing may still have to be started for it. */
 import type { Browser } from 'playwright';
+import { type Context, type Figure, figure } from './benchmark.ts';
 import { inBrowser, median } from './in-browser.ts';
 
 export interface ActTimes {
@@ -11,10 +12,10 @@ export interface ActTimes {
 const VISITS = 7;
 const NODES = ['1', '2', '3'];
 
-export async function measureActs(root: string, dist: string): Promise<ActTimes> {
+export async function measureActs(root: string, dist: string, count = VISITS): Promise<ActTimes> {
   return inBrowser(root, dist, async (browser, address) => {
     const visits: (readonly number[])[] = [];
-    for (let i = 0; i < VISITS; i++) visits.push(await visit(browser, `${address}#calm-election?step=60`));
+    for (let i = 0; i < count; i++) visits.push(await visit(browser, `${address}#calm-election?step=60`));
     return { first: median(visits.map(([first = 0]) => first)), later: median(visits.flatMap((times) => times.slice(1))) };
   });
 }
@@ -53,4 +54,9 @@ function listen(): void {
     window.addEventListener('keydown', pressed, { capture: true, once: true });
   });
   Object.assign(window, { answered });
+}
+
+export async function benchmark({ root, dist, isSmoke }: Context): Promise<readonly Figure[]> {
+  const { first, later } = await measureActs(root, dist, isSmoke ? 1 : VISITS);
+  return [figure('first command', first, 'ms'), figure('later commands', later, 'ms')];
 }

@@ -23,8 +23,9 @@ const STANDS = 100_000;
 const SETTLED = 400_000;
 
 /** `dist`: where the page has been built. */
-export async function measureFrames(root: string, dist: string): Promise<readonly FrameCost[]> {
+export async function measureFrames(root: string, dist: string, isSmoke = false): Promise<readonly FrameCost[]> {
   return inBrowser(root, dist, async (browser, address) => {
+    if (isSmoke) return [await measureCase(browser, address, NODES[0], FLIGHTS[0])];
     const costs: FrameCost[] = [];
     for (const nodes of NODES) for (const flights of FLIGHTS) costs.push(await measureCase(browser, address, nodes, flights));
     return costs;
@@ -32,14 +33,18 @@ export async function measureFrames(root: string, dist: string): Promise<readonl
 }
 
 /** While somebody looks into a node of a busy cluster, by layout. */
-export async function measureInside(root: string, dist: string): Promise<readonly (FrameCost & { readonly layout: string })[]> {
+export async function measureInside(
+  root: string,
+  dist: string,
+  isSmoke = false,
+): Promise<readonly (FrameCost & { readonly layout: string })[]> {
   return inBrowser(root, dist, async (browser, address) => {
     const costs: (FrameCost & { readonly layout: string })[] = [];
     const lookInside = async (page: Page) => {
       await page.keyboard.press('i');
       await page.getByRole('region', { name: /^Inside node/ }).waitFor();
     };
-    for (const layout of ['learn', 'lab'])
+    for (const layout of isSmoke ? ['learn'] : ['learn', 'lab'])
       costs.push({ layout, ...(await measureCase(browser, `${address}?layout=${layout}`, NODES[0], FLIGHTS[0], lookInside)) });
     return costs;
   });

@@ -1,6 +1,7 @@
 /** How soon a first visit can be used, on a computer four times slower than this one: the picture is there and the main thread is free. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, CDPSession } from 'playwright';
+import { type Context, type Figure, figure } from './benchmark.ts';
 import { inBrowser, median } from './in-browser.ts';
 
 export interface Interactive {
@@ -18,10 +19,10 @@ const QUIET = 1_000;
 const WATCHED = 5_000;
 
 /** `dist`: where the page has been built. */
-export async function measureInteractive(root: string, dist: string): Promise<Interactive> {
+export async function measureInteractive(root: string, dist: string, count = VISITS): Promise<Interactive> {
   return inBrowser(root, dist, async (browser, address) => {
     const visits: Interactive[] = [];
-    for (let i = 0; i < VISITS; i++) visits.push(await visit(browser, address));
+    for (let i = 0; i < count; i++) visits.push(await visit(browser, address));
     const all = (key: keyof Interactive) => median(visits.map((visited) => visited[key]));
     return { pictured: all('pictured'), drawn: all('drawn'), interactive: all('interactive') };
   });
@@ -97,9 +98,17 @@ function noteDrawn(): void {
 /** Runs in the page, at the end. */
 async function noted(): Promise<Watch> {
   const at = (name: string) => performance.getEntriesByName(name)[0]?.startTime ?? Number.NaN;
-  const entries = await new Promise<PerformanceEntryList>((resolve) => {
-    new PerformanceObserver((list) => resolve(list.getEntries())).observe({ type: 'longtask', buffered: true });
-  });
+  // On a slow machine the page may still be loading.
+  const limit = performance.now() + 60_000;
+  while (Number.isNaN(at('drawn')) && performance.now() < limit) await new Promise((resolve) => setTimeout(resolve, 500));
+  const observer = new PerformanceObserver(() => undefined);
+  observer.observe({ type: 'longtask', buffered: true });
+  const entries = observer.takeRecords();
   const tasks = entries.map(({ startTime, duration }) => ({ start: startTime, end: startTime + duration }));
   return { drawn: at('drawn'), pictured: at('first-contentful-paint'), tasks };
+}
+
+export async function benchmark({ root, dist, isSmoke }: Context): Promise<readonly Figure[]> {
+  const { pictured, drawn, interactive } = await measureInteractive(root, dist, isSmoke ? 1 : VISITS);
+  return [figure('first paint', pictured, 'ms'), figure('cluster drawn', drawn, 'ms'), figure('interactive', interactive, 'ms')];
 }

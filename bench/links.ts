@@ -7,6 +7,7 @@ import { fetchProgram } from '#programs';
 import { Random } from '#raft';
 import { decodeLink, encodeLink, PRESETS, preparePlay, preparePresets, presetScenario, randomScenario, type Scenario } from '#scenario';
 import { type ClusterSetup, type Command, HEARTBEAT_WAYS, LIMITS, LocalRun } from '#sim';
+import { type Context, type Figure, figure } from './benchmark.ts';
 
 export interface LinkCost {
   /** Of one event, the most: messages and links looked at, bytes that its frame keeps, milliseconds of processor time. */
@@ -162,4 +163,16 @@ function rareCommand(chance: Random, { voters, placement }: ClusterSetup): Comma
     ...(placement ? [{ type: 'placement', leaving: [node] } as const] : []),
   ];
   return commands[chance.below(commands.length)] as Command;
+}
+
+export async function benchmark({ isSmoke, links, firstLink }: Context): Promise<readonly Figure[]> {
+  const { opened, beyond, millis, touched, kept } = await measureLinks(isSmoke ? 6 : links, firstLink);
+  for (const link of beyond) console.log(`  beyond a bound: ${link}`);
+  return [
+    figure('links that open', opened),
+    { ...figure('links that fail or break a bound', beyond.length), isFailure: beyond.length > 0 },
+    figure('slowest event: CPU time', millis, 'ms'),
+    figure('most messages and links that one event touches', touched),
+    figure('largest frame', kept / 1_024, 'KiB'),
+  ];
 }

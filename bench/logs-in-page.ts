@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright';
+import { type Context, type Figure, figure } from './benchmark.ts';
 import { inBrowser } from './in-browser.ts';
 
 const IDS = ['118dbe2082688029', '3ce5c882ec976a40', '6d3800ef87bc25b1'];
@@ -98,7 +99,7 @@ async function openIn(browser: Browser, address: string, paths: readonly string[
   await page.goto(`${address}?layout=lab`);
   await page.locator('[data-settled="true"]').waitFor();
   await page.keyboard.press('a');
-  await page.getByRole('button', { name: 'Open server logs' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Log analysis' }).click();
   const input = page.locator('input[type="file"][multiple]').last();
   const pid = await processOf(browser);
   const [before, worked] = [memoryOf(pid), workOf(pid)];
@@ -145,4 +146,19 @@ const status = (pid: number) => readFileSync(`/proc/${pid}/status`, 'utf8');
 function workOf(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
   return (Number(fields[11]) + Number(fields[12])) / 100;
+}
+
+export async function benchmark({ root, dist, isSmoke }: Context): Promise<readonly Figure[]> {
+  const figures: Figure[] = [];
+  for (const kind of isSmoke ? (['storm'] as const) : (['storm', 'elections'] as const)) {
+    const { seconds, work, before, peak, picture } = await measureLogsInPage(root, dist, kind, isSmoke ? 0.1 : 200);
+    figures.push(
+      figure(`${kind}: time to the report`, seconds, 's'),
+      figure(`${kind}: CPU time`, work, 's'),
+      figure(`${kind}: memory before`, before, 'MB'),
+      figure(`${kind}: peak memory`, peak, 'MB'),
+      figure(`${kind}: longest animation frame`, picture, 'ms'),
+    );
+  }
+  return figures;
 }

@@ -1,5 +1,6 @@
 /** From a link to a late frame, all frames before it kept: what opening, undo and changing the past cost. */
 import { decodeLink, encodeLink, presetScenario, runScenario } from '#scenario';
+import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 const ROUNDS = 5;
 
@@ -11,11 +12,15 @@ export async function measureOpening(step: number): Promise<number> {
   const link = await encodeLink({ scenario: { ...scenario, acts }, step }, presetScenario);
   const times: number[] = [];
   for (let round = 0; round < ROUNDS; round += 1) {
-    const start = performance.now();
+    const start = cpuMillis();
     const opened = decodeLink(link, presetScenario);
     if (!opened.ok) throw new Error(opened.problem.code);
     if (runScenario(opened.value.scenario, opened.value.step).last.number !== step) throw new Error('the run ended early');
-    times.push(performance.now() - start);
+    times.push(cpuMillis() - start);
   }
   return times.sort((a, b) => a - b)[ROUNDS >> 1] as number;
+}
+
+export async function benchmark({ isSmoke }: Context): Promise<readonly Figure[]> {
+  return [figure('from a link to event 5,000: CPU time', await measureOpening(isSmoke ? 100 : 5_000), 'ms')];
 }

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { type Context, type Figure, figure } from './benchmark.ts';
 
 export interface PageBytes {
   /** The page with what it names; gzip. */
@@ -31,4 +32,14 @@ export function measurePage(dist: string): PageBytes | undefined {
 
 function sum(files: readonly string[]): number {
   return files.reduce((bytes, file) => bytes + gzipSync(readFileSync(file), { level: 9 }).length, 0);
+}
+
+export function benchmark({ dist }: Context): readonly Figure[] {
+  const bytes = measurePage(dist);
+  if (bytes === undefined) throw new Error(`${dist} holds no built page.`);
+  return [
+    figure('first page, gzipped', bytes.first / 1_000, 'kB'),
+    figure('its scripts, gzipped', bytes.script / 1_000, 'kB'),
+    figure("a node's worker, gzipped", bytes.worker / 1_000, 'kB'),
+  ];
 }

@@ -1,37 +1,27 @@
 /** What proving costs: runs of chaos, and the check of a long history of one key. */
-import { execFile } from 'node:child_process';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { BreadthSearch, chaosRun, checkLinearizable, type Operation, STRATEGIES } from '#proof';
+import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 /** Events a second of chaos, both phases, over `runs` runs; as many before it only warm up. */
 export function measureChaos(runs: number): number {
   let events = 0;
   let began = 0;
   for (let i = 0; i < 2 * runs; i++) {
-    if (i === runs) began = performance.now();
+    if (i === runs) began = cpuMillis();
     const made = chaosRun(1 + i, { strategy: STRATEGIES[i % STRATEGIES.length] ?? 'swarm' }).events;
     if (i >= runs) events += made;
   }
-  return Math.round((events / (performance.now() - began)) * 1_000);
-}
-
-/** How many times the events of one thread all cores make (cores.ts). */
-export async function measureCores(root: string): Promise<number> {
-  const { stdout } = await promisify(execFile)(process.execPath, [join(root, 'scripts/run.mjs'), join(root, 'bench/cores.ts')], {
-    cwd: root,
-  });
-  return Number(stdout);
+  return Math.round((events / (cpuMillis() - began)) * 1_000);
 }
 
 /** States a second of the breadth-first search: three members, two campaigns, one request, one crash. */
 export function measureBreadth(states: number): number {
-  const began = performance.now();
+  const began = cpuMillis();
   const bounds = { depth: 12, campaigns: 2, requests: 1, crashes: 1 };
   const search = new BreadthSearch({ voters: 3, brokenRules: [], bounds, states });
   search.goOnUntil();
   if (search.found !== undefined) throw new Error(`a sound cluster breaks ${search.found.property}`);
-  return Math.round((search.progress.states / (performance.now() - began)) * 1_000);
+  return Math.round((search.progress.states / (cpuMillis() - began)) * 1_000);
 }
 
 /** Calls at the same time, of one key. */
@@ -54,9 +44,17 @@ export function measureHistory(calls: number): number {
   });
   let best = Number.POSITIVE_INFINITY;
   for (let round = 0; round < 5; round++) {
-    const began = performance.now();
+    const began = cpuMillis();
     if (checkLinearizable(history).verdict !== 'linearizable') throw new Error('the history is linearizable');
-    best = Math.min(best, performance.now() - began);
+    best = Math.min(best, cpuMillis() - began);
   }
   return best;
+}
+
+export function benchmark({ isSmoke }: Context): readonly Figure[] {
+  return [
+    figure('chaos events, both phases', measureChaos(isSmoke ? 2 : 300), '/CPU s'),
+    figure('states of the breadth-first search', measureBreadth(isSmoke ? 500 : 200_000), '/CPU s'),
+    figure('linearizability of 10,000 calls to one key: CPU time', measureHistory(isSmoke ? 100 : 10_000), 'ms'),
+  ];
 }

@@ -1,5 +1,6 @@
 /** How long it takes to show any frame of a run of 100,000, and what such a run weighs, in the built page and a real browser. */
 import type { Page } from 'playwright';
+import { type Context, type Figure, figure } from './benchmark.ts';
 import { inBrowser } from './in-browser.ts';
 
 export interface SeekCost {
@@ -18,19 +19,19 @@ const FRAMES = 100_000;
 const SEEKS = 100;
 
 /** `dist`: where the page has been built. */
-export async function measureSeek(root: string, dist: string): Promise<SeekCost> {
+export async function measureSeek(root: string, dist: string, frames = FRAMES, seeks = SEEKS): Promise<SeekCost> {
   return inBrowser(root, dist, async (browser, address) => {
     const page = await browser.newPage({ viewport: { width: 1_440, height: 900 } });
     await page.goto(`${address}?layout=lab`);
     await page.waitForSelector('[data-settled="true"]');
     const heapBefore = await heapOf(page);
     const start = performance.now();
-    await page.goto(`${address}?layout=lab#calm-election?step=${FRAMES}`);
-    await page.waitForSelector(`[data-settled="true"][data-head="${FRAMES}"]`);
+    await page.goto(`${address}?layout=lab#calm-election?step=${frames}`);
+    await page.waitForSelector(`[data-settled="true"][data-head="${frames}"]`);
     const opening = (performance.now() - start) / 1_000;
     const heapAfter = await heapOf(page);
-    const { forward, back } = await seekAbout(page);
-    return { frames: FRAMES, forward: p95(forward), back: p95(back), heapBefore, heapAfter, opening };
+    const { forward, back } = await seekAbout(page, frames, seeks);
+    return { frames, forward: p95(forward), back: p95(back), heapBefore, heapAfter, opening };
   });
 }
 
@@ -47,7 +48,11 @@ async function heapOf(page: Page): Promise<number> {
 }
 
 /** Places are spread over the whole run by a fixed sequence; each is gone to from a place before it and from one behind it. */
-async function seekAbout(page: Page): Promise<{ readonly forward: readonly number[]; readonly back: readonly number[] }> {
+async function seekAbout(
+  page: Page,
+  frames: number,
+  seeks: number,
+): Promise<{ readonly forward: readonly number[]; readonly back: readonly number[] }> {
   const devtools = await page.context().newCDPSession(page);
   // The time of the thread, not of the clock: others may use this computer too.
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -61,11 +66,11 @@ async function seekAbout(page: Page): Promise<{ readonly forward: readonly numbe
     return (await worked()) - before;
   };
   const [forward, back]: [number[], number[]] = [[], []];
-  for (let i = 0; i < SEEKS; i += 1) {
-    const target = 10 + ((i * 7_919) % (FRAMES - 20));
+  for (let i = 0; i < seeks; i += 1) {
+    const target = 10 + ((i * 7_919) % (frames - 20));
     await go(Math.floor(target / 2));
     forward.push(await go(target));
-    await go(Math.floor((target + FRAMES) / 2));
+    await go(Math.floor((target + frames) / 2));
     back.push(await go(target));
   }
   return { forward, back };
@@ -80,4 +85,15 @@ async function seekTo(frame: number): Promise<void> {
   slider.dispatchEvent(new Event('input', { bubbles: true }));
   await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   if (document.querySelector('[data-frame]')?.getAttribute('data-frame') !== String(frame)) throw new Error('the frame is not shown');
+}
+
+export async function benchmark({ root, dist, isSmoke }: Context): Promise<readonly Figure[]> {
+  const cost = await (isSmoke ? measureSeek(root, dist, 300, 2) : measureSeek(root, dist));
+  return [
+    figure('seek forward, 95th percentile: CPU time', cost.forward, 'ms'),
+    figure('seek back, 95th percentile: CPU time', cost.back, 'ms'),
+    figure('heap on a first visit', cost.heapBefore, 'MiB'),
+    figure('heap with 100,000 events', cost.heapAfter, 'MiB'),
+    figure('from a link to event 100,000, drawn', cost.opening, 's'),
+  ];
 }

@@ -1,5 +1,6 @@
 /** How fast logs of a real cluster are read: mostly slow requests, as in the field, and an election now and then. */
 import { diagnose, LogReader, observedRun } from '../src/features/server-logs/core/index.ts';
+import { type Context, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 const PIECE = 1_048_576;
 const IDS = ['118dbe2082688029', '3ce5c882ec976a40', '6d3800ef87bc25b1'];
@@ -41,13 +42,18 @@ export function measureLogs(millions: number): LogSpeed {
     for (let piece = 0; piece < millions / IDS.length; piece++) {
       let text = '';
       while (text.length < PIECE) text += lineOf(member, i++);
-      const began = performance.now();
+      const began = cpuMillis();
       reader.feed(text);
-      reading += performance.now() - began;
+      reading += cpuMillis() - began;
     }
   }
   const logs = reader.end();
-  const began = performance.now();
+  const began = cpuMillis();
   diagnose(observedRun(logs));
-  return { read: (millions * PIECE) / 1_000 / reading, judged: performance.now() - began };
+  return { read: (millions * PIECE) / 1_000 / reading, judged: cpuMillis() - began };
+}
+
+export function benchmark({ isSmoke }: Context): readonly Figure[] {
+  const { read, judged } = measureLogs(isSmoke ? 3 : 200);
+  return [figure('reading', read, 'MB/CPU s'), figure('diagnosis of 200 MB: CPU time', judged, 'ms')];
 }

@@ -1,5 +1,6 @@
 /** What a page costs that is never closed: one run after another at the highest speed, with clients and faults. `npm run bench -- --soak MINUTES`. */
 import type { CDPSession, Page } from 'playwright';
+import { type Context, type Figure, figure } from './benchmark.ts';
 import { inBrowser } from './in-browser.ts';
 
 export interface PageState {
@@ -29,6 +30,7 @@ export async function soak(
   dist: string,
   minutes: number,
   told: (when: 'playing' | 'at rest', state: PageState) => void,
+  runs = RUNS,
 ): Promise<void> {
   await inBrowser(root, dist, async (browser, address) => {
     const page = await browser.newPage();
@@ -39,8 +41,8 @@ export async function soak(
       told('at rest', await look(page, devtools, steps));
     };
     await atRest();
-    for (let run = 1; run <= RUNS; run++) {
-      steps += await playOne(page, `${address}?layout=lab#calm-election?seed=${run}`, (minutes * 60_000) / RUNS);
+    for (let run = 1; run <= runs; run++) {
+      steps += await playOne(page, `${address}?layout=lab#calm-election?seed=${run}`, (minutes * 60_000) / runs);
       told('playing', await look(page, devtools, steps));
     }
     await atRest();
@@ -96,4 +98,21 @@ async function look(page: Page, devtools: CDPSession, steps: number): Promise<Pa
     (await navigator.storage.estimate()).usage ?? 0,
   ]);
   return { heap: usedSize / 2 ** 20, elements: elements ?? 0, picture, stored: (stored ?? 0) / 2 ** 20, steps };
+}
+
+export async function benchmark({ root, dist, isSmoke, soakMinutes }: Context): Promise<readonly Figure[]> {
+  const samples: (readonly Figure[])[] = [];
+  const record = (when: string, { steps, heap, elements, picture, stored }: PageState): void => {
+    const label = `sample ${samples.length + 1}, ${when}`;
+    console.log(`  ${label}: ${heap.toFixed(1)} MiB`);
+    samples.push([
+      figure(`${label}: events so far`, steps),
+      figure(`${label}: heap`, heap, 'MiB'),
+      figure(`${label}: DOM elements`, elements),
+      figure(`${label}: animation frame`, picture, 'ms'),
+      figure(`${label}: databases`, stored, 'MiB'),
+    ]);
+  };
+  await soak(root, dist, isSmoke ? 0.04 : soakMinutes, record, isSmoke ? 1 : RUNS);
+  return samples.flat();
 }

@@ -1,8 +1,7 @@
 /** What ten minutes of watching weigh: a session played by animation frames of 16 ms at the speed of a first visit, machines in process. */
 import { setImmediate } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { Session } from '../src/session/session.ts';
+import { type Context, collectGarbage, type Figure, figure } from './benchmark.ts';
 
 export interface TenMinutes {
   /** Frames made. */
@@ -15,7 +14,7 @@ export interface TenMinutes {
 const MINUTE = 60_000;
 const TICK = 16;
 
-export async function measureTenMinutes(): Promise<TenMinutes> {
+export async function measureTenMinutes(minute = MINUTE): Promise<TenMinutes> {
   let tick: (realMillis: number) => void = () => undefined;
   const session = new Session({
     room: undefined,
@@ -36,9 +35,9 @@ export async function measureTenMinutes(): Promise<TenMinutes> {
       await session.settled();
     }
   };
-  await playFor(MINUTE);
+  await playFor(minute);
   const first = heap();
-  await playFor(9 * MINUTE);
+  await playFor(9 * minute);
   const last = heap();
   const { head: frames } = session.store.getState();
   session.dispose();
@@ -46,9 +45,12 @@ export async function measureTenMinutes(): Promise<TenMinutes> {
 }
 
 function heap(): number {
-  setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc') as () => void;
-  collect();
-  collect();
+  collectGarbage();
+  collectGarbage();
   return process.memoryUsage().heapUsed / 1_048_576;
+}
+
+export async function benchmark({ isSmoke }: Context): Promise<readonly Figure[]> {
+  const { frames, first, last } = await measureTenMinutes(isSmoke ? 500 : MINUTE);
+  return [figure('events played', frames), figure('heap after one minute', first, 'MiB'), figure('heap after ten minutes', last, 'MiB')];
 }

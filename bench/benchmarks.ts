@@ -1,0 +1,35 @@
+/** The list of benchmarks. Each is a module in this folder that exports `benchmark(context)`. */
+
+export interface Benchmark {
+  readonly name: string;
+  readonly summary: string;
+  /** `node`: the source in Node. `browser`: the source in Chromium. `page`: the built page. */
+  readonly target: 'node' | 'browser' | 'page';
+  /** The module's name, if it is not the benchmark's. */
+  readonly module?: string;
+  /** Takes minutes, so it runs only when it is named. */
+  readonly isLong?: boolean;
+}
+
+export const BENCHMARKS: readonly Benchmark[] = [
+  { name: 'core', target: 'node', summary: 'operations of the Raft core' },
+  { name: 'sim-events', target: 'node', summary: 'simulated events per second' },
+  { name: 'scale', target: 'node', summary: 'time and memory at ten times the run length and cluster size' },
+  { name: 'proof', target: 'node', summary: 'chaos, breadth-first search and the linearizability check' },
+  { name: 'open-link', target: 'node', summary: 'replaying a link' },
+  { name: 'link-lengths', target: 'node', summary: 'lengths of links' },
+  { name: 'links', target: 'node', summary: 'the costliest event in random links with extreme options' },
+  { name: 'recovery', target: 'node', summary: 'recovering a WAL' },
+  { name: 'etcd', target: 'node', summary: 'the etcd store, and a real etcd if one is installed' },
+  { name: 'server-logs', target: 'node', summary: 'reading server logs' },
+  { name: 'ten-minutes', target: 'node', summary: 'memory of a session after ten minutes of playback' },
+  { name: 'cores', target: 'node', summary: 'the speed-up of chaos on all cores', isLong: true },
+  { name: 'wal', target: 'browser', summary: 'WAL appends to IndexedDB' },
+  { name: 'page-bytes', target: 'page', summary: 'download sizes' },
+  { name: 'interactive', target: 'page', summary: 'load times of a first visit' },
+  { name: 'first-command', target: 'page', summary: 'latency of the first command and of later ones', module: 'first-act' },
+  { name: 'seek', target: 'page', summary: 'seeking in a run of 100,000 events' },
+  { name: 'playback', target: 'page', summary: 'CPU time per animation frame', module: 'playback-figures' },
+  { name: 'logs-in-page', target: 'page', summary: 'the page reading 200 MB of logs (Linux only)', isLong: true },
+  { name: 'soak', target: 'page', summary: 'memory of a page that stays open', isLong: true },
+];

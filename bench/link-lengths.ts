@@ -1,0 +1,13 @@
+/** Measures the lengths of links to presets and to five-minute sessions. */
+import { presetLinkLengths, sessionLinkLengths } from '#scenario';
+import '../scripts/with-etcd.ts';
+import { type Figure, figure } from './benchmark.ts';
+
+export async function benchmark(): Promise<readonly Figure[]> {
+  const { named, packed } = await presetLinkLengths();
+  const kinds = { 'preset by name': named, 'preset written out': packed, 'five-minute session': await sessionLinkLengths() };
+  return Object.entries(kinds).flatMap(([kind, { median, largest }]) => [
+    figure(`${kind}: median`, median, 'chars'),
+    figure(`${kind}: longest`, largest, 'chars'),
+  ]);
+}
