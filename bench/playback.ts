@@ -1,4 +1,4 @@
-/** Plays the built page at a fixed speed and measures the CPU time of its main thread. */
+/** Plays the built page at a fixed speed, with a fixed time step, and measures the CPU time of its main thread. */
 import type { Browser, Page } from 'playwright';
 import { SPEEDS } from '#ui/timeline/speeds.ts';
 
@@ -7,11 +7,13 @@ export interface PlaybackCost {
   readonly cpu: number;
   /** The part of `cpu` that is script. */
   readonly script: number;
+  /** In real time, so it depends on the machine and its load. */
   readonly framesPerSecond: number;
+  /** For each second of playback, which is always 60 animation frames. */
   readonly eventsPerSecond: number;
 }
 
-/** Where a measurement ends: at a step of the run, or after so many seconds. */
+/** Where a measurement ends: at a step of the run, or after so many seconds of playback. */
 export type PlaybackEnd = { readonly step: number } | { readonly seconds: number };
 
 /** The page prefetches its unopened parts after two seconds. This many milliseconds without a fetch mean that it has finished. */
@@ -20,11 +22,15 @@ const QUIET = 3_000;
 /** Milliseconds after which a run that has not reached its last step counts as stuck. */
 const PATIENCE = 120_000;
 
+const FRAMES_PER_SECOND = 60;
+const NO_LIMIT = Number.MAX_SAFE_INTEGER;
+
 /** Opens a link, paused, at a constant `speed` in virtual microseconds a second. Automatic speed differs between scenarios and builds. */
 export async function openAtSpeed(browser: Browser, url: string, speed: number): Promise<Page> {
   const position = SPEEDS.indexOf(speed);
   if (position < 0) throw new Error(`The speed control has no step of ${speed} microseconds a second.`);
   const page = await browser.newPage({ viewport: { width: 1_366, height: 768 }, locale: 'en-US' });
+  await page.addInitScript(fixTimeStep, 1_000 / FRAMES_PER_SECOND);
   await page.goto(url);
   await page.waitForSelector('[data-settled="true"]');
   const toConstant = page.getByTitle('Click for constant speed');
@@ -43,6 +49,25 @@ export async function openAtSpeed(browser: Browser, url: string, speed: number):
   return page;
 }
 
+/**
+ * Runs in the page. Advances the timestamp of every animation frame by `millis`, however late the frame is. Otherwise a slow build
+ * would play more events in each frame than a fast one. The clock follows real time until playback starts.
+ */
+function fixTimeStep(millis: number): void {
+  const request = window.requestAnimationFrame.bind(window);
+  const clock = { isFixed: false, real: 0, shown: 0 };
+  const start = ({ code }: KeyboardEvent) => {
+    if (code === 'Space') Object.assign(clock, { isFixed: true, shown: performance.now() });
+  };
+  window.addEventListener('keydown', start, { capture: true });
+  window.requestAnimationFrame = (callback) =>
+    request((real) => {
+      if (real !== clock.real) clock.shown = clock.isFixed ? clock.shown + millis : real;
+      clock.real = real;
+      callback(clock.shown);
+    });
+}
+
 /** Starts playback and measures from the first event on, when the workers have started. */
 export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<PlaybackCost> {
   const devtools = await page.context().newCDPSession(page);
@@ -53,10 +78,10 @@ export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<Pla
   };
   const start = Number(await page.locator('[data-frame]').first().getAttribute('data-frame'));
   await page.keyboard.press('Space');
-  await page.evaluate(watch, { step: start + 1, millis: PATIENCE });
+  await page.evaluate(watch, { step: start + 1, frames: NO_LIMIT, millis: PATIENCE });
   const before = await readMetrics();
-  const limit = 'step' in end ? { step: end.step, millis: PATIENCE } : { step: Number.MAX_SAFE_INTEGER, millis: end.seconds * 1_000 };
-  const { frames, events, seconds, step } = await page.evaluate(watch, limit);
+  const limit = 'step' in end ? { step: end.step, frames: NO_LIMIT } : { step: NO_LIMIT, frames: end.seconds * FRAMES_PER_SECOND };
+  const { frames, events, seconds, step } = await page.evaluate(watch, { ...limit, millis: PATIENCE });
   const after = await readMetrics();
   const expected = 'step' in end ? end.step : start + 1;
   if (step < expected) throw new Error(`Playback of ${page.url()} stopped at step ${step}, before step ${expected}.`);
@@ -65,7 +90,7 @@ export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<Pla
     cpu: millisPerFrame('ThreadTime'),
     script: millisPerFrame('ScriptDuration'),
     framesPerSecond: frames / seconds,
-    eventsPerSecond: events / seconds,
+    eventsPerSecond: (events / frames) * FRAMES_PER_SECOND,
   };
 }
 
@@ -76,8 +101,8 @@ interface Watched {
   readonly step: number;
 }
 
-/** Runs in the page. Counts animation frames until the step or the time limit is reached. */
-function watch(limit: { readonly step: number; readonly millis: number }): Promise<Watched> {
+/** Runs in the page. Counts animation frames until one of the limits is reached. */
+function watch(limit: { readonly step: number; readonly frames: number; readonly millis: number }): Promise<Watched> {
   const root = document.querySelector('[data-frame]');
   const currentStep = () => Number(root?.getAttribute('data-frame'));
   const first = { step: currentStep(), time: performance.now() };
@@ -86,7 +111,7 @@ function watch(limit: { readonly step: number; readonly millis: number }): Promi
     const count = () => {
       frames += 1;
       const [step, millis] = [currentStep(), performance.now() - first.time];
-      if (step < limit.step && millis < limit.millis) requestAnimationFrame(count);
+      if (step < limit.step && frames < limit.frames && millis < limit.millis) requestAnimationFrame(count);
       else resolve({ frames, events: step - first.step, seconds: millis / 1_000, step });
     };
     requestAnimationFrame(count);
