@@ -1,4 +1,5 @@
 /** The whole cluster as a table, for reading and for picking nodes to act on together; and what it was set up with. */
+import { memo } from 'react';
 import type { Frame, NodeView } from '#sim';
 import { isThere, lastIndexOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
@@ -42,7 +43,7 @@ export function ClusterPanel() {
   );
 }
 
-function NodeRow({ node }: { readonly node: NodeView }) {
+const NodeRow = memo(function NodeRow({ node }: { readonly node: NodeView }) {
   const { screen } = useText();
   const session = useSession();
   const picks = usePicks();
@@ -79,7 +80,7 @@ function NodeRow({ node }: { readonly node: NodeView }) {
       <td className="number">{node.commit}</td>
     </tr>
   );
-}
+});
 
 function PickActions({ frame }: { readonly frame: Frame }) {
   const session = useSession();
@@ -112,7 +113,7 @@ function PickActions({ frame }: { readonly frame: Frame }) {
   );
 }
 
-function SetupList() {
+const SetupList = memo(function SetupList() {
   const { screen, newCluster } = useText();
   const setup = useSetup();
   const storage = useSessionState((state) => state.storage);
@@ -139,7 +140,7 @@ function SetupList() {
       <p className={styles.wide}>{words.storage[storage]}</p>
     </>
   );
-}
+});
 
 export function Fact({ name, children }: { readonly name: string; readonly children: React.ReactNode }) {
   return (

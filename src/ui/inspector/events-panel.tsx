@@ -1,6 +1,6 @@
 /** Everything that happened, in plain sentences; each a click back to its frame. Only the rows that are seen are made. */
 
-import { memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { memo, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
 import type { Frame } from '#sim';
 import { concerns } from '#view/frame';
 import { narrate } from '#view/narrate';
@@ -73,52 +73,58 @@ function EventList({ all }: { readonly all: boolean }) {
   );
 }
 
-/** Which rows are seen; the current one is brought into view when it changes. */
+interface Viewport {
+  readonly top: number;
+  readonly height: number;
+}
+
+/**
+ * Returns the rows to render, and scrolls the current one into view when it changes. The new scroll position is computed while
+ * rendering, so that an event costs one render and one layout.
+ */
 function useRows(count: number, current: number) {
   const box = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLOListElement>(null);
-  const shown = useRef({ count, current });
-  const [view, setView] = useState({ top: 0, height: 400 });
+  const [, renderAgain] = useReducer((renders: number) => renders + 1, 0);
+  const committed = useRef({ count, current, view: { top: 0, height: 400 } });
+  const before = committed.current;
+  const view = current === before.current && count === before.count ? before.view : reveal(before.view, current, count);
+  useLayoutEffect(() => {
+    // Scrolling forces a layout, so a list whose height has changed waits for the observer.
+    if (box.current !== null && view !== before.view && count === before.count) box.current.scrollTop = view.top;
+    committed.current = { count, current, view };
+  });
   const onScroll = () => {
-    const element = box.current;
-    if (element === null) return;
-    // What is seen is asked of the element itself: a list that has just grown or come into view may tell of no scrolling.
-    const { scrollTop: top, clientHeight: height } = element;
-    setView((seen) => (seen.top === top && seen.height === height ? seen : { top, height }));
+    if (box.current === null) return;
+    const { scrollTop: top, clientHeight: height } = box.current;
+    const known = committed.current.view;
+    if (known.top === top && known.height === height) return;
+    committed.current = { ...committed.current, view: { top, height } };
+    renderAgain();
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the elements stay the same.
   useEffect(() => {
-    if (box.current === null || list.current === null) return;
-    // A list that has grown, or was not shown yet, is scrolled when the browser has given it its size: to ask earlier would lay out the whole page once more.
+    const element = box.current;
+    if (element === null || list.current === null) return;
     const observer = new ResizeObserver(() => {
-      if (box.current !== null) show(box.current, shown.current.current);
+      const { current, count } = committed.current;
+      element.scrollTop = reveal({ top: element.scrollTop, height: element.clientHeight }, current, count).top;
       onScroll();
     });
-    observer.observe(box.current);
+    observer.observe(element);
     observer.observe(list.current);
     return () => observer.disconnect();
   }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what is seen is asked for when the row changes.
-  useLayoutEffect(() => {
-    const grows = count !== shown.current.count;
-    shown.current = { count, current };
-    if (grows || box.current === null || isSeen(current, view)) return;
-    show(box.current, current);
-    onScroll();
-  }, [current, count]);
   const first = Math.max(0, Math.floor(view.top / ROW) - SPARE);
   const last = Math.min(count - 1, Math.ceil((view.top + view.height) / ROW) + SPARE);
   return { box, list, first, last, onScroll };
 }
 
-/** With the row after it. */
-function isSeen(place: number, { top, height }: { readonly top: number; readonly height: number }): boolean {
-  return place * ROW >= top && (place + 2) * ROW <= top + height;
-}
-
-function show(box: HTMLElement, place: number): void {
-  if (isSeen(place, { top: box.scrollTop, height: box.clientHeight })) return;
-  box.scrollTop = (place + 3) * ROW - box.clientHeight;
+/** Returns a viewport that shows a row and the row after it: the same object if they are visible already. */
+function reveal(view: Viewport, place: number, count: number): Viewport {
+  const { top, height } = view;
+  if (place * ROW >= top && (place + 2) * ROW <= top + height) return view;
+  return { top: Math.max(0, Math.min(place + 3, count) * ROW - height), height };
 }
 
 interface EventRowProps {

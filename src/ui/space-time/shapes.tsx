@@ -1,5 +1,5 @@
 /** Draws the diagram's pieces: the colours' names become the tokens of the style sheet. */
-import { memo } from 'react';
+import { type CSSProperties, memo } from 'react';
 import type { Shape } from '#view/drawing';
 import styles from './space-time.module.css';
 
@@ -14,7 +14,7 @@ export const Shapes = memo(function Shapes({ shapes }: { readonly shapes: readon
         stroke={shape.stroke === undefined ? 'none' : `var(--${shape.stroke})`}
         strokeWidth={shape.width}
         strokeDasharray={shape.dash}
-        opacity={shape.opacity}
+        style={translucency(shape.opacity)}
       />
     ) : (
       <text
@@ -33,3 +33,10 @@ export const Shapes = memo(function Shapes({ shapes }: { readonly shapes: readon
     ),
   );
 });
+
+/** Avoids `opacity`: the browser composites each element that has it separately, in every animation frame. */
+function translucency(opacity = 1): CSSProperties | undefined {
+  if (opacity === 1) return undefined;
+  const value = `calc(${opacity} * var(--fade, 1))`;
+  return { fillOpacity: value, strokeOpacity: value };
+}

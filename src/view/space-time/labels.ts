@@ -108,7 +108,8 @@ export function placeLabels<Candidate extends LabelCandidate>(
 
 /**
  * Returns the placed labels that lie wholly inside the area, plus the preferred candidates. A preferred label hides the labels under it and
- * moves no other, so that stepping through a run changes the picture only near the current event.
+ * moves no other, so that stepping through a run changes the picture only near the current event. Placed labels keep their order,
+ * so that React moves no element.
  */
 export function preferLabels<Candidate extends LabelCandidate>(
   placed: readonly Label<Candidate>[],
@@ -126,6 +127,7 @@ export function preferLabels<Candidate extends LabelCandidate>(
       firstFit(candidate, candidate.positions, isClear);
     if (label !== undefined) winners.push(label);
   }
-  const keys = new Set(winners.map(({ candidate }) => candidate.key));
-  return [...placed.filter(({ candidate, box }) => !keys.has(candidate.key) && isClear(box)), ...winners];
+  const winnerOf = (label: Label<Candidate>) => winners.find(({ candidate }) => candidate.key === label.candidate.key);
+  const kept = placed.flatMap((label) => winnerOf(label) ?? (isClear(label.box) ? label : []));
+  return [...kept, ...winners.filter((winner) => !kept.includes(winner))];
 }

@@ -281,6 +281,10 @@ test.each(SIZES)('the message of the current event always has its label, and no 
     expect(overlappingPairs(labels)).toEqual([]);
     const others = labels.filter(({ candidate }) => candidate.arrow !== arrow && candidate.arrow?.from !== current);
     expect(others.filter((label) => !scene.labels.includes(label))).toEqual([]);
+    const order = labels
+      .map(({ candidate }) => scene.labels.findIndex((each) => each.candidate.key === candidate.key))
+      .filter((i) => i >= 0);
+    expect(order).toEqual(order.toSorted((a, b) => a - b));
   }
 });
 

@@ -1,4 +1,5 @@
 /** A role as a shape: circle, diamond (dashed before the real vote), double square, triangle, hatched when down. */
+import { memo } from 'react';
 import type { Role } from '#view/frame';
 import styles from './node-shape.module.css';
 
@@ -13,7 +14,7 @@ interface NodeShapeProps {
 /** Up to this radius, a shape has thinner lines, which leaves room for a number inside. */
 const SMALL = 14;
 
-export function NodeShape({ role, radius, paused = false, stale = false }: NodeShapeProps) {
+export const NodeShape = memo(function NodeShape({ role, radius, paused = false, stale = false }: NodeShapeProps) {
   return (
     <g className={styles.shape} data-role={role} data-stale={stale} data-small={radius <= SMALL}>
       <Outline role={role} r={radius} />
@@ -24,7 +25,7 @@ export function NodeShape({ role, radius, paused = false, stale = false }: NodeS
       {paused && <PauseBars r={radius} />}
     </g>
   );
-}
+});
 
 function cross(r: number): string {
   return `M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`;
