@@ -11,7 +11,7 @@ import {
   readScenarioFile,
   runScenarioFile,
 } from '#scenario';
-import { fileProblemText, fileTroubleText } from '#view/export';
+import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import { EN } from '#view/text';
 import { type CommandSpec, JSON_OPTION, runCommand, UsageError } from './command.ts';
 import { filesAt } from './files-at.ts';
@@ -46,6 +46,8 @@ interface Check {
 interface FileResult {
   readonly path: string;
   readonly checks: readonly Check[];
+  /** Commands that had no effect. They do not change the exit code. */
+  readonly warnings?: readonly { readonly line: number; readonly text: string }[];
   /** The number and hash of the last frame. Absent if the file cannot be read. */
   readonly frames?: number;
   readonly hash?: number;
@@ -82,7 +84,8 @@ async function runFile(path: string, withLink: boolean): Promise<FileResult> {
   }
   const run = runScenarioFile(read.file, await loadRunOptions(read.file, fetchProgram));
   const { number = 0, hash = 0 } = run.frames.at(-1) ?? {};
-  return { path, checks: checksOf(run), frames: number, hash, ...(withLink && { link: await linkTo(run) }) };
+  const warnings = run.warnings.map((warning) => ({ line: warning.line, text: fileWarningText(EN, warning) }));
+  return { path, checks: checksOf(run), warnings, frames: number, hash, ...(withLink && { link: await linkTo(run) }) };
 }
 
 async function linkTo({ scenario, frames }: FileRun): Promise<string> {
@@ -104,9 +107,10 @@ function checksOf({ expectations, trouble, frames }: FileRun): readonly Check[] 
   return expectations.length > 0 ? expectations : [{ ok: true, text: `${frames.length - 1} frames` }];
 }
 
-function resultText({ path, checks, link }: FileResult): string {
+function resultText({ path, checks, warnings = [], link }: FileResult): string {
   const lines = checks.map((check) => `${check.ok ? '✓' : '✗'} ${positionText(path, check)}${check.text}`);
-  return [path, ...lines, ...(link === undefined ? [] : [link])].join('\n  ');
+  const notes = warnings.map(({ line, text }) => `! ${path}:${line} warning: ${text}`);
+  return [path, ...lines, ...notes, ...(link === undefined ? [] : [link])].join('\n  ');
 }
 
 function positionText(path: string, { line, column, frame, time }: Check): string {

@@ -33,7 +33,7 @@ export { GoalWatch } from './file/lesson.ts';
 export type { FileProblem, FileProblemCode } from './file/problem.ts';
 export type { ReadScenarioFile, ScenarioFile } from './file/read.ts';
 export { FILE_LIMIT, readScenarioFile } from './file/read.ts';
-export type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode } from './file/run.ts';
+export type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode, RunWarning } from './file/run.ts';
 export { playScenarioFile, preparePlay, runScenarioFile } from './file/run.ts';
 export type { Trace, TraceDifference, TraceField, TraceVerdict } from './file/trace.ts';
 export { readTrace, TRACE_FORMAT, TRACE_LIMIT, verifyTrace, writeTrace } from './file/trace.ts';

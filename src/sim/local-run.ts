@@ -64,6 +64,11 @@ export class LocalRun {
     return this.#simulation.peek()?.time;
   }
 
+  /** Whether the next event is the first start of a node. */
+  isStarting(): boolean {
+    return this.#simulation.peek()?.type === 'boot';
+  }
+
   /** One event; undefined when the world is quiet. */
   step(): Frame | undefined {
     const event = this.#simulation.next();

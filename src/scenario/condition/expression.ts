@@ -15,7 +15,13 @@ const DEPTH = 20;
 
 export type Condition =
   /** `doubt`: it can be asked, and a word in it does not exist. Links that were made with it open all the same. */
-  | { readonly ok: true; readonly holds: (frame: Frame, who?: Who) => boolean; readonly doubt: ExpressionProblem | undefined }
+  | {
+      readonly ok: true;
+      readonly holds: (frame: Frame, who?: Who) => boolean;
+      readonly doubt: ExpressionProblem | undefined;
+      /** The nodes that the condition names by number. */
+      readonly nodes: readonly number[];
+    }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
 /** `names`: words that stand for nodes, where the condition is a part of something that has given them. */
@@ -24,7 +30,7 @@ export function readExpression(text: string, names: ReadonlySet<string> = new Se
   try {
     const parser = new Parser(tokensOf(text), names);
     const { value } = parser.whole();
-    return { ok: true, holds: (frame, who = NOBODY) => value(frame, who) === true, doubt: parser.doubt };
+    return { ok: true, holds: (frame, who = NOBODY) => value(frame, who) === true, doubt: parser.doubt, nodes: parser.nodes };
   } catch (error) {
     if (error instanceof ExpressionTrouble) return { ok: false, problem: error.problem };
     throw error;
@@ -68,6 +74,7 @@ class Parser {
   #depth = 0;
   /** The first word that does not exist. */
   doubt: ExpressionProblem | undefined;
+  readonly nodes: number[] = [];
 
   constructor(tokens: readonly Token[], names: ReadonlySet<string>) {
     this.#tokens = tokens;
@@ -102,7 +109,7 @@ class Parser {
 
   #first(): Part {
     const token = this.#take();
-    if (token.type === 'number') return { kind: 'number', value: () => Number(token.text) };
+    if (token.type === 'number') return { kind: 'number', value: () => Number(token.text), literal: Number(token.text) };
     if (token.type === 'text') return { kind: 'text', value: () => token.text, written: token };
     if (token.type === 'name') return this.#named(token);
     if (token.text === '(') {
@@ -136,6 +143,8 @@ class Parser {
       if (a.kind !== b.kind) this.#failAt(sign, 'differing-kinds');
       this.#knows(a, b.words);
       this.#knows(b, a.words);
+      if (a.isNode) this.#mentions(b);
+      if (b.isNode) this.#mentions(a);
       const same = sign.text === '==';
       return { kind: 'condition', value: (frame, who) => (left(frame, who) === right(frame, who)) === same };
     }
@@ -149,26 +158,27 @@ class Parser {
     if (name.text === 'nodes') return this.#node();
     if (Object.hasOwn(FUNCTIONS, name.text)) return this.#call(name);
     if (Object.hasOwn(NAMES, name.text)) return NAMES[name.text] as Part;
-    if (this.#names.has(name.text)) return { kind: 'number', value: (_frame, who) => who(name.text) };
+    if (this.#names.has(name.text)) return { kind: 'number', value: (_frame, who) => who(name.text), isNode: true };
     return this.#failAt(name, 'unknown-name');
   }
 
   /** nodes[n].field; a node that does not exist has zeros, no role, and is not up. */
   #node(): Part {
     this.#expect('[');
-    const { value: id } = this.#needs('number', () => this.#part(0));
+    const { value: id, literal } = this.#needs('number', () => this.#part(0));
+    if (literal !== undefined) this.nodes.push(literal);
     this.#expect(']');
     this.#expect('.');
     const name = this.#take();
     if (name.type === 'end') return this.#failAt(name, 'not-finished');
     const field = Object.hasOwn(FIELDS, name.text) ? FIELDS[name.text] : undefined;
     if (field === undefined) return this.#failAt(name, 'unknown-field');
-    const { kind, of, none, words } = field;
+    const { kind, of, none, words, isNode } = field;
     const value: Part['value'] = (frame, who) => {
       const node = frame.nodes[Number(id(frame, who)) - 1];
       return node === undefined ? none : of(node);
     };
-    return { kind, value, ...(words && { words }) };
+    return { kind, value, ...(words && { words }), ...(isNode && { isNode }) };
   }
 
   #call(name: Token): Part {
@@ -181,6 +191,8 @@ class Parser {
       if (given.length > 0) this.#expect(',');
       const part = this.#needs(wanted, () => this.#part(0));
       this.#knows(part, words);
+      // Every number that a function takes is a node.
+      this.#mentions(part);
       given.push(part);
     }
     this.#expect(')');
@@ -192,6 +204,11 @@ class Parser {
           given.map((each) => each.value(frame, who)),
         ),
     };
+  }
+
+  /** Records a number that stands for a node. 0 means none, or any. */
+  #mentions({ literal }: Part): void {
+    if (literal !== undefined && literal !== 0) this.nodes.push(literal);
   }
 
   #knows({ written }: Part, words: readonly string[] | undefined): void {

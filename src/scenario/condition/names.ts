@@ -18,6 +18,10 @@ export interface Part {
   readonly written?: { readonly text: string; readonly at: number };
   /** All that a text can be. */
   readonly words?: readonly string[];
+  /** The value of a number that is written down. */
+  readonly literal?: number;
+  /** The value is the id of a node. */
+  readonly isNode?: true;
 }
 
 export type ExpressionProblemCode =
@@ -74,9 +78,10 @@ export const NAMES: Record<string, Part> = {
   commit: number((frame) => most(frame, (node) => node.commit)),
   applied: number((frame) => most(frame, (node) => node.applied)),
   /** The leader of the highest term; 0 = nobody leads. */
-  leader: number(
-    (frame) => frame.nodes.filter(leads).reduce((best, node) => (node.term > best.term ? node : best), { id: 0, term: -1 }).id,
-  ),
+  leader: {
+    ...number((frame) => frame.nodes.filter(leads).reduce((best, node) => (node.term > best.term ? node : best), { id: 0, term: -1 }).id),
+    isNode: true,
+  },
   leaders: number((frame) => frame.nodes.filter(leads).length),
   violations: number((frame) => frame.violations.length),
 };
@@ -86,6 +91,7 @@ interface Field {
   readonly of: (node: NodeView) => Value;
   /** Of a node that does not exist. */
   readonly none: Value;
+  readonly isNode?: true;
   readonly words?: readonly string[];
 }
 
@@ -94,8 +100,8 @@ const count = (of: (node: NodeView) => number): Field => ({ kind: 'number', of, 
 /** What stands after `nodes[n].` */
 export const FIELDS: Record<string, Field> = {
   term: count((node) => node.term),
-  vote: count((node) => node.vote),
-  leader: count((node) => node.lead),
+  vote: { ...count((node) => node.vote), isNode: true },
+  leader: { ...count((node) => node.lead), isNode: true },
   commit: count((node) => node.commit),
   applied: count((node) => node.applied),
   stable: count((node) => node.stable),

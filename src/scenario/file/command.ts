@@ -28,6 +28,8 @@ export type MessageRef =
 /** Who is who when a step is taken. */
 export interface Cast {
   node(ref: NodeRef): NodeId;
+  /** A node that a configuration change adds. It need not have a machine yet. */
+  newMember(ref: NodeRef): NodeId;
   message(ref: MessageRef): MessageId;
   /** Every machine there is. */
   everybody(): readonly NodeId[];
@@ -143,7 +145,10 @@ function confChange(line: LineReader): Making {
   const transition = joint === undefined ? 'ConfChangeTransitionAuto' : TRANSITIONS[joint];
   const v1 = line.has('v1');
   return (cast) => {
-    const made: readonly ConfChangeSingle[] = changes.map(({ type, who }) => ({ type, nodeId: cast.node(who) }));
+    const made: readonly ConfChangeSingle[] = changes.map(({ type, who }) => ({
+      type,
+      nodeId: type === 'ConfChangeAddNode' || type === 'ConfChangeAddLearnerNode' ? cast.newMember(who) : cast.node(who),
+    }));
     return { type: 'conf-change', node: cast.node(node), changes: made, transition, v1 };
   };
 }

@@ -56,6 +56,9 @@ const PROPERTIES: Record<PropertyName, true> = {
 
 const MOST = Number.MAX_SAFE_INTEGER;
 const leads = (node: NodeView) => roleOf(node) === 'leader';
+const isUp = (node: NodeView): boolean => node.health === 'up';
+/** With regions, a node also runs if it only has replicas of other regions. */
+const isRunning = (frame: Frame, id: NodeId): boolean => (frame.regions ?? [frame]).some(({ nodes }) => nodeOf(nodes, id)?.health === 'up');
 const some = ({ nodes }: Frame, holds: (node: NodeView) => boolean) => nodes.some(holds);
 
 /** Whoever it is, if nothing else is said. */
@@ -64,8 +67,8 @@ function leading(line: LineReader, leaderIn: (frame: Frame) => NodeId): Claim {
   const other = line.has('not');
   const node = line.node();
   return (frame, who) => {
-    const leader = leaderIn(frame);
-    return leader !== NONE && (leader === who(node)) !== other;
+    const [leader, named] = [leaderIn(frame), who(node)];
+    return leader !== NONE && (leader === named) !== other;
   };
 }
 
@@ -113,18 +116,18 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
     const text = line.text();
     return ({ facts }) => facts.some((fact) => fact.type === 'Printed' && fact.text.includes(text));
   },
-  /** `value x = 1 on 3`, `value x = nothing on all`: in the tables of those who run. */
+  /** `value x = 1 on 3`, `value x = nothing on all`: only running nodes have values, and `all` needs at least one. */
   value: (line) => {
     const key = line.text();
     line.word('=');
     const value = line.has('nothing') ? undefined : line.text();
     line.word('on');
     const has = (node: NodeView) => node.pairs.get(key) === value;
-    if (line.has('all')) return ({ nodes }) => nodes.every((node) => node.health !== 'up' || has(node));
+    if (line.has('all')) return (frame) => some(frame, isUp) && frame.nodes.filter(isUp).every(has);
     const node = line.node();
     return (frame, who) => {
       const found = nodeOf(frame.nodes, who(node));
-      return found !== undefined && has(found);
+      return found !== undefined && isRunning(frame, found.id) && has(found);
     };
   },
   /** `node old is follower`. */
@@ -147,7 +150,13 @@ export function readClaim(text: string, at: number, names: ReadonlySet<string>):
   const condition = readExpression(text, names);
   if (condition.ok && condition.doubt !== undefined)
     throw new FileTrouble('condition', at + condition.doubt.at - 1, condition.doubt.found, { condition: condition.doubt });
-  if (condition.ok) return (frame, who) => condition.holds(frame, (name) => who({ type: 'name', name }));
+  if (condition.ok) {
+    return (frame, who) => {
+      // Resolving a node that does not exist is an error, also in a branch that is not evaluated.
+      for (const id of condition.nodes) who({ type: 'id', id });
+      return condition.holds(frame, (name) => who({ type: 'name', name }));
+    };
+  }
   const [, first = '', next = ''] = /^\s*([a-z]+)\s*(.?)/.exec(text) ?? [];
   if (Object.hasOwn(SHORT, first) && !/[=<>!+*[.(-]/.test(next)) {
     const line = new LineReader(text, at, names);

@@ -40,13 +40,16 @@ import {
   readYou,
 } from './lesson.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
+import { meantBy } from './meant.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
+import { tidyLine } from './tidy.ts';
 import { readViewStep, type ViewStep } from './view.ts';
 
 /** UTF-16 units: 2,000 acts and their notes fit well; a disk loaded into the run may not. */
 export const FILE_LIMIT = 262_144;
 /** A list longer than this helps nobody. */
 const PROBLEMS_TOLD = 50;
+const TOP_LEVEL_KEYS: readonly string[] = [...Object.keys(SETTINGS), 'cluster', 'steps', 'zh'];
 
 export type Moment =
   | { readonly type: 'now' }
@@ -154,13 +157,17 @@ class FileReader {
 
   read(text: string): ReadScenarioFile {
     let part: Part;
+    /** The column of top-level keys: a file that was pasted may be indented as a whole. */
+    let margin: number | undefined;
     const lines = text.replace(/^\ufeff/, '').split(/\r\n|\r|\n/);
     for (const [i, raw] of lines.entries()) {
       const line = lineOf(raw, i + 1);
       if (line.text === '') continue;
+      margin ??= TOP_LEVEL_KEYS.includes(line.text.split(':')[0]?.trim() ?? '') ? line.at : 1;
+      const isTopLevel = line.at <= margin && !line.text.startsWith('- ');
       this.#try(line.number, () => {
         if (!isPlain(line.text.replaceAll('\t', ' '))) throw new FileTrouble('not-text', line.at);
-        if (line.at === 1 && !line.text.startsWith('- ')) part = this.#heading(line);
+        if (isTopLevel) part = this.#heading(line);
         else if (part === 'cluster') this.#option(line);
         else if (part === 'steps') this.#step(line);
         else if (part === 'zh') this.#translation(line);
@@ -215,7 +222,7 @@ class FileReader {
     if (this.#seen.has(key)) throw new FileTrouble('twice', line.at, key);
     this.#seen.add(key);
     if (key !== 'cluster' && key !== 'steps' && key !== 'zh') {
-      if (!Object.hasOwn(SETTINGS, key)) throw new FileTrouble('unknown-key', line.at, key);
+      if (!Object.hasOwn(SETTINGS, key)) throw new FileTrouble('unknown-key', line.at, key, { meant: meantBy(key, TOP_LEVEL_KEYS) });
       readHeader(this.#header, key, value, at, line.number);
       if (key === 'view' && this.#header.view !== undefined) this.#views.push({ name: this.#header.view.name, line });
       return key === 'reached' && this.#header.course?.reached?.parts.length === 0 ? key : undefined;
@@ -282,7 +289,7 @@ class FileReader {
   #action(line: Line): Action {
     const [first = ''] = /^[a-z-]+/.exec(line.text) ?? [];
     if (first === '') throw new FileTrouble(line.text === '' ? 'expected' : 'unknown-verb', line.at, line.text || 'crash 1');
-    if (first === 'beat') {
+    if (first === 'beat' || first === 'scene') {
       this.#endQuestion(true);
       return beatOf(line);
     }
@@ -377,9 +384,9 @@ function momentOf(word: 'at' | 'after' | 'past' | 'step', line: LineReader): Mom
   return { type: 'step', frame, at: line.has('at') ? line.time(Number.MAX_SAFE_INTEGER) : undefined };
 }
 
-/** `beat "name": a note to the end of the line`. */
+/** `scene "name": a note to the end of the line`. `beat` means the same. */
 function beatOf(line: Line): Action & { type: 'beat' } {
-  const [all = '', quoted = ''] = /^beat\s+("(?:[^"\\]|\\.)*")\s*(?::\s*|$)/.exec(line.text) ?? [];
+  const [all = '', quoted = ''] = /^(?:beat|scene)\s+("(?:[^"\\]|\\.)*")\s*(?::\s*|$)/.exec(line.text) ?? [];
   if (quoted === '') throw new FileTrouble('expected', line.at + 'beat '.length, 'beat "…": …');
   const at = line.at + all.indexOf('"');
   const name = unquoted(quoted, at);
@@ -409,20 +416,8 @@ function keyOf({ text, at }: Line): { readonly key: string; readonly value: stri
   return { key: text.slice(0, colon).trim(), value: after.trim(), at: at + colon + 1 + after.length - after.trimStart().length };
 }
 
-/** Without the comment: from a # at the beginning or after a space, outside double quotes. */
 function lineOf(raw: string, number: number): Line {
-  let quoted = false;
-  let end = raw.length;
-  for (let i = raw.includes('#') ? 0 : end; i < raw.length; i++) {
-    const sign = raw[i];
-    if (quoted && sign === '\\') i++;
-    else if (sign === '"') quoted = !quoted;
-    else if (sign === '#' && !quoted && (i === 0 || /\s/.test(raw.charAt(i - 1)))) {
-      end = i;
-      break;
-    }
-  }
-  const text = raw.slice(0, end).trimEnd();
+  const text = tidyLine(raw).trimEnd();
   return { number, text: text.trimStart(), at: text.length - text.trimStart().length + 1 };
 }
 

@@ -11,95 +11,33 @@ import { fromCompact, toCompact } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
 import type { Cast, MessageRef } from './command.ts';
 import type { Claim } from './expect.ts';
-import { type Ask, answered, GoalWatch, type InsideRef, type Question } from './lesson.ts';
+import { type Ask, answered, GoalWatch } from './lesson.ts';
 import type { NodeRef } from './line.ts';
-import type { Action, FileStep, Moment, PointedPanel, PointRef, ScenarioFile } from './read.ts';
+import type { Action, FileStep, Moment, PointRef, ScenarioFile } from './read.ts';
+import type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode, RunWarning } from './run-result.ts';
 import type { ViewStep } from './view.ts';
 
-export type RunTroubleCode =
-  /** What a step waits for does not come within PATIENCE frames, or never. */
-  | 'never-happened'
-  /** The moment of a step lies before the step before it. */
-  | 'passed'
-  /** The world became quiet before that frame. */
-  | 'quiet'
-  /** Nobody leads, there is no such follower, or the name stands for nobody; `found` is the name. */
-  | 'nobody'
-  /** `found`: its number. */
-  | 'no-machine'
-  | 'no-region'
-  | 'no-message'
-  | 'limit-frames'
-  /** Its frames keep more than a run may: LIMITS.keptBytes. */
-  | 'limit-kept'
-  | 'limit-acts'
-  /** The whole does not fit a run; `found` is the field. */
-  | 'no-run'
-  /** Of a question not exactly one choice is true, or no node, or all of them: `found` is how many. */
-  | 'answers'
-  /** A reply is written for a node that is right. */
-  | 'right-reply'
-  /** The solution of a challenge does not reach its goal, or needs another number of commands than it says. */
-  | 'not-reached'
-  | 'other-best';
-
-export interface RunTrouble {
-  readonly line: number;
-  readonly code: RunTroubleCode;
-  readonly frame: FrameNumber;
-  readonly found: string;
-}
-
-export interface Expectation {
-  readonly line: number;
-  /** As it is written. */
-  readonly text: string;
-  readonly ok: boolean;
-  /** Where it came true; where it was given up, if it did not. */
-  readonly frame: FrameNumber;
-  readonly time: VirtualTime;
-}
-
-/** A moment of the preset. */
-export interface Beat {
-  readonly frame: FrameNumber;
-  readonly name: string;
-  readonly note: string;
-  /** Absent: the file names no view up to this scene. */
-  readonly view?: StageView;
-  /** The region that the scene is about. Absent: the first. */
-  readonly region?: number;
-}
-
-/** A scene of a lesson: what is said, then what the learner does, then what is asked; each only where there is one. */
-export interface LessonStep extends Beat {
-  /** What to do, and the frame that the command follows. */
-  readonly you?: { readonly text: string; readonly frame: FrameNumber };
-  readonly question?: Question;
-  readonly point?: Point;
-  /** A small step of the event, to be looked at inside its node. */
-  readonly inside?: InsideRef & { readonly node: NodeId };
-}
-
-/** Where a step asks people to look. */
-export type Point = NodeId | 'log' | { readonly link: readonly [NodeId, NodeId] } | { readonly panel: PointedPanel };
-
-export interface FileRun {
-  readonly scenario: Scenario;
-  readonly expectations: readonly Expectation[];
-  readonly beats: readonly Beat[];
-  /** The beats, with what a lesson has beside them. */
-  readonly steps: readonly LessonStep[];
-  /** The frame at which who takes the challenge takes over. */
-  readonly start: FrameNumber | undefined;
-  /** The run ended there, before the last step. */
-  readonly trouble: RunTrouble | undefined;
-  /** Frame n stands at place n. */
-  readonly frames: readonly Frame[];
-}
+export type * from './run-result.ts';
 
 /** Frames that a step may wait. */
 const PATIENCE = 20_000;
+
+/** Commands that do nothing to a node that is not running. */
+const NEEDS_RUNNING_NODE: ReadonlySet<Command['type']> = new Set([
+  'request',
+  'crash',
+  'pause',
+  'campaign',
+  'transfer-leader',
+  'forget-leader',
+  'snapshot',
+  'conf-change',
+  'report-unreachable',
+  'report-snapshot',
+  'run',
+  'interrupt',
+  'split',
+]);
 
 class Trouble extends Error {
   readonly code: RunTroubleCode;
@@ -157,6 +95,11 @@ class FilePlayer implements Cast {
   readonly #run: LocalRun;
   readonly #acts: Act[] = [];
   readonly #expectations: Expectation[] = [];
+  readonly #warnings: RunWarning[] = [];
+  /** Members that configuration changes have added, with or without a machine. */
+  readonly #added = new Set<NodeId>();
+  /** The current step was recorded from a run (`step 120: …`), so it may name nodes that do not exist. */
+  #isRecorded = false;
   readonly #steps: LessonStep[] = [];
   #asked: { readonly ask: Ask; readonly line: number; readonly frame: FrameNumber } | undefined;
   /** Where a challenge begins, and how many acts come before. */
@@ -200,7 +143,8 @@ class FilePlayer implements Cast {
     const scenes = this.#steps.filter(({ inside }) => inside === undefined);
     const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
     const start = this.#start?.frame;
-    return { scenario, expectations: this.#expectations, beats, steps: this.#steps, start, trouble, frames: this.#run.frames };
+    const [expectations, warnings] = [this.#expectations, this.#warnings];
+    return { scenario, expectations, warnings, beats, steps: this.#steps, start, trouble, frames: this.#run.frames };
   }
 
   /** Whether what follows the start of a challenge still solves it, with as many commands as it says. */
@@ -265,6 +209,11 @@ class FilePlayer implements Cast {
     return found;
   }
 
+  newMember(ref: NodeRef): NodeId {
+    if (ref.type === 'id') this.#added.add(ref.id);
+    return this.node(ref);
+  }
+
   everybody(): readonly NodeId[] {
     return this.#head.nodes.map(({ id }) => id);
   }
@@ -283,7 +232,7 @@ class FilePlayer implements Cast {
 
   /** 0 = nobody. */
   readonly #find = (ref: NodeRef): NodeId => {
-    if (ref.type === 'id') return ref.id;
+    if (ref.type === 'id') return this.#existing(ref.id);
     if (ref.type === 'name') return this.#names.get(ref.name) ?? NONE;
     const { nodes } = this.#head;
     if (ref.type === 'next') {
@@ -295,7 +244,22 @@ class FilePlayer implements Cast {
     return nodes.filter(({ id, health }) => health === 'up' && id !== leader)[ref.place - 1]?.id ?? NONE;
   };
 
+  #existing(id: NodeId): NodeId {
+    const exists = this.#isRecorded || this.#added.has(id) || nodeOf(this.#run.head.nodes, id) !== undefined;
+    return exists ? id : giveUp('no-machine', `${id}`);
+  }
+
+  /** Nodes start in frames of their own, at the moment at which they are created. Runs those frames if the command needs its node. */
+  *#awaitStart(command: Command): Generator<FrameNumber, void> {
+    if (!('node' in command) || !NEEDS_RUNNING_NODE.has(command.type)) return;
+    while (nodeOf(this.#head.nodes, command.node)?.incarnation === 0 && this.#run.isStarting()) {
+      this.#makeOne();
+      yield this.#head.number;
+    }
+  }
+
   *#step({ line, text, moment, action }: FileStep): Generator<FrameNumber, void> {
+    this.#isRecorded = moment.type === 'step' && action.type === 'command';
     if (action.type === 'beat' && moment.type === 'step') return this.#beatAt(action, moment.frame);
     if (moment.type === 'unless') {
       yield* this.#past(moment.micros, () => moment.claim(this.#head, this.#find));
@@ -311,10 +275,12 @@ class FilePlayer implements Cast {
           throw new Trouble('no-machine', `${command.node}`);
         const { region = 1 } = command;
         if (moment.type !== 'step' && region > (this.#run.head.regions?.length ?? 1)) throw new Trouble('no-region', `${region}`);
+        if (moment.type !== 'step') yield* this.#awaitStart(command);
         const after = moment.type === 'step' ? moment.frame : this.#head.number;
         this.#acts.push({ after, command, ...(at === undefined ? {} : { at }) });
         const first = this.#head.number === this.#row.last ? this.#row.first : this.#head.number;
-        this.#run.act(command, at);
+        const { event, number } = regionFrame(this.#run.act(command, at), region);
+        if (event.type === 'command' && event.note !== undefined) this.#warnings.push({ line, frame: number, reason: event.note });
         this.#row = { first, last: this.#head.number };
         this.#now = Math.max(this.#now, this.#head.time);
         return;

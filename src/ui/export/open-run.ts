@@ -1,12 +1,15 @@
 /** A scenario file or a trace, opened: each tells how far it has come, and in the end how it went. */
 import { loadRunOptions, playScenarioFile, readTrace, type ScenarioFile, TRACE_LIMIT, verifyTrace } from '#scenario';
 import type { Session } from '#session';
-import { fileTroubleText } from '#view/export';
+import { fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
 import { openRun } from './current.ts';
 import { inPieces } from './in-pieces.ts';
 import type { Work } from './work.ts';
+
+/** The status line names this many commands without effect. */
+const WARNINGS_SHOWN = 5;
 
 /** Plays it; opens the run unless a step of it waited in vain. Undefined: it was stopped. */
 export async function openScenarioFile(session: Session, text: Catalogue, file: ScenarioFile, say: Work['say'], stop: AbortSignal) {
@@ -14,14 +17,15 @@ export async function openScenarioFile(session: Session, text: Catalogue, file: 
   const options = await loadRunOptions(file, features().loadProgram);
   const played = await inPieces(playScenarioFile(file, options), (frame) => say(words.playing(frame)), stop);
   if (played === undefined) return undefined;
-  const { trouble, scenario, frames, beats } = played;
+  const { trouble, scenario, frames, beats, warnings } = played;
   if (trouble !== undefined) say(words.line(trouble.line, fileTroubleText(text, trouble)), true);
   else {
     const step = file.show ?? frames.length - 1;
     await openRun(session, scenario, step, beats);
     // Scenes carry their own views.
     session.chooseView(beats.length === 0 ? (file.view ?? null) : null);
-    say(words.opened(step));
+    const shown = warnings.slice(0, WARNINGS_SHOWN).map((warning) => words.line(warning.line, fileWarningText(text, warning)));
+    say(text.screen.sentences([words.opened(step), ...shown, ...(warnings.length > WARNINGS_SHOWN ? ['…'] : [])]));
   }
   return played;
 }

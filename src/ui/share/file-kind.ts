@@ -8,7 +8,7 @@ export type FileKind = 'link' | 'scenario' | 'trace' | 'disk' | 'unknown';
 const TAR = { at: 257, word: 'ustar' } as const;
 const DISK_FILE = /\.(wal|snap|tar)$/;
 /** Lines of a scenario file that may come before the one that names it: comments, mostly. */
-const SCENARIO = /^\s*scenario\s*:/m;
+const SCENARIO = /^\s*scenario\s*[:：]/im;
 const TRACE = /^\s*\{/;
 
 export function kindOfFile(name: string, text: string): FileKind {

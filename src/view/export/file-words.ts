@@ -1,4 +1,5 @@
 /** What is wrong with a scenario file or with its run, as a sentence; names for files. */
+import type { CommandNote } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 
 type ConditionCode = Parameters<Catalogue['breakpoints']['problem']>[0];
@@ -21,6 +22,11 @@ export function fileTroubleText(
   trouble: { readonly code: keyof Catalogue['exports']['trouble']; readonly found: string },
 ): string {
   return exports.trouble[trouble.code](trouble.found);
+}
+
+/** Says why a command had no effect. */
+export function fileWarningText({ events }: Catalogue, { reason }: { readonly reason: CommandNote }): string {
+  return events.command.note[reason];
 }
 
 /** A scenario's name as a part of a file's name: nothing but letters, digits and hyphens. */

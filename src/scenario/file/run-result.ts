@@ -1,0 +1,97 @@
+/** The result of running a scenario file: its expectations, warnings and scenes, and the error that ended it early. */
+import type { NodeId } from '#raft';
+import type { CommandNote, Frame, FrameNumber, VirtualTime } from '#sim';
+import type { Scenario } from '../scenario.ts';
+import type { StageView } from '../stage-view.ts';
+import type { InsideRef, Question } from './lesson.ts';
+import type { PointedPanel } from './read.ts';
+
+export type RunTroubleCode =
+  /** What a step waits for does not come within PATIENCE frames, or never. */
+  | 'never-happened'
+  /** The moment of a step lies before the step before it. */
+  | 'passed'
+  /** The world became quiet before that frame. */
+  | 'quiet'
+  /** Nobody leads, there is no such follower, or the name stands for nobody; `found` is the name. */
+  | 'nobody'
+  /** `found`: its number. */
+  | 'no-machine'
+  | 'no-region'
+  | 'no-message'
+  | 'limit-frames'
+  /** Its frames keep more than a run may: LIMITS.keptBytes. */
+  | 'limit-kept'
+  | 'limit-acts'
+  /** The whole does not fit a run; `found` is the field. */
+  | 'no-run'
+  /** Of a question not exactly one choice is true, or no node, or all of them: `found` is how many. */
+  | 'answers'
+  /** A reply is written for a node that is right. */
+  | 'right-reply'
+  /** The solution of a challenge does not reach its goal, or needs another number of commands than it says. */
+  | 'not-reached'
+  | 'other-best';
+
+export interface RunTrouble {
+  readonly line: number;
+  readonly code: RunTroubleCode;
+  readonly frame: FrameNumber;
+  readonly found: string;
+}
+
+/** A command that had no effect. The run goes on. */
+export interface RunWarning {
+  readonly line: number;
+  readonly frame: FrameNumber;
+  readonly reason: CommandNote;
+}
+
+export interface Expectation {
+  readonly line: number;
+  /** As it is written. */
+  readonly text: string;
+  readonly ok: boolean;
+  /** Where it came true; where it was given up, if it did not. */
+  readonly frame: FrameNumber;
+  readonly time: VirtualTime;
+}
+
+/** A moment of the preset. */
+export interface Beat {
+  readonly frame: FrameNumber;
+  readonly name: string;
+  readonly note: string;
+  /** Absent: the file names no view up to this scene. */
+  readonly view?: StageView;
+  /** The region that the scene is about. Absent: the first. */
+  readonly region?: number;
+}
+
+/** A scene of a lesson: what is said, then what the learner does, then what is asked; each only where there is one. */
+export interface LessonStep extends Beat {
+  /** What to do, and the frame that the command follows. */
+  readonly you?: { readonly text: string; readonly frame: FrameNumber };
+  readonly question?: Question;
+  readonly point?: Point;
+  /** A small step of the event, to be looked at inside its node. */
+  readonly inside?: InsideRef & { readonly node: NodeId };
+}
+
+/** Where a step asks people to look. */
+export type Point = NodeId | 'log' | { readonly link: readonly [NodeId, NodeId] } | { readonly panel: PointedPanel };
+
+export interface FileRun {
+  readonly scenario: Scenario;
+  readonly expectations: readonly Expectation[];
+  readonly warnings: readonly RunWarning[];
+  readonly beats: readonly Beat[];
+  /** The beats, with what a lesson has beside them. */
+  readonly steps: readonly LessonStep[];
+  /** The frame at which who takes the challenge takes over. */
+  readonly start: FrameNumber | undefined;
+  /** The run ended there, before the last step. */
+  readonly trouble: RunTrouble | undefined;
+  /** Frame n stands at place n. */
+  readonly frames: readonly Frame[];
+}
