@@ -39,7 +39,7 @@ export interface LogGeometry {
 }
 
 /** The narrowest column with room for a command, and the lowest cell with room for a term above it. */
-const COMMAND_COLUMN = 46;
+const COMMAND_COLUMN = 48;
 const COMMAND_CELL = 29;
 /** The narrowest column with room for a term and a command on one line. */
 const ONE_LINE_COLUMN = 62;
