@@ -87,3 +87,10 @@ test('--help says how it is used; no file and a wrong option are a sentence, and
   expect(wrong).toMatchObject({ out: '', complaints: expect.stringMatching(/^Unknown option '--links'/), code: 2 });
   expect(wrong.complaints).not.toMatch(/^\s+at /m);
 });
+
+test('a command without effect is a warning with its line, and the file passes', async () => {
+  const path = fileWith('idle.raft', '  when established: restart 3\n  expect safe');
+  const { out, code } = await scenario(path);
+  expect(out).toContain(`! ${path}:4 warning: Nothing happens: the node is up.`);
+  expect(code).toBe(0);
+});

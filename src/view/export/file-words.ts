@@ -26,7 +26,7 @@ export function fileTroubleText(
 
 /** Says why a command had no effect. */
 export function fileWarningText({ events }: Catalogue, { reason }: { readonly reason: CommandNote }): string {
-  return events.command.note[reason];
+  return events.note[reason];
 }
 
 /** A scenario's name as a part of a file's name: nothing but letters, digits and hyphens. */
