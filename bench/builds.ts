@@ -19,9 +19,10 @@ export function checkOut(root: string, commit: string, folder: string): void {
   execFileSync('tar', ['-xf', '-'], { cwd: folder, input: archive, stdio: 'pipe' });
   rmSync(join(folder, 'bench'), { recursive: true, force: true });
   cpSync(join(root, 'bench'), join(folder, 'bench'), { recursive: true });
+  // Vite sets NODE_ENV to production while it bundles this command, and npm would then omit the build tools without --include=dev.
   const lockOf = (checkout: string): string => readFileSync(join(checkout, 'package-lock.json'), 'utf8');
   if (lockOf(root) === lockOf(folder)) symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
-  else execFileSync('npm', ['ci', '--ignore-scripts'], { cwd: folder, stdio: 'pipe' });
+  else execFileSync('npm', ['ci', '--include=dev', '--ignore-scripts'], { cwd: folder, stdio: 'pipe' });
 }
 
 /** Builds the page into `dist`, unless the build there is newer than all of its sources. */
@@ -31,7 +32,6 @@ export function buildPage(root: string): void {
   const sources = ['index.html', 'vite.config.ts', 'package-lock.json', ...['src', 'public', 'scripts/build'].flatMap(below)];
   if (isBuilt(join(root, 'dist')) && Math.max(...sources.map(changedAt)) < changedAt('dist/index.html')) return;
   console.log(`Building the page in ${root}`);
-  // Bundling this command has set NODE_ENV; the page must be a production build in any case.
   const env = { ...process.env, NODE_ENV: 'production' };
   execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build'], { cwd: root, env, stdio: 'pipe' });
 }
