@@ -135,3 +135,16 @@ test('the first picture waits for nothing but the page itself', async ({ page })
   await expect(cluster.node(3)).toBeVisible();
   await cluster.playToLeader();
 });
+
+test('the stage does not wait for the full catalogue, and a panel that needs it recovers when it loads', async ({ page }) => {
+  const catalogue = /\/later-[^/]*\.js$/;
+  await page.route(catalogue, (route) => route.abort());
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.playToLeader();
+  await page.getByRole('tab', { name: 'Disk', exact: true }).click();
+  const alert = page.getByRole('tabpanel', { name: 'Disk', exact: true }).getByRole('alert');
+  await expect(alert).toContainText('could not be loaded');
+  await page.unroute(catalogue);
+  await expect(page.getByRole('button', { name: 'Download data directory' })).toBeVisible({ timeout: 30_000 });
+});

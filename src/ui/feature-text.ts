@@ -5,6 +5,5 @@ import { useText } from './session-context.tsx';
 
 export function useWords<Own extends object>(own: Readonly<Record<Language, Own>>): Catalogue & Own {
   const text = useText();
-  // The page's own are looked up when they are asked for, since some come later.
-  return useMemo(() => Object.create(text, Object.getOwnPropertyDescriptors(own[text.language as Language])), [text, own]);
+  return useMemo(() => ({ ...text, ...own[text.language as Language] }), [text, own]);
 }

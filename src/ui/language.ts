@@ -3,10 +3,9 @@
  * (`?lang=zh`) comes before both, and is not remembered. Words come before they are shown.
  */
 import { create } from 'zustand';
-import { Part } from '#session';
-import type { Catalogue, Language } from '#view/text';
-import { fetchChinese, LANGUAGES, languageFor } from '#view/text';
-import { CATALOGUE } from './catalogue.ts';
+import type { FirstPageCatalogue, Language } from '#view/text';
+import { EN_FIRST, LANGUAGES, languageFor } from '#view/text';
+import { CATALOGUES } from './catalogue.ts';
 
 export const LANGUAGE_CHOICES = ['system', ...LANGUAGES] as const;
 export type LanguageChoice = (typeof LANGUAGE_CHOICES)[number];
@@ -15,25 +14,23 @@ const KEY = 'flotilla/language';
 /** For `<html lang>`: fonts and voices go by it. */
 const TAGS: Record<Language, string> = { en: 'en', zh: 'zh-CN' };
 
-export const CHINESE: Part<Catalogue> = new Part(fetchChinese);
-
 interface Spoken {
   readonly choice: LanguageChoice;
   /** Undefined until the first words are here: the page shows nothing rather than another language. */
-  readonly catalogue: Catalogue | undefined;
+  readonly catalogue: FirstPageCatalogue | undefined;
 }
 
 const store = create<Spoken>(() => ({ choice: languageOfAddress() ?? remembered(), catalogue: undefined }));
 void speak(store.getState().choice);
 addEventListener('languagechange', () => void speak(store.getState().choice));
 
-export function useCatalogue(): Catalogue | undefined {
+export function useCatalogue(): FirstPageCatalogue | undefined {
   return store((state) => state.catalogue);
 }
 
 /** What is spoken now, for those that cannot use a hook. */
-export function currentCatalogue(): Catalogue {
-  return store.getState().catalogue ?? CATALOGUE;
+export function currentCatalogue(): FirstPageCatalogue {
+  return store.getState().catalogue ?? EN_FIRST;
 }
 
 export function useLanguageChoice(): LanguageChoice {
@@ -42,7 +39,7 @@ export function useLanguageChoice(): LanguageChoice {
 
 /** Chinese is chosen, and its words are not here yet. */
 export function useIsWaitingForChinese(): boolean {
-  return store(({ choice, catalogue }) => languageOf(choice) === 'zh' && catalogue !== CHINESE.code());
+  return store(({ choice, catalogue }) => languageOf(choice) === 'zh' && catalogue !== CATALOGUES.zh.code());
 }
 
 /** Changes the words in place, once they are here; until then the page stays as it was. */
@@ -59,11 +56,11 @@ export function setLanguage(choice: LanguageChoice): void {
 /** A later choice wins over one whose words come late. A page that has no words yet begins in English when its own are missing. */
 async function speak(choice: LanguageChoice): Promise<void> {
   const language = languageOf(choice);
-  if (language === 'en') return show(CATALOGUE, 'en');
-  const stop = CHINESE.subscribe(() => {
-    if (CHINESE.state() === 'missing' && store.getState().catalogue === undefined) show(CATALOGUE, 'en');
+  if (language === 'en') return show(EN_FIRST, 'en');
+  const stop = CATALOGUES.zh.subscribe(() => {
+    if (CATALOGUES.zh.state() === 'missing' && store.getState().catalogue === undefined) show(EN_FIRST, 'en');
   });
-  const catalogue = await CHINESE.fetch();
+  const catalogue = await CATALOGUES.zh.fetch();
   stop();
   if (store.getState().choice === choice) show(catalogue, language);
 }
@@ -72,7 +69,7 @@ function languageOf(choice: LanguageChoice): Language {
   return choice === 'system' ? languageFor(navigator.languages) : choice;
 }
 
-function show(catalogue: Catalogue, language: Language): void {
+function show(catalogue: FirstPageCatalogue, language: Language): void {
   document.documentElement.lang = TAGS[language];
   document.title = catalogue.screen.pageTitle;
   store.setState({ catalogue });

@@ -1,9 +1,9 @@
 /** The library of scenarios, in the reader's language. It is fetched when the first title is wanted that the first page does not have. */
 import { type ChapterName, courseFile, PRESETS, type PresetWords, presetWords, saidIn } from '#scenario';
-import type { Catalogue } from '#view/text';
+import type { Catalogue, FirstPageCatalogue } from '#view/text';
 
 /** A scenario that is no preset goes by its own name. */
-export function scenarioWords({ screen, language }: Catalogue, name: string): PresetWords {
+export function scenarioWords({ screen, language }: FirstPageCatalogue, name: string): PresetWords {
   const lesson = courseFile(name);
   const title = lesson === undefined ? name || screen.untitled : saidIn(lesson.title, lesson, language);
   return presetWords(name, language) ?? { title, summary: '', scenes: [] };

@@ -1,8 +1,8 @@
 /** A part of the page could not be fetched: said where it would stand. It is tried again by itself, and by this button. */
 import { type ReactNode, Suspense, useSyncExternalStore } from 'react';
-import { LATER_WORDS } from './catalogue.ts';
+import { CATALOGUES } from './catalogue.ts';
 import { Button } from './controls/button.tsx';
-import { CHINESE, currentCatalogue, useIsWaitingForChinese } from './language.ts';
+import { currentCatalogue, useIsWaitingForChinese } from './language.ts';
 import styles from './not-loaded.module.css';
 
 interface NotLoadedProps {
@@ -28,13 +28,13 @@ export function MayWait({ children }: { readonly children: ReactNode }) {
 
 /** In the place of what waits for its words: they are a part of their own. */
 export function LaterWords({ at }: Pick<NotLoadedProps, 'at'>) {
-  const state = useSyncExternalStore(LATER_WORDS.subscribe, LATER_WORDS.state);
-  return state === 'missing' ? <NotLoaded at={at} onAgain={LATER_WORDS.again} /> : null;
+  const state = useSyncExternalStore(CATALOGUES.en.subscribe, CATALOGUES.en.state);
+  return state === 'missing' ? <NotLoaded at={at} onAgain={CATALOGUES.en.again} /> : null;
 }
 
 /** The language that was chosen cannot be had yet: the page goes on in the one that it has. */
 export function LanguageMissing() {
-  const state = useSyncExternalStore(CHINESE.subscribe, CHINESE.state);
+  const state = useSyncExternalStore(CATALOGUES.zh.subscribe, CATALOGUES.zh.state);
   const isWanted = useIsWaitingForChinese();
-  return isWanted && state === 'missing' ? <NotLoaded at="page" onAgain={CHINESE.again} /> : null;
+  return isWanted && state === 'missing' ? <NotLoaded at="page" onAgain={CATALOGUES.zh.again} /> : null;
 }

@@ -1,27 +1,37 @@
 /** What every panel can ask for: the session, what panels share, the frame shown, and the words. */
 
 import type { ReactNode } from 'react';
-import { createContext, useContext, useEffect, useMemo } from 'react';
+import { createContext, use, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
-import { type Catalogue, withMessageNames } from '#view/text';
-import { CATALOGUE, LATER_WORDS } from './catalogue.ts';
+import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type Language, type MessageNaming, withMessageNames } from '#view/text';
+import { CATALOGUES, cataloguePromise } from './catalogue.ts';
 import { useCatalogue } from './language.ts';
 import { useMessageNaming } from './message-naming.ts';
 
 export const SessionContext = createContext<Session | null>(null);
-const TextContext = createContext<Catalogue>(CATALOGUE);
 
-/** Gives everything inside its words, in the reader's language; draws nothing before they are here. */
+interface Texts {
+  readonly firstPage: FirstPageCatalogue;
+  readonly naming: MessageNaming;
+}
+
+const TextContext = createContext<Texts>({ firstPage: EN_FIRST, naming: 'paper' });
+
+function loadCatalogue({ firstPage, naming }: Texts): Promise<Catalogue> {
+  return cataloguePromise(firstPage.language as Language, naming);
+}
+
+/** Provides the texts in the reader's language. Renders nothing until the first page's texts have loaded, then loads the rest. */
 export function WithWords({ children }: { readonly children: ReactNode }) {
   const catalogue = useCatalogue();
-  useEffect(() => {
-    if (catalogue === CATALOGUE) void LATER_WORDS.fetch();
-  }, [catalogue]);
   const naming = useMessageNaming();
-  const text = useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
-  return text === undefined ? null : <TextContext value={text}>{children}</TextContext>;
+  const texts = useMemo(() => catalogue && { firstPage: withMessageNames(catalogue, naming), naming }, [catalogue, naming]);
+  useEffect(() => {
+    if (texts !== undefined) void loadCatalogue(texts);
+  }, [texts]);
+  return texts === undefined ? null : <TextContext value={texts}>{children}</TextContext>;
 }
 
 export function useSession(): Session {
@@ -30,8 +40,22 @@ export function useSession(): Session {
   return session;
 }
 
+/** Returns the complete catalogue, and suspends until it has loaded. Components of the first page call `useFirstPageText` instead. */
 export function useText(): Catalogue {
-  return useContext(TextContext);
+  return use(loadCatalogue(useContext(TextContext)));
+}
+
+/** Returns the texts that come with the first page. Never suspends. */
+export function useFirstPageText(): FirstPageCatalogue {
+  return useContext(TextContext).firstPage;
+}
+
+/** Returns the complete catalogue, or undefined while it loads. For first-page components that can leave a text out until then. */
+export function useTextIfLoaded(): Catalogue | undefined {
+  const { firstPage, naming } = useContext(TextContext);
+  const part = CATALOGUES[firstPage.language as Language];
+  const catalogue = useSyncExternalStore(part.subscribe, () => part.code());
+  return useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
 }
 
 export function useSessionState<T>(selector: (state: SessionState) => T): T {

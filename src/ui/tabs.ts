@@ -1,6 +1,6 @@
 /** The panels that share places on the screen, and which of them shows in each place. A panel is put in by one line in layout/panels.tsx. */
 import { create } from 'zustand';
-import type { Catalogue, Language } from '#view/text';
+import type { Catalogue, FirstPageCatalogue, Language } from '#view/text';
 import type { Feature } from './feature.ts';
 import { type FeatureId, features } from './installed-features.ts';
 
@@ -34,7 +34,7 @@ export const TABS = { ...PAGE_TABS, ...Object.fromEntries(features().list.map(({
 
 export const TAB_NAMES = Object.keys(TABS) as readonly TabName[];
 
-export function tabTitle({ layout, language }: Catalogue, tab: TabName): string {
+export function tabTitle({ layout, language }: FirstPageCatalogue, tab: TabName): string {
   const feature: Feature | undefined = features().list.find(({ id }) => id === tab);
   return feature?.title[language as Language] ?? layout.tabs[tab as keyof typeof PAGE_TABS];
 }

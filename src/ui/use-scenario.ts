@@ -1,6 +1,6 @@
 /** What the scenario that is open is called, and what it promises. */
 import { laterCode } from './later.ts';
-import { useSessionState, useText } from './session-context.tsx';
+import { useFirstPageText, useSessionState } from './session-context.tsx';
 
 const useLibrary = laterCode(() => import('./library.ts'));
 
@@ -11,7 +11,7 @@ interface ScenarioWords {
 }
 
 export function useScenario(): ScenarioWords {
-  const text = useText();
+  const text = useFirstPageText();
   const name = useSessionState((state) => state.name);
   const isOpening = name === 'calm-election';
   const library = useLibrary(!isOpening);

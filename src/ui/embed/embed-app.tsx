@@ -1,7 +1,6 @@
 /** A run inside another page: the stage, its caption, and the controls that the address asks for. */
 import { useEffect, useMemo } from 'react';
 import type { Session } from '#session';
-import { LATER_WORDS } from '../catalogue.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { later } from '../later.ts';
@@ -28,15 +27,7 @@ function Screen({ session }: { readonly session: Session }) {
   const text = useText();
   const { controls, height, layout, origin } = useMemo(() => embedOptions(location.search), []);
   useEffect(() => {
-    let stop = () => {};
-    let gone = false;
-    void LATER_WORDS.fetch().then(() => {
-      if (window.parent !== window && !gone) stop = talkToParent(session, text, origin ?? originOf(document.referrer));
-    });
-    return () => {
-      gone = true;
-      stop();
-    };
+    return window.parent === window ? undefined : talkToParent(session, text, origin ?? originOf(document.referrer));
   }, [session, text, origin]);
   const { open: lesson } = useLesson();
   // A lesson moves its run by itself.

@@ -31,7 +31,7 @@ export function Stopped({ node }: { readonly node: NodeView }) {
 export function InForce({ node, frame }: StateProps) {
   const session = useSession();
   const setup = useSetup();
-  const { faults } = useText();
+  const { faults, trouble } = useText();
   const badges = faultBadges(node, setup);
   if (badges.length === 0) return null;
   return (
@@ -41,7 +41,7 @@ export function InForce({ node, frame }: StateProps) {
           const heal = healOf(badge, node.id, setup);
           return (
             <li key={badge} data-badge={badge}>
-              <span className={badge === 'beyond-model' ? styles.beyond : styles.badge}>{faults.badge.word[badge]}</span>
+              <span className={badge === 'beyond-model' ? styles.beyond : styles.badge}>{trouble.word[badge]}</span>
               <span className={styles.hint}>{faults.badge.means[badge]}</span>
               {heal !== undefined && <Button onClick={() => void session.act(heal)}>{faults.badge.heal[badge]}</Button>}
             </li>

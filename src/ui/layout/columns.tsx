@@ -7,7 +7,7 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useView } from '../current-view.ts';
 import { useLesson } from '../open-lesson.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import type { TabName } from '../tabs.ts';
 import { TABS, tabTitle, useTab } from '../tabs.ts';
 import { Caption } from '../views/caption.tsx';
@@ -60,7 +60,7 @@ export function Sheet() {
 }
 
 function FoldSheet() {
-  const { layout } = useText();
+  const { layout } = useFirstPageText();
   return (
     <Button kind="icon" label={layout.hide(layout.docks.all)} onClick={() => openSheet(false)}>
       <Icon name="close" size={16} />
@@ -159,7 +159,7 @@ function Right() {
 }
 
 function Tools({ pinned }: { readonly pinned: TabName | null }): ReactNode {
-  const text = useText();
+  const text = useFirstPageText();
   const { layout } = text;
   const learn = useLayout((state) => state.name === 'learn');
   const chosen = useTab('right');
@@ -181,7 +181,7 @@ function Tools({ pinned }: { readonly pinned: TabName | null }): ReactNode {
 }
 
 function Fold({ part }: { readonly part: Part }) {
-  const { layout } = useText();
+  const { layout } = useFirstPageText();
   return (
     <Button kind="icon" label={layout.hide(layout.parts[part])} onClick={() => openPart(part, false)}>
       <Icon name="close" size={16} />

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Role } from '#view/frame';
 import { arcPath } from '#view/stage';
 import { useHeartbeats } from '../heartbeats.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import { MessageSample, Pill, Sign } from '../stage/flight/message-body.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import styles from './legend-panel.module.css';
@@ -14,7 +14,7 @@ const ROLES = ['follower', 'candidate', 'leader', 'down'] as const satisfies rea
 const WRITTEN = 'x=7';
 
 export function LegendPanel() {
-  const { layout, screen, stage } = useText();
+  const { layout, screen, stage } = useFirstPageText();
   const { legend } = layout;
   return (
     <section className={styles.legend} aria-label={legend.title}>
@@ -53,7 +53,7 @@ export function LegendPanel() {
 
 /** Messages are drawn by the ring's own components. */
 function MessageRows() {
-  const { layout, ring, stage, messageName } = useText();
+  const { layout, ring, stage, messageName } = useFirstPageText();
   const { kind } = layout.legend;
   const [hasHeartbeatLabels] = useHeartbeats();
   return (

@@ -3,7 +3,7 @@ import { type ComponentType, Suspense } from 'react';
 import { features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { LogPanel } from '../log/log-panel.tsx';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import { type TabName, tabTitle } from '../tabs.ts';
 import { LegendPanel } from './legend-panel.tsx';
 import styles from './place.module.css';
@@ -37,7 +37,7 @@ export const PANEL_NAMES = Object.keys(PANELS) as readonly TabName[];
 
 /** A panel that stands alone, without tabs; one that fills its place names itself. */
 export function Place({ name }: { readonly name: TabName }) {
-  const title = tabTitle(useText(), name);
+  const title = tabTitle(useFirstPageText(), name);
   const panel = PANELS[name];
   if (panel === undefined) return null;
   const body = (

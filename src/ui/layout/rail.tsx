@@ -1,7 +1,7 @@
 /** A place that is folded away: a column, or a row, of its panels' icons; each opens the place with that panel. */
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import type { TabName } from '../tabs.ts';
 import { openTab, tabIcon, tabTitle } from '../tabs.ts';
 import styles from './columns.module.css';
@@ -16,7 +16,7 @@ interface RailProps {
 }
 
 export function Rail({ part, names, chosen }: RailProps) {
-  const text = useText();
+  const text = useFirstPageText();
   return (
     <nav className={styles.rail} aria-label={text.layout.parts[part]}>
       {names.map((name) => (

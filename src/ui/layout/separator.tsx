@@ -2,7 +2,7 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { magnified } from '../controls/magnified.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import type { Sized } from './layout.ts';
 import { SIZES, setSize } from './layout.ts';
 import styles from './separator.module.css';
@@ -17,7 +17,7 @@ interface SeparatorProps {
 const STEP = 16;
 
 export function Separator({ part, edge }: SeparatorProps) {
-  const { layout } = useText();
+  const { layout } = useFirstPageText();
   const line = useRef<HTMLDivElement>(null);
   const now = useSize(line, edge);
   const { least, most } = SIZES[part];

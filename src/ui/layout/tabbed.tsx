@@ -7,7 +7,7 @@ import { Suspense, useEffect, useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { openDialog } from '../page-dialogs.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import type { Dock, TabName } from '../tabs.ts';
 import { openTab, tabTitle, useTab } from '../tabs.ts';
 import { PANELS } from './panels.tsx';
@@ -47,7 +47,7 @@ function askFor(name: TabName, tab: HTMLElement): void {
 }
 
 export function Tabbed({ dock, names, tools, isFolded = false }: TabbedProps) {
-  const text = useText();
+  const text = useFirstPageText();
   const wanted = useTab(dock);
   const chosen = names.includes(wanted) ? wanted : names[0];
   const panel = chosen === undefined ? undefined : PANELS[chosen];

@@ -5,7 +5,7 @@ import { termLook } from '#view/frame';
 import type { LogCell } from '#view/log';
 import { cellText } from '#view/log';
 import { entryText } from '#view/narrate';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import styles from './log-cell.module.css';
 
 interface CellProps {
@@ -25,7 +25,7 @@ interface CellProps {
 
 export const LogCellView = memo(
   function LogCellView({ id, cell, left, letters, column, selected, lit, broken, onSelect }: CellProps) {
-    const text = useText();
+    const text = useFirstPageText();
     const name = useCellName(cell);
     if (cell.type !== 'entry') {
       const lost = cell.type === 'missing' ? cell.lost : undefined;
@@ -97,7 +97,7 @@ export const LogCellView = memo(
 );
 
 function useCellName(cell: LogCell): string {
-  const text = useText();
+  const text = useFirstPageText();
   const { log } = text.screen;
   const words = text.stage.log;
   if (cell.type === 'compacted') return words.compacted(cell.index);

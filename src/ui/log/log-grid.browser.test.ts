@@ -7,13 +7,13 @@ import { expect, test } from 'vitest';
 import { randomScenario, runScenario } from '#scenario';
 import { RecordedSession } from '#session';
 import { entryAt, leaderOf } from '#sim';
-import { LATER_WORDS } from '../catalogue.ts';
+import { CATALOGUES } from '../catalogue.ts';
 import { SessionContext } from '../session-context.tsx';
 import '../styles/tokens.css';
 import { LogsView } from './log-panel.tsx';
 
 test('every drawn cell shows what its own node knows, in rows that keep the node order', async () => {
-  await LATER_WORDS.fetch();
+  await CATALOGUES.en.fetch();
   const seen = { unstable: 0, stable: 0, committed: 0, committedElsewhere: 0, progress: 0 };
   for (let seed = 1; seed <= 12; seed++) {
     const scenario = randomScenario(seed);

@@ -7,7 +7,7 @@ import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#v
 import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
 import { useView } from '../current-view.ts';
 import { useLit } from '../lit.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import { usePlainWords } from '../wording.ts';
 import { FOLD_FROM } from './columns.ts';
 import styles from './log-grid.module.css';
@@ -29,7 +29,7 @@ interface LogGridProps {
 }
 
 export function LogGrid({ frame, previous, place, checks, view, box }: LogGridProps) {
-  const text = useText();
+  const text = useFirstPageText();
   const { screen } = text;
   const id = useId();
   const lit = useLit();
@@ -131,7 +131,7 @@ interface IndexRowProps {
 }
 
 function IndexRow({ axis, columns, geometry, pointed }: IndexRowProps) {
-  const { screen, stage, views } = useText();
+  const { screen, stage, views } = useFirstPageText();
   const { names, snapshots, column: width, stats, labelEvery, isCompact } = geometry;
   const first = axis.snapshots ? 3 : 2;
   return (

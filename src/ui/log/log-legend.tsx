@@ -1,12 +1,12 @@
 /** Explains the styles of a log cell and, in the main view, the marks of the leader's progress table. */
 import { memo } from 'react';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import styles from './log-panel.module.css';
 
 const STATES = ['unstable', 'stable', 'committed'] as const;
 
 export const LogLegend = memo(function LogLegend({ withProgress }: { readonly withProgress: boolean }) {
-  const { screen, views } = useText();
+  const { screen, views } = useFirstPageText();
   return (
     <ul className={styles.legend}>
       {STATES.map((state) => (

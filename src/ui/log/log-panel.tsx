@@ -5,7 +5,7 @@ import { appendChecks } from '#view/log';
 import { Button } from '../controls/button.tsx';
 import { later } from '../later.ts';
 import { useIsAsking } from '../open-lesson.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import { HISTOGRAM_FROM } from './columns.ts';
 import { LogGrid } from './log-grid.tsx';
@@ -22,7 +22,7 @@ export const SideLogs = () => <Logs place="side" />;
 export const LogsView = () => <Logs place="main" />;
 
 function Logs({ place }: { readonly place: LogPlace }) {
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   const [frame, previous] = useTold();
   const follow = useFollow();
   const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';
@@ -52,7 +52,7 @@ function Logs({ place }: { readonly place: LogPlace }) {
 }
 
 function CheckSentence({ check }: { readonly check: AppendCheck | undefined }) {
-  const { check: words } = useText().views.logs;
+  const { check: words } = useFirstPageText().views.logs;
   const isAsking = useIsAsking();
   if (check === undefined || isAsking) return <p className={styles.check} />;
   const { node, prevLogIndex: index, prevLogTerm: term, found, result } = check;

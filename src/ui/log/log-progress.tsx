@@ -1,7 +1,7 @@
 /** The parts of a log row that only the main view shows: the node's commit index, the leader's progress entry, and the AppendEntries check. */
 import type { NodeView } from '#sim';
 import { type AppendCheck, columnOf, type LogAxis, type LogGeometry } from '#view/log';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import styles from './log-grid.module.css';
 import { NextSign } from './log-legend.tsx';
 
@@ -14,7 +14,7 @@ interface LogProgressProps {
 }
 
 export function LogProgress({ node, leader, check, axis, geometry }: LogProgressProps) {
-  const { logs: words } = useText().views;
+  const { logs: words } = useFirstPageText().views;
   const { names, snapshots, column, isCompact } = geometry;
   const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
   const leftOf = (index: number) => names + snapshots + (index > axis.last ? axis.columns : columnOf(axis, index)) * column;

@@ -8,7 +8,7 @@ import { isLit, roleOf } from '#view/frame';
 import type { AppendCheck, LogAxis, LogGeometry, LogRow } from '#view/log';
 import { columnOf } from '#view/log';
 import { useIsAsking } from '../open-lesson.ts';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { LogCellView } from './log-cell.tsx';
 import styles from './log-grid.module.css';
@@ -77,7 +77,7 @@ export function LogRowView({ gridId, row, place, axis, geometry, lit, isBroken, 
 
 /** Where all that a node has lies left of what is seen, its row would look empty. */
 function Earlier({ last }: { readonly last: Index }) {
-  const { log } = useText().stage;
+  const { log } = useFirstPageText().stage;
   return (
     <span className={styles.earlier} aria-hidden="true" title={log.endsAt(last)}>
       {log.earlier(last)}
@@ -86,7 +86,7 @@ function Earlier({ last }: { readonly last: Index }) {
 }
 
 function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean }) {
-  const { screen, stage } = useText();
+  const { screen, stage } = useFirstPageText();
   const session = useSession();
   const isAsking = useIsAsking();
   const { node, members } = row;
@@ -117,7 +117,7 @@ function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean })
 
 /** What this node has only in its snapshot: a band of one width, however long. */
 function Snapshot({ node, isCompact }: { readonly node: NodeView; readonly isCompact: boolean }) {
-  const { log } = useText().stage;
+  const { log } = useFirstPageText().stage;
   const { index, term } = node.log.snapshot;
   const name = index > 0 ? log.snapshotName(index, term) : log.noSnapshot;
   return (
@@ -139,7 +139,7 @@ const FLAGS = ['stable', 'commit', 'applied'] as const;
 
 /** S, C and A under the index they stand at; those that fall together stack in that order. The row's header says them in words. */
 function Flags({ node, axis, geometry, last }: FlagsProps) {
-  const { markers } = useText().screen.log;
+  const { markers } = useFirstPageText().screen.log;
   const at = new Map<number, (typeof FLAGS)[number][]>();
   for (const flag of FLAGS) {
     const column = columnOf(axis, Math.min(node[flag], last));

@@ -6,7 +6,7 @@ import { entryAt, type Frame, leaderOf } from '#sim';
 import { columnOf, type LogAxis, type LogGeometry, majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
 import { useIsAsking } from '../open-lesson.ts';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { askWhyNot } from '../why/asking.ts';
 import styles from './log-grid.module.css';
 
@@ -22,7 +22,7 @@ interface QuorumLineProps {
 const LABEL_WIDTH = { alone: 136, withLink: 290 };
 
 export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
-  const { stage, views } = useText();
+  const { stage, views } = useFirstPageText();
   const isPaused = useSessionState((state) => !state.playing);
   const isAsking = useIsAsking();
   const index = majorityStable(frame.nodes, configurationOf(frame));
@@ -54,7 +54,7 @@ export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
 
 function WhyNotCommitted({ frame, index, commit }: { readonly frame: Frame; readonly index: number; readonly commit: number }) {
   const session = useSession();
-  const { log } = useText().stage;
+  const { log } = useFirstPageText().stage;
   const holder = leaderOf(frame) ?? frame.nodes.find((node) => entryAt(node.log, commit + 1) !== undefined);
   const entry = holder === undefined ? undefined : entryAt(holder.log, commit + 1);
   if (holder === undefined || entry === undefined) return null;

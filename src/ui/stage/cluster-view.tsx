@@ -9,7 +9,7 @@ import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, partitionWalls } from '#view/stag
 import { magnified } from '../controls/magnified.ts';
 import { useBox } from '../controls/use-box.ts';
 import { later } from '../later.ts';
-import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import styles from './cluster-view.module.css';
 import type { Partition } from './labels/use-annotations.ts';
@@ -50,7 +50,7 @@ const TOUCH = matchMedia('(pointer: coarse), (max-width: 899px)');
 /** `isInset`: another view fills the stage, and the ring is drawn small, without words or zoom. */
 export function ClusterView({ isInset = false }: { readonly isInset?: boolean }) {
   const session = useSession();
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   // The static picture of the first visit lies where the ring will be, so its size lets the ring be drawn at once.
   const [box, size] = useBox<HTMLElement>(document.getElementById('first-picture'));
   const motion = useMemo(() => new Motion(session), [session]);
@@ -79,7 +79,7 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
 
 function Picture({ layout }: { readonly layout: StageLayout }) {
   const session = useSession();
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   const [frame] = useTold();
   const dots = useRef<ReadonlyMap<number, { readonly x: number; readonly y: number }>>(new Map());
   const selectMessage = useCallback(

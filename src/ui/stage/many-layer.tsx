@@ -5,7 +5,7 @@
 import type { Frame } from '#sim';
 import type { Point, StageLayout } from '#view/stage';
 import { curvePath, hubOf, linkLine } from '#view/stage';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import type { Annotated } from './labels/use-annotations.ts';
 import type { FrameLabels } from './labels/use-frame-labels.ts';
 import styles from './many-layer.module.css';
@@ -59,7 +59,7 @@ function Spokes({ frame, layout, selected, onSelect }: ManyLayerProps) {
 }
 
 function Bundles({ bundles }: Pick<FrameLabels, 'bundles'>) {
-  const { many } = useText().stage;
+  const { many } = useFirstPageText().stage;
   return bundles.map(({ key, curve, count, width, reply }) => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a part of a picture is not interactive.
     <g key={key} className={styles.bundle} data-reply={reply} role="img" aria-label={many.bundle(count)}>

@@ -7,7 +7,7 @@ import { type Road, roadOf } from '#view/time';
 import { inPieces } from '../export/in-pieces.ts';
 import { features } from '../installed-features.ts';
 import { currentCatalogue } from '../language.ts';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 
 /** Its beats one a frame, in the language of the page. */
 interface Known {
@@ -25,7 +25,7 @@ const BEGINS_AFTER = 100;
 /** Plays whatever preset is shown; its beats are there a moment later. Who calls it is drawn anew when they are. */
 export function usePresetBeats(): void {
   const session = useSession();
-  const { language } = useText();
+  const { language } = useFirstPageText();
   const run = useSessionState(({ name, seed }) => `${name} ${seed}`);
   store();
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run or language has other scenes.

@@ -2,11 +2,11 @@
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useScene } from '../scene.ts';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 
 export function StartButton() {
   const session = useSession();
-  const { views } = useText();
+  const { views } = useFirstPageText();
   const { next } = useScene(useSessionState(({ cursor }) => cursor));
   return (
     <Button kind="strong" title={views.startHint} data-moves-run="play" onClick={() => session.play(next?.frame)}>

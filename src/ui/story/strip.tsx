@@ -5,7 +5,7 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { later } from '../later.ts';
 import { useScene } from '../scene.ts';
-import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
 import { Announcer } from '../text/announcer.tsx';
 import { commandsOf, doAct } from './acts.ts';
 import { StartButton } from './start-button.tsx';
@@ -17,7 +17,7 @@ const WaysOn = later(async () => (await import('../soon.ts')).WaysOn, 'nowhere')
 
 export function Strip() {
   const session = useSession();
-  const text = useText();
+  const text = useFirstPageText();
   const { story } = text;
   const frame = useFrame();
   const { moment, leap, isPast, isPrelude, calm } = useSessionState((state) => state.telling);

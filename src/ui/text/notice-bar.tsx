@@ -5,7 +5,7 @@ import { noticeText } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { MayWait } from '../not-loaded.tsx';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './notice-bar.module.css';
 
 export function NoticeBar() {
@@ -41,7 +41,7 @@ interface NoticeRowProps {
 }
 
 export function NoticeRow({ code, onDismiss, children }: NoticeRowProps) {
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   return (
     <div className={styles.bar} role="alert" data-code={code}>
       <Icon name="alert" />
@@ -56,7 +56,7 @@ export function NoticeRow({ code, onDismiss, children }: NoticeRowProps) {
 /** What takes long can be left: the steps made so far are a run. */
 function OpeningBar({ name, made, of }: Opening) {
   const session = useSession();
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   return (
     <div className={styles.bar} data-code="opening">
       <div className={styles.words}>

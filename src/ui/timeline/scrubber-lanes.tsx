@@ -5,7 +5,7 @@ import { termLook } from '#view/frame';
 import type { LanePath, RunIndex } from '#view/timeline';
 import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
 import { useRunIndex } from '../run-index.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import styles from './scrubber-lanes.module.css';
 
 interface LanesProps {
@@ -16,7 +16,7 @@ interface LanesProps {
 }
 
 export const ScrubberLanes = memo(function ScrubberLanes({ end, width }: LanesProps) {
-  const { lanes: words } = useText().timeline;
+  const { lanes: words } = useFirstPageText().timeline;
   const run = useRunIndex();
   const { lanes, tape, last } = run;
   const paths = useMemo(() => {
@@ -68,7 +68,7 @@ function Hatch() {
 }
 
 function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: RunIndex }) {
-  const { screen, timeline } = useText();
+  const { screen, timeline } = useFirstPageText();
   const scale = frameScale(end);
   return (
     <div className={styles.lane} data-lane="term">

@@ -6,13 +6,13 @@ import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
 import { headline } from '#view/story';
 import { markOf, type TimelineMark } from '#view/timeline';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 
 export type AnyMark = TimelineMark & { readonly name: string };
 
 export function useAllMarks(): readonly AnyMark[] {
   const session = useSession();
-  const text = useText();
+  const text = useFirstPageText();
   const { timeline } = text;
   const moments = useStore(session.store, () => session.moments());
   const bookmarks = useSessionState((state) => state.bookmarks);

@@ -4,7 +4,7 @@ import { memo, useMemo } from 'react';
 import type { PlacedMark } from '#view/timeline';
 import { lineEnd, placeMarks } from '#view/timeline';
 import { useBox } from '../controls/use-box.ts';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { MarkSign } from './mark-signs.tsx';
 import styles from './scrubber.module.css';
 import { ScrubberLanes } from './scrubber-lanes.tsx';
@@ -16,7 +16,7 @@ const GAP = 16;
 
 export function Scrubber() {
   const session = useSession();
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   const cursor = useSessionState((state) => state.cursor);
   const head = useSessionState((state) => state.head);
   const [line, { width }] = useBox();
@@ -56,7 +56,7 @@ const Marks = memo(function Marks({ width, end }: { readonly width: number; read
 
 function MarkButton({ placed: { mark, at } }: { readonly placed: PlacedMark<AnyMark> }) {
   const session = useSession();
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   const name = `${mark.name}, ${screen.events.row(mark.frame)}`;
   return (
     <button

@@ -1,13 +1,13 @@
 /** How fast it plays: by meaning, faster or slower, or so much virtual time in a second. */
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { nearestSpeed, SPEEDS, TEMPOS } from './speeds.ts';
 import styles from './transport.module.css';
 
 export function Speed() {
   const session = useSession();
-  const { transport } = useText().screen;
+  const { transport } = useFirstPageText().screen;
   const { byMeaning, value, all, change } = useChoice();
   const place = nearestSpeed(value, all);
   const go = (to: number) => {

@@ -2,7 +2,7 @@
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { openDialog } from '../page-dialogs.ts';
-import { useFrame, useSession, useSessionState, useShownTime, useText } from '../session-context.tsx';
+import { useFirstPageText, useFrame, useSession, useSessionState, useShownTime } from '../session-context.tsx';
 import { toggleBookmark } from '../time/marking.ts';
 import { Scrubber } from './scrubber.tsx';
 import { Speed } from './speed.tsx';
@@ -10,7 +10,7 @@ import { StepByKind } from './step-by-kind.tsx';
 import styles from './transport.module.css';
 
 export function Transport() {
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   return (
     <section className={styles.transport} aria-label={screen.transport.label} id="transport">
       <Scrubber />
@@ -29,7 +29,7 @@ export function Transport() {
 
 function Undo() {
   const session = useSession();
-  const { transport } = useText().screen;
+  const { transport } = useFirstPageText().screen;
   const canUndo = useSessionState((state) => state.canUndo);
   const canRedo = useSessionState((state) => state.canRedo);
   return (
@@ -47,7 +47,7 @@ function Undo() {
 /** Back and on, and play: of any run. */
 export function Steps() {
   const session = useSession();
-  const { transport } = useText().screen;
+  const { transport } = useFirstPageText().screen;
   const playing = useSessionState((state) => state.playing);
   const atStart = useSessionState((state) => state.cursor === 0);
   const atEnd = useSessionState((state) => state.cursor === state.head);
@@ -86,7 +86,7 @@ export function Steps() {
 /** Marks the step shown, or takes its mark away. */
 function Star() {
   const session = useSession();
-  const { bookmarks } = useText().time;
+  const { bookmarks } = useFirstPageText().time;
   const marked = useSessionState((state) => state.bookmarks.some(({ frame }) => frame === state.cursor));
   return (
     <Button
@@ -102,7 +102,7 @@ function Star() {
 }
 
 function Position() {
-  const { screen, time } = useText();
+  const { screen, time } = useFirstPageText();
   const frame = useFrame();
   const looking = useSessionState((state) => state.lookingFor);
   const head = useSessionState((state) => state.head);

@@ -5,7 +5,7 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
 import { leaveLesson } from '../open-lesson.ts';
-import { useSession, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
 
 interface EntryPointsProps {
@@ -16,7 +16,7 @@ interface EntryPointsProps {
 
 export function EntryPoints({ kind, onOpen }: EntryPointsProps) {
   const session = useSession();
-  const language = useText().language as Language;
+  const language = useFirstPageText().language as Language;
   return features().list.map(
     ({ id, icon, entry }) =>
       entry && (

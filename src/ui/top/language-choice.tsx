@@ -1,11 +1,11 @@
 /** The language by hand. Each is called by its own name, so that it is found by those who cannot read the page. */
 
 import { LANGUAGE_CHOICES, setLanguage, useLanguageChoice } from '../language.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import styles from './language-choice.module.css';
 
 export function LanguageChoice() {
-  const { language } = useText().layout;
+  const { language } = useFirstPageText().layout;
   const now = useLanguageChoice();
   return (
     <fieldset className={styles.group}>

@@ -1,11 +1,11 @@
 /** Switches message names between the paper's and etcd's. */
 import { MESSAGE_NAMINGS } from '#view/text';
 import { setMessageNaming, useMessageNaming } from '../message-naming.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import styles from './language-choice.module.css';
 
 export function MessageNamesChoice() {
-  const { messageNames } = useText().layout;
+  const { messageNames } = useFirstPageText().layout;
   const current = useMessageNaming();
   return (
     <fieldset className={styles.group}>

@@ -51,7 +51,7 @@ function Property({ property, violation, onShown }: PropertyProps) {
       <div>
         <strong>{screen.property[property]}</strong>{' '}
         <span>
-          {violation === undefined ? top.safety.holds : text.faults.expected.chip(top.safety.broken(violation.frame), violation.expected)}
+          {violation === undefined ? top.safety.holds : text.trouble.chip(top.safety.broken(violation.frame), violation.expected)}
         </span>{' '}
         {violation !== undefined && <span>{text.faults.where(violation.nodes, violation.term, violation.index)}</span>}
         <p className={styles.muted}>{text.propertyMeans[property]}</p>

@@ -3,14 +3,14 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
 import { later } from '../later.ts';
 import { useLayout } from '../layout/layout.ts';
-import { useSetup, useText } from '../session-context.tsx';
+import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import styles from './top-bar.module.css';
 
 const SafetyList = later(async () => (await import('./safety-list.tsx')).SafetyList);
 
 export function SafetyMenu() {
-  const text = useText();
+  const text = useFirstPageText();
   const { screen } = text;
   const { violations } = useTold()[0];
   // Every property has its words, so the words name every property.
@@ -23,7 +23,7 @@ export function SafetyMenu() {
   const state =
     first === undefined
       ? screen.top.safe(safe, all)
-      : text.faults.expected.chip(screen.top.violated(screen.property[first.property]), first.expected);
+      : text.trouble.chip(screen.top.violated(screen.property[first.property]), first.expected);
   const chip = brokenRules.length === 0 ? state : screen.top.rulesBroken(state, brokenRules.length);
   return (
     <Menu

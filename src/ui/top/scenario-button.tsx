@@ -1,12 +1,12 @@
 /** What is open, in a word and a sentence; pressed, it gives the choice of all scenarios. */
 import { Icon } from '../controls/icon.tsx';
 import { openDialog } from '../page-dialogs.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import { useScenario } from '../use-scenario.ts';
 import styles from './top-bar.module.css';
 
 export function ScenarioButton() {
-  const { top } = useText().screen;
+  const { top } = useFirstPageText().screen;
   const { title, summary } = useScenario();
   const label = `${top.scenario}: ${title ?? ''}`;
   return (

@@ -6,7 +6,7 @@ import { useLayout } from '../layout/layout.ts';
 import { openLesson, useLesson } from '../open-lesson.ts';
 import { openDialog } from '../page-dialogs.ts';
 import { present } from '../present/presenting.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import { EntryPoints } from './entry-points.tsx';
 import { SafetyMenu } from './safety-menu.tsx';
 import { ScenarioButton } from './scenario-button.tsx';
@@ -15,7 +15,7 @@ import styles from './top-bar.module.css';
 import { ViewMenu } from './view-menu.tsx';
 
 export function TopBar({ onHelp }: { readonly onHelp: () => void }) {
-  const { screen, views } = useText();
+  const { screen, views } = useFirstPageText();
   const narrow = useLayout((state) => state.shape === 'narrow');
   const learn = useLayout((state) => state.name === 'learn');
   return (
@@ -54,7 +54,7 @@ export function TopBar({ onHelp }: { readonly onHelp: () => void }) {
 
 /** The way to the lessons, or back to the one that was left. */
 function CourseButton() {
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   const { open, left } = useLesson();
   const words = left === null || open !== null ? screen.top.course : screen.top.backToLesson;
   return (

@@ -7,14 +7,14 @@ import { Menu } from '../controls/menu.tsx';
 import { setTheme, THEMES, useTheme } from '../controls/theme.ts';
 import { isOpen, LAYOUTS, partsOf, setLayout, togglePart, useLayout } from '../layout/layout.ts';
 import { openDialog } from '../page-dialogs.ts';
-import { useText } from '../session-context.tsx';
+import { useFirstPageText } from '../session-context.tsx';
 import { LanguageChoice } from './language-choice.tsx';
 import { MessageNamesChoice } from './message-names-choice.tsx';
 import { Seed } from './seed.tsx';
 import styles from './view-menu.module.css';
 
 export function ViewMenu() {
-  const { layout, screen } = useText();
+  const { layout, screen } = useFirstPageText();
   const { view } = layout;
   const name = useLayout((state) => state.name);
   const narrow = useLayout((state) => state.shape === 'narrow');
@@ -66,7 +66,7 @@ export function ViewMenu() {
 }
 
 function Layouts() {
-  const { view } = useText().layout;
+  const { view } = useFirstPageText().layout;
   const now = useLayout((state) => state.name);
   return (
     <fieldset className={styles.group}>
@@ -92,7 +92,7 @@ function Layouts() {
 }
 
 function Parts() {
-  const { view, parts } = useText().layout;
+  const { view, parts } = useFirstPageText().layout;
   const rows = useLayout(useShallow((state) => partsOf(state).map((part) => `${part} ${isOpen(state, part)}` as const)));
   return (
     <fieldset className={styles.group}>
@@ -114,7 +114,7 @@ function Parts() {
 const THEME_ICONS = { system: 'system', light: 'sun', dark: 'moon', contrast: 'contrast' } as const satisfies Record<string, IconName>;
 
 function Themes() {
-  const { view } = useText().layout;
+  const { view } = useFirstPageText().layout;
   const now = useTheme();
   return (
     <fieldset className={styles.group}>

@@ -4,7 +4,7 @@ import { actText, isDown, type StageAct, suggestion } from '#view/story';
 import { Icon } from '../controls/icon.tsx';
 import { MayWait } from '../not-loaded.tsx';
 import { useChallengeRule } from '../open-lesson.ts';
-import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import { dropDrawingTool, toggleOneWay, useDrawingTool } from '../stage/network/drawing-tool.ts';
 import { networkIconPath } from '../stage/network/network-icon.tsx';
 import { commandsOf, doAct, isPossible } from '../story/acts.ts';
@@ -34,7 +34,7 @@ export function StageBar({ commands }: { readonly commands: 'none' | 'simple' | 
 
 function Commands({ isSimple }: { readonly isSimple: boolean }) {
   const session = useSession();
-  const { story } = useText();
+  const { story } = useFirstPageText();
   const { armed } = useDrawingTool();
   const hasDownNode = useSessionState(({ cursor }) => session.frame(cursor).nodes.some(isDown));
   const canHeal = useSessionState(({ cursor }) => session.frame(cursor).links.some(({ cut }) => cut || !isSimple));
@@ -69,7 +69,7 @@ interface CommandButtonProps {
 
 function CommandButton({ command, isPressed, playsOn }: CommandButtonProps) {
   const session = useSession();
-  const text = useText();
+  const text = useFirstPageText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
   const rule = useChallengeRule();
   const isEnabled = useSessionState(

@@ -1,6 +1,6 @@
 /** The notices of the stage. Each takes a row above the picture. */
 import { useState } from 'react';
-import { useSetup, useText } from '../session-context.tsx';
+import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { NoticeBar, NoticeRow } from '../text/notice-bar.tsx';
 import { UpdateNotice } from '../text/update-notice.tsx';
 import { useRejectedViewParameter } from './follow-scenes.ts';
@@ -17,7 +17,7 @@ export function StageNotices() {
 }
 
 function RejectedView() {
-  const { views } = useText();
+  const { views } = useFirstPageText();
   const names = availableViews(useSetup()).map(({ name }) => name);
   const rejected = useRejectedViewParameter();
   const [isDismissed, setDismissed] = useState(false);

@@ -2,7 +2,7 @@
 import type { ComponentType } from 'react';
 import { isViewAvailable, VIEW_NAMES, type ViewName } from '#scenario';
 import type { ClusterSetup } from '#sim';
-import type { Catalogue, Language } from '#view/text';
+import type { FirstPageCatalogue, Language } from '#view/text';
 import type { IconName } from '../controls/icon.tsx';
 import type { Feature } from '../feature.ts';
 import { features } from '../installed-features.ts';
@@ -11,7 +11,7 @@ import { LogsView } from '../log/log-panel.tsx';
 
 export interface MainView {
   readonly name: ViewName;
-  readonly title: (text: Catalogue) => string;
+  readonly title: (text: FirstPageCatalogue) => string;
   readonly icon: { readonly name: IconName } | { readonly path: string };
   /** Absent for the cluster view: the ring is always on the stage, and only changes its size. */
   readonly Body?: ComponentType;

@@ -3,7 +3,7 @@ import type { ViewName } from '#scenario';
 import type { Session } from '#session';
 import { Icon } from '../controls/icon.tsx';
 import { chooseView, currentView, useView } from '../current-view.ts';
-import { useSession, useSetup, useText } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { lookInside, nodeToLookInto } from '../stage/zoom/inside.ts';
 import { availableViews } from './view-list.ts';
 import styles from './view-switch.module.css';
@@ -21,7 +21,7 @@ export function switchToNextView(session: Session): void {
 
 export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean }) {
   const session = useSession();
-  const text = useText();
+  const text = useFirstPageText();
   const current = useView().name;
   return (
     <fieldset className={styles.switch} data-icons={iconsOnly} data-paper="no" aria-label={text.views.label}>

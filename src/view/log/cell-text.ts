@@ -4,13 +4,13 @@ import type { Entry } from '#raft';
 import { assertNever } from '#raft';
 import { type ClientCall, type Frame, lastIndexOf, type NodeView } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
-import type { Catalogue } from '../text/catalogue.ts';
+import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import { entryGlyph } from './rows.ts';
 
 /** Letters that a cell has room for. */
 const ROOM = 6;
 
-export function cellText(text: Catalogue, entry: Entry, room: number = ROOM): string {
+export function cellText(text: FirstPageCatalogue, entry: Entry, room: number = ROOM): string {
   const { cell } = text.stage;
   const glyph = entryGlyph(entry);
   if (glyph !== 'none') return cell[glyph];
@@ -26,14 +26,14 @@ const MAX_LETTERS = 14;
 const RECENT = 3;
 
 /** Returns the length of the longest command among the last entries of the logs. */
-export function recentCommandLetters(text: Catalogue, { nodes }: Frame): number {
+export function recentCommandLetters(text: FirstPageCatalogue, { nodes }: Frame): number {
   const longest = nodes.reduce((best, { log }) => (lastIndexOf(log) > lastIndexOf(best) ? log : best), (nodes[0] as NodeView).log);
   const recent = longest.buffer.slice(Math.max(0, longest.length - RECENT), longest.length);
   return Math.max(0, ...recent.map((entry) => lettersOf(cellText(text, entry, MAX_LETTERS))));
 }
 
 /** A client's command in at most so many letters. */
-export function commandText({ stage: { cell } }: Catalogue, op: ClientCall['op'], most: number = ROOM): string {
+export function commandText({ stage: { cell } }: FirstPageCatalogue, op: ClientCall['op'], most: number = ROOM): string {
   switch (op.type) {
     case 'put':
       return assignment(op.key, op.value, most);

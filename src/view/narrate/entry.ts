@@ -2,10 +2,10 @@
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry } from '#raft';
 import { entryGlyph } from '../log/rows.ts';
-import type { Catalogue } from '../text/catalogue.ts';
+import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import { opText } from './scene.ts';
 
-export function entryText(text: Catalogue, entry: Entry): string {
+export function entryText(text: FirstPageCatalogue, entry: Entry): string {
   switch (entryGlyph(entry)) {
     case 'empty':
       return text.screen.log.emptyEntry;

@@ -3,7 +3,7 @@ import type { Index, NodeId } from '#raft';
 import { assertNever } from '#raft';
 import type { Command, Frame, NodeView } from '#sim';
 import { lastIndexOf } from '#sim';
-import type { Catalogue, EventText } from '../text/catalogue.ts';
+import type { Catalogue, EventText, FirstPageCatalogue } from '../text/catalogue.ts';
 
 export interface Narration {
   readonly what: string;
@@ -61,7 +61,7 @@ export function appended({ before, after }: Scene): { readonly from: Index; read
   return to >= from ? { from, to } : undefined;
 }
 
-export function opText(text: Catalogue, op: ClientOp): string {
+export function opText(text: FirstPageCatalogue, op: ClientOp): string {
   const { op: words } = text.screen;
   switch (op.type) {
     case 'put':

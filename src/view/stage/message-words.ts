@@ -2,13 +2,13 @@
 import type { Message, MessageType } from '#raft';
 import { messageGlyph } from '../frame/looks.ts';
 import { cellText } from '../log/cell-text.ts';
-import type { Catalogue } from '../text/catalogue.ts';
+import type { FirstPageCatalogue } from '../text/catalogue.ts';
 
 /** Requests whose label says only what they are. Other labels show content, such as an entry or a verdict. */
 const NAMED: ReadonlySet<MessageType> = new Set<MessageType>(['MsgVote', 'MsgPreVote', 'MsgSnap', 'MsgTimeoutNow', 'MsgReadIndex']);
 
 /** `hasRoom`: a message name such as `RequestVote` fits. */
-export function messageWords(message: Message, text: Catalogue, hasRoom = false): string {
+export function messageWords(message: Message, text: FirstPageCatalogue, hasRoom = false): string {
   const { says } = text.stage;
   const { type, entries, reject } = message;
   if (hasRoom && NAMED.has(type)) return text.messageName(type);

@@ -4,14 +4,14 @@ import { type Command, type Frame, type FrameNumber, type Happening, type Moment
 import { voteCount } from '../frame/election.ts';
 import { commandText } from '../log/cell-text.ts';
 import { groupsOf } from '../network/partition.ts';
-import type { Catalogue } from '../text/catalogue.ts';
+import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import type { MessageNamer } from '../text/message-names.ts';
 
 /** Letters of a client's command that a headline has room for. */
 const MOST = 20;
 
 /** `frameAt` gives the frame with that number. */
-export function headline(text: Catalogue, moment: Moment, frameAt: (number: FrameNumber) => Frame, cursor: FrameNumber): string {
+export function headline(text: FirstPageCatalogue, moment: Moment, frameAt: (number: FrameNumber) => Frame, cursor: FrameNumber): string {
   const words = text.story.headline;
   const parts = moment.parts.filter(({ frame }) => frame <= cursor);
   const shown = parts.length > 0 ? parts : moment.parts.slice(0, 1);
@@ -69,7 +69,7 @@ export function headline(text: Catalogue, moment: Moment, frameAt: (number: Fram
 }
 
 /** While the candidate's tally is on the stage, the headline gives the same count and names the granted votes that it lacks. */
-function votes({ story }: Catalogue, parts: readonly Happening[], voters: readonly NodeId[], frame: Frame): string {
+function votes({ story }: FirstPageCatalogue, parts: readonly Happening[], voters: readonly NodeId[], frame: Frame): string {
   const { other, term } = parts[0] as Happening;
   const candidate = nodeOf(frame.nodes, other);
   const count = candidate?.term === term ? voteCount(frame, candidate) : undefined;
@@ -83,7 +83,11 @@ function votes({ story }: Catalogue, parts: readonly Happening[], voters: readon
 type Change = (command: Command, message: Message | undefined, nameOf: MessageNamer) => string;
 
 /** What was done to a disk, a clock, a link or a message. */
-function changed({ changes, messageName }: Catalogue, parts: readonly Happening[], frameAt: (number: FrameNumber) => Frame): string {
+function changed(
+  { changes, messageName }: FirstPageCatalogue,
+  parts: readonly Happening[],
+  frameAt: (number: FrameNumber) => Frame,
+): string {
   const { command, frame } = parts.at(-1) as Happening;
   if (command === undefined) return '';
   // The same on all links to one node is one thing.
@@ -107,7 +111,7 @@ function oneLine(lines: string): string {
 const commandLine = (line: string): string =>
   oneLine(oneLine(line) === line ? line : line.replace(/etcdctl( +--(endpoints |[\w-]+=)\S+)+/, 'etcdctl …'));
 
-function printed({ story }: Catalogue, { frame, node }: Happening, frameAt: (number: FrameNumber) => Frame): string {
+function printed({ story }: FirstPageCatalogue, { frame, node }: Happening, frameAt: (number: FrameNumber) => Frame): string {
   const fact = frameAt(frame).facts.find(({ type }) => type === 'Printed');
   return fact?.type === 'Printed' ? story.headline.printed(node, oneLine(fact.text)) : '';
 }
@@ -125,7 +129,7 @@ interface Who {
   readonly term: number;
 }
 
-function simple({ story }: Catalogue, type: Simple, { ids, node, other, term }: Who): string {
+function simple({ story }: FirstPageCatalogue, type: Simple, { ids, node, other, term }: Who): string {
   const words = story.headline;
   const said: Record<Simple, () => string> = {
     stop: () => words.stop(node),

@@ -5,7 +5,7 @@ import { isRunning } from '../network/channels.ts';
 import { leaderForecast, mayElect } from '../network/forecast.ts';
 import { partitionGroups } from '../network/partition.ts';
 import { missingVoters } from '../network/partition-text.ts';
-import type { Catalogue } from '../text/catalogue.ts';
+import type { FirstPageCatalogue } from '../text/catalogue.ts';
 
 /** The acts that are always on the stage. */
 export type StageAct = 'write' | 'crash' | 'isolate' | 'partition' | 'heal' | 'restart';
@@ -16,7 +16,12 @@ export interface Suggestion {
 }
 
 /** `done`: the commands of the run so far. */
-export function suggestion(text: Catalogue, frame: Frame, done: readonly Command[], setup: ClusterSetup = DEFAULT_SETUP): Suggestion {
+export function suggestion(
+  text: FirstPageCatalogue,
+  frame: Frame,
+  done: readonly Command[],
+  setup: ClusterSetup = DEFAULT_SETUP,
+): Suggestion {
   const words = text.story.try;
   const has = (...types: readonly Command['type'][]) => done.some(({ type }) => types.includes(type));
   const down = frame.nodes.find(isDown);
@@ -30,7 +35,7 @@ export function suggestion(text: Catalogue, frame: Frame, done: readonly Command
   return has('request') ? { act: undefined, text: words.more } : { act: 'write', text: words.write };
 }
 
-function duringPartition({ story }: Catalogue, frame: Frame, setup: ClusterSetup, hasWritten: boolean): Suggestion {
+function duringPartition({ story }: FirstPageCatalogue, frame: Frame, setup: ClusterSetup, hasWritten: boolean): Suggestion {
   const sides = partitionGroups(frame, setup);
   const down = frame.nodes.find(isDown);
   const isCertain = sides.every(({ obstacle }) => obstacle?.isCertain !== false);
@@ -48,7 +53,7 @@ function duringPartition({ story }: Catalogue, frame: Frame, setup: ClusterSetup
 }
 
 /** What the button of an act says. */
-export function actText({ story, views }: Catalogue, act: StageAct, { nodes }: Frame): string {
+export function actText({ story, views }: FirstPageCatalogue, act: StageAct, { nodes }: Frame): string {
   if (act === 'isolate') return views.isolate;
   return act === 'restart' ? story.acts.restart(nodes.find(isDown)?.id ?? 0) : story.acts[act];
 }
@@ -59,7 +64,7 @@ export function isDown({ health, incarnation, member, faults }: NodeView): boole
 }
 
 /** The headline between events: which node is the leader, or why there is none. */
-export function stateText({ story: { state } }: Catalogue, frame: Frame, setup: ClusterSetup = DEFAULT_SETUP): string {
+export function stateText({ story: { state } }: FirstPageCatalogue, frame: Frame, setup: ClusterSetup = DEFAULT_SETUP): string {
   const { nodes } = frame;
   const leader = leaderOf(frame);
   if (leader !== undefined)

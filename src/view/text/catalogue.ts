@@ -2,6 +2,7 @@
  * Every text for people stands in a catalogue: typed keys, functions for sentences with numbers. English is the pattern; what it
  * has, every other language must have.
  */
+import type { EN_FIRST } from './en/first.ts';
 import type { EN } from './en.ts';
 
 /** What a catalogue must have, whatever the language: the same keys, the same arguments, and words of its own. */
@@ -12,6 +13,9 @@ export type Words<T> = T extends string
     : { readonly [K in keyof T]: Words<T[K]> };
 
 export type Catalogue = Words<typeof EN>;
+
+/** The part of a catalogue that is available as soon as the page renders. */
+export type FirstPageCatalogue = Words<typeof EN_FIRST>;
 
 /** The languages of the page. */
 export const LANGUAGES = ['en', 'zh'] as const;

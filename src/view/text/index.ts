@@ -1,5 +1,5 @@
 /** Every word for people: one catalogue a language, typed by the English one. What the first picture needs comes with the page, the rest after it. */
-export type { Catalogue, EventText, Language, Words } from './catalogue.ts';
+export type { Catalogue, EventText, FirstPageCatalogue, Language, Words } from './catalogue.ts';
 export { LANGUAGES, languageFor, noticeText } from './catalogue.ts';
 export { EN_FIRST } from './en/first.ts';
 export { EN } from './en.ts';

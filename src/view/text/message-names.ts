@@ -39,7 +39,7 @@ export function paperNames({ reply, heartbeat, proposal, transfer, diskReport }:
 
 const etcdName: MessageNamer = (type) => type;
 
-/** Returns the catalogue with the chosen names. It inherits all other texts, so those that load later still do. */
+/** Returns the catalogue with the chosen names. */
 export function withMessageNames<Text extends { readonly messageName: MessageNamer }>(text: Text, naming: MessageNaming): Text {
-  return naming === 'paper' ? text : Object.create(text, { messageName: { value: etcdName } });
+  return naming === 'paper' ? text : { ...text, messageName: etcdName };
 }

@@ -40,6 +40,7 @@ import { TIME_ZH } from './zh/time.ts';
 import { TIMELINE_ZH } from './zh/timeline.ts';
 import { TIPS_ZH } from './zh/tips.ts';
 import { TOP_ZH } from './zh/top.ts';
+import { TROUBLE_ZH } from './zh/trouble.ts';
 import { VIEWS_ZH } from './zh/views.ts';
 import { WHY_ZH } from './zh/why.ts';
 
@@ -73,6 +74,7 @@ export const ZH: Catalogue = {
   library: LIBRARY_ZH,
   keys: KEYS_ZH,
   faults: FAULTS_ZH,
+  trouble: TROUBLE_ZH,
   filter: FILTER_ZH,
   members: MEMBERS_ZH,
   notices: NOTICES_ZH,

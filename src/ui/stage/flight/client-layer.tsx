@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { commandText } from '#view/log';
 import type { ClientLeg, LinkCurve, StageLayout } from '#view/stage';
 import { DISC, extentOf, placeOf } from '#view/stage';
-import type { Catalogue } from '#view/text';
+import type { FirstPageCatalogue } from '#view/text';
 import { useClientRoute } from '../labels/client-route.ts';
 import type { Annotated } from '../labels/use-annotations.ts';
 import styles from './client-layer.module.css';
@@ -67,7 +67,7 @@ export function ClientPlate({ annotated: { places, client: wordings } }: Pick<Cl
   );
 }
 
-export function callWords(text: Catalogue, { call, isAnswer }: ClientLeg): string {
+export function callWords(text: FirstPageCatalogue, { call, isAnswer }: ClientLeg): string {
   const { ok, no } = text.stage.says;
   return isAnswer ? (call.result?.ok === true ? ok : no) : commandText(text, call.op);
 }

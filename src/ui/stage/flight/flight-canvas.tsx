@@ -9,7 +9,7 @@ import type { LinkCurve, Point, StageLayout, Wall } from '#view/stage';
 import { curvePoint, flightPose, linkCurve, placeOf, wallPart } from '#view/stage';
 import { useColours } from '../../controls/theme.ts';
 import { useLit } from '../../lit.ts';
-import { useText } from '../../session-context.tsx';
+import { useFirstPageText } from '../../session-context.tsx';
 import styles from '../cluster-view.module.css';
 import { usePainter } from '../motion.ts';
 
@@ -35,7 +35,7 @@ export function FlightCanvas(props: FlightCanvasProps) {
 }
 
 function Dots({ flights, walls, layout, found }: FlightCanvasProps) {
-  const { screen } = useText();
+  const { screen } = useFirstPageText();
   const lit = useLit().messages;
   const canvas = useRef<HTMLCanvasElement>(null);
   const colours = useRef(new Map<string, string>());

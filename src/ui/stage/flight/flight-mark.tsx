@@ -6,8 +6,8 @@ import type { Flight } from '#sim';
 import { messageGlyph, messageKind, messageShape } from '#view/frame';
 import type { QueuePlace, StageLayout } from '#view/stage';
 import { linkCurve, messageWords, PILL_HEIGHT, pillWidth } from '#view/stage';
-import type { Catalogue } from '#view/text';
-import { useText } from '../../session-context.tsx';
+import type { FirstPageCatalogue } from '#view/text';
+import { useFirstPageText } from '../../session-context.tsx';
 import { usePlainWords } from '../../wording.ts';
 import styles from './flight-mark.module.css';
 import { degreesOf } from './flight-shape.ts';
@@ -40,7 +40,7 @@ export const MARK_ROOM = 7;
 export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
   const { tripKey, flight, layout, overtakes, selected, arrived, register, onSelect } = props;
   const { message, status } = flight;
-  const text = useText();
+  const text = useFirstPageText();
   const plain = usePlainWords();
   const [isHovered, setHovered] = useState(false);
   const [leaves] = useState(props.sentNow);
@@ -105,7 +105,7 @@ const CROSS = 'M-4-4 4 4M4-4-4 4';
 
 /** All that the picture says of it, its state last. */
 function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
-  const { screen, stage, messageName } = useText();
+  const { screen, stage, messageName } = useFirstPageText();
   const parts = [screen.stage.messageName(messageName(message.type), message.from, message.to, ''), messageGlyph(message)];
   if (of > 1) parts.push(stage.message.place(place, of));
   if (overtakes) parts.push(stage.message.overtakes);
@@ -114,7 +114,7 @@ function useMessageName({ message, status }: Flight, { place, of, overtakes }: Q
 }
 
 /** `terse`: the stage has no room for names and fields. `open`: the message is hovered or selected, so its code starts with its name. */
-export function flightWords(text: Catalogue, message: Message, plain: boolean, length: 'terse' | 'usual' | 'open'): string {
+export function flightWords(text: FirstPageCatalogue, message: Message, plain: boolean, length: 'terse' | 'usual' | 'open'): string {
   if (plain) return messageWords(message, text, length !== 'terse');
   const [code = '', ...fields] = messageGlyph(message).split(' ');
   if (length === 'terse') return code;

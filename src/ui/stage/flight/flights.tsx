@@ -19,7 +19,7 @@ import {
 } from '#view/stage';
 import { useHeartbeats } from '../../heartbeats.ts';
 import { useLit } from '../../lit.ts';
-import { useSessionState, useSetup, useText } from '../../session-context.tsx';
+import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
 import { usePlainWords } from '../../wording.ts';
 import { useCauses } from './causes.ts';
 import { CallMark, callWords } from './client-layer.tsx';
@@ -44,7 +44,7 @@ function labelSize(words: string | undefined, hasMarks: boolean = false): Size |
 }
 
 export function Flights({ frame, withMessages, walls, layout, space, client, onSelect }: FlightsProps) {
-  const text = useText();
+  const text = useFirstPageText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
   const lit = useLit();
   const causeOf = useCauses(lit.frame);
@@ -94,7 +94,7 @@ export function Flights({ frame, withMessages, walls, layout, space, client, onS
 
 /** Returns a message's label; undefined if it is always a sign, as in the inset and for heartbeats. */
 function useWordsOf({ isInset, terse }: StageLayout): (flight: Flight, isSelected: boolean) => string | undefined {
-  const text = useText();
+  const text = useFirstPageText();
   const plain = usePlainWords();
   const [heartbeats] = useHeartbeats();
   return useMemo(() => {

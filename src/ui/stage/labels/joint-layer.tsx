@@ -1,12 +1,12 @@
 /** A joint configuration: an outline around the old voters and one around the new, each with its label. */
 import type { StageLayout } from '#view/stage';
 import { loopPath, outlineOf, PLATE_HEIGHT } from '#view/stage';
-import { useText } from '../../session-context.tsx';
+import { useFirstPageText } from '../../session-context.tsx';
 import styles from './joint-layer.module.css';
 import type { Annotated } from './use-annotations.ts';
 
 export function JointOutlines({ layout, annotated }: { readonly layout: StageLayout; readonly annotated: Annotated }) {
-  const { ring } = useText();
+  const { ring } = useFirstPageText();
   return annotated.voterSets.map((set) => (
     // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a part of a picture is not interactive.
     <path
@@ -22,7 +22,7 @@ export function JointOutlines({ layout, annotated }: { readonly layout: StageLay
 }
 
 export function JointLabels({ annotated: { voterSets, voters, places } }: { readonly annotated: Annotated }) {
-  const { ring } = useText();
+  const { ring } = useFirstPageText();
   return voterSets.map(({ name, voters: ids }, i) => {
     const place = places.voters[i];
     if (place === undefined) return null;

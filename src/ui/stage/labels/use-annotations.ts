@@ -16,11 +16,9 @@ import {
   textWidth,
   upToDateCounts,
 } from '#view/stage';
-import type { Catalogue } from '#view/text';
-import { LATER_WORDS } from '../../catalogue.ts';
-import { laterCode } from '../../later.ts';
+import type { Catalogue, FirstPageCatalogue } from '#view/text';
 import { useIsAsking } from '../../open-lesson.ts';
-import { useSetup, useText } from '../../session-context.tsx';
+import { useFirstPageText, useSetup, useTextIfLoaded } from '../../session-context.tsx';
 import type { NodeModel } from '../node/node-lines.ts';
 import { useClientRoute } from './client-route.ts';
 
@@ -42,20 +40,18 @@ export interface Annotated {
 /** Pixels that a plate adds to its text. A badge also holds the letter of its side. */
 const PADDING = { plate: 16, badge: 36 };
 
-// The words of a partition are fetched after the first picture, which must not wait for them.
-const useLaterWords = laterCode(() => LATER_WORDS.fetch());
-
 export interface Partition {
   readonly groups: readonly PartitionGroup[];
   readonly walls: readonly Wall[];
 }
 
 export function useAnnotations(frame: Frame, layout: StageLayout, models: readonly NodeModel[], { groups, walls }: Partition): Annotated {
-  const text = useText();
+  const text = useFirstPageText();
   const { ring } = text;
   const route = useClientRoute();
   const hasCalls = clientLegs(frame, clientDelay(useSetup())).length > 0 || frame.calls.some(({ status }) => status === 'pending');
-  const hasWords = useLaterWords(groups.length > 1) !== undefined;
+  // A partition's texts load after the first picture, which must not wait for them.
+  const fullText = useTextIfLoaded();
   // A badge says who can commit, which may be the answer to a lesson's question.
   const hasBadges = !useIsAsking() && !layout.isInset;
   const links = useSignedLinks(frame, layout);
@@ -63,8 +59,8 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
   const widths = (wordings: Wordings, padding: number) =>
     wordings.map((each) => (each === '' ? PLATE_HEIGHT : textWidth(each, 12) + padding));
 
-  const parts = hasWords && groups.length > 1 ? groups : [];
-  const sides = parts.map((group) => (hasBadges ? sideWordings(text, group) : []));
+  const parts = fullText !== undefined && groups.length > 1 ? groups : [];
+  const sides = parts.map((group) => (hasBadges && fullText !== undefined ? sideWordings(fullText, group) : []));
   const voterSets = frame.nodes.length === 0 ? [] : jointVoters(configurationOf(frame));
   // On a small stage, the longest wording would take the room of the partition's badges.
   const voters = voterSets.map(({ name, voters: ids }) =>
@@ -98,7 +94,11 @@ function sideWordings({ network }: Catalogue, group: PartitionGroup): Wordings {
   return [long, short];
 }
 
-function sectorWordings({ stage, ring }: Catalogue, { nodes, class: name }: StageLayout['sectors'][number], upToDate: number): Wordings {
+function sectorWordings(
+  { stage, ring }: FirstPageCatalogue,
+  { nodes, class: name }: StageLayout['sectors'][number],
+  upToDate: number,
+): Wordings {
   const isCatchingUp = name === 'in-step' && upToDate < nodes.length;
   return [
     isCatchingUp ? ring.following(nodes.length, upToDate) : stage.many.sector(nodes.length, name),

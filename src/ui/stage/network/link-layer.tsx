@@ -10,7 +10,7 @@ import type { LinkManner, LinkSign } from '#view/network';
 import { linkSigns } from '#view/network';
 import type { Area, LinkPair, StageLayout } from '#view/stage';
 import { curvePath, DISC, linkCurve, linkLine, linkPairs } from '#view/stage';
-import { useSetup, useText } from '../../session-context.tsx';
+import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import styles from './link-layer.module.css';
 import { type NetworkIconName, networkIconPath } from './network-icon.tsx';
 
@@ -81,7 +81,7 @@ interface LinkMarkProps {
 }
 
 function LinkMark({ pair, links, setup, signPlace, layout, selected, tabStop, onSelect, onWalk, onFocus }: LinkMarkProps) {
-  const { screen, signs: words } = useText();
+  const { screen, signs: words } = useFirstPageText();
   const { a, b, cut } = pair;
   const line = useMemo(() => linkLine(layout, a, b), [layout, a, b]);
   const whole = `M${line.from.x} ${line.from.y}L${line.to.x} ${line.to.y}`;

@@ -5,7 +5,7 @@ import type { Role } from '#view/frame';
 import { termLook } from '#view/frame';
 import type { Detail } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
-import { useText } from '../../session-context.tsx';
+import { useFirstPageText } from '../../session-context.tsx';
 import styles from './node-mark.module.css';
 
 /** Vertical positions of the number and the term chip, the chip's height, the width of one of its characters, and how many fit. */
@@ -27,7 +27,7 @@ interface NodeFaceProps {
 }
 
 export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFaceProps) {
-  const { stage } = useText();
+  const { stage } = useFirstPageText();
   const face = FACE[detail];
   const { radius } = NODE_SIZE[detail];
   const isLarge = detail === 'full' || detail === 'medium';
@@ -75,7 +75,7 @@ const LETTER_RADIUS = 8;
 
 /** F, C, P, L or N: repeats the role for users who cannot tell shapes or colours apart. It leaves the end of the timer free. */
 function RoleLetter({ role, radius }: { readonly role: Role; readonly radius: number }) {
-  const { roleLetter } = useText().stage;
+  const { roleLetter } = useFirstPageText().stage;
   return (
     <g transform={`translate(${(radius * 0.95).toFixed(1)} ${(-radius * 0.55).toFixed(1)})`}>
       <circle className={styles.letterGround} r={LETTER_RADIUS} />

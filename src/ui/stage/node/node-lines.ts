@@ -9,7 +9,7 @@ import { troubleWord } from '#view/inspector';
 import type { Standing } from '#view/network';
 import type { Detail, NodeLines } from '#view/stage';
 import { stripLength } from '#view/stage';
-import type { Catalogue } from '#view/text';
+import type { FirstPageCatalogue } from '#view/text';
 
 /** A node as the picture shows it. */
 export interface NodeModel {
@@ -24,14 +24,14 @@ export interface NodeModel {
 }
 
 export interface Wording {
-  readonly text: Catalogue;
+  readonly text: FirstPageCatalogue;
   readonly setup: ClusterSetup;
   readonly plain: boolean;
   readonly few: boolean;
 }
 
 /** The node's role and zone: `name` in full, `title` as written beside the node. */
-export function roleWords({ screen }: Catalogue, setup: ClusterSetup, { node, role, crashed }: NodeModel) {
+export function roleWords({ screen }: FirstPageCatalogue, setup: ClusterSetup, { node, role, crashed }: NodeModel) {
   const member = setup.logs?.members[node.id - 1];
   // It holds replicas of other regions only.
   const isOutside = !crashed && !isThere(node, setup);
@@ -85,7 +85,7 @@ function isOutsideConfiguration({ id, conf }: NodeView): boolean {
 }
 
 /** A candidate's votes; in a joint configuration both counts. */
-function votesText(stage: Catalogue['stage'], { rings, pre }: VoteCount): string {
+function votesText(stage: FirstPageCatalogue['stage'], { rings, pre }: VoteCount): string {
   const [own, outgoing] = rings;
   if (own === undefined) return '';
   if (outgoing !== undefined) return stage.node.votesJoint(own.granted, own.needed, outgoing.granted, outgoing.needed);

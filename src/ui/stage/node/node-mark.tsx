@@ -6,7 +6,7 @@ import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
-import { useSetup, useText } from '../../session-context.tsx';
+import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { NodeFace } from './node-face.tsx';
 import type { NodeModel } from './node-lines.ts';
 import { roleWords } from './node-lines.ts';
@@ -84,7 +84,7 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
 /** All that the picture says, in words. */
 function useNodeName(model: NodeModel): string {
   const { node, votes, news, standing } = model;
-  const text = useText();
+  const text = useFirstPageText();
   const { screen, stage } = text;
   const setup = useSetup();
   const word = roleWords(text, setup, model).name;

@@ -9,7 +9,7 @@ import type { Role } from '#view/frame';
 import { quorumLeft, timerMillis } from '#view/frame';
 import type { Detail, Point } from '#view/stage';
 import { arcPath, earliestArc, NODE_SIZE, timerArc } from '#view/stage';
-import { useSetup, useText } from '../../session-context.tsx';
+import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { draw, usePainter } from '../motion.ts';
 import styles from './node-timer.module.css';
 
@@ -47,7 +47,7 @@ export function NodeTimer({ node, detail, role }: NodeTimerProps) {
 
 /** The milliseconds left on a node's election timer, centred on `at`. It is shown with reduced motion, where the arc changes only with events. */
 export function TimerFigure({ node, at }: { readonly node: NodeView; readonly at: Point }) {
-  const { stage } = useText();
+  const { stage } = useFirstPageText();
   const figure = useRef<SVGTextElement>(null);
   const setup = useSetup();
   usePainter(({ now }) => {

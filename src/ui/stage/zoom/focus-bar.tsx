@@ -3,15 +3,15 @@
 import type { Frame } from '#sim';
 import { leaderOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
-import { useSession, useSessionState, useText } from '../../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { NodeShape } from '../node/node-shape.tsx';
 import { keepInFocus, letGo, useChosen } from './focus.ts';
 import styles from './focus-bar.module.css';
 import { useFocus } from './use-layout.ts';
 
 export function FocusBar({ frame }: { readonly frame: Frame }) {
-  const { many } = useText().stage;
-  const { screen } = useText();
+  const { many } = useFirstPageText().stage;
+  const { screen } = useFirstPageText();
   const session = useSession();
   const focus = useFocus(frame);
   const chosen = useChosen();

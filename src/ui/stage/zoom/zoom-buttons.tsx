@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { magnified } from '../../controls/magnified.ts';
-import { useText } from '../../session-context.tsx';
+import { useFirstPageText } from '../../session-context.tsx';
 import { fit, panBy, useLook, ZOOM, zoomBy } from './zoom.ts';
 import styles from './zoom-buttons.module.css';
 
@@ -12,7 +12,7 @@ interface Size {
 }
 
 export function ZoomButtons({ size }: { readonly size: Size }) {
-  const { zoom: words } = useText().stage;
+  const { zoom: words } = useFirstPageText().stage;
   const { zoom } = useLook();
   // The middle of a large ring holds only links, so the buttons zoom towards the nodes at its top.
   const top = { x: size.width / 2, y: 0 };

@@ -155,19 +155,6 @@ const MENU_EN = {
 
 /** Active faults of a node: a word for the stage, a sentence for the panel. */
 const BADGES_EN = {
-  word: {
-    'clock-slow': 'slow clock',
-    'clock-fast': 'fast clock',
-    slow: 'slow disk',
-    'fail-flush': 'next fsync fails',
-    full: 'disk full',
-    limited: 'small disk',
-    lying: 'fake fsync',
-    muted: 'no snapshot reports',
-    damaged: 'bit flipped',
-    lost: 'disk lost',
-    'beyond-model': 'outside the fault model',
-  } satisfies Record<FaultBadge, string>,
   means: {
     'clock-slow': 'Its clock runs slower than the others, so its timeouts take longer.',
     'clock-fast': 'Its clock runs faster than the others, so its timeouts are shorter.',
@@ -224,7 +211,6 @@ const REPORT_EN = {
 };
 
 const EXPECTED_EN = {
-  chip: (text: string, expected: boolean) => (expected ? `${text} (expected)` : text),
   cause: {
     /** No disk: the lease that was trusted. */
     lease: () => 'lease-based reads depend on clocks',
@@ -311,22 +297,7 @@ const NOTICED_EN = {
 };
 
 /** In the picture: a few letters under a node. */
-const STAGE_EN = {
-  record: (record: number, offset: number) => `record ${record} corrupt at byte ${offset}`,
-  stopped: {
-    'log-damaged': 'log damaged',
-    'snapshot-unreadable': 'snapshot unreadable',
-    'disk-full': 'disk full',
-    'flush-failed': 'fsync failed',
-    'disk-lost': 'disk lost',
-    'foreign-disk': 'wrong disk',
-    'assumption-broken': 'panic',
-  } satisfies Record<NonNullable<NodeView['failure']>['code'], string>,
-  badge: (word: string, more: number) => (more === 0 ? word : `${word} +${more}`),
-};
-
 export const FAULTS_EN = {
-  stage: STAGE_EN,
   told: TOLD_EN,
   session: SESSION_EN,
   noticed: NOTICED_EN,

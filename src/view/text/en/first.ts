@@ -1,4 +1,5 @@
 /** English, what the first picture says: it comes with the page. A text that no first visit shows belongs in later.ts. */
+import { CHANGES_EN } from './changes.ts';
 import { LAYOUT_EN } from './layout.ts';
 import { MESSAGE_NAME_EN } from './messages.ts';
 import { RING_EN } from './ring.ts';
@@ -8,6 +9,7 @@ import { STAGE_EN } from './stage.ts';
 import { STORY_EN } from './story.ts';
 import { TIME_EN } from './time.ts';
 import { TIMELINE_EN } from './timeline.ts';
+import { TROUBLE_EN } from './trouble.ts';
 import { VIEWS_EN } from './views.ts';
 
 export const EN_FIRST = {
@@ -22,4 +24,6 @@ export const EN_FIRST = {
   layout: LAYOUT_EN,
   signs: SIGNS_EN,
   views: VIEWS_EN,
+  changes: CHANGES_EN,
+  trouble: TROUBLE_EN,
 };

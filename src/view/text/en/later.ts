@@ -1,6 +1,5 @@
 /** English, what only panels, dialogs and troubles say: fetched after the first picture. */
 import { BREAKPOINTS_EN } from './breakpoints.ts';
-import { CHANGES_EN } from './changes.ts';
 import { NEW_CLUSTER_EN } from './cluster.ts';
 import { COMPARING_EN } from './comparing.ts';
 import { COURSE_EN } from './course.ts';
@@ -34,7 +33,6 @@ import { WHY_EN } from './why.ts';
 
 export const EN_LATER = {
   breakpoints: BREAKPOINTS_EN,
-  changes: CHANGES_EN,
   comparing: COMPARING_EN,
   course: COURSE_EN,
   differences: DIFFERENCES_EN,

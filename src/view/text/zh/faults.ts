@@ -135,19 +135,6 @@ const MENU: Faults['menu'] = {
 };
 
 const BADGES: Faults['badge'] = {
-  word: {
-    'clock-slow': '时钟偏慢',
-    'clock-fast': '时钟偏快',
-    slow: '慢磁盘',
-    'fail-flush': '下次刷盘失败',
-    full: '磁盘已满',
-    limited: '磁盘空间受限',
-    lying: '虚假 fsync',
-    muted: '无快照状态报告',
-    damaged: '比特翻转',
-    lost: '磁盘丢失',
-    'beyond-model': '超出故障模型',
-  },
   means: {
     'clock-slow': '它的时钟比其他节点慢，因此超时时间更长。',
     'clock-fast': '它的时钟比其他节点快，因此超时时间更短。',
@@ -247,19 +234,6 @@ const SESSION: Faults['session'] = {
 };
 
 export const FAULTS_ZH: Faults = {
-  stage: {
-    record: (record, offset) => `记录 ${record} 损坏，第 ${offset} 字节`,
-    stopped: {
-      'log-damaged': '日志损坏',
-      'snapshot-unreadable': '快照无法读取',
-      'disk-full': '磁盘已满',
-      'flush-failed': '刷盘失败',
-      'disk-lost': '磁盘丢失',
-      'foreign-disk': '磁盘不匹配',
-      'assumption-broken': '发生 panic',
-    },
-    badge: (word, more) => (more === 0 ? word : `${word} +${more}`),
-  },
   told: TOLD,
   session: SESSION,
   noticed: { title: '本步骤的日志输出' },
@@ -278,7 +252,6 @@ export const FAULTS_ZH: Faults = {
     arrived: '快照已送达',
   },
   expected: {
-    chip: (text, expected) => (expected ? `${text}（符合预期）` : text),
     cause: {
       lease: () => '租约读依赖时钟',
       clock: (node) => `节点 ${node} 的时钟发生漂移`,
