@@ -26,10 +26,11 @@ export function parseScript(text: string): Script {
 class Parser {
   private text: string;
   private at = 0;
-  private depth = 0;
+  private depth: number;
 
-  constructor(text: string) {
+  constructor(text: string, depth = 0) {
     this.text = text;
+    this.depth = depth;
   }
 
   private get line(): number {
@@ -152,7 +153,10 @@ class Parser {
   private otherwise(): Script {
     if (this.peekName() === 'elif') {
       this.expect('elif');
-      return [{ when: 'always', isDenied: false, pipeline: [{ ...this.condition(), redirects: [] }] }];
+      this.depth += 1;
+      const command = { ...this.condition(), redirects: [] };
+      this.depth -= 1;
+      return [{ when: 'always', isDenied: false, pipeline: [command] }];
     }
     const script = this.elseBranch();
     this.expect('fi');
@@ -221,7 +225,7 @@ class Parser {
     const last = lines.indexOf(end);
     const body = lines.slice(0, last < 0 ? lines.length : last).map((each) => `${each}\n`);
     if (line >= 0) this.text = [this.text.slice(0, line), ...(last < 0 ? [] : lines.slice(last + 1))].join('\n');
-    return quote === '' ? new Parser(body.join('')).quotedParts(undefined) : [{ type: 'text', text: body.join('') }];
+    return quote === '' ? new Parser(body.join(''), this.depth).quotedParts(undefined) : [{ type: 'text', text: body.join('') }];
   }
 
   /** Undefined: no word stands here. */

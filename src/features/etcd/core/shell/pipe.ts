@@ -1,12 +1,27 @@
 /** Bytes on their way from one program to the next, or to the screen. */
 import type { Bytes } from '../bytes.ts';
 import { type Task, waitFor } from '../server/task.ts';
+import type { Budget } from './budget.ts';
+
+const WRITE_WORK = 4;
 
 export class Pipe {
   private content: Bytes = '';
   private isClosed = false;
+  private readonly budget: Budget;
+
+  constructor(budget: Budget) {
+    this.budget = budget;
+  }
 
   write(bytes: Bytes): void {
+    this.budget.spendBytes(bytes.length);
+    this.budget.spendWork(WRITE_WORK);
+    this.writeFree(bytes);
+  }
+
+  /** Writes without charging the budget: the line's own input, and the message that the budget is used up. */
+  writeFree(bytes: Bytes): void {
     this.content += bytes;
   }
 
@@ -44,9 +59,9 @@ export class Pipe {
 }
 
 /** Given from the beginning. */
-export function filled(content: Bytes): Pipe {
-  const pipe = new Pipe();
-  pipe.write(content);
+export function filled(content: Bytes, budget: Budget): Pipe {
+  const pipe = new Pipe(budget);
+  pipe.writeFree(content);
   pipe.close();
   return pipe;
 }

@@ -1,9 +1,11 @@
 /** The other programs that people type beside etcdctl, as far as that needs them. Those that work on text are in text-tools.ts. */
 import { Random } from '#raft';
-import { type Bytes, bytesOf, bytesOfText, textOfBytes } from '../bytes.ts';
+import { type Bytes, bytesOf, bytesOfText } from '../bytes.ts';
 import { type Task, waitFor } from '../server/task.ts';
 import { curl } from './http/curl.ts';
-import { escaped, optionsOf, TEXT_TOOLS } from './text-tools.ts';
+import { readLines } from './lines.ts';
+import { optionsOf } from './options.ts';
+import { escaped, TEXT_TOOLS } from './text-tools.ts';
 import type { Process, Program } from './world.ts';
 
 /** Bytes that dd gives at most. */
@@ -31,7 +33,7 @@ const LINES: ReadonlyMap<string, Program> = new Map(TEXT_TOOLS);
 
 /** `head -n N`; `head -c N` also of the files that have no end. */
 function* head(process: Process): Task<number> {
-  const { given, rest } = optionsOf(process.args, 'nc');
+  const { given, rest } = optionsOf(process.args, { flags: '0123456789', valued: 'nc', long: { lines: 'n', bytes: 'c' } });
   const count = Number(given.get('c'));
   const [file] = rest;
   if (!given.has('c')) return yield* (LINES.get('head') ?? exit(0))(process);
@@ -107,16 +109,18 @@ function* environment({ env, stdout }: Process): Task<number> {
 const WIDEST = 1_000;
 
 /** `printf FORMAT WORD…` with %s, %d and %x; the format is used again as long as there are words. */
-function* printf({ args: [format = '', ...words], stdout }: Process): Task<number> {
+function* printf({ args: [format = '', ...words], stdout, budget }: Process): Task<number> {
   yield;
   const pattern = /%(0?)(\d*)([sdx%])/g;
   const wanted = [...format.matchAll(pattern)].filter(([, , , kind]) => kind !== '%').length;
   let next = 0;
   do {
+    budget.spendWork(format.length);
     const text = escaped(format).replace(pattern, (_, zero: string, width: string, kind: string) => {
       if (kind === '%') return '%';
       const word = words[next++] ?? '';
       const shown = kind === 's' ? word : Number(word).toString(kind === 'x' ? 16 : 10);
+      budget.spendWork(Math.min(Number(width), WIDEST) / 8);
       return shown.padStart(Math.min(Number(width), WIDEST), zero === '' ? ' ' : '0');
     });
     stdout.write(bytesOfText(text));
@@ -125,23 +129,27 @@ function* printf({ args: [format = '', ...words], stdout }: Process): Task<numbe
 }
 
 /** `xargs COMMAND`: its words come from standard input; with `-n N` so many a time, with `-I NAME` a line in the place of that. */
-function* xargs({ args, stdin, run, env }: Process): Task<number> {
-  const { given, rest } = optionsOf(args, 'nI');
-  const text = textOfBytes(yield* stdin.readAll());
+function* xargs(process: Process): Task<number> {
+  const { args, run, env, budget } = process;
+  const { given, rest } = optionsOf(args, { flags: 'r', valued: 'nI', stopsAtOperand: true });
+  const lines = (yield* readLines(process)).lines.filter((line) => line.trim() !== '');
   const place = given.get('I');
   const command = rest.length === 0 ? ['echo'] : rest;
-  const lines = text.split('\n').filter((line) => line.trim() !== '');
+  for (const line of lines) budget.spendWork(line.length);
   const words = lines.flatMap((line) => line.trim().split(/\s+/));
   const count = Math.max(1, Number(given.get('n') ?? words.length) || 1);
-  const runs =
-    place === undefined
-      ? Array.from({ length: Math.max(1, Math.ceil(words.length / count)) }, (_, i) => [
-          ...command,
-          ...words.slice(i * count, (i + 1) * count),
-        ])
-      : lines.map((line) => command.map((word) => word.replaceAll(place, line)));
+  const runs = place === undefined ? Math.max(given.has('r') ? 0 : 1, Math.ceil(words.length / count)) : lines.length;
+  const fill = (word: string, line: string) => {
+    const pieces = place === undefined ? [word] : word.split(place);
+    budget.spendWork(pieces.length);
+    budget.spendBytes(word.length + (pieces.length - 1) * line.length);
+    return pieces.join(line);
+  };
   let exit = 0;
-  for (const each of runs) if ((yield* run(each, env)) !== 0) exit = 123;
+  for (let i = 0; i < runs; i++) {
+    const added = place === undefined ? words.slice(i * count, (i + 1) * count) : [];
+    if ((yield* run(command.map((word) => fill(word, lines[i] ?? '')).concat(added), env)) !== 0) exit = 123;
+  }
   return exit;
 }
 
@@ -170,7 +178,7 @@ function noise(bytes: number, seed: number): Bytes {
 function* seq({ args, stdout }: Process): Task<number> {
   yield;
   const [first, last] = args.length > 1 ? args.map(Number) : [1, Number(args[0])];
-  for (let i = first ?? 1; i <= (last ?? 0) && i < (first ?? 1) + 10_000; i++) stdout.writeLine(String(i));
+  for (let i = first ?? 1, count = 0; i <= (last ?? 0) && count < 10_000; i++, count++) stdout.writeLine(String(i));
   return 0;
 }
 

@@ -1,14 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Job } from './shell.ts';
-
-/** Runs a line where no member can be reached, for a minute at most. */
-function typed(line: string): Job {
-  const world = { now: 0, connect: () => undefined };
-  const job = new Job(world, line, new Map(), 'a b\nc\n');
-  for (; job.exit === undefined && world.now < 60_000; world.now += 100) job.resume();
-  return job;
-}
+import { typed } from './typed.testkit.ts';
 
 test('a pattern that cannot be read ends the line with a word', () => {
   const job = typed("echo a | grep -E '('; echo b");

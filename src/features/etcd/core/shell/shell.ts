@@ -1,7 +1,9 @@
 /** Runs what was typed: programs, one after the other or joined by pipes, each with its streams. */
 import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import { Running, type Task, Tasks, waitFor } from '../server/task.ts';
+import { Budget, BudgetExceeded, MAX_WORK } from './budget.ts';
 import { etcdctl } from './etcdctl/etcdctl.ts';
+import { UsageError } from './options.ts';
 import { parseScript, SyntaxProblem } from './parse.ts';
 import { filled, Pipe } from './pipe.ts';
 import { PROGRAMS } from './programs.ts';
@@ -20,6 +22,12 @@ const MOST_ROUNDS = 10_000;
 const MOST_AT_ONCE = 50_000;
 /** Letters of a word, once its variables are put in. */
 const MOST_LETTERS = 1 << 21;
+/** Programs that run inside each other, as with `sh -c` and `xargs`. */
+const MAX_DEPTH = 16;
+/** Work for one command, for starting a program, and for one word. */
+const COMMAND_WORK = 20;
+const PROGRAM_WORK = 100;
+const WORD_WORK = 2;
 
 /** Streams, variables and signals that a piece of script runs with. */
 interface Scope {
@@ -29,6 +37,8 @@ interface Scope {
   readonly stdout: Pipe;
   readonly stderr: Pipe;
   readonly signals: Signals;
+  readonly budget: Budget;
+  readonly depth: number;
   /** Of the command that runs, from 1. */
   line: number;
   /** The exit code of the last command. */
@@ -39,8 +49,9 @@ interface Scope {
 
 /** A command line under way. Its output can be taken at any time; Ctrl-C is `interrupt`. */
 export class Job {
-  readonly stdout = new Pipe();
-  readonly stderr = new Pipe();
+  private readonly budget = new Budget();
+  readonly stdout = new Pipe(this.budget);
+  readonly stderr = new Pipe(this.budget);
   /** Undefined while it runs; 'SIGINT': Ctrl-C has ended it. */
   exit: number | 'SIGINT' | undefined;
   /** As the line has left them. */
@@ -51,21 +62,23 @@ export class Job {
 
   /** `env`: variables that are set. `input`: undefined: standard input stays open, and nothing comes. */
   constructor(world: World, line: string, env: ReadonlyMap<string, string>, input: Bytes | undefined) {
-    const { stdout, stderr, signals } = this;
+    const { stdout, stderr, signals, budget } = this;
     const variables = new Map(env);
     this.variables = variables;
     const scope: Scope = {
       world,
       variables,
-      stdin: input === undefined ? new Pipe() : filled(input),
+      stdin: input === undefined ? new Pipe(budget) : filled(input, budget),
       stdout,
       stderr,
       signals,
+      budget,
+      depth: 0,
       line: 1,
       last: 0,
       breaks: undefined,
     };
-    this.running = new Running(runLine(line, scope));
+    this.running = new Running(runWithinBudget(line, scope));
   }
 
   /** Goes on as far as it can now. True: it has. */
@@ -94,7 +107,19 @@ export class Job {
   }
 }
 
+function* runWithinBudget(line: string, scope: Scope): Task<number> {
+  try {
+    return yield* runLine(line, scope);
+  } catch (error) {
+    if (!(error instanceof BudgetExceeded)) throw error;
+    scope.stderr.writeFree(`sh: ${error.message}\n`);
+    return BAD_SYNTAX;
+  }
+}
+
 function* runLine(line: string, scope: Scope): Task<number> {
+  // The parser counts lines from the start for each command.
+  scope.budget.spendWork(line.length + (line.length * line.length) / 256);
   try {
     return yield* runScript(parseScript(line), scope);
   } catch (error) {
@@ -121,7 +146,7 @@ function* runPipeline(pipeline: readonly Command[], scope: Scope): Task<number> 
   let { stdin } = scope;
   let running: { readonly part: Running<number>; readonly stdout: Pipe }[] = [];
   for (const [i, command] of pipeline.entries()) {
-    const stdout = i === pipeline.length - 1 ? scope.stdout : new Pipe();
+    const stdout = i === pipeline.length - 1 ? scope.stdout : new Pipe(scope.budget);
     // As in a real shell each part has variables of its own.
     running.push({ part: new Running(runCommand(command, { ...scope, variables: new Map(scope.variables), stdin, stdout })), stdout });
     stdin = stdout;
@@ -142,6 +167,7 @@ function* runPipeline(pipeline: readonly Command[], scope: Scope): Task<number> 
 }
 
 function* runCommand(command: Command, outer: Scope): Task<number> {
+  outer.budget.spendWork(COMMAND_WORK + outer.variables.size);
   const scope = yield* redirected(outer, command.redirects);
   const exit = yield* runKind(command, scope);
   outer.breaks = scope.breaks;
@@ -190,6 +216,7 @@ function* runFor(name: string, values: readonly string[], body: Script, scope: S
   let exit = 0;
   for (const value of values) {
     if (scope.breaks !== undefined) break;
+    scope.budget.spendWork(WORD_WORK);
     scope.variables.set(name, value);
     exit = yield* runScript(body, scope);
   }
@@ -200,11 +227,11 @@ function* redirected(scope: Scope, redirects: readonly Redirect[]): Task<Scope> 
   let { stdin, stdout, stderr } = scope;
   for (const redirect of redirects) {
     if (redirect.from === 'stdin') {
-      stdin = filled(bytesOfText(yield* expandOne(redirect.text, scope)));
+      stdin = filled(bytesOfText(yield* expandOne(redirect.text, scope)), scope.budget);
       continue;
     }
     const { from, to } = redirect;
-    const target = to === 'nowhere' ? new Pipe() : to === 'stdout' ? stdout : stderr;
+    const target = to === 'nowhere' ? new Pipe(scope.budget) : to === 'stdout' ? stdout : stderr;
     if (from === 'stdout') stdout = target;
     else stderr = target;
   }
@@ -271,6 +298,8 @@ function* runProgram(args: readonly string[], env: ReadonlyMap<string, string>, 
     scope.stderr.writeLine(`sh: ${scope.line}: ${bytesOfText(name)}: not found`);
     return NOT_FOUND;
   }
+  if (scope.depth >= MAX_DEPTH) throw new BudgetExceeded('programs are nested too deeply; the command line was stopped');
+  scope.budget.spendWork(PROGRAM_WORK + env.size + args.length);
   const started = scope.world.now + (program === etcdctl ? START : SMALL_START);
   yield* waitFor(() => scope.world.now >= started || undefined);
   const beside = new Tasks();
@@ -283,16 +312,28 @@ function* runProgram(args: readonly string[], env: ReadonlyMap<string, string>, 
     stdout: scope.stdout,
     stderr: scope.stderr,
     signals: scope.signals,
+    budget: scope.budget,
+    depth: scope.depth,
     beside,
     knows: (other) => programOf(other) !== undefined,
-    run: (inner, added) => runProgram(inner, new Map([...env, ...added]), scope),
+    run: (inner, added) => runProgram(inner, new Map([...env, ...added]), { ...scope, depth: scope.depth + 1 }),
   };
-  const running = new Running(program(process));
+  const running = new Running(reportingUsage(name, program, process));
   for (;;) {
     running.resume();
     if (running.result !== undefined) return running.result.value;
     beside.resume();
     yield () => running.isReady() || beside.isReady();
+  }
+}
+
+function* reportingUsage(name: string, program: Program, process: Process): Task<number> {
+  try {
+    return yield* program(process);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    process.stderr.writeLine(bytesOfText(`${name}: ${error.message}`));
+    return BAD_SYNTAX;
   }
 }
 
@@ -302,26 +343,38 @@ function programOf(name: string): Program | undefined {
 }
 
 /** `sh -c TEXT`. */
-function* sh({ args, env, stdin, stdout, stderr, signals, world }: Process): Task<number> {
+function* sh({ args, env, stdin, stdout, stderr, signals, world, budget, depth }: Process): Task<number> {
   const [flag, text = ''] = args;
   if (flag !== '-c') {
     stderr.writeLine('sh: only -c is known here');
     return BAD_SYNTAX;
   }
-  return yield* runLine(text, { world, variables: new Map(env), stdin, stdout, stderr, signals, line: 1, last: 0, breaks: undefined });
+  return yield* runLine(text, {
+    world,
+    variables: new Map(env),
+    stdin,
+    stdout,
+    stderr,
+    signals,
+    budget,
+    depth: depth + 1,
+    line: 1,
+    last: 0,
+    breaks: undefined,
+  });
 }
 
 // Words.
 
 function* expandAll(words: readonly Word[], scope: Scope): Task<string[]> {
   const expanded: string[] = [];
-  for (const word of words) expanded.push(...(yield* expand(word, scope)));
+  for (const word of words) for (const field of yield* expand(word, scope)) expanded.push(field);
   return expanded;
 }
 
 function* expandOne(word: Word, scope: Scope): Task<string> {
   let text = '';
-  for (const part of word.parts) text = joined(text, yield* textOfPart(part, scope));
+  for (const part of word.parts) text = joined(text, yield* expandPart(part, scope));
   return text;
 }
 
@@ -335,12 +388,13 @@ function* expand({ parts }: Word, scope: Scope): Task<readonly string[]> {
   const words: string[] = [];
   let open: string | undefined;
   for (const part of parts) {
-    const value = yield* textOfPart(part, scope);
+    const value = yield* expandPart(part, scope);
     if (!('quoted' in part) || part.quoted) {
       open = joined(open ?? '', value);
       continue;
     }
-    const [first = '', ...rest] = value.split(/\s+/);
+    const [first = '', ...rest] = value.split(/\s+/, MAX_WORK / WORD_WORK + 2);
+    scope.budget.spendWork(rest.length * WORD_WORK);
     if (first !== '') open = joined(open ?? '', first);
     for (const next of rest) {
       if (open !== undefined) words.push(open);
@@ -350,6 +404,13 @@ function* expand({ parts }: Word, scope: Scope): Task<readonly string[]> {
   return open === undefined ? words : [...words, open];
 }
 
+function* expandPart(part: Part, scope: Scope): Task<string> {
+  const text = yield* textOfPart(part, scope);
+  scope.budget.spendBytes(text.length);
+  scope.budget.spendWork(1);
+  return text;
+}
+
 function* textOfPart(part: Part, scope: Scope): Task<string> {
   switch (part.type) {
     case 'text':
@@ -357,11 +418,27 @@ function* textOfPart(part: Part, scope: Scope): Task<string> {
     case 'variable':
       return part.name === '?' ? String(scope.last) : scope.variables.get(part.name) || (part.fallback ?? '');
     case 'sum':
-      return String(evaluate(part.text.replace(/\$?([A-Za-z_]\w*)/g, (_, name: string) => scope.variables.get(name) || '0')));
+      return String(evaluate(withVariables(part.text, scope)));
     case 'output': {
-      const stdout = new Pipe();
+      const stdout = new Pipe(scope.budget);
       yield* runScript(part.script, { ...scope, variables: new Map(scope.variables), stdout });
-      return textOfBytes(stdout.take()).replace(/\n+$/, '');
+      return withoutFinalNewlines(textOfBytes(stdout.take()));
     }
   }
+}
+
+function withVariables(sum: string, { variables, budget }: Scope): string {
+  budget.spendWork(sum.length);
+  return sum.replace(/\$?([A-Za-z_]\w*)/g, (_, name: string) => {
+    const value = variables.get(name) || '0';
+    budget.spendWork(value.length * WORD_WORK);
+    return value;
+  });
+}
+
+/** A regular expression would take quadratic time on many newlines in the middle. */
+function withoutFinalNewlines(text: string): string {
+  let end = text.length;
+  while (text[end - 1] === '\n') end -= 1;
+  return text.slice(0, end);
 }

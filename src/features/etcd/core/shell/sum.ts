@@ -13,6 +13,9 @@ const LEVELS: readonly Readonly<Record<string, Operator>>[] = [
   { '*': (a, b) => a * b, '/': (a, b) => Math.trunc(a / b), '%': (a, b) => a % b },
 ];
 
+/** Parentheses and signs inside each other. */
+const MAX_NESTING = 256;
+
 export function evaluate(text: string): number {
   const tokens = text.match(/\d+|[|&=!<>]+|[^\s\d]/g) ?? [];
   const refuse = (why: string) => new SyntaxProblem(`arithmetic expression: ${why}: "${text}"`);
@@ -28,7 +31,14 @@ export function evaluate(text: string): number {
     }
     return value;
   };
+  let nesting = 0;
   const factor = (): number => {
+    if (++nesting > MAX_NESTING) throw refuse('nested too deeply');
+    const value = primary();
+    nesting -= 1;
+    return value;
+  };
+  const primary = (): number => {
     const token = tokens[at++] ?? '';
     if (token === '-') return -factor();
     if (token === '!') return Number(factor() === 0);

@@ -1,7 +1,12 @@
 /** Programs that read text and write text, as far as people type them behind etcdctl. */
 import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import type { Task } from '../server/task.ts';
-import { Expression, extended, literal } from './expression.ts';
+import type { Budget } from './budget.ts';
+import { Expression } from './expression.ts';
+import { grep } from './grep.ts';
+import { readLines } from './lines.ts';
+import { type OptionSpec, type Options, optionsOf, refuseFiles, UsageError } from './options.ts';
+import { sed } from './sed.ts';
 import type { Process, Program } from './world.ts';
 
 /** Gives what is written for the lines that came; undefined: it has failed. */
@@ -9,22 +14,34 @@ type Filter = (lines: readonly string[], process: Process) => readonly string[] 
 
 function filter(work: Filter): Program {
   return function* (process) {
-    const found = work(linesOf(textOfBytes(yield* process.stdin.readAll())), process);
+    const found = work((yield* readLines(process)).lines, process);
     for (const line of found ?? []) process.stdout.writeLine(bytesOfText(line));
     return found === undefined ? 1 : 0;
   };
 }
 
-/** One that leaves the end of a last line away where it was not there: sed, head and tail do. */
-function faithful(work: Filter): Program {
+/** head and tail, which add no newline to a last line that has none. `select` gets the count as it was typed. */
+function slicer(select: (lines: readonly string[], count: string) => readonly string[]): Program {
   return function* (process) {
-    const text = textOfBytes(yield* process.stdin.readAll());
-    const lines = linesOf(text);
-    const found = work(lines, process);
-    const isOpen = text !== '' && !text.endsWith('\n') && found?.length === lines.length;
-    process.stdout.write(bytesOfText((found ?? []).map((line) => `${line}\n`).join('')).slice(0, isOpen ? -1 : undefined));
-    return found === undefined ? 1 : 0;
+    const args = process.args.map((word, i) => (i === 0 ? word.replace(/^-(?=\d)/, '-n') : word));
+    const count = flagsOf(args, { valued: 'n', long: { lines: 'n' } }).get('n') ?? '10';
+    if (!/^[+-]?\d+$/.test(count)) throw new UsageError(`invalid number of lines: ${count}`);
+    const { lines, isOpen } = yield* readLines(process);
+    const ended = lines.map((line, i) => (isOpen && i === lines.length - 1 ? line : `${line}\n`));
+    process.stdout.write(bytesOfText(select(ended, count).join('')));
+    return 0;
   };
+}
+
+function tail(lines: readonly string[], count: string): readonly string[] {
+  return lines.slice(Math.max(0, count.startsWith('+') ? Number(count) - 1 : lines.length - Math.abs(Number(count))));
+}
+
+/** The options of a program that has no operands. */
+function flagsOf(args: readonly string[], spec: OptionSpec): Options['given'] {
+  const { given, rest } = optionsOf(args, spec);
+  refuseFiles(rest);
+  return given;
 }
 
 export const TEXT_TOOLS: readonly (readonly [string, Program])[] = [
@@ -34,39 +51,14 @@ export const TEXT_TOOLS: readonly (readonly [string, Program])[] = [
   ['cut', filter(cut)],
   ['egrep', (process) => grep(process, true)],
   ['grep', (process) => grep(process, false)],
-  ['head', faithful((lines, { args }) => lines.slice(0, countOf(args)))],
-  ['sed', faithful(sed)],
+  ['head', slicer((lines, count) => lines.slice(0, Number(count)))],
+  ['sed', sed],
   ['sort', filter(sort)],
-  ['tail', faithful((lines, { args }) => lines.slice(-countOf(args)))],
+  ['tail', slicer(tail)],
   ['tr', tr],
   ['uniq', filter(uniq)],
   ['wc', wc],
 ];
-
-interface Options {
-  /** Single letters that were given, with their values. */
-  readonly given: ReadonlyMap<string, string>;
-  readonly rest: readonly string[];
-}
-
-/** `valued`: letters that have a value, glued to them or as the next word. What stands behind the first other word is no option. */
-export function optionsOf(args: readonly string[], valued = ''): Options {
-  const given = new Map<string, string>();
-  let at = 0;
-  for (; /^-./.test(args[at] ?? ''); at++) {
-    const word = args[at] as string;
-    for (let i = 1; i < word.length; i++) {
-      const letter = word[i] as string;
-      if (!valued.includes(letter)) {
-        given.set(letter, '');
-        continue;
-      }
-      given.set(letter, word.slice(i + 1) || (args[++at] ?? ''));
-      break;
-    }
-  }
-  return { given, rest: args.slice(at) };
-}
 
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\' };
 
@@ -77,56 +69,10 @@ export function escaped(text: string): string {
   );
 }
 
-function linesOf(text: string): string[] {
-  const lines = text.split('\n');
-  if (lines.at(-1) === '') lines.pop();
-  return lines;
-}
-
-/** `-N` or `-n N`; else ten. */
-function countOf(args: readonly string[]): number {
-  return Number(/\d+/.exec(args.join(' '))?.[0] ?? 10);
-}
-
-/** `grep [-E] [-c] [-i] [-o] [-q] [-v] PATTERN`. */
-function* grep({ args, stdin, stdout }: Process, isExtended: boolean): Task<number> {
-  const { given, rest } = optionsOf(args, 'e');
-  const pattern = given.get('e') ?? rest[0] ?? '';
-  const source = given.has('F') ? literal(pattern) : isExtended || given.has('E') ? pattern : extended(pattern);
-  const expression = new Expression(source, given.has('i'));
-  const lines = linesOf(textOfBytes(yield* stdin.readAll()));
-  const kept = lines.filter((line) => expression.isIn(line) !== given.has('v'));
-  const shown = given.has('o') ? kept.flatMap((line) => expression.all(line)) : kept;
-  if (given.has('c')) stdout.writeLine(String(kept.length));
-  else if (!given.has('q')) for (const line of shown) stdout.writeLine(bytesOfText(line));
-  return kept.length > 0 ? 0 : 1;
-}
-
-/** `sed 's/PATTERN/TEXT/g'`; with -n and p only the lines that were changed. Also `/PATTERN/d`, `2p` and the like. */
-function sed(lines: readonly string[], { args, stderr }: Process): readonly string[] | undefined {
-  const { given, rest } = optionsOf(args);
-  const [, wanted, row, action] = /^(?:\/(.*)\/|(\d+))([dp])$/.exec(rest[0] ?? '') ?? [];
-  if (action !== undefined) {
-    const expression = wanted === undefined ? undefined : new Expression(extended(wanted));
-    const isMet = (line: string, i: number) => expression?.isIn(line) ?? i + 1 === Number(row);
-    if (action === 'd') return lines.filter((line, i) => !isMet(line, i));
-    return lines.flatMap((line, i) => [...(given.has('n') ? [] : [line]), ...(isMet(line, i) ? [line] : [])]);
-  }
-  const [, , pattern = '', text = '', flags = ''] = /^s([/|,#])(.*)\1(.*)\1([gp]*)$/.exec(rest[0] ?? '') ?? [];
-  if (pattern === '') {
-    stderr.writeLine('sed: only s/PATTERN/TEXT/ is known here');
-    return undefined;
-  }
-  const expression = new Expression(given.has('E') || given.has('r') ? pattern : extended(pattern));
-  return lines.flatMap((line) => {
-    const isShown = !given.has('n') || (flags.includes('p') && expression.isIn(line));
-    return isShown ? [expression.replaced(line, text, flags.includes('g'))] : [];
-  });
-}
-
 /** `sort [-n] [-r] [-u]`. */
-function sort(lines: readonly string[], { args }: Process): readonly string[] {
-  const { given } = optionsOf(args);
+function sort(lines: readonly string[], { args, budget }: Process): readonly string[] {
+  const given = flagsOf(args, { flags: 'nru', long: { reverse: 'r', unique: 'u', 'numeric-sort': 'n' } });
+  budget.spendWork(lines.length * (32 - Math.clz32(lines.length)));
   const sorted = [...lines].sort();
   if (given.has('n')) sorted.sort((a, b) => Number.parseFloat(a) - Number.parseFloat(b));
   if (given.has('r')) sorted.reverse();
@@ -135,18 +81,19 @@ function sort(lines: readonly string[], { args }: Process): readonly string[] {
 
 /** `uniq [-c]`. */
 function uniq(lines: readonly string[], { args }: Process): readonly string[] {
+  const isCounting = flagsOf(args, { flags: 'c' }).has('c');
   const groups: { readonly line: string; count: number }[] = [];
   for (const line of lines) {
     const last = groups.at(-1);
     if (last?.line === line) last.count += 1;
     else groups.push({ line, count: 1 });
   }
-  return groups.map(({ line, count }) => (args.includes('-c') ? `${String(count).padStart(7)} ${line}` : line));
+  return groups.map(({ line, count }) => (isCounting ? `${String(count).padStart(7)} ${line}` : line));
 }
 
 /** `cut -d SEPARATOR -f LIST`, `cut -c LIST`. */
-function cut(lines: readonly string[], { args }: Process): readonly string[] {
-  const { given } = optionsOf(args, 'dfc');
+function cut(lines: readonly string[], { args, budget }: Process): readonly string[] {
+  const given = flagsOf(args, { valued: 'dfc' });
   const separator = given.has('c') ? '' : (given.get('d') ?? '\t');
   const parts = (given.get('c') ?? given.get('f') ?? '').split(',');
   const isWanted = (place: number) =>
@@ -154,7 +101,9 @@ function cut(lines: readonly string[], { args }: Process): readonly string[] {
       const [, from = '', dash, to = ''] = /^(\d*)(-?)(\d*)$/.exec(part) ?? [];
       return dash === '' ? place === Number(from) : place >= Number(from || 1) && (to === '' || place <= Number(to));
     });
+  const listLength = parts.join().length + 1;
   return lines.map((line) => {
+    budget.spendWork(line.length * listLength);
     if (separator !== '' && !line.includes(separator)) return line;
     return line
       .split(separator)
@@ -164,8 +113,12 @@ function cut(lines: readonly string[], { args }: Process): readonly string[] {
 }
 
 /** `awk '{print $2}'`, with `-F SEPARATOR`, and with `/PATTERN/` or `NR==N` in front. */
-function awk(lines: readonly string[], { args, stderr }: Process): readonly string[] | undefined {
-  const { given, rest } = optionsOf(args, 'F');
+function awk(lines: readonly string[], { args, stderr, budget }: Process): readonly string[] | undefined {
+  const { given, rest } = optionsOf(args, { valued: 'F' });
+  refuseFiles(rest.slice(1));
+  // The expression below backtracks over spaces.
+  const size = rest[0]?.length ?? 0;
+  budget.spendWork((size * size * size) / 4_096);
   const [, pattern, row, list] = /^\s*(?:\/(.*)\/|NR\s*==\s*(\d+))?\s*(?:\{\s*print\s*([^}]*)\})?\s*$/.exec(rest[0] ?? '') ?? [];
   const item = /"[^"]*"|\$\w+|,|\w+/g;
   const isKnown = pattern !== undefined || row !== undefined || list !== undefined;
@@ -173,12 +126,13 @@ function awk(lines: readonly string[], { args, stderr }: Process): readonly stri
     stderr.writeLine("awk: only '{print …}' is known here");
     return undefined;
   }
-  const expression = pattern === undefined ? undefined : new Expression(pattern);
+  const expression = pattern === undefined ? undefined : new Expression(pattern, budget);
   const separator = given.get('F');
   const items = list?.match(item) ?? [];
   return lines.flatMap((line, i) => {
     if (row !== undefined && i + 1 !== Number(row)) return [];
     if (expression?.isIn(line) === false) return [];
+    budget.spendWork((line.length + 1) * (items.length + 1) + (list?.length ?? 0));
     const fields = separator === undefined ? line.trim().split(/\s+/) : line.split(separator);
     const shown = items.map((each) => {
       if (each === ',') return ' ';
@@ -191,10 +145,11 @@ function awk(lines: readonly string[], { args, stderr }: Process): readonly stri
 }
 
 /** `tr SET SET`, `tr -d SET`; a set is letters and ranges. */
-function* tr({ args, stdin, stdout }: Process): Task<number> {
-  const { given, rest } = optionsOf(args);
-  const [from = [], to = []] = rest.map(setOf);
+function* tr({ args, stdin, stdout, budget }: Process): Task<number> {
+  const { given, rest } = optionsOf(args, { flags: 'd', stopsAtOperand: true });
+  const [from = [], to = []] = rest.map((set) => setOf(set, budget));
   const text = textOfBytes(yield* stdin.readAll());
+  budget.spendWork(text.length * (1 + from.length / 64));
   const changed = [...text].map((letter) => {
     const place = from.indexOf(letter);
     return place < 0 ? letter : given.has('d') ? '' : (to[place] ?? to.at(-1) ?? letter);
@@ -203,19 +158,26 @@ function* tr({ args, stdin, stdout }: Process): Task<number> {
   return 0;
 }
 
-function setOf(text: string): readonly string[] {
+function setOf(text: string, budget: Budget): readonly string[] {
+  budget.spendWork(text.length);
   const ranges = escaped(text).replace(/(.)-(.)/gs, (_, first: string, last: string) => {
     const start = first.charCodeAt(0);
+    budget.spendWork(Math.max(0, last.charCodeAt(0) - start));
     return Array.from({ length: Math.max(0, last.charCodeAt(0) - start + 1) }, (__, i) => String.fromCharCode(start + i)).join('');
   });
   return [...ranges];
 }
 
 /** `wc -l`, `wc -c`, `wc -w`. */
-function* wc({ args, stdin, stdout }: Process): Task<number> {
+function* wc({ args, stdin, stdout, budget }: Process): Task<number> {
+  const given = flagsOf(args, { flags: 'lcw', long: { lines: 'l', bytes: 'c', words: 'w' } });
   const content = yield* stdin.readAll();
-  const words = content.split(/\s+/).filter((word) => word !== '').length;
-  stdout.writeLine(String(args.includes('-c') ? content.length : args.includes('-w') ? words : content.split('\n').length - 1));
+  const count = (pattern: RegExp) => {
+    let found = 0;
+    for (; pattern.test(content); found++) budget.spendWork(1);
+    return found;
+  };
+  stdout.writeLine(String(given.has('c') ? content.length : count(given.has('w') ? /\S+/g : /\n/g)));
   return 0;
 }
 
@@ -232,11 +194,14 @@ function* cat({ args: [file], stdin, stdout, stderr }: Process): Task<number> {
 const WIDTH = 76;
 
 /** `base64`, `base64 -d`, `base64 -w0`: keys and values for the JSON gateway. */
-function* base64({ args, stdin, stdout, stderr }: Process): Task<number> {
-  const { given } = optionsOf(args, 'w');
+function* base64({ args, stdin, stdout, stderr, budget }: Process): Task<number> {
+  const given = flagsOf(args, { flags: 'd', valued: 'w', long: { decode: 'd', wrap: 'w' } });
+  if (!/^\d{1,9}$/.test(given.get('w') ?? '0')) throw new UsageError(`invalid wrap size: ${given.get('w')}`);
   const content: Bytes = yield* stdin.readAll();
+  budget.spendWork(content.length / 8);
   if (!given.has('d')) {
     const width = Number(given.get('w') ?? WIDTH);
+    if (width > 0) budget.spendWork((4 * content.length) / width);
     const text = btoa(content);
     stdout.write(width === 0 ? text : text.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n'));
     return 0;

@@ -2,6 +2,7 @@
 import type { EndpointOutcome } from '#node';
 import type { Client } from '../client/client.ts';
 import type { Task, Tasks } from '../server/task.ts';
+import type { Budget } from './budget.ts';
 import type { Pipe } from './pipe.ts';
 
 export interface World {
@@ -26,6 +27,9 @@ export interface Process {
   /** Work beside its own, as long as it runs: leases that are kept alive, watches that are opened again. */
   readonly beside: Tasks;
   readonly signals: Signals;
+  readonly budget: Budget;
+  /** The number of programs that this one runs inside of. */
+  readonly depth: number;
   /** Whether there is a program of that name. */
   knows(name: string): boolean;
   /** Runs another program as its child, with its streams; gives the exit code. */
