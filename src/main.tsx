@@ -9,9 +9,11 @@ import { fetchProgram } from '#programs';
 import { browserUpdates, openBrowserSession, openEmbeddedSession, type Session, trustOwnScripts } from '#session';
 import { App } from './ui/app.tsx';
 import { startTheme } from './ui/controls/theme.ts';
+import { guardComposition } from './ui/keys/composition.ts';
 import { later } from './ui/later.ts';
 import { pageOf } from './ui/page.ts';
 import { UpdatesContext } from './ui/text/update-notice.tsx';
+import { guardAgainstTranslation } from './ui/translation-guard.ts';
 
 const EmbedApp = later(async () => (await import('./ui/embed/embed-app.tsx')).EmbedApp);
 const SpeakerApp = later(async () => (await import('./ui/present/speaker-app.tsx')).SpeakerApp);
@@ -52,6 +54,8 @@ function opened({ store }: Session): Promise<void> {
 const root = document.getElementById('root');
 if (root !== null) {
   trustOwnScripts();
+  guardComposition();
+  guardAgainstTranslation(document.body);
   startTheme();
   void screen().then((drawn) => createRoot(root).render(<Suspense>{drawn}</Suspense>));
 }

@@ -28,8 +28,18 @@ export function openBrowserSession(loadProgram?: ProgramLoader): Session {
 
 export const browserScheduler: Scheduler = {
   millis: () => performance.now(),
-  pause: () => new Promise((resolve) => setTimeout(resolve, 0)),
+  pause: () => new Promise((resolve) => (globalThis.document?.hidden ? afterMessage(resolve) : setTimeout(resolve, 0))),
 };
+
+/** Yields to the event loop without a timer: a hidden tab runs timers only once a second, but delivers messages at once. */
+function afterMessage(resume: () => void): void {
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = () => {
+    port1.close();
+    resume();
+  };
+  port2.postMessage(null);
+}
 
 export function animationFrames(tick: (realMillis: number) => void): () => void {
   let last = performance.now();

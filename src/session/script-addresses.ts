@@ -17,7 +17,11 @@ export function trustOwnScripts(): void {
 
 /** The address in full if it is a script in `home` or below; null, which the browser refuses, for any other. */
 export function ownScript(address: string, home: URL): string | null {
-  const url = URL.parse(address, home);
-  const own = url !== null && url.origin === home.origin && url.pathname.startsWith(home.pathname);
-  return own && /\.[jt]s$/.test(url.pathname) ? url.href : null;
+  try {
+    const url = new URL(address, home);
+    const own = url.origin === home.origin && url.pathname.startsWith(home.pathname);
+    return own && /\.[jt]s$/.test(url.pathname) ? url.href : null;
+  } catch {
+    return null;
+  }
 }

@@ -32,6 +32,10 @@ export function embedOptions(search: string): EmbedOptions {
 
 /** The origin of an address; undefined for what is none, and for what has none to send to. */
 export function originOf(address: string | null): string | undefined {
-  const origin = address === null ? undefined : URL.parse(address)?.origin;
-  return origin === 'null' ? undefined : origin;
+  try {
+    const { origin } = new URL(address ?? '');
+    return origin === 'null' ? undefined : origin;
+  } catch {
+    return undefined;
+  }
 }

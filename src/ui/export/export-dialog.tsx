@@ -1,7 +1,9 @@
 /** What goes out of the page as a file, and what comes back in. */
+
 import { useEffect } from 'react';
 import { Dialog } from '../controls/dialog.tsx';
 import { useText } from '../session-context.tsx';
+import { DownloadHint } from './download-hint.tsx';
 import styles from './export.module.css';
 import { FileSection } from './file-section.tsx';
 import { PictureSection } from './picture-section.tsx';
@@ -23,6 +25,7 @@ export function ExportDialog({ onClose, part }: ExportProps) {
       <TraceSection />
       <TextSection />
       <PictureSection />
+      <DownloadHint />
     </Dialog>
   );
 }

@@ -8,6 +8,7 @@ import { features } from '../installed-features.ts';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { currentRun } from './current.ts';
+import { savedText } from './download-hint.tsx';
 import { Editor } from './editor.tsx';
 import styles from './export.module.css';
 import { FileHelp } from './file-help.tsx';
@@ -92,7 +93,7 @@ export function FileSection() {
           onClick={() => {
             const called = words.name(fileStem(file?.name ?? name));
             save(called, content);
-            say(words.saved(called));
+            say(savedText(words, called));
           }}
         >
           {words.download}

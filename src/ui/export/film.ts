@@ -22,8 +22,8 @@ export function canFilm(): boolean {
   return typeof VideoEncoder === 'function';
 }
 
-/** `noStage`: it is not on the screen. `noFilm`: the browser cannot write such a film. Undefined: it was stopped. */
-type Film = { readonly file: Blob } | { readonly problem: 'noStage' | 'noFilm' } | undefined;
+/** `noStage`: it is not on the screen. `noFilm`: the browser cannot write such a film. `notLoaded`: the request for the library failed. Undefined: it was stopped. */
+type Film = { readonly file: Blob } | { readonly problem: 'noStage' | 'noFilm' | 'notLoaded' } | undefined;
 
 /** `take` returns the stage as it is now. The whole video shows the current view, whichever views the scenes ask for. */
 export async function filmStage(
@@ -35,9 +35,9 @@ export async function filmStage(
 ): Promise<Film> {
   const first = take();
   if (first === undefined) return { problem: 'noStage' };
-  const { BufferTarget, CanvasSource, canEncodeVideo, Mp4OutputFormat, Output, QUALITY_HIGH, WebMOutputFormat } = await import(
-    'mediabunny'
-  );
+  const library = await loadLibrary().catch(() => undefined);
+  if (library === undefined) return { problem: 'notLoaded' };
+  const { BufferTarget, CanvasSource, canEncodeVideo, Mp4OutputFormat, Output, QUALITY_HIGH, WebMOutputFormat } = library;
   const canvas = document.createElement('canvas');
   const scale = Math.min(2, WIDTH / first.width);
   // Encoders want even numbers.
@@ -69,6 +69,14 @@ export async function filmStage(
   }
   await output.finalize();
   return target.buffer === null ? undefined : { file: new Blob([target.buffer], { type: `video/${kind}` }) };
+}
+
+/** Names the imports, so that the bundler leaves the rest of the library out. */
+async function loadLibrary() {
+  const { BufferTarget, CanvasSource, canEncodeVideo, Mp4OutputFormat, Output, QUALITY_HIGH, WebMOutputFormat } = await import(
+    'mediabunny'
+  );
+  return { BufferTarget, CanvasSource, canEncodeVideo, Mp4OutputFormat, Output, QUALITY_HIGH, WebMOutputFormat };
 }
 
 /** The page shows what it was told to show. */

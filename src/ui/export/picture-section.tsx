@@ -8,6 +8,7 @@ import { fitsPng, pngOf } from '../picture/picture.ts';
 import { save } from '../picture/save.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
+import { savedText } from './download-hint.tsx';
 import styles from './export.module.css';
 import { canFilm, FILM_STEPS, type FilmKind, filmStage } from './film.ts';
 import { RangeFields } from './range-fields.tsx';
@@ -32,7 +33,7 @@ export function PictureSection() {
   const give = (kind: string, place: string, content: string | Blob, type?: string) => {
     const called = words.name(fileStem(name), view === 'stage' ? place : `${view}-${place}`, kind);
     save(called, content, type);
-    say(file.saved(called));
+    say(savedText(file, called));
   };
   const picture: TakeProps['onTake'] = async (kind, make, place) => {
     const seen = make();
@@ -54,7 +55,7 @@ export function PictureSection() {
       if ('problem' in made) return say(words[made.problem], true);
       const called = words.name(fileStem(name), `${first}-${last}`, kind);
       save(called, made.file);
-      say(file.saved(called));
+      say(savedText(file, called));
     });
   const range = <RangeFields from={from} to={to} head={head} onFrom={setFrom} onTo={setTo} />;
   return (

@@ -6,8 +6,12 @@ import { extendSpaceTime, mermaidText } from '#view/space-time';
 import { Button } from '../controls/button.tsx';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { savedText } from './download-hint.tsx';
 import styles from './export.module.css';
 import { RangeFields } from './range-fields.tsx';
+
+/** Without it Excel reads a CSV file in the system's legacy encoding. */
+const BYTE_ORDER_MARK = '\uFEFF';
 
 export function TextSection() {
   const text = useText();
@@ -23,7 +27,7 @@ export function TextSection() {
   const give = (ending: string, content: string, type = 'text/plain') => {
     const called = words.name(fileStem(name), range.from, range.to, ending);
     save(called, content, type);
-    setSaid(file.saved(called));
+    setSaid(savedText(file, called));
   };
   const mermaid = () =>
     give('mmd', mermaidText(extendSpaceTime(undefined, frameAt, range.to), frameAt, { ...range, heartbeats: false }, text));
@@ -35,8 +39,8 @@ export function TextSection() {
       <div className={styles.row}>
         <Button onClick={mermaid}>{words.mermaid}</Button>
         <Button onClick={() => give('shiviz.log', shivizLog(frameAt, range, text))}>{words.shiviz}</Button>
-        <Button onClick={() => give('steps.csv', framesCsv(frameAt, range), 'text/csv')}>{words.frames}</Button>
-        <Button onClick={() => give('calls.csv', callsCsv(frameAt, range), 'text/csv')}>{words.calls}</Button>
+        <Button onClick={() => give('steps.csv', BYTE_ORDER_MARK + framesCsv(frameAt, range), 'text/csv')}>{words.frames}</Button>
+        <Button onClick={() => give('calls.csv', BYTE_ORDER_MARK + callsCsv(frameAt, range), 'text/csv')}>{words.calls}</Button>
       </div>
       <p className={styles.said} role="status">
         {said}

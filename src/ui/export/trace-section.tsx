@@ -5,6 +5,7 @@ import { Button } from '../controls/button.tsx';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { currentRun, framesOf } from './current.ts';
+import { savedText } from './download-hint.tsx';
 import styles from './export.module.css';
 import { openTrace } from './open-run.ts';
 import { Picker } from './picker.tsx';
@@ -20,7 +21,7 @@ export function TraceSection() {
     const { scenario } = currentRun(session);
     const called = words.name(fileStem(name));
     save(called, writeTrace(scenario, framesOf(session)), 'application/json');
-    say(file.saved(called));
+    say(savedText(file, called));
   };
   const open = (blob: Blob) =>
     run(async (stop) => {

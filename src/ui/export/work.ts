@@ -1,5 +1,6 @@
 /** One long piece of work at a time, with what it says; it ends with the part of the page that began it. */
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { useText } from '../session-context.tsx';
 
 export interface Said {
   readonly text: string;
@@ -15,6 +16,7 @@ export interface Work {
 }
 
 export function useWork(): Work {
+  const { failed } = useText().exports.file;
   const [said, setSaid] = useState<Said>();
   const [busy, setBusy] = useState(false);
   const running = useRef<AbortController>(undefined);
@@ -29,11 +31,13 @@ export function useWork(): Work {
       setBusy(true);
       try {
         await task(mine.signal);
+      } catch (error) {
+        if (!mine.signal.aborted) say(failed(error instanceof Error ? error.message : String(error)), true);
       } finally {
         if (running.current === mine) setBusy(false);
       }
     },
-    [stop],
+    [stop, say, failed],
   );
   return { said, busy, say, run, stop };
 }

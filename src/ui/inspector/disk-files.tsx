@@ -3,6 +3,8 @@ import { type ChangeEvent, type DragEvent, useRef, useState } from 'react';
 import { type DiskProblem, diskArchive, type PickedFile, readDisk } from '#session';
 import { LIMITS, nodeOf } from '#sim';
 import { Button } from '../controls/button.tsx';
+import { DownloadHint } from '../export/download-hint.tsx';
+import { save } from '../picture/save.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
 import { dropped } from '../share/dropped.ts';
 import styles from './disk-files.module.css';
@@ -62,6 +64,7 @@ export function DiskFiles({ node }: { readonly node: number }) {
         <Picker label={words.loadFiles} disabled={!down || lost} onPick={load} />
       </div>
       <p className={styles.hint}>{lost ? words.isLost(node) : down ? words.drop(node) : words.mustBeDown(node)}</p>
+      <DownloadHint />
       <p className={styles.said} role="status" data-bad={said?.bad}>
         {said?.node === node ? said.text : ''}
       </p>
@@ -100,14 +103,4 @@ type Words = ReturnType<typeof useText>['diskFiles'];
 
 function problemText({ problem }: Words, { code, detail }: DiskProblem): string {
   return problem[code](detail, LIMITS);
-}
-
-function save(name: string, blob: Blob): void {
-  const url = URL.createObjectURL(blob);
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  link.click();
-  // The browser has taken hold of the blob once the click is over.
-  setTimeout(() => URL.revokeObjectURL(url), 0);
 }

@@ -10,18 +10,19 @@ const KEY = 'flotilla/keys';
 
 const store = create<{ readonly changed: Changed }>(() => ({ changed: remembered() }));
 
-/** How an act's key is written; drawn anew when it changes. */
+/** Returns a command's key as it is displayed, or '' if it has none. Renders again when a binding changes. */
 export function useWrittenKey(): (act: KeyAct) => string {
   const changed = store((state) => state.changed);
-  return useCallback((act) => written(changed[act] ?? DEFAULT_KEYS[act]), [changed]);
+  return useCallback((act) => written(keyOf(act, changed) ?? ''), [changed]);
 }
 
 export function useAnyChanged(): boolean {
   return store((state) => Object.keys(state.changed).length > 0);
 }
 
-export function keyOf(act: KeyAct): Chord {
-  return store.getState().changed[act] ?? DEFAULT_KEYS[act];
+/** The user's binding wins: a command whose default key the user has bound to another command has no key. */
+export function keyOf(act: KeyAct, changed: Changed = store.getState().changed): Chord | undefined {
+  return changed[act] ?? (Object.values(changed).includes(DEFAULT_KEYS[act]) ? undefined : DEFAULT_KEYS[act]);
 }
 
 /** What a chord does; another key for the same counts where its own is free. */
@@ -43,7 +44,7 @@ export function isChangeable(act: KeyAct): boolean {
   return isBindable(DEFAULT_KEYS[act]) && act !== 'node';
 }
 
-/** Gives an act a key. Whatever had it gets the act's old one: no act is ever without a key. */
+/** Binds a key to a command. The command that had the key gets this command's old key, if there was one. */
 export function bind(act: KeyAct, chord: Chord): void {
   const { changed } = store.getState();
   const other = KEY_ACTS.find((each) => each !== act && keyOf(each) === chord && isChangeable(each));
@@ -72,14 +73,14 @@ function remembered(): Changed {
   }
 }
 
-/** Of what was kept only real changes; nothing of it where two acts would have the same key. */
+/** The valid bindings in stored data. If two of them name the same key, the first one is kept. */
 export function sensible(found: unknown): Changed {
   if (typeof found !== 'object' || found === null) return {};
   const changed: Changed = {};
   for (const act of KEY_ACTS) {
     const chord: unknown = Object.hasOwn(found, act) ? (found as Record<string, unknown>)[act] : undefined;
-    if (typeof chord === 'string' && chord !== DEFAULT_KEYS[act] && isChangeable(act) && isBindable(chord)) changed[act] = chord;
+    if (typeof chord !== 'string' || Object.values(changed).includes(chord)) continue;
+    if (chord !== DEFAULT_KEYS[act] && isChangeable(act) && isBindable(chord)) changed[act] = chord;
   }
-  const all = KEY_ACTS.map((act) => changed[act] ?? DEFAULT_KEYS[act]);
-  return new Set(all).size === all.length ? changed : {};
+  return changed;
 }

@@ -6,13 +6,13 @@ import { isChangeable, useAnyChanged, useWrittenKey } from './bindings.ts';
 import styles from './change-keys.module.css';
 import { changeAllBack, pressWhileWaiting, startChanging, stopChanging, swap, useChanging, waitForKey } from './changing.ts';
 import { written } from './chord.ts';
-import type { KeyAct } from './default-keys.ts';
+import { KEY_ACTS, type KeyAct } from './default-keys.ts';
 
 /** One key of the map. */
 export function Key({ act }: { readonly act: KeyAct }) {
   const { keys, palette } = useText();
   const now = useChanging();
-  const key = useWrittenKey()(act);
+  const key = useWrittenKey()(act) || keys.change.none;
   if (now.type === 'off' || !isChangeable(act)) return <kbd>{key}</kbd>;
   const waits = now.type === 'waiting' && now.act === act;
   return (
@@ -42,9 +42,17 @@ export function ChangeKeys() {
         <Button onClick={on ? stopChanging : startChanging}>{on ? change.stop : change.start}</Button>
         {any && <Button onClick={changeAllBack}>{change.reset}</Button>}
       </div>
-      {on && <Said />}
+      {on ? <Said /> : <Unbound />}
     </div>
   );
+}
+
+/** Names the commands whose default key the user has bound to something else. */
+function Unbound() {
+  const { keys, palette } = useText();
+  const keyOf = useWrittenKey();
+  const names = KEY_ACTS.filter((act) => keyOf(act) === '').map((act) => palette.acts[act]);
+  return names.length === 0 ? null : <p className={styles.said}>{keys.change.unbound(names)}</p>;
 }
 
 function Said() {

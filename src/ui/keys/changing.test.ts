@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { actOf, bound, keyOf, unbindAll } from './bindings.ts';
+import { actOf, bound, keyOf, sensible, unbindAll } from './bindings.ts';
 import { changeAllBack, pressWhileWaiting, startChanging, swap, useChanging, waitForKey } from './changing.ts';
 
 const pressed = (key: string, held: Partial<KeyboardEvent> = {}) =>
@@ -51,4 +51,21 @@ test('what cannot be bound is refused, and Esc leaves all as it was', () => {
   pressWhileWaiting(pressed('Escape'));
   expect(useChanging.getState()).toEqual({ type: 'choosing' });
   expect(keyOf('crash')).toBe('k');
+});
+
+test("a user's binding wins over a default key, and the command without a key can get another", () => {
+  const stored = sensible({ nextTerm: 'q', previousTerm: 'i' });
+  expect([keyOf('nextTerm', stored), keyOf('previousTerm', stored), keyOf('inside', stored)]).toEqual(['q', 'i', undefined]);
+  expect(keyOf('inside', sensible({ ...stored, inside: 'e' }))).toBe('e');
+});
+
+test('non-Latin letters act by their position, and Latin letters by their value', () => {
+  expect(bound(pressed('л', { code: 'KeyK' }))?.act).toBe('crash');
+  expect(bound(pressed('л', { code: 'KeyK', ctrlKey: true }))?.act).toBe('palette');
+  expect(bound(pressed('Ъ', { code: 'BracketRight', shiftKey: true }))?.act).toBe('nextCommit');
+  expect(bound(pressed('t', { code: 'KeyK' }))?.act, 'Dvorak').toBe('timeout');
+  expect(bound(pressed('ü', { code: 'BracketLeft' })), 'German').toBeUndefined();
+  waitForKey('crash');
+  pressWhileWaiting(pressed('п', { code: 'KeyG' }));
+  expect(useChanging.getState()).toMatchObject({ type: 'taken', chord: 'g', by: 'goTo' });
 });

@@ -1,7 +1,7 @@
 /** Giving an act another key, press by press: which act waits for one, and what came of it. */
 import { create } from 'zustand';
 import { actOf, bind, unbindAll } from './bindings.ts';
-import { type Chord, chordsOf, isBindable } from './chord.ts';
+import { type Chord, isBindable, latinChordsOf } from './chord.ts';
 import type { KeyAct } from './default-keys.ts';
 
 export type Changing =
@@ -29,11 +29,11 @@ export function waitForKey(act: KeyAct): void {
 }
 
 /** True when the key was taken note of, and must do nothing else. */
-export function pressWhileWaiting(event: Parameters<typeof chordsOf>[0]): boolean {
+export function pressWhileWaiting(event: Parameters<typeof latinChordsOf>[0]): boolean {
   const now = useChanging.getState();
   if (now.type !== 'waiting' || event.key === 'Tab' || HELD.has(event.key)) return false;
   const { act } = now;
-  const chords = chordsOf(event);
+  const chords = latinChordsOf(event);
   const chord = chords.find(isBindable);
   const by = chord === undefined ? undefined : actOf(chord);
   if (event.key === 'Escape') turn({ type: 'choosing' });

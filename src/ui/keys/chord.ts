@@ -1,3 +1,5 @@
+import { latinKey } from '../latin-key.ts';
+
 /**
  * A key with what is held beside it, as one text: `k`, `Shift k`, `[`, `ArrowRight`, `Ctrl z`, `Alt KeyL`. Shift counts for letters and
  * named keys; signs are what they are, however they are typed. With Alt the place on the keyboard counts, as Alt makes letters of letters.
@@ -6,8 +8,20 @@ export type Chord = string;
 
 type Pressed = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>;
 
-/** The first that is bound counts: a sign that needs Alt on some keyboards (`[`) is still that sign. */
-export function chordsOf({ key, code, shiftKey, ctrlKey, metaKey, altKey }: Pressed): readonly Chord[] {
+/**
+ * The chords that a key press can mean; the first one that is bound counts. A sign that needs Alt on some keyboards (`[`) is still that
+ * sign, and a non-Latin letter falls back to its position.
+ */
+export function chordsOf(event: Pressed): readonly Chord[] {
+  return [...new Set([...chordsOfKey(event.key, event), ...latinChordsOf(event)])];
+}
+
+/** The chords under which a new binding is stored, so that it works in every layout of a user who switches between scripts. */
+export function latinChordsOf(event: Pressed): readonly Chord[] {
+  return chordsOfKey(latinKey(event), event);
+}
+
+function chordsOfKey(key: string, { code, shiftKey, ctrlKey, metaKey, altKey }: Pressed): readonly Chord[] {
   const shift = shiftKey ? 'Shift ' : '';
   const typed = altKey && isSign(key) ? [key] : [];
   if (altKey && !ctrlKey && !metaKey) return [`Alt ${shift}${code}`, ...typed];

@@ -62,7 +62,8 @@ test('what moves, types or leaves a control is bound to nothing else, nor are di
 test('of changed keys that a browser has kept only what makes sense is taken', () => {
   expect(sensible({ crash: 'q', goTo: 'Shift q' })).toEqual({ crash: 'q', goTo: 'Shift q' });
   expect(sensible({ crash: 'g', goTo: 'k' }), 'swapped').toEqual({ crash: 'g', goTo: 'k' });
-  expect(sensible({ crash: 'g' }), 'two acts, one key').toEqual({});
+  expect(sensible({ crash: 'g' }), "another command's default key").toEqual({ crash: 'g' });
+  expect(sensible({ goTo: 'q', crash: 'q', fork: 'e' }), 'one key twice').toEqual({ goTo: 'q', fork: 'e' });
   for (const found of [
     null,
     7,

@@ -2,31 +2,36 @@
 import type { Session } from '#session';
 import { ACTS } from './acts.ts';
 import { bound } from './bindings.ts';
+import type { KeyAct } from './default-keys.ts';
 import { isSwitchedOff } from './single-keys.ts';
+import { isTextField, typesWithAlt } from './text-field.ts';
 
 export function press(event: KeyboardEvent, session: Session): void {
   const { key, target } = event;
-  if (key === 'Escape' && isWriting(target)) (target as HTMLElement).blur();
-  const digit = /^[1-9]$/.test(key) && !event.altKey && !event.ctrlKey && !event.metaKey ? Number(key) : undefined;
-  const found = bound(event) ?? (digit === undefined ? undefined : { act: 'node' as const, chord: key });
-  if (found === undefined || event.defaultPrevented || isSwitchedOff(found.chord)) return;
-  // With Alt nothing is typed: those work everywhere.
-  if (!found.chord.startsWith('Alt ') && (isElsewhere(target) || isLeftToControl(event))) return;
+  if (key === 'Escape' && isTextField(target)) (target as HTMLElement).blur();
+  const act = shortcutOf(event);
+  if (act === undefined) return;
   event.preventDefault();
   // A button that was clicked would be pressed once more when the key comes up.
   if (key === ' ' && target instanceof HTMLElement) target.blur();
-  if (digit === undefined) ACTS[found.act](session);
+  const digit = digitOf(event);
+  if (digit === undefined) ACTS[act](session);
   else session.select({ type: 'node', node: digit });
 }
 
-function isElsewhere(target: EventTarget | null): boolean {
-  return isWriting(target) || document.querySelector('dialog[open]') !== null;
+/** The command that a key runs; undefined if it has none, or if the key belongs to a text field, a dialog or the focused control. */
+export function shortcutOf(event: KeyboardEvent): KeyAct | undefined {
+  const { key, target } = event;
+  const found = bound(event) ?? (digitOf(event) === undefined ? undefined : { act: 'node' as const, chord: key });
+  if (found === undefined || event.defaultPrevented || isSwitchedOff(found.chord)) return undefined;
+  const isTaken = found.chord.startsWith('Alt ')
+    ? isTextField(target) && typesWithAlt(key, navigator.platform)
+    : isTextField(target) || document.querySelector('dialog[open]') !== null || isLeftToControl(event);
+  return isTaken ? undefined : found.act;
 }
 
-function isWriting(target: EventTarget | null): boolean {
-  if (!(target instanceof HTMLElement)) return false;
-  if (target instanceof HTMLInputElement) return target.type !== 'checkbox' && target.type !== 'radio' && target.type !== 'range';
-  return target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
+function digitOf({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): number | undefined {
+  return /^[1-9]$/.test(key) && !altKey && !ctrlKey && !metaKey ? Number(key) : undefined;
 }
 
 /** Keys that a focused control needs for itself. */

@@ -1,8 +1,10 @@
 /** The window of who presents: what is on the screen, what comes, what to say, and how late it is. It has no run of its own. */
+
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import { type SpeakerAct, type SpeakerLine, type SpeakerNews, speakerLine } from '#session';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { latinKey } from '../latin-key.ts';
 import { useText, WithWords } from '../session-context.tsx';
 import { CardApp } from './card-app.tsx';
 import styles from './speaker.module.css';
@@ -103,7 +105,7 @@ const KEYS: Readonly<Record<string, SpeakerAct>> = {
 function useKeys(send: (act: SpeakerAct) => void): void {
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
-      const act = KEYS[event.key];
+      const act = KEYS[latinKey(event)];
       if (act === undefined || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
       event.preventDefault();
       send(act);

@@ -1,5 +1,6 @@
 /** The keys of a presenter and of a clicker. They come before the keys of the page, which go on for all that is not named here. */
 import { useEffect, useRef } from 'react';
+import { latinKey } from '../latin-key.ts';
 import { toggleFullScreen } from './presenting.ts';
 import type { Show } from './use-show.ts';
 
@@ -10,7 +11,7 @@ export function usePresenterKeys(show: Show, openSpeaker: () => void): void {
     const press = (event: KeyboardEvent) => {
       if (event.altKey || event.ctrlKey || event.metaKey || document.querySelector('dialog[open]') !== null) return;
       // Shift+F5 is "start from the current slide" on a remote: the presentation stays where it is.
-      const act = event.key === 'F5' && event.shiftKey ? () => {} : actOf(event.key, now.current.show, now.current.openSpeaker);
+      const act = event.key === 'F5' && event.shiftKey ? () => {} : actOf(latinKey(event), now.current.show, now.current.openSpeaker);
       if (act === undefined || leavesToControl(event)) return;
       event.preventDefault();
       event.stopPropagation();
@@ -28,7 +29,7 @@ const REMOTE_KEYS: ReadonlySet<string> = new Set(['PageDown', 'PageUp', 'F5', 'E
 function leavesToControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   // In the etcd terminal the presenter types. The keys of a remote still turn the scenes.
-  if (target.closest('textarea, input[type="text"]') !== null) return !REMOTE_KEYS.has(key);
+  if (target.closest('textarea, input:not([type]), input[type="text"], input[type="search"]') !== null) return !REMOTE_KEYS.has(key);
   return key === ' ' && target.closest('button') !== null;
 }
 

@@ -3,9 +3,11 @@ import { Suspense, useEffect, useRef, useState } from 'react';
 import { FRAGMENT_LIMIT } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
+import { DownloadHint } from '../export/download-hint.tsx';
 import { useWork, type Work } from '../export/work.ts';
 import { later } from '../later.ts';
 import { openDialog } from '../page-dialogs.ts';
+import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { copyText } from './copy.ts';
 import { EmbedCode } from './embed-code.tsx';
@@ -32,6 +34,15 @@ export function ShareDialog({ onClose, part }: ShareProps) {
   const work = useWork();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
+  // The field gets the focus while it is still empty.
+  useEffect(() => {
+    if (link !== '' && document.activeElement === field.current) field.current?.select();
+  }, [link]);
+  const copy = async () => {
+    const isCopied = await copyText(link);
+    say(isCopied ? 'copied' : 'by-hand');
+    if (!isCopied) field.current?.focus();
+  };
   const turn = (to: string) => setMore(more === to ? undefined : to);
   return (
     <Dialog title={share.title} onClose={onClose} className={styles.share}>
@@ -45,7 +56,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
         <p className={styles.muted}>{isTooLong(link) ? share.tooLong(link.length, FRAGMENT_LIMIT) : share.long(link.length)}</p>
       )}
       <div className={styles.ways}>
-        <Button onClick={() => void copyText(link).then((done) => say(done ? 'copied' : 'by-hand'))}>{share.copy}</Button>
+        <Button onClick={() => void copy()}>{share.copy}</Button>
         <Button aria-expanded={more === 'qr'} onClick={() => turn('qr')}>
           {share.qr}
         </Button>
@@ -57,6 +68,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
         </Button>
         <Button onClick={() => openDialog('export')}>{exports.open}</Button>
       </div>
+      <DownloadHint />
       {more === 'qr' && (
         <Suspense>
           <QrCode text={link} />
@@ -76,16 +88,9 @@ function SaveFile({ link }: { readonly link: string }) {
   const { share } = useText();
   const name = useSessionState((state) => state.name);
   const step = useSessionState((state) => state.cursor);
-  const save = () => {
-    const address = URL.createObjectURL(new Blob([`${link}\n`], { type: 'text/plain' }));
-    const anchor = document.createElement('a');
-    anchor.href = address;
-    anchor.download = share.fileName(name.replaceAll(/[^\w-]+/g, '-') || 'run', step);
-    anchor.click();
-    URL.revokeObjectURL(address);
-  };
+  const download = () => save(share.fileName(name.replaceAll(/[^\w-]+/g, '-') || 'run', step), `${link}\n`);
   return (
-    <Button disabled={link === ''} onClick={save}>
+    <Button disabled={link === ''} onClick={download}>
       {share.file}
     </Button>
   );

@@ -44,8 +44,8 @@ export function useMoment(): Moment {
         ...(chosen.names && { names }),
       };
       const preview = chosen.preview ? previewPage(session.scenario().name, lang) : '';
-      const address = await momentAddress(session, view, chosen.notes, preview);
-      const copied = await copyText(address);
+      const pending = momentAddress(session, view, chosen.notes, preview);
+      const [address, copied] = await Promise.all([pending, copyText(pending)]);
       if (!wanted) return;
       setLink(address);
       say(copied ? 'copied' : 'by-hand');

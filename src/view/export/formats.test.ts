@@ -84,6 +84,13 @@ describe('tables', () => {
     expect(csv).toContain(",'＝1+1,'＠x,");
   });
 
+  test('a cell with a semicolon is quoted, because some locales separate cells with it', () => {
+    const other = run();
+    other.runTo(40);
+    other.act({ type: 'request', node: 1, op: { type: 'put', key: 'a;=2+2', value: '北京' } });
+    expect(callsCsv((number) => other.frames[number] as Frame, { from: 0, to: other.head.number })).toContain(',"a;=2+2",北京,');
+  });
+
   test('a row a call, with its time, and no formulas', () => {
     const [head = [], first = [], second = [], ...rest] = table(callsCsv(frameAt, all));
     const column = (cells: readonly string[], name: string) => cells[head.indexOf(name)];

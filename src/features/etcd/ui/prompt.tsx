@@ -1,9 +1,11 @@
 /** The command line of a member, with history and completion. A command that is run becomes part of the scenario. */
+
 import { type ClipboardEvent, type KeyboardEvent, useId, useMemo, useState } from 'react';
 import type { NodeId } from '#raft';
 import { type FrameNumber, LIMITS } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { latinKey } from '#ui/latin-key.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { completionsOf } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -52,7 +54,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
     const { selectionStart, selectionEnd, value } = event.currentTarget;
     const isOneLine = !value.includes('\n');
     const done = () => event.preventDefault();
-    if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) {
+    if (event.key === 'Enter' && !event.shiftKey) {
       done();
       submit();
     } else if (event.key === 'ArrowUp' && (isOneLine || back > 0)) {
@@ -61,7 +63,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
     } else if (event.key === 'ArrowDown' && back > 0) {
       done();
       recall(-1);
-    } else if (event.key === 'c' && event.ctrlKey && selectionStart === selectionEnd) {
+    } else if (latinKey(event) === 'c' && event.ctrlKey && selectionStart === selectionEnd) {
       done();
       if (isRunning) onInterrupt();
       else setLine('');

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { Session } from '#session';
 import { bound } from '#ui/keys/bindings.ts';
 import type { KeyAct } from '#ui/keys/default-keys.ts';
-import { press } from '#ui/keys/press.ts';
+import { press, shortcutOf } from '#ui/keys/press.ts';
 
 const LOOKING = new Set<KeyAct>([
   ...(['play', 'next', 'previous', 'nextDelivery', 'previousDelivery', 'nextTerm', 'previousTerm', 'start', 'end'] as const),
@@ -18,7 +18,7 @@ export function useObservedKeys(session: Session): void {
     const listen = (event: KeyboardEvent) => {
       const act = bound(event)?.act;
       if (act === undefined || LOOKING.has(act)) press(event, session);
-      else if (REFUSED.has(act) && document.querySelector('dialog[open]') === null) void session.fork();
+      else if (REFUSED.has(act) && shortcutOf(event) !== undefined) void session.fork();
     };
     window.addEventListener('keydown', listen);
     return () => window.removeEventListener('keydown', listen);

@@ -82,6 +82,10 @@ export const EXPORT_EN = {
       `This run is larger than ${kibibytes} KiB, the maximum for a file, because of its loaded disks. Share it as a link.`,
     unreadable: 'The browser could not read this file.',
     saved: (name: string) => `Saved ${name}.`,
+    requested: (name: string) => `Asked the browser to save ${name}.`,
+    framed: 'The page around this frame may block downloads.',
+    ownTab: 'Open in a new tab',
+    failed: (cause: string) => `That did not work: ${cause}`,
     name: (scenario: string) => `${scenario}.raft`,
   },
   help: {
@@ -149,7 +153,8 @@ export const EXPORT_EN = {
     film: 'Video (WebM)',
     filmAbout: (most: number, view: string) =>
       `A video of the current view (${view}) with one frame for each of these steps, at most ${most}.`,
-    filming: (frame: number, to: number) => `Recording step ${whole(frame)} of ${whole(to)}…`,
+    filming: (frame: number, to: number) => `Recording step ${whole(frame)} of ${whole(to)}… Keep this tab in front.`,
+    notLoaded: 'The video encoder could not be loaded. Check your connection, then reload the page.',
     noFilm: 'This browser cannot record videos. You can still export images.',
     noStage: 'The stage is not visible. Show it and try again.',
     failed: 'The browser could not create this image.',

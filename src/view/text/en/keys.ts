@@ -57,6 +57,8 @@ export const KEYS_EN = {
     refused: (key: string) => `${key} cannot be used here. Press another key, or Esc.`,
     taken: (key: string, act: string) => `${key} is already used for: ${act}.`,
     swap: 'Swap the two keys',
+    none: 'no key',
+    unbound: (acts: readonly string[]) => `No key, because you use the default key for something else: ${acts.join('; ')}.`,
   },
   /** A key that brings another view of the run says which. */
   compare: {

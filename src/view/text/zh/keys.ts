@@ -58,6 +58,8 @@ export const KEYS_ZH: Words<typeof KEYS_EN> = {
     refused: (key) => `这里不能用 ${key}。请按另一个键，或按 Esc。`,
     taken: (key, act) => `${key} 已用于：${act}。`,
     swap: '交换这两个按键',
+    none: '无按键',
+    unbound: (acts) => `以下命令没有按键，因为其默认按键已被你另作他用：${acts.join('；')}。`,
   },
   compare: {
     none: '此次运行还没有其他分支。',

@@ -1,0 +1,38 @@
+/** A sandboxed frame can block downloads, and the page cannot tell. In a frame the page therefore claims no success and offers its own tab. */
+import type { Catalogue } from '#view/text';
+import { useText } from '../session-context.tsx';
+import styles from './export.module.css';
+
+function isFramed(): boolean {
+  return window.parent !== window;
+}
+
+/** The status message after a download was started. */
+export function savedText({ saved, requested }: Catalogue['exports']['file'], name: string): string {
+  return isFramed() ? requested(name) : saved(name);
+}
+
+/** The address follows the run, so it is read again when the link is used. */
+function ownTabAddress(): string {
+  const address = new URL(location.href);
+  address.searchParams.delete('embed');
+  return address.href;
+}
+
+export function DownloadHint() {
+  const { file } = useText().exports;
+  if (!isFramed()) return null;
+  return (
+    <p className={styles.about}>
+      {file.framed}{' '}
+      <a
+        href={ownTabAddress()}
+        target="_blank"
+        rel="noopener"
+        onFocus={({ currentTarget }) => currentTarget.setAttribute('href', ownTabAddress())}
+      >
+        {file.ownTab}
+      </a>
+    </p>
+  );
+}
