@@ -23,7 +23,7 @@ test.each([
 });
 
 test.each([
-  ['head -c 16000000 /dev/zero | base64 | wc -c', '21614039\n'],
+  ['head -c 16000000 /dev/zero | base64 | wc -c', '21614038\n'],
   ['a=$(seq 10000); echo $(for i in $(seq 30); do echo $a; done) | wc -w', '300000\n'],
   ['i=0; while [ $i -lt 5000 ]; do i=$((i+1)); done; echo $i', '5000\n'],
 ])('a large but reasonable line runs: %s', (line, output) => {
