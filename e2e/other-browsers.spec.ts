@@ -1,0 +1,86 @@
+/** Keyboards, input methods and browser features that the test machine lacks, imitated in Chromium. */
+import { readFile } from 'node:fs/promises';
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
+
+/** Replaces every text node with `<font>` elements, as Chrome's translator does, but keeps the words. */
+function translate(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const texts: Text[] = [];
+    while (walker.nextNode()) texts.push(walker.currentNode as Text);
+    const untranslated = texts.filter((text) => text.data.trim() !== '' && text.parentElement?.closest('font, svg, textarea') === null);
+    for (const text of untranslated) {
+      const font = document.createElement('font');
+      font.appendChild(document.createElement('font')).textContent = text.data;
+      text.before(font);
+      text.remove();
+    }
+    return untranslated.length;
+  });
+}
+
+for (const layout of ['learn', 'lab', 'debug'] as const) {
+  test(`a translated page shows the same text as an untranslated one: ${layout}`, async ({ page, context }) => {
+    const [translated, plain] = [new ClusterPage(page), new ClusterPage(await context.newPage())];
+    for (const cluster of [translated, plain]) {
+      await cluster.page.emulateMedia({ reducedMotion: 'reduce' });
+      await cluster.open('#leader-crash?step=60', layout);
+    }
+    const texts = ({ page }: ClusterPage) => page.locator('h1, h2, h3, button, td, dd').allTextContents();
+    for (const key of ['1', '3', 'z', 'z', 'ArrowRight', 'k', 'Home']) {
+      expect(await translate(page), 'text that changed is translated again').toBeGreaterThan(0);
+      for (const cluster of [translated, plain]) {
+        await cluster.page.keyboard.press(key);
+        await cluster.settled();
+      }
+      await expect(async () => expect(await texts(translated), key).toEqual(await texts(plain))).toPass({ timeout: 15_000 });
+    }
+  });
+}
+
+/** Returns false if the page prevented the key's default action. */
+function keyDown(target: Locator, init: KeyboardEventInit): Promise<boolean> {
+  return target.evaluate(
+    (element, given) => element.dispatchEvent(new KeyboardEvent('keydown', { ...given, bubbles: true, cancelable: true })),
+    init,
+  );
+}
+
+test('Option types its character in a text field, and keys of an input method run nothing', async ({ page }) => {
+  await new ClusterPage(page).open('#leader-crash?step=60');
+  await keyDown(page.locator('body'), { key: 'л', code: 'KeyK', ctrlKey: true });
+  const palette = page.getByRole('dialog', { name: 'Commands' });
+  const field = palette.locator('input');
+  expect(await keyDown(field, { key: '|', code: 'KeyL', altKey: true, shiftKey: true }), 'French').toBe(true);
+  expect(await keyDown(field, { key: '#', code: 'Digit3', altKey: true }), 'British').toBe(true);
+  expect(await keyDown(field, { key: 'Enter', isComposing: true }), 'Chromium').toBe(true);
+  expect(await keyDown(field, { key: 'Enter', keyCode: 229 }), 'Safari').toBe(true);
+  expect(await keyDown(field, { key: 'ArrowDown', isComposing: true })).toBe(true);
+  await expect(palette).toBeVisible();
+  await keyDown(field, { key: 'Enter' });
+  await expect(palette).toBeHidden();
+});
+
+test('without a clipboard the link is selected', async ({ page }) => {
+  await new ClusterPage(page).open('#leader-crash?step=60');
+  await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await page.getByRole('button', { name: 'Share' }).click();
+  const selected = (input: HTMLInputElement) => input.value.slice(input.selectionStart ?? 0, input.selectionEnd ?? 0);
+  await expect.poll(() => page.getByRole('dialog').locator('input[readonly]').evaluate(selected)).toContain('#leader-crash');
+});
+
+test('exports mark CSV as UTF-8, report a lost video library, and offer a tab of their own in a frame', async ({ page }) => {
+  await new ClusterPage(page).open('#leader-crash?step=60');
+  await page.evaluate(() => Object.defineProperty(window, 'parent', { value: {} }));
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: /^Files and export/ }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: /CSV/ }).first().click();
+  expect(await readFile(await (await download).path(), 'utf8')).toMatch(/^\uFEFFframe,/);
+  await expect(page.getByText(/^Asked the browser to save/)).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Open in a new tab' })).toHaveAttribute('href', /#leader-crash/);
+  await page.route('**/assets/*.js', (route) => route.abort());
+  await page.getByRole('button', { name: 'Video (WebM)' }).click();
+  await expect(page.getByText('The video encoder could not be loaded.')).toBeVisible();
+});
