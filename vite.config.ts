@@ -47,6 +47,8 @@ const contentSecurityPolicy: Plugin = {
   ],
 };
 
+const notices = thirdParty();
+
 export default defineConfig({
   // Relative, so that dist/ works under any path of any static host.
   base: './',
@@ -54,9 +56,9 @@ export default defineConfig({
     react(),
     contentSecurityPolicy,
     manual(POLICY),
-    ...[compiledAhead(), previews(), thirdParty(), serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
+    ...[compiledAhead(), previews(), notices.main, serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
   ],
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: notices.workers },
   build: {
     target: 'es2023',
     sourcemap: true,

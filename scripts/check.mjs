@@ -7,6 +7,15 @@
 import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
 
+if (process.argv.length > 2) {
+  const wantsHelp = ['--help', '-h'].includes(process.argv[2]);
+  const usage =
+    'npm run check\n\nChecks types, format, lint and import rules. Takes no arguments. Exit codes: 0 passed, 1 failed, 2 a bad argument.';
+  if (wantsHelp) console.log(usage);
+  else console.error(`Unexpected argument '${process.argv[2]}'.\n\n${usage}`);
+  process.exit(wantsHelp ? 0 : 2);
+}
+
 const root = resolve(import.meta.dirname, '..');
 const bin = (name) => resolve(root, 'node_modules/.bin', name);
 

@@ -1,18 +1,12 @@
-import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { notices } from './third-party.ts';
 
-test('every library that the page is made of has its notice, with its copyright', () => {
-  const text = notices();
-  const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as { dependencies: Record<string, string> };
-  const parts = text.split('-'.repeat(80));
-  for (const [name, version] of Object.entries(dependencies)) {
-    expect(
-      parts.find((part) => part.includes(`\n${name} ${version} (`)),
-      name,
-    ).toMatch(/copyright|public domain|licen[cs]e/i);
-  }
-  // What they need themselves is in the page too.
-  expect(text).toContain('\nd3-shape ');
-  expect(text).toContain('\nscheduler ');
+test('each package that has a bundled module gets one notice, with its licence text', () => {
+  const files = ['node_modules/react/index.js', 'node_modules/react/jsx-runtime.js', 'node_modules/@polka/url/build.mjs', 'src/main.tsx'];
+  const text = notices([...files.map((file) => resolve(file)), '\0vite/preload-helper.js']);
+  expect([...text.matchAll(/^(\S+) \d+\.\d+\.\S+ \(MIT\)$/gm)].map(([, name]) => name)).toEqual(['@polka/url', 'react']);
+  expect(text).toContain('Copyright (c) Meta Platforms');
+  // @polka/url has no licence file.
+  expect(text).toContain('Copyright (c) Luke Edwards\n\nPermission is hereby granted');
 });

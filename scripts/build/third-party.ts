@@ -1,17 +1,43 @@
-/** Writes THIRD-PARTY.txt beside the page: the notices that the libraries in it ask for wherever a copy goes. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+/** Writes THIRD-PARTY.txt into a build: the licence of every package whose code the bundler included. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Plugin } from 'vite';
-
-const ROOT = resolve(import.meta.dirname, '../..');
 
 export const NOTICES = 'THIRD-PARTY.txt';
 
-export function thirdParty(): Plugin {
+const MIT_TERMS = `Permission is hereby granted, free of charge, to any person obtaining a copy
+of this software and associated documentation files (the "Software"), to deal
+in the Software without restriction, including without limitation the rights
+to use, copy, modify, merge, publish, distribute, sublicense, and/or sell
+copies of the Software, and to permit persons to whom the Software is
+furnished to do so, subject to the following conditions:
+
+The above copyright notice and this permission notice shall be included in
+all copies or substantial portions of the Software.
+
+THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
+OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN
+THE SOFTWARE.`;
+
+/** Vite bundles each worker separately, before it writes the main bundle. Pass `workers` to `worker.plugins` and `main` to `plugins`. */
+export function thirdParty(): { readonly main: Plugin; readonly workers: () => Plugin[] } {
+  const modules = new Set<string>();
+  const renderChunk: Plugin['renderChunk'] = (_code, chunk) => {
+    for (const [id, { renderedLength }] of Object.entries(chunk.modules)) if (renderedLength > 0) modules.add(id);
+    return null;
+  };
   return {
-    name: 'third-party',
-    generateBundle() {
-      this.emitFile({ type: 'asset', fileName: NOTICES, source: notices() });
+    workers: () => [{ name: 'third-party-in-worker', renderChunk }],
+    main: {
+      name: 'third-party',
+      renderChunk,
+      generateBundle() {
+        this.emitFile({ type: 'asset', fileName: NOTICES, source: notices(modules) });
+      },
     },
   };
 }
@@ -20,38 +46,31 @@ interface Manifest {
   readonly name: string;
   readonly version: string;
   readonly license?: string;
-  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly author?: string | { readonly name: string };
+  readonly repository?: string | { readonly url?: string };
 }
 
-/** All that `dependencies` bring, each once, by name. */
-export function notices(): string {
-  const found = new Map<string, string>();
-  const add = (name: string, from: string) => {
-    const folder = folderOf(name, from);
-    if (found.has(folder)) return;
-    const manifest = manifestIn(folder);
-    found.set(folder, `${manifest.name} ${manifest.version} (${manifest.license ?? 'see below'})\n\n${licenceIn(folder)}`);
-    for (const next of Object.keys(manifest.dependencies ?? {})) add(next, folder);
-  };
-  for (const name of Object.keys(manifestIn(ROOT).dependencies ?? {})) add(name, ROOT);
-  return `Flotilla is made with these libraries.\n\n${[...found.values()].sort().join(`\n\n${'-'.repeat(80)}\n\n`)}\n`;
+/** Returns the notices of the packages that contain the given module files, each once, sorted by name. */
+export function notices(modules: Iterable<string>): string {
+  const folders = [...modules].flatMap((id) => /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id.replaceAll('\\', '/')) ?? []);
+  const parts = new Set([...new Set(folders)].map(noticeOf));
+  return `Flotilla is made with these libraries.\n\n${[...parts].sort().join(`\n\n${'-'.repeat(80)}\n\n`)}\n`;
 }
 
-/** Where a package finds another one: beside itself or further up. */
-function folderOf(name: string, from: string): string {
-  const folder = join(from, 'node_modules', name);
-  if (existsSync(folder)) return folder;
-  const up = resolve(from, '..');
-  if (up === from) throw new Error(`${name} is not installed`);
-  return folderOf(name, up);
-}
-
-function manifestIn(folder: string): Manifest {
-  return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
-}
-
-function licenceIn(folder: string): string {
+function noticeOf(folder: string): string {
+  const {
+    name,
+    version,
+    license = 'see below',
+    author,
+    repository,
+  } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+  const source = typeof repository === 'string' ? repository : repository?.url;
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
-  if (files.length === 0) throw new Error(`${folder} has no licence to copy`);
-  return files.map((file) => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n');
+  const texts = files.map((file) => readFileSync(join(folder, file), 'utf8').trim());
+  // sirv and @polka/url declare the MIT licence and their author, but ship no licence file.
+  if (texts.length === 0 && license === 'MIT' && author !== undefined)
+    texts.push(`Copyright (c) ${typeof author === 'string' ? author : author.name}\n\n${MIT_TERMS}`);
+  if (texts.length === 0) throw new Error(`${folder} has no licence to copy`);
+  return [`${name} ${version} (${license})${source === undefined ? '' : `\nSource: ${source}`}`, ...texts].join('\n\n');
 }

@@ -1,6 +1,20 @@
-/** `npm run fence`: prints what is wrong with the floors; red when there is anything. */
+/** `npm run fence`: prints every violation of the import rules. */
+import { atMost, runCommand } from '../../src/cli/command.ts';
+import { processTerminal } from '../../src/cli/terminal.ts';
 import { complaintsAbout } from './fence.ts';
 
-const found = complaintsAbout(process.cwd());
-for (const complaint of found) console.error(complaint);
-if (found.length > 0) process.exitCode = 1;
+const FENCE = {
+  name: 'fence',
+  summary: 'Checks the import rules between layers.',
+  forms: ['[options]'],
+  options: {},
+  exitCodes: { 0: 'no rule is violated', 1: 'a rule is violated' },
+};
+
+const terminal = processTerminal();
+process.exitCode = await runCommand(FENCE, process.argv.slice(2), terminal, ({ positionals }) => {
+  atMost(0, positionals);
+  const found = complaintsAbout(process.cwd());
+  for (const complaint of found) terminal.complain(complaint);
+  return found.length > 0 ? 1 : 0;
+});

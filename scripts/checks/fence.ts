@@ -43,7 +43,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },
   { of: /^cli\//, may: [...PURE, '#node/conformance', '#view/', '#features/', '#programs', '#package', 'node:', 'comlink', 'sirv'] },
-  { of: /^library\//, may: [...PURE, '#view/', '#features/'] },
+  { of: /^library\//, may: [...PURE, '#view/'] },
   { of: /^main\.tsx$/, may: ['#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
   { of: /^page-features\.ts$/, may: ['#features', '#programs'] },
   { of: /^worker\.ts$/, may: ['#wal', '#programs', 'comlink'] },

@@ -18,6 +18,14 @@ const source = resolve(root, 'src');
 const FLOORS = ['raft', 'node', 'wal', 'sim', 'scenario', 'proof', 'session'];
 /** Tested by runs of many clusters, or checks themselves, or tables: they are changed only if they are named. */
 const APART = /\/(?:groups|regions|conformance|check|presets|course)\//;
+const USAGE = `npm run mutants -- [--concurrency N] [--sample N [--seed S]] [PLACE…]
+
+Runs mutation tests. PLACE is a file of src/raft, or a file or folder with its layer (sim/network); the default is all of src/raft.
+--sample mutates only N random lines. Exit codes: 0 every mutant is killed or listed as equivalent, 1 otherwise.`;
+if (process.argv.includes('--help') || process.argv.includes('-h')) {
+  console.log(USAGE);
+  process.exit(0);
+}
 const { values, positionals } = parseArgs({
   options: {
     concurrency: { type: 'string', default: '1' },
@@ -26,6 +34,11 @@ const { values, positionals } = parseArgs({
   },
   allowPositionals: true,
 });
+for (const [name, text] of Object.entries(values)) {
+  if (/^\d+$/.test(text)) continue;
+  console.error(`--${name} ${text}: a whole number is needed.\n\n${USAGE}`);
+  process.exit(1);
+}
 /** With their floor. */
 const files = positionals.length > 0 ? positionals.flatMap(named) : sourcesOf('raft');
 const places = Number(values.sample) > 0 ? linesByChance(Number(values.sample)) : files;

@@ -3,7 +3,7 @@ import type { BreakId, RuleName } from '#raft';
 import type { FrameNumber } from '#sim';
 import { EVERY_BEHAVIOUR_EN } from './every-behaviour.ts';
 
-interface RuleText {
+export interface RuleText {
   readonly title: string;
   /** One plain sentence. */
   readonly says: string;
@@ -11,7 +11,7 @@ interface RuleText {
   readonly no?: string;
 }
 
-interface BreakText {
+export interface BreakText {
   readonly does: string;
   /** Implementations that had this bug; absent when none is known. Links are in rulebook/bug-reports.ts. */
   readonly who?: string;

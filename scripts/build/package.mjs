@@ -1,0 +1,62 @@
+/**
+ * npm's `prepare` step: builds what the package ships, which is the page in dist/ and the command and library in lib/.
+ * With FLOTILLA_KEEP_DIST set, the existing dist/ is used. Messages go to standard error, because scripts read the output of `npm pack`.
+ */
+import { chmodSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { writeDeclarations } from './declarations.mjs';
+
+const root = resolve(import.meta.dirname, '../..');
+const LIBRARIES = ['raft', 'sim', 'scenario'];
+
+// npm also runs `prepare` after installing this project's own dependencies, where no build is wanted.
+const { npm_command: command = '', npm_config_local_prefix: project = '/', npm_config_global: global } = process.env;
+if (/^(ci|install)/.test(command) && resolve(project) === root && global !== 'true') process.exit(0);
+
+const { build, runnerImport } = await import('vite');
+process.env.NODE_ENV = 'production';
+
+if (!process.env.FLOTILLA_KEEP_DIST) {
+  console.error('Building the page…');
+  await build({ root, logLevel: 'error' });
+}
+
+console.error('Building the command and the library…');
+const { module } = await runnerImport(join(root, 'scripts/build/third-party.ts'), { configFile: false });
+await build({
+  configFile: false,
+  root,
+  logLevel: 'error',
+  publicDir: false,
+  plugins: [module.thirdParty().main],
+  // Everything is bundled, so the package has no dependencies.
+  ssr: { noExternal: true },
+  build: {
+    ssr: true,
+    ssrEmitAssets: true,
+    outDir: 'lib',
+    target: 'node20',
+    minify: false,
+    sourcemap: 'hidden',
+    rolldownOptions: {
+      input: {
+        cli: join(root, 'src/cli/bin.ts'),
+        ...Object.fromEntries(LIBRARIES.map((name) => [name, join(root, `src/library/${name}.ts`)])),
+      },
+      // Without Node's own helpers, so that the library also works in a browser bundle.
+      platform: 'neutral',
+      treeshake: { moduleSideEffects: [{ test: /\/src\/(raft|wal|node|sim|scenario|proof|view)\//, sideEffects: false }] },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: 'chunks/[name]-[hash].js',
+        postBanner: ({ name, isEntry }) => (isEntry && name === 'cli' ? '#!/usr/bin/env node' : ''),
+      },
+    },
+  },
+});
+chmodSync(join(root, 'lib/cli.js'), 0o755);
+writeDeclarations(
+  root,
+  LIBRARIES.map((name) => `library/${name}.ts`),
+  join(root, 'lib/types'),
+);

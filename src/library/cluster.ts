@@ -1,0 +1,101 @@
+/** The library's simulated cluster: a run whose options and commands are validated like those of a link. */
+import { type Act, fromCompact, type Scenario } from '#scenario';
+import { type ClusterSetup, type Command, type Frame, LIMITS, LocalRun, NEW_CLUSTER, NEW_REGIONS } from '#sim';
+import { RUN_OPTIONS } from './run-options.ts';
+
+/** The options of a scenario file's `cluster:` section, with times in microseconds, and a 32-bit seed (default: 1). */
+export type ClusterOptions = Partial<Omit<ClusterSetup, 'logs'>> & { readonly seed?: number };
+
+/** Runs in virtual time, and only inside its methods. The same options and calls always give the same frames. */
+export class Cluster {
+  readonly #initial: Scenario;
+  readonly #run: LocalRun;
+  readonly #acts: Act[] = [];
+  #now = 0;
+
+  /** Throws a RangeError that names the option if one is unknown or invalid. */
+  constructor({ seed = 1, ...options }: ClusterOptions = {}) {
+    const unknown = Object.keys(options).find((name) => !Object.hasOwn(NEW_CLUSTER, name));
+    if (unknown !== undefined) throw new RangeError(`Unknown cluster option "${unknown}".`);
+    const setup = { ...NEW_CLUSTER, ...(options.regions?.length ? NEW_REGIONS : {}), ...options };
+    const checked = fromCompact({ n: '', s: seed, c: setup, a: [] });
+    if (!checked.ok) {
+      const { detail } = checked.problem;
+      if (detail === 'cluster') throw new RangeError(`These cluster options cannot be combined: ${JSON.stringify(options)}.`);
+      throw new RangeError(`Invalid value for ${detail === 's' ? 'seed' : detail.replace('cluster.', '')}.`);
+    }
+    this.#initial = checked.value;
+    this.#run = new LocalRun(checked.value.cluster, seed, RUN_OPTIONS);
+  }
+
+  /** The newest frame. */
+  get frame(): Frame {
+    return this.#run.head;
+  }
+
+  /** All frames so far; frame n is at index n. */
+  get frames(): readonly Frame[] {
+    return this.#run.frames;
+  }
+
+  /** The virtual time in microseconds. After `runFor` it can be later than the newest frame. */
+  get now(): number {
+    return Math.max(this.#now, this.frame.time);
+  }
+
+  /** Processes one event and returns its frame, or undefined if no event is pending. Throws a RangeError at the size limit of a run. */
+  step(): Frame | undefined {
+    this.#checkSize();
+    return this.#run.step();
+  }
+
+  /** Executes a command now and returns its frame. Throws a RangeError if it is invalid or names a missing node or region. */
+  act(command: Command): Frame {
+    this.#checkSize();
+    if (this.#acts.length >= LIMITS.acts) throw new RangeError(`A run has at most ${LIMITS.acts} commands.`);
+    const checked = fromCompact({ n: '', s: 0, c: {}, a: [[0, command]] });
+    const valid = checked.ok ? checked.value.acts[0]?.command : undefined;
+    if (valid === undefined || Object.keys(command).some((key) => !Object.hasOwn(valid, key)))
+      throw new RangeError(`Invalid command: ${JSON.stringify(command)}.`);
+    if ('node' in valid && valid.node > this.frame.nodes.length) throw new RangeError(`There is no node ${valid.node}.`);
+    if ((valid.region ?? 1) > (this.frame.regions?.length ?? 1)) throw new RangeError(`There is no region ${valid.region}.`);
+    const at = this.now > this.frame.time ? this.now : undefined;
+    this.#acts.push({ after: this.frame.number, command: valid, ...(at !== undefined && { at }) });
+    return this.#run.act(valid, at);
+  }
+
+  /** Advances the clock by `micros` and returns the newest frame. */
+  runFor(micros: number): Frame {
+    this.#advance(micros, () => false);
+    return this.frame;
+  }
+
+  /** Runs until `condition` holds and returns that frame. Throws if it does not hold within `micros` (default: 10 s). */
+  runUntil(condition: (frame: Frame) => unknown, micros = 10_000_000): Frame {
+    if (this.#advance(micros, condition)) return this.frame;
+    throw new Error(`The condition did not hold within ${micros} microseconds of virtual time.`);
+  }
+
+  /** Returns the seed, options and commands so far, for `runScenario` and `scenarioLink` of `flotilla/scenario`. */
+  toScenario(): Scenario {
+    return { ...this.#initial, name: 'cluster', acts: [...this.#acts] };
+  }
+
+  #advance(micros: number, condition: (frame: Frame) => unknown): boolean {
+    if (!Number.isSafeInteger(micros) || micros < 0) throw new RangeError(`A duration is a whole number of microseconds, not ${micros}.`);
+    const end = this.now + micros;
+    while (!condition(this.frame)) {
+      if ((this.#run.due() ?? Number.POSITIVE_INFINITY) > end) {
+        this.#now = end;
+        return false;
+      }
+      this.step();
+    }
+    return true;
+  }
+
+  #checkSize(): void {
+    if (this.frame.number >= LIMITS.frames || this.#run.isFull())
+      throw new RangeError(`The run has reached its size limit at frame ${this.frame.number}.`);
+  }
+}

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { decodeLink } from '#scenario';
+import { describeProblem, readScenarioFile, runScenario, runScenarioFile, scenarioLink } from './scenario.ts';
+import { Cluster, type ClusterOptions, type Command, leaderOf } from './sim.ts';
+
+test.each<ClusterOptions>([{}, { etcd: true }, { regions: [{ from: 'a', on: [1, 2, 3] }] }])(
+  'a cluster with %j replays from its link to the same hash',
+  async (options) => {
+    const cluster = new Cluster({ seed: 3, voters: 3, ...options });
+    const leader = leaderOf(cluster.runUntil(leaderOf)) ?? expect.unreachable();
+    const elected = cluster.now;
+    cluster.runFor(123_457);
+    expect(cluster.act({ type: 'crash', node: leader.id }).time).toBe(elected + 123_457);
+    const { number, hash } = cluster.runUntil(leaderOf);
+    const opened = decodeLink(await scenarioLink(cluster.toScenario(), number), () => undefined);
+    expect(opened.ok && runScenario(opened.value.scenario, opened.value.step).last.hash).toBe(hash);
+  },
+);
+
+test('a cluster has the defaults of a scenario file', () => {
+  const read = readScenarioFile('scenario: a\nseed: 1\ncluster:\n  regions: a on 1 2 3\n');
+  expect(new Cluster({ regions: [{ from: 'a', on: [1, 2, 3] }] }).toScenario().cluster).toEqual(read.ok && read.file.cluster);
+});
+
+test.each([
+  [{ voter: 3 }, 'Unknown cluster option "voter".'],
+  [{ voters: 0 }, 'Invalid value for voters.'],
+  [{ seed: -1 }, 'Invalid value for seed.'],
+  [{ leaseReads: true }, 'These cluster options cannot be combined: {"leaseReads":true}.'],
+])('the options %j are rejected', (options, message) => {
+  expect(() => new Cluster(options as ClusterOptions)).toThrow(message);
+});
+
+test('invalid commands and durations are rejected and leave the run unchanged', () => {
+  const cluster = new Cluster({ voters: 3 });
+  for (const command of [{ type: 'explode' }, { type: 'crash' }, { type: 'crash', node: 1, hard: true }])
+    expect(() => cluster.act(command as Command)).toThrow('Invalid command');
+  expect(() => cluster.act({ type: 'crash', node: 4 })).toThrow('There is no node 4.');
+  expect(() => cluster.act({ type: 'campaign', node: 1, region: 2 })).toThrow('There is no region 2.');
+  expect(() => cluster.runFor(Number.NaN)).toThrow('whole number of microseconds');
+  expect([cluster.frames.length, cluster.toScenario().acts]).toEqual([1, []]);
+  expect(() => cluster.runUntil(leaderOf, 1_000)).toThrow('did not hold within 1000 microseconds');
+});
+
+test('problems of reading and of running are described with their line', () => {
+  const unreadable = readScenarioFile('scenario: a\nsteps:\n  explode 3\n');
+  expect(unreadable.ok || unreadable.problems.map(describeProblem)).toEqual(['line 3: Unknown command “explode”.']);
+  const read = readScenarioFile('scenario: a\nsteps:\n  drop MsgSnap\n');
+  const trouble = read.ok ? runScenarioFile(read.file).trouble : undefined;
+  expect(trouble && describeProblem(trouble)).toBe('line 3: No MsgSnap is in flight at this moment.');
+});

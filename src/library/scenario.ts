@@ -1,0 +1,39 @@
+/** `flotilla/scenario`: reads and runs scenario files; see docs/library.md. */
+import {
+  encodeLink,
+  type FileProblem,
+  type FileRun,
+  type RunTrouble,
+  runScenario as replay,
+  runScenarioFile as runFile,
+  type Scenario,
+  type ScenarioFile,
+} from '#scenario';
+import type { Frame } from '#sim';
+import { fileProblemText, fileTroubleText } from '#view/export';
+import { EN } from '#view/text';
+import { RUN_OPTIONS } from './run-options.ts';
+
+export type { Expectation, FileProblem, FileRun, ReadScenarioFile, RunTrouble, Scenario, ScenarioFile } from '#scenario';
+export { readScenarioFile } from '#scenario';
+
+/** Runs a file to its last step. A failed expectation is reported in `expectations`, and a step that cannot be taken in `trouble`. */
+export function runScenarioFile(file: ScenarioFile): FileRun {
+  return runFile(file, RUN_OPTIONS);
+}
+
+/** Replays a scenario up to frame `upTo` (default: its last command). It ends earlier if no event is pending. */
+export function runScenario(scenario: Scenario, upTo?: number): { readonly frames: readonly Frame[]; readonly last: Frame } {
+  const { frames, last } = replay(scenario, upTo, RUN_OPTIONS);
+  return { frames, last };
+}
+
+/** Returns the URL fragment, including `#`, that opens the scenario in the page at frame `step`. */
+export function scenarioLink(scenario: Scenario, step?: number): Promise<string> {
+  return encodeLink({ scenario, step }, () => undefined);
+}
+
+/** Describes in English a problem from `readScenarioFile`, or the `trouble` of a run. */
+export function describeProblem(problem: FileProblem | RunTrouble): string {
+  return `line ${problem.line}: ${'column' in problem ? fileProblemText(EN, problem) : fileTroubleText(EN, problem)}`;
+}
