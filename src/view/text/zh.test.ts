@@ -55,6 +55,7 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   entryId: [LAST, LAST],
   expected: BOTH,
   gone: [['甲'], ['甲', '乙']],
+  keyless: [['甲'], ['甲', '乙']],
   groups: [
     [[1, 2], [3]],
     [[1], [2, 3], []],

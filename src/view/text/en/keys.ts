@@ -58,7 +58,7 @@ export const KEYS_EN = {
     taken: (key: string, act: string) => `${key} is already used for: ${act}.`,
     swap: 'Swap the two keys',
     none: 'no key',
-    unbound: (acts: readonly string[]) => `No key, because you use the default key for something else: ${acts.join('; ')}.`,
+    unbound: (keyless: readonly string[]) => `No key, because you use the default key for something else: ${keyless.join('; ')}.`,
   },
   /** A key that brings another view of the run says which. */
   compare: {

@@ -59,7 +59,7 @@ export const KEYS_ZH: Words<typeof KEYS_EN> = {
     taken: (key, act) => `${key} 已用于：${act}。`,
     swap: '交换这两个按键',
     none: '无按键',
-    unbound: (acts) => `以下命令没有按键，因为其默认按键已被你另作他用：${acts.join('；')}。`,
+    unbound: (keyless) => `以下命令没有按键，因为其默认按键已被你另作他用：${keyless.join('；')}。`,
   },
   compare: {
     none: '此次运行还没有其他分支。',
