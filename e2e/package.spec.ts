@@ -73,7 +73,7 @@ test('the examples of docs/cli.md succeed, and transcripts without a path does n
   // --no keeps npx from looking for the name in a registry.
   const output = commands.map((command) => run(command.replace(/^npx /, 'npx --no -- '))).join('');
   for (const expected of [/1 passed, 0 failed/, /one-vote after 3 choices/, /\b4 runs of \d+ events/]) expect(output).toMatch(expected);
-  expect(readdirSync(join(project, 'public/raft'))).toEqual(expect.arrayContaining(['index.html', 'THIRD-PARTY.txt', 'LICENSE.txt']));
+  expect(readdirSync(join(project, 'www/raft'))).toEqual(expect.arrayContaining(['index.html', 'THIRD-PARTY.txt', 'LICENSE.txt']));
   expect(run(`npx --no -- flotilla scenario "${ROOT}/src/scenario/presets/etcd-put.raft"`)).toMatch(/ 0 failed\n$/);
   expect(() => run('npx --no -- flotilla transcripts')).toThrow('There is nothing to run.');
 });
