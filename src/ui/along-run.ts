@@ -1,8 +1,7 @@
 /** What is found in the frames of a run, kept up with it: found once for each session, however many panels ask. */
-import { useStore } from 'zustand';
 import type { Session } from '#session';
 import type { Frame, FrameNumber } from '#sim';
-import { useSession } from './session-context.tsx';
+import { useSession, useSessionState } from './session-context.tsx';
 
 /** Gives what is known up to frame `head`, from what was known before; the same object when there is nothing to add. */
 type Extend<T> = (known: T | undefined, frameAt: (number: FrameNumber) => Frame, head: FrameNumber) => T;
@@ -22,6 +21,6 @@ export function alongRun<T>(extend: Extend<T>): <Part = T>(part?: (known: T) => 
   const knownOf = keptUp(extend);
   return function useAlongRun<Part = T>(part: (known: T) => Part = (known) => known as unknown as Part) {
     const session = useSession();
-    return useStore(session.store, () => part(knownOf(session)));
+    return useSessionState(() => part(knownOf(session)));
   };
 }

@@ -2,13 +2,14 @@
 
 import type { ReactNode } from 'react';
 import { createContext, use, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
-import { useStore } from 'zustand';
+import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
 import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type Language, type MessageNaming, withMessageNames } from '#view/text';
 import { CATALOGUES, cataloguePromise } from './catalogue.ts';
 import { useCatalogue } from './language.ts';
 import { useMessageNaming } from './message-naming.ts';
+import { throttlePlayback } from './throttled-store.ts';
 
 export const SessionContext = createContext<Session | null>(null);
 
@@ -58,20 +59,36 @@ export function useTextIfLoaded(): Catalogue | undefined {
   return useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
 }
 
+const ThrottledContext = createContext(false);
+const throttledStores = new WeakMap<Session, StoreApi<SessionState>>();
+
+/** Its children follow playback about ten times a second. While the run is paused they are exact. */
+export function Throttled({ children }: { readonly children: ReactNode }) {
+  return <ThrottledContext value={true}>{children}</ThrottledContext>;
+}
+
+function useSessionStore(): StoreApi<SessionState> {
+  const session = useSession();
+  if (!useContext(ThrottledContext)) return session.store;
+  const store = throttledStores.get(session) ?? throttlePlayback(session.store, requestAnimationFrame);
+  throttledStores.set(session, store);
+  return store;
+}
+
 export function useSessionState<T>(selector: (state: SessionState) => T): T {
-  return useStore(useSession().store, selector);
+  return useStore(useSessionStore(), selector);
 }
 
 /** The frame shown. Asked anew at every change of the store, since after an undo the same number may be another frame. */
 export function useFrame(): Frame {
   const session = useSession();
-  return useStore(session.store, (state) => session.frame(state.cursor));
+  return useSessionState((state) => session.frame(state.cursor));
 }
 
 /** Where the playhead rests; while it moves, the time of the frame shown (nothing on the screen is drawn anew for time alone). */
 export function useShownTime(frame: Frame): VirtualTime {
   const session = useSession();
-  const rest = useStore(session.store, (state) => (state.playing ? undefined : session.now()));
+  const rest = useSessionState((state) => (state.playing ? undefined : session.now()));
   return rest ?? frame.time;
 }
 

@@ -3,7 +3,7 @@ import { type ComponentType, Suspense } from 'react';
 import { features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { LogPanel } from '../log/log-panel.tsx';
-import { useFirstPageText } from '../session-context.tsx';
+import { Throttled, useFirstPageText } from '../session-context.tsx';
 import { type TabName, tabTitle } from '../tabs.ts';
 import { LegendPanel } from './legend-panel.tsx';
 import styles from './place.module.css';
@@ -14,17 +14,25 @@ export interface Panel {
   readonly bare?: true;
 }
 
+function throttled(Body: ComponentType): ComponentType {
+  return () => (
+    <Throttled>
+      <Body />
+    </Throttled>
+  );
+}
+
 export const PANELS: Partial<Record<TabName, Panel>> = {
-  events: { Body: later(async () => (await import('../inspector/events-panel.tsx')).EventsPanel), bare: true },
+  events: { Body: throttled(later(async () => (await import('../inspector/events-panel.tsx')).EventsPanel)), bare: true },
   why: { Body: later(async () => (await import('../why/why-panel.tsx')).WhyPanel) },
   client: { Body: later(async () => (await import('../inspector/client-panel.tsx')).ClientPanel) },
   groups: { Body: later(async () => (await import('../network/groups-panel.tsx')).GroupsPanel) },
   network: { Body: later(async () => (await import('../network/inbox-panel.tsx')).InboxPanel) },
   time: { Body: later(async () => (await import('../time/time-panel.tsx')).TimePanel) },
-  logs: { Body: LogPanel, bare: true },
-  cluster: { Body: later(async () => (await import('../inspector/cluster-panel.tsx')).ClusterPanel) },
-  details: { Body: later(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel) },
-  leader: { Body: later(async () => (await import('../inspector/leader-panel.tsx')).LeaderPanel) },
+  logs: { Body: throttled(LogPanel), bare: true },
+  cluster: { Body: throttled(later(async () => (await import('../inspector/cluster-panel.tsx')).ClusterPanel)) },
+  details: { Body: throttled(later(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel)) },
+  leader: { Body: throttled(later(async () => (await import('../inspector/leader-panel.tsx')).LeaderPanel)) },
   'space-time': { Body: later(async () => (await import('../space-time/space-time.tsx')).SpaceTime), bare: true },
   disk: { Body: later(async () => (await import('../inspector/disk-panel.tsx')).DiskPanel) },
   text: { Body: later(async () => (await import('../text-view/text-panel.tsx')).TextPanel) },

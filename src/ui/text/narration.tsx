@@ -1,9 +1,8 @@
 /** What just happened, in a sentence, with its reason and what follows; and what is about to happen. */
 
-import { useStore } from 'zustand';
 import { narrate } from '#view/narrate';
 import { Button } from '../controls/button.tsx';
-import { useFrame, useSession, useShownTime, useText } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useShownTime, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import { askWhy } from '../why/asking.ts';
 import { useDifference } from '../why/use-difference.ts';
@@ -38,7 +37,7 @@ function Upcoming() {
   const session = useSession();
   const { screen } = useText();
   const now = useShownTime(useFrame());
-  const upcoming = useStore(session.store, () => {
+  const upcoming = useSessionState(() => {
     const next = session.upcoming();
     return next === undefined ? undefined : `${next.type} ${next.node} ${next.time}`;
   });

@@ -3,7 +3,7 @@ import { Suspense } from 'react';
 import { later } from '../later.ts';
 import { MayWait } from '../not-loaded.tsx';
 import { useLesson } from '../open-lesson.ts';
-import { useSessionState } from '../session-context.tsx';
+import { Throttled, useSessionState } from '../session-context.tsx';
 import { Strip } from '../story/strip.tsx';
 import styles from './caption.module.css';
 
@@ -24,7 +24,9 @@ export function Caption({ tells }: { readonly tells: 'story' | 'events' }) {
         <Strip />
       ) : (
         <MayWait>
-          <Narration />
+          <Throttled>
+            <Narration />
+          </Throttled>
         </MayWait>
       )}
     </div>
