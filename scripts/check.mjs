@@ -1,7 +1,7 @@
 /**
  * `npm run check`: everything that can be said without running the product, in seconds.
  *
- * Types of the source (tests are linted only); the pure floors again without the DOM library; Biome (format, lint, the floors' allow-lists); the
+ * Types of the source (tests are linted only); the pure layers again without the DOM library; Biome (format, lint, the floors' allow-lists); the
  * fence of types. All four run, so that one look shows all that is wrong.
  */
 import { spawn } from 'node:child_process';

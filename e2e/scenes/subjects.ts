@@ -1,4 +1,4 @@
-/** What a scene points at, and whether it can be seen. */
+/** Finds the subjects of a scene, and checks that they are visible. */
 import type { Page } from 'playwright/test';
 import type { FileRun, LessonStep } from '#scenario';
 import { entryAt, regionFrame } from '#sim';

@@ -1,5 +1,5 @@
 /**
- * What earlier releases stored still opens whole. Each file in releases/ is the local and session storage that a build of that commit wrote
+ * Data of earlier releases still opens whole. Each file in releases/ is the local and session storage that a build of that commit wrote
  * in Chromium, with the frame and hash that it showed. Never regenerate them.
  */
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * A tab that serves one journey after another. Its process keeps compiled code and fonts, which halves what it costs to open
+ * A tab that serves one test after another. Its process keeps compiled code and fonts, which halves what it costs to open
  * the page. All that a page can see is reset between two journeys; where that is not certain, the tab is closed and the next journey gets a new one.
  */
 import type { BrowserContext, BrowserContextOptions, CDPSession, Page } from 'playwright/test';

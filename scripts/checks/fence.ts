@@ -1,5 +1,5 @@
 /**
- * Who may import whom: the floors, their rooms and the features (the table in docs/architecture.md).
+ * The import rules for layers, their modules and the features (the table in docs/architecture.md).
  *
  * `npm run check` runs this over src/. Import statements are found by their text; the formatter has already given every one
  * the same shape. Within a floor imports are relative; across floors they name the floor (`#sim`), and a room of view (`#view/stage`).
@@ -52,7 +52,7 @@ const RIGHTS: readonly Rights[] = [
 
 /**
  * Edges that carry types only, and the values that may cross nevertheless: constants and tiny pure functions of the types
- * themselves. A floor that runs the floor below is another matter, and needs a reason in docs/architecture.md.
+ * themselves. A layer that runs the layer below is another matter, and needs a reason in docs/architecture.md.
  */
 const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
   // One file of sim (local-run.ts) runs machines in process, for tests, presets and looking back.

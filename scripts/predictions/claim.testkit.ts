@@ -1,4 +1,4 @@
-/** What the prediction tests share: a checked claim, the future of a frame, and a catalogue that records the sentences it builds. */
+/** Helpers of the prediction tests: a checked claim, the future of a frame, and a catalogue that records the sentences it builds. */
 import type { Message, NodeId } from '#raft';
 import type { Frame, LocalRun, NodeView, VirtualTime } from '#sim';
 import { nodeOf, unborn } from '#sim';
@@ -7,7 +7,7 @@ import { EN } from '#view/text';
 
 export interface Claim {
   readonly kind: string;
-  /** What the page said. */
+  /** The sentence on the page. */
   readonly text: string;
   readonly cameTrue: boolean;
 }

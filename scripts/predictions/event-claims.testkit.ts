@@ -1,4 +1,4 @@
-/** What the narration of an event says will happen, checked against the frames that follow. */
+/** Predictions in the narration of an event, checked against the frames that follow. */
 import type { Frame } from '#sim';
 import { narrate } from '#view/narrate';
 import type { Claim, Future, Sentence } from './claim.testkit.ts';

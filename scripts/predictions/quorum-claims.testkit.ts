@@ -1,4 +1,4 @@
-/** What the badges, the headline and the suggestions say about elections and commits, checked by writing to every leader. */
+/** Claims of the badges, the headline and the suggestions about elections and commits, checked by writing to every leader. */
 import type { NodeId } from '#raft';
 import type { Frame, LocalRun, VirtualTime } from '#sim';
 import { lastIndexOf, leaderOf } from '#sim';

@@ -1,4 +1,4 @@
-/** What each why-not answer says about the future, checked against the frames that follow. */
+/** Predictions in the why-not answers, checked against the frames that follow. */
 import { decodeRequest } from '#node';
 import type { EntryId, Message, NodeId } from '#raft';
 import type { ClientCall, Frame, NodeView } from '#sim';
