@@ -77,7 +77,7 @@ test('texts and tables of some steps', async ({ page }) => {
   expect(mermaid.bytes.toString()).toMatch(/^sequenceDiagram\n/);
   expect((await take(cluster, 'ShiViz log')).bytes.toString().split('\n')).toHaveLength(2 + 2 * 21 + 1);
   expect((await take(cluster, 'Table of steps (CSV)')).bytes.toString().trimEnd().split('\n')).toHaveLength(22);
-  expect((await take(cluster, 'Table of calls (CSV)')).bytes.toString()).toMatch(/^call,node,op,/);
+  expect((await take(cluster, 'Table of calls (CSV)')).bytes.toString()).toMatch(/^\ufeffcall,node,op,/);
 });
 
 /** A view, and what its picture says. */

@@ -1,7 +1,7 @@
 /**
  * `npm run check`: everything that can be said without running the product, in seconds.
  *
- * Types of the source (tests are linted only); the pure layers again without the DOM library; Biome (format, lint, the floors' allow-lists); the
+ * Types of the source (tests are linted only); the pure layers again without the DOM library; Biome (format, lint, the layers' allow-lists); the
  * fence of types. All four run, so that one look shows all that is wrong.
  */
 import { spawn } from 'node:child_process';
@@ -24,7 +24,7 @@ const IMPURE = /^src\/wal\/idb-[^(]*\(\d+,\d+\): error/;
 
 const STEPS = [
   { name: 'types', command: bin('tsc'), args: ['--noEmit', '--pretty', 'false'] },
-  { name: 'types of the pure floors', command: bin('tsc'), args: ['-p', 'src/tsconfig.pure.json', '--pretty', 'false'], pass: IMPURE },
+  { name: 'types of the pure layers', command: bin('tsc'), args: ['-p', 'src/tsconfig.pure.json', '--pretty', 'false'], pass: IMPURE },
   {
     name: 'format and lint',
     command: bin('biome'),
