@@ -91,8 +91,17 @@ test('whatever a person does, one thing after another or all at once, the screen
       await expectTrue(desk.session);
       desk.session.dispose();
     }),
-    { numRuns: 150 },
+    { seed: 1, numRuns: 150 },
   );
+});
+
+test('running to a frame ends when a pending open has already passed it', async () => {
+  const { session } = await openDesk();
+  const target = session.store.getState().head + 1;
+  void session.openPreset('minority-partition');
+  await session.runTo(target);
+  expect(session.store.getState().cursor).toBeGreaterThan(target);
+  expect(session.store.getState().head).toBeLessThan(250);
 });
 
 test('undoing everything comes back to the beginning, redoing everything to the end', async () => {
@@ -115,6 +124,6 @@ test('undoing everything comes back to the beginning, redoing everything to the 
         expect(headHash()).toBe(hash);
       }
     }),
-    { numRuns: 60 },
+    { seed: 1, numRuns: 60 },
   );
 });

@@ -149,7 +149,8 @@ export class Session {
   /** Run to here: that frame; the events that are missing are made. */
   async runTo(number: FrameNumber): Promise<void> {
     if (number <= this.#run.head()) return this.seek(number);
-    const happens: StopCondition['happens'] = (_previous, frame) => frame.number === number;
+    // A pending open may put the playhead beyond the frame. The search must end then too.
+    const happens: StopCondition['happens'] = (_previous, frame) => frame.number >= number;
     return this.#player.runUntil({ name: 'frame', happens, within: Number.POSITIVE_INFINITY });
   }
 
