@@ -102,16 +102,16 @@ interface SearchResult {
   readonly found: boolean;
   readonly property?: string;
   readonly link?: string;
-  /** Of a random search. */
+  /** The counts of a random search. */
   readonly events?: number;
   readonly seed?: number;
   readonly strategy?: string;
-  /** Of an exhaustive search. `exhausted`: every behaviour within the bounds was explored. */
+  /** The counts of an exhaustive search. `exhausted`: every behaviour within the bounds was explored. */
   readonly states?: number;
   readonly exhausted?: boolean;
 }
 
-/** What each rule gives, in their order. */
+/** Yields the search result for each rule, in the order of the rules. */
 type Spread = (hunt: Hunt, threads: number) => AsyncIterable<Trophy>;
 
 /** Runs a breadth-first search to its end, reporting progress to `tell`. */
@@ -184,9 +184,9 @@ function ruleNamed(name: string): BreakId {
   return found;
 }
 
-/** What chance does not need to be lucky for. */
+/** The bounds of a small exhaustive search. */
 const SMALL: Bounds = { campaigns: 3, requests: 2, crashes: 1, flights: 3 };
-/** States looked at for each run of chance: about a tenth of its time. */
+/** The states explored for each random run: about a tenth of its time. */
 const SHARE = 20;
 const MOST_STATES = 4_000_000;
 

@@ -3,7 +3,7 @@ import { type CommandSpec, columns, helpText } from './command.ts';
 import { processTerminal, type Terminal } from './terminal.ts';
 import { shareOfThread } from './threads.ts';
 
-/** What differs between the installed package and a checkout. */
+/** The settings that differ between the installed package and a checkout. */
 export interface Installation {
   /** URL of the running bundle. Worker threads start from it too. */
   readonly entry: string;

@@ -38,7 +38,7 @@ interface Check {
   readonly text: string;
   readonly line?: number;
   readonly column?: number;
-  /** Of an expectation: where it came true or was given up. `time` is in microseconds. */
+  /** The frame at which an expectation came true or was given up. `time` is in microseconds. */
   readonly frame?: number;
   readonly time?: number;
 }

@@ -66,7 +66,7 @@ function run(path: string, rewrite: boolean): TranscriptResult {
   }
 }
 
-/** What kind of transcript a file is, its commands tell. */
+/** Returns the first mismatch of a transcript, if any. Its commands determine its kind. */
 function check(text: string): Pick<TranscriptFailure, 'line' | 'command' | 'expected' | 'actual'> | undefined {
   if (isSession(text)) return checkSession(text);
   return isStory(text) ? checkStory(text) : checkTranscript(text, options);

@@ -1,4 +1,4 @@
-/** What a call is refused with: gRPC's code and etcd's text, letter for letter. */
+/** The errors of etcd calls: the gRPC code and etcd's exact message. */
 
 /** gRPC's codes and their numbers. */
 export const ERROR_CODES = {

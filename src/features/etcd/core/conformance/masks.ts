@@ -1,4 +1,4 @@
-/** What differs from run to run, and how the recorded sessions stand in for it. */
+/** Masks for the values that differ from run to run in recorded sessions. */
 
 /** Ids that the server draws are {1}, {2}… in the order of their coming. */
 export class DrawnIds {
