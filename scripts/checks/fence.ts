@@ -16,6 +16,9 @@ interface Rights {
 
 const UI = ['#view/', '#session', '#scenario', '#sim', '#raft', 'react', 'react-dom', 'zustand', 'zustand/react/shallow', 'd3'];
 
+/** CodeMirror, for the editor and for the languages that its users define. */
+const EDITOR = ['@codemirror/', '@lezer/highlight'];
+
 const PURE = ['#raft', '#wal', '#node', '#sim', '#scenario', '#proof'];
 
 const RIGHTS: readonly Rights[] = [
@@ -34,11 +37,12 @@ const RIGHTS: readonly Rights[] = [
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
   { of: /^ui\/export\/film\.ts$/, may: ['#session', '#sim', 'mediabunny'] },
+  { of: /^ui\/(?:editor|create)\//, may: [...UI, ...EDITOR] },
   { of: /^ui\//, may: UI },
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
   { of: /^features\/[^/]+\/core\//, may: ['#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
   { of: /^features\/[^/]+\/view\//, may: ['#raft', '#sim', '#view/', 'd3'] },
-  { of: /^features\/[^/]+\/ui\//, may: [...UI, '#ui/'] },
+  { of: /^features\/[^/]+\/ui\//, may: [...UI, ...EDITOR, '#ui/'] },
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },

@@ -8,7 +8,7 @@ import { isTextField, typesWithAlt } from './text-field.ts';
 
 export function press(event: KeyboardEvent, session: Session): void {
   const { key, target } = event;
-  if (key === 'Escape' && isTextField(target)) (target as HTMLElement).blur();
+  if (key === 'Escape' && isTextField(target) && !closedEditorPopup(event)) (target as HTMLElement).blur();
   const act = shortcutOf(event);
   if (act === undefined) return;
   event.preventDefault();
@@ -28,6 +28,11 @@ export function shortcutOf(event: KeyboardEvent): KeyAct | undefined {
     ? isTextField(target) && typesWithAlt(key, navigator.platform)
     : isTextField(target) || document.querySelector('dialog[open]') !== null || isLeftToControl(event);
   return isTaken ? undefined : found.act;
+}
+
+/** The code editor uses the first Escape to close its list of completions. */
+function closedEditorPopup({ target, defaultPrevented }: KeyboardEvent): boolean {
+  return defaultPrevented && target instanceof HTMLElement && target.dataset.codeEditor !== undefined;
 }
 
 function digitOf({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): number | undefined {

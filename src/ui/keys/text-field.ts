@@ -2,6 +2,8 @@
 
 export function isTextField(target: EventTarget | null): boolean {
   if (target instanceof HTMLInputElement) return target.type !== 'checkbox' && target.type !== 'radio' && target.type !== 'range';
+  // Events from the code editor's shadow root have its host as their target.
+  if (target instanceof HTMLElement && target.dataset.codeEditor !== undefined) return true;
   return target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
 }
 

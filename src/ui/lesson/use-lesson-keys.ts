@@ -40,7 +40,8 @@ export function useLessonKeys(ways: Ways): void {
 function isElsewhere(target: EventTarget | null): boolean {
   if (document.querySelector('dialog[open], [role="dialog"], [role="menu"]') !== null) return true;
   return (
-    target instanceof HTMLElement && target.closest('input, textarea, select, [role="tablist"], [role="separator"], [role="grid"]') !== null
+    target instanceof HTMLElement &&
+    target.closest('input, textarea, select, [data-code-editor], [role="tablist"], [role="separator"], [role="grid"]') !== null
   );
 }
 
