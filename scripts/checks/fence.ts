@@ -14,7 +14,7 @@ interface Rights {
   readonly may: readonly string[];
 }
 
-const UI = ['#view/', '#session', '#scenario', '#sim', '#raft', 'react', 'react-dom', 'zustand', 'zustand/react/shallow', 'd3'];
+const UI = ['#input', '#view/', '#session', '#scenario', '#sim', '#raft', 'react', 'react-dom', 'zustand', 'zustand/react/shallow', 'd3'];
 
 /** CodeMirror, for the editor and for the languages that its users define. */
 const EDITOR = ['@codemirror/', '@lezer/highlight'];
@@ -23,6 +23,8 @@ const PURE = ['#raft', '#wal', '#node', '#sim', '#scenario', '#proof'];
 
 const RIGHTS: readonly Rights[] = [
   { of: /^raft\//, may: [] },
+  { of: /^input\/node\.ts$/, may: ['node:'] },
+  { of: /^input\//, may: ['modern-tar', 'pako/lib/zlib/'] },
   { of: /^wal\/idb-/, may: ['#raft', 'idb'] },
   { of: /^wal\//, may: ['#raft'] },
   { of: /^compat\//, may: ['#node'] },
@@ -33,20 +35,35 @@ const RIGHTS: readonly Rights[] = [
   { of: /^session\/beside\/search-server\.ts$/, may: ['#node', '#proof', '#scenario', 'comlink'] },
   { of: /^session\/beside\//, may: ['#raft', '#sim', '#scenario', '#proof'] },
   { of: /^session\/machines\/worker-host\.ts$/, may: ['#raft', '#node', '#sim', '#scenario', 'comlink'] },
-  { of: /^session\//, may: ['#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
+  { of: /^session\//, may: ['#input', '#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
   { of: /^ui\/export\/film\.ts$/, may: ['#session', '#sim', 'mediabunny'] },
   { of: /^ui\/(?:editor|create)\//, may: [...UI, ...EDITOR] },
   { of: /^ui\//, may: UI },
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
-  { of: /^features\/[^/]+\/core\//, may: ['#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
-  { of: /^features\/[^/]+\/view\//, may: ['#raft', '#sim', '#view/', 'd3'] },
+  { of: /^features\/[^/]+\/core\//, may: ['#input', '#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
+  { of: /^features\/[^/]+\/view\//, may: ['#input', '#raft', '#sim', '#view/', 'd3'] },
   { of: /^features\/[^/]+\/ui\//, may: [...UI, ...EDITOR, '#ui/'] },
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },
-  { of: /^cli\//, may: [...PURE, '#node/conformance', '#view/', '#features/', '#programs', '#package', 'node:', 'comlink', 'sirv'] },
+  {
+    of: /^cli\//,
+    may: [
+      ...PURE,
+      '#input',
+      '#input/node',
+      '#node/conformance',
+      '#view/',
+      '#features/',
+      '#programs',
+      '#package',
+      'node:',
+      'comlink',
+      'sirv',
+    ],
+  },
   { of: /^library\//, may: [...PURE, '#view/'] },
   { of: /^main\.tsx$/, may: ['#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
   { of: /^page-features\.ts$/, may: ['#features', '#programs'] },
@@ -243,7 +260,7 @@ function wayBack(needs: ReadonlyMap<string, ReadonlyMap<string, string>>, room: 
   return undefined;
 }
 
-const FACES = ['raft', 'wal', 'node', 'sim', 'scenario', 'proof', 'session'];
+const FACES = ['input', 'raft', 'wal', 'node', 'sim', 'scenario', 'proof', 'session'];
 /** A newcomer should be able to look through a folder. */
 const MOST_FILES = 50;
 /** Folders beside src/ that this holds for, too. */
