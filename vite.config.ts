@@ -15,7 +15,7 @@ import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
 
 /** Loading a module of these floors does nothing by itself: so what only a lazily loaded panel takes from a floor's index comes with that panel. */
-const FLOORS = /\/src\/(raft|wal|node|sim|scenario|session|view)\//;
+const FLOORS = /\/src\/(input|raft|wal|node|sim|scenario|session|view)\//;
 
 /**
  * The page runs its own files only, wherever it is hosted, and speaks to nobody: scripts, styles and panels are files of this build, and

@@ -105,7 +105,7 @@ test('the disk of another node is loaded, and the node refuses to start, with th
   await cluster.settled();
   await page.getByRole('tab', { name: 'Disk' }).click();
   await show(page, 2);
-  await choose(cluster, 'Load files or a .tar…', join(folder, 'node-1.tar'));
+  await choose(cluster, 'Load files or an archive…', join(folder, 'node-1.tar'));
   await expect(said(page)).toContainText('as the disk of node 2.');
   await page.keyboard.press('k');
   await cluster.settled();
@@ -132,16 +132,16 @@ test('what is no disk is refused with a sentence, and nothing changes', async ({
     ['None of these files is a WAL segment.', [file('holiday.jpg', 9)]],
     [`${name} occurs twice.`, [file(`a/${name}`, 9), file(`b/${name}`, 9)]],
     ['These files are larger than 256 KB in total', [file(`large/${name}`, 300_000)]],
-    ['backup.tar is not a .tar file, or it is damaged.', [file('backup.tar', 5_000)]],
-    ['backup.zip is compressed.', [file('backup.zip', 5_000)]],
+    ['backup.tar is not an archive, or it is damaged.', [file('backup.tar', 5_000)]],
+    ['backup.zip is not an archive, or it is damaged.', [file('backup.zip', 5_000)]],
   ];
   for (const [sentence, files] of cases) {
-    await choose(cluster, 'Load files or a .tar…', files);
+    await choose(cluster, 'Load files or an archive…', files);
     await expect(said(page)).toContainText(sentence);
   }
   expect(await cluster.hash()).toBe(hash);
   // Garbage with the right name is a disk; the machine finds out when it starts.
-  await choose(cluster, 'Load files or a .tar…', [file(`garbage/${name}`, 4_096)]);
+  await choose(cluster, 'Load files or an archive…', [file(`garbage/${name}`, 4_096)]);
   await expect(said(page)).toContainText('Loaded one file as the disk of node 3.');
   await page.keyboard.press('k');
   await cluster.settled();
@@ -165,7 +165,7 @@ test('by keyboard: the buttons of the disk are reached and pressed', async ({ pa
   await page.keyboard.press('Tab');
   await expect(cluster.button('Load a directory…')).toBeFocused();
   await page.keyboard.press('Tab');
-  await expect(cluster.button('Load files or a .tar…')).toBeFocused();
+  await expect(cluster.button('Load files or an archive…')).toBeFocused();
   await page.keyboard.press('Enter');
   await choosing;
 });

@@ -133,7 +133,7 @@ describe('--json', () => {
         { status: 'passed' },
         { status: 'failed', message: expect.stringContaining('  - VoteLost') },
         { status: 'failed', message: expect.stringContaining('not a transcript') },
-        { status: 'failed', message: expect.stringContaining('ENOENT') },
+        { status: 'failed', message: expect.stringContaining('does not exist') },
       ],
     });
     expect(await flotilla(['transcripts', '--rewrite', join(folder, 'b.txt')])).toMatchObject({ code: 0 });

@@ -1,5 +1,4 @@
 /** `flotilla scenario`: runs scenario files and reports whether each expectation held, and at which frame. */
-import { readFileSync, statSync } from 'node:fs';
 import { fetchProgram } from '#programs';
 import {
   encodeLink,
@@ -14,9 +13,9 @@ import {
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import { EN } from '#view/text';
 import { type CommandSpec, JSON_OPTION, runCommand, UsageError } from './command.ts';
-import { filesAt } from './files-at.ts';
 import type { Subcommand } from './main.ts';
 import type { Terminal } from './terminal.ts';
+import { type FileFilter, findFiles, textOf, type WantedFile } from './text-files.ts';
 
 const SCENARIO = {
   name: 'scenario',
@@ -26,11 +25,19 @@ const SCENARIO = {
     link: { type: 'boolean', about: 'also prints the URL fragment that opens each run at its last frame' },
     json: JSON_OPTION,
   },
-  details: (program) => `A folder stands for all .raft files below it.\nExample: ${program} election.raft homework/`,
+  details: (program) =>
+    `A folder or an archive (zip, tar, gzip) stands for all scenario files in it, and - for standard input.\nExample: ${program} election.raft homework/`,
   exitCodes: { 0: 'every expectation holds', 1: 'an expectation fails, a step cannot be taken, or a file cannot be read' },
 } as const satisfies CommandSpec;
 
 export const COMMAND: Subcommand = { spec: SCENARIO, run: (args, terminal) => scenarioCommand(args, terminal) };
+
+export const SCENARIO_FILES: FileFilter = {
+  names: /\.raft(?:\.txt)?(?:\.gz)?$/i,
+  // Other endings mark backups and documents that only quote a scenario.
+  accepts: ({ kind, name }) => kind === 'scenario' && /^[^.]*$|\.txt$/i.test(name),
+  noun: 'a scenario file',
+};
 
 /** One line of the report: an expectation, an error, or the frame count of a file that expects nothing. */
 interface Check {
@@ -56,28 +63,31 @@ interface FileResult {
 
 export function scenarioCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   return runCommand(SCENARIO, args, terminal, async ({ values, positionals }) => {
-    const paths = positionals.flatMap((path) => filesAt(path, '.raft'));
-    if (paths.length === 0) throw new UsageError('There is no file to play.');
+    const { wanted, skipped } = await findFiles(positionals, SCENARIO_FILES);
+    const skippedLines = skipped.map(({ text }) => `- ${text}`);
+    if (wanted.length === 0) throw new UsageError(['There is no file to play.', ...skippedLines].join('\n'));
     const files: FileResult[] = [];
-    for (const path of paths) {
-      terminal.progress?.(`${files.length + 1} of ${paths.length}: ${path}`);
-      const result = await runFile(path, values.link);
+    for (const file of wanted) {
+      terminal.progress?.(`${files.length + 1} of ${wanted.length}: ${file.path}`);
+      const result = await runFile(file, values.link);
       files.push(result);
       if (!values.json) terminal.say(resultText(result));
     }
     const checks = files.flatMap((file) => file.checks);
     const passed = checks.filter(({ ok }) => ok).length;
     const failed = checks.length - passed;
-    terminal.say(values.json ? JSON.stringify({ passed, failed, files }) : `${passed} passed, ${failed} failed`);
+    if (values.json) terminal.say(JSON.stringify({ passed, failed, files, ...(skipped.length > 0 && { skipped }) }));
+    else terminal.say([...skippedLines, `${passed} passed, ${failed} failed`].join('\n'));
     return failed > 0 ? 1 : 0;
   });
 }
 
-async function runFile(path: string, withLink: boolean): Promise<FileResult> {
-  const text = contentOf(path);
-  if (text === undefined)
-    return { path, checks: [{ ok: false, text: `${path} cannot be read, or has more than ${(4 * FILE_LIMIT) / 1_024} KiB` }] };
-  const read = readScenarioFile(text);
+async function runFile(file: WantedFile, withLink: boolean): Promise<FileResult> {
+  const { path } = file;
+  // The parser has the exact limit, in characters.
+  const content = await textOf(file, 4 * FILE_LIMIT);
+  if ('error' in content) return { path, checks: [{ ok: false, text: content.error }] };
+  const read = readScenarioFile(content.text);
   if (!read.ok) {
     const checks = read.problems.map((each) => ({ ok: false, text: fileProblemText(EN, each), line: each.line, column: each.column }));
     return { path, checks };
@@ -91,15 +101,6 @@ async function runFile(path: string, withLink: boolean): Promise<FileResult> {
 async function linkTo({ scenario, frames }: FileRun): Promise<string> {
   const options = await loadPresetOptions(scenario.name, fetchProgram);
   return encodeLink({ scenario, step: frames.length - 1 }, (id, seed) => presetScenario(id, seed, options));
-}
-
-/** Returns undefined if the file is missing, or far larger than any scenario file (a UTF-16 unit takes up to three bytes). */
-function contentOf(path: string): string | undefined {
-  try {
-    return statSync(path).size > 4 * FILE_LIMIT ? undefined : readFileSync(path, 'utf8');
-  } catch {
-    return undefined;
-  }
 }
 
 function checksOf({ expectations, trouble, frames }: FileRun): readonly Check[] {

@@ -1,12 +1,12 @@
 /** `flotilla transcripts`: runs conformance transcripts of etcd's Raft library and of etcd. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { checkSession, isLeftOut, isSession } from '#features/etcd/core/conformance/session.ts';
 import { checkStory, isStory } from '#features/etcd/core/conformance/story.ts';
 import type { TranscriptFailure } from '#node/conformance';
 import { answerTranscript, checkTranscript } from '#node/conformance';
 import { type CommandSpec, JSON_OPTION, messageOf, runCommand, UsageError } from './command.ts';
-import { filesAt } from './files-at.ts';
 import type { Subcommand } from './main.ts';
+import { findFiles, textOf, type WantedFile } from './text-files.ts';
 
 const TRANSCRIPTS = {
   name: 'transcripts',
@@ -21,6 +21,8 @@ the recorded ones are run if no path is given.`,
   exitCodes: { 0: 'every transcript matches', 1: 'a transcript differs or cannot be run' },
 } as const satisfies CommandSpec;
 
+const TRANSCRIPT_BYTES = 67_108_864;
+
 /** No transcript depends on the election jitter. */
 const options = { random: () => 0 };
 
@@ -34,17 +36,18 @@ interface TranscriptResult {
 export const COMMAND: Subcommand = {
   spec: TRANSCRIPTS,
   run: (args, terminal, { defaultTranscripts }) =>
-    runCommand(TRANSCRIPTS, args, terminal, ({ values, positionals }) => {
+    runCommand(TRANSCRIPTS, args, terminal, async ({ values, positionals }) => {
       const paths = positionals.length > 0 || values.rewrite ? positionals : (defaultTranscripts?.() ?? []);
       if (paths.length === 0) throw new UsageError('There is nothing to run. Give the path of a transcript or of a folder of transcripts.');
-      const files = paths.flatMap((path) => filesAt(path, '.txt'));
+      const { wanted: files } = await findFiles(paths, { names: /\.txt$/i, noun: 'a transcript' });
       if (files.length === 0) throw new UsageError(`There is no .txt file in ${paths.join(', ')}.`);
-      const transcripts = files.map((path, done) => {
-        terminal.progress?.(`${done + 1} of ${files.length}: ${path}`);
-        const result = run(path, values.rewrite);
+      const transcripts: TranscriptResult[] = [];
+      for (const file of files) {
+        terminal.progress?.(`${transcripts.length + 1} of ${files.length}: ${file.path}`);
+        const result = await run(file, values.rewrite);
         if (!values.json && result.message !== undefined) terminal.say(result.message);
-        return result;
-      });
+        transcripts.push(result);
+      }
       const count = (status: TranscriptResult['status']) => transcripts.filter((result) => result.status === status).length;
       const [passed, failed, skipped] = [count('passed'), count('failed'), count('skipped')];
       if (values.json) terminal.say(JSON.stringify({ passed, failed, skipped, transcripts }));
@@ -53,11 +56,15 @@ export const COMMAND: Subcommand = {
     }),
 };
 
-function run(path: string, rewrite: boolean): TranscriptResult {
+async function run(file: WantedFile, rewrite: boolean): Promise<TranscriptResult> {
+  const { path } = file;
+  const content = await textOf(file, TRANSCRIPT_BYTES);
+  if ('error' in content) return { path, status: 'failed', message: content.error };
+  const { text } = content;
   try {
-    const text = readFileSync(path, 'utf8');
     if (isLeftOut(text)) return { path, status: 'skipped', message: `${path}: left out on purpose` };
     if (!/^----\r?$/m.test(text)) throw new Error('not a transcript: no command is followed by a "----" line');
+    if (rewrite && 'isCompressed' in file && file.isCompressed) throw new Error('a compressed transcript cannot be rewritten');
     if (rewrite) writeFileSync(path, answerTranscript(text, options));
     const failure = rewrite ? undefined : check(text);
     return failure === undefined ? { path, status: 'passed' } : { path, status: 'failed', message: describeFailure(path, failure) };

@@ -94,6 +94,7 @@ describe('text', () => {
 test.each([
   ['a', '', 'empty'],
   ['a.txt', '# A comment\n  Scenario : x\n', 'scenario'],
+  ['a', '2024/01/01 starting\nScenario: two leaders\n', 'text'],
   ['A.RAFT', 'nodes: 3', 'scenario'],
   ['a', ' {"level":"info"}\n', 'json'],
   ['a', '[2024-01-01] \x1b[31mred\x1b[0m\n', 'text'],

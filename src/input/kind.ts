@@ -3,7 +3,7 @@ import { hasMagic } from './content.ts';
 import { type Encoding, previewText } from './text.ts';
 
 /**
- * `scenario` is any text with a `scenario:` line. `json` starts like a JSON object or array, so JSON logs are `json` too.
+ * `scenario` starts with a header that has a `scenario:` line, or is named `.raft`. `json` starts like a JSON object or array, so JSON logs are `json` too.
  * `bbolt` is an etcd database or a file from `etcdctl snapshot save`; `snap` is a Raft snapshot from `member/snap`.
  */
 export type FileKind = 'empty' | 'scenario' | 'json' | 'text' | 'bbolt' | 'wal' | 'snap' | 'binary';
@@ -17,6 +17,8 @@ const BBOLT_OFFSETS = [16, 4_096 + 16];
 /** A WAL segment starts with a frame length of eight bytes and a CRC record. */
 const WAL_RECORD = '\x08\x04\x10';
 const SCENARIO = /^[^\S\n\r]*scenario[^\S\n\r]*[:：]/im;
+/** The first line that is neither blank, a comment nor a code fence is a `key:` line. */
+const HEADER_START = /^[^\S\n\r]*(?:([a-z][a-z-]*[^\S\n\r]*[:：])|(?![#`]|---)\S)/im;
 const JSON_START = /^\s*(?:\{\s*(?:["}]|$)|\[\s*[{\]])/;
 
 const UNSUPPORTED: readonly (readonly [format: string, magic: string])[] = [
@@ -45,7 +47,8 @@ export function kindOf(name: string, head: Uint8Array, encoding: Encoding | unde
   if (encoding === undefined) return (/\.(wal|snap)$/.exec(name)?.[1] as FileKind | undefined) ?? 'binary';
   const text = previewText(head, encoding);
   if (JSON_START.test(text)) return 'json';
-  return SCENARIO.test(text) || /\.raft(?:\.txt)?$/i.test(name) ? 'scenario' : 'text';
+  const isLikeScenario = SCENARIO.test(text) && HEADER_START.exec(text)?.[1] !== undefined;
+  return isLikeScenario || /\.raft(?:\.txt)?$/i.test(name) ? 'scenario' : 'text';
 }
 
 /** A `snappb.Snapshot`: a CRC in field 1, then a `raftpb.Snapshot` in field 2. */

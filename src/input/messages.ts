@@ -19,7 +19,7 @@ function english(problem: InputProblem): string {
   const { path } = problem;
   switch (problem.code) {
     case 'missing':
-      return `${path} does not exist.`;
+      return `${path} cannot be read: it does not exist.`;
     case 'unreadable':
       return `${path} cannot be read (${problem.detail}).`;
     case 'special':
@@ -57,7 +57,7 @@ function chinese(problem: InputProblem): string {
   const { path } = problem;
   switch (problem.code) {
     case 'missing':
-      return `${path} 不存在。`;
+      return `无法读取 ${path}：它不存在。`;
     case 'unreadable':
       return `无法读取 ${path}（${problem.detail}）。`;
     case 'special':

@@ -1,6 +1,7 @@
 /** What a feature gives the page: a description that is always loaded (`about.ts`), and a screen that is fetched on demand. */
 
 import type { ComponentType } from 'react';
+import type { Input, Source } from '#input';
 import type { ViewName } from '#scenario';
 import type { StageLayout } from '#view/stage';
 import type { TakeProps } from './export/take.tsx';
@@ -57,6 +58,9 @@ export interface Screen {
   readonly Bar?: ComponentType;
   /** Over the picture of clusters that have the feature's option. */
   readonly OnStage?: ComponentType<{ readonly layout: StageLayout }>;
-  /** Files that were dropped on the page. False: they are nothing that it can open. */
-  readonly takeFiles?: (files: readonly File[]) => Promise<boolean>;
+  /**
+   * Opens dropped or picked files. Returns false if they are not for this feature. `input` is the expansion of `sources`, for deciding
+   * that; its files stop working when the dialog or message closes, so longer work opens `sources` again.
+   */
+  readonly takeFiles?: (sources: readonly Source[], input: Input) => Promise<boolean>;
 }

@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import { gzipSync } from 'node:zlib';
+import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { LIMITS } from '#sim';
 import { diskArchive, type PickedFile, readDisk } from './files.ts';
-import { readTar } from './tar.ts';
 
 const LOG = '0000000000000000-0000000000000000.wal';
 const SNAPSHOT = '0000000000000002-0000000000000009.snap';
@@ -17,8 +17,11 @@ const problemOf = async (files: readonly PickedFile[]) => {
   return read.ok ? 'ok' : read.problem.code;
 };
 
-/** A blob that claims a size and has no bytes: nobody may read it. */
-const sized = (path: string, size: number): PickedFile => ({ path, blob: { size } as Blob });
+/** A blob that claims a size, but fails beyond the bytes by which it is recognised. */
+const sized = (path: string, size: number): PickedFile => ({
+  path,
+  blob: { size, slice: (_from: number, to: number) => (to <= 16_384 ? new Blob([new Uint8Array(to)]) : undefined) } as Blob,
+});
 
 test('the archive of a directory is read back as that directory, without the zeros at the ends', async () => {
   const log = new Uint8Array(4_096);
@@ -83,8 +86,8 @@ const HOSTILE: [string, string, () => readonly PickedFile[]][] = [
   ],
   ['too many files', 'too-many', () => Array.from({ length: LIMITS.diskFiles + 1 }, (_, i) => picked(`${hex(i)}-${hex(i)}.wal`))],
   ['one byte too much', 'too-much', () => [picked(LOG, data(LIMITS.loadedBytes)), picked(SNAPSHOT, data(1))]],
-  ['a compressed archive', 'compressed', () => [picked('node-1.tar.gz')]],
-  ['a zip archive', 'compressed', () => [picked('node-1.zip')]],
+  ['a zip archive that is none', 'bad-archive', () => [picked('node-1.zip')]],
+  ['a cut archive', 'unreadable', () => [picked('node-1.zip', zipSync({ [LOG]: data(8) }).subarray(0, 60))]],
   ['an archive that is none', 'bad-archive', () => [picked('node-1.tar', data(2_000))]],
   ['an empty archive', 'bad-archive', () => [picked('node-1.tar', data(0))]],
   ['a file that cannot be read', 'unreadable', () => [{ path: LOG, blob: { size: 8 } as Blob }]],
@@ -99,17 +102,10 @@ test('exactly as much as a run can carry is taken', async () => {
   expect(await problemOf(Array.from({ length: LIMITS.diskFiles }, (_, i) => picked(`${hex(i)}-${hex(i)}.wal`)))).toBe('ok');
 });
 
-test('a damaged archive gives entries or nothing, and never throws or hangs', async () => {
-  const whole = new Uint8Array(await diskArchive(1, [{ path: `wal/${LOG}`, bytes: data(600) }]).blob.arrayBuffer());
-  await fc.assert(
-    fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), fc.nat(whole.length), async (at, value, length) => {
-      const damaged = whole.slice(0, length);
-      if (at < length) damaged[at] = value;
-      const entries = await readTar(new Blob([damaged]));
-      // What it gives lies within the archive, in the order of the archive.
-      const read = (entries ?? []).reduce((sum, { blob }) => sum + 512 + blob.size, 0);
-      expect(read).toBeLessThanOrEqual(damaged.length);
-    }),
-    { numRuns: 300 },
-  );
+test('a directory is read from a zip or a .tar.gz, and the files that stay out are named', async () => {
+  const tar = await diskArchive(1, [{ path: `wal/${LOG}`, bytes: data(600) }]).blob.arrayBuffer();
+  const loaded = { ok: true, files: [{ path: `wal/${LOG}`, size: 600 }] };
+  expect(await readDisk([picked('a.tgz', gzipSync(tar))])).toMatchObject(loaded);
+  const zip = zipSync({ [`member/wal/${LOG}`]: data(600), 'member/snap/db': data(9) });
+  expect(await readDisk([picked('a.zip', zip)])).toMatchObject({ ...loaded, skipped: ['a.zip/member/snap/db'] });
 });

@@ -1,8 +1,9 @@
 /** A node's directory out of the page and into it: what a person downloads, and what becomes of the files that they pick. */
+import { InputError, type InputFile, type InputProblem, openInput, type Source } from '#input';
 import { type DirectoryFile, type PortableFile, packFile } from '#node';
 import type { NodeId } from '#raft';
 import { DISK_FILE, LIMITS, loadedBytes } from '#sim';
-import { readTar, writeTar } from './tar.ts';
+import { writeTar } from './tar.ts';
 
 export interface PickedFile {
   /** With its folders, as far as the browser tells them. */
@@ -24,11 +25,12 @@ export interface DiskProblem {
     | 'all-too-large'
     /** More than a scenario can carry, preallocated zeros not counted. */
     | 'too-much'
-    | 'compressed'
+    /** It is named like an archive, but is none. */
     | 'bad-archive'
-    /** The browser could not read it. */
+    /** `cause` says why. */
     | 'unreadable';
   readonly detail: string;
+  readonly cause?: InputProblem;
 }
 
 export type DiskRead =
@@ -37,6 +39,8 @@ export type DiskRead =
       readonly files: readonly PortableFile[];
       /** Files that are no part of a log or a snapshot: `db`, temporary and set-aside ones. */
       readonly leftOut: number;
+      /** Their paths. */
+      readonly skipped: readonly string[];
     }
   | { readonly ok: false; readonly problem: DiskProblem };
 
@@ -46,49 +50,55 @@ export function diskArchive(node: NodeId, files: readonly DirectoryFile[]): { re
   return { name: `${name}.tar`, blob: writeTar(files.map(({ path, bytes }) => ({ path: `${name}/member/${path}`, bytes }))) };
 }
 
-/** The files of a directory, of a part of one, or of an archive that `diskArchive` or `tar` has made. Reads no file that it does not need. */
-export async function readDisk(picked: readonly PickedFile[]): Promise<DiskRead> {
+/** Reads the segments and snapshots of a directory, of a part of one, or of an archive. */
+export async function readDisk(sources: readonly Source[] | Promise<readonly Source[]>): Promise<DiskRead> {
   try {
-    const [only] = picked;
-    if (picked.length !== 1 || only === undefined || !/\.(tar|tgz|gz|zip)$/i.test(only.path)) return await readFiles(picked);
-    if (!only.path.toLowerCase().endsWith('.tar')) return problem('compressed', nameOf(only));
-    const entries = await readTar(only.blob);
-    return entries === undefined ? problem('bad-archive', nameOf(only)) : await readFiles(entries);
+    const { files, skipped } = await openInput(await sources);
+    // An unreadable file may be a segment, and a log without one would look like data loss.
+    const cause = skipped.find(({ code }) => code !== 'system' && code !== 'special');
+    if (cause !== undefined) throw new InputError(cause.path, cause);
+    const [only] = files;
+    if (files.length === 1 && only !== undefined && /\.(tar|tgz|gz|zip)$/i.test(only.name)) return problem('bad-archive', only.name);
+    return await readFiles(files, skipped);
   } catch (error) {
-    return problem('unreadable', error instanceof Error ? error.name : '');
+    if (!(error instanceof InputError)) throw error;
+    return { ok: false, problem: { code: 'unreadable', detail: '', cause: error.problem } };
   }
 }
 
-async function readFiles(picked: readonly PickedFile[]): Promise<DiskRead> {
+async function readFiles(picked: readonly InputFile[], ignored: readonly InputProblem[]): Promise<DiskRead> {
   const outside = picked.find(({ path }) => path.split(/[\\/]/).includes('..'));
-  if (outside !== undefined) return problem('bad-path', nameOf(outside));
-  const wanted = new Map<string, PickedFile>();
+  if (outside !== undefined) return problem('bad-path', outside.name);
+  const wanted = new Map<string, { readonly file: InputFile; readonly size: number }>();
   for (const file of picked) {
-    const path = placeOf(nameOf(file));
+    const path = placeOf(file.name);
     if (path === undefined) continue;
-    if (wanted.has(path)) return problem('twice', nameOf(file));
-    if (file.blob.size > LIMITS.diskFileBytes) return problem('file-too-large', nameOf(file));
-    wanted.set(path, file);
+    if (wanted.has(path)) return problem('twice', file.name);
+    const size = file.size ?? (await file.randomAccess()).size;
+    if (size > LIMITS.diskFileBytes) return problem('file-too-large', file.name);
+    wanted.set(path, { file, size });
   }
   if (![...wanted.keys()].some((path) => path.startsWith('wal/'))) return problem('no-log', '');
   if (wanted.size > LIMITS.diskFiles) return problem('too-many', `${wanted.size}`);
-  const size = [...wanted.values()].reduce((sum, { blob }) => sum + blob.size, 0);
-  if (size > LIMITS.diskFilesBytes) return problem('all-too-large', '');
+  if ([...wanted.values()].reduce((sum, { size }) => sum + size, 0) > LIMITS.diskFilesBytes) return problem('all-too-large', '');
   const files: PortableFile[] = [];
-  for (const [path, { blob }] of [...wanted].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    files.push(packFile({ path, bytes: new Uint8Array(await blob.arrayBuffer()) }));
+  for (const [path, { file, size }] of wanted) {
+    const bytes = new Uint8Array(size);
+    let offset = 0;
+    for await (const piece of file.bytes()) {
+      bytes.set(piece, offset);
+      offset += piece.length;
+    }
+    files.push(packFile({ path, bytes }));
     if (loadedBytes(...files) > LIMITS.loadedBytes) return problem('too-much', '');
   }
-  return { ok: true, files, leftOut: picked.length - files.length };
+  const skipped = [...picked.filter(({ name }) => placeOf(name) === undefined), ...ignored].map(({ path }) => path);
+  return { ok: true, files: files.sort((a, b) => (a.path < b.path ? -1 : 1)), leftOut: skipped.length, skipped };
 }
 
 /** Where a file of that name stands in a member's directory; undefined: it is no segment and no snapshot. */
 function placeOf(name: string): string | undefined {
   return [`wal/${name}`, `snap/${name}`].find((path) => DISK_FILE.test(path));
-}
-
-function nameOf({ path }: PickedFile): string {
-  return path.split(/[\\/]/).at(-1) ?? '';
 }
 
 function problem(code: DiskProblem['code'], detail: string): DiskRead {

@@ -12,16 +12,14 @@ import { savedText } from './download-hint.tsx';
 import { Editor } from './editor.tsx';
 import styles from './export.module.css';
 import { FileHelp } from './file-help.tsx';
-import { openScenarioFile } from './open-run.ts';
+import { openScenarioFile, SCENARIO_BYTES } from './open-run.ts';
 import { Picker } from './picker.tsx';
+import { withOneFile } from './read-file.ts';
 import { useWork } from './work.ts';
-
-/** A UTF-16 unit is at most three bytes. */
-const FILE_BYTES = 3 * FILE_LIMIT;
 
 export function FileSection() {
   const text = useText();
-  const { file: words, problem, tabs } = text.exports;
+  const { file: words, tabs } = text.exports;
   const session = useSession();
   const name = useSessionState((state) => state.name);
   const { said, busy, say, run, stop } = useWork();
@@ -41,15 +39,11 @@ export function FileSection() {
     if (written.length > FILE_LIMIT) return say(words.tooLarge(FILE_LIMIT / 1_024), true);
     show(written);
   };
-  const pick = async (blob: Blob) => {
-    if (blob.size > FILE_BYTES) return say(problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
-    try {
-      show(await blob.text());
+  const pick = (picked: File) =>
+    withOneFile(text, picked, say, async (each) => {
+      show(await each.readText(SCENARIO_BYTES));
       say('');
-    } catch {
-      say(words.unreadable, true);
-    }
-  };
+    });
   const play = (file: ScenarioFile) =>
     run(async (stopped) => {
       setPlayed(undefined);

@@ -1,7 +1,17 @@
 /** A scenario file or a trace, opened: each tells how far it has come, and in the end how it went. */
-import { loadRunOptions, playScenarioFile, readTrace, type ScenarioFile, TRACE_LIMIT, verifyTrace } from '#scenario';
+import type { InputFile } from '#input';
+import {
+  FILE_LIMIT,
+  loadRunOptions,
+  playScenarioFile,
+  readScenarioFile,
+  readTrace,
+  type ScenarioFile,
+  TRACE_LIMIT,
+  verifyTrace,
+} from '#scenario';
 import type { Session } from '#session';
-import { fileTroubleText, fileWarningText } from '#view/export';
+import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
 import { openRun } from './current.ts';
@@ -10,6 +20,27 @@ import type { Work } from './work.ts';
 
 /** The status line names this many commands without effect. */
 const WARNINGS_SHOWN = 5;
+
+/** The most bytes that a scenario file can have. The parser has the exact limit, in characters. */
+export const SCENARIO_BYTES = 4 * FILE_LIMIT;
+
+/** Plays the text of a scenario file, or names its first error. */
+export async function openScenarioText(
+  session: Session,
+  text: Catalogue,
+  content: string,
+  say: Work['say'],
+  stop: AbortSignal,
+): Promise<void> {
+  const { file: words, problem } = text.exports;
+  if (content.length > FILE_LIMIT) return say(problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
+  const read = readScenarioFile(content);
+  const [first] = read.ok ? [] : read.problems;
+  if (read.ok) await openScenarioFile(session, text, read.file, say, stop);
+  else if (first !== undefined) {
+    say(`${words.problems(read.problems.length)} ${words.place(first.line, first.column, fileProblemText(text, first))}`, true);
+  }
+}
 
 /** Plays it; opens the run unless a step of it waited in vain. Undefined: it was stopped. */
 export async function openScenarioFile(session: Session, text: Catalogue, file: ScenarioFile, say: Work['say'], stop: AbortSignal) {
@@ -31,10 +62,10 @@ export async function openScenarioFile(session: Session, text: Catalogue, file: 
 }
 
 /** Makes the run again, and opens it only when every step is the same. */
-export async function openTrace(session: Session, text: Catalogue, content: string, say: Work['say'], stop: AbortSignal): Promise<void> {
+export async function openTrace(session: Session, text: Catalogue, file: InputFile, say: Work['say'], stop: AbortSignal): Promise<void> {
   const { trace: words } = text.exports;
-  if (content.length > TRACE_LIMIT) return say(words.problem['too-long'], true);
-  const trace = readTrace(content);
+  // UTF-16 takes two bytes for each character.
+  const trace = readTrace(await file.readText(file.encoding === 'utf-8' ? TRACE_LIMIT : 2 * TRACE_LIMIT));
   if (!trace.ok) return say(problemText(words.problem, trace.problem.code), true);
   const options = await loadRunOptions(trace.value.scenario, features().loadProgram);
   const verdict = await inPieces(verifyTrace(trace.value, options), (frame) => say(words.verifying(frame)), stop);

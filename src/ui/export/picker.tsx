@@ -5,7 +5,7 @@ import { Button } from '../controls/button.tsx';
 interface PickerProps {
   readonly label: string;
   readonly disabled?: boolean;
-  readonly onPick: (file: Blob) => Promise<void>;
+  readonly onPick: (file: File) => Promise<void>;
 }
 
 export function Picker({ label, disabled = false, onPick }: PickerProps) {

@@ -1,5 +1,5 @@
 /** A run with its fingerprints, out; and a trace in, which is opened only when the run made again is the same. */
-import { TRACE_LIMIT, writeTrace } from '#scenario';
+import { writeTrace } from '#scenario';
 import { fileStem } from '#view/export';
 import { Button } from '../controls/button.tsx';
 import { save } from '../picture/save.ts';
@@ -9,6 +9,7 @@ import { savedText } from './download-hint.tsx';
 import styles from './export.module.css';
 import { openTrace } from './open-run.ts';
 import { Picker } from './picker.tsx';
+import { withOneFile } from './read-file.ts';
 import { useWork } from './work.ts';
 
 export function TraceSection() {
@@ -23,11 +24,7 @@ export function TraceSection() {
     save(called, writeTrace(scenario, framesOf(session)), 'application/json');
     say(savedText(file, called));
   };
-  const open = (blob: Blob) =>
-    run(async (stop) => {
-      if (blob.size > TRACE_LIMIT) return say(words.problem['too-long'], true);
-      await openTrace(session, text, await blob.text().catch(() => ''), say, stop);
-    });
+  const open = (picked: File) => run((stop) => withOneFile(text, picked, say, (each) => openTrace(session, text, each, say, stop)));
   return (
     <section className={styles.section} aria-labelledby="export-trace">
       <h3 id="export-trace">{tabs.trace}</h3>

@@ -1,12 +1,13 @@
 /** A node's directory as files: downloaded as one archive, and loaded in the place of the disk of a node that is down. */
 import { type ChangeEvent, type DragEvent, useRef, useState } from 'react';
-import { type DiskProblem, diskArchive, type PickedFile, readDisk } from '#session';
+import { INPUT_WORDS, type Source, sourcesOfDrop, sourcesOfFiles } from '#input';
+import { type DiskProblem, diskArchive, readDisk } from '#session';
 import { LIMITS, nodeOf } from '#sim';
+import type { Catalogue, Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { DownloadHint } from '../export/download-hint.tsx';
 import { save } from '../picture/save.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
-import { dropped } from '../share/dropped.ts';
 import styles from './disk-files.module.css';
 
 interface Said {
@@ -17,11 +18,12 @@ interface Said {
 
 export function DiskFiles({ node }: { readonly node: number }) {
   const session = useSession();
-  const { diskFiles: words } = useText();
+  const text = useText();
+  const { diskFiles: words } = text;
   const view = nodeOf(useFrame().nodes, node);
   const [said, setSaid] = useState<Said | undefined>(undefined);
   const [over, setOver] = useState(false);
-  const say = (text: string, bad = false) => setSaid({ node, text, bad });
+  const say = (sentence: string, bad = false) => setSaid({ node, text: sentence, bad });
   const down = view !== undefined && view.health !== 'up';
   const lost = view?.faults.lost === true;
 
@@ -32,19 +34,19 @@ export function DiskFiles({ node }: { readonly node: number }) {
     save(name, blob);
     say(words.downloaded(name));
   };
-  const load = async (picked: readonly PickedFile[]) => {
-    if (picked.length === 0) return;
+  const load = async (picked: readonly Source[] | Promise<readonly Source[]>) => {
     say(words.reading);
     const read = await readDisk(picked);
-    if (!read.ok) return say(problemText(words, read.problem), true);
+    if (!read.ok) return say(problemText(text, read.problem), true);
     await session.act({ type: 'load-disk', node, files: read.files });
-    const { files, leftOut } = read;
-    say(files.length === 1 ? words.loadedOne(node, leftOut) : words.loaded(node, files.length, leftOut));
+    const { files, leftOut, skipped } = read;
+    const loaded = files.length === 1 ? words.loadedOne(node, leftOut) : words.loaded(node, files.length, leftOut);
+    say(leftOut === 0 ? loaded : text.screen.sentences([loaded, text.share.files.skipped(skipped)]));
   };
   const drop = async (event: DragEvent) => {
     event.preventDefault();
     setOver(false);
-    if (down && !lost) await load(await dropped(event.dataTransfer));
+    if (down && !lost && event.dataTransfer.files.length > 0) await load(sourcesOfDrop(event.dataTransfer));
   };
   return (
     <section
@@ -77,17 +79,17 @@ interface PickerProps {
   readonly disabled: boolean;
   /** A whole folder; otherwise single files. */
   readonly directory?: boolean;
-  readonly onPick: (files: readonly PickedFile[]) => Promise<void>;
+  readonly onPick: (sources: readonly Source[]) => Promise<void>;
 }
 
 function Picker({ label, disabled, directory = false, onPick }: PickerProps) {
   const input = useRef<HTMLInputElement>(null);
   const change = (event: ChangeEvent<HTMLInputElement>) => {
     const { currentTarget } = event;
-    const picked = [...(currentTarget.files ?? [])].map((blob) => ({ path: blob.webkitRelativePath || blob.name, blob }));
+    const picked = sourcesOfFiles(currentTarget.files ?? []);
     // The same files may be picked again.
     currentTarget.value = '';
-    void onPick(picked);
+    if (picked.length > 0) void onPick(picked);
   };
   return (
     <>
@@ -99,8 +101,6 @@ function Picker({ label, disabled, directory = false, onPick }: PickerProps) {
   );
 }
 
-type Words = ReturnType<typeof useText>['diskFiles'];
-
-function problemText({ problem }: Words, { code, detail }: DiskProblem): string {
-  return problem[code](detail, LIMITS);
+function problemText({ diskFiles, language }: Catalogue, { code, detail, cause }: DiskProblem): string {
+  return cause === undefined ? diskFiles.problem[code](detail, LIMITS) : INPUT_WORDS[language as Language].problem(cause);
 }

@@ -1,12 +1,7 @@
 /** Files that are let fall before the code that reads them is here: the browser must not leave the page for them, and they are kept. */
+import type { Drop } from '#input';
 
-/** As much of a `DataTransfer` as can still be read when its event is over. */
-export interface Fallen {
-  readonly items: Iterable<Pick<DataTransferItem, 'webkitGetAsEntry'>>;
-  readonly files: Iterable<File>;
-}
-
-let kept: Fallen | undefined;
+let kept: Drop | undefined;
 
 function keep(event: DragEvent): void {
   const { dataTransfer, type } = event;
@@ -23,7 +18,7 @@ export function keepDrops(): void {
 }
 
 /** From now on whoever asks listens itself. */
-export function takeDrop(): Fallen | undefined {
+export function takeDrop(): Drop | undefined {
   removeEventListener('dragover', keep);
   removeEventListener('drop', keep);
   const fallen = kept;

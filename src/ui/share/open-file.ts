@@ -1,40 +1,41 @@
-/** A file from outside, opened as what it is. */
-import { FILE_LIMIT, readScenarioFile, TRACE_LIMIT } from '#scenario';
+/** Opens picked or dropped files through the first route that takes them (file-routes.ts). */
+import { INPUT_WORDS, type InputProgress, openInput, type Source, sourcesOfFiles } from '#input';
 import type { Session } from '#session';
-import { fileProblemText } from '#view/export';
-import type { Catalogue } from '#view/text';
-import { openScenarioFile, openTrace } from '../export/open-run.ts';
+import type { Catalogue, Language } from '#view/text';
+import { reportingProblems } from '../export/read-file.ts';
 import type { Work } from '../export/work.ts';
-import { kindOfFile, linkInFile } from './file-kind.ts';
+import { FILE_ROUTES } from './file-routes.ts';
 
-/** Says how it went; what is wrong with a link is said by the page's own notice. */
-export async function openFile(session: Session, text: Catalogue, file: File, say: Work['say'], stop: AbortSignal): Promise<void> {
-  const { files: words } = text.share;
-  if (file.size > TRACE_LIMIT) return say(text.exports.trace.problem['too-long'], true);
-  const content = await file.text().catch(() => undefined);
-  if (content === undefined) return say(text.exports.file.unreadable, true);
-  switch (kindOfFile(file.name, content)) {
-    case 'link':
-      await session.openLink(linkInFile(content) ?? '');
-      return say('');
-    case 'trace':
-      return openTrace(session, text, content, say, stop);
-    case 'scenario':
-      return openScenario(session, text, content, say, stop);
-    case 'disk':
-      return say(words.disk, true);
-    case 'unknown':
-      return say(words.unknown, true);
-  }
+/** Smaller inputs are read too quickly for a progress message. */
+const PROGRESS_FROM_BYTES = 4_194_304;
+const PROBLEMS_SHOWN = 3;
+
+/** Reports the progress and the outcome through `say`. */
+export function openSources(
+  session: Session,
+  text: Catalogue,
+  pending: readonly Source[] | Promise<readonly Source[]>,
+  say: Work['say'],
+  stop: AbortSignal,
+): Promise<void> {
+  const words = text.share.files;
+  return reportingProblems(text, say, async () => {
+    const sources = await pending;
+    if (sources.length === 0) return say(words.none, true);
+    let isListing = true;
+    const onProgress = ({ done, total }: InputProgress) => {
+      if (isListing && total >= PROGRESS_FROM_BYTES) say(words.reading(Math.floor((100 * done) / total)));
+    };
+    const input = await openInput(sources, { signal: stop, onProgress });
+    isListing = false;
+    for (const route of FILE_ROUTES) if (await route({ ...input, sources, session, text, say, stop })) return;
+    const causes = input.skipped.filter(({ code }) => code !== 'system' || input.files.length === 0);
+    const sentences = causes.slice(0, PROBLEMS_SHOWN).map(INPUT_WORDS[text.language as Language].problem);
+    if (input.files.length > 0) sentences.unshift(input.files.length === 1 ? words.unknown : words.allUnknown(input.files.length));
+    say(sentences.length === 0 ? words.none : text.screen.sentences(sentences), true);
+  });
 }
 
-async function openScenario(session: Session, text: Catalogue, content: string, say: Work['say'], stop: AbortSignal): Promise<void> {
-  const { file: words, problem } = text.exports;
-  if (content.length > FILE_LIMIT) return say(problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
-  const read = readScenarioFile(content);
-  const [first] = read.ok ? [] : read.problems;
-  if (read.ok) await openScenarioFile(session, text, read.file, say, stop);
-  else if (first !== undefined) {
-    say(`${words.problems(read.problems.length)} ${words.place(first.line, first.column, fileProblemText(text, first))}`, true);
-  }
+export function openFile(session: Session, text: Catalogue, file: File, say: Work['say'], stop: AbortSignal): Promise<void> {
+  return openSources(session, text, sourcesOfFiles([file]), say, stop);
 }

@@ -1,5 +1,6 @@
 /** All ways to give this very moment to somebody else. */
 import { Suspense, useEffect, useRef, useState } from 'react';
+import { sourcesOfFiles } from '#input';
 import { FRAGMENT_LIMIT } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
@@ -12,7 +13,7 @@ import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { copyText } from './copy.ts';
 import { EmbedCode } from './embed-code.tsx';
 import { isTooLong, LONG_LINK } from './moment.ts';
-import { openFile } from './open-file.ts';
+import { openSources } from './open-file.ts';
 import styles from './share.module.css';
 import { useMoment } from './use-moment.tsx';
 
@@ -96,21 +97,21 @@ function SaveFile({ link }: { readonly link: string }) {
   );
 }
 
-/** A link, a scenario file or a trace; the menu goes when it is open. */
+/** Opens any file that can be dropped on the page. The dialog closes on success. */
 function OpenFile({ work: { say, run }, onOpened }: { readonly work: Work; readonly onOpened: () => void }) {
   const session = useSession();
   const text = useText();
   const { share } = text;
   const input = useRef<HTMLInputElement>(null);
-  const read = (file: File | undefined) =>
+  const read = (files: readonly File[]) =>
     run(async (stop) => {
-      if (file === undefined) return;
+      if (files.length === 0) return;
       let failed = false;
       const tell: Work['say'] = (sentence, bad = false) => {
         failed = bad;
         say(sentence, bad);
       };
-      await openFile(session, text, file, tell, stop);
+      await openSources(session, text, sourcesOfFiles(files), tell, stop);
       if (!failed) onOpened();
     });
   return (
@@ -121,7 +122,12 @@ function OpenFile({ work: { say, run }, onOpened }: { readonly work: Work; reado
         type="file"
         tabIndex={-1}
         aria-label={share.open}
-        onChange={(event) => void read(event.target.files?.[0])}
+        multiple
+        onChange={({ target }) => {
+          void read([...(target.files ?? [])]);
+          // Lets the same file be picked again after it was corrected.
+          target.value = '';
+        }}
       />
       <Button onClick={() => input.current?.click()}>{share.open}</Button>
     </>

@@ -1,5 +1,6 @@
 /** The log of a real etcd that is open: it stays in the browser's memory until it is closed. */
 import { create } from 'zustand';
+import type { Source } from '#input';
 import { inPieces } from '#ui/export/in-pieces.ts';
 import { broughtFor, openTab } from '#ui/tabs.ts';
 import { isSegment, type LogFile, type LogProblem, type RealLog, type RealRun, readRealLog, replaying } from '../core/index.ts';
@@ -59,7 +60,8 @@ async function read(files: readonly LogFile[], tell: (of: Done['of']) => (count:
 }
 
 /** Files that were dropped on the page, if a segment is among them. */
-export async function takeFiles(files: readonly File[]): Promise<boolean> {
+export async function takeFiles(sources: readonly Source[]): Promise<boolean> {
+  const files = sources.flatMap((source) => ('blob' in source ? [source.blob as File] : []));
   if (!files.some(isSegment)) return false;
   openTab('etcd');
   void openLog(files);

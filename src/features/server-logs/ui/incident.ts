@@ -1,5 +1,6 @@
 /** The logs that are open: read by a worker, of which the page gets the report and the lines that it quotes. */
 import { create } from 'zustand';
+import type { Source } from '#input';
 import { Beside } from '#session';
 import { broughtFor, openTab } from '#ui/tabs.ts';
 import {
@@ -146,7 +147,8 @@ function fail(code: Problem, detail: string | number): void {
 }
 
 /** Files that were dropped on the page, if they begin as logs do. */
-export async function takeFiles(files: readonly File[]): Promise<boolean> {
+export async function takeFiles(sources: readonly Source[]): Promise<boolean> {
+  const files = sources.flatMap((source) => ('blob' in source ? [source.blob as File] : []));
   const heads = await Promise.all(files.map((file) => file.slice(0, HEAD).arrayBuffer()));
   if (!heads.every(isLog)) return false;
   openTab('server-logs');

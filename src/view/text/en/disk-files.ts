@@ -12,7 +12,7 @@ export const DISK_FILES_EN = {
   downloaded: (name: string) => `Saved ${name}. Its wal directory uses etcd’s file format.`,
   nothing: (id: NodeId) => `Node ${id} has not written any files yet.`,
   loadDirectory: 'Load a directory…',
-  loadFiles: 'Load files or a .tar…',
+  loadFiles: 'Load files or an archive…',
   drop: (id: NodeId) => `Or drop them here to replace the disk of node ${id}.`,
   mustBeDown: (id: NodeId) => `Crash node ${id} first: the disk of a running node cannot be replaced.`,
   isLost: (id: NodeId) => `The disk of node ${id} is lost. Add a new node instead.`,
@@ -33,8 +33,7 @@ export const DISK_FILES_EN = {
       `These files are larger than ${kilobytes(limits.diskFilesBytes)} in total, including the zeros at their ends.`,
     'too-much': (_detail: string, limits: { readonly loadedBytes: number }) =>
       `These files are larger than ${kilobytes(limits.loadedBytes)} in total, the maximum that a run and its links can hold.`,
-    compressed: (detail: string) => `${detail} is compressed. Decompress it first.`,
-    'bad-archive': (detail: string) => `${detail} is not a .tar file, or it is damaged.`,
+    'bad-archive': (detail: string) => `${detail} is not an archive, or it is damaged.`,
     unreadable: () => 'The browser could not read these files.',
   },
 };

@@ -80,7 +80,6 @@ export const EXPORT_EN = {
     expectation: (ok: boolean, text: string, frame: number) => `${ok ? 'Passed' : 'Failed'} at step ${whole(frame)}: ${text}`,
     tooLarge: (kibibytes: number) =>
       `This run is larger than ${kibibytes} KiB, the maximum for a file, because of its loaded disks. Share it as a link.`,
-    unreadable: 'The browser could not read this file.',
     saved: (name: string) => `Saved ${name}.`,
     requested: (name: string) => `Asked the browser to save ${name}.`,
     framed: 'The page around this frame may block downloads.',

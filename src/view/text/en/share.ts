@@ -17,9 +17,13 @@ export const SHARE_EN = {
   open: 'Open a file …',
   files: {
     here: 'Drop a link, scenario or trace file, or server logs',
-    one: 'Drop one file at a time.',
+    one: 'Open one scenario or trace at a time.',
     unknown: 'Flotilla cannot open this file. It opens links, scenarios, traces and server logs.',
-    disk: 'This is the data directory of a node. Crash a node and drop the file on its Disk panel.',
+    allUnknown: (count: number) => `Flotilla cannot open any of these ${count} files. It opens links, scenarios, traces and server logs.`,
+    none: 'There is no file in this folder or archive.',
+    reading: (percent: number) => `Reading … ${percent}%`,
+    skipped: (paths: readonly string[]) =>
+      `Skipped: ${paths.slice(0, 10).join(', ')}${paths.length > 10 ? ` and ${paths.length - 10} more` : ''}.`,
   },
   long: (length: number) => `${length} characters: some email and chat apps truncate links this long. Send the file instead.`,
   panel: (name: string) => `Opens with the ${name} panel`,

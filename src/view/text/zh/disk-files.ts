@@ -14,7 +14,7 @@ export const DISK_FILES_ZH: Words<typeof DISK_FILES_EN> = {
   downloaded: (name) => `已保存 ${name}。其中的 wal 目录采用 etcd 的文件格式。`,
   nothing: (id) => `节点 ${id} 尚未写入任何文件。`,
   loadDirectory: '加载目录…',
-  loadFiles: '加载文件或 .tar…',
+  loadFiles: '加载文件或归档…',
   drop: (id) => `也可拖放到此处，以替换节点 ${id} 的磁盘。`,
   mustBeDown: (id) => `请先让节点 ${id} 宕机：无法替换运行中节点的磁盘。`,
   isLost: (id) => `节点 ${id} 的磁盘已丢失。请改为添加新节点。`,
@@ -29,8 +29,7 @@ export const DISK_FILES_ZH: Words<typeof DISK_FILES_EN> = {
     'file-too-large': (detail, limits) => `${detail} 超过了单个文件的上限 ${kilobytes(limits.diskFileBytes)}。`,
     'all-too-large': (_detail, limits) => `这些文件连同末尾的零合计大于 ${kilobytes(limits.diskFilesBytes)}。`,
     'too-much': (_detail, limits) => `这些文件合计超过了运行及其链接可容纳的上限 ${kilobytes(limits.loadedBytes)}。`,
-    compressed: (detail) => `${detail} 是压缩文件，请先解压。`,
-    'bad-archive': (detail) => `${detail} 不是 .tar 文件，或已损坏。`,
+    'bad-archive': (detail) => `${detail} 不是归档文件，或已损坏。`,
     unreadable: () => '浏览器无法读取这些文件。',
   },
 };

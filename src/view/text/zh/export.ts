@@ -76,7 +76,6 @@ export const EXPORT_ZH: Exports = {
     held: (held, all) => `${all} 项预期中有 ${held} 项满足。`,
     expectation: (ok, text, frame) => `第 ${whole(frame)} 步${ok ? '通过' : '失败'}：${text}`,
     tooLarge: (kibibytes) => `由于加载了磁盘，此次运行超过了文件大小上限（${kibibytes} KiB）。请改用链接分享。`,
-    unreadable: '浏览器无法读取此文件。',
     saved: (name) => `已保存 ${name}。`,
     requested: (name) => `已请求浏览器保存 ${name}。`,
     framed: '嵌入此框架的页面可能会阻止下载。',

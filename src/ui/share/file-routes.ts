@@ -1,0 +1,80 @@
+/**
+ * Decides what opens a file that was dropped on the page or picked in Share. The routes are tried in order.
+ *
+ * To add a kind of file, add a route here, and load its code with `import()` inside the route. A feature with a panel of its own
+ * sets `opensFiles` in its `about.ts` and exports `takeFiles` instead.
+ */
+import type { Input, InputFile, Source } from '#input';
+import { FRAGMENT_LIMIT, TRACE_FORMAT } from '#scenario';
+import type { Session } from '#session';
+import type { Catalogue } from '#view/text';
+import { openScenarioText, openTrace, SCENARIO_BYTES } from '../export/open-run.ts';
+import type { Work } from '../export/work.ts';
+import type { Feature } from '../feature.ts';
+import { features } from '../installed-features.ts';
+import { linkInText } from './link-file.ts';
+
+/** What the user opened, with folders and archives expanded. */
+export interface Opening extends Input {
+  /** For reading the files again in a worker, or with another signal. */
+  readonly sources: readonly Source[];
+  readonly session: Session;
+  readonly text: Catalogue;
+  /** Shows the progress or the outcome. */
+  readonly say: Work['say'];
+  /** Aborted when the user cancels or opens something else. Reading `files` then fails. */
+  readonly stop: AbortSignal;
+}
+
+/** Returns false if the files are not for this route. An `InputError` that it throws is shown to the user. */
+export type FileRoute = (opening: Opening) => Promise<boolean>;
+
+/** A route for a kind that is opened one file at a time. The other files are named as skipped. */
+function single(accepts: (file: InputFile) => boolean, open: (file: InputFile, opening: Opening) => Promise<unknown>): FileRoute {
+  return async (opening) => {
+    const { files, skipped, text, say } = opening;
+    const [file, ...rivals] = files.filter(accepts);
+    if (file === undefined) return false;
+    const others = [...files, ...skipped].filter((other) => other !== file).map(({ path }) => path);
+    const note = others.length === 0 ? [] : [text.share.files.skipped(others)];
+    const sayWithNote: Work['say'] = (sentence, bad) => say(text.screen.sentences([sentence, ...note].filter(Boolean)), bad);
+    if (rivals.length > 0) say(text.share.files.one, true);
+    else await open(file, { ...opening, say: sayWithNote });
+    return true;
+  };
+}
+
+/** Tries a route only if there is exactly one file, so that a scenario or a note among logs does not hide the logs. */
+function alone(route: FileRoute): FileRoute {
+  return async (opening) => opening.files.length === 1 && route(opening);
+}
+
+const scenario = single(
+  ({ kind }) => kind === 'scenario',
+  async (file, { session, text, say, stop }) => openScenarioText(session, text, await file.readText(SCENARIO_BYTES), say, stop),
+);
+
+const openAsTrace = (file: InputFile, { session, text, say, stop }: Opening) => openTrace(session, text, file, say, stop);
+const trace = single((file) => file.kind === 'json' && file.preview().includes(`"${TRACE_FORMAT}"`), openAsTrace);
+/** Opens a trace whose keys were reordered, and explains that other JSON is no trace. */
+const otherJson = single(({ kind }) => kind === 'json', openAsTrace);
+
+const link = single(
+  (file) => file.kind === 'text' && linkInText(file.preview()) !== undefined,
+  async (file, { session, say }) => {
+    // The session's own notice says what is wrong with a link.
+    await session.openLink(linkInText(await file.readText(4 * FRAGMENT_LIMIT)) ?? '');
+    say('');
+  },
+);
+
+const feature: FileRoute = async (opening) => {
+  for (const { id, opensFiles } of features().list as readonly Feature[]) {
+    if (opensFiles === undefined || !(await (await features().fetchScreen(id)).takeFiles?.(opening.sources, opening))) continue;
+    opening.say('');
+    return true;
+  }
+  return false;
+};
+
+export const FILE_ROUTES: readonly FileRoute[] = [alone(scenario), alone(trace), feature, scenario, trace, alone(otherJson), alone(link)];
