@@ -1,9 +1,17 @@
 /** What machines can run above their cores, found by the folders of the features; fetched when a cluster of that kind is opened. */
-import type { Program } from '#node';
+import type { Program, ProgramNeed } from '#node';
 
 const PROGRAMS = import.meta.glob<{ readonly PROGRAM: Program }>('./*/core/program.ts');
 
-export async function fetchProgram(): Promise<Program> {
+const ALGORITHMS = import.meta.glob<{ loadAlgorithm(need: ProgramNeed): Promise<Program> }>('./*/core/algorithm.ts');
+
+/** Fetches the Raft program that `need` names, or else the etcd server. */
+export async function fetchProgram(need: ProgramNeed = {}): Promise<Program> {
+  if (need.algorithm !== undefined) {
+    const [fetchAlgorithms] = Object.values(ALGORITHMS);
+    if (fetchAlgorithms === undefined) throw new Error('this lab runs no Raft programs');
+    return (await fetchAlgorithms()).loadAlgorithm(need);
+  }
   const [fetch] = Object.values(PROGRAMS);
   if (fetch === undefined) throw new Error('this lab has no etcd server');
   return (await fetch()).PROGRAM;

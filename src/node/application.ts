@@ -3,9 +3,11 @@
  * program on other members. Whole etcd servers are such; their code is a feature, so an entry point passes it down as a `Program`.
  */
 import type { ConfChangeSingle, ConfChangeV2, Index, Message, NodeId, Peer, RawNode, ReadState } from '#raft';
+import type { Disk } from '#wal';
 import type { EndpointOutcome, TerminalOp } from './etcd-protocol.ts';
 import type { Outbox } from './outbox.ts';
-import type { MachineFact, NodeConfig } from './protocol.ts';
+import type { MachineFact, NodeConfig, NodeInput, NodeOutput } from './protocol.ts';
+import type { Algorithm, ProgramCode } from './raft-program.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export interface Application extends StateMachine {
@@ -36,13 +38,30 @@ export interface Surroundings {
   readonly seed: number;
 }
 
-/** The code of an application. A node whose configuration has `etcd` needs one. */
-export interface Program {
-  start(surroundings: Surroundings): Application;
+/** A node of any kind. */
+export interface AnyNode {
+  readonly disk: Disk;
+  handle(input: NodeInput): NodeOutput;
 }
 
-/** Loads the etcd program. It is called whenever the program is needed, and rejects if the code cannot be fetched. */
-export type ProgramLoader = () => Promise<Program>;
+/** Code that nodes need beside the engine. Programs with different members can be merged into one. */
+export interface Program {
+  /** Starts the etcd server of a node whose configuration has `etcd`. */
+  readonly start?: (surroundings: Surroundings) => Application;
+  /** Creates a node whose configuration has `algorithm`. */
+  readonly createNode?: (config: NodeConfig, disk: Disk) => AnyNode;
+  /** The frame at which the run ends, if the program is a recording. */
+  readonly lastFrame?: number;
+}
+
+/** The cluster options that select a program. Without `algorithm`, they select the etcd server. */
+export interface ProgramNeed {
+  readonly algorithm?: Algorithm | undefined;
+  readonly code?: ProgramCode | undefined;
+}
+
+/** Loads a program. It is called whenever the program is needed, and rejects if the code cannot be fetched. */
+export type ProgramLoader = (need?: ProgramNeed) => Promise<Program>;
 
 // What a terminal tells.
 

@@ -8,16 +8,17 @@
 export { offerProgram, prepareProgram } from '#compat';
 export type { DirectoryFile, DiskPicture, FieldPicture, FilePicture, PortableFile, RecordContent, RecordPicture } from '#wal';
 export { directoryOf, packFile } from '#wal';
-export type { Application, Program, ProgramLoader, Surroundings } from './application.ts';
+export type { AnyNode, Application, Program, ProgramLoader, ProgramNeed, Surroundings } from './application.ts';
 export { endpointTried, jobEnded, jobStarted, printed } from './application.ts';
 export type { EndpointOutcome, EtcdOptions, ServerView, TerminalOp } from './etcd-protocol.ts';
 export { prepareGroups } from './groups.ts';
-export { decodeRequest, decodeSplit, nameRequest } from './key-value.ts';
+export { decodeRequest, decodeSplit, KeyValue, nameRequest } from './key-value.ts';
 export { LocalHost } from './local-host.ts';
 export { type MemoryHost, singleGroupHost } from './memory-host.ts';
 export { Node, type WatchRules } from './node.ts';
 export type { OpenStore } from './node-worker.ts';
 export { NodeWorker } from './node-worker.ts';
+export { Outbox } from './outbox.ts';
 export type {
   AdminOp,
   AnyFact,
@@ -45,5 +46,26 @@ export type {
   StorageWork,
   VoteView,
 } from './protocol.ts';
+export type {
+  Algorithm,
+  AppendArgs,
+  AppendReply,
+  CompletedCall,
+  Effect,
+  HandlerCall,
+  LogChange,
+  LogEntry,
+  ProgramCode,
+  ProgramInput,
+  ProgramProblem,
+  ProgramRole,
+  ProgramState,
+  Recording,
+  Rpc,
+  SavedState,
+  VoteArgs,
+  VoteReply,
+} from './raft-program.ts';
 export type { Epoch, GroupConfig, Letter, MemberView, Refusal, RegionInfo } from './region-protocol.ts';
 export type { Applied, StateMachine } from './state-machine.ts';
+export { lifeless } from './view.ts';

@@ -1,8 +1,7 @@
 /** Runs a node in this process, with its disk in memory. */
 import { Disk, type DiskImage, type DiskPicture, pictureOf } from '#wal';
-import type { Program } from './application.ts';
-import type { AnyNode } from './groups.ts';
-import { Node } from './node.ts';
+import type { AnyNode, Program } from './application.ts';
+import { singleGroupNode } from './node.ts';
 import type { NodeConfig, NodeInput, NodeOutput } from './protocol.ts';
 
 export class MemoryHost {
@@ -33,5 +32,5 @@ export class MemoryHost {
 
 /** Hosts a member of a single Raft group. Unlike `LocalHost`, it does not bring the Multi-Raft code into a bundle. */
 export function singleGroupHost(config: NodeConfig, program?: Program): MemoryHost {
-  return new MemoryHost(new Node(config, new Disk(), undefined, undefined, program));
+  return new MemoryHost(singleGroupNode(config, new Disk(), undefined, program));
 }

@@ -5,9 +5,8 @@
 
 import { loadOfferedProgram } from '#compat';
 import { Disk, type DiskImage, type PageStore } from '#wal';
-import type { ProgramLoader } from './application.ts';
-import type { AnyNode } from './groups.ts';
-import { Node } from './node.ts';
+import type { AnyNode, ProgramLoader } from './application.ts';
+import { singleGroupNode } from './node.ts';
 import type { NodeConfig, NodeInput, NodeOutput } from './protocol.ts';
 
 /** The store of that name; undefined for null: the disk is then this worker's memory. */
@@ -20,7 +19,7 @@ export class NodeWorker {
   #node: AnyNode | undefined;
   #store: PageStore | undefined;
 
-  /** `loadProgram` is called only for a node that runs etcd. */
+  /** `loadProgram` is called only for a node that runs etcd or a Raft program. */
   constructor(openStore: OpenStore, loadProgram: ProgramLoader = loadOfferedProgram) {
     this.#loadProgram = loadProgram;
     this.#openStore = openStore;
@@ -28,13 +27,13 @@ export class NodeWorker {
 
   /** A machine over what its store holds. Nothing runs before a `start`. */
   async open(config: NodeConfig, database: string | null): Promise<void> {
-    const program = config.etcd && (await this.#loadProgram());
+    const program = (config.etcd ?? config.algorithm) && (await this.#loadProgram({ algorithm: config.algorithm?.name }));
     const multiRaft = config.groups && (await import('./groups/machine-chunk.ts'));
     this.#store = this.#openStore(database);
     const loaded = await this.#store?.load();
     if (loaded?.ok === false) throw storeError(loaded.failure);
     const disk = loaded === undefined ? new Disk() : Disk.load(loaded.image);
-    this.#node = multiRaft ? new multiRaft.MachineOfGroups(disk, config) : new Node(config, disk, undefined, undefined, program);
+    this.#node = multiRaft ? new multiRaft.MachineOfGroups(disk, config) : singleGroupNode(config, disk, undefined, program);
   }
 
   /** At a crash the survivors are committed and the store is closed: what is left for the host is to end the worker. */

@@ -7,7 +7,7 @@ import { offeredProgram } from '#compat';
 import type { Index, NodeId } from '#raft';
 import { assertNever, brokenRules, MemoryStorage, Random, RawNode, type Rules, type Snapshot } from '#raft';
 import { Disk, decodeMetadata } from '#wal';
-import type { Program } from './application.ts';
+import type { AnyNode, Program } from './application.ts';
 import { damage, load, lose, restoreOld } from './disk-faults.ts';
 import { brokenAssumption, diskFailure, logFailure } from './failure.ts';
 import { believed, CLUSTER_ID, type Found, OwnStore, POWER_CUT, type Store } from './journal.ts';
@@ -89,7 +89,7 @@ export class Node {
     storage.setHardState(hardState);
     storage.append(entries);
     const raw = this.rawNode(storage, seed, snapshot?.metadata.index ?? 0);
-    const application = this.program?.start({ config: this.config, raw, out: this.out, seed });
+    const application = this.program?.start?.({ config: this.config, raw, out: this.out, seed });
     const machine = application ?? this.store.table?.() ?? new KeyValue(this.rules);
     if (snapshot !== undefined && !machine.restore(snapshot.data)) {
       return { code: 'snapshot-unreadable', index: snapshot.metadata.index };
@@ -223,8 +223,15 @@ function foreignDisk(id: NodeId, metadata: Uint8Array | undefined): NodeFailure 
 }
 
 function requireProgram(program: Program | undefined = offeredProgram()): Program {
-  if (program !== undefined) return program;
+  if (program?.start !== undefined) return program;
   throw new Error(
     "This cluster runs etcd servers, but no etcd program was given. Pass the option `program`, for example `{ program: await fetchProgram() }` with `fetchProgram` from '#programs'.",
   );
+}
+
+/** Creates a member of a single Raft group. Throws if `config` has `etcd` or `algorithm`, and `program` does not provide it. */
+export function singleGroupNode(config: NodeConfig, disk: Disk, watch?: WatchRules, program?: Program): AnyNode {
+  if (config.algorithm === undefined) return new Node(config, disk, watch, undefined, program);
+  if (program?.createNode !== undefined) return program.createNode(config, disk);
+  throw new Error(`This cluster has algorithm "${config.algorithm.name}", but no program for it was given. Pass the option \`program\`.`);
 }

@@ -23,6 +23,7 @@ import type {
 } from '#raft';
 import type { PortableFile, WalFailureKind } from '#wal';
 import type { EtcdOptions, ServerView, TerminalFact, TerminalOp } from './etcd-protocol.ts';
+import type { Algorithm, HandlerCall, ProgramProblem } from './raft-program.ts';
 import type { MemberView, MultiRaftConfig, Refusal, RegionFact, SplitOp } from './region-protocol.ts';
 
 /** Everything that is constant in the life of a machine. Sizes in bytes, times in ticks. */
@@ -52,6 +53,8 @@ export interface NodeConfig extends MultiRaftConfig {
   readonly brokenRules: readonly BreakId[];
   /** Runs an etcd server on the core, in place of the key-value table. */
   readonly etcd?: EtcdOptions;
+  /** Runs a Raft program in place of the core. `tick`: the length of a tick in microseconds. */
+  readonly algorithm?: { readonly name: Algorithm; readonly tick: number };
 }
 
 /** What a client may ask of the key-value state machine. Keys and values are short text. */
@@ -259,6 +262,8 @@ export type NodeFailure =
   | { readonly code: 'flush-failed' }
   /** The disk was lost: it must not come back under the same id. */
   | { readonly code: 'disk-lost' }
+  /** A call of the node's Raft program gave no usable output. */
+  | { readonly code: 'program-failed'; readonly problem: ProgramProblem }
   /** The core met what Raft excludes (where etcd panics); `detail`: the assumption, in the core's words. */
   | { readonly code: 'assumption-broken'; readonly detail: string };
 
@@ -364,4 +369,6 @@ export interface NodeOutput {
   readonly node: NodeDelta;
   /** The output of each affected region of a Multi-Raft machine. The other fields repeat the first region's output. */
   readonly groups?: readonly GroupOutput[];
+  /** The calls of the node's Raft program, if it runs one. */
+  readonly handled?: readonly HandlerCall[];
 }

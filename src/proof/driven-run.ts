@@ -1,7 +1,7 @@
 /** A run that is being driven: what is done to it on the way is written down, so that the run is a scenario afterwards. */
 import type { MessageType, NodeId } from '#raft';
 import type { Act, Scenario } from '#scenario';
-import { type ClusterSetup, type Command, type Flight, type Frame, LIMITS, LocalRun, type VirtualTime } from '#sim';
+import { type ClusterSetup, type Command, type Flight, type Frame, LIMITS, LocalRun, type RunOptions, type VirtualTime } from '#sim';
 
 /** A command at a time: what stays the same when other commands are taken away, while numbers of frames and messages do not. */
 export interface Timed {
@@ -31,11 +31,11 @@ export class DrivenRun {
   #eventsNow = 0;
 
   /** `watch` is told every frame, the first too. */
-  constructor(cluster: ClusterSetup, seed: number, watch: (frame: Frame) => void = () => undefined) {
+  constructor(cluster: ClusterSetup, seed: number, watch: (frame: Frame) => void = () => undefined, options: RunOptions = {}) {
     this.cluster = cluster;
     this.seed = seed;
     this.#watch = watch;
-    this.#run = new LocalRun(cluster, seed, { forgets: true });
+    this.#run = new LocalRun(cluster, seed, { ...options, forgets: true });
     watch(this.#run.head);
   }
 

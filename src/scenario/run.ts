@@ -12,9 +12,9 @@ export interface ScenarioRun {
   readonly journals: LocalRun['journals'];
 }
 
-/** Returns the options that a scenario or a scenario file needs. Calls `loadProgram` only if its cluster runs etcd. */
+/** Returns the options that a scenario or a scenario file needs. Calls `loadProgram` only if its cluster runs etcd or a Raft program. */
 export async function loadRunOptions({ cluster }: Pick<Scenario, 'cluster'>, loadProgram: ProgramLoader): Promise<RunOptions> {
-  return cluster.etcd ? { program: await loadProgram() } : {};
+  return cluster.etcd || cluster.algorithm !== undefined ? { program: await loadProgram(cluster) } : {};
 }
 
 /**

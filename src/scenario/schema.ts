@@ -171,6 +171,21 @@ const regions = v.pipe(
   v.check((all) => all.every(({ from, on }, at) => new Set(on).size === on.length && (at === 0 || from > (all[at - 1]?.from ?? '')))),
 );
 
+/** The longest source of a program that a link carries, in UTF-16 units. */
+export const SOURCE_LIMIT = 100_000;
+
+/** The adapter validates each line when it is played. */
+const recording = v.pipe(
+  v.object({
+    version: v.literal(1),
+    frames: whole(0, LIMITS.frames),
+    lines: v.array(v.string()),
+    nodes: v.pipe(v.array(v.array(whole(0, Number.MAX_SAFE_INTEGER))), v.maxLength(LIMITS.machines)),
+  }),
+  v.check(({ lines, nodes }) => nodes.every((answers) => answers.every((position) => position < lines.length))),
+);
+const code = v.object({ recording, source: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LIMIT))) });
+
 const cluster = v.pipe(
   v.object({
     voters: whole(1, LIMITS.machines),
@@ -222,11 +237,15 @@ const cluster = v.pipe(
     placement: flag,
     hotMembers: flag,
     zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
+    algorithm: v.exactOptional(v.picklist(['own'])),
+    code: v.exactOptional(code),
   }),
   v.check((setup) => setup.voters + setup.learners <= LIMITS.machines, 'machines'),
   v.check(({ regions, voters, etcd }) => regions.every(({ on }) => !etcd && on.every((machine) => machine <= voters)), 'regions'),
   v.check(({ placement, epochs, regions }) => !placement || (epochs && regions.length > 0), 'placement'),
   v.check((setup) => !setup.liveness || (setup.hibernate && setup.epochs && setup.regions.length > 0), 'liveness'),
+  v.check(({ algorithm, code }) => (code === undefined ? algorithm !== 'own' : algorithm !== undefined), 'code'),
+  v.check((setup) => setup.algorithm === undefined || (!setup.etcd && setup.regions.length === 0 && setup.learners === 0), 'algorithm'),
   v.check((setup) => setup.electionTick > setup.heartbeatTick, 'electionTick'),
   // Where the rule against it is broken, a lease without the quorum check is what there is to see.
   v.check((setup) => !setup.leaseReads || setup.checkQuorum || setup.brokenRules.includes('M23'), 'leaseReads'),
@@ -266,7 +285,7 @@ export function toCompact(scenario: Scenario): Compact {
 export function fromCompact(raw: unknown): Decoded<Scenario> {
   const top = v.safeParse(head, raw);
   if (!top.success) return problem('wrong-shape', whereOf(top.issues, ''));
-  const known = Object.keys(DEFAULT_SETUP);
+  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'code'];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
   const setup = v.safeParse(cluster, { ...DEFAULT_SETUP, ...top.output.c });

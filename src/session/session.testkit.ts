@@ -123,7 +123,11 @@ export function testRoom(
     trouble: () => undefined,
     bringUp: async (id, config, journal) => {
       broughtUp.push(id);
-      const host = new LocalHost(config, undefined, config.etcd && (await fetchProgram()));
+      const host = new LocalHost(
+        config,
+        undefined,
+        (config.etcd ?? config.algorithm) && (await fetchProgram({ algorithm: config.algorithm?.name })),
+      );
       for (const input of journal) host.handle(input);
       disks.set(id, host.durableFiles());
       return {

@@ -2,7 +2,7 @@
 import type { AdminOp, DiskOp, NodeInput } from '#node';
 import type { NodeId } from '#raft';
 import { assertNever } from '#raft';
-import type { Command } from './command.ts';
+import type { Command, CommandType } from './command.ts';
 import type { CommandNote } from './frame.ts';
 
 /** How a command is carried out. */
@@ -27,11 +27,25 @@ export interface World {
   isLost(node: NodeId): boolean;
   hasFlight(message: number): boolean;
   readonly mayGrow: boolean;
+  /** The nodes run a Raft program in place of the etcd core. */
+  readonly runsProgram?: boolean;
+}
+
+const FIGURE_2_COMMANDS: ReadonlySet<CommandType> = new Set<CommandType>([
+  ...(['request', 'crash', 'restart', 'pause', 'resume', 'tick-period', 'campaign'] as const),
+  ...(['cut', 'heal', 'partition', 'topology', 'heal-all', 'link', 'filter', 'filter-all', 'hold-all'] as const),
+  ...(['drop', 'hold', 'release', 'deliver', 'delay', 'duplicate'] as const),
+]);
+
+/** Returns true if the command also works on a cluster that runs a Raft program. */
+export function isFigure2Command(type: CommandType): boolean {
+  return FIGURE_2_COMMANDS.has(type);
 }
 
 const nothing = (note: CommandNote): Plan => ({ type: 'nothing', note });
 
 export function plan(command: Command, world: World): Plan {
+  if (world.runsProgram === true && !isFigure2Command(command.type)) return nothing('not-in-figure-2');
   const stranger = nodesOf(command).some((node) => node > world.machines);
   if (stranger || ('node' in command && !world.isMember(command.node))) return nothing('no-such-node');
   switch (command.type) {

@@ -9,6 +9,7 @@ import type {
   ClientOp,
   ClientResult,
   DurableView,
+  HandlerCall,
   MemberView,
   NodeFailure,
   NodeHealth,
@@ -207,6 +208,8 @@ export type CommandNote =
   | 'limit'
   /** Of many groups: a region can only be split at a key behind its first one. */
   | 'not-inside'
+  /** The cluster runs a Raft program, and Figure 2 has no such operation. */
+  | 'not-in-figure-2'
   | 'disk-is-lost';
 
 export type PropertyName =
@@ -306,6 +309,8 @@ export interface Frame {
   readonly calls: readonly ClientCall[];
   /** What the node of this event noticed. */
   readonly facts: readonly AnyFact[];
+  /** The calls of the node's Raft program in this event. Absent if the node runs none, or was not asked. */
+  readonly handled?: readonly HandlerCall[];
   /** All so far; the run stops at the first. */
   readonly violations: readonly Violation[];
   /** Of this frame and all before it; equal hashes = equal runs. */

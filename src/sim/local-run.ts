@@ -13,7 +13,7 @@ import { worldOf } from './world.ts';
 
 /** The code that a run needs in addition to the engine. */
 export interface RunOptions {
-  /** The etcd server. A cluster with `etcd: true` throws at its first event without it; other clusters do not use it. */
+  /** The etcd server, or a Raft program. A cluster with `etcd` or `algorithm` throws at its first event without it; other clusters do not use it. */
   readonly program?: Program | undefined;
 }
 

@@ -1,5 +1,5 @@
 /** The cluster that a simulation begins with. All numbers are whole; times in microseconds unless they say ticks. */
-import type { NodeConfig, RegionInfo } from '#node';
+import type { Algorithm, NodeConfig, ProgramCode, RegionInfo } from '#node';
 import type { BreakId, ConfState, NodeId } from '#raft';
 import type { HeartbeatWay } from './command.ts';
 import type { NodeView } from './frame.ts';
@@ -97,6 +97,10 @@ export interface ClusterSetup {
   readonly hotMembers: boolean;
   /** What fails together, by node: a number for each zone, 0 = none. Placement spreads the members of a region over zones. */
   readonly zones: readonly number[];
+  /** Each node runs a Raft program in place of the etcd core. Absent: the etcd core. */
+  readonly algorithm?: Algorithm;
+  /** Present if that program is a user's, and not the built-in one. */
+  readonly code?: ProgramCode;
   /** Only of a run that was read from logs, see Frame.told. */
   readonly logs?: {
     /** Names of the nodes. */
@@ -279,6 +283,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     segmentBytes: setup.segmentBytes,
     brokenRules: setup.brokenRules,
     ...(setup.regions.length > 0 ? { groups, epochs: setup.epochs, ...(setup.hibernate ? { hibernate: true } : {}) } : {}),
+    ...(setup.algorithm && { algorithm: { name: setup.algorithm, tick: setup.tick } }),
     ...(setup.etcd ? { etcd: { tick: setup.tick, quota: setup.quotaBytes, retention: setup.compactionRetention / 1_000 } } : {}),
   };
 }

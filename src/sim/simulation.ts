@@ -223,7 +223,7 @@ export class Simulation implements World {
     };
     this.made += 1;
     frame.hash = hashFrame(this.frame.hash, event, output, frame, this.made);
-    return frame;
+    return output?.handled === undefined ? frame : { ...frame, handled: output.handled };
   }
 
   /** What the node noticed, and what the network had to drop of its messages. */
@@ -259,6 +259,7 @@ export class Simulation implements World {
     this.agenda.passUntil(time);
     const what = plan(command, {
       machines: this.machines.length,
+      runsProgram: this.setup.algorithm !== undefined,
       mayGrow: this.machines.length < LIMITS.machines,
       isUp: (node) => this.machine(node).view.health === 'up',
       isLost: (node) => this.machine(node).view.faults.lost,

@@ -22,7 +22,7 @@ import {
   type GroupLog,
   SharedLog,
 } from '#wal';
-import type { AnyNode } from '../groups.ts';
+import type { AnyNode } from '../application.ts';
 import { CLUSTER_ID, type Found, type Journal, POWER_CUT, type Store } from '../journal.ts';
 import { Node, type WatchRules } from '../node.ts';
 import type { GroupOutput, NodeConfig, NodeFailure, NodeInput, NodeOutput } from '../protocol.ts';

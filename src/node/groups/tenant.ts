@@ -4,7 +4,7 @@
  */
 import { type Index, type Message, message, type NodeId, type RegionRules, type Term } from '#raft';
 import type { Disk, SharedLog } from '#wal';
-import type { AnyNode } from '../groups.ts';
+import type { AnyNode } from '../application.ts';
 import type { Node } from '../node.ts';
 import type { MachineFact, NodeFailure, NodeInput, NodeOutput } from '../protocol.ts';
 import type { Epoch, Letter, MemberView, RegionInfo } from '../region-protocol.ts';

@@ -142,7 +142,7 @@ const KEPT = 32;
 export function presetScenario(id: string, seed: number | undefined, options: RunOptions = {}): Scenario | undefined {
   const file = presetFile(id);
   if (file === undefined) return undefined;
-  const program = file.cluster.etcd ? options.program : undefined;
+  const program = file.cluster.etcd || file.cluster.algorithm !== undefined ? options.program : undefined;
   const key = seed === undefined ? id : `${id} ${seed}`;
   const played = seed === undefined ? own : reseeded;
   const known = played.get(key);

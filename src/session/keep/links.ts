@@ -81,7 +81,8 @@ export class Links {
     try {
       const codec = await importCodec();
       const needed = await Promise.all(presetIds.map((id) => codec.loadPresetOptions(id, this.#loadProgram)));
-      const options = needed.find(({ program }) => program !== undefined) ?? {};
+      const programs = needed.flatMap(({ program }) => program ?? []);
+      const options: RunOptions = { program: new Set(programs).size > 1 ? Object.assign({}, ...programs) : programs[0] };
       return { codec, options, presets: (id, seed) => codec.presetScenario(id, seed, options) };
     } catch (error) {
       throw new NotFetched('The link codec or the code of a preset could not be fetched.', { cause: error });

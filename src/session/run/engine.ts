@@ -9,7 +9,7 @@ export interface Engine {
   createHost(config: NodeConfig): MemoryHost;
 }
 
-/** Returns an engine for clusters without regions. `program` is needed if they run etcd. */
+/** Returns an engine for clusters without regions. `program` is needed if they run etcd or a Raft program. */
 export function singleGroupEngine(program?: Program): Engine {
   return {
     createWorld: (cluster, seed) => {
@@ -21,7 +21,7 @@ export function singleGroupEngine(program?: Program): Engine {
 }
 
 /** Rejects if the code cannot be fetched; the next call tries again. */
-export async function loadEngine({ regions, etcd }: ClusterSetup, loadProgram: ProgramLoader): Promise<Engine> {
-  if (regions.length > 0) return (await import('./multi-raft-engine.ts')).MULTI_RAFT_ENGINE;
-  return singleGroupEngine(etcd ? await loadProgram() : undefined);
+export async function loadEngine(cluster: ClusterSetup, loadProgram: ProgramLoader): Promise<Engine> {
+  if (cluster.regions.length > 0) return (await import('./multi-raft-engine.ts')).MULTI_RAFT_ENGINE;
+  return singleGroupEngine(cluster.etcd || cluster.algorithm !== undefined ? await loadProgram(cluster) : undefined);
 }

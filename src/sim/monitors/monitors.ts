@@ -15,12 +15,17 @@ import { Beliefs } from './progress.ts';
 
 export class Monitors {
   private readonly invariants = new Invariants();
-  private readonly durability: Durability;
+  private readonly durability: Durability | undefined;
   private readonly findings: Finding[] = [];
   private readonly monitors: readonly Monitor[];
 
   constructor(setup: ClusterSetup, viewOf: ViewOf) {
     const { findings } = this;
+    if (setup.algorithm !== undefined) {
+      // A Raft program is held to Figure 3 and to the promises to clients. The other monitors assume etcd's design.
+      this.monitors = [new Clients(findings)];
+      return;
+    }
     this.durability = new Durability(setup.asyncStorageWrites, viewOf);
     this.monitors = [
       new Elections(findings, setup),
@@ -41,7 +46,7 @@ export class Monitors {
     const event = { before, after, input, output, lives };
     for (const monitor of this.monitors) monitor.check(event);
     const properties = this.invariants.check(before, after, output.node.log?.from ?? 0);
-    const promises = this.durability.check(before, after, output);
+    const promises = this.durability?.check(before, after, output) ?? NONE_FOUND;
     return properties.length + promises.length + findings.length === 0 ? NONE_FOUND : [...properties, ...promises, ...findings];
   }
 }

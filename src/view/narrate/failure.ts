@@ -1,4 +1,5 @@
 /** Why a machine has stopped itself or must not start: which record, where, and what is wrong with it. */
+import type { ProgramProblem } from '#node';
 import { assertNever } from '#raft';
 import type { NodeView } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -6,8 +7,8 @@ import type { Catalogue } from '../text/catalogue.ts';
 export type NodeFailure = NonNullable<NodeView['failure']>;
 
 /** For example: "Record 12 (entry), in 0000000000000000-0000000000000000.wal at byte 240, does not fit its checksum." */
-export function failureText({ faults }: Catalogue, failure: NodeFailure): string {
-  const words = faults.failure;
+export function failureText(text: Catalogue, failure: NodeFailure): string {
+  const words = text.faults.failure;
   switch (failure.code) {
     case 'log-damaged': {
       const { record, recordType, file, offset = 0, kind } = failure;
@@ -24,9 +25,19 @@ export function failureText({ faults }: Catalogue, failure: NodeFailure): string
       return words.flushFailed();
     case 'disk-lost':
       return words.diskLost();
+    case 'program-failed':
+      return problemText(text, failure.problem);
     case 'assumption-broken':
       return words.assumptionBroken(failure.detail);
     default:
       return assertNever(failure);
   }
+}
+
+/** Says why a call of a Raft program has no usable output. */
+export function problemText({ handlers: { problem: words } }: Catalogue, problem: ProgramProblem): string {
+  if (problem.kind === 'bad-output') return words.badOutput(problem.field, problem.found, problem.expected);
+  if (problem.kind === 'exception')
+    return problem.line === undefined ? words.exception(problem.text) : words.exceptionAt(problem.line, problem.text);
+  return 'text' in problem ? words[problem.kind](problem.text) : words[problem.kind];
 }

@@ -2,7 +2,8 @@
 export { entryText } from './entry.ts';
 export { factSentences } from './facts.ts';
 export type { NodeFailure } from './failure.ts';
-export { failureText } from './failure.ts';
+export { failureText, problemText } from './failure.ts';
+export { handlerName } from './handlers.ts';
 export { narrate } from './narrate.ts';
 export { recoverySteps } from './recovery.ts';
 export type { ClientOp, ClientResult, Narration } from './scene.ts';

@@ -12,6 +12,7 @@ import { membershipText, timerText } from './consequences.ts';
 import { narrateDelivery } from './delivery.ts';
 import { factSentences } from './facts.ts';
 import { failureText } from './failure.ts';
+import { narrateHandlers } from './handlers.ts';
 import { narrateFeedback, narrateStored, narrateTimer } from './local.ts';
 import { recoverySteps } from './recovery.ts';
 import type { Narration, Scene } from './scene.ts';
@@ -26,12 +27,12 @@ export function narrate(frame: Frame, previous: Frame | undefined, text: Catalog
     text,
     frame.facts.filter(({ type }) => type === 'EndpointTried'),
   );
-  const told = narrateClient(scene, way) ?? narrateEvent(scene);
+  const told = narrateHandlers(scene) ?? narrateClient(scene, way) ?? narrateEvent(scene);
   const so = [
     told.so,
     ...way.filter((sentence) => sentence !== told.what),
     membershipText(scene),
-    timerText(scene),
+    frame.handled === undefined ? timerText(scene) : undefined,
     snapshotText(scene),
     answerText(scene),
     repeatedText(scene),

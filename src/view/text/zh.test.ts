@@ -150,6 +150,10 @@ const BY_PATH: Readonly<Record<string, Readonly<Record<string, readonly [unknown
   'time.previousOf': { kind: ['commit', 'event'] },
   'why.not.question.committed': { id: [LAST, LAST] },
   'why.not.sending.noSnapshotDetail': { state: ['StateProbe', 'StateReplicate'] },
+  'handlers.refusesCommand': { role: ['follower', 'leader'] },
+  'handlers.isNow': { role: ['candidate', 'leader'] },
+  'handlers.sends': { name: ['RequestVote', 'AppendEntries'] },
+  'handlers.fails': { handler: ['onTimer', 'constructor'] },
   'reasons.feedback': { state: ['StateProbe', 'StateProbe'] },
 };
 

@@ -14,6 +14,7 @@ import { FACTS_ZH } from './zh/facts.ts';
 import { FAULTS_ZH } from './zh/faults.ts';
 import { FILTER_ZH } from './zh/filter.ts';
 import { GOTO_ZH } from './zh/goto.ts';
+import { HANDLERS_ZH } from './zh/handlers.ts';
 import { KEYS_ZH } from './zh/keys.ts';
 import { LAYOUT_ZH } from './zh/layout.ts';
 import { LIBRARY_ZH } from './zh/library.ts';
@@ -72,6 +73,7 @@ export const ZH: Catalogue = {
   comparing: COMPARING_ZH,
   goto: GOTO_ZH,
   library: LIBRARY_ZH,
+  handlers: HANDLERS_ZH,
   keys: KEYS_ZH,
   faults: FAULTS_ZH,
   trouble: TROUBLE_ZH,

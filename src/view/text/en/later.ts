@@ -12,6 +12,7 @@ import { FACTS_EN } from './facts.ts';
 import { FAULTS_EN } from './faults.ts';
 import { FILTER_EN } from './filter.ts';
 import { GOTO_EN } from './goto.ts';
+import { HANDLERS_EN } from './handlers.ts';
 import { KEYS_EN } from './keys.ts';
 import { LIBRARY_EN } from './library.ts';
 import { MEMBERS_EN } from './members.ts';
@@ -44,6 +45,7 @@ export const EN_LATER = {
   reasons: REASONS_EN,
   facts: FACTS_EN,
   goto: GOTO_EN,
+  handlers: HANDLERS_EN,
   keys: KEYS_EN,
   library: LIBRARY_EN,
   faults: FAULTS_EN,

@@ -11,6 +11,7 @@ export const TROUBLE_EN = {
     'flush-failed': 'fsync failed',
     'disk-lost': 'disk lost',
     'foreign-disk': 'wrong disk',
+    'program-failed': 'program failed',
     'assumption-broken': 'panic',
   } satisfies Record<NonNullable<NodeView['failure']>['code'], string>,
   badge: (word: string, more: number) => (more === 0 ? word : `${word} +${more}`),

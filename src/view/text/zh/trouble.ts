@@ -11,6 +11,7 @@ export const TROUBLE_ZH: Words<typeof TROUBLE_EN> = {
     'flush-failed': '刷盘失败',
     'disk-lost': '磁盘丢失',
     'foreign-disk': '磁盘不匹配',
+    'program-failed': '程序出错',
     'assumption-broken': '发生 panic',
   },
   badge: (word, more) => (more === 0 ? word : `${word} +${more}`),

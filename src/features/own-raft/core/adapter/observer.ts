@@ -1,0 +1,121 @@
+/** Derives from a program's calls what the etcd core would report itself: the known leader, the votes received, and facts. */
+import type { AnyFact, AppendReply, CompletedCall, LogEntry, Rpc, VoteReply, VoteView } from '#node';
+import type { EntryId, MessageType, NodeId, VoteRefusal } from '#raft';
+import { commonLength } from './output.ts';
+
+export function lastId(entries: readonly LogEntry[]): EntryId {
+  return { term: entries.at(-1)?.term ?? 0, index: entries.length };
+}
+
+/** Returns true if a log that ends at `theirs` is at least as up-to-date as one that ends at `own` (section 5.4.1). */
+export function isUpToDate(theirs: EntryId, own: EntryId): boolean {
+  return theirs.term > own.term || (theirs.term === own.term && theirs.index >= own.index);
+}
+
+/** Returns the term of the request, or of the reply. */
+export function termOf(rpc: Rpc): number {
+  return 'reply' in rpc ? rpc.reply.term : rpc.args.term;
+}
+
+const MESSAGE_TYPES: Readonly<Record<Rpc['type'], MessageType>> = {
+  requestVote: 'MsgVote',
+  requestVoteReply: 'MsgVoteResp',
+  appendEntries: 'MsgApp',
+  appendEntriesReply: 'MsgAppResp',
+};
+
+const NO_VOTES: readonly VoteView[] = [];
+
+/** Observes one process. It reports a fact only where the call shows it, so a faulty program gets no false explanation. */
+export class Observer {
+  /** The sender of an AppendEntries in the current term, or the node itself as leader; 0 if unknown. */
+  lead: NodeId = 0;
+  /** The replies to the current candidacy, with the node's own vote. The same array until they change. */
+  votes: readonly VoteView[] = NO_VOTES;
+  readonly #node: NodeId;
+
+  constructor(node: NodeId) {
+    this.#node = node;
+  }
+
+  note(call: CompletedCall, facts: AnyFact[]): void {
+    const { input, before, after } = call;
+    const node = this.#node;
+    const term = after.currentTerm;
+    if (term !== before.currentTerm || before.role === 'leader') this.lead = 0;
+    if (input.type === 'appendEntries' && input.args.term === term && after.role === 'follower') this.lead = input.from;
+    if (after.role === 'leader') this.lead = node;
+    if ('from' in input) this.#noteRpc(input, call, facts);
+    if (term !== before.currentTerm || after.role !== before.role) this.#noteRole(call, facts);
+    for (const effect of call.effects) {
+      if (effect.type !== 'requestVote') continue;
+      const last = { term: effect.args.lastLogTerm, index: effect.args.lastLogIndex };
+      facts.push({ type: 'VoteRequested', node, voteType: 'MsgVote', to: effect.to, term: effect.args.term, last });
+    }
+  }
+
+  #noteRole({ input, before, after }: CompletedCall, facts: AnyFact[]): void {
+    const node = this.#node;
+    const term = after.currentTerm;
+    const stands = after.role === 'candidate' || (after.role === 'leader' && input.type === 'timer' && term > before.currentTerm);
+    this.votes = after.role === 'candidate' && after.votedFor === node ? [{ id: node, granted: true }] : NO_VOTES;
+    if (stands) facts.push({ type: 'BecameCandidate', node, term });
+    if (after.role === 'leader') facts.push({ type: 'BecameLeader', node, term });
+    if (after.role === 'follower') facts.push({ type: 'BecameFollower', node, term, lead: this.lead });
+  }
+
+  #noteRpc(rpc: Rpc, call: CompletedCall, facts: AnyFact[]): void {
+    const { currentTerm: term } = call.before;
+    const messageTerm = termOf(rpc);
+    if (messageTerm > term && call.after.currentTerm === messageTerm) {
+      facts.push({ type: 'HigherTermReceived', node: this.#node, term, messageType: MESSAGE_TYPES[rpc.type], from: rpc.from, messageTerm });
+    }
+    if (rpc.type === 'requestVote') this.#noteVote(rpc, call, facts);
+    else if (rpc.type === 'requestVoteReply') this.#noteVoteReply(rpc, call, facts);
+    else if (rpc.type === 'appendEntries') this.#noteAppend(rpc, call, facts);
+  }
+
+  #noteVote({ from, args }: Rpc & { type: 'requestVote' }, { before, after, result }: CompletedCall, facts: AnyFact[]): void {
+    const vote = args.term > before.currentTerm ? 0 : (before.votedFor ?? 0);
+    const [last, candidateLast] = [lastId(before.entries), { term: args.lastLogTerm, index: args.lastLogIndex }];
+    const question = {
+      node: this.#node,
+      voteType: 'MsgVote',
+      candidate: from,
+      vote,
+      term: after.currentTerm,
+      last,
+      candidateLast,
+    } as const;
+    if ((result as VoteReply).voteGranted) return void facts.push({ type: 'VoteCast', ...question });
+    let reason: VoteRefusal | undefined;
+    if (args.term < before.currentTerm) reason = 'lower-term';
+    else if (vote !== 0 && vote !== from) reason = 'already-voted';
+    else if (!isUpToDate(candidateLast, last)) reason = 'log-behind';
+    if (reason !== undefined) facts.push({ type: 'VoteRejected', reason, ...question });
+  }
+
+  #noteVoteReply({ from, args, reply }: Rpc & { type: 'requestVoteReply' }, { before, after }: CompletedCall, facts: AnyFact[]): void {
+    const term = before.currentTerm;
+    if (before.role !== 'candidate' || args.term !== term || after.currentTerm !== term) return;
+    const granted = reply.voteGranted || this.votes.some((vote) => vote.id === from && vote.granted);
+    this.votes = [...this.votes.filter(({ id }) => id !== from), { id: from, granted }].sort((a, b) => a.id - b.id);
+    const count = this.votes.filter((vote) => vote.granted).length;
+    const common = { node: this.#node, voteType: 'MsgVoteResp' } as const;
+    facts.push({ type: reply.voteGranted ? 'VoteReceived' : 'VoteRejectionReceived', ...common, from, term });
+    facts.push({ type: 'VotesCounted', ...common, granted: count, rejected: this.votes.length - count });
+  }
+
+  #noteAppend({ from, args }: Rpc & { type: 'appendEntries' }, { before, after, result }: CompletedCall, facts: AnyFact[]): void {
+    const { prevLogIndex: index, prevLogTerm: logTerm } = args;
+    const ownTerm = before.entries[index - 1]?.term ?? 0;
+    const isMismatch = args.term >= before.currentTerm && ownTerm !== logTerm;
+    if (isMismatch && !(result as AppendReply).success)
+      facts.push({ type: 'AppendRejected', node: this.#node, ownTerm, index, logTerm, from });
+    const common = commonLength(before.entries, after.entries);
+    const [old, replacement] = [before.entries[common], after.entries[common]];
+    if (old !== undefined && replacement !== undefined && old.term !== replacement.term) {
+      facts.push({ type: 'ConflictFound', index: common + 1, existingTerm: old.term, conflictingTerm: replacement.term });
+    }
+  }
+}

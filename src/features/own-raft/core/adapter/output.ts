@@ -1,0 +1,251 @@
+/** Reads and validates one output line of a program. Lines from a recording are untrusted too. */
+import type { AppendArgs, CompletedCall, Effect, LogChange, LogEntry, ProgramInput, ProgramProblem, ProgramState, SavedState } from '#node';
+import type { NodeId } from '#raft';
+import { EFFECT_LIMIT } from './host.ts';
+
+/** The longest output line, in UTF-16 units. */
+export const LINE_LIMIT = 1_048_576;
+
+/** The highest term or index. The monitors pack both into one number. */
+const HIGHEST = 1_000_000;
+/** The longest timer, in milliseconds. */
+const LONGEST_TIMER = 600_000;
+/** The most characters of a program's text that a problem quotes. */
+const QUOTED = 300;
+
+const LIMITS = ['time', 'memory', 'output-size', 'effects', 'recording-ended'] as const;
+
+/** Returns the line that stands for a call without an answer, so that a recording can hold it. */
+export function problemLine(kind: (typeof LIMITS)[number] | 'exited', text = ''): string {
+  return JSON.stringify({ error: text, limit: kind });
+}
+
+/** What an output line is checked against. */
+export interface OutputContext {
+  readonly input: ProgramInput;
+  readonly peers: readonly NodeId[];
+  readonly before: ProgramState;
+  readonly saved: SavedState;
+}
+
+export type Output = Pick<CompletedCall, 'result' | 'effects' | 'after' | 'saved' | 'problem'> | { readonly problem: ProgramProblem };
+
+type Fields = Record<string, unknown>;
+
+class BadOutput extends Error {
+  readonly problem: ProgramProblem;
+
+  constructor(field: string, expected: string, found: unknown) {
+    super(field);
+    this.problem = { kind: 'bad-output', field, expected, found: (JSON.stringify(found) ?? 'undefined').slice(0, QUOTED) };
+  }
+}
+
+export function readOutput(line: string, context: OutputContext): Output {
+  if (line.length > LINE_LIMIT) return { problem: { kind: 'output-size' } };
+  const output = parseObject(line);
+  if (output === undefined) return { problem: { kind: 'not-json', text: line.slice(0, QUOTED) } };
+  if (isPresent(output.error)) return { problem: reportedProblem(output) };
+  if (Array.isArray(output.effects) && output.effects.length > EFFECT_LIMIT) return { problem: { kind: 'effects' } };
+  try {
+    return readFields(output, context);
+  } catch (error) {
+    if (error instanceof BadOutput) return { problem: error.problem };
+    throw error;
+  }
+}
+
+/** Returns undefined if the line is not a JSON object, or is nested too deeply to be sent on. */
+function parseObject(line: string): Fields | undefined {
+  try {
+    const value: unknown = JSON.parse(line);
+    return isObject(value) && (line.length < 2_000 || isShallow(value, 100)) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isShallow(value: unknown, depth: number): boolean {
+  return typeof value !== 'object' || value === null || (depth > 0 && Object.values(value).every((each) => isShallow(each, depth - 1)));
+}
+
+function reportedProblem({ error, limit, line }: Fields): ProgramProblem {
+  const text = (typeof error === 'string' ? error : JSON.stringify(error)).slice(0, 10 * QUOTED);
+  if (limit === 'exited') return { kind: 'exited', text };
+  const kind = LIMITS.find((each) => each === limit);
+  if (kind !== undefined) return { kind };
+  return Number.isSafeInteger(line) ? { kind: 'exception', text, line: line as number } : { kind: 'exception', text };
+}
+
+function readFields(output: Fields, context: OutputContext): Output {
+  const result = readResult(output.result, context.input);
+  const after = readState(object(output.state, 'state'), context.before);
+  const effects: Effect[] = [];
+  let { saved } = context;
+  for (const [position, each] of list(output.effects, 'effects').entries()) {
+    const effect = readEffect(each, `effects[${position}]`, context.peers, saved);
+    if (effect.type === 'persist') {
+      if (context.input.type === 'start') continue;
+      saved = { currentTerm: effect.currentTerm, votedFor: effect.votedFor, entries: changed(saved.entries, effect.log) };
+    }
+    effects.push(effect);
+  }
+  return { result, effects, after, saved };
+}
+
+function readResult(result: unknown, { type }: ProgramInput): CompletedCall['result'] {
+  if (type === 'command') return flag(result, 'result');
+  if (type !== 'requestVote' && type !== 'appendEntries') return null;
+  const verdict = type === 'requestVote' ? 'voteGranted' : 'success';
+  if (!isObject(result)) throw new BadOutput('result', `{ term, ${verdict} }`, result);
+  whole(result.term, 'result.term');
+  flag(result[verdict], `result.${verdict}`);
+  return result as unknown as CompletedCall['result'];
+}
+
+function readState(state: Fields, before: ProgramState): ProgramState {
+  const { role } = state;
+  if (role !== 'follower' && role !== 'candidate' && role !== 'leader') {
+    throw new BadOutput('state.role', '"follower" | "candidate" | "leader"', role);
+  }
+  const hasProgress = role === 'leader' && (isPresent(state.nextIndex) || isPresent(state.matchIndex));
+  return {
+    role,
+    currentTerm: whole(state.currentTerm, 'state.currentTerm'),
+    votedFor: vote(state.votedFor, 'state.votedFor'),
+    commitIndex: whole(state.commitIndex, 'state.commitIndex'),
+    entries: changed(before.entries, readLog(state.log, 'state.log', before.entries)),
+    nextIndex: hasProgress ? indexes(state.nextIndex, 'state.nextIndex') : undefined,
+    matchIndex: hasProgress ? indexes(state.matchIndex, 'state.matchIndex') : undefined,
+  };
+}
+
+function readEffect(value: unknown, path: string, peers: readonly NodeId[], saved: SavedState): Effect {
+  const effect = object(value, path);
+  const { type } = effect;
+  switch (type) {
+    case 'requestVote':
+    case 'appendEntries':
+      if (!peers.includes(effect.to as NodeId)) throw new BadOutput(`${path}.to`, peers.join(' | ') || 'never', effect.to);
+      return { type, to: effect.to, args: readArgs(object(effect.args, `${path}.args`), `${path}.args`, type) } as Effect;
+    case 'apply':
+      return { type, index: whole(effect.index, `${path}.index`), command: command(effect.command, `${path}.command`) };
+    case 'setTimer': {
+      const min = whole(effect.min, `${path}.min`, 1, LONGEST_TIMER);
+      return { type, name: text(effect.name, `${path}.name`), min, max: whole(effect.max ?? min, `${path}.max`, min, LONGEST_TIMER) };
+    }
+    case 'clearTimer':
+      return { type, name: text(effect.name, `${path}.name`) };
+    case 'persist':
+      return {
+        type,
+        currentTerm: whole(effect.currentTerm, `${path}.currentTerm`),
+        votedFor: vote(effect.votedFor, `${path}.votedFor`),
+        log: readLog(effect.log, `${path}.log`, saved.entries),
+      };
+    case 'print':
+      return { type, text: text(effect.text, `${path}.text`) };
+    default:
+      throw new BadOutput(`${path}.type`, 'requestVote | appendEntries | apply | setTimer | clearTimer | persist | print', type);
+  }
+}
+
+const NUMBER_FIELDS = {
+  requestVote: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm'],
+  appendEntries: ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'leaderCommit'],
+} as const;
+
+function readArgs(args: Fields, path: string, type: keyof typeof NUMBER_FIELDS): Fields | AppendArgs {
+  for (const name of NUMBER_FIELDS[type]) whole(args[name], `${path}.${name}`);
+  if (type === 'appendEntries') args.entries = readEntries(args.entries, `${path}.entries`);
+  return args;
+}
+
+function readLog(value: unknown, path: string, previous: readonly LogEntry[]): LogChange | undefined {
+  if (!isPresent(value)) return undefined;
+  const log = object(value, path);
+  return { from: whole(log.from, `${path}.from`, 1, previous.length + 1), entries: readEntries(log.entries, `${path}.entries`) };
+}
+
+function readEntries(value: unknown, path: string): readonly LogEntry[] {
+  return list(value, path).map((entry, position) => {
+    if (!isObject(entry)) throw new BadOutput(`${path}[${position}]`, '{ term, command }', entry);
+    whole(entry.term, `${path}[${position}].term`);
+    command(entry.command, `${path}[${position}].command`);
+    return entry as unknown as LogEntry;
+  });
+}
+
+/** Applies a change. Entries that are equal to the old ones keep their identity, and so does a log that is equal as a whole. */
+export function changed(entries: readonly LogEntry[], change: LogChange | undefined): readonly LogEntry[] {
+  if (change === undefined) return entries;
+  const start = change.from - 1;
+  let same = 0;
+  while (same < change.entries.length && isSameEntry(entries[start + same], change.entries[same])) same++;
+  if (same === change.entries.length && start + same === entries.length) return entries;
+  return [...entries.slice(0, start + same), ...change.entries.slice(same)];
+}
+
+export function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+  return a !== undefined && b !== undefined && a.term === b.term && a.command === b.command;
+}
+
+/** Returns the number of entries that both logs begin with. */
+export function commonLength(a: readonly LogEntry[], b: readonly LogEntry[]): number {
+  if (a === b) return a.length;
+  let length = 0;
+  while (isSameEntry(a[length], b[length])) length++;
+  return length;
+}
+
+function isPresent(value: unknown): boolean {
+  return value !== undefined && value !== null;
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function object(value: unknown, path: string): Fields {
+  if (!isObject(value)) throw new BadOutput(path, 'object', value);
+  return value;
+}
+
+/** Null counts as an empty list, because Go encodes a nil slice so. */
+function list(value: unknown, path: string): readonly unknown[] {
+  if (value !== null && !Array.isArray(value)) throw new BadOutput(path, 'array', value);
+  return value ?? [];
+}
+
+function whole(value: unknown, path: string, least = 0, most = HIGHEST): number {
+  if (!Number.isInteger(value) || (value as number) < least || (value as number) > most) {
+    throw new BadOutput(path, `integer ${least}..${most}`, value);
+  }
+  return value as number;
+}
+
+function flag(value: unknown, path: string): boolean {
+  if (typeof value !== 'boolean') throw new BadOutput(path, 'true | false', value);
+  return value;
+}
+
+function text(value: unknown, path: string): string {
+  if (typeof value !== 'string') throw new BadOutput(path, 'string', value);
+  return value;
+}
+
+function command(value: unknown, path: string): string | null {
+  if (value !== null && typeof value !== 'string') throw new BadOutput(path, 'string | null', value);
+  return value;
+}
+
+function vote(value: unknown, path: string): NodeId | null {
+  if (value !== null && !(Number.isInteger(value) && (value as number) >= 1)) throw new BadOutput(path, 'id | null', value);
+  return value as NodeId | null;
+}
+
+function indexes(value: unknown, path: string): Record<NodeId, number> {
+  const byPeer = object(value, path);
+  for (const peer in byPeer) whole(byPeer[peer], `${path}[${peer.slice(0, 10)}]`, -HIGHEST);
+  return byPeer as Record<NodeId, number>;
+}

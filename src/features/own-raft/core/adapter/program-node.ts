@@ -1,0 +1,82 @@
+/**
+ * The adapter: a node that runs a Raft program in place of the etcd core. It knows the program only as a function from input lines to
+ * output lines, so native classes, the sandbox, child processes and recordings all give the same frames.
+ *
+ * To run a built-in program, write a class that implements `Raft` (host.ts), and set the cluster's `algorithm`:
+ *
+ *     const program = nativeProgram((config) => MyRaft);   // `config` has the timing options, in ticks of `config.algorithm.tick`
+ *     const run = new LocalRun({ ...DEFAULT_SETUP, algorithm: 'paper' }, seed, { program });
+ *
+ * The session, the node workers and the commands get their program from `loadAlgorithm` in ../algorithm.ts. A node starts from the state
+ * on its disk (saved-file.ts). Each frame lists its calls in `frame.handled`, with their arguments, effects and states.
+ */
+import { type AnyNode, lifeless, type NodeConfig, type NodeFailure, type NodeInput, type NodeOutput, Outbox, type Program } from '#node';
+import type { Disk } from '#wal';
+import { Host, type RaftClass } from './host.ts';
+import { EntryEncoder } from './messages.ts';
+import { type Dialogue, durableView, ProgramProcess } from './program-process.ts';
+import { readSaved, writeSaved } from './saved-file.ts';
+
+/** Returns the output line for an input line. It reports its own failures as lines too; see `problemLine`. */
+export type Connection = (line: string) => string;
+
+/** Returns a program whose nodes are instances of a class. Only for trusted code: there is no sandbox. */
+export function nativeProgram(classOf: (config: NodeConfig) => RaftClass): Program {
+  return connectedProgram((config) => {
+    const host = new Host(classOf(config));
+    return (line) => host.answer(line);
+  });
+}
+
+/** `connect` is called once for each node of each run. */
+export function connectedProgram(connect: (config: NodeConfig) => Connection): Program {
+  return {
+    createNode(config: NodeConfig, disk: Disk): AnyNode {
+      const [node, answer] = [new ProgramNode(config, disk), connect(config)];
+      const handle = (input: NodeInput): NodeOutput => {
+        const dialogue = node.handle(input);
+        let step = dialogue.next();
+        while (!step.done) step = dialogue.next(answer(step.value));
+        return step.value;
+      };
+      return { disk, handle };
+    },
+  };
+}
+
+export class ProgramNode {
+  readonly #config: NodeConfig;
+  readonly #disk: Disk;
+  readonly #out = new Outbox();
+  #process: ProgramProcess | undefined;
+
+  constructor(config: NodeConfig, disk: Disk) {
+    this.#config = config;
+    this.#disk = disk;
+  }
+
+  *handle(input: NodeInput): Dialogue<NodeOutput> {
+    if (input.type === 'start') this.#process = new ProgramProcess(this.#config, input, readSaved(this.#disk), this.#out);
+    const process = this.#process;
+    if (input.type === 'crash') this.#out.facts.push({ type: 'Crashed', lostOps: 0, lostBytes: 0, keptOps: 0 });
+    if (process === undefined || input.type === 'crash') return this.#end(undefined);
+    const { saved } = process;
+    const handled = yield* process.handle(input);
+    writeSaved(this.#disk, saved, process.saved);
+    const problem = handled.at(-1)?.problem;
+    if (problem === undefined) return { ...this.#out.take(process.timers.wakeIn(), process.delta()), handled };
+    const failure: NodeFailure = { code: 'program-failed', problem };
+    this.#out.discard();
+    this.#out.facts.push({ type: 'Stopped', failure });
+    return { ...this.#end(failure), handled };
+  }
+
+  /** Ends the process. The node then shows what its disk holds. */
+  #end(failure: NodeFailure | undefined): NodeOutput {
+    this.#process = undefined;
+    const saved = readSaved(this.#disk);
+    const durable = durableView(saved);
+    const log = { snapshot: durable.snapshot, from: 1, entries: new EntryEncoder().entries(saved.entries, 1) };
+    return this.#out.take(0, lifeless(failure === undefined ? 'down' : 'stopped', failure, durable, log));
+  }
+}

@@ -1,0 +1,184 @@
+/** One process of a program, from a start to the next crash: it turns node inputs into calls, and carries out their effects. */
+import type { AppendReply, ClientRequest, CompletedCall, Effect, HandlerCall, NodeConfig, NodeDelta, NodeInput, Outbox } from '#node';
+import { KeyValue, type ProgramInput, type ProgramState, type ProgressView, type Rpc, type SavedState, type VoteReply } from '#node';
+import type { Index, NodeId } from '#raft';
+import { EntryEncoder, messageOf, type RpcMessage } from './messages.ts';
+import { lastId, Observer } from './observer.ts';
+import { commonLength, readOutput } from './output.ts';
+import { ELECTION_TIMER, Timers } from './timers.ts';
+
+/** A computation that yields input lines and is resumed with the program's output lines. */
+export type Dialogue<Result> = Generator<string, Result, string>;
+
+const STATES = { follower: 'StateFollower', candidate: 'StateCandidate', leader: 'StateLeader' } as const;
+const ORIGIN = { term: 0, index: 0 };
+/** The most timers that may fire in one event. */
+const TIMERS_AT_ONCE = 100;
+
+const decoder = new TextDecoder();
+
+export class ProgramProcess {
+  /** What a restart would find. */
+  saved: SavedState;
+  readonly timers: Timers;
+  readonly #config: NodeConfig;
+  readonly #peers: readonly NodeId[];
+  readonly #out: Outbox;
+  readonly #observer: Observer;
+  readonly #entryEncoder = new EntryEncoder();
+  readonly #table = new KeyValue();
+  /** The client calls that this process accepted and has not answered. */
+  readonly #pending = new Set<number>();
+  #state: ProgramState;
+  #applied: Index = 0;
+  /** What the last delta described; undefined before the first. */
+  #shown: { readonly state: ProgramState; readonly saved: SavedState; readonly votes: NodeDelta['votes'] } | undefined;
+
+  constructor(config: NodeConfig, start: NodeInput & { type: 'start' }, saved: SavedState, out: Outbox) {
+    this.saved = saved;
+    this.timers = new Timers(start.seed, config.algorithm?.tick ?? 1_000, start.electionTimeout);
+    this.#config = config;
+    this.#peers = config.initial.voters.filter((id) => id !== config.id);
+    this.#out = out;
+    this.#observer = new Observer(config.id);
+    this.#state = { ...saved, role: 'follower', commitIndex: 0 };
+  }
+
+  /** Returns the calls that the input caused: due timers first, then the input itself. It stops after a call that failed. */
+  *handle(input: NodeInput): Dialogue<readonly HandlerCall[]> {
+    const calls: HandlerCall[] = [];
+    this.timers.pass(input.ticks);
+    for (let name = this.timers.takeDue(); name !== undefined; name = this.timers.takeDue()) {
+      const call = yield* this.#call({ type: 'timer', name });
+      calls.push(call);
+      if (call.problem !== undefined) return calls;
+    }
+    const own = this.#programInput(input);
+    if (own === undefined) return calls;
+    if (input.type === 'request') this.#pending.add(input.request.call);
+    const call = yield* this.#call(own, input.type === 'admin');
+    if (input.type === 'request' && call.problem === undefined && call.result === false) this.#refuse(input.request);
+    return [...calls, call];
+  }
+
+  #programInput(input: NodeInput): ProgramInput | undefined {
+    if (input.type === 'start') return { type: 'start', protocol: 1, peers: this.#peers, saved: this.saved };
+    if (input.type === 'message') return (input.message as RpcMessage).rpc;
+    if (input.type === 'request') return { type: 'command', command: decoder.decode(this.#table.entryOf(input.request)) };
+    const isCampaign = input.type === 'admin' && input.op.type === 'campaign';
+    return isCampaign && this.timers.clear(ELECTION_TIMER) ? { type: 'timer', name: ELECTION_TIMER } : undefined;
+  }
+
+  *#call(input: ProgramInput, isForced = false): Dialogue<HandlerCall> {
+    const before = this.#state;
+    const line = yield JSON.stringify({ node: this.#config.id, ...input });
+    const output = readOutput(line, { input, peers: this.#peers, before, saved: this.saved });
+    const clock = this.timers.millis;
+    if (output.problem !== undefined) return { input, line, clock, isForced, before, problem: output.problem };
+    const { result, effects, after, saved } = output;
+    for (const effect of effects) this.#changeTimers(effect);
+    const timers = this.timers.names();
+    if (timers.length > TIMERS_AT_ONCE) return { input, line, clock, isForced, before, problem: { kind: 'timers' } };
+    const call: CompletedCall = { input, line, clock, isForced, before, result, effects, after, saved, timers };
+    this.#state = after;
+    this.saved = saved;
+    this.#observer.note(call, this.#out.facts);
+    for (const effect of effects) this.#perform(effect);
+    const from = this.#config.id;
+    if (input.type === 'requestVote')
+      this.#send(input.from, { type: 'requestVoteReply', from, args: input.args, reply: result as VoteReply });
+    if (input.type === 'appendEntries') {
+      this.#send(input.from, { type: 'appendEntriesReply', from, args: input.args, reply: result as AppendReply });
+    }
+    return call;
+  }
+
+  #changeTimers(effect: Effect): void {
+    if (effect.type === 'setTimer') this.timers.set(effect.name, effect.min, effect.max);
+    else if (effect.type === 'clearTimer') this.timers.clear(effect.name);
+  }
+
+  #perform(effect: Effect): void {
+    if (effect.type === 'apply') this.#apply(effect.index, effect.command);
+    else if ('args' in effect) this.#send(effect.to, { type: effect.type, from: this.#config.id, args: effect.args } as Rpc);
+  }
+
+  #send(to: NodeId, rpc: Rpc): void {
+    this.#out.messages.push(messageOf(to, rpc, this.#entryEncoder));
+  }
+
+  #apply(index: Index, command: string | null): void {
+    this.#applied = index;
+    const done = this.#table.apply(this.#entryEncoder.data(command), index);
+    if (done === undefined) return;
+    const { call, op, result, repeated } = done;
+    if (repeated) this.#out.facts.push({ type: 'RequestRepeated', index, call, op, first: result.ok ? result.index : 0 });
+    else this.#out.facts.push({ type: 'Applied', index, call, op });
+    if (this.#pending.delete(call)) this.#out.answers.push(repeated ? { call, result, repeated } : { call, result });
+  }
+
+  #refuse({ call }: ClientRequest): void {
+    this.#pending.delete(call);
+    this.#out.facts.push({ type: 'RequestDropped', call });
+    this.#out.answers.push({ call, result: { ok: false, reason: 'dropped' } });
+  }
+
+  /** Returns the visible state. Lists and objects that have not changed since the last delta are left out. */
+  delta(): NodeDelta {
+    const [state, saved, shown] = [this.#state, this.saved, this.#shown];
+    const { votes, lead } = this.#observer;
+    const election = this.timers.progress(ELECTION_TIMER);
+    const pairs = this.#table.takeChanges();
+    const common = shown === undefined ? 0 : commonLength(shown.state.entries, state.entries);
+    const isLogChanged = shown === undefined || common < Math.max(shown.state.entries.length, state.entries.length);
+    this.#shown = { state, saved, votes };
+    return {
+      health: 'up',
+      failure: undefined,
+      state: STATES[state.role],
+      term: state.currentTerm,
+      vote: state.votedFor ?? 0,
+      lead,
+      commit: state.commitIndex,
+      applied: this.#applied,
+      stable: commonLength(saved.entries, state.entries),
+      electionElapsed: election.elapsed,
+      heartbeatElapsed: this.timers.progress('heartbeat').elapsed,
+      electionTimeout: election.length,
+      promotable: election.length > 0 || state.role === 'leader',
+      leadTransferee: 0,
+      durable: saved === shown?.saved ? undefined : durableView(saved),
+      log: isLogChanged
+        ? { snapshot: ORIGIN, from: common + 1, entries: this.#entryEncoder.entries(state.entries.slice(common), common + 1) }
+        : undefined,
+      conf: shown === undefined ? this.#config.initial : undefined,
+      votes: votes === shown?.votes ? undefined : votes,
+      progress: shown !== undefined && !isLogChanged && this.#hasSameProgress(shown.state) ? undefined : this.#progress(),
+      pairs: pairs?.pairs,
+      pairsReset: pairs?.reset ?? false,
+      server: undefined,
+    };
+  }
+
+  #hasSameProgress({ role, nextIndex, matchIndex }: ProgramState): boolean {
+    const state = this.#state;
+    const isSame = (id: NodeId) => nextIndex?.[id] === state.nextIndex?.[id] && matchIndex?.[id] === state.matchIndex?.[id];
+    return role === state.role && this.#peers.every(isSame);
+  }
+
+  /** Returns the leader's progress, its own included; empty if the program does not show `nextIndex` and `matchIndex`. */
+  #progress(): readonly ProgressView[] {
+    const { nextIndex, matchIndex, entries } = this.#state;
+    if (nextIndex === undefined || matchIndex === undefined) return [];
+    return this.#config.initial.voters.flatMap((id): ProgressView[] => {
+      const [next, match] = id === this.#config.id ? [entries.length + 1, entries.length] : [nextIndex[id], matchIndex[id]];
+      if (next === undefined || match === undefined) return [];
+      const unused = { paused: false, pendingSnapshot: 0, recentActive: true, inflight: 0, inflightFull: false, learner: false };
+      return [{ id, state: 'StateReplicate', match, next, ...unused }];
+    });
+  }
+}
+
+export function durableView({ currentTerm, votedFor, entries }: SavedState): NonNullable<NodeDelta['durable']> {
+  return { term: currentTerm, vote: votedFor ?? 0, commit: 0, last: lastId(entries), snapshot: ORIGIN, unsyncedOps: 0, unsyncedBytes: 0 };
+}

@@ -1,0 +1,9 @@
+/** Returns the program of a cluster that has the option `algorithm`. `fetchProgram` loads this module on demand. */
+import type { Program, ProgramNeed } from '#node';
+import { recordedProgram } from './recording.ts';
+
+/** Never runs a user's source: a link plays its recording. Rejects if the cluster has neither a recording nor a built-in program. */
+export async function loadAlgorithm({ algorithm, code }: ProgramNeed): Promise<Program> {
+  if (code?.recording !== undefined) return recordedProgram(code.recording);
+  throw new Error(`The cluster has algorithm "${algorithm}", but neither a recording nor a built-in program.`);
+}

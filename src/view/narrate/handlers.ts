@@ -1,0 +1,131 @@
+/**
+ * Narrates the calls of a Raft program. The program may be wrong, so each sentence states only what a call received, returned or changed.
+ * `because` gives the values that Figure 2 compares, and never claims that the program compared them.
+ */
+import type { AppendReply, CompletedCall, Effect, HandlerCall, LogEntry, Rpc, VoteReply } from '#node';
+import { commandText } from './command.ts';
+import { problemText } from './failure.ts';
+import { type Narration, type Scene, say } from './scene.ts';
+import { sentences } from './terms.ts';
+
+/** Returns undefined for a frame in which no program was asked. */
+export function narrateHandlers(scene: Scene): Narration | undefined {
+  const { frame, text, t, id } = scene;
+  if (frame.handled === undefined) return undefined;
+  const command = frame.event.type === 'command' ? frame.event.command : undefined;
+  const call = frame.handled.at(-1);
+  const isIgnored = command?.type === 'campaign' && call?.isForced !== true;
+  const earlier = (isIgnored ? frame.handled : frame.handled.slice(0, -1)).flatMap((each) => timerSentences(scene, each));
+  if (call === undefined || isIgnored) {
+    const what = command === undefined ? t.timer(id) : commandText(scene, command);
+    return say(what, sentences(scene, ...earlier), isIgnored ? text.handlers.noElectionTimer() : undefined);
+  }
+  if (call.problem !== undefined) return say(text.handlers.fails(id, handlerName(call)), problemText(text, call.problem));
+  const told = narrateCall(scene, call);
+  const what = command === undefined ? told.what : commandText(scene, command);
+  return say(what, sentences(scene, ...earlier, told.because), sentences(scene, ...changes(scene, call)) ?? text.reasons.nothingChanges());
+}
+
+/** Returns the name of the method that a call runs. */
+export function handlerName({ input: { type } }: Pick<HandlerCall, 'input'>): string {
+  return type === 'start' ? 'constructor' : `on${type.charAt(0).toUpperCase()}${type.slice(1)}`;
+}
+
+/** Describes a timer that fired just before the event's own input. */
+function timerSentences(scene: Scene, call: HandlerCall): readonly (string | undefined)[] {
+  if (call.input.type !== 'timer' || call.problem !== undefined) return [];
+  return [scene.text.handlers.firesFirst(call.input.name), ...changes(scene, call)];
+}
+
+function narrateCall(scene: Scene, call: CompletedCall): Narration {
+  const { id, t, text } = scene;
+  const words = text.handlers;
+  const { input, before, after } = call;
+  switch (input.type) {
+    case 'start':
+      return say(words.starts(id), words.savedState(before.currentTerm, before.votedFor, before.entries.length));
+    case 'command':
+      return say('', call.result === true ? words.acceptsCommand() : words.refusesCommand(before.role));
+    case 'timer':
+      if (after.currentTerm > before.currentTerm && after.role === 'candidate') {
+        return say(t.stands(id, after.currentTerm), call.isForced ? undefined : words.timerFired(input.name));
+      }
+      return say(words.timerFires(id, input.name));
+    default:
+      return narrateRpc(scene, input, call);
+  }
+}
+
+function narrateRpc(scene: Scene, rpc: Rpc, { before, after, result }: CompletedCall): Narration {
+  const { id, t, text } = scene;
+  const words = text.handlers;
+  const term = 'reply' in rpc ? rpc.reply.term : rpc.args.term;
+  const terms = term === before.currentTerm ? undefined : words.terms(term, before.currentTerm);
+  const lastTerm = before.entries.at(-1)?.term ?? 0;
+  switch (rpc.type) {
+    case 'requestVote': {
+      const { lastLogIndex, lastLogTerm } = rpc.args;
+      const vote = terms === undefined && before.votedFor !== null ? words.hadVoted(before.votedFor) : undefined;
+      const logs = words.logEnds({ index: lastLogIndex, term: lastLogTerm }, { index: before.entries.length, term: lastTerm });
+      const what = (result as VoteReply).voteGranted ? t.votes(id, rpc.from, term) : t.refuses(id, rpc.from);
+      return say(what, sentences(scene, terms, vote, logs));
+    }
+    case 'appendEntries': {
+      const { prevLogIndex, prevLogTerm, entries } = rpc.args;
+      const name = text.messageName(entries.length === 0 ? 'MsgHeartbeat' : 'MsgApp');
+      const check = prevLogIndex === 0 ? undefined : words.previous(prevLogIndex, prevLogTerm, before.entries[prevLogIndex - 1]?.term);
+      const accepted = entries.length === 0 ? t.heartbeat(id, rpc.from) : words.accepts(id, rpc.from, prevLogIndex + 1, entries.length);
+      return say((result as AppendReply).success ? accepted : t.rejectsAppend(id, rpc.from, name), sentences(scene, terms, check));
+    }
+    default: {
+      const request = rpc.args.term === term ? undefined : words.answersTerm(rpc.args.term);
+      const wins = after.role === 'leader' && before.role !== 'leader';
+      return say(
+        wins ? words.leads(id, after.currentTerm) : replyText(scene, rpc),
+        sentences(scene, wins ? replyText(scene, rpc) : undefined, terms, request),
+      );
+    }
+  }
+}
+
+function replyText({ id, t, text }: Scene, rpc: Extract<Rpc, { reply: unknown }>): string {
+  if (rpc.type === 'requestVoteReply') return rpc.reply.voteGranted ? t.voteCounted(id, rpc.from) : t.refusalCounted(id, rpc.from);
+  const { prevLogIndex, entries } = rpc.args;
+  if (!rpc.reply.success) return text.handlers.rejection(id, rpc.from, prevLogIndex);
+  return entries.length === 0 ? t.heartbeatAnswer(rpc.from) : t.acked(id, rpc.from, prevLogIndex + entries.length);
+}
+
+/** Describes what a call changed and sent. */
+function changes({ text }: Scene, { input, before, after, effects }: CompletedCall): readonly (string | undefined)[] {
+  const words = text.handlers;
+  const ofType = <Type extends Effect['type']>(type: Type) =>
+    effects.filter((effect): effect is Effect & { type: Type } => effect.type === type);
+  const kept = keptEntries(before.entries, after.entries);
+  const peer = 'reply' in input && before.role === 'leader' ? input.from : 0;
+  const [next, match] = [after.nextIndex?.[peer], after.matchIndex?.[peer]];
+  const isProgress = next !== before.nextIndex?.[peer] || match !== before.matchIndex?.[peer];
+  const applied = ofType('apply').map(({ index }) => index);
+  const appends = ofType('appendEntries');
+  const receivers = (sent: readonly { readonly to: number }[]) => [...new Set(sent.map(({ to }) => to))];
+  const sends = [
+    [receivers(ofType('requestVote')), 'MsgVote'],
+    [receivers(appends.filter(({ args }) => args.entries.length > 0)), 'MsgApp'],
+    [receivers(appends.filter(({ args }) => args.entries.length === 0)), 'MsgHeartbeat'],
+  ] as const;
+  return [
+    after.role !== before.role || after.currentTerm !== before.currentTerm ? words.isNow(after.role, after.currentTerm) : undefined,
+    kept < before.entries.length ? words.deletes(kept + 1, before.entries.length) : undefined,
+    kept < after.entries.length ? words.appends(kept + 1, after.entries.length) : undefined,
+    isProgress && next !== undefined && match !== undefined ? words.progress(peer, next, match) : undefined,
+    after.commitIndex === before.commitIndex ? undefined : words.commitIndex(before.commitIndex, after.commitIndex),
+    applied.length === 0 ? undefined : words.applies(applied.length, applied.at(-1) ?? 0),
+    ...sends.map(([to, type]) => (to.length === 0 ? undefined : words.sends(text.messageName(type), to))),
+    ofType('setTimer').some(({ name }) => name === 'election') ? words.setsElectionTimer() : undefined,
+  ];
+}
+
+/** The adapter keeps the identity of entries that a call did not change. */
+function keptEntries(before: readonly LogEntry[], after: readonly LogEntry[]): number {
+  const changed = before === after ? -1 : before.findIndex((entry, position) => entry !== after[position]);
+  return changed < 0 ? before.length : changed;
+}

@@ -1,0 +1,55 @@
+/** English: what the calls of a Raft program received, returned and changed. */
+import type { ProgramRole } from '#node';
+import type { EntryId, Index, NodeId, Term } from '#raft';
+
+const entries = (from: Index, to: Index): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
+const nodes = (ids: readonly NodeId[]): string =>
+  ids.length === 1 ? `node ${ids[0]}` : `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
+const end = ({ index, term }: EntryId): string => (index === 0 ? 'is empty' : `ends at entry ${index} of term ${term}`);
+
+export const HANDLERS_EN = {
+  problem: {
+    exception: (detail: string) => `The program reported an error: ${detail}`,
+    exceptionAt: (position: number, detail: string) => `The program threw an error in line ${position}: ${detail}`,
+    badOutput: (field: string, found: string, expected: string) => `In the program’s output, ${field} is ${found}; expected: ${expected}.`,
+    'not-json': (detail: string) =>
+      `The program wrote a line that is not a JSON object; print debugging text to stderr. The line: ${detail}`,
+    exited: (detail: string) => `The program’s process ended without an answer (${detail}).`,
+    time: 'The call did not finish in time. Look for an endless loop, or for an output line that was not flushed.',
+    memory: 'The program ran out of memory.',
+    'output-size': 'The output of one call is larger than 1 MB.',
+    effects: 'One call had more than 1,000 effects. Look for a loop that sends, applies or prints without end.',
+    timers: 'More than 100 timers are running on one node.',
+    'recording-ended': 'The recording has no answer for this call.',
+  },
+  fails: (node: NodeId, handler: string) => `Node ${node} stops in ${handler}.`,
+  starts: (node: NodeId) => `Node ${node} starts.`,
+  savedState: (term: Term, vote: NodeId | null, length: number) =>
+    `Its saved state has term ${term}, ${vote === null ? 'no vote' : `a vote for node ${vote}`} and ${length === 1 ? '1 entry' : `${length} entries`}.`,
+  timerFires: (node: NodeId, name: string) => `Node ${node}’s timer “${name}” fires.`,
+  timerFired: (name: string) => `Its timer “${name}” fired.`,
+  firesFirst: (name: string) => `First its timer “${name}” fires.`,
+  noElectionTimer: () => 'Nothing happens: its timer “election” is not running.',
+  acceptsCommand: () => 'It accepts the command.',
+  refusesCommand: (role: ProgramRole) => `It is a ${role} and refuses the command.`,
+  terms: (message: Term, own: Term) => `The message has term ${message}; the node was in term ${own}.`,
+  answersTerm: (term: Term) => `It answers a request of term ${term}.`,
+  hadVoted: (candidate: NodeId) => `It had voted for node ${candidate} in this term.`,
+  logEnds: (theirs: EntryId, own: EntryId) => `The candidate’s log ${end(theirs)}; its own ${end(own)}.`,
+  previous: (index: Index, term: Term, own: Term | undefined) =>
+    `The request names entry ${index} of term ${term}; the node ${own === undefined ? `had no entry ${index}` : `had term ${own} there`}.`,
+  accepts: (node: NodeId, leader: NodeId, first: Index, count: number) =>
+    `Node ${node} accepts ${entries(first, first + count - 1)} from node ${leader}.`,
+  rejection: (node: NodeId, from: NodeId, index: Index) =>
+    `Node ${node} learns that node ${from} rejected its request with prevLogIndex ${index}.`,
+  leads: (node: NodeId, term: Term) => `Node ${node} becomes leader of term ${term}.`,
+  isNow: (role: ProgramRole, term: Term) => `It is now ${role === 'leader' ? 'the' : 'a'} ${role} in term ${term}.`,
+  deletes: (from: Index, to: Index) => `It deletes ${entries(from, to)}.`,
+  appends: (from: Index, to: Index) => `It appends ${entries(from, to)}.`,
+  progress: (peer: NodeId, next: Index, match: Index) => `For node ${peer}, nextIndex is now ${next} and matchIndex ${match}.`,
+  commitIndex: (from: Index, to: Index) => `Its commitIndex goes from ${from} to ${to}.`,
+  applies: (count: number, index: Index) =>
+    count === 1 ? `It applies entry ${index}.` : `It applies ${count} entries, ending with entry ${index}.`,
+  sends: (name: string, ids: readonly NodeId[]) => `It sends ${name} to ${nodes(ids)}.`,
+  setsElectionTimer: () => 'It sets its election timer.',
+};

@@ -1,0 +1,51 @@
+/** Chinese: what the calls of a Raft program received, returned and changed. */
+import type { EntryId, Index } from '#raft';
+import type { Words } from '../catalogue.ts';
+import type { HANDLERS_EN } from '../en/handlers.ts';
+
+const ROLES = { follower: '跟随者', candidate: '候选人', leader: '领导者' };
+const entries = (from: Index, to: Index): string => (from === to ? `条目 ${from}` : `条目 ${from} 至 ${to}`);
+const end = ({ index, term }: EntryId): string => (index === 0 ? '为空' : `止于任期 ${term} 的条目 ${index}`);
+
+export const HANDLERS_ZH: Words<typeof HANDLERS_EN> = {
+  problem: {
+    exception: (detail) => `程序报告了错误：${detail}`,
+    exceptionAt: (position, detail) => `程序在第 ${position} 行抛出了错误：${detail}`,
+    badOutput: (field, found, expected) => `程序输出中的 ${field} 是 ${found}；应为：${expected}。`,
+    'not-json': (detail) => `程序输出了一行不是 JSON 对象的内容；调试文字请写到 stderr。该行是：${detail}`,
+    exited: (detail) => `程序的进程没有回答就结束了（${detail}）。`,
+    time: '这次调用没有按时结束。请检查是否有死循环，或输出行是否没有刷新。',
+    memory: '程序耗尽了内存。',
+    'output-size': '一次调用的输出超过了 1 MB。',
+    effects: '一次调用产生了超过 1,000 个效果。请检查是否有不停发送、应用或打印的循环。',
+    timers: '一个节点上有超过 100 个计时器在运行。',
+    'recording-ended': '录制中没有这次调用的回答。',
+  },
+  fails: (node, handler) => `节点 ${node} 在 ${handler} 中停止。`,
+  starts: (node) => `节点 ${node} 启动。`,
+  savedState: (term, vote, length) =>
+    `它保存的状态是：任期 ${term}，${vote === null ? '未投票' : `已投票给节点 ${vote}`}，${length} 个条目。`,
+  timerFires: (node, name) => `节点 ${node} 的计时器“${name}”触发。`,
+  timerFired: (name) => `它的计时器“${name}”触发了。`,
+  firesFirst: (name) => `它的计时器“${name}”先触发。`,
+  noElectionTimer: () => '没有任何效果：它的计时器“election”没有在运行。',
+  acceptsCommand: () => '它接受了该命令。',
+  refusesCommand: (role) => `它是${ROLES[role]}，拒绝了该命令。`,
+  terms: (message, own) => `消息的任期是 ${message}；节点原先处于任期 ${own}。`,
+  answersTerm: (term) => `它回复的是任期 ${term} 的请求。`,
+  hadVoted: (candidate) => `它在本任期已投票给节点 ${candidate}。`,
+  logEnds: (theirs, own) => `候选人的日志${end(theirs)}；它自己的日志${end(own)}。`,
+  previous: (index, term, own) =>
+    `请求指明任期 ${term} 的条目 ${index}；节点${own === undefined ? `没有条目 ${index}` : `在该位置的任期是 ${own}`}。`,
+  accepts: (node, leader, first, count) => `节点 ${node} 接受来自节点 ${leader} 的${entries(first, first + count - 1)}。`,
+  rejection: (node, from, index) => `节点 ${node} 得知节点 ${from} 拒绝了 prevLogIndex 为 ${index} 的请求。`,
+  leads: (node, term) => `节点 ${node} 成为任期 ${term} 的领导者。`,
+  isNow: (role, term) => `它现在是任期 ${term} 的${ROLES[role]}。`,
+  deletes: (from, to) => `它删除${entries(from, to)}。`,
+  appends: (from, to) => `它追加${entries(from, to)}。`,
+  progress: (peer, next, match) => `节点 ${peer} 的 nextIndex 现在是 ${next}，matchIndex 是 ${match}。`,
+  commitIndex: (from, to) => `它的 commitIndex 从 ${from} 变为 ${to}。`,
+  applies: (count, index) => (count === 1 ? `它应用条目 ${index}。` : `它应用 ${count} 个条目，最后一个是条目 ${index}。`),
+  sends: (name, ids) => `它向节点 ${ids.join('、')} 发送 ${name}。`,
+  setsElectionTimer: () => '它设置选举计时器。',
+};
