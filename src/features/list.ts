@@ -2,5 +2,6 @@
 export { CALLS } from './calls/about.ts';
 export { ETCD } from './etcd/about.ts';
 export { INSIDE_NODE } from './inside-node/about.ts';
+export { OWN_RAFT } from './own-raft/about.ts';
 export { REGIONS } from './regions/about.ts';
 export { SERVER_LOGS } from './server-logs/about.ts';
