@@ -55,7 +55,9 @@ function expand(syntax: string): readonly string[] {
 }
 
 function rejectedSteps(steps: readonly string[]): readonly string[] {
-  return steps.filter((step) => !readScenarioFile(`scenario: syntax\nsteps:\n  ${step}\n  beat "end"`).ok);
+  // `start` needs a goal, and `you` a command.
+  const head = (step: string): string => (step === 'start' ? 'reached: true\n' : '');
+  return steps.filter((step) => !readScenarioFile(`${head(step)}scenario: syntax\nsteps:\n  ${step}\n  crash 1\n  beat "end"`).ok);
 }
 
 const firstWord = (syntax: string): string => /^[\w-]+/.exec(syntax)?.[0] ?? syntax;

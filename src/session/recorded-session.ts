@@ -130,6 +130,9 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     this.store.setState({ selection });
   }
 
+  /** A recorded run has no address. */
+  setLesson(): void {}
+
   dismissNotice(): void {
     this.store.setState({ notice: null });
   }

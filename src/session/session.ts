@@ -8,7 +8,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { loadOfferedProgram } from '#compat';
 import { type DirectoryFile, type DiskPicture, directoryOf } from '#node';
 import type { NodeId } from '#raft';
-import { openingScenario, type Scenario, type StageView } from '#scenario';
+import { type LinkedLesson, openingScenario, type Scenario, type StageView } from '#scenario';
 import type { ClusterSetup, Command, Frame, FrameNumber, Moment, Upcoming, VirtualTime } from '#sim';
 import type { SessionEdges } from './edges.ts';
 import type { Branch } from './history/branches.ts';
@@ -272,6 +272,12 @@ export class Session {
     this.#publish();
   }
 
+  /** Sets the user's lesson that the address carries, so that a reload or a copy of the address opens it again. */
+  setLesson(lesson: LinkedLesson | null): void {
+    this.store.setState({ lesson });
+    this.#publish();
+  }
+
   dismissNotice(): void {
     this.store.setState({ notice: null });
   }
@@ -365,8 +371,8 @@ export class Session {
       seed: scenario.seed,
       acts: scenario.acts.length,
     });
-    const { speed, region, view, breakpoints, bookmarks } = this.store.getState();
-    const link = { scenario, region, view: view ?? undefined, breakpoints, bookmarks };
+    const { speed, region, view, breakpoints, bookmarks, lesson } = this.store.getState();
+    const link = { scenario, region, view: view ?? undefined, breakpoints, bookmarks, lesson: lesson ?? undefined };
     this.#keeper.note({ ...link, cursor, head, now: this.now(), speed, live: this.#run.isLive(), branches: this.branches() });
   }
 

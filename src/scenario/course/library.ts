@@ -5,10 +5,12 @@ import { TEXTS } from './texts.ts';
 export const COURSE_KINDS = ['lessons', 'challenges', 'misconceptions'] as const;
 export type CourseKind = (typeof COURSE_KINDS)[number];
 
-/** What can be opened: a file of the course, or an exercise by its number. */
+/** What can be opened: a file of the course, or an exercise by its number, or a user's own lesson. */
 export interface CourseId {
   readonly id: string;
   readonly kind: CourseKind | 'practice';
+  /** The text of a user's own lesson or challenge. Absent for the built-in course. */
+  readonly source?: string;
 }
 
 export interface CourseText {

@@ -1,6 +1,6 @@
 /**
  * What lessons and challenges add to scenario files. A question has no answer written down: each choice is a claim about the next scene (`beat`),
- * and the run says which is true.
+ * and the run says which is true. A question that the run cannot answer marks its choices `correct` or `wrong` instead.
  *
  *   ask "How many leaders will there be?"
  *   choice "One" if leaders == 1: There is a new one, and the old one does not know about it.
@@ -28,8 +28,8 @@ import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
 import { FileTrouble } from './problem.ts';
 
 /** UTF-16 units, so that a lesson fits on a phone. */
-const LONGEST = { ask: 100, choice: 40, you: 60, reply: 140, part: 50 } as const;
-const MOST_CHOICES = 4;
+export const LONGEST = { ask: 200, choice: 80, you: 60, reply: 200, part: 50 } as const;
+export const MOST_CHOICES = 4;
 const MOST_PARTS = 4;
 /** Text up to and including the first colon outside double quotes. */
 const UP_TO_COLON = /^(?:[^":]|"(?:[^"\\]|\\.)*")*:/;
@@ -141,9 +141,9 @@ export function readYou(text: string, at: number): string {
 /** After `choice`: with a question that has `place` of them already. */
 export function readChoice(text: string, at: number, names: ReadonlySet<string>, ask: Ask): FileChoice {
   if (ask.choices.length >= MOST_CHOICES) throw new FileTrouble('unexpected', at, 'choice');
-  const colon = UP_TO_COLON.exec(text)?.[0].length;
-  if (colon === undefined) throw new FileTrouble('expected', at + text.length, ':');
-  const reply = text.slice(colon).trim();
+  // The colon is optional if no reply follows.
+  const colon = UP_TO_COLON.exec(text)?.[0].length ?? text.length + 1;
+  const reply = replyOf(text.slice(colon).trim());
   checkText(reply, at + colon, LONGEST.reply);
   const before = text.slice(0, colon - 1);
   if (ask.node !== undefined) {
@@ -153,8 +153,17 @@ export function readChoice(text: string, at: number, names: ReadonlySet<string>,
     return { text: '', reply, who, claim: undefined };
   }
   const { said, rest, restAt } = quotedIn(before, at, LONGEST.choice);
-  if (!rest.startsWith('if ')) throw new FileTrouble('expected', restAt, 'if');
+  if (said.trim() === '') throw new FileTrouble('expected', at + 1, '"…"');
+  if (ask.choices.some((choice) => choice.text === said)) throw new FileTrouble('twice', at + 1, said);
+  const mark = rest.toLowerCase();
+  if (mark === 'correct' || mark === 'wrong') return { text: said, reply, who: undefined, claim: () => mark === 'correct' };
+  if (!rest.startsWith('if ')) throw new FileTrouble('expected', restAt, 'correct / wrong / if …');
   return { text: said, reply, who: undefined, claim: readClaim(rest.slice(3), restAt + 3, names) };
+}
+
+/** Text that is one JSON string loses its quotes, which lets it contain a `#`. Text that merely starts with a quotation stays as it is. */
+export function replyOf(text: string): string {
+  return /^"(?:[^"\\]|\\["\\])*"$/.test(text) ? JSON.parse(text) : text;
 }
 
 /** What is true of each choice at the frame that answers; a question about a node has one for each node. */

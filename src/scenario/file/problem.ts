@@ -34,6 +34,11 @@ export type FileProblemCode =
   /** A view that the cluster does not have (`found` is its name), or a `view` step that no scene follows. */
   | 'no-such-view'
   | 'unused-view'
+  /** A challenge lacks its goal or its `start` (`found`), or has a question or an instruction. */
+  | 'half-challenge'
+  | 'not-in-challenge'
+  /** No command follows a `you` step. */
+  | 'no-command'
   | 'bad-files';
 
 export interface FileProblem {

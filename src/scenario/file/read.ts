@@ -39,6 +39,7 @@ import {
   readInside,
   readYou,
 } from './lesson.ts';
+import { lessonProblems } from './lesson-checks.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
 import { meantBy } from './meant.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
@@ -80,7 +81,9 @@ export type Action =
   | { readonly type: 'you'; readonly text: string }
   | { readonly type: 'point'; readonly at: PointRef }
   /** Who takes the challenge takes over here; what follows is a solution. */
-  | { readonly type: 'start' };
+  | { readonly type: 'start' }
+  /** Only lets the step's moment come. */
+  | { readonly type: 'wait' };
 
 /** Where to look: at a node, at a link, at the logs, or in a panel. */
 export type PointRef = NodeRef | 'log' | { readonly link: readonly [NodeRef, NodeRef] } | { readonly panel: PointedPanel };
@@ -91,7 +94,7 @@ export type PointedPanel = (typeof POINTED_PANELS)[number];
 
 export interface FileStep {
   readonly line: number;
-  /** As it is written. */
+  /** As it is written; empty for the scene that the reader puts before a question that has none. */
   readonly text: string;
   readonly moment: Moment;
   readonly action: Action;
@@ -182,6 +185,8 @@ class FileReader {
     const recorded = this.#steps.some(({ moment, action }) => moment.type === 'step' && action.type === 'command');
     const cluster = this.#try(1, () => readOptions(this.#options, recorded || this.#header.chapter !== undefined));
     if (cluster !== undefined) this.#checkViews(cluster);
+    if (this.#problems.length === 0) this.#problems.push(...lessonProblems(this.#header.course ?? {}, this.#steps));
+    if (this.#header.title !== undefined) this.#header.name ??= this.#header.title;
     if (this.#header.name === undefined && this.#problems.length === 0) this.#tell(1, new FileTrouble('missing', 1, 'scenario'));
     if (this.#problems.length > 0 || cluster === undefined) return { ok: false, problems: this.#problems.sort((a, b) => a.line - b.line) };
     const { name = '', seed = 1, show, view, title = name, summary = '', chapter, course = {} } = this.#header;
@@ -256,6 +261,7 @@ class FileReader {
     if (line.text.startsWith('choice ')) return this.#choice(line);
     const { moment, rest } = this.#moment(line);
     const action = this.#action(rest);
+    if (this.#beats === 0 && (action.type === 'ask' || action.type === 'you')) return this.#openingScene(line, moment, action);
     if (action.type === 'beat' && ++this.#beats > BOOKMARKS_KEPT) throw new FileTrouble('too-many-beats', rest.at, `${BOOKMARKS_KEPT}`);
     if (action.type === 'view') {
       this.#rejectUnusedView();
@@ -263,6 +269,14 @@ class FileReader {
       this.#unusedView = rest;
     } else if (action.type === 'beat') this.#unusedView = undefined;
     this.#steps.push({ line: line.number, text: line.text, moment, action });
+  }
+
+  /** A question or an instruction belongs to the scene above it. If the file has none yet, it gets one without text. */
+  #openingScene({ number, text }: Line, moment: Moment, action: Action): void {
+    this.#beats += 1;
+    this.#unusedView = undefined;
+    this.#steps.push({ line: number, text: '', moment, action: { type: 'beat', name: '', note: '' } });
+    this.#steps.push({ line: number, text, moment: { type: 'now' }, action });
   }
 
   #moment(line: Line): { readonly moment: Moment; readonly rest: Line } {
@@ -305,9 +319,9 @@ class FileReader {
     if (first === 'you') return { type: 'you', text: readYou(more, at) };
     const reader = new LineReader(line.text, line.at, this.#names);
     if (first === 'view' && reader.has(first)) return readViewStep(reader);
-    if (first === 'start' || first === 'point') {
+    if (first === 'start' || first === 'wait' || first === 'point') {
       reader.take(first);
-      const action: Action = first === 'start' ? { type: first } : { type: first, at: readPoint(reader) };
+      const action: Action = first === 'point' ? { type: first, at: readPoint(reader) } : { type: first };
       reader.end();
       return action;
     }
@@ -345,7 +359,7 @@ class FileReader {
     if (this.#asked === undefined) return;
     const { ask, choices, line } = this.#asked;
     this.#asked = undefined;
-    if (!isAnswered) throw new FileTrouble('expected', 1, 'beat "…"', { onLine: line.number });
+    if (!isAnswered) throw new FileTrouble('expected', 1, 'scene "…": …', { onLine: line.number });
     if (ask.node === undefined && choices.length < 2) throw new FileTrouble('expected', 1, 'choice "…" if …: …', { onLine: line.number });
   }
 
@@ -387,7 +401,7 @@ function momentOf(word: 'at' | 'after' | 'past' | 'step', line: LineReader): Mom
 /** `scene "name": a note to the end of the line`. `beat` means the same. */
 function beatOf(line: Line): Action & { type: 'beat' } {
   const [all = '', quoted = ''] = /^(?:beat|scene)\s+("(?:[^"\\]|\\.)*")\s*(?::\s*|$)/.exec(line.text) ?? [];
-  if (quoted === '') throw new FileTrouble('expected', line.at + 'beat '.length, 'beat "…": …');
+  if (quoted === '') throw new FileTrouble('expected', line.at + 'beat '.length, `${line.text.split(/\W/)[0]} "…": …`);
   const at = line.at + all.indexOf('"');
   const name = unquoted(quoted, at);
   const rest = line.text.slice(all.length);

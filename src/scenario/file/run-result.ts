@@ -29,6 +29,8 @@ export type RunTroubleCode =
   | 'answers'
   /** A reply is written for a node that is right. */
   | 'right-reply'
+  /** The file is opened as a lesson, but has no scene. */
+  | 'no-scene'
   /** The solution of a challenge does not reach its goal, or needs another number of commands than it says. */
   | 'not-reached'
   | 'other-best';
@@ -88,6 +90,8 @@ export interface FileRun {
   readonly beats: readonly Beat[];
   /** The beats, with what a lesson has beside them. */
   readonly steps: readonly LessonStep[];
+  /** For each step of the file that was taken, the newest frame after it. */
+  readonly stepFrames: readonly FrameNumber[];
   /** The frame at which who takes the challenge takes over. */
   readonly start: FrameNumber | undefined;
   /** The run ended there, before the last step. */

@@ -39,6 +39,23 @@ const NEEDS_RUNNING_NODE: ReadonlySet<Command['type']> = new Set([
   'split',
 ]);
 
+/** `scene`: the index of the scene that asks it. */
+interface OpenQuestion {
+  readonly ask: Ask;
+  readonly line: number;
+  readonly frame: FrameNumber;
+  readonly scene: number;
+}
+
+/** Work for a given frame, with the names and the region of the step that asked for it. */
+interface Deferred {
+  readonly line: number;
+  readonly frame: FrameNumber;
+  readonly names: Map<string, NodeId>;
+  readonly region: number;
+  readonly work: () => void;
+}
+
 class Trouble extends Error {
   readonly code: RunTroubleCode;
   readonly found: string;
@@ -101,7 +118,14 @@ class FilePlayer implements Cast {
   /** The current step was recorded from a run (`step 120: …`), so it may name nodes that do not exist. */
   #isRecorded = false;
   readonly #steps: LessonStep[] = [];
-  #asked: { readonly ask: Ask; readonly line: number; readonly frame: FrameNumber } | undefined;
+  #asked: OpenQuestion | undefined;
+  readonly #stepFrames: FrameNumber[] = [];
+  /** The frame of the newest scene, if it was written as `step N: scene …` and no step has moved the run since. */
+  #sceneFrame: FrameNumber | undefined;
+  /** Such a scene never moves the run, so whatever needs its frame is deferred until the last step has been taken. */
+  readonly #deferred: Deferred[] = [];
+  /** Replaces the newest frame while deferred work is done. */
+  #examined: Frame | undefined;
   /** Where a challenge begins, and how many acts come before. */
   #start: { readonly frame: FrameNumber; readonly acts: number } | undefined;
   /** The one that steps are about, where there are many. */
@@ -110,7 +134,7 @@ class FilePlayer implements Cast {
   #view: StageView | undefined;
   /** A `point` step that comes before the first scene belongs to that scene. */
   #earlyPoint: Point | undefined;
-  readonly #names = new Map<string, NodeId>();
+  #names = new Map<string, NodeId>();
   /** The newest acts with nothing in between: the frame that the first follows, and the one that the last has made. */
   #row: { readonly first: FrameNumber; readonly last: FrameNumber } = { first: 0, last: 0 };
   /** Not before the newest frame. */
@@ -129,6 +153,14 @@ class FilePlayer implements Cast {
       for (const step of this.#file.steps) {
         at = step.line;
         yield* this.#step(step);
+        this.#stepFrames.push(this.#head.number);
+      }
+      for (const { line, frame, names, region, work } of this.#deferred) {
+        at = line;
+        yield* this.#runTo(frame);
+        [this.#examined, this.#names, this.#region] = [this.#run.frames[frame], names, region];
+        work();
+        this.#examined = undefined;
       }
       this.#checkSolution();
     } catch (error) {
@@ -143,8 +175,8 @@ class FilePlayer implements Cast {
     const scenes = this.#steps.filter(({ inside }) => inside === undefined);
     const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
     const start = this.#start?.frame;
-    const [expectations, warnings] = [this.#expectations, this.#warnings];
-    return { scenario, expectations, warnings, beats, steps: this.#steps, start, trouble, frames: this.#run.frames };
+    const [expectations, warnings, stepFrames] = [this.#expectations, this.#warnings, this.#stepFrames];
+    return { scenario, expectations, warnings, beats, steps: this.#steps, stepFrames, start, trouble, frames: this.#run.frames };
   }
 
   /** Whether what follows the start of a challenge still solves it, with as many commands as it says. */
@@ -158,11 +190,21 @@ class FilePlayer implements Cast {
     if (needed === 0 || (best !== undefined && needed !== best)) throw new Trouble('other-best', `${needed}`, reached.line);
   }
 
-  /** The question that was open has its answer now. */
-  #answer(): void {
-    if (this.#asked === undefined) return;
-    const { ask, line, frame } = this.#asked;
-    this.#asked = undefined;
+  /** Adds a scene, which answers the open question. `frame` is that of a `step N` moment. */
+  #scene(action: Action & { type: 'beat' }, line: number, frame?: FrameNumber): void {
+    const [asked, scene] = [this.#asked, this.#steps.length];
+    [this.#asked, this.#sceneFrame] = [undefined, frame];
+    this.#beatAt(action, frame ?? this.#head.number);
+    const work = () => {
+      if (asked !== undefined) this.#answer(asked);
+      if (action.inside !== undefined) this.#addToStep({ inside: { ...action.inside, node: this.#here() } }, scene);
+    };
+    if (frame === undefined) work();
+    else if ((asked ?? action.inside) !== undefined)
+      this.#deferred.push({ line, frame, names: new Map(this.#names), region: this.#region, work });
+  }
+
+  #answer({ ask, line, frame, scene }: OpenQuestion): void {
     const question = answered(ask, frame, this.#head, this.#find);
     const right = question.choices.filter(({ isRight }) => isRight).length;
     const isFair = ask.node === undefined ? right === 1 : right > 0 && right < question.choices.length;
@@ -170,7 +212,7 @@ class FilePlayer implements Cast {
     const replied = ask.choices.map(({ who }) => who && this.#find(who));
     if (question.choices.some(({ isRight, node }) => isRight && node !== NONE && replied.includes(node)))
       throw new Trouble('right-reply', '', line);
-    this.#addToStep({ question });
+    this.#addToStep({ question }, scene);
   }
 
   /** To the newest scene. */
@@ -185,13 +227,13 @@ class FilePlayer implements Cast {
     return event.type === 'origin' || event.node === NONE ? giveUp('nobody', 'inside') : event.node;
   }
 
-  #addToStep(more: Partial<LessonStep>): void {
-    const last = this.#steps.pop();
-    if (last !== undefined) this.#steps.push({ ...last, ...more });
+  #addToStep(more: Partial<LessonStep>, scene = this.#steps.length - 1): void {
+    const step = this.#steps[scene];
+    if (step !== undefined) this.#steps[scene] = { ...step, ...more };
   }
 
   get #head(): Frame {
-    return regionFrame(this.#run.head, this.#region);
+    return regionFrame(this.#examined ?? this.#run.head, this.#region);
   }
 
   /** The command, as its region sees the cast. */
@@ -260,7 +302,9 @@ class FilePlayer implements Cast {
 
   *#step({ line, text, moment, action }: FileStep): Generator<FrameNumber, void> {
     this.#isRecorded = moment.type === 'step' && action.type === 'command';
-    if (action.type === 'beat' && moment.type === 'step') return this.#beatAt(action, moment.frame);
+    if (action.type === 'beat' && moment.type === 'step') return this.#scene(action, line, moment.frame);
+    if (action.type === 'wait' && moment.type === 'step') return yield* this.#runTo(moment.frame);
+    if (action.type === 'command' || moment.type !== 'now') this.#sceneFrame = undefined;
     if (moment.type === 'unless') {
       yield* this.#past(moment.micros, () => moment.claim(this.#head, this.#find));
       if (moment.claim(this.#head, this.#find)) return;
@@ -292,15 +336,14 @@ class FilePlayer implements Cast {
         this.#names.set(action.name, this.node(action.node));
         return;
       case 'beat':
-        this.#answer();
-        this.#beatAt(action, this.#head.number);
-        if (action.inside !== undefined) this.#addToStep({ inside: { ...action.inside, node: this.#here() } });
+        return this.#scene(action, line);
+      case 'wait':
         return;
       case 'ask':
-        this.#asked = { ask: action, line, frame: this.#head.number };
+        this.#asked = { ask: action, line, frame: this.#sceneFrame ?? this.#head.number, scene: this.#steps.length - 1 };
         return;
       case 'you':
-        return this.#addToStep({ you: { text: action.text, frame: this.#head.number } });
+        return this.#addToStep({ you: { text: action.text, frame: this.#sceneFrame ?? this.#head.number } });
       case 'point':
         if (this.#steps.length === 0) this.#earlyPoint = this.#pointed(action.at);
         return this.#addToStep({ point: this.#pointed(action.at) });
@@ -365,6 +408,15 @@ class FilePlayer implements Cast {
       }
     }
     return this.#now > this.#head.time ? this.#now : undefined;
+  }
+
+  /** Makes the frames up to `frame`, unless they exist. */
+  *#runTo(frame: FrameNumber): Generator<FrameNumber, void> {
+    while (this.#head.number < frame) {
+      if (this.#makeOne() === undefined) throw new Trouble('quiet', `${frame}`);
+      yield this.#head.number;
+    }
+    this.#now = Math.max(this.#now, this.#head.time);
   }
 
   /** Several acts may follow the same frame: each makes a frame of its own, and nothing else comes in between. */

@@ -3,6 +3,7 @@
  *
  *   #leader-crash?seed=7&step=120     a preset as it is in the library
  *   #v1/<payload>?step=120            any other run; payload = base64url(deflate-raw(JSON))
+ *   #lesson/v1/<payload>              a user's lesson or challenge; see lesson-link.ts
  *   …&region=2                        of many Raft groups the one that is shown
  *   …&view=logs                       the view that the user has chosen, in place of the scene's
  *   …&bp=role:leader:0&mark=120:crash breakpoints and bookmarks, one parameter each
@@ -20,6 +21,7 @@ import { formatView, isViewAvailable, parseView, type StageView } from '../stage
 import { readBookmarks, writeBookmarks } from './bookmarks.ts';
 import { deflate, INFLATED_LIMIT, inflate } from './deflate.ts';
 import { readJson } from './json.ts';
+import { decodeLessonPath, encodeLessonLink, LESSON_PATH, type LinkedLesson } from './lesson-link.ts';
 
 /**
  * UTF-16 units of a fragment. A run of acts alone stays far below 64 Ki, what chat and mail carry; a disk that was loaded into the run
@@ -49,6 +51,8 @@ export interface LinkContent {
   /** Absent: none. */
   readonly breakpoints?: readonly SetBreakpoint[];
   readonly bookmarks?: readonly Bookmark[];
+  /** The user's lesson or challenge that the run belongs to. */
+  readonly lesson?: LinkedLesson | undefined;
   /** The view, or some breakpoints or bookmarks of the link could not be read and are left out. */
   readonly leftOut?: boolean;
 }
@@ -60,6 +64,10 @@ export async function encodeLink(content: LinkContent, presets: PresetLookup): P
   const { scenario, step, region = 1, view } = content;
   const shown = [...(step === undefined ? [] : [`step=${step}`]), ...(region === 1 ? [] : [`region=${region}`])];
   const place = [...shown, ...(view === undefined ? [] : [`view=${formatView(view)}`]), ...(await aids(content))];
+  if (content.lesson !== undefined) {
+    const run = await deflate(JSON.stringify(toCompact(scenario)));
+    return `${await encodeLessonLink(content.lesson.source)}${query([`run=${run}`, ...place])}`;
+  }
   const original = presets(scenario.name, scenario.seed);
   if (original !== undefined && JSON.stringify(original) === JSON.stringify(scenario)) {
     const own = presets(scenario.name, undefined)?.seed === scenario.seed;
@@ -80,10 +88,17 @@ export function decodeLink(fragment: string, presets: PresetLookup, limits: Link
   if (step === 'bad' || seed === 'bad') return problem('bad-parameter', step === 'bad' ? 'step' : 'seed');
   const region = numberOf(parameters, 'region', LIMITS.regions);
   const shown = typeof region === 'number' && region > 1 ? { region } : {};
-  const scenario = scenarioOf(path, seed, presets, limits);
+  const linked = path.startsWith(LESSON_PATH) ? decodeLessonPath(path, limits.inflated) : undefined;
+  if (linked?.ok === false) return linked;
+  const scenario = linked ? runOfLesson(linked.value.scenario, parameters.get('run'), limits) : scenarioOf(path, seed, presets, limits);
   if (!scenario.ok) return scenario;
   const view = readView(parameters.get('view'), scenario.value);
-  return { ok: true, value: { scenario: scenario.value, step, ...shown, ...readAids(parameters), ...view } };
+  const lesson = linked && { lesson: linked.value.lesson };
+  return { ok: true, value: { scenario: scenario.value, step, ...shown, ...readAids(parameters), ...view, ...lesson } };
+}
+
+function runOfLesson(withoutCommands: Scenario, payload: string | null, limits: LinkLimits): Decoded<Scenario> {
+  return payload === null ? { ok: true, value: withoutCommands } : scenarioOf(`v1/${payload}`, undefined, () => undefined, limits);
 }
 
 function readView(text: string | null, { cluster }: Scenario): Pick<LinkContent, 'view' | 'leftOut'> {

@@ -1,5 +1,5 @@
 /** Keeps the address bar and the save in step with what the session shows, without spamming either. */
-import type { Bookmark, Scenario, SetBreakpoint, StageView } from '#scenario';
+import type { Bookmark, LinkedLesson, Scenario, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, VirtualTime } from '#sim';
 import type { Branch } from '../history/branches.ts';
 import type { AddressBar } from './address.ts';
@@ -20,6 +20,7 @@ export interface Place {
   readonly live: boolean;
   readonly breakpoints: readonly SetBreakpoint[];
   readonly bookmarks: readonly Bookmark[];
+  readonly lesson?: LinkedLesson | undefined;
   readonly branches: readonly Branch[];
 }
 
@@ -117,11 +118,11 @@ export class Keeper {
   }
 
   async #encode(place: Place): Promise<void> {
-    const { scenario, region, view, breakpoints, bookmarks } = place;
+    const { scenario, region, view, breakpoints, bookmarks, lesson } = place;
     // While the codec cannot be fetched there is no address to keep; the run goes on.
     const at = this.#turns(place) ? '' : (this.#link?.fragment ?? this.#address.read());
     const fragment = await this.#links
-      .encodeAddress({ scenario, step: undefined, region, view, breakpoints, bookmarks }, this.#slot.runs, at)
+      .encodeAddress({ scenario, step: undefined, region, view, breakpoints, bookmarks, lesson }, this.#slot.runs, at)
       .catch(() => {
         void this.#links.whenAvailable(scenario.name).then(() => (this.#place === place ? this.#encode(place) : undefined));
         return null;
@@ -158,6 +159,7 @@ function sameLink(a: Place, b: Place): boolean {
     a.scenario === b.scenario &&
     a.region === b.region &&
     a.view === b.view &&
+    a.lesson === b.lesson &&
     a.breakpoints === b.breakpoints &&
     a.bookmarks === b.bookmarks
   );

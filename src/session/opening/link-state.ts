@@ -21,8 +21,9 @@ export function linkContentOf(session: LinkTarget, step: number, withNotes: bool
 }
 
 /** A link without breakpoints leaves the user's own in place. */
-export function applyLinkContent(session: LinkTarget, { region = 1, view, breakpoints, bookmarks = [], leftOut }: LinkContent): void {
-  update(session.store, { view: view ?? null });
+export function applyLinkContent(session: LinkTarget, content: LinkContent): void {
+  const { region = 1, view, breakpoints, bookmarks = [], lesson = null, leftOut } = content;
+  update(session.store, { view: view ?? null, lesson });
   session.chooseRegion(region);
   if (breakpoints !== undefined) session.breakpoints.replace(breakpoints);
   session.bookmarks.replace(bookmarks);

@@ -88,7 +88,8 @@ export class Opener {
   }
 
   openScenario(scenario: Scenario, step: FrameNumber): Promise<void> {
-    return this.#request(() => this.#replace(scenario, step));
+    // Within a user's lesson the previous address would reopen the lesson, so an entry for it would trap the Back button.
+    return this.#request(() => this.#replace(scenario, step, this.#context.session.store.getState().lesson === null));
   }
 
   /** Opens the link that the address bar now shows, after an edit or the browser's Back button. */

@@ -5,7 +5,7 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Index, NodeId, Term } from '#raft';
-import type { Bookmark, SetBreakpoint, StageView } from '#scenario';
+import type { Bookmark, LinkedLesson, SetBreakpoint, StageView } from '#scenario';
 import type { FrameNumber, MessageId } from '#sim';
 import { type Narration, NO_NARRATION } from './narration.ts';
 
@@ -80,6 +80,8 @@ export interface SessionState {
   readonly breakpoints: readonly ListedBreakpoint[];
   /** Ascending by frame; some may lie beyond the head, where the run has not come to yet. */
   readonly bookmarks: readonly Bookmark[];
+  /** The user's lesson that the address carries. Every link that is opened sets it to a new object, or to null. */
+  readonly lesson: LinkedLesson | null;
 }
 
 /** Virtual microseconds shown in one real second. A message flies about 10 ms, so at the start it is seen for half a second. */
@@ -112,6 +114,7 @@ export function createSessionStore(): StoreApi<SessionState> {
     access: 'write',
     breakpoints: [],
     bookmarks: [],
+    lesson: null,
   }));
 }
 

@@ -5,7 +5,7 @@ import type { Session } from '#session';
 import { currentView } from '../current-view.ts';
 import { useKeyboard } from '../keyboard.ts';
 import { MayWait } from '../not-loaded.tsx';
-import { useLesson } from '../open-lesson.ts';
+import { useLesson, useLessonInAddress } from '../open-lesson.ts';
 import { useMarks } from '../page-marks.ts';
 import { useSession } from '../session-context.tsx';
 import { chooseTab, isSelectedIn, lastTab } from '../tabs.ts';
@@ -26,6 +26,7 @@ interface WorkspaceProps {
 export function Workspace({ header, footer, mode, embed, children }: WorkspaceProps) {
   const session = useSession();
   useKeyboard(session);
+  useLessonInAddress(session);
   useDetailsOnSelect(session);
   const root = useMarks(session);
   const { open: lesson } = useLesson();

@@ -1,29 +1,58 @@
 /** A file of the course as it is played on the page: beforehand in the background, and then by the session, up to where a step rests. */
-import { useEffect, useState } from 'react';
-import { type CourseId, type CourseRun, playCourse, playPractice } from '#scenario';
+import { useEffect, useMemo, useState } from 'react';
+import { type CourseRun, loadLessonOptions, type PlayedLesson, playCourse, playLesson, playPractice } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
+import { fileProblemText, fileTroubleText } from '#view/export';
+import type { Catalogue } from '#view/text';
 import { inPieces } from '../export/in-pieces.ts';
-import { leaveLesson } from '../open-lesson.ts';
+import { features } from '../installed-features.ts';
+import { leaveLesson, type OpenLesson } from '../open-lesson.ts';
 import { useSession, useText } from '../session-context.tsx';
 
-/** Undefined: not yet, or nothing is open. */
-export function useCourseRun(open: CourseId | null): CourseRun | undefined {
-  const { language } = useText();
-  const [run, setRun] = useState<CourseRun>();
+/** The run of the open lesson. Its `of` is the object that was opened. */
+export interface OpenRun extends CourseRun {
+  readonly of: OpenLesson;
+}
+
+/** `run` is undefined while the lesson is being played, if it has a `failure`, and if none is open. */
+export function useCourseRun(open: OpenLesson | null): { readonly run?: OpenRun; readonly failure?: string } {
+  const text = useText();
+  const { language } = text;
+  const [result, setResult] = useState<{ readonly open: OpenLesson; readonly played: PlayedLesson | Error }>();
   useEffect(() => {
-    setRun(undefined);
+    setResult(undefined);
     if (open === null) return undefined;
     const stop = new AbortController();
-    const playing = open.kind === 'practice' ? playPractice(Number(open.id), language) : playCourse(open.id, language);
-    void inPieces(playing, () => {}, stop.signal).then((played) => {
-      if (stop.signal.aborted) return;
-      if (played === undefined) leaveLesson();
-      else setRun(played);
-    });
+    void play(open, language, stop.signal)
+      .catch((error: unknown) => (error instanceof Error ? error : new Error(String(error))))
+      .then((played) => {
+        if (stop.signal.aborted) return;
+        if (played === undefined) leaveLesson();
+        else setResult({ open, played });
+      });
     return () => stop.abort();
   }, [open, language]);
-  return run;
+  const played = result?.open === open ? result.played : undefined;
+  const run = useMemo(() => (open && played && 'ok' in played && played.ok ? { ...played.run, of: open } : undefined), [open, played]);
+  if (played instanceof Error) return { failure: text.exports.file.failed(played.message) };
+  return played?.ok === false ? { failure: failureText(text, played) } : { ...(run && { run }) };
+}
+
+/** Undefined if the course has no such lesson, or if `stop` aborts. */
+async function play({ id, kind, source }: OpenLesson, language: string, stop: AbortSignal): Promise<PlayedLesson | undefined> {
+  if (source !== undefined) {
+    const options = await loadLessonOptions(source, features().loadProgram);
+    return inPieces(playLesson(source, language, options), () => {}, stop);
+  }
+  const run = await inPieces(kind === 'practice' ? playPractice(Number(id), language) : playCourse(id, language), () => {}, stop);
+  return run && { ok: true, run };
+}
+
+function failureText(text: Catalogue, { problems: [problem], trouble }: PlayedLesson & { readonly ok: false }): string {
+  const { line } = text.exports.file;
+  if (problem !== undefined) return line(problem.line, fileProblemText(text, problem));
+  return trouble === undefined ? '' : line(trouble.line, fileTroubleText(text, trouble));
 }
 
 /** Seconds in which the run comes from one step to the next. */
@@ -31,7 +60,8 @@ const PLAYED_IN = 4;
 
 /** At an even pace; for who wants no motion at once, and then it waits until it is there. */
 export async function playTo(session: Session, { frames }: CourseRun, frame: FrameNumber): Promise<void> {
-  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return session.runTo(frame);
+  // An author may put a scene before one that happens earlier.
+  if (frame <= session.store.getState().cursor || matchMedia('(prefers-reduced-motion: reduce)').matches) return session.runTo(frame);
   session.setSpeed(((frames[frame]?.time ?? 0) - session.now()) / PLAYED_IN);
   session.play(frame);
 }

@@ -1,6 +1,6 @@
 /** After the last step: what one can do now, and what comes next. */
 import { useState } from 'react';
-import type { CourseId, CourseRun } from '#scenario';
+import type { CourseId } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { scenarioWords } from '../library.ts';
 import { leaveLesson, openLesson } from '../open-lesson.ts';
@@ -8,55 +8,78 @@ import { openDialog } from '../page-dialogs.ts';
 import { useSession, useText } from '../session-context.tsx';
 import { copyText } from '../share/copy.ts';
 import { Announcer } from '../text/announcer.tsx';
+import type { OpenRun } from './course-run.ts';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
 import { answerKept, nextExercise } from './progress.ts';
 import { lessonLink, nextTitleOf } from './titles.ts';
 
-export function End({ run }: { readonly run: CourseRun }) {
-  const session = useSession();
-  const text = useText();
-  const { course: words } = text;
-  const { file, next, of, steps } = run;
-  const { goal, also } = file.course;
+export function End({ run }: { readonly run: OpenRun }) {
+  const { course: words } = useText();
+  const { file, of, steps } = run;
+  const closing = of.host?.closing;
+  // A built-in file without a goal is a misconception, which leads on to a lesson.
+  const isComplete = file.course.goal !== undefined || of.source !== undefined;
   const answers = steps.flatMap(({ question }, i) => (question === undefined ? [] : [answerKept(of, i)]));
   const score = answers.length === 0 ? '' : words.score(answers.filter((answer) => answer === 'right').length, answers.length);
-  const said = goal === undefined ? words.explained : score;
+  const said = isComplete ? score : words.explained;
   return (
     <>
       <div className={styles.said}>
         <p>
-          {goal !== undefined && <strong>{words.done} </strong>}
+          {isComplete && <strong>{words.done} </strong>}
           {said}
         </p>
-        <Announcer text={goal === undefined ? said : `${words.done} ${said}`} step={0} />
+        <Announcer text={isComplete ? `${words.done} ${said}` : said} step={0} />
       </div>
       <Next>
-        {next !== undefined && (
-          <Button kind="strong" onClick={() => openLesson(next)}>
-            {nextTitleOf(text, run)}
+        {closing === undefined ? (
+          <WaysOn run={run} />
+        ) : (
+          <Button kind="strong" onClick={closing.onClick}>
+            {closing.label}
           </Button>
         )}
-        {also !== undefined && (
-          <Button
-            onClick={() => {
-              leaveLesson();
-              void session.openPreset(also);
-            }}
-          >
-            {scenarioWords(text, also).title}
-          </Button>
-        )}
+      </Next>
+    </>
+  );
+}
+
+function WaysOn({ run }: { readonly run: OpenRun }) {
+  const session = useSession();
+  const text = useText();
+  const { course: words } = text;
+  const { file, next, of } = run;
+  const { also } = file.course;
+  const isBuiltIn = of.source === undefined;
+  return (
+    <>
+      {next !== undefined && (
+        <Button kind="strong" onClick={() => openLesson(next)}>
+          {nextTitleOf(text, run)}
+        </Button>
+      )}
+      {also !== undefined && (
+        <Button
+          onClick={() => {
+            leaveLesson();
+            void session.openPreset(also);
+          }}
+        >
+          {scenarioWords(text, also).title}
+        </Button>
+      )}
+      {isBuiltIn && (
         <Button
           kind={next === undefined ? 'strong' : 'quiet'}
           onClick={() => openDialog('course', of.kind === 'lessons' ? 'challenges' : of.kind)}
         >
           {words.challenges}
         </Button>
-        {of.kind === 'lessons' && <Button onClick={() => openLesson(nextExercise())}>{words.practice}</Button>}
-        {of.kind === 'misconceptions' && <CopyLink of={of} />}
-        <Button onClick={leaveLesson}>{words.try}</Button>
-      </Next>
+      )}
+      {isBuiltIn && of.kind === 'lessons' && <Button onClick={() => openLesson(nextExercise())}>{words.practice}</Button>}
+      {of.kind === 'misconceptions' && <CopyLink of={of} />}
+      <Button onClick={leaveLesson}>{words.try}</Button>
     </>
   );
 }

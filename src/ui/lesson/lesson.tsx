@@ -1,11 +1,30 @@
-/** What stands under the picture while a file of the course is open: a lesson, or a challenge. */
-import type { CourseId } from '#scenario';
+/** The area under the stage while a lesson or a challenge is open. */
+import { Button } from '../controls/button.tsx';
+import { leaveLesson, type OpenLesson } from '../open-lesson.ts';
+import { useText } from '../session-context.tsx';
 import { Challenge } from './challenge.tsx';
 import { useCourseRun } from './course-run.ts';
+import styles from './lesson.module.css';
+import { Next } from './next.tsx';
 import { Steps } from './steps.tsx';
 
-export function Lesson({ open }: { readonly open: CourseId }) {
-  const run = useCourseRun(open);
+export function Lesson({ open }: { readonly open: OpenLesson }) {
+  const { run, failure } = useCourseRun(open);
+  if (failure !== undefined) return <Failure cause={failure} />;
   if (run === undefined) return null;
-  return run.start === undefined ? <Steps key={run.of.id} run={run} /> : <Challenge key={run.of.id} run={run} />;
+  return run.start === undefined ? <Steps run={run} /> : <Challenge run={run} />;
+}
+
+function Failure({ cause }: { readonly cause: string }) {
+  const { course: words } = useText();
+  return (
+    <section className={styles.lesson} aria-label={words.label}>
+      <p className={styles.said} role="alert">
+        <strong>{words.broken}</strong> {cause}
+      </p>
+      <Next>
+        <Button onClick={leaveLesson}>{words.leave}</Button>
+      </Next>
+    </section>
+  );
 }

@@ -3,6 +3,7 @@
  * that step less than -1: -1 is the first again, -3 the third. By `name/step` how its question was answered; by `practice` the last exercise.
  */
 import type { Choice, CourseId } from '#scenario';
+import { ownProgress, writeOwnProgress } from './own-progress.ts';
 
 const KEY = 'flotilla/course';
 const DONE = -1;
@@ -22,32 +23,44 @@ export function progress(): Progress {
   }
 }
 
+/** A user's own lesson never reads or writes the progress of the course. */
+function progressIn(of: CourseId): Progress {
+  return of.source === undefined ? progress() : ownProgress(of);
+}
+
+function record(of: CourseId, key: string, value: number): void {
+  const changed = { ...progressIn(of), [key]: value };
+  if (of.source === undefined) write(changed);
+  else writeOwnProgress(of, changed);
+}
+
 /** To the end, or solved, at least once. */
 export function isDone(of: Progress, id: string): boolean {
   return (of[id] ?? 0) < 0;
 }
 
 /** The step to go on with; what was taken to the end begins anew. */
-export function stepReached({ id, kind }: CourseId): number {
-  const step = progress()[id] ?? 0;
+export function stepReached(of: CourseId): number {
+  const { id, kind } = of;
+  const step = progressIn(of)[id] ?? 0;
   return kind === PRACTICE ? 0 : step < 0 ? DONE - step : step;
 }
 
-export function reach({ id, kind }: CourseId, step: number, isEnd: boolean): void {
-  const before = progress();
-  if (kind === PRACTICE) write({ ...before, [PRACTICE]: Number(id) });
-  else write({ ...before, [id]: isEnd ? DONE : isDone(before, id) ? DONE - step : step });
+export function reach(of: CourseId, step: number, isEnd: boolean): void {
+  const { id, kind } = of;
+  if (kind === PRACTICE) record(of, PRACTICE, Number(id));
+  else record(of, id, isEnd ? DONE : isDone(progressIn(of), id) ? DONE - step : step);
 }
 
 /** `guess`: undefined where the answer was only looked at. */
-export function keepAnswer({ id, kind }: CourseId, step: number, guess: Choice | undefined): void {
-  if (kind === PRACTICE) return;
+export function keepAnswer(of: CourseId, step: number, guess: Choice | undefined): void {
+  if (of.kind === PRACTICE) return;
   const answer: Answer = guess === undefined ? 'shown' : guess.isRight ? 'right' : 'guessed';
-  write({ ...progress(), [`${id}/${step}`]: ANSWERS.indexOf(answer) });
+  record(of, `${of.id}/${step}`, ANSWERS.indexOf(answer));
 }
 
-export function answerKept({ id }: CourseId, step: number): Answer | undefined {
-  return ANSWERS[progress()[`${id}/${step}`] ?? DONE];
+export function answerKept(of: CourseId, step: number): Answer | undefined {
+  return ANSWERS[progressIn(of)[`${of.id}/${step}`] ?? DONE];
 }
 
 export function nextExercise(): CourseId {

@@ -1,7 +1,7 @@
 /** A lesson, step by step: a text over the picture, a question, a guess; then the run plays the answer. */
 import { useEffect, useState } from 'react';
 import type { NodeId } from '#raft';
-import { type Choice, type CourseRun, type LessonStep, type Place, placeAt, type Question, wantedAct } from '#scenario';
+import { type Choice, type LessonStep, type Place, placeAt, type Question, wantedAct } from '#scenario';
 import { nodeOf } from '#sim';
 import { roleOf, timerMillis } from '#view/frame';
 import { Button } from '../controls/button.tsx';
@@ -10,6 +10,7 @@ import { leaveLesson, openLesson } from '../open-lesson.ts';
 import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
+import type { OpenRun } from './course-run.ts';
 import { End } from './end.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
 import styles from './lesson.module.css';
@@ -21,7 +22,7 @@ import { useLessonKeys } from './use-lesson-keys.ts';
 import { useTaking } from './use-taking.ts';
 import { verdictOf } from './verdict.ts';
 
-export function Steps({ run }: { readonly run: CourseRun }) {
+export function Steps({ run }: { readonly run: OpenRun }) {
   const { steps, file, of, next } = run;
   const { course: words, views } = useText();
   const taking = useTaking(run);
@@ -87,7 +88,7 @@ export function Steps({ run }: { readonly run: CourseRun }) {
               state !== 'coming' && (
                 <GoOn
                   label={wanted !== undefined ? words.doIt : shown === 0 && isHere ? views.start : words.goOn}
-                  text={goesOnAlone ? step.note : undefined}
+                  text={goesOnAlone ? textOf(step) : undefined}
                   onGoOn={() => proceed()}
                   onStay={() => setStaying(true)}
                 />
@@ -100,8 +101,13 @@ export function Steps({ run }: { readonly run: CourseRun }) {
   );
 }
 
+/** A scene without a note shows its name instead. */
+function textOf({ name, note, question, inside }: LessonStep): string {
+  return note === '' && question === undefined && inside === undefined ? name : note;
+}
+
 interface HeadProps {
-  readonly run: CourseRun;
+  readonly run: OpenRun;
   readonly shown: number;
   readonly onGo: (step: number) => void;
 }
@@ -112,6 +118,8 @@ function Head({ run, shown, onGo }: HeadProps) {
   const { steps, of } = run;
   // What is seen inside a node belongs to the scene before it.
   const scenes = steps.flatMap(({ inside }, i) => (inside === undefined ? [i] : []));
+  // The scene after a question reveals its answer.
+  const unanswered = of.host?.onAnswer === undefined ? -1 : steps.findIndex(({ question }, i) => question && !answerKept(of, i));
   return (
     <header className={styles.head}>
       <h2>{titleOf(text, run)}</h2>
@@ -121,12 +129,13 @@ function Head({ run, shown, onGo }: HeadProps) {
           const answer = steps.slice(i, end).flatMap((_step, more) => answerKept(of, i + more) ?? [])[0];
           const label = [words.step(place + 1, scenes.length), ...(answer === undefined ? [] : [words.answers[answer]])].join(', ');
           return (
-            <li key={steps[i]?.name}>
+            <li key={i}>
               <button
                 type="button"
                 aria-label={label}
                 title={label}
                 aria-current={i <= shown && shown < end ? 'step' : undefined}
+                disabled={unanswered >= 0 && i > unanswered}
                 data-low=""
                 data-past={i < shown}
                 data-answer={answer}
@@ -173,7 +182,7 @@ function Said({ asked, step, wanted, place: { guess, step: number, hasActed }, i
         {verdict !== '' && <strong>{verdict} </strong>}
         {reply !== '' && `${reply} `}
         {named !== '' && <strong>{named} </strong>}
-        {step.note}{' '}
+        {textOf(step)}{' '}
         {asked !== undefined && (
           <span className={styles.more}>
             <Button kind="plain" onClick={onAgain}>
@@ -192,7 +201,10 @@ function Said({ asked, step, wanted, place: { guess, step: number, hasActed }, i
           </span>
         )}
       </p>
-      <Announcer text={isHere && !hasActed ? [verdict, reply, named, step.note, wanted].filter(Boolean).join(' ') : ''} step={2 * number} />
+      <Announcer
+        text={isHere && !hasActed ? [verdict, reply, named, textOf(step), wanted].filter(Boolean).join(' ') : ''}
+        step={2 * number}
+      />
     </div>
   );
 }

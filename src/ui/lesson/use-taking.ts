@@ -1,12 +1,12 @@
 /** The session follows the lesson: it plays to where the next step rests. Whoever does something else has left the lesson. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { type Choice, type CourseRun, type Place, placeAfter, placeAt, restOf, wantedAct } from '#scenario';
+import { type Choice, type Place, placeAfter, placeAt, questionsOf, restOf, wantedAct } from '#scenario';
 import { lastCommonFrame } from '#session';
 import type { FrameNumber } from '#sim';
 import { leaveLesson } from '../open-lesson.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
-import { playTo, useLessonPace } from './course-run.ts';
-import { keepAnswer, reach, stepReached } from './progress.ts';
+import { type OpenRun, playTo, useLessonPace } from './course-run.ts';
+import { answerKept, keepAnswer, reach, stepReached } from './progress.ts';
 
 interface Taking {
   readonly place: Place;
@@ -19,7 +19,7 @@ interface Taking {
   readonly resume: () => void;
 }
 
-export function useTaking(run: CourseRun): Taking {
+export function useTaking(run: OpenRun): Taking {
   const session = useSession();
   const { steps, scenario, of } = run;
   const [place, setPlace] = useState(() => placeAt(Math.min(stepReached(of), steps.length - 1)));
@@ -56,11 +56,12 @@ export function useTaking(run: CourseRun): Taking {
     (guess?: Choice) => {
       const next = placeAfter(steps, place, guess);
       setPlace(next);
-      if (steps[place.step]?.question !== undefined && next.step > place.step) keepAnswer(of, place.step, guess);
+      if (steps[place.step]?.question !== undefined && next.step > place.step) recordAnswer(run, place.step, guess);
       reach(of, next.step, next.step >= steps.length);
       if (next.step < steps.length) go(restOf(steps, next));
+      else of.host?.onEnd?.();
     },
-    [go, steps, place, of],
+    [go, run, steps, place, of],
   );
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked whenever something has been done.
@@ -78,7 +79,7 @@ export function useTaking(run: CourseRun): Taking {
     goOn,
     goTo: (to) => {
       setPlace(to);
-      session.seek(restOf(steps, to));
+      void session.runTo(restOf(steps, to));
     },
     again: () => {
       session.seek(restOf(steps, { step: place.step - 1, hasActed: true }));
@@ -89,4 +90,14 @@ export function useTaking(run: CourseRun): Taking {
       else go(rest);
     },
   };
+}
+
+/** Stores the answer to the question of a step, and tells the host if it is the first. */
+function recordAnswer({ of, steps }: OpenRun, step: number, guess: Choice | undefined): void {
+  const question = steps[step]?.question;
+  const isFirst = answerKept(of, step) === undefined;
+  keepAnswer(of, step, guess);
+  if (!isFirst || question === undefined) return;
+  const index = questionsOf({ steps: steps.slice(0, step) }).length;
+  of.host?.onAnswer?.({ index, question, choice: guess && question.choices.indexOf(guess) });
 }

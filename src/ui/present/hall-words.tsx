@@ -58,7 +58,7 @@ function Told({ run, step, isEnd, answers }: HallScene) {
   const { present } = text;
   const { steps } = run;
   if (isEnd) return <End run={run} />;
-  const title = step?.name ?? titleOf(text, run);
+  const title = step?.name || titleOf(text, run);
   const right = answers.filter(({ isRight }) => isRight);
   return (
     <>

@@ -39,7 +39,7 @@ export function usePresentedLesson(): CourseId | null {
 /** Takes the lesson that is open to the hall: from where it was left, or with how to vote. */
 export function useHall(): void {
   const session = useSession();
-  const run = useCourseRun(usePresentedLesson());
+  const { run } = useCourseRun(usePresentedLesson());
   const isFirst = useRef(true);
   useLessonPace();
   useEffect(() => {
@@ -152,12 +152,12 @@ export const STOPS: Road = { next, previous, first, reset };
 async function goTo(session: Session, run: CourseRun, at: number): Promise<void> {
   if (!isOwn(session, run)) await session.openScenario(run.scenario, restAt(run, at - 1));
   show(run, at);
-  if (session.store.getState().cursor < restAt(run, at)) await playTo(session, run, restAt(run, at));
+  if (session.store.getState().cursor !== restAt(run, at)) await playTo(session, run, restAt(run, at));
 }
 
 async function returnTo(session: Session, run: CourseRun, at: number): Promise<void> {
   show(run, at);
-  if (isOwn(session, run)) session.seek(restAt(run, at));
+  if (isOwn(session, run)) await session.runTo(restAt(run, at));
   else await session.openScenario(run.scenario, restAt(run, at));
 }
 

@@ -28,6 +28,9 @@ const PROBLEMS = {
   'too-many-beats': (most: string) => `A file has at most ${most} scenes (beats).`,
   'no-such-view': (name: string) => `This cluster has no “${name}” view. It needs the cluster option “${name}”.`,
   'unused-view': (_found: string) => 'No scene uses this view. Write “view” before its scene, or “view:” in the head of the file.',
+  'half-challenge': (found: string) => `A challenge needs both a goal (“reached:”) and a “start” step. “${found}” is missing.`,
+  'not-in-challenge': (found: string) => `A challenge cannot have “${found}”. Put questions and instructions in a lesson.`,
+  'no-command': () => 'No command follows this instruction. Write the command that the student should give after it.',
   'bad-files': (path: string) => `“${path}” is not a log file, its content is not base64, or it is too large.`,
 };
 
@@ -46,6 +49,7 @@ const TROUBLES = {
   answers: (count: string) =>
     `At the next scene, ${count} answers to this question are true. Exactly one choice must be true, or some nodes but not all.`,
   'right-reply': () => 'One of the wrong-answer replies is for a node that is a correct answer.',
+  'no-scene': () => 'A lesson needs at least one scene or question.',
   'not-reached': () => 'The solution does not reach this goal.',
   'other-best': (count: string) => `The solution’s number of commands (${count}) differs from “best”.`,
 };

@@ -32,6 +32,9 @@ const PROBLEMS: Exports['problem'] = {
   'too-many-beats': (most) => `一个文件最多包含 ${most} 个场景（beat）。`,
   'no-such-view': (name) => `此集群没有“${name}”视图，需要设置集群选项“${name}”。`,
   'unused-view': () => '没有场景使用这个视图。请把“view”写在场景之前，或在文件头部写“view:”。',
+  'half-challenge': (found) => `挑战需要同时包含目标（“reached:”）和“start”步骤，现在缺少“${found}”。`,
+  'not-in-challenge': (found) => `挑战中不能使用“${found}”。请把问题和操作指引放在课程中。`,
+  'no-command': () => '这条操作指引之后没有命令。请在其后写出学生应执行的命令。',
   'bad-files': (path) => `“${path}”不是日志文件，或内容不是 base64，或太大。`,
 };
 
@@ -50,6 +53,7 @@ const TROUBLES: Exports['trouble'] = {
   answers: (count) =>
     `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
+  'no-scene': () => '课程至少需要一个场景或问题。',
   'not-reached': () => '该解法未达成目标。',
   'other-best': (count) => `解法使用的命令数（${count}）与“best”不符。`,
 };

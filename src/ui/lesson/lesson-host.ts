@@ -1,0 +1,24 @@
+/** What a feature that opens a lesson, such as homework or a preview, is told about it and may change. */
+import type { Question, Scenario } from '#scenario';
+import type { FrameNumber } from '#sim';
+
+export interface FirstAnswer {
+  /** The question's index in `questionsOf(run)`. */
+  readonly index: number;
+  readonly question: Question;
+  /** The index in `question.choices`; undefined if the learner asked to see the answer. */
+  readonly choice: number | undefined;
+}
+
+export interface LessonHost {
+  /** Called once for each question, each time the lesson is opened. With it, the learner cannot skip a question. */
+  readonly onAnswer?: (answer: FirstAnswer) => void;
+  /** Called whenever a challenge becomes solved. Pass both arguments on to `judgeSolution`. */
+  readonly onSolved?: (solution: Scenario, frame: FrameNumber) => void;
+  /** Called when the learner reaches the end of a lesson or solves a challenge. */
+  readonly onEnd?: () => void;
+  /** Called when the lesson closes and no other opens. With it, the page does not offer "Back to the lesson". */
+  readonly onLeave?: () => void;
+  /** Replaces the buttons at the end of a lesson, and is offered when a challenge is solved. The lesson stays open unless it closes it. */
+  readonly closing?: { readonly label: string; readonly onClick: () => void };
+}

@@ -1,0 +1,55 @@
+/** Opens a challenge in the session, and follows the player's attempt at it. */
+import { useEffect, useMemo, useState } from 'react';
+import { attemptOf, type GoalProgress, GoalWatch, type Scenario, type SolutionVerdict, setupOf, verdictOn } from '#scenario';
+import type { Session } from '#session';
+import type { OpenLesson } from '../open-lesson.ts';
+import { useSession, useSessionState } from '../session-context.tsx';
+import type { OpenRun } from './course-run.ts';
+import { reach } from './progress.ts';
+
+interface Attempt {
+  /** The player's commands so far; up to the goal, if it is reached. */
+  readonly used: number;
+  readonly progress: GoalProgress | undefined;
+  readonly outcome: SolutionVerdict;
+  readonly restart: () => void;
+}
+
+/** The run with which each opened challenge began. After Present or "Back to the lesson", such a challenge continues its attempt. */
+const firstRuns = new WeakMap<OpenLesson, Scenario>();
+
+export function useAttempt(run: OpenRun): Attempt {
+  const session = useSession();
+  const { of, file, frames, start = 0 } = run;
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => void session.settled().then(() => begin(session, run).then(() => setOpen(true))), [session, run]);
+  const scenario = useSessionState(() => session.scenario());
+  const acts = useMemo(() => (isOpen ? attemptOf(run, scenario) : []), [isOpen, run, scenario]);
+  const watch = useMemo(() => file.course.reached && new GoalWatch(file.course.reached, start), [file, start]);
+  // Only frames that have been shown count. Until the session has opened the challenge, the first one comes from the file's own run.
+  const cursor = useSessionState((state) => (isOpen && acts !== undefined ? Math.max(start, state.cursor) : start));
+  const reached = watch?.look((number) => (cursor === start ? frames[number] : undefined) ?? session.frame(number), cursor);
+  const outcome: SolutionVerdict = acts === undefined ? { type: 'other-setup' } : verdictOn(run, acts, reached);
+  const solvedAt = outcome.type === 'solved' ? outcome.frame : undefined;
+  useEffect(() => {
+    // A solution that came in a link may be another player's.
+    if (solvedAt === undefined || session.scenario() === firstRuns.get(of)) return;
+    reach(of, 0, true);
+    of.host?.onSolved?.(session.scenario(), solvedAt);
+    of.host?.onEnd?.();
+  }, [session, of, solvedAt]);
+  return {
+    used: outcome.type === 'solved' ? outcome.commands : (acts?.length ?? 0),
+    progress: watch?.progress,
+    outcome,
+    restart: () => void session.openScenario(setupOf(run), start),
+  };
+}
+
+async function begin(session: Session, run: OpenRun): Promise<void> {
+  const { of, start = 0 } = run;
+  const hasCommands = (attemptOf(run, session.scenario())?.length ?? 0) > 0;
+  if (!hasCommands || !(of.resumes || firstRuns.has(of))) await session.openScenario(setupOf(run), start);
+  else if (session.store.getState().cursor < start) await session.runTo(start);
+  if (!firstRuns.has(of)) firstRuns.set(of, session.scenario());
+}
