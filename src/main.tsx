@@ -1,5 +1,6 @@
 /** Boot: open this page's session and mount the screen; or what stands inside another page, or beside one that presents. */
 
+import './ui/arriving-address.ts';
 import './ui/embed/no-storage.ts';
 import './page-features.ts';
 import './ui/styles/first-picture.css';
@@ -12,6 +13,7 @@ import { startTheme } from './ui/controls/theme.ts';
 import { guardComposition } from './ui/keys/composition.ts';
 import { later } from './ui/later.ts';
 import { pageOf } from './ui/page.ts';
+import { reloadForFeatureLinks } from './ui/tabs.ts';
 import { UpdatesContext } from './ui/text/update-notice.tsx';
 import { guardAgainstTranslation } from './ui/translation-guard.ts';
 
@@ -28,6 +30,7 @@ async function screen(): Promise<ReactNode> {
     case 'speaker':
       return <SpeakerApp />;
     default: {
+      reloadForFeatureLinks();
       const session = openBrowserSession(fetchProgram);
       await opened(session);
       return (

@@ -1,5 +1,6 @@
 /** The panels that share places on the screen, and which of them shows in each place. A panel is put in by one line in layout/panels.tsx. */
 import { create } from 'zustand';
+import { fragmentParameters } from '#scenario';
 import type { Catalogue, FirstPageCatalogue, Language } from '#view/text';
 import type { Feature } from './feature.ts';
 import { type FeatureId, features } from './installed-features.ts';
@@ -86,10 +87,18 @@ export function isSelectedIn(): boolean {
 }
 
 /** What a link brings for a feature stands behind its run: `…&server-logs=…`. The address soon holds the run alone. */
-const BROUGHT = new URLSearchParams(location.hash.replace(/^[^?]*/, ''));
+const BROUGHT = fragmentParameters(location.hash);
 
 export function broughtFor(feature: FeatureId): string | null {
   return BROUGHT.get(feature);
+}
+
+/** Features read their part of a link when the page loads, so such a link reloads a tab that is already open. */
+export function reloadForFeatureLinks(): void {
+  window.addEventListener('hashchange', ({ newURL }) => {
+    const parameters = fragmentParameters(new URL(newURL).hash);
+    if (features().list.some(({ id }) => parameters.has(id))) location.reload();
+  });
 }
 
 const listeners = new Set<(tab: TabName) => void>();

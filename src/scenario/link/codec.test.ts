@@ -124,7 +124,7 @@ describe('a bad link gives one problem and never throws:', () => {
     ['no payload', 'cut-off', () => '#v1/'],
     ['a payload cut in the middle', 'cut-off', async () => (await good()).slice(0, -12)],
     ['a payload with one character', 'not-readable', () => '#v1/A'],
-    ['not base64url', 'not-readable', () => '#v1/@@@@'],
+    ['not base64url', 'not-readable', () => '#v1/@@@A'],
     ['base64 of the other alphabet', 'not-readable', () => '#v1/ab+/'],
     ['base64url that is not deflate', 'not-readable', () => '#v1/_____________'],
     ['deflate that is not JSON', 'not-readable', async () => `#v1/${await deflate('{nope')}`],
@@ -178,8 +178,6 @@ describe('a bad link gives one problem and never throws:', () => {
     ['a filter for what no link carries', 'wrong-shape', () => acts([1, { type: 'filter-all', drop: ['MsgStorageAppend'], hold: [] }])],
     ['a filter that names a type twice', 'wrong-shape', () => acts([1, { type: 'filter-all', drop: ['MsgApp'], hold: ['MsgApp'] }])],
     ['a filter without its lists', 'wrong-shape', () => acts([1, { type: 'filter', from: 1, to: 2, both: true }])],
-    ['a step that is no number', 'bad-parameter', () => '#calm?step=abc'],
-    ['a step that is huge', 'bad-parameter', () => '#calm?step=9999999999'],
     ['a negative seed', 'bad-parameter', () => '#calm?seed=-1'],
   ];
   test.each(cases)('%s: %s', async (_name, code, make) => {

@@ -9,7 +9,8 @@
  *   …&bp=role:leader:0&mark=120:crash breakpoints and bookmarks, one parameter each
  *   …&beats=<payload>                 all bookmarks, when one of them has a note, a view or a region
  *
- * The fragment never goes to a server. Every link of a released form opens for ever: a new form gets a new `v`.
+ * Decoding first undoes what mail and chat do to links (repair.ts). The fragment never goes to a server.
+ * Every link of a released form opens for ever: a new form gets a new `v`.
  */
 import { LIMITS } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
@@ -22,6 +23,7 @@ import { readBookmarks, writeBookmarks } from './bookmarks.ts';
 import { deflate, INFLATED_LIMIT, inflate } from './deflate.ts';
 import { readJson } from './json.ts';
 import { decodeLessonPath, encodeLessonLink, LESSON_PATH, type LinkedLesson } from './lesson-link.ts';
+import { repairFragment } from './repair.ts';
 
 /**
  * UTF-16 units of a fragment. A run of acts alone stays far below 64 Ki, what chat and mail carry; a disk that was loaded into the run
@@ -34,6 +36,9 @@ export interface LinkLimits {
   readonly fragment: number;
   readonly inflated: number;
 }
+
+/** Signs of punctuation that are tried away from the end of a breakpoint. */
+const TRAILING_SIGNS = 4;
 
 const SENT: LinkLimits = { fragment: FRAGMENT_LIMIT, inflated: INFLATED_LIMIT };
 
@@ -53,8 +58,10 @@ export interface LinkContent {
   readonly bookmarks?: readonly Bookmark[];
   /** The user's lesson or challenge that the run belongs to. */
   readonly lesson?: LinkedLesson | undefined;
-  /** The view, or some breakpoints or bookmarks of the link could not be read and are left out. */
+  /** The view, the region, or some breakpoints or bookmarks of the link could not be read and are left out. */
   readonly leftOut?: boolean;
+  /** The link names a step that is no number or out of range. `step` is then undefined. */
+  readonly hasBadStep?: boolean;
 }
 
 /** A library of scenarios: what `id` is with `seed` (undefined = its own), or undefined if there is no such preset. */
@@ -79,22 +86,24 @@ export async function encodeLink(content: LinkContent, presets: PresetLookup): P
 /** Never throws: whatever the text, the answer is a scenario within the limits or one problem. */
 export function decodeLink(fragment: string, presets: PresetLookup, limits: LinkLimits = SENT): Decoded<LinkContent> {
   if (fragment.length > limits.fragment) return problem('too-long');
-  const body = fragment.startsWith('#') ? fragment.slice(1) : fragment;
+  const body = repairFragment(fragment).slice(1);
   const cut = body.indexOf('?');
   const path = cut < 0 ? body : body.slice(0, cut);
   const parameters = new URLSearchParams(cut < 0 ? '' : body.slice(cut + 1));
   const step = numberOf(parameters, 'step', LIMITS.frames);
   const seed = numberOf(parameters, 'seed', 0xffff_ffff);
-  if (step === 'bad' || seed === 'bad') return problem('bad-parameter', step === 'bad' ? 'step' : 'seed');
+  // Another seed would be another run, but the run is the same without its step.
+  if (seed === 'bad') return problem('bad-parameter', 'seed');
+  const position = step === 'bad' ? { step: undefined, hasBadStep: true } : { step };
   const region = numberOf(parameters, 'region', LIMITS.regions);
-  const shown = typeof region === 'number' && region > 1 ? { region } : {};
+  const shown = typeof region === 'number' && region > 1 ? { region } : { ...(region === 'bad' && { leftOut: true }) };
   const linked = path.startsWith(LESSON_PATH) ? decodeLessonPath(path, limits.inflated) : undefined;
   if (linked?.ok === false) return linked;
   const scenario = linked ? runOfLesson(linked.value.scenario, parameters.get('run'), limits) : scenarioOf(path, seed, presets, limits);
   if (!scenario.ok) return scenario;
   const view = readView(parameters.get('view'), scenario.value);
   const lesson = linked && { lesson: linked.value.lesson };
-  return { ok: true, value: { scenario: scenario.value, step, ...shown, ...readAids(parameters), ...view, ...lesson } };
+  return { ok: true, value: { scenario: scenario.value, ...position, ...shown, ...readAids(parameters), ...view, ...lesson } };
 }
 
 function runOfLesson(withoutCommands: Scenario, payload: string | null, limits: LinkLimits): Decoded<Scenario> {
@@ -115,13 +124,21 @@ async function aids({ breakpoints = [], bookmarks = [] }: LinkContent): Promise<
 /** The run is the same without them, so what cannot be read is left out rather than the whole link refused. */
 function readAids(parameters: URLSearchParams): Omit<LinkContent, 'scenario' | 'step' | 'region'> {
   const bp = parameters.getAll('bp');
-  const breakpoints = bp.slice(0, BREAKPOINTS_KEPT).flatMap((text) => readSet(text) ?? []);
+  const breakpoints = bp.slice(0, BREAKPOINTS_KEPT).flatMap((text) => readBreakpoint(text) ?? []);
   const { bookmarks, found } = readBookmarks(parameters.getAll('mark'), parameters.getAll('beats'));
   return {
     ...(breakpoints.length > 0 ? { breakpoints } : {}),
     ...(bookmarks.length > 0 ? { bookmarks } : {}),
     ...(breakpoints.length + bookmarks.length < bp.length + found ? { leftOut: true } : {}),
   };
+}
+
+/** Only the breakpoint's own syntax tells whether a last `)` is part of it or of the sentence around the link. */
+function readBreakpoint(text: string): SetBreakpoint | undefined {
+  let rest = text.includes('when:') ? text.replace(/^[^:]*/, (type) => type.replaceAll(' ', '')) : text.replaceAll(' ', '');
+  rest = rest.replace(/[\u200b\u3002\uff09\uff0c][^"]{0,100}$/, '').trimEnd();
+  for (let tries = 0; tries < TRAILING_SIGNS && readSet(rest) === undefined && /\W$/.test(rest); tries += 1) rest = rest.slice(0, -1);
+  return readSet(rest);
 }
 
 function scenarioOf(path: string, seed: number | undefined, presets: PresetLookup, { inflated }: LinkLimits): Decoded<Scenario> {

@@ -27,7 +27,10 @@ const empty = (bytes: number) => {
   return act({ type: 'load-disk', node: 1, files });
 };
 
-const opens = async (fragment: string) => (await decodeLink(fragment, () => undefined)).ok;
+async function opens(fragment: string): Promise<boolean> {
+  const link = decodeLink(fragment, () => undefined);
+  return link.ok && link.value.hasBadStep !== true;
+}
 
 const CASES: readonly [string, number, (amount: number) => string][] = [
   ['UTF-16 units of a fragment', FRAGMENT_LIMIT, (n) => `${v1({})}?bp=`.padEnd(n, 'x')],

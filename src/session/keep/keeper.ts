@@ -52,6 +52,8 @@ export class Keeper {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The run that stays behind in the browser's history: the next one gets an entry of its own. */
   #left: Scenario | undefined;
+  /** Set while the address bar shows a link that cannot be read. `place` is the first place that was noted since. */
+  #held: { place?: Place; isLeft?: boolean } | undefined;
 
   /** `refused`: the run is too long for a link, and the storage does not take it; the address stays at what was kept last. */
   constructor(address: AddressBar, slot: SaveSlot, links: Links, refused: () => void) {
@@ -65,6 +67,7 @@ export class Keeper {
   note(place: Place): void {
     const changed = this.#place === undefined || !sameLink(place, this.#place);
     this.#place = place;
+    if (this.#held !== undefined) this.#held.place ??= place;
     if (changed) this.#encoding = this.#encode(place);
     if (place.branches !== this.#branchesOf)
       this.#encoding = Promise.all([this.#encoding, this.#encodeBranches(place.branches)]).then(() => {});
@@ -77,12 +80,27 @@ export class Keeper {
     this.#timer = undefined;
     const link = this.#fragment();
     if (link === undefined || this.#place === undefined) return;
+    if (this.#holds(this.#place)) return this.save();
     const address = withStep(link, this.#place.cursor);
     if (address !== this.#addresses.at(-1)) this.#addresses = [...this.#addresses, address].slice(-ADDRESSES_KEPT);
-    if (this.#turns(this.#place) && address !== this.#address.read()) this.#address.push(address);
+    if ((this.#turns(this.#place) || this.#held !== undefined) && address !== this.#address.read()) this.#address.push(address);
     else this.#address.write(address);
+    this.#held = undefined;
     if (this.#turns(this.#place)) this.#left = undefined;
     this.save();
+  }
+
+  /** Leaves a link that cannot be read in the address bar, where it can be corrected, until the user changes the run or opens another. */
+  hold(fragment: string): void {
+    this.#held = {};
+    // A reload must try the link again instead of restoring the run that is shown.
+    this.#addresses = this.#addresses.filter((address) => address !== fragment);
+    if (this.#address.read() !== fragment) this.#address.write(fragment);
+  }
+
+  /** Ends `hold`, because the address bar shows another link. */
+  release(): void {
+    this.#held = undefined;
   }
 
   /** Another run opens now: the browser's back button shall come back to this one, at the position that it has. */
@@ -90,6 +108,11 @@ export class Keeper {
     await this.#encoding;
     this.flush();
     this.#left = this.#place?.scenario;
+    if (this.#held !== undefined) this.#held.isLeft = true;
+  }
+
+  #holds(place: Place): boolean {
+    return this.#held !== undefined && this.#held.isLeft !== true && !isEdited(this.#held.place ?? place, place);
   }
 
   #turns({ scenario }: Place): boolean {
@@ -163,6 +186,10 @@ function sameLink(a: Place, b: Place): boolean {
     a.breakpoints === b.breakpoints &&
     a.bookmarks === b.bookmarks
   );
+}
+
+function isEdited(before: Place, after: Place): boolean {
+  return before.scenario !== after.scenario || before.breakpoints !== after.breakpoints || before.bookmarks !== after.bookmarks;
 }
 
 function withStep(fragment: string, step: FrameNumber): string {

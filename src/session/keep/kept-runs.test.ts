@@ -33,7 +33,7 @@ test('a run that fits a link is one; a longer one is kept under a name, and come
   const kept = (await encodePlace(content, runs, '')) ?? '';
   expect(kept).toMatch(/^#kept\/[a-z0-9]+$/);
   expect(decodePlace(`${kept}?step=40`, runs)).toMatchObject({ ok: true, value: { ...content, step: 40 } });
-  expect(decodePlace(`${kept}?step=much`, runs)).toMatchObject({ ok: false, problem: { code: 'bad-parameter' } });
+  expect(decodePlace(`${kept}?step=much`, runs)).toMatchObject({ ok: true, value: { step: undefined, hasBadStep: true } });
 });
 
 test('a run goes on under its name while it grows', async () => {

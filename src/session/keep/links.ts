@@ -1,6 +1,6 @@
 /** Reads and writes links, and looks up presets. The codec and the preset library are fetched on first use: the first page needs neither. */
 import type { ProgramLoader } from '#node';
-import type { Decoded, LinkContent, PresetLookup, RunOptions, Scenario } from '#scenario';
+import { type Decoded, type LinkContent, type PresetLookup, type RunOptions, repairFragment, type Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
 import type { Lease } from '../machines/lease.ts';
 import { Part } from '../part.ts';
@@ -92,7 +92,7 @@ export class Links {
 
 /** Returns the part of a fragment that names a preset, if it names one. */
 function presetIdIn(fragment: string): string {
-  return fragment.replace(/^#|\?.*$/gs, '');
+  return repairFragment(fragment).replace(/^#|\?.*$/gs, '');
 }
 
 /** Returns a function that sends a save to the other tabs, or undefined if the codec cannot be fetched. */

@@ -22,10 +22,11 @@ export function linkContentOf(session: LinkTarget, step: number, withNotes: bool
 
 /** A link without breakpoints leaves the user's own in place. */
 export function applyLinkContent(session: LinkTarget, content: LinkContent): void {
-  const { region = 1, view, breakpoints, bookmarks = [], lesson = null, leftOut } = content;
+  const { region = 1, view, breakpoints, bookmarks = [], lesson = null, leftOut, hasBadStep } = content;
   update(session.store, { view: view ?? null, lesson });
   session.chooseRegion(region);
   if (breakpoints !== undefined) session.breakpoints.replace(breakpoints);
   session.bookmarks.replace(bookmarks);
   if (leftOut === true) notify(session.store, 'link.left-out', '');
+  else if (hasBadStep === true) notify(session.store, 'link.bad-step', '');
 }

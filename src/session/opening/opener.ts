@@ -84,7 +84,7 @@ export class Opener {
   }
 
   openLink(fragment: string): Promise<void> {
-    return this.#request(() => this.#openLink(fragment, true));
+    return this.#request(async () => void (await this.#openLink(fragment, true)));
   }
 
   openScenario(scenario: Scenario, step: FrameNumber): Promise<void> {
@@ -96,7 +96,8 @@ export class Opener {
   followAddress(fragment: string): Promise<void> {
     return this.#request(async () => {
       const { keeper, publish } = this.#context;
-      await this.#openLink(fragment, false);
+      keeper.release();
+      if (!(await this.#openLink(fragment, false)) && fragment !== '') keeper.hold(fragment);
       publish();
       await keeper.ready();
       keeper.flush();
@@ -139,7 +140,9 @@ export class Opener {
     await this.#open(openingScenario(), lastBoot(openingScenario()));
     this.#startFrame = player.cursor();
     session.store.setState({ isFirst: link === undefined });
-    if (link?.ok === false) notify(session.store, `link.${link.problem.code}`, link.problem.detail);
+    if (link?.ok !== false) return;
+    this.#context.keeper.hold(address);
+    notify(session.store, `link.${link.problem.code}`, link.problem.detail);
   }
 
   /** Restores the run, the position and the branches from before a reload. Returns false if the saved state cannot be read. */
@@ -161,12 +164,17 @@ export class Opener {
     return true;
   }
 
-  async #openLink(fragment: string, addsBrowserEntry: boolean): Promise<void> {
+  /** Returns false if the link cannot be read. */
+  async #openLink(fragment: string, addsBrowserEntry: boolean): Promise<boolean> {
     const { session, edges, links } = this.#context;
     const link = await links.decodeAddress(fragment, edges.slot.runs);
-    if (!link.ok) return notify(session.store, `kept.link.${link.problem.code}`, link.problem.detail);
+    if (!link.ok) {
+      notify(session.store, `kept.link.${link.problem.code}`, link.problem.detail);
+      return false;
+    }
     await this.#replace(link.value.scenario, link.value.step, addsBrowserEntry);
     applyLinkContent(session, link.value);
+    return true;
   }
 
   /** Replaces the open run as one undo step. With `addsBrowserEntry`, the browser's Back button returns to it too. */

@@ -15,9 +15,10 @@ export const TIME_NOTICES_EN = {
   'limit-breakpoints': { text: (most: string) => `There are already ${most} breakpoints.`, wayOn: 'Remove one first.' },
   'limit-bookmarks': { text: (most: string) => `There are already ${most} bookmarks.`, wayOn: 'Remove one first.' },
   'link.left-out': {
-    text: () => 'Some breakpoints or bookmarks of this link cannot be read.',
+    text: () => 'Some breakpoints, bookmarks or view settings of this link cannot be read.',
     wayOn: 'They were skipped; the run itself is complete.',
   },
+  'link.bad-step': { text: () => 'The step in this link is invalid.', wayOn: 'The run is complete, and opens at its start.' },
   forked: {
     text: (step: string) => `Forked at step ${step}: later actions were dropped.`,
     wayOn: 'Press Play to see the new branch. Undo restores the old one; it is also listed under Time.',

@@ -74,7 +74,8 @@ export const TIME_NOTICES_ZH: Words<typeof TIME_NOTICES_EN> = {
   breakpoint: { text: (written, nameOf) => `断点：${breakpointNameZh(written, nameOf)}。`, wayOn: '点击播放以继续。' },
   'limit-breakpoints': { text: (most) => `已有 ${most} 个断点。`, wayOn: '请先删除一个。' },
   'limit-bookmarks': { text: (most) => `已有 ${most} 个书签。`, wayOn: '请先删除一个。' },
-  'link.left-out': { text: () => '此链接中的部分断点或书签无法读取。', wayOn: '已将其忽略；运行本身是完整的。' },
+  'link.bad-step': { text: () => '此链接中的步数无效。', wayOn: '运行本身是完整的，已从开头打开。' },
+  'link.left-out': { text: () => '此链接中的部分断点、书签或视图设置无法读取。', wayOn: '已将其忽略；运行本身是完整的。' },
   forked: {
     text: (step) => `已在第 ${step} 步分叉，后续操作已丢弃。`,
     wayOn: '点击播放可查看新分支。撤销可恢复原分支；它也列在“时间”面板中。',

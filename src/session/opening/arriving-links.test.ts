@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { saveSlot } from '../keep/saved.ts';
+import { memoryStorage, openDesk } from '../session.testkit.ts';
+import type { Session } from '../session.ts';
+
+/** Playing and pausing writes the address at once. */
+async function writeAddress(session: Session): Promise<void> {
+  await session.settled();
+  session.play();
+  session.pause();
+  await session.settled();
+}
+
+test('a link that cannot be read stays in the address bar until the run is changed, and Back returns to it', async () => {
+  const { session, address } = await openDesk({ fragment: '#v1/cut' });
+  session.seek(3);
+  await writeAddress(session);
+  expect(address.read()).toBe('#v1/cut');
+  await session.act({ type: 'crash', node: 1 });
+  await writeAddress(session);
+  expect(address.read()).toMatch(/^#v1\/.{20}/);
+  address.back();
+  await session.settled();
+  expect(address.read()).toBe('#v1/cut');
+  expect(session.store.getState().notice?.code).toMatch(/^kept\.link\./);
+});
+
+test('opening a scenario replaces a link that cannot be read', async () => {
+  const { session, address } = await openDesk({ fragment: '#no-such-scenario' });
+  await session.openPreset('calm-election');
+  await writeAddress(session);
+  expect(address.read()).toMatch(/^#calm-election/);
+});
+
+test('a reload tries the link again', async () => {
+  const storage = memoryStorage();
+  const { session } = await openDesk({ fragment: '#v9/newer', storage });
+  await writeAddress(session);
+  expect(saveSlot(storage).read()?.addresses).toEqual([]);
+});
+
+test.each(['abc', '-1', '9999999999', ''])('step=%s opens the run at its start, with a notice', async (step) => {
+  const { session } = await openDesk({ fragment: `#leader-crash?seed=7&step=${step}` });
+  expect(session.store.getState()).toMatchObject({ name: 'leader-crash', notice: { code: 'link.bad-step' } });
+});
+
+test('a changed link to an etcd scenario loads the etcd server', async () => {
+  const { session } = await openDesk({ fragment: '#Etcd-put%3Fstep%3D30.' });
+  expect(session.store.getState()).toMatchObject({ name: 'etcd-put', notice: null, cursor: 30 });
+});
