@@ -77,8 +77,8 @@ const RIGHTS: readonly Rights[] = [
  */
 const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
   // One file of sim (local-run.ts) runs machines in process, for tests, presets and looking back.
-  'sim -> #node': ['LocalHost', 'decodeRequest'],
-  'scenario -> #node': [],
+  'sim -> #node': ['LocalHost', 'encodeGivenEntry', 'decodeRequest'],
+  'scenario -> #node': ['decodeRequest', 'nameRequest'],
   'compat -> #node': [],
   'view -> #node': ['decodeRequest', 'decodeSplit', 'nameRequest'],
   // One file of proof (breadth/life.ts) runs machines, each by itself.
@@ -92,6 +92,7 @@ const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
     'DAMAGE_PLACES',
     'NEW_CLUSTER',
     'NEW_REGIONS',
+    'GIVEN_LIMITS',
     'LIMITS',
     'entryAt',
     'firstIndexOf',

@@ -103,7 +103,10 @@ async function linkTo({ scenario, frames }: FileRun): Promise<string> {
   return encodeLink({ scenario, step: frames.length - 1 }, (id, seed) => presetScenario(id, seed, options));
 }
 
-function checksOf({ expectations, trouble, frames }: FileRun): readonly Check[] {
+function checksOf({ trouble, frames, ...run }: FileRun): readonly Check[] {
+  const expectations = run.expectations.map(({ reason, ...check }) =>
+    reason ? { ...check, text: `${check.text} (${reason.en})` } : check,
+  );
   if (trouble !== undefined) return [...expectations, { ok: false, text: fileTroubleText(EN, trouble), line: trouble.line }];
   return expectations.length > 0 ? expectations : [{ ok: true, text: `${frames.length - 1} frames` }];
 }

@@ -11,6 +11,7 @@ export { directoryOf, packFile } from '#wal';
 export type { AnyNode, Application, Program, ProgramLoader, ProgramNeed, Surroundings } from './application.ts';
 export { endpointTried, jobEnded, jobStarted, printed } from './application.ts';
 export type { EndpointOutcome, EtcdOptions, ServerView, TerminalOp } from './etcd-protocol.ts';
+export { encodeGivenEntry } from './given.ts';
 export { prepareGroups } from './groups.ts';
 export { decodeRequest, decodeSplit, KeyValue, nameRequest } from './key-value.ts';
 export { LocalHost } from './local-host.ts';
@@ -30,6 +31,7 @@ export type {
   DamagePlace,
   DiskOp,
   DurableView,
+  GivenDisk,
   GroupInput,
   GroupOutput,
   LogDelta,

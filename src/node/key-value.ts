@@ -73,9 +73,16 @@ export function decodeOwnRequest(data: Uint8Array): ClientRequest | undefined {
   return op === undefined ? undefined : { client, seq, call, op };
 }
 
-/** Returns the kind of request in an etcd entry as one word, or undefined for any other entry. */
+/** An entry that changes nothing and is only shown by its name. */
+export function encodeNamedEntry(name: string): Uint8Array {
+  return encoder.encode(JSON.stringify(['named', name]));
+}
+
+/** Returns the kind of request in an etcd entry as one word, the name of a named entry, or undefined for any other entry. */
 export function nameRequest(data: Uint8Array): string | undefined {
-  return data[0] === LIST ? undefined : nameEtcdRequest(data);
+  if (data[0] !== LIST) return nameEtcdRequest(data);
+  const tuple = parse(data);
+  return Array.isArray(tuple) && tuple[0] === 'named' && typeof tuple[1] === 'string' ? tuple[1] : undefined;
 }
 
 function opOf(type: ClientOp['type'], key: string, value: unknown, expect: unknown): ClientOp | undefined {

@@ -10,6 +10,7 @@ import { Disk, decodeMetadata } from '#wal';
 import type { AnyNode, Program } from './application.ts';
 import { damage, load, lose, restoreOld } from './disk-faults.ts';
 import { brokenAssumption, diskFailure, logFailure } from './failure.ts';
+import { writeGivenDisk } from './given.ts';
 import { believed, CLUSTER_ID, type Found, OwnStore, POWER_CUT, type Store } from './journal.ts';
 import { KeyValue } from './key-value.ts';
 import { Outbox } from './outbox.ts';
@@ -42,6 +43,8 @@ export class Node {
     this.disk = disk;
     this.rules = watch(brokenRules(config.brokenRules));
     this.store = store ?? new OwnStore(disk, config, this.rules);
+    // A disk that comes back from a page store has its log already.
+    if (config.given !== undefined && disk.image().files.length === 0) writeGivenDisk(disk, this.store, config.given);
   }
 
   /** Of the process, if there is one. */

@@ -14,6 +14,7 @@ import type {
   Entry,
   EntryId,
   Fact,
+  HardState,
   Index,
   Message,
   NodeId,
@@ -27,6 +28,11 @@ import type { Algorithm, HandlerCall, ProgramProblem } from './raft-program.ts';
 import type { MemberView, MultiRaftConfig, Refusal, RegionFact, SplitOp } from './region-protocol.ts';
 
 /** Everything that is constant in the life of a machine. Sizes in bytes, times in ticks. */
+export interface GivenDisk {
+  readonly hardState: HardState;
+  readonly entries: readonly Entry[];
+}
+
 export interface NodeConfig extends MultiRaftConfig {
   readonly id: NodeId;
   /** The founding membership (etcd's initial-cluster): the configuration at index 0, before any entry. */
@@ -53,6 +59,8 @@ export interface NodeConfig extends MultiRaftConfig {
   readonly brokenRules: readonly BreakId[];
   /** Runs an etcd server on the core, in place of the key-value table. */
   readonly etcd?: EtcdOptions;
+  /** What the disk holds before the node's first input; absent: nothing. */
+  readonly given?: GivenDisk;
   /** Runs a Raft program in place of the core. `tick`: the length of a tick in microseconds. */
   readonly algorithm?: { readonly name: Algorithm; readonly tick: number };
 }

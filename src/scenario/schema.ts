@@ -10,9 +10,12 @@ import {
   DAMAGE_PLACES,
   DEFAULT_SETUP,
   DISK_FILE,
+  GIVEN_LIMITS,
+  GIVEN_TEXT,
   HEARTBEAT_WAYS,
   LIMITS,
   loadedBytes,
+  optionAgainstGiven,
   PLACEMENT_REACHES,
   SENT_TYPES,
   TICK_PER_MILLE,
@@ -186,6 +189,31 @@ const recording = v.pipe(
 );
 const code = v.object({ recording, source: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LIMIT))) });
 
+const givenText = (longest: number) => v.exactOptional(v.pipe(text(longest), v.regex(GIVEN_TEXT)));
+const givenRow = v.pipe(
+  v.object({
+    label: givenText(GIVEN_LIMITS.label),
+    entries: v.pipe(
+      v.array(v.object({ term: whole(1, GIVEN_LIMITS.term), command: givenText(GIVEN_LIMITS.command) })),
+      v.maxLength(GIVEN_LIMITS.entries),
+    ),
+    term: whole(0, GIVEN_LIMITS.term),
+    vote: whole(0, GIVEN_LIMITS.nodes),
+    commit: whole(0, GIVEN_LIMITS.entries),
+    down: flag,
+  }),
+  v.check(({ commit, entries }) => commit <= entries.length),
+);
+const given = v.pipe(
+  v.array(givenRow),
+  v.maxLength(GIVEN_LIMITS.nodes),
+  v.check((rows) =>
+    rows.every(
+      ({ vote, label }, at) => vote <= rows.length && (label === undefined || rows.findIndex((row) => row.label === label) === at),
+    ),
+  ),
+);
+
 const cluster = v.pipe(
   v.object({
     voters: whole(1, LIMITS.machines),
@@ -239,7 +267,9 @@ const cluster = v.pipe(
     zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
     algorithm: v.exactOptional(v.picklist(['own'])),
     code: v.exactOptional(code),
+    given: v.exactOptional(given),
   }),
+  v.check((setup) => !setup.given || (setup.given.length === setup.voters && optionAgainstGiven(setup) === undefined), 'given'),
   v.check((setup) => setup.voters + setup.learners <= LIMITS.machines, 'machines'),
   v.check(({ regions, voters, etcd }) => regions.every(({ on }) => !etcd && on.every((machine) => machine <= voters)), 'regions'),
   v.check(({ placement, epochs, regions }) => !placement || (epochs && regions.length > 0), 'placement'),
@@ -285,7 +315,7 @@ export function toCompact(scenario: Scenario): Compact {
 export function fromCompact(raw: unknown): Decoded<Scenario> {
   const top = v.safeParse(head, raw);
   if (!top.success) return problem('wrong-shape', whereOf(top.issues, ''));
-  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'code'];
+  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'code', 'given'];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
   const setup = v.safeParse(cluster, { ...DEFAULT_SETUP, ...top.output.c });

@@ -37,6 +37,8 @@ export type {
   Violation,
 } from './frame.ts';
 export { sentBy, stillTrue } from './frames.ts';
+export type { GivenEntry, GivenLogs, GivenRow } from './given.ts';
+export { GIVEN_LIMITS, GIVEN_TEXT } from './given.ts';
 export { finish, mixText } from './hash.ts';
 export { LocalRun, type LocalRunOptions, type RunOptions } from './local-run.ts';
 export { emptyLog, entriesOf, entryAt, firstIndexOf, foldLog, lastIdOf, lastIndexOf } from './log-view.ts';
@@ -66,6 +68,7 @@ export {
   NEW_CLUSTER,
   NEW_REGIONS,
   nodeConfig,
+  optionAgainstGiven,
   regionOfKey,
   regionSetup,
 } from './setup.ts';

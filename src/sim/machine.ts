@@ -5,6 +5,7 @@ import { EMPTY_CONF_STATE } from '#raft';
 import { TICK_PER_MILLE, type VirtualTime } from './command.ts';
 import type { QueueItem } from './event-queue.ts';
 import type { MachineFaults, NodeView } from './frame.ts';
+import { givenView } from './given-start.ts';
 import { emptyLog, foldLog } from './log-view.ts';
 import { type ClusterSetup, LIMITS } from './setup.ts';
 import { STREAM, stream } from './streams.ts';
@@ -82,7 +83,8 @@ export class Machine {
   constructor(setup: ClusterSetup, seed: number, config: NodeConfig, disk: DiskClock = new OwnDisk()) {
     this.id = config.id;
     this.config = config;
-    this.view = unborn(config.id);
+    const isDown = setup.given?.[config.id - 1]?.down === true;
+    this.view = config.given === undefined ? unborn(config.id) : givenView(unborn(config.id), config.given, isDown);
     this.setup = setup;
     this.tickMicros = setup.tick;
     this.firstTickAt = -stream(seed, STREAM.clock, config.id, 0).below(setup.tick);

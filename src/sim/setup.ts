@@ -3,6 +3,8 @@ import type { Algorithm, NodeConfig, ProgramCode, RegionInfo } from '#node';
 import type { BreakId, ConfState, NodeId } from '#raft';
 import type { HeartbeatWay } from './command.ts';
 import type { NodeView } from './frame.ts';
+import type { GivenLogs } from './given.ts';
+import { givenDiskOf } from './given-start.ts';
 
 /** One of many Raft groups on the same machines: the keys from `from` up to those of the next region, and the machines that keep them. */
 export interface RegionSetup {
@@ -101,6 +103,8 @@ export interface ClusterSetup {
   readonly algorithm?: Algorithm;
   /** Present if that program is a user's, and not the built-in one. */
   readonly code?: ProgramCode;
+  /** The state in which the voters start, one row each; absent: empty disks. */
+  readonly given?: GivenLogs;
   /** Only of a run that was read from logs, see Frame.told. */
   readonly logs?: {
     /** Names of the nodes. */
@@ -241,6 +245,17 @@ export function isThere({ id, incarnation, member }: Pick<NodeView, 'id' | 'inca
   return incarnation === 0 ? isMember(setup, id) : member?.isGone !== true;
 }
 
+/** The option that keeps a cluster from starting with given logs, if it has one. */
+export function optionAgainstGiven(setup: Pick<ClusterSetup, 'learners' | 'etcd' | 'regions' | 'algorithm'>): string | undefined {
+  const isSet = {
+    learners: setup.learners > 0,
+    etcd: setup.etcd,
+    regions: setup.regions.length > 0,
+    algorithm: setup.algorithm !== undefined,
+  };
+  return Object.entries(isSet).find(([, value]) => value)?.[0];
+}
+
 /** Founding ids, in order. */
 export function foundingIds(setup: ClusterSetup): readonly NodeId[] {
   return Array.from({ length: setup.voters + setup.learners }, (_, i) => i + 1);
@@ -263,6 +278,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     const initial = foundingConf(regionSetup(setup, at + 1));
     return on.includes(id) ? [{ region: at + 1, initial, keys: [from, setup.regions[at + 1]?.from ?? ''] as const }] : [];
   });
+  const given = givenDiskOf(setup.given, id);
   return {
     id,
     initial: foundingConf(setup),
@@ -282,6 +298,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     compactionPause: setup.compactionPause,
     segmentBytes: setup.segmentBytes,
     brokenRules: setup.brokenRules,
+    ...(given && { given }),
     ...(setup.regions.length > 0 ? { groups, epochs: setup.epochs, ...(setup.hibernate ? { hibernate: true } : {}) } : {}),
     ...(setup.algorithm && { algorithm: { name: setup.algorithm, tick: setup.tick } }),
     ...(setup.etcd ? { etcd: { tick: setup.tick, quota: setup.quotaBytes, retention: setup.compactionRetention / 1_000 } } : {}),

@@ -115,6 +115,7 @@ export class Simulation implements World {
     this.agenda = new Agenda(this.queue, this.network, this.calls, this.machines, shared?.begins);
     this.monitors = options.watched === false ? undefined : new Monitors(setup, (node) => this.machines[node - 1]?.view);
     for (const id of foundingIds(setup)) this.addMachine(id, 0);
+    if (setup.given !== undefined) this.monitors?.startFrom(this.machines.map(({ view }) => view));
     this.origin = {
       number: 0,
       time: 0,
@@ -447,6 +448,7 @@ export class Simulation implements World {
 
   private addMachine(id: NodeId, time: VirtualTime): void {
     this.machines.push(new Machine(this.setup, this.seed, nodeConfig(this.setup, id), this.shared?.disk(id)));
+    if (this.setup.given?.[id - 1]?.down) return;
     if (isMember(this.setup, id) && this.shared?.isUnborn !== true) this.queue.push(time, id, { type: 'boot' });
   }
 

@@ -208,7 +208,7 @@ function writeRegion({ from, on }: RegionSetup): string {
 export function writeOptions(cluster: ClusterSetup, recorded: boolean): readonly string[] {
   const standard = { ...standardOf(recorded), ...(cluster.regions.length > 0 && !recorded ? NEW_REGIONS : {}) };
   return Object.entries(cluster).flatMap(([key, value]: [string, unknown]) => {
-    if (JSON.stringify(value) === JSON.stringify(standard[key as keyof ClusterSetup])) return [];
+    if (key === 'given' || JSON.stringify(value) === JSON.stringify(standard[key as keyof ClusterSetup])) return [];
     return [`${key}: ${writeOption(key, value)}`];
   });
 }

@@ -5,15 +5,20 @@
 import type { NodeId } from '#raft';
 import { NONE } from '#raft';
 import type { Frame, NodeView, PropertyName, Role } from '#sim';
-import { LIMITS, leaderOf, nodeOf, ROLES, roleOf } from '#sim';
+import { GIVEN_LIMITS, LIMITS, leaderOf, nodeOf, ROLES, roleOf } from '#sim';
 import { readExpression } from '../condition/expression.ts';
+import { ClaimChecker, type ClaimResult, type LogsClaim } from '../given/claims.ts';
 import { allAgree, establishedLeader } from './leaders.ts';
 import { LineReader, type NodeRef } from './line.ts';
 import { FileTrouble } from './problem.ts';
 
 /** Who a name stands for at the moment of asking; 0 = nobody. */
 export type WhoIs = (ref: NodeRef) => NodeId;
-export type Claim = (frame: Frame, who: WhoIs) => boolean;
+export interface Claim {
+  (frame: Frame, who: WhoIs): boolean;
+  /** Of a claim about logs: the true answer, with its reason. */
+  readonly explain?: (frame: Frame, who: WhoIs) => ClaimResult['reason'];
+}
 
 const PROPERTIES: Record<PropertyName, true> = {
   'election-safety': true,
@@ -70,6 +75,14 @@ function leading(line: LineReader, leaderIn: (frame: Frame) => NodeId): Claim {
     const [leader, named] = [leaderIn(frame), who(node)];
     return leader !== NONE && (leader === named) !== other;
   };
+}
+
+function aboutLogs(claimOf: (who: WhoIs) => LogsClaim): Claim {
+  const checker = new ClaimChecker();
+  const check = (frame: Frame, who: WhoIs): ClaimResult => checker.check(claimOf(who), frame);
+  return Object.assign((frame: Frame, who: WhoIs) => check(frame, who).holds, {
+    explain: (frame: Frame, who: WhoIs) => check(frame, who).reason,
+  });
 }
 
 /** By the first word. */
@@ -130,6 +143,25 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
       return found !== undefined && isRunning(frame, found.id) && has(found);
     };
   },
+  /** `electable 1 3`, `electable nobody`: exactly these nodes can win the next election. */
+  electable: (line) => {
+    const nodes = line.has('nobody') || line.has('none') ? [] : [line.node()];
+    while (nodes.length > 0 && !line.isDone()) nodes.push(line.node());
+    return aboutLogs((who) => ({ type: 'electable', nodes: nodes.map(who) }));
+  },
+  /** `entry 4 on 2 is safe`. */
+  entry: (line) => {
+    const index = line.whole(1, GIVEN_LIMITS.entries);
+    line.word('on');
+    const node = line.node();
+    line.word('is');
+    const verdict = line.word('safe', 'open', 'lost');
+    return aboutLogs((who) => ({ type: 'entry', node: who(node), index, verdict }));
+  },
+  logs: (line) => {
+    const verdict = line.word('possible', 'impossible');
+    return aboutLogs(() => ({ type: 'logs', verdict }));
+  },
   /** `node old is follower`. */
   node: (line) => {
     const node = line.node();
@@ -145,6 +177,9 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
 /** The words with which a short claim begins, for the help. */
 export const FILE_CLAIMS: readonly string[] = Object.keys(SHORT);
 
+/** A claim whose first argument is the label of a row, as in `electable (a)`. */
+const NAMES_LABEL = /^\s*(?:electable|leader|established|node)\s+\([^()\s]+\)/;
+
 /** `at`: the column at which the text begins. */
 export function readClaim(text: string, at: number, names: ReadonlySet<string>): Claim {
   const condition = readExpression(text, names);
@@ -158,7 +193,7 @@ export function readClaim(text: string, at: number, names: ReadonlySet<string>):
     };
   }
   const [, first = '', next = ''] = /^\s*([a-z]+)\s*(.?)/.exec(text) ?? [];
-  if (Object.hasOwn(SHORT, first) && !/[=<>!+*[.(-]/.test(next)) {
+  if (Object.hasOwn(SHORT, first) && (!/[=<>!+*[.(-]/.test(next) || NAMES_LABEL.test(text))) {
     const line = new LineReader(text, at, names);
     line.take(first);
     const claim = SHORT[first]?.(line);

@@ -1,6 +1,7 @@
 /** Any scenario as a file: every act after its frame, so that reading the file and playing it gives the very same frames. */
 import type { FrameNumber } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
+import { printLogs } from '../given/rows.ts';
 import type { Act, Scenario } from '../scenario.ts';
 import { formatView, type StageView } from '../stage-view.ts';
 import { writeOptions } from './cluster.ts';
@@ -32,6 +33,7 @@ export function printScenarioFile({ scenario, show, view, bookmarks = [] }: Prin
     ...(show === undefined ? [] : [`show: ${show}`]),
     ...(view === undefined || beats.some((beat) => beat.view) ? [] : [`view: ${viewWords(view)}`]),
     ...(options.length === 0 ? [] : ['cluster:', ...options.map((line) => `  ${line}`)]),
+    ...(cluster.given === undefined ? [] : ['logs:', ...printLogs(cluster.given).map((line) => `  ${line}`)]),
     ...(steps.length === 0 ? [] : ['steps:', ...steps.map(({ text }) => `  ${text}`)]),
     '',
   ].join('\n');

@@ -39,6 +39,15 @@ export type FileProblemCode =
   | 'not-in-challenge'
   /** No command follows a `you` step. */
   | 'no-command'
+  /** In the `logs:` block. `found` is the node, the number of voters, the option, the word, or the limit. */
+  | 'missing-row'
+  | 'extra-row'
+  | 'logs-option'
+  | 'bad-entry'
+  | 'log-hole'
+  | 'bad-row-text'
+  | 'too-many-rows'
+  | 'too-many-entries'
   | 'bad-files';
 
 export interface FileProblem {

@@ -41,6 +41,7 @@ import {
 } from './lesson.ts';
 import { lessonProblems } from './lesson-checks.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
+import { LogsBlock } from './logs-block.ts';
 import { meantBy } from './meant.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
 import { tidyLine } from './tidy.ts';
@@ -50,7 +51,7 @@ import { readViewStep, type ViewStep } from './view.ts';
 export const FILE_LIMIT = 262_144;
 /** A list longer than this helps nobody. */
 const PROBLEMS_TOLD = 50;
-const TOP_LEVEL_KEYS: readonly string[] = [...Object.keys(SETTINGS), 'cluster', 'steps', 'zh'];
+const TOP_LEVEL_KEYS: readonly string[] = [...Object.keys(SETTINGS), 'cluster', 'logs', 'steps', 'zh'];
 
 export type Moment =
   | { readonly type: 'now' }
@@ -127,7 +128,7 @@ export type ReadScenarioFile =
 /** A text, and what is said with it. */
 export type Said = readonly [text: string, more: string];
 
-type Part = 'cluster' | 'steps' | 'zh' | 'reached' | undefined;
+type Part = 'cluster' | 'logs' | 'steps' | 'zh' | 'reached' | undefined;
 
 /** A line without its comment, and where its text begins. */
 interface Line {
@@ -148,6 +149,7 @@ class FileReader {
   readonly #options = new Map<string, Line & { readonly value: string }>();
   readonly #steps: FileStep[] = [];
   readonly #zh = new Map<string, Said>();
+  #logs: LogsBlock | undefined;
   #beats = 0;
   /** The question that is open, with its line: the next beat answers it. */
   #asked: { readonly ask: Ask; readonly choices: FileChoice[]; readonly line: Line } | undefined;
@@ -172,6 +174,7 @@ class FileReader {
         if (!isPlain(line.text.replaceAll('\t', ' '))) throw new FileTrouble('not-text', line.at);
         if (isTopLevel) part = this.#heading(line);
         else if (part === 'cluster') this.#option(line);
+        else if (part === 'logs') this.#row(line, raw);
         else if (part === 'steps') this.#step(line);
         else if (part === 'zh') this.#translation(line);
         else if (part === 'reached') this.#goalPart(line);
@@ -183,7 +186,7 @@ class FileReader {
     const goal = this.#header.course?.reached;
     if (goal?.parts.length === 0 && this.#problems.length === 0) this.#tell(goal.line, new FileTrouble('expected', 1, '"…" if …: …'));
     const recorded = this.#steps.some(({ moment, action }) => moment.type === 'step' && action.type === 'command');
-    const cluster = this.#try(1, () => readOptions(this.#options, recorded || this.#header.chapter !== undefined));
+    const cluster = this.#withLogs(this.#try(1, () => readOptions(this.#options, recorded || this.#header.chapter !== undefined)));
     if (cluster !== undefined) this.#checkViews(cluster);
     if (this.#problems.length === 0) this.#problems.push(...lessonProblems(this.#header.course ?? {}, this.#steps));
     if (this.#header.title !== undefined) this.#header.name ??= this.#header.title;
@@ -194,6 +197,18 @@ class FileReader {
       ok: true,
       file: { name, seed, cluster, show, ...(view && { view }), steps: this.#steps, title, summary, chapter, course, zh: this.#zh },
     };
+  }
+
+  /** Labels and commands keep their case, so the row is taken from the line as it was written. */
+  #row({ number, text, at }: Line, raw: string): void {
+    this.#logs?.add({ text: raw.slice(at - 1, at - 1 + text.length), line: number, at });
+  }
+
+  #withLogs(cluster: ClusterSetup | undefined): ClusterSetup | undefined {
+    const result = cluster && (this.#logs?.applyTo(cluster, this.#options.has('voters')) ?? cluster);
+    if (result === undefined || 'voters' in result) return result;
+    this.#problems.push(...result);
+    return undefined;
   }
 
   #checkViews(cluster: ClusterSetup): void {
@@ -226,7 +241,9 @@ class FileReader {
     const { key, value, at } = keyOf(line);
     if (this.#seen.has(key)) throw new FileTrouble('twice', line.at, key);
     this.#seen.add(key);
-    if (key !== 'cluster' && key !== 'steps' && key !== 'zh') {
+    if (key === 'logs') this.#logs = new LogsBlock(line.number);
+    else for (const name of this.#logs?.names() ?? []) this.#names.add(name);
+    if (key !== 'cluster' && key !== 'logs' && key !== 'steps' && key !== 'zh') {
       if (!Object.hasOwn(SETTINGS, key)) throw new FileTrouble('unknown-key', line.at, key, { meant: meantBy(key, TOP_LEVEL_KEYS) });
       readHeader(this.#header, key, value, at, line.number);
       if (key === 'view' && this.#header.view !== undefined) this.#views.push({ name: this.#header.view.name, line });

@@ -57,6 +57,8 @@ export interface Expectation {
   /** Where it came true; where it was given up, if it did not. */
   readonly frame: FrameNumber;
   readonly time: VirtualTime;
+  /** Of a claim about logs that failed: the true answer. */
+  readonly reason?: { readonly en: string; readonly zh: string };
 }
 
 /** A moment of the preset. */

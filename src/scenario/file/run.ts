@@ -13,6 +13,7 @@ import type { Cast, MessageRef } from './command.ts';
 import type { Claim } from './expect.ts';
 import { type Ask, answered, GoalWatch } from './lesson.ts';
 import type { NodeRef } from './line.ts';
+import { labelName } from './logs-block.ts';
 import type { Action, FileStep, Moment, PointRef, ScenarioFile } from './read.ts';
 import type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode, RunWarning } from './run-result.ts';
 import type { ViewStep } from './view.ts';
@@ -144,6 +145,7 @@ class FilePlayer implements Cast {
     this.#file = file;
     this.#view = file.view;
     this.#run = new LocalRun(file.cluster, file.seed, { program });
+    for (const [at, { label }] of file.cluster.given?.entries() ?? []) if (label !== undefined) this.#names.set(labelName(label), at + 1);
   }
 
   *play(): Generator<FrameNumber, FileRun> {
@@ -355,7 +357,8 @@ class FilePlayer implements Cast {
         return;
       case 'expect': {
         const ok = yield* this.#comesTrue(action);
-        this.#expectations.push({ line, text, ok, frame: this.#head.number, time: this.#now });
+        const reason = ok ? undefined : action.claim.explain?.(this.#head, this.#find);
+        this.#expectations.push({ line, text, ok, frame: this.#head.number, time: this.#now, ...(reason && { reason }) });
       }
     }
   }
@@ -444,6 +447,8 @@ class FilePlayer implements Cast {
 
   *#comesTrue({ claim, by, relative }: Action & { type: 'expect' }): Generator<FrameNumber, boolean> {
     const holds = () => claim(this.#head, this.#find);
+    // Without given logs, a frame shows who the members are only once they have started.
+    while (claim.explain && !this.#file.cluster.given && this.#run.isStarting()) this.#makeOne();
     if (by === undefined) return holds();
     yield* this.#pass(relative ? this.#now + by : by, holds);
     return holds();

@@ -38,6 +38,14 @@ export class Monitors {
     ];
   }
 
+  /**
+   * Takes note of given logs and their commit indexes, also of nodes that are down. The lowest term comes first, because an entry was
+   * committed no later than that. What the logs violate is reported when their nodes start.
+   */
+  startFrom(nodes: readonly NodeView[]): void {
+    for (const node of nodes.toSorted((a, b) => a.term - b.term)) this.invariants.check({ ...node, commit: 0 }, node, 1);
+  }
+
   /** Compares one machine after an event with what it was before; `viewOf` must already give what it is now. */
   check(before: NodeView, after: NodeView, input: NodeInput, output: NodeOutput): readonly Finding[] {
     const { findings } = this;

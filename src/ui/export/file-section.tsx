@@ -143,6 +143,7 @@ function Problems({ problems, file, onGo }: ProblemsProps) {
 
 function Outcome({ run: { expectations, beats } }: { readonly run: FileRun }) {
   const { file: words } = useText().exports;
+  const { language } = useText();
   const held = expectations.filter(({ ok }) => ok).length;
   return (
     <>
@@ -150,9 +151,9 @@ function Outcome({ run: { expectations, beats } }: { readonly run: FileRun }) {
         <>
           <p className={styles.held}>{words.held(held, expectations.length)}</p>
           <ol className={styles.outcome}>
-            {expectations.map(({ line, text, ok, frame }) => (
+            {expectations.map(({ line, text, ok, frame, reason }) => (
               <li key={line} data-ok={ok}>
-                {words.expectation(ok, text, frame)}
+                {words.expectation(ok, text, frame)} {language === 'zh' ? reason?.zh : reason?.en}
               </li>
             ))}
           </ol>

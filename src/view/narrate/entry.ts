@@ -16,7 +16,7 @@ export function entryText(text: FirstPageCatalogue, entry: Entry): string {
       if (request !== undefined) return opText(text, request.op);
       const split = decodeSplit(entry.data);
       if (split !== undefined) return text.screen.log.split(split.key);
-      return (entry.data && nameRequest(entry.data)) ?? text.screen.log.unknown;
+      return (entry.data && nameRequest(entry.data)) || text.screen.log.unknown;
     }
   }
 }

@@ -7,7 +7,7 @@ const PROBLEMS = {
   'not-text': () => 'This line contains a control character or a character that changes the writing direction.',
   missing: (key: string) => `The file must start with its name: “${key}: …”.`,
   'no-part': () => 'This line is outside any section. Add “cluster:” or “steps:” above it.',
-  'unknown-key': (key: string) => `Unknown key “${key}”. A file has scenario, seed, show, cluster and steps.`,
+  'unknown-key': (key: string) => `Unknown key “${key}”. A file has scenario, seed, show, cluster, logs and steps.`,
   twice: (key: string) => `“${key}” occurs twice.`,
   'unknown-option': (key: string) => `Unknown cluster option “${key}”.`,
   'bad-option': (key: string) => `Invalid value for “${key}”, or it conflicts with another option.`,
@@ -31,6 +31,14 @@ const PROBLEMS = {
   'half-challenge': (found: string) => `A challenge needs both a goal (“reached:”) and a “start” step. “${found}” is missing.`,
   'not-in-challenge': (found: string) => `A challenge cannot have “${found}”. Put questions and instructions in a lesson.`,
   'no-command': () => 'No command follows this instruction. Write the command that the student should give after it.',
+  'missing-row': (node: string) => `Node ${node} has no row. Every node needs one; write “${node}: -” for an empty log.`,
+  'extra-row': (voters: string) => `There are more rows than the ${voters} voters. Remove the option “voters”, or a row.`,
+  'logs-option': (option: string) => `Given logs need a plain cluster. Remove the option “${option}”.`,
+  'bad-entry': (found: string) => `“${found}” is not an entry. Write its term, such as 4, or term and command, such as 4(x=1).`,
+  'log-hole': (_found: string) => 'A Raft log cannot have a hole: a follower accepts an entry only if it has the one before it.',
+  'bad-row-text': (most: string) => `A text of 1 to ${most} characters is expected here, without brackets, quotes, “;” or “#”.`,
+  'too-many-rows': (most: string) => `Given logs have one row for each of the nodes 1 to at most ${most}.`,
+  'too-many-entries': (most: string) => `A given log has at most ${most} entries.`,
   'bad-files': (path: string) => `“${path}” is not a log file, its content is not base64, or it is too large.`,
 };
 

@@ -11,7 +11,7 @@ const PROBLEMS: Exports['problem'] = {
   'not-text': () => '此行包含控制字符或改变书写方向的字符。',
   missing: (key) => `文件必须以名称开头：“${key}: …”。`,
   'no-part': () => '这一行不属于任何部分。请在它上面写“cluster:”或“steps:”。',
-  'unknown-key': (key) => `未知的键“${key}”。文件可包含 scenario、seed、show、cluster 和 steps。`,
+  'unknown-key': (key) => `未知的键“${key}”。文件可包含 scenario、seed、show、cluster、logs 和 steps。`,
   twice: (key) => `“${key}”重复出现。`,
   'unknown-option': (key) => `未知的集群选项“${key}”。`,
   'bad-option': (key) => `“${key}”的值无效，或与其他选项冲突。`,
@@ -35,6 +35,14 @@ const PROBLEMS: Exports['problem'] = {
   'half-challenge': (found) => `挑战需要同时包含目标（“reached:”）和“start”步骤，现在缺少“${found}”。`,
   'not-in-challenge': (found) => `挑战中不能使用“${found}”。请把问题和操作指引放在课程中。`,
   'no-command': () => '这条操作指引之后没有命令。请在其后写出学生应执行的命令。',
+  'missing-row': (node) => `节点 ${node} 缺少对应的行。每个节点都需要一行；空日志写作“${node}: -”。`,
+  'extra-row': (voters) => `行数多于 ${voters} 个投票者。请删除选项“voters”或多余的行。`,
+  'logs-option': (option) => `给定日志只适用于普通集群。请删除选项“${option}”。`,
+  'bad-entry': (found) => `“${found}”不是条目。请写任期（如 4），或任期和命令（如 4(x=1)）。`,
+  'log-hole': () => 'Raft 日志不可能有空洞：跟随者只有在已有前一个条目时才接受新条目。',
+  'bad-row-text': (most) => `此处应为 1 到 ${most} 个字符的文本，不能含括号、引号、“;”或“#”。`,
+  'too-many-rows': (most) => `给定日志每个节点一行，节点编号从 1 开始，最大为 ${most}。`,
+  'too-many-entries': (most) => `给定的日志最多有 ${most} 个条目。`,
   'bad-files': (path) => `“${path}”不是日志文件，或内容不是 base64，或太大。`,
 };
 

@@ -1,0 +1,174 @@
+/**
+ * Given logs as text, one row a node:
+ *
+ *   1: 1 1 1 4 4
+ *   2 (a): 1 1 1(x=3) 4; term 5; vote 3; commit 2
+ *   3: -; down
+ */
+import type { NodeId, Term } from '#raft';
+import { GIVEN_LIMITS, GIVEN_TEXT, type GivenEntry, type GivenLogs, type GivenRow } from '#sim';
+import type { FileProblem, FileProblemCode } from '../file/problem.ts';
+import { isPlain } from '../plain-text.ts';
+import { highestTermOf } from './model.ts';
+
+/** `line` and `at` are where the text begins, from 1. */
+export interface RowText {
+  readonly text: string;
+  readonly line: number;
+  readonly at: number;
+}
+
+export type ReadLogs =
+  | { readonly ok: true; readonly logs: GivenLogs }
+  /** In the order of lines, at least one. */
+  | { readonly ok: false; readonly problems: readonly FileProblem[] };
+
+interface WrittenRow extends Omit<GivenRow, 'term'> {
+  readonly node: NodeId;
+  readonly term: Term | undefined;
+  readonly source: RowText;
+}
+
+class RowError extends Error {
+  readonly problem: Omit<FileProblem, 'line'>;
+
+  constructor(code: FileProblemCode, column: number, found: string) {
+    super(code);
+    this.problem = { code, column, found: found.slice(0, 60) };
+  }
+}
+
+/** Reads the rows of a `logs:` block, without its heading. Never throws. */
+export function parseLogs(text: string): ReadLogs {
+  const lines = text.split(/\r\n|\r|\n/).map((line, at) => ({ text: line, line: at + 1, at: 1 }));
+  return readRows(lines.filter((line) => line.text.trim() !== ''));
+}
+
+/** `line` is where an error about the whole block is reported. */
+export function readRows(texts: readonly RowText[], line = 1): ReadLogs {
+  const problems: FileProblem[] = [];
+  const rows: WrittenRow[] = [];
+  for (const [at, source] of texts.slice(0, GIVEN_LIMITS.nodes + 1).entries()) {
+    try {
+      const row = readRow(source, at + 1);
+      if (rows.some(({ node }) => node === row.node)) throw new RowError('twice', source.at, `${row.node}`);
+      if (row.label !== undefined && rows.some(({ label }) => label === row.label))
+        throw new RowError('twice', source.at, `(${row.label})`);
+      if (row.vote > texts.length)
+        throw new RowError('bad-number', source.at + source.text.search(/vote\s*\d+\s*(;|$)/i), `1-${texts.length}`);
+      rows.push(row);
+    } catch (error) {
+      if (!(error instanceof RowError)) throw error;
+      problems.push({ line: source.line, ...error.problem });
+    }
+  }
+  if (problems.length > 0) return { ok: false, problems };
+  rows.sort((a, b) => a.node - b.node);
+  const missing = rows.length === 0 ? 1 : rows.findIndex(({ node }, at) => node !== at + 1) + 1;
+  if (missing > 0) return { ok: false, problems: [{ line, column: 1, code: 'missing-row', found: `${missing}` }] };
+  const highest = highestTermOf(rows.map((row) => ({ ...row, term: row.term ?? 0 })));
+  return { ok: true, logs: rows.map((row) => rowOf({ ...row, term: row.term ?? highest })) };
+}
+
+/** A row with its fields in the standard order and no others, so that equal rows have equal JSON. */
+export function rowOf({
+  label,
+  entries,
+  term = 0,
+  vote = 0,
+  commit = 0,
+  down = false,
+}: Partial<GivenRow> & Pick<GivenRow, 'entries'>): GivenRow {
+  return { ...(label !== undefined && { label }), entries, term, vote, commit, down };
+}
+
+/** Rows of bare terms with the defaults of the `logs:` block. */
+export function logsOfTerms(terms: readonly (readonly Term[])[]): GivenLogs {
+  const term = Math.max(0, ...terms.flat());
+  return terms.map((log) => rowOf({ entries: log.map((each) => ({ term: each })), term }));
+}
+
+/** `2:`, `2 (a):`, `(a) 2:`, `2: (a)`, or `(a):` for the node whose number is the row's position. */
+const HEAD = /^\s*(?:(\d+)\s*)?(?:\(([^()]*)\)\s*)?(?:(\d+)\s*)?:\s*(?:\(([^()]*)\))?/;
+/** `4`, or with a command `4(x=1)`, `4[x=1]` or `4:x=1`. */
+const ENTRY = /[\s,]*(?:(\d+)(?:\s*\(([^()]*)\)|\[([^[\]]*)\]|:([^\s,]+))?(?![^\s,])|([^\s,]+))/gy;
+const EMPTY = /^[-–—−_]$/;
+
+function readRow(source: RowText, position: number): WrittenRow {
+  const text = source.text.replace(/[\uff01-\uff5e]/g, (sign) => String.fromCharCode(sign.charCodeAt(0) - 0xfee0));
+  const [head, before, first, after, second] = HEAD.exec(text) ?? [];
+  const [number, label] = [before ?? after, first ?? second];
+  const isRepeated = (before !== undefined && after !== undefined) || (first !== undefined && second !== undefined);
+  if (head === undefined || isRepeated || (number ?? label) === undefined) throw new RowError('expected', source.at, `${position}: 1 1 2`);
+  const node = Number(number ?? position);
+  if (node < 1 || Math.max(node, position) > GIVEN_LIMITS.nodes) throw new RowError('too-many-rows', source.at, `${GIVEN_LIMITS.nodes}`);
+  const [log = '', ...fields] = text.slice(head.length).split(';');
+  const entries = readEntries(log, source.at + head.length);
+  const row = { node, entries, source, ...readFields(fields, source.at + head.length + log.length + 1, entries.length) };
+  return label === undefined ? row : { ...row, label: textOf(label, GIVEN_LIMITS.label, source.at + head.indexOf('(')) };
+}
+
+function readEntries(text: string, at: number): readonly GivenEntry[] {
+  if (EMPTY.test(text.trim())) return [];
+  const entries: GivenEntry[] = [];
+  for (const { 0: all, 1: digits, 2: round, 3: square, 4: bare, 5: other, index } of text.matchAll(ENTRY)) {
+    const column = at + index + all.search(/[^\s,]/);
+    if (other !== undefined) throw new RowError(EMPTY.test(other) ? 'log-hole' : 'bad-entry', column, other);
+    if (entries.length === GIVEN_LIMITS.entries) throw new RowError('too-many-entries', column, `${GIVEN_LIMITS.entries}`);
+    const [term, command] = [numberOf(digits, 1, GIVEN_LIMITS.term, column), round ?? square ?? bare];
+    entries.push(command === undefined ? { term } : { term, command: textOf(command, GIVEN_LIMITS.command, column) });
+  }
+  if (entries.length === 0) throw new RowError('expected', at, '1 1 2 / -');
+  return entries;
+}
+
+function readFields(fields: readonly string[], start: number, length: number): Pick<WrittenRow, 'term' | 'vote' | 'commit' | 'down'> {
+  const ranges: Record<string, number> = { term: GIVEN_LIMITS.term, vote: GIVEN_LIMITS.nodes, commit: length };
+  const values = new Map<string, number>();
+  let at = start;
+  for (const field of fields) {
+    const column = at + field.length - field.trimStart().length;
+    at += field.length + 1;
+    if (field.trim() === '') continue;
+    const [, name, value] = /^(down$|term|vote|commit)(?![a-z])\s*(.*)$/.exec(field.trim().toLowerCase()) ?? [];
+    if (name === undefined) throw new RowError('expected', column, 'term N / vote N / commit N / down');
+    if (values.has(name)) throw new RowError('twice', column, name);
+    values.set(name, name === 'down' ? 1 : numberOf(value, 0, ranges[name] ?? 0, column));
+  }
+  return { term: values.get('term'), vote: values.get('vote') ?? 0, commit: values.get('commit') ?? 0, down: values.has('down') };
+}
+
+function numberOf(digits: string | undefined, low: number, high: number, column: number): number {
+  const value = /^\d+$/.test(digits ?? '') ? Number(digits) : Number.NaN;
+  if (!(value >= low && value <= high)) throw new RowError('bad-number', column, `${low}-${high}`);
+  return value;
+}
+
+function textOf(written: string, most: number, column: number): string {
+  const text = written.trim();
+  if (!isGivenText(text, most)) throw new RowError('bad-row-text', column, `${most}`);
+  return text;
+}
+
+/** Whether a label or a command of at most `most` characters can be this text. */
+export const isGivenText = (text: string, most: number): boolean => text.length <= most && GIVEN_TEXT.test(text) && isPlain(text);
+
+/** One line a node, without indentation and without what the defaults give. */
+export function printLogs(logs: GivenLogs): readonly string[] {
+  const highest = highestTermOf(logs);
+  const isImplied = logs.some(({ entries }) => entries.some(({ term }) => term === highest)) || highest === 0;
+  return logs.map(({ label, entries, term, vote, commit, down }, at) => {
+    const fields = [
+      printEntries(entries),
+      ...(isImplied && term === highest ? [] : [`term ${term}`]),
+      ...(vote === 0 ? [] : [`vote ${vote}`]),
+      ...(commit === 0 ? [] : [`commit ${commit}`]),
+      ...(down ? ['down'] : []),
+    ];
+    return `${at + 1}${label === undefined ? '' : ` (${label})`}: ${fields.join('; ')}`;
+  });
+}
+
+function printEntries(entries: readonly GivenEntry[]): string {
+  return entries.map(({ term, command }) => (command === undefined ? `${term}` : `${term}(${command})`)).join(' ') || '-';
+}

@@ -1,0 +1,29 @@
+/** How a run starts from given logs: what is on each disk, and how the nodes look in frame 0. */
+import { encodeGivenEntry, type GivenDisk } from '#node';
+import type { NodeId } from '#raft';
+import type { NodeView } from './frame.ts';
+import type { GivenLogs } from './given.ts';
+
+/** Undefined for a node that joins later. An entry without a command takes the command that another row gives it. */
+export function givenDiskOf(logs: GivenLogs | undefined, node: NodeId): GivenDisk | undefined {
+  const row = logs?.[node - 1];
+  if (logs === undefined || row === undefined) return undefined;
+  const entries = row.entries.map(({ term, command }, at) => {
+    const copy = logs.map(({ entries }) => entries[at]).find((entry) => entry?.term === term && entry.command !== undefined);
+    return { term, index: at + 1, type: 'EntryNormal', data: encodeGivenEntry(at + 1, command ?? copy?.command), typeSet: false } as const;
+  });
+  return { hardState: { term: row.term, vote: row.vote, commit: row.commit }, entries };
+}
+
+/** The node before its start. One that is down looks as if it had crashed. */
+export function givenView(unborn: NodeView, { hardState, entries }: GivenDisk, isDown: boolean): NodeView {
+  const last = { term: entries.at(-1)?.term ?? 0, index: entries.length };
+  return {
+    ...unborn,
+    ...hardState,
+    incarnation: isDown ? 1 : 0,
+    stable: last.index,
+    durable: { ...unborn.durable, ...hardState, last },
+    log: { ...unborn.log, buffer: [...entries], length: entries.length },
+  };
+}
