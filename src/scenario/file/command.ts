@@ -383,12 +383,20 @@ const VERBS: Record<Verb, Reader> = { ...CLIENT, ...MACHINES, ...OPERATOR, ...NE
 /** The words with which a command may begin, for the help. */
 export const FILE_VERBS: readonly string[] = Object.keys(VERBS);
 
+/** The other words with which a step may begin, for suggestions. */
+const STEP_WORDS = 'when unless after past expect let beat scene view region ask choice'.split(' ');
+
 /** The whole line is one command. */
 export function readCommand(line: LineReader): Making {
   const verb = line.take('crash');
   if (verb.quoted || !Object.hasOwn(VERBS, verb.text))
-    throw new FileTrouble('unknown-verb', verb.at, verb.text, { meant: meantBy(verb.text, FILE_VERBS) });
+    throw new FileTrouble('unknown-verb', verb.at, verb.text, { meant: meantBy(verb.text, [...FILE_VERBS, ...STEP_WORDS]) });
   const making = VERBS[verb.text as Verb](line);
   line.end();
   return making;
+}
+
+/** Whether a `conf-change … v1` names more than the one change that etcd's older entry type holds. */
+export function exceedsLegacyChange(command: Command): boolean {
+  return command.type === 'conf-change' && command.v1 && (command.changes.length > 1 || command.transition !== 'ConfChangeTransitionAuto');
 }

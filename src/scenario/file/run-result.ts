@@ -42,11 +42,12 @@ export interface RunTrouble {
   readonly found: string;
 }
 
-/** A command that had no effect. The run goes on. */
+/** A command that had no effect, or only a part of it. The run goes on. */
 export interface RunWarning {
   readonly line: number;
   readonly frame: FrameNumber;
-  readonly reason: CommandNote;
+  /** `legacy-change`: a `conf-change … v1` has more than that entry type can hold. */
+  readonly reason: CommandNote | 'legacy-change';
 }
 
 export interface Expectation {

@@ -9,7 +9,7 @@ import { LIMITS, LocalRun, leaderOf, nodeOf, prepareWorld, type RunOptions, regi
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
-import type { Cast, MessageRef } from './command.ts';
+import { type Cast, exceedsLegacyChange, type MessageRef } from './command.ts';
 import type { Claim } from './expect.ts';
 import { type Ask, answered, GoalWatch } from './lesson.ts';
 import type { NodeRef } from './line.ts';
@@ -327,6 +327,7 @@ class FilePlayer implements Cast {
         const first = this.#head.number === this.#row.last ? this.#row.first : this.#head.number;
         const { event, number } = regionFrame(this.#run.act(command, at), region);
         if (event.type === 'command' && event.note !== undefined) this.#warnings.push({ line, frame: number, reason: event.note });
+        else if (exceedsLegacyChange(command)) this.#warnings.push({ line, frame: number, reason: 'legacy-change' });
         this.#row = { first, last: this.#head.number };
         this.#now = Math.max(this.#now, this.#head.time);
         return;

@@ -24,9 +24,9 @@ export function fileTroubleText(
   return exports.trouble[trouble.code](trouble.found);
 }
 
-/** Says why a command had no effect. */
-export function fileWarningText({ events }: Catalogue, { reason }: { readonly reason: CommandNote }): string {
-  return events.note[reason];
+/** Says why a command had no effect, or only a part of it. */
+export function fileWarningText({ events, exports }: Catalogue, { reason }: { readonly reason: CommandNote | 'legacy-change' }): string {
+  return reason === 'legacy-change' ? exports.legacyChange : events.note[reason];
 }
 
 /** A scenario's name as a part of a file's name: nothing but letters, digits and hyphens. */

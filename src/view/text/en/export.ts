@@ -115,6 +115,7 @@ export const EXPORT_EN = {
     conditions: 'and any breakpoint condition, such as nodes[1].term > 4.',
   },
   problem: PROBLEMS,
+  legacyChange: 'Only the first change is proposed, without joint consensus: a v1 entry holds no more. Remove “v1” to propose all of it.',
   meant: (word: string) => `Did you mean “${word}”?`,
   trouble: TROUBLES,
   trace: {

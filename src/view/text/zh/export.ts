@@ -110,6 +110,7 @@ export const EXPORT_ZH: Exports = {
     conditions: '以及断点的任何条件，例如 nodes[1].term > 4。',
   },
   problem: PROBLEMS,
+  legacyChange: '只提议了第一项变更，且不使用联合共识：v1 条目只能容纳这些。去掉“v1”即可提议全部内容。',
   meant: (word) => `是不是“${word}”？`,
   trouble: TROUBLES,
   trace: {
