@@ -1,5 +1,5 @@
 /**
- * Data of earlier releases still opens whole. Each file in releases/ is the local and session storage that a build of that commit wrote
+ * Data of earlier releases still opens whole. Each file in releases/ is the browser storage that a build of that commit wrote
  * in Chromium, with the frame and hash that it showed. Never regenerate them.
  */
 import { readFileSync } from 'node:fs';
@@ -66,3 +66,38 @@ test('a kept run and the course progress of ff16131 come back', async ({ page })
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await expect(lesson).toContainText('Does the candidate need every node’s vote?');
 });
+
+/** A run with one branch and a crashed node, whose nodes have written their logs to IndexedDB, in the dark theme and in Chinese. */
+interface LiveTab extends Tab {
+  readonly branchHead: number;
+  readonly localStorage: readonly { readonly name: string; readonly value: string }[];
+  /** In the form of Playwright's `storageState`. */
+  readonly indexedDB: readonly object[];
+}
+
+for (const release of ['4f67b71', 'ff16131']) {
+  test(`the branches, theme, language and databases of ${release} come back`, async ({ browser, baseURL }) => {
+    const stored = JSON.parse(gunzipSync(readFileSync(new URL(`releases/${release}-live.json.gz`, import.meta.url))).toString()) as LiveTab;
+    const reopen = async (indexedDB: LiveTab['indexedDB']) => {
+      const origin = { origin: new URL(baseURL ?? '').origin, localStorage: [...stored.localStorage], indexedDB };
+      const page = await (await browser.newContext({ storageState: { cookies: [], origins: [origin] } })).newPage();
+      await page.addInitScript((items) => {
+        for (const [key, value] of Object.entries(items)) sessionStorage.setItem(key, value);
+      }, stored.sessionStorage);
+      const cluster = new ClusterPage(page);
+      await cluster.open(stored.fragment);
+      expect([await cluster.frame(), await cluster.hash()]).toEqual([stored.frame, stored.hash]);
+      await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+      await expect.poll(() => page.workers().length).toBe(4);
+      return { page, cluster, rebuilt: page.getByText('磁盘已根据运行重建') };
+    };
+    // Without the databases the page says that it rebuilt the disks, so its silence below means that it read them.
+    await expect((await reopen([])).rebuilt).toBeVisible();
+    const { page, cluster, rebuilt } = await reopen(stored.indexedDB);
+    await expect(rebuilt).toHaveCount(0);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await page.getByRole('tab', { name: '时间', exact: true }).click();
+    await cluster.button(/^切换到分支/).click();
+    await expect(cluster.root).toHaveAttribute('data-head', String(stored.branchHead));
+  });
+}

@@ -1,5 +1,6 @@
 /** docs/limits.md gives the limits that the code enforces. */
 import { expect, test } from 'vitest';
+import { INPUT_LIMITS } from '#input';
 import {
   BOOKMARK_LENGTH,
   BOOKMARKS_KEPT,
@@ -75,6 +76,10 @@ test('the tables give every limit of a run, a text and a file', () => {
     'Steps in a video': constantIn('src/ui/export/film.ts', 'FILM_STEPS'),
     'Steps in an exported space-time diagram': constantIn('src/ui/export/view-picture.tsx', 'DIAGRAM_STEPS'),
   });
+});
+
+test('the table of folders and archives gives every limit of the input module', () => {
+  expect(rowsOf(PAGE, 'Input limit').map(([, value]) => parseQuantity(value?.text ?? ''))).toEqual(Object.values(INPUT_LIMITS));
 });
 
 /** The settings under which an option has its widest range. */
