@@ -37,7 +37,7 @@ test('a bad link put into the address of a running page leaves the run, and the 
   await expect(page.getByRole('alert')).toContainText('The current run is unchanged.');
   await cluster.settled();
   expect([await cluster.frame(), await cluster.hash()]).toEqual([30, hash]);
-  await expect(page).toHaveURL(/#leader-crash\?step=30$/);
+  await expect(page).toHaveURL(/#no-such-thing$/);
   await page.reload();
   await cluster.settled();
   expect(await cluster.hash()).toBe(hash);

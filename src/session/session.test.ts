@@ -253,7 +253,7 @@ test('a bad link put into the address of a running session changes nothing', asy
   await session.settled();
   expect(shown(session)).toEqual(before);
   expect(session.store.getState().notice).toEqual({ code: 'kept.link.unknown-version', detail: '' });
-  expect(address.read()).toBe('#leader-crash?step=30');
+  expect(address.read()).toBe('#v9/whatever');
 });
 
 test('going back in the browser comes back to the run that was open before, at its position', async () => {

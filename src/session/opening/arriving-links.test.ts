@@ -39,6 +39,15 @@ test('a reload tries the link again', async () => {
   expect(saveSlot(storage).read()?.addresses).toEqual([]);
 });
 
+test('a reload with a link that cannot be read keeps the run of the tab', async () => {
+  const storage = memoryStorage();
+  await writeAddress((await openDesk({ fragment: '#leader-crash?step=30', storage })).session);
+  const { session, address } = await openDesk({ fragment: '#v9/newer', storage });
+  expect(session.store.getState()).toMatchObject({ name: 'leader-crash', cursor: 30, notice: { code: 'kept.link.unknown-version' } });
+  await writeAddress(session);
+  expect(address.read()).toBe('#v9/newer');
+});
+
 test.each(['abc', '-1', '9999999999', ''])('step=%s opens the run at its start, with a notice', async (step) => {
   const { session } = await openDesk({ fragment: `#leader-crash?seed=7&step=${step}` });
   expect(session.store.getState()).toMatchObject({ name: 'leader-crash', notice: { code: 'link.bad-step' } });

@@ -120,18 +120,25 @@ export class Opener {
   }
 
   async #restoreOrOpenAddress(): Promise<void> {
-    const { session, edges, links, run, player, ownsRun } = this.#context;
+    const { session, edges, links, keeper, run, player, ownsRun } = this.#context;
     await edges.lease?.decided;
     const saved = edges.slot.read();
     const address = edges.address.read();
-    if (saved !== undefined && (address === '' || saved.addresses.includes(address)) && (await this.#restore(saved))) {
+    const isSavedAddress = address === '' || saved?.addresses.includes(address) === true;
+    const other = saved === undefined || isSavedAddress ? undefined : await links.decodeAddress(address, edges.slot.runs);
+    // A link that cannot be read does not cost the tab its run.
+    if (saved !== undefined && other?.ok !== true && (await this.#restore(saved))) {
+      if (other !== undefined) {
+        keeper.hold(address);
+        notify(session.store, `kept.link.${other.problem.code}`, other.problem.detail);
+      }
       if (ownsRun()) return;
       update(session.store, { access: 'look' });
       return notify(session.store, 'other-tab', '');
     }
     // This is not the run that another tab may own, so it needs a lease of its own.
     await edges.lease?.startAnew();
-    const link = address === '' ? undefined : await links.decodeAddress(address, edges.slot.runs);
+    const link = other ?? (address === '' ? undefined : await links.decodeAddress(address, edges.slot.runs));
     if (link?.ok === true) {
       await run.begin(link.value.scenario);
       await this.#open(link.value.scenario, link.value.step);
@@ -141,7 +148,7 @@ export class Opener {
     this.#startFrame = player.cursor();
     session.store.setState({ isFirst: link === undefined });
     if (link?.ok !== false) return;
-    this.#context.keeper.hold(address);
+    keeper.hold(address);
     notify(session.store, `link.${link.problem.code}`, link.problem.detail);
   }
 
