@@ -84,3 +84,14 @@ test('exports mark CSV as UTF-8, report a lost video library, and offer a tab of
   await page.getByRole('button', { name: 'Video (WebM)' }).click();
   await expect(page.getByText('The video encoder could not be loaded.')).toBeVisible();
 });
+
+test('without URL.parse, nodes run in workers and an embed talks to its page', async ({ page }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(URL, 'parse'));
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.elect();
+  await expect.poll(() => page.workers().length).toBeGreaterThanOrEqual(5);
+  await page.addInitScript(() => addEventListener('message', () => Object.assign(window, { hasMessage: true })));
+  await page.goto('./embed-example.html');
+  await page.waitForFunction(() => 'hasMessage' in window);
+});

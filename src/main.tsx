@@ -4,17 +4,17 @@ import './ui/arriving-address.ts';
 import './ui/embed/no-storage.ts';
 import './page-features.ts';
 import './ui/styles/first-picture.css';
+import './ui/styles/start-help.css';
 import { type ReactNode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { fetchProgram } from '#programs';
-import { browserUpdates, openBrowserSession, openEmbeddedSession, type Session, trustOwnScripts } from '#session';
+import { confirmStart, openBrowserSession, openEmbeddedSession, type Session, startOfflineCopy, trustOwnScripts } from '#session';
 import { App } from './ui/app.tsx';
 import { startTheme } from './ui/controls/theme.ts';
 import { guardComposition } from './ui/keys/composition.ts';
 import { later } from './ui/later.ts';
 import { pageOf } from './ui/page.ts';
 import { reloadForFeatureLinks } from './ui/tabs.ts';
-import { UpdatesContext } from './ui/text/update-notice.tsx';
 import { guardAgainstTranslation } from './ui/translation-guard.ts';
 
 const EmbedApp = later(async () => (await import('./ui/embed/embed-app.tsx')).EmbedApp);
@@ -33,11 +33,8 @@ async function screen(): Promise<ReactNode> {
       reloadForFeatureLinks();
       const session = openBrowserSession(fetchProgram);
       await opened(session);
-      return (
-        <UpdatesContext value={browserUpdates()}>
-          <App session={session} />
-        </UpdatesContext>
-      );
+      startOfflineCopy();
+      return <App session={session} />;
     }
   }
 }
@@ -56,9 +53,13 @@ function opened({ store }: Session): Promise<void> {
 
 const root = document.getElementById('root');
 if (root !== null) {
+  confirmStart();
   trustOwnScripts();
   guardComposition();
   guardAgainstTranslation(document.body);
   startTheme();
-  void screen().then((drawn) => createRoot(root).render(<Suspense>{drawn}</Suspense>));
+  void screen().then((drawn) => {
+    document.getElementById('start-help')?.remove();
+    createRoot(root).render(<Suspense>{drawn}</Suspense>);
+  });
 }

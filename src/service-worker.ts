@@ -1,123 +1,239 @@
 /**
- * The product without a network: keeps every file of one build, answers from what it keeps, and never replaces itself under a page.
+ * Stores a copy of this build, and serves the page from it. Three invariants hold (scripts/build/service-worker.test.ts):
  *
- * A newer build's worker keeps its own files beside these and waits until a person asks for it or no page is open. Whoever is in charge
- * then gives the page of that build. Pages that still run the build before find its files in the cache that is left for them. Each file is held against its digest before it is kept; a page
- * that never says that it has started gets its next load from the network, and this copy goes.
+ * 1. Serving never depends on a write. If the cache fails or does not answer, the network serves.
+ * 2. A copy is removed only after the copy of the newest build is complete.
+ * 3. Missing files are fetched again, whenever a page asks.
+ *
+ * Each build has one cache. The page is stored last, so a cache that has a page has received all other files. Installation never fails:
+ * a worker with an incomplete copy serves from the network, and from an older copy when there is no network.
  */
-export {};
+import type { CopyProblem, CopyReport, WorkerRequest } from './session/offline/protocol.ts';
 
 declare const self: ServiceWorkerGlobalScope;
-/** Put in by the build (scripts/build/service-worker-plugin.ts): its files, relative to the page, each with its SHA-256 in hex, and a digest of all of them. */
+/** Defined by scripts/build/service-worker-plugin.ts: the SHA-256 of each file by its relative address, and the build's id. */
 declare const BUILD_FILES: Readonly<Record<string, string>>;
 declare const BUILD_DIGEST: string;
 
+const BUILD = BUILD_DIGEST;
 const SCOPE = self.registration.scope;
 /** Cache storage belongs to the whole origin, which may serve other pages and other copies of this one. */
 const PREFIX = `flotilla ${SCOPE} `;
-const CACHE = PREFIX + BUILD_DIGEST;
-/** The page itself. */
+const CACHE = PREFIX + BUILD;
 const PAGE = new URL('./', SCOPE).href;
-/** Kept beside the files from the moment at which a page is asked for until it says that it has started. */
-const STARTING = `${SCOPE}starting`;
-/** Kept beside the files of a build that a person has asked for, until its worker is in charge. */
-const ASKED_FOR = `${SCOPE}asked-for`;
-/** A file is the same whoever asks for it, also where a host says `Vary: Origin`. */
-const ANY_HEADERS: CacheQueryOptions = { ignoreVary: true };
-/** This build's files and those of the one before. */
-const CACHES_KEPT = 2;
+const FILES = new Map(Object.entries(BUILD_FILES).map(([name, digest]) => [new URL(name, SCOPE).href, { name, digest }]));
+/** An empty entry in the cache of a waiting build that the user has chosen. Released workers read it under this name. */
+const CHOSEN = `${SCOPE}asked-for`;
+/** Milliseconds to wait for the cache or the network while the other one may still serve. */
+const TIMEOUT = 4_000;
+/** Milliseconds to wait for the cache when nothing else can serve, and for one download. */
+const LONG_TIMEOUT = 60_000;
+/** Milliseconds to wait for a cache that has left the previous read unanswered. */
+const SHORT_TIMEOUT = 100;
+const PARALLEL_DOWNLOADS = 6;
 
-self.addEventListener('install', (event) => event.waitUntil(keepFiles()));
-self.addEventListener('activate', (event) => event.waitUntil(takeOver()));
-self.addEventListener('message', (event) => {
-  const [port] = event.ports;
-  // Asked by pages of older builds, which wait for a new worker in charge.
-  if (event.data === 'take over') void self.skipWaiting();
-  if (event.data === 'give the page') event.waitUntil(givePage().then(() => port?.postMessage(true)));
-  if (event.data === 'asked for?') event.waitUntil(isAskedFor(CACHE).then((isSo) => port?.postMessage(isSo)));
-  if (event.data === 'started') event.waitUntil(caches.open(CACHE).then((cache) => cache.delete(STARTING)));
-});
+self.addEventListener('install', (event) => event.waitUntil(completeCopy()));
+self.addEventListener('activate', (event) => event.waitUntil(activate()));
+self.addEventListener('message', (event) => event.waitUntil(handle(event.data).then((reply) => event.ports[0]?.postMessage(reply))));
 self.addEventListener('fetch', (event) => {
   const { request } = event;
-  if (request.method === 'GET' && request.url.startsWith(SCOPE)) event.respondWith(answer(request));
+  if (request.method !== 'GET' || !request.url.startsWith(SCOPE)) return;
+  const url = fileAddress(request);
+  event.respondWith(respond(request, url, event));
+  if (url === PAGE) event.waitUntil(attempt(removeOtherCopies()));
 });
 
-/** All files or none: whatever is in charge now stays so when one of them cannot be had. */
-async function keepFiles(): Promise<void> {
-  const cache = await caches.open(CACHE);
-  const kept = await Promise.allSettled(Object.entries(BUILD_FILES).map(([file, digest]) => keep(cache, file, digest)));
-  const failed = kept.find((each) => each.status === 'rejected');
-  if (failed === undefined) return;
-  await caches.delete(CACHE);
-  throw failed.reason;
-}
-
-/** From the build before, where the file has not changed. All files are of this build: each is held against its digest. */
-async function keep(cache: Cache, file: string, digest: string): Promise<void> {
-  const { href } = new URL(file, SCOPE);
-  const old = await caches.match(href, ANY_HEADERS);
-  const response = old !== undefined && (await isFile(old, digest)) ? old : await fetch(new Request(href, { cache: 'no-cache' }));
-  if (response !== old && !(await isFile(response, digest))) throw new Error(`${file} is not the file of this build`);
-  // Some hosts redirect page.html to page, and browsers refuse a redirected response to a navigation.
-  await cache.put(href, response.redirected ? new Response(response.body, response) : response);
-}
-
-/** Whatever answers with 200 is not yet the file: hosts give their first page for one that is missing, proxies a page of their own. */
-async function isFile(response: Response, digest: string): Promise<boolean> {
-  return response.ok && digest === hex(await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer()));
-}
-
-function hex(bytes: ArrayBuffer): string {
-  return Array.from(new Uint8Array(bytes), (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
-/**
- * From now on the page is that of this build: whoever is in charge knows it by the mark. This worker itself waits until no page is open: to take over under
- * open pages a browser waits until the worker before is idle, which took Chromium up to minutes, and holds back what pages ask for meanwhile.
- */
-async function givePage(): Promise<void> {
-  await (await caches.open(CACHE)).put(ASKED_FOR, new Response());
-}
-
-async function isAskedFor(name: string): Promise<boolean> {
-  return (await (await caches.open(name)).match(ASKED_FOR)) !== undefined;
-}
-
-/** The newest build that a person has asked for and whose worker waits, or this one. */
-async function pageGiver(): Promise<string> {
-  const others = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE).reverse();
-  for (const name of others) if (await isAskedFor(name)) return name;
-  return CACHE;
-}
-
-async function takeOver(): Promise<void> {
-  await (await caches.open(CACHE)).delete(ASKED_FOR);
-  const ours = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
-  await Promise.all(ours.slice(0, Math.max(0, ours.length - (CACHES_KEPT - 1))).map((name) => caches.delete(name)));
+async function activate(): Promise<void> {
+  await attempt(clearChoice());
+  await attempt(removeOtherCopies());
   await self.clients.claim();
 }
 
-/** The parameters of the page's address are for the page; those of a file are not ours. */
-async function answer(request: Request): Promise<Response> {
-  const url = new URL(request.url);
-  const page = request.mode === 'navigate' && [PAGE, `${PAGE}index.html`].includes(url.origin + url.pathname);
-  const cache = await caches.open(CACHE);
-  if (page && !url.searchParams.has('embed')) {
-    const isStuck = (await cache.match(STARTING)) !== undefined;
-    const fresh = isStuck ? await fetch(request).catch(() => undefined) : undefined;
-    if (fresh?.ok === true) {
-      await leave();
-      return fresh;
-    }
-    await cache.put(STARTING, new Response());
+async function handle(request: WorkerRequest): Promise<CopyReport | boolean> {
+  switch (request) {
+    case 'complete the copy':
+      return report(await completeCopy());
+    case 'give the page':
+      // Chromium can take minutes to replace a worker under open pages, so that is the second choice.
+      if ((await attempt(choose())) !== true) await attempt(self.skipWaiting());
+      return true;
+    case 'asked for?':
+      return isChosen(CACHE);
+    case 'take over':
+      await self.skipWaiting();
+      return true;
+    default:
+      return false;
   }
-  const kept = page ? await (await caches.open(await pageGiver())).match(PAGE, ANY_HEADERS) : await cache.match(request, ANY_HEADERS);
-  return kept ?? (await caches.match(request, ANY_HEADERS)) ?? fetch(request);
 }
 
-/** The page before this one did not start: nothing that is kept here is trusted any more. The page that comes now keeps a new copy. */
-async function leave(): Promise<void> {
-  const ours = (await caches.keys()).filter((name) => name.startsWith(PREFIX));
-  await Promise.all(ours.map((name) => caches.delete(name)));
-  await self.registration.unregister();
+/** Returns undefined if the work fails or takes too long. */
+function attempt<T>(work: Promise<T>, timeout = TIMEOUT): Promise<T | undefined> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(() => resolve(undefined), timeout);
+    void work.then(resolve, () => resolve(undefined)).then(() => clearTimeout(timer));
+  });
+}
+
+// Serving
+
+/** Maps the addresses under which hosts serve a page (with parameters, as a folder, without `.html`) to the address of its file. */
+function fileAddress({ url, mode }: Request): string {
+  if (mode !== 'navigate') return url;
+  const path = url.replace(/[?#].*/, '');
+  if (path === `${PAGE}index.html`) return PAGE;
+  return [path, `${path}index.html`, `${path}.html`].find((address) => FILES.has(address)) ?? url;
+}
+
+let isCacheSilent = false;
+
+async function respond(request: Request, url: string, event: ExtendableEvent): Promise<Response> {
+  // A file that this build does not know belongs to an open page of another build, and the host may no longer have it.
+  const lookup = FILES.has(url) ? fromCurrentCopy(url, event) : fromAnyCopy(url);
+  const answer = await attempt(Promise.allSettled([lookup]), isCacheSilent ? SHORT_TIMEOUT : TIMEOUT);
+  isCacheSilent = answer === undefined;
+  const stored = answer?.[0].status === 'fulfilled' ? answer[0].value : undefined;
+  if (stored !== undefined) return stored;
+  const fetched = fetch(request);
+  const prompt = await attempt(fetched);
+  if (prompt !== undefined && prompt.status < 400) return prompt;
+  // The first lookup may only have been slow.
+  const fallback = async () => (await lookup.catch(() => undefined)) ?? fromAnyCopy(url);
+  return (await attempt(fallback(), prompt === undefined ? LONG_TIMEOUT : TIMEOUT)) ?? fetched;
+}
+
+/** Reads from the waiting build that the user has chosen, or else from this build. */
+async function fromCurrentCopy(url: string, event: ExtendableEvent): Promise<Response | undefined> {
+  for (const name of self.registration.waiting === null ? [] : await otherCopies()) {
+    if (await isChosen(name)) return read(name, url);
+  }
+  if (url === PAGE && (await missingFiles()).length > 0) return undefined;
+  const stored = await read(CACHE, url);
+  if (stored === undefined || (await isIntact(url, stored))) return stored;
+  event.waitUntil(attempt(remove(CACHE, url)));
+  return undefined;
+}
+
+/** Prefers the other builds' pages, because this build's page gets here only if its copy is incomplete. */
+async function fromAnyCopy(url: string): Promise<Response | undefined> {
+  for (const name of [...(await otherCopies()), CACHE]) {
+    const stored = await read(name, url);
+    if (stored !== undefined) return stored;
+  }
+  return undefined;
+}
+
+/** Unlike `caches.open`, this creates nothing. A file is the same for every request, even if the host sends `Vary`. */
+function read(cacheName: string, url: string): Promise<Response | undefined> {
+  return caches.match(url, { cacheName, ignoreVary: true });
+}
+
+async function remove(cacheName: string, url: string): Promise<void> {
+  if ((await read(cacheName, url)) !== undefined) await (await caches.open(cacheName)).delete(url, { ignoreVary: true });
+}
+
+/** The names of the other builds' caches, newest first. */
+async function otherCopies(): Promise<readonly string[]> {
+  return (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE).reverse();
+}
+
+async function missingFiles(): Promise<readonly string[]> {
+  const requests = (await caches.has(CACHE)) ? await (await caches.open(CACHE)).keys() : [];
+  const stored = new Set(requests.map(({ url }) => url));
+  return [...FILES.keys()].filter((url) => !stored.has(url));
+}
+
+/**
+ * Status 200 proves nothing: hosts answer a missing file with their start page, and proxies with a page of their own. Hosts also edit
+ * HTML, so an HTML file may instead carry the mark that the build put into it.
+ */
+async function isIntact(url: string, response: Response): Promise<boolean> {
+  const file = FILES.get(url);
+  if (file === undefined || !response.ok) return false;
+  const bytes = await response.clone().arrayBuffer();
+  if (isHtml(url) && new TextDecoder().decode(bytes).includes(`${BUILD}:${file.name}:`)) return true;
+  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
+  return Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('') === file.digest;
+}
+
+function isHtml(url: string): boolean {
+  return url === PAGE || url.endsWith('.html');
+}
+
+// Storing
+
+let completion: Promise<CopyProblem | undefined> | undefined;
+
+/** Stores the missing files. Returns undefined once the copy is complete; never rejects. Concurrent calls share one attempt. */
+function completeCopy(): Promise<CopyProblem | undefined> {
+  completion ??= storeMissingFiles().finally(() => {
+    completion = undefined;
+  });
+  return completion;
+}
+
+async function storeMissingFiles(): Promise<CopyProblem | undefined> {
+  const missing = await attempt(missingFiles(), 2 * TIMEOUT);
+  if (missing === undefined) return { cause: 'storage' };
+  const queue = missing.filter((url) => url !== PAGE);
+  let problem: CopyProblem | undefined;
+  const drain = async () => {
+    for (let url = queue.pop(); url !== undefined && problem === undefined; url = queue.pop()) {
+      const outcome = await store(url);
+      problem ??= outcome;
+    }
+  };
+  await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, drain));
+  return problem ?? (missing.includes(PAGE) ? store(PAGE) : undefined);
+}
+
+async function store(url: string): Promise<CopyProblem | undefined> {
+  const found = (await attempt(unchangedFile(url))) ?? (await attempt(download(url), LONG_TIMEOUT)) ?? { cause: 'network' };
+  if ('cause' in found) return found;
+  // Some hosts redirect page.html to page, and browsers refuse a redirected response to a navigation.
+  const response = found.redirected ? new Response(found.body, found) : found;
+  const put = async () => (await caches.open(CACHE)).put(url, response).then(() => true);
+  return (await attempt(put(), LONG_TIMEOUT)) === true ? undefined : { cause: 'storage' };
+}
+
+/** Takes a file from another build's copy. HTML carries its build's mark, so it always differs. */
+async function unchangedFile(url: string): Promise<Response | undefined> {
+  const stored = isHtml(url) ? undefined : await fromAnyCopy(url);
+  return stored !== undefined && (await isIntact(url, stored)) ? stored : undefined;
+}
+
+async function download(url: string): Promise<Response | CopyProblem> {
+  const response = await fetch(url, { cache: 'no-cache' });
+  return (await isIntact(url, response)) ? response : { cause: 'host', file: url.slice(PAGE.length) || 'index.html' };
+}
+
+async function report(problem: CopyProblem | undefined): Promise<CopyReport> {
+  const hasOlderCopy = problem !== undefined && (await attempt(fromAnyCopy(PAGE))) !== undefined;
+  return { build: BUILD, problem, hasOlderCopy, isChosen: await isChosen(CACHE) };
+}
+
+// Changing builds
+
+/** Makes the active worker serve this build's page. Returns false if the copy is incomplete. */
+async function choose(): Promise<boolean> {
+  if ((await missingFiles()).length > 0) return false;
+  await (await caches.open(CACHE)).put(CHOSEN, new Response());
+  for (const name of await otherCopies()) await remove(name, CHOSEN);
+  return true;
+}
+
+async function isChosen(cacheName: string): Promise<boolean> {
+  return (await attempt(read(cacheName, CHOSEN))) !== undefined;
+}
+
+async function clearChoice(): Promise<void> {
+  for (const name of [CACHE, ...(await otherCopies())]) await remove(name, CHOSEN);
+}
+
+/** Removes the other builds' copies, unless this copy is incomplete, an open page may need them, or one belongs to a newer worker. */
+async function removeOtherCopies(): Promise<void> {
+  const [pages, others] = await Promise.all([self.clients.matchAll(), otherCopies()]);
+  if (pages.length > 0 || others.length === 0 || (await missingFiles()).length > 0) return;
+  const { installing, waiting } = self.registration;
+  if (installing === null && waiting === null) await Promise.all(others.map((name) => caches.delete(name)));
 }

@@ -1,10 +1,10 @@
-/** The second visit needs no network; a newer build is told of and waits; pages inside other pages keep nothing. */
+/** The second visit needs no network; the copy survives ordinary use and faults; a newer build waits for the user; embeds store nothing. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
-import { type BrowserContext, expect, OFTEN, type Page, test } from '../support/test.ts';
+import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
 
 test.use({ serviceWorkers: 'allow', savesData: false });
 
@@ -17,31 +17,46 @@ test.afterEach(() => site.close());
 /** The page's own words set its title, so the builds are told apart by a mark on their documents. */
 const nextBuild = (page: Page) => page.locator('html[data-next-build]');
 
-/** The first visit's page, when all files are kept and this page is served from them. */
+const READY = 'Ready for offline use.';
+const OFFER = 'A new version is available.';
+const PAGE_HTML = () => readFileSync(join(DIST, 'index.html'), 'utf8');
+
+/** Opens the page and waits until it says that its copy is complete. */
 async function visit(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await page.goto(`${site.url}?layout=lab`);
   await cluster.settled();
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await cluster.expectInHelp(READY);
   return cluster;
 }
 
-const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
-const next = (html: string) => html.replace('<html', '<html data-next-build');
-
 /** From now on the site serves a later build. */
 function publish(): void {
-  const html = readFileSync(join(DIST, 'index.html'), 'utf8');
-  site.edit = (file, text) => {
-    if (file === 'index.html') return next(text);
-    if (file !== 'service-worker.js') return text;
-    return text.replace(sha256(html), sha256(next(html))).replace(/[`"'][0-9a-f]{16}[`"']/, '"the-next-build"');
-  };
+  const [, id = ''] = /name="flotilla-build" content="(\w+)/.exec(PAGE_HTML()) ?? [];
+  const edit = site.edit;
+  site.edit = (file, text) => edit(file, text.replaceAll(id, 'nextbuild').replace(/^(<!doctype html>\s*<html)/, '$1 data-next-build'));
+}
+
+/** The addresses in all caches, relative to the page. */
+function storedFiles(page: Page): Promise<readonly string[]> {
+  return page.evaluate(async (scope) => {
+    const lists = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
+    return lists.flat().map(({ url }) => url.slice(scope.length));
+  }, site.url);
+}
+
+async function limitStorage(page: Page): Promise<void> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(site.url).origin, quotaSize: 20_000 });
 }
 
 /** After one visit the host goes away, and the network with it. */
 async function visitAndReloadOffline(page: Page, context: BrowserContext): Promise<ClusterPage> {
   await visit(page);
+  return reloadOffline(page, context);
+}
+
+async function reloadOffline(page: Page, context: BrowserContext): Promise<ClusterPage> {
   await site.close();
   await context.setOffline(true);
   await page.reload();
@@ -55,6 +70,8 @@ test('after one visit the page opens without a network, elects a leader on its w
   context,
 }) => {
   const cluster = await visitAndReloadOffline(page, context);
+  const assets = readdirSync(join(DIST, 'assets')).filter((file) => !file.endsWith('.map'));
+  expect(await storedFiles(page)).toEqual(expect.arrayContaining(assets.map((file) => `assets/${file}`)));
   await cluster.elect();
   expect(page.workers().length).toBeGreaterThanOrEqual(5);
   for (const name of ['Why', 'Disk', 'Space-time']) {
@@ -75,12 +92,12 @@ test('a newer build is told of, changes nothing by itself, and is loaded by its 
   publish();
   const other = await context.newPage();
   await other.goto(site.url);
-  const notice = page.getByRole('status').filter({ hasText: 'A new version is available.' });
+  const notice = page.getByRole('status').filter({ hasText: OFFER });
   await expect(notice).toBeVisible();
 
   // Here and in a page that is opened now the older build goes on. Whoever does not want to know of it puts the notice away.
   await other.getByRole('button', { name: 'Not now' }).click();
-  await expect(other.getByText('A new version is available.')).toHaveCount(0);
+  await expect(other.getByText(OFFER)).toHaveCount(0);
   await expect(nextBuild(page)).toHaveCount(0);
   await expect(nextBuild(other)).toHaveCount(0);
   await page.keyboard.press('1');
@@ -138,62 +155,151 @@ test('what is told to the browser makes the page an application that can be inst
 const PANEL = /^assets\/share-dialog-.*\.js$/;
 const MAIN = /^assets\/index-.*\.js$/;
 
-/** The worker has tried to keep a copy, and none is there. */
-async function copyFailed(page: Page): Promise<void> {
-  // Before it has begun there is none either. The first page is asked for by the tab, and then by the worker.
-  await expect.poll(() => site.asked.filter((file) => file === 'index.html').length, OFTEN).toBeGreaterThan(1);
-  await expect
-    .poll(() =>
-      page.evaluate(async () => {
-        const registration = await navigator.serviceWorker.getRegistration();
-        return registration === undefined && (await caches.keys()).length === 0;
-      }),
-    )
-    .toBe(true);
-}
+test('the speaker window, a card and two tabs at once leave the copy whole', async ({ page, context }) => {
+  const cluster = await visit(page);
+  const files = await storedFiles(page);
+  await page.keyboard.press('p');
+  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  const opened = context.waitForEvent('page');
+  await page.keyboard.press('n');
+  const speaker = await opened;
+  await expect(speaker.locator('#root')).not.toBeEmpty();
+  await speaker.goto(`${site.url}?card`);
+  await Promise.all([speaker.goto(site.url), page.reload()]);
+  await speaker.close();
+  await cluster.settled();
+  expect(await storedFiles(page)).toEqual(files);
+  await (await reloadOffline(page, context)).elect();
+});
 
-const FAULTS: readonly (readonly [string, () => void])[] = [
+test('with storage full, the page loads online and offline', async ({ page, context }) => {
+  const cluster = await visit(page);
+  await limitStorage(page);
+  await page.reload();
+  await cluster.settled();
+  await (await reloadOffline(page, context)).elect();
+});
+
+test('with storage full before the first visit, the page says why it is not available offline', async ({ page }) => {
+  await page.goto(`${site.url}favicon.svg`);
+  await limitStorage(page);
+  await page.goto(`${site.url}?layout=lab`);
+  await expect(page.getByText('Not available offline. The browser’s storage is full or blocked.')).toBeVisible({ timeout: 40_000 });
+  await page.reload();
+  const cluster = new ClusterPage(page);
+  await cluster.settled();
+  await cluster.elect();
+});
+
+test('a host that edits the HTML delivers a copy and its updates', async ({ page, context }) => {
+  site.edit = (file, text) => (file.endsWith('.html') ? `${text.replaceAll(/\n\s+/g, ' ')}<!-- host -->` : text);
+  await visit(page);
+  publish();
+  await page.reload();
+  await page.getByRole('button', { name: 'Load the new version' }).click();
+  await expect(nextBuild(page)).toHaveCount(1);
+  await reloadOffline(page, context);
+  await expect(nextBuild(page)).toHaveCount(1);
+});
+
+test('an update that cannot be stored loads from the host, and the older copy still works offline', async ({ page, context }) => {
+  const cluster = await visit(page);
+  site.edit = (file, text) => (file === 'manual/cli.html' ? 'Not found' : text);
+  publish();
+  await page.reload();
+  await page.getByRole('button', { name: 'Load the new version' }).click();
+  await expect(nextBuild(page)).toHaveCount(1, { timeout: 40_000 });
+  await cluster.expectInHelp(
+    'Only the version saved earlier is available offline. The server lacks or has changed the file manual/cli.html.',
+  );
+  await reloadOffline(page, context);
+  await expect(nextBuild(page)).toHaveCount(0);
+});
+
+const FAULTS: readonly (readonly [string, () => void, RegExp])[] = [
   [
     'answers a missing file with its first page and 200',
-    () => {
-      const html = readFileSync(join(DIST, 'index.html'), 'utf8');
-      site.edit = (file, text) => (PANEL.test(file) ? html : text);
-    },
+    () => (site.edit = (file, text) => (PANEL.test(file) ? PAGE_HTML() : text)),
+    /lacks or has changed the file assets\/share-dialog/,
   ],
-  ['breaks off', () => (site.breaksOff = (file) => PANEL.test(file))],
-  ['changes between two files', () => (site.edit = (file, text) => (PANEL.test(file) ? `${text}\n// the next build` : text))],
+  ['breaks off', () => (site.breaksOff = (file) => PANEL.test(file)), /The download was interrupted/],
+  [
+    'changes between two files',
+    () => (site.edit = (file, text) => (PANEL.test(file) ? `${text}\n// the next build` : text)),
+    /lacks or has changed/,
+  ],
 ];
 
-test('a host that breaks a file gets no copy kept; the next visit keeps a whole one', async ({ page, context }) => {
-  for (const [fault, begin] of FAULTS) {
+test('a host that breaks a file is reported; a later visit fetches only what is missing', async ({ page, context }) => {
+  for (const [fault, begin, message] of FAULTS) {
     await test.step(`it ${fault}`, async () => {
       begin();
-      site.asked.length = 0;
+      await page.goto('about:blank');
       await page.goto(`${site.url}?layout=lab`);
-      await new ClusterPage(page).settled();
-      await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
-      await copyFailed(page);
+      await new ClusterPage(page).expectInHelp(message);
+      expect((await storedFiles(page)).filter((file) => file === '' || PANEL.test(file))).toEqual([]);
       site.edit = (_file, text) => text;
       site.breaksOff = () => false;
     });
   }
 
+  const stored = await storedFiles(page);
+  await page.goto('about:blank');
+  site.asked.length = 0;
   const cluster = await visitAndReloadOffline(page, context);
+  expect(site.asked.filter((file) => stored.includes(file))).toEqual([]);
   await cluster.button('Share').click();
   await expect(page.getByRole('dialog').or(page.getByRole('menu')).first()).toBeVisible();
 });
 
-test('a page that does not start from the copy finds a way out by itself at the next load', async ({ page }) => {
+/** Serves a one-line page with the minified worker of an earlier release, and waits until that worker controls it. */
+async function visitRelease(page: Page, release: string): Promise<void> {
+  const html = '<!doctype html><title>released</title><script>navigator.serviceWorker.register("service-worker.js")</script>';
+  const files = release === '4f67b71' ? ['./'] : { './': createHash('sha256').update(html).digest('hex') };
+  const worker = readFileSync(join(import.meta.dirname, `released-workers/${release}.txt`), 'utf8');
+  const script = `const BUILD_DIGEST = 'released', BUILD_FILES = ${JSON.stringify(files)};${worker}`;
+  site.edit = (file) => (file === 'index.html' ? html : script);
+  await page.goto(site.url);
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  site.edit = (_file, text) => text;
+}
+
+for (const release of ['4f67b71', 'ff16131']) {
+  test(`the worker of ${release} is replaced once its pages are closed`, async ({ page, context }) => {
+    await visitRelease(page, release);
+    await page.reload();
+    await expect(page).toHaveTitle('released');
+    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+    await expect
+      .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null), { timeout: 60_000 })
+      .toBe(true);
+    await expect(async () => {
+      await page.goto('about:blank');
+      await page.goto(`${site.url}?layout=lab`);
+      expect(await page.title()).not.toBe('released');
+    }).toPass({ timeout: 30_000 });
+    await (await visitAndReloadOffline(page, context)).elect();
+  });
+}
+
+test('a copy that the worker of ff16131 has emptied is restored by one visit', async ({ page, context }) => {
+  await visitRelease(page, 'ff16131');
+  await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+  await visit(page);
+  await expect(page.getByText(OFFER)).toHaveCount(0);
+  await (await reloadOffline(page, context)).elect();
+});
+
+test('a corrupt file and a missing one are fetched again', async ({ page, context }) => {
   await visit(page);
   const main = readdirSync(join(DIST, 'assets')).find((file) => MAIN.test(`assets/${file}`)) ?? '';
   await page.evaluate(async (file) => {
     const [name = ''] = await caches.keys();
     const broken = new Response('<!doctype html>', { headers: { 'content-type': 'text/html' } });
     await (await caches.open(name)).put(new URL(`assets/${file}`, document.baseURI).href, broken);
+    await (await caches.open(name)).delete(new URL('first-visit.js', document.baseURI).href, { ignoreVary: true });
   }, main);
-  await page.reload();
-  await expect(page.locator('[data-settled]')).toHaveCount(0);
-  await page.reload();
-  await new ClusterPage(page).settled();
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await page.goto('about:blank');
+  await (await visitAndReloadOffline(page, context)).elect();
+  expect(await storedFiles(page)).toContain('first-visit.js');
 });

@@ -1,26 +1,11 @@
 /** One cluster in two tabs: one of them writes. */
 
 import { ClusterPage } from '../support/cluster-page.ts';
-import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
+import { duplicate } from '../support/duplicate-tab.ts';
+import { expect, type Page, test } from '../support/test.ts';
 
 const LOOKS = 'This cluster is open in another tab; this tab is read-only.';
 const TAKEN = 'The other tab was closed; the run continues here.';
-
-/** A tab with the address of the other and a copy of its session storage, as the browser's own "Duplicate" makes it. */
-async function duplicate(context: BrowserContext, original: Page): Promise<ClusterPage> {
-  const { kept, address } = await original.evaluate(() => {
-    document.dispatchEvent(new Event('visibilitychange'));
-    return { kept: Object.entries({ ...sessionStorage }), address: location.href };
-  });
-  const page = await context.newPage();
-  await page.addInitScript((entries) => {
-    if (sessionStorage.length === 0) for (const [key, value] of entries) sessionStorage.setItem(key, value);
-  }, kept);
-  await page.goto(address);
-  const cluster = new ClusterPage(page);
-  await cluster.settled();
-  return cluster;
-}
 
 async function elected(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);

@@ -109,6 +109,14 @@ export class ClusterPage {
     await this.settled();
   }
 
+  /** Opens Help, waits until it has the text, and closes it. The offline copy, whose state it shows, can take long on a busy machine. */
+  async expectInHelp(text: string | RegExp): Promise<void> {
+    await this.button('Help').click();
+    await expect(this.page.getByRole('dialog')).toContainText(text, { timeout: 60_000 });
+    await this.page.keyboard.press('Escape');
+    await expect(this.page.getByRole('dialog')).toBeHidden();
+  }
+
   /** The fragment of the link that Share gives. */
   async share(): Promise<string> {
     await this.button('Share').click();

@@ -12,6 +12,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.js': 'text/javascript',
   '.png': 'image/png',
   '.svg': 'image/svg+xml',
+  '.wasm': 'application/wasm',
   '.webmanifest': 'application/manifest+json',
 };
 
@@ -24,6 +25,8 @@ export class StaticSite {
   breaksOff: (file: string) => boolean = () => false;
   /** Redirects page.html to page, as some hosts do. */
   dropsExtensions = false;
+  /** Sends CORS headers, as GitHub Pages does. */
+  allowsAnyOrigin = false;
   /** Everything that was asked for outside of the page's folder. */
   readonly strays: string[] = [];
   /** The files that were asked for, in order. */
@@ -42,7 +45,7 @@ export class StaticSite {
         ({ type, body, isWhole }) => {
           // Many hosts answer any page that asks, and say so.
           const header = { 'content-type': type, 'cache-control': 'no-cache', vary: 'Origin', 'content-length': Buffer.byteLength(body) };
-          response.writeHead(200, header);
+          response.writeHead(200, { ...header, ...(this.allowsAnyOrigin && { 'access-control-allow-origin': '*' }) });
           if (isWhole) response.end(body);
           else response.write(body.slice(0, body.length >> 1), () => response.destroy());
         },

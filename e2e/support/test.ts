@@ -9,6 +9,9 @@ import { ReusedTab } from './reused-tab.ts';
 export { type BrowserContext, chromium, type Locator, type Page } from 'playwright/test';
 export { expect, OFTEN } from './expect.ts';
 
+/** A name that tests map to loopback. Browsers do not treat it as a secure context. */
+export const INSECURE_HOST = 'classroom.test';
+
 /** Of the test that is running. */
 let complaints: string[] = [];
 let isSavingData = true;
@@ -94,8 +97,8 @@ export async function watch(context: BrowserContext): Promise<void> {
 /** Where a journey goes by itself is its own affair, as long as it stays on this machine; pages ask only the server they come from. */
 function isElsewhere(request: Request): boolean {
   const url = new URL(request.url());
-  if (url.protocol === 'blob:' || url.protocol === 'data:') return false;
+  if (['blob:', 'data:', 'file:'].includes(url.protocol)) return false;
   const asker = request.isNavigationRequest() || request.serviceWorker() !== null ? '' : request.frame().url();
   // A page that is just coming may ask before its frame is told to have its address.
-  return asker.startsWith('http') ? url.origin !== new URL(asker).origin : url.hostname !== '127.0.0.1';
+  return asker.startsWith('http') ? url.origin !== new URL(asker).origin : !['127.0.0.1', INSECURE_HOST].includes(url.hostname);
 }

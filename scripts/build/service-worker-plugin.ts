@@ -1,6 +1,6 @@
-/** After a build: writes service-worker.js, which knows every file of that build by name and digest. */
+/** After a build: marks its HTML files and writes service-worker.js, which knows every file of that build by name and digest. */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { NOTICES } from './third-party.ts';
@@ -15,19 +15,20 @@ export function serviceWorker(): Plugin {
     configResolved: ({ root, build: { outDir: folder } }) => {
       outDir = resolve(root, folder);
     },
-    writeBundle: { order: 'post', sequential: true, handler: () => write(outDir) },
+    writeBundle: { order: 'post', sequential: true, handler: () => writeServiceWorker(outDir) },
   };
 }
 
-async function write(outDir: string): Promise<void> {
+export async function writeServiceWorker(outDir: string): Promise<void> {
   const files = filesOf(outDir);
-  const digests = Object.fromEntries(files.map((file) => [addressOf(file), sha256(readFileSync(join(outDir, file)))]));
-  const all = sha256(readFileSync(SOURCE), JSON.stringify(digests)).slice(0, 16);
+  const digests = () => Object.fromEntries(files.map((file) => [addressOf(file), sha256(readFileSync(join(outDir, file)))]));
+  const id = sha256(readFileSync(SOURCE), JSON.stringify(digests())).slice(0, 16);
+  for (const file of files.filter((name) => name.endsWith('.html'))) mark(join(outDir, file), `${id}:${addressOf(file)}:`);
   await build({
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    define: { BUILD_FILES: JSON.stringify(digests), BUILD_DIGEST: JSON.stringify(all) },
+    define: { BUILD_FILES: JSON.stringify(digests()), BUILD_DIGEST: JSON.stringify(id) },
     build: {
       outDir,
       emptyOutDir: false,
@@ -35,6 +36,13 @@ async function write(outDir: string): Promise<void> {
       rolldownOptions: { input: SOURCE, output: { format: 'iife', entryFileNames: NAME } },
     },
   });
+}
+
+/** The worker recognises an HTML file by this mark, which survives a host's minifier or added analytics. */
+function mark(path: string, content: string): void {
+  const html = readFileSync(path, 'utf8');
+  if (!html.includes('</head>')) throw new Error(`${path} has no </head> for the build's mark.`);
+  writeFileSync(path, html.replace('</head>', `<meta name="flotilla-build" content="${content}"></head>`));
 }
 
 /** What a page may ask for: not the maps, which only a developer's tools read, the notices of libraries, the previews for chats, nor this worker itself. */

@@ -1,21 +1,24 @@
 /** The session of this page: every edge to the browser, put together. */
 import type { ProgramLoader } from '#node';
+import { attemptNow } from './attempt.ts';
 import { browserAddress } from './keep/address.ts';
 import { saveSlot } from './keep/saved.ts';
 import { sharedSlot } from './keep/shared-slot.ts';
 import { sweepDatabases } from './machines/databases.ts';
 import { laterRoom } from './machines/later-room.ts';
 import { webLease } from './machines/lease.ts';
+import { onRefusal } from './refusals.ts';
 import { Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
+import { notify } from './state/store.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
 export function openBrowserSession(loadProgram?: ProgramLoader): Session {
-  const storage = tabStorage();
+  const storage = attemptNow(() => window.sessionStorage) ?? undefined;
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
-  return new Session({
-    room: laterRoom(async () => (await import('./machines/worker-room.ts')).workerRoom(lease.identity)),
+  const session = new Session({
+    room: laterRoom(async () => (await import('./machines/worker-room.ts')).workerRoom(() => lease.identity)),
     animate: animationFrames,
     onHide: pageHides,
     breath: browserScheduler,
@@ -24,6 +27,8 @@ export function openBrowserSession(loadProgram?: ProgramLoader): Session {
     lease,
     loadProgram,
   });
+  onRefusal((code) => notify(session.store, code, ''));
+  return session;
 }
 
 export const browserScheduler: Scheduler = {
@@ -62,13 +67,4 @@ function pageHides(listener: () => void): () => void {
     window.removeEventListener('pagehide', listener);
     document.removeEventListener('visibilitychange', listener);
   };
-}
-
-/** Merely looking at it throws where storage is switched off. */
-function tabStorage(): Storage | undefined {
-  try {
-    return window.sessionStorage;
-  } catch {
-    return undefined;
-  }
 }

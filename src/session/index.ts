@@ -15,6 +15,7 @@
  * keep/      the address bar and the saved state
  * machines/  nodes in workers, and their databases
  * beside/    searches in background workers
+ * offline/   the page's side of the service worker
  * disk/      import and export of data directories
  *
  * No import cycle is allowed between these folders or their files, not even of types (scripts/checks/fence.ts).
@@ -27,6 +28,7 @@ export type Session = Pick<PlayedSession, keyof PlayedSession>;
 
 export type { DiskPicture, FilePicture, RecordPicture } from '#node';
 export type { Upcoming } from '#sim';
+export { attempt, attemptNow } from './attempt.ts';
 export { Beside } from './beside/beside.ts';
 export { RuleCounter, startExploring, startSearch } from './beside/search-host.ts';
 export type {
@@ -47,13 +49,15 @@ export { openEmbeddedSession } from './embed.ts';
 export type { Branch } from './history/branches.ts';
 export { whenIdle } from './idle.ts';
 export { randomName } from './machines/databases.ts';
+export { confirmStart, startOfflineCopy } from './offline/start.ts';
+export { type OfflineStatus, offlineStore } from './offline/state.ts';
 export { Part, type PartState } from './part.ts';
 export type { FrameTest, StopCondition, StopCondition as Errand } from './playback/stop-condition.ts';
 export type { SpeakerAct, SpeakerLine, SpeakerNews } from './presenter-channel.ts';
 export { presenterLine, speakerLine } from './presenter-channel.ts';
 export { RecordedSession, type Recording } from './recorded-session.ts';
+export { reportRefusal } from './refusals.ts';
 export { lastCommonFrame } from './run/acts.ts';
 export { trustOwnScripts } from './script-addresses.ts';
 export type { ListedBreakpoint, Notice, Opening, Selection, SessionState } from './state/store.ts';
 export { SPEED } from './state/store.ts';
-export { browserUpdates, type Updates } from './update.ts';

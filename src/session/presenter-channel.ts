@@ -1,4 +1,5 @@
 /** Between the page that presents and the speaker's window: a channel of this browser and origin, whose letters are checked like all others. */
+import { attemptNow } from './attempt.ts';
 
 /** What somebody in the hall can answer. */
 export interface SpeakerAnswer {
@@ -55,8 +56,8 @@ export function speakerLine(id: string, onNews: (news: SpeakerNews | null) => vo
 }
 
 function line<Out>(id: string, hear: (data: unknown) => void): SpeakerLine<Out> {
-  if (!NAME.test(id) || typeof BroadcastChannel === 'undefined') return { send: () => {}, close: () => {} };
-  const channel = new BroadcastChannel(`flotilla/speaker/${id}`);
+  const channel = NAME.test(id) ? attemptNow(() => new BroadcastChannel(`flotilla/speaker/${id}`)) : undefined;
+  if (channel === undefined) return { send: () => {}, close: () => {} };
   channel.onmessage = ({ data }: MessageEvent<unknown>) => hear(data);
   return { send: (letter) => channel.postMessage(letter), close: () => channel.close() };
 }

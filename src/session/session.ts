@@ -81,6 +81,7 @@ export class Session {
       edges.address.onChange((fragment) => void this.#opener.followAddress(fragment)),
     ];
     edges.lease?.onTaken(() => void this.#queue.enqueue(() => this.#opener.takeOver()));
+    edges.lease?.onLost(() => void this.#queue.enqueue(() => this.#opener.stepBack()));
     void this.#queue.enqueue(() => this.#opener.openFirst());
   }
 

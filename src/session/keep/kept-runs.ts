@@ -14,6 +14,7 @@ import {
   type PresetLookup,
   presetScenario,
 } from '#scenario';
+import { attemptNow } from '../attempt.ts';
 import { randomName } from '../machines/databases.ts';
 
 /** A tab's storage: synchronous, a few million characters, gone with the tab. It may refuse anything. */
@@ -81,7 +82,11 @@ export function decodeEnd(link: string, presets: PresetLookup = presetScenario):
 export function keepRun(runs: RunStore, name: string, link: string): boolean {
   if (link.length > KEPT_LIMITS.fragment) return false;
   const names = [...read(runs, NAMES).split(' '), name].filter((each, i, all) => each !== '' && all.lastIndexOf(each) === i);
-  while (names.length > RUNS_KEPT) runs.removeItem(RUN + names.shift());
+  const removeOldest = () => {
+    const oldest = names.shift();
+    attemptNow(() => runs.removeItem(RUN + oldest));
+  };
+  while (names.length > RUNS_KEPT) removeOldest();
   for (;;) {
     try {
       runs.setItem(RUN + name, link);
@@ -89,7 +94,7 @@ export function keepRun(runs: RunStore, name: string, link: string): boolean {
       return true;
     } catch {
       if (names.length <= 1) return false;
-      runs.removeItem(RUN + names.shift());
+      removeOldest();
     }
   }
 }

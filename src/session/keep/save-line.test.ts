@@ -26,6 +26,7 @@ function tab(id: string, mine: boolean): { readonly slot: SaveSlot; readonly lea
     id: () => id,
     isMine: () => mine,
     onTaken: nothing,
+    onLost: nothing,
     startAnew: async () => {},
     release: nothing,
   };

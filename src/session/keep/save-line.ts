@@ -1,5 +1,6 @@
 /** Between the tabs that show one run: who writes it tells its saves, and its run where that is kept under a name. A chunk with the codec; see links.ts. */
 
+import { attemptNow } from '../attempt.ts';
 import type { Lease } from '../machines/lease.ts';
 import { keepRun, keptRun } from './kept-runs.ts';
 import { isSaved, type Saved, type SaveSlot } from './saved.ts';
@@ -15,8 +16,8 @@ interface Letter {
 
 /** Listens for as long as the page lives. Gives what tells of a save. */
 export function saveLine(own: SaveSlot, lease: Lease): (saved: Saved) => void {
-  if (typeof BroadcastChannel === 'undefined') return () => {};
-  const channel = new BroadcastChannel(CHANNEL);
+  const channel = attemptNow(() => new BroadcastChannel(CHANNEL));
+  if (channel === undefined) return () => {};
   channel.onmessage = ({ data }: MessageEvent<unknown>) => {
     if (lease.isMine() || !isLetter(data) || data.id !== lease.id()) return;
     if (data.run !== undefined && own.runs !== undefined) keepRun(own.runs, data.run.name, data.run.link);

@@ -1,10 +1,15 @@
 /** Whose databases are whose: one name per session and node, held by a lock while its tab lives. */
 import type { NodeId } from '#raft';
+import { ChannelLock } from './channel-lock.ts';
+import { heldWebLocks } from './web-lock.ts';
 
 const PREFIX = 'flotilla/';
 
 /** How long a deletion may take; an open connection may hold it up, and a stuck database never answers. Milliseconds. */
 const DELETION_PATIENCE = 5_000;
+
+/** Milliseconds that a tab has to say that it is alive, where there are no Web Locks. */
+const ROLL_CALL_TIME = 3_000;
 
 export interface Identity {
   readonly id: string;
@@ -24,14 +29,20 @@ export function databaseName(identity: Identity, node: NodeId, rotation = 0): st
   return `${PREFIX}${identity.id}/${node}${rotation === 0 ? '' : `+${rotation}`}`;
 }
 
-/** Deletes databases of sessions whose tabs are gone. Does nothing where the browser cannot tell. */
+/** Deletes the databases of tabs that are gone. A frozen tab can be taken for gone; its nodes then write their databases again. */
 export async function sweepDatabases(own: Identity): Promise<void> {
-  if (navigator.locks === undefined) return;
-  const names = await listNames();
-  const { held = [] } = await navigator.locks.query();
-  const alive = new Set([lockOf(own.id), ...held.map((lock) => lock.name ?? '')]);
-  const dead = names.filter((name) => name.startsWith(PREFIX) && !alive.has(sessionOf(name)));
-  await Promise.all(dead.map((name) => deleteDatabase(name)));
+  const names = (await listNames()).filter((name) => name.startsWith(PREFIX) && sessionOf(name) !== lockOf(own.id));
+  if (names.length === 0) return;
+  const alive = (await heldWebLocks()) ?? (await rollCall([...new Set(names.map(sessionOf))]));
+  await Promise.all(names.filter((name) => !alive.includes(sessionOf(name))).map((name) => deleteDatabase(name)));
+}
+
+/** Returns the locks whose holders answer on their channels. */
+async function rollCall(locks: readonly string[]): Promise<readonly string[]> {
+  const done = new AbortController();
+  const answers = await Promise.all(locks.map((lock) => new ChannelLock(lock, done.signal).isHeld(ROLL_CALL_TIME)));
+  done.abort();
+  return locks.filter((_, index) => answers[index]);
 }
 
 /**

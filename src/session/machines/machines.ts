@@ -29,6 +29,8 @@ export type Trouble =
   | 'storage-unreadable'
   /** The browser gives no database here. */
   | 'no-disk'
+  /** The browser gives neither a database nor the tab's own storage. */
+  | 'no-storage'
   /** The tab's own storage is off. */
   | 'not-kept';
 

@@ -1,13 +1,14 @@
 /** Where machines run in a browser: a worker and a database for each, under this tab's identity. */
 import type { NodeConfig, NodeInput } from '#node';
 import type { NodeId } from '#raft';
+import { attempt, attemptNow } from '../attempt.ts';
 import { databaseName, deleteDatabase, type Identity, listNames } from './databases.ts';
 import type { DiskFiles, MachineHost, MachineRoom, Trouble } from './machines.ts';
 import { WorkerHost } from './worker-host.ts';
 
-/** `identity` may be waited for: it takes a lock. `patience`: see worker-host.ts. */
-export function workerRoom(identity: Promise<Identity>, patience?: number): MachineRoom {
-  return new WorkerRoom(identity, patience);
+/** `identity` may be pending, since it takes a lock; as a function it may also change. `patience`: see worker-host.ts. */
+export function workerRoom(identity: Promise<Identity> | (() => Promise<Identity>), patience?: number): MachineRoom {
+  return new WorkerRoom(typeof identity === 'function' ? identity : () => identity, patience);
 }
 
 /** Database names tried for one machine before its disk is kept in memory. */
@@ -17,19 +18,21 @@ const NAMES_TRIED = 2;
 const LISTING_PATIENCE = 1_000;
 
 class WorkerRoom implements MachineRoom {
-  readonly #identity: Promise<Identity>;
+  readonly #identity: () => Promise<Identity>;
   readonly #patience: number | undefined;
-  /** TaskQueue to memory, and stays there, when the browser refuses a database. */
+  /** Changes to memory, and stays there, when the browser refuses a database. */
   #storage: 'memory' | 'indexeddb' = 'indexeddb';
   #trouble: Trouble | undefined;
+  #isTabStorageOff = false;
   readonly #rotations = new Map<NodeId, number>();
   readonly #hosts = new Set<WorkerHost>();
 
-  constructor(identity: Promise<Identity>, patience: number | undefined) {
+  constructor(identity: () => Promise<Identity>, patience: number | undefined) {
     this.#identity = identity;
     this.#patience = patience;
-    if (typeof indexedDB === 'undefined') this.#remain('no-disk');
-    void identity.then(({ trouble }) => {
+    if (attemptNow(() => indexedDB) === undefined) this.#remain('no-disk');
+    void identity().then(({ trouble }) => {
+      this.#isTabStorageOff = trouble === 'not-kept';
       this.#trouble ??= trouble;
     });
   }
@@ -41,7 +44,7 @@ class WorkerRoom implements MachineRoom {
   trouble(): Trouble | undefined {
     const told = this.#trouble;
     this.#trouble = undefined;
-    return told;
+    return told === 'no-disk' && this.#isTabStorageOff ? 'no-storage' : told;
   }
 
   async bringUp(id: NodeId, config: NodeConfig, journal: readonly NodeInput[]): Promise<MachineHost | undefined> {
@@ -53,12 +56,13 @@ class WorkerRoom implements MachineRoom {
     }
     const host = this.#host(id, config, null);
     if (!(await host.begin(journal))) return undefined;
-    this.#remain(this.#trouble ?? 'no-disk');
+    // The notice about a stuck database promises a new one, which this node did not get.
+    this.#remain(this.#trouble === 'storage-stuck' ? 'no-disk' : (this.#trouble ?? 'no-disk'));
     return host;
   }
 
   async inspect(id: NodeId, config: NodeConfig): Promise<DiskFiles | undefined> {
-    const identity = await this.#identity;
+    const identity = await this.#identity();
     if (!identity.returning || this.#storage === 'memory') return undefined;
     return new WorkerHost(config, await this.#database(id), this.#patience, () => {}).files();
   }
@@ -92,7 +96,7 @@ class WorkerRoom implements MachineRoom {
   }
 
   async #database(id: NodeId): Promise<string> {
-    const identity = await this.#identity;
+    const identity = await this.#identity();
     const rotation = this.#rotations.get(id) ?? (await lastRotation(identity, id));
     this.#rotations.set(id, rotation);
     return databaseName(identity, id, rotation);
@@ -108,11 +112,7 @@ class WorkerRoom implements MachineRoom {
 export async function lastRotation(identity: Identity, node: NodeId): Promise<number> {
   if (!identity.returning) return 0;
   const prefix = `${databaseName(identity, node)}+`;
-  const names = await Promise.race([listNames(), pause(LISTING_PATIENCE)]);
+  const names = await attempt(listNames, LISTING_PATIENCE);
   const rotations = (names ?? []).filter((name) => name.startsWith(prefix)).map((name) => Number(name.slice(prefix.length)));
   return Math.max(0, ...rotations.filter(Number.isSafeInteger));
-}
-
-function pause(millis: number): Promise<undefined> {
-  return new Promise((resolve) => setTimeout(() => resolve(undefined), millis));
 }

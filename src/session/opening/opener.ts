@@ -39,6 +39,8 @@ export class Opener {
   #requestCount = 0;
   /** The frame at which the run opened by default, until the playhead leaves it. */
   #startFrame: FrameNumber | undefined;
+  /** The scenario as it was last restored from the saved state, which may have come from another tab. */
+  #restoredScenario: Scenario | undefined;
 
   constructor(context: OpenerContext) {
     this.#context = context;
@@ -65,6 +67,22 @@ export class Opener {
     update(session.store, { access: 'write' });
     // A notice about the disks takes precedence.
     if (session.store.getState().notice === notice) notify(session.store, 'tab-taken-over', '');
+  }
+
+  /**
+   * Leaves the disks to a tab that was taken for closed. This tab becomes read-only again; if the user has changed the run here, it
+   * continues with a copy instead, so that neither tab loses work. Call it from the task queue.
+   */
+  async stepBack(): Promise<void> {
+    const { session, edges, run, ownsRun } = this.#context;
+    if (ownsRun()) return;
+    const isChanged = this.#restoredScenario !== run.scenario();
+    if (isChanged) await edges.lease?.startAnew();
+    // A rebuilt run has in-process nodes, so this ends the workers.
+    const built = await run.make(run.scenario(), run.head(), 'ignore');
+    if (built !== undefined) run.take(built);
+    update(session.store, { playing: false, access: isChanged ? 'write' : 'look' });
+    notify(session.store, isChanged ? 'tab-diverged' : 'other-tab', '');
   }
 
   reseed(seed: number): Promise<void> {
@@ -166,6 +184,7 @@ export class Opener {
     applyLinkContent(session, link.value);
     history.restoreBranches(await links.decodeBranches(saved.branches ?? []));
     this.#keepUnfinishedAsBranch(scenario, saved.head);
+    this.#restoredScenario = run.scenario();
     if (saved.live) await run.restoreMachines();
     player.show(Math.floor(saved.cursor), saved.now);
     return true;

@@ -1,5 +1,6 @@
 /** A sandboxed frame can block downloads, and the page cannot tell. In a frame the page therefore claims no success and offers its own tab. */
 import type { Catalogue } from '#view/text';
+import { useDownloadRefused } from '../picture/save.ts';
 import { useText } from '../session-context.tsx';
 import styles from './export.module.css';
 
@@ -8,7 +9,8 @@ function isFramed(): boolean {
 }
 
 /** The status message after a download was started. */
-export function savedText({ saved, requested }: Catalogue['exports']['file'], name: string): string {
+export function savedText({ saved, requested, refused }: Catalogue['exports']['file'], name: string): string {
+  if (useDownloadRefused.getState()) return refused;
   return isFramed() ? requested(name) : saved(name);
 }
 
@@ -21,7 +23,8 @@ function ownTabAddress(): string {
 
 export function DownloadHint() {
   const { file } = useText().exports;
-  if (!isFramed()) return null;
+  const isRefused = useDownloadRefused();
+  if (!isFramed()) return isRefused ? <p className={styles.about}>{file.refused}</p> : null;
   return (
     <p className={styles.about}>
       {file.framed}{' '}

@@ -1,6 +1,7 @@
 /** After the last step: what one can do now, and what comes next. */
 import { useState } from 'react';
 import type { CourseId } from '#scenario';
+import { reportRefusal } from '#session';
 import { Button } from '../controls/button.tsx';
 import { scenarioWords } from '../library.ts';
 import { leaveLesson, openLesson } from '../open-lesson.ts';
@@ -89,5 +90,9 @@ function CopyLink({ of }: { readonly of: CourseId }) {
   const { course: words } = useText();
   const [isCopied, setCopied] = useState(false);
   const link = new URL(lessonLink(of), location.href).href;
-  return <Button onClick={() => void copyText(link).then(setCopied)}>{isCopied ? words.copied : words.copy}</Button>;
+  const copy = async () => {
+    if (await copyText(link)) setCopied(true);
+    else reportRefusal('no-clipboard');
+  };
+  return <Button onClick={() => void copy()}>{isCopied ? words.copied : words.copy}</Button>;
 }

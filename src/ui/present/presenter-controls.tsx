@@ -5,7 +5,7 @@ import { Icon } from '../controls/icon.tsx';
 import { useSessionState, useText } from '../session-context.tsx';
 import { ViewSwitch } from '../views/view-switch.tsx';
 import styles from './present.module.css';
-import { toggleFullScreen } from './presenting.ts';
+import { toggleFullScreen, useFullScreenRefused } from './presenting.ts';
 import type { Show } from './use-show.ts';
 
 interface PresenterControlsProps {
@@ -19,6 +19,7 @@ interface PresenterControlsProps {
 export function PresenterControls({ show, still, onSpeaker, blocked }: PresenterControlsProps) {
   const { present, screen, views } = useText();
   const playing = useSessionState((state) => state.playing);
+  const hint = useFullScreenRefused() ? present.noFullScreen : present.laser;
   return (
     <div className={styles.controls} role="toolbar" aria-label={present.controls} data-still={still}>
       <Tool icon="start" label={present.first} onClick={show.first} />
@@ -38,7 +39,7 @@ export function PresenterControls({ show, still, onSpeaker, blocked }: Presenter
       </div>
       <Tool icon="present" label={views.fullScreen} onClick={toggleFullScreen} />
       <p className={styles.hint} role="status">
-        {blocked ? present.noPopup : present.laser}
+        {blocked ? present.noPopup : hint}
       </p>
     </div>
   );

@@ -1,10 +1,18 @@
 /** Whether this page presents. Full screen is separate: the browser may end it at any time, and the presentation continues. */
 import { create } from 'zustand';
+import { attempt, attemptNow } from '#session';
 
-const store = create<{ readonly on: boolean }>(() => ({ on: false }));
+const store = create(() => ({ on: false, isFullScreenRefused: false }));
+
+/** Milliseconds that the browser may take to answer. */
+const TIMEOUT = 3_000;
 
 export function usePresenting(): boolean {
   return store((state) => state.on);
+}
+
+export function useFullScreenRefused(): boolean {
+  return store((state) => state.isFullScreenRefused);
 }
 
 export function present(): void {
@@ -23,15 +31,21 @@ export function toggleFullScreen(): void {
 }
 
 /** The Keyboard Lock API, which only some browsers have. */
-const { keyboard } = navigator as { readonly keyboard?: { lock?(keys: readonly string[]): Promise<void>; unlock?(): void } };
+function keyboard(): { lock(keys: readonly string[]): Promise<void>; unlock(): void } | undefined {
+  return Reflect.get(navigator, 'keyboard');
+}
 
 function enterFullScreen(): void {
-  void document.documentElement.requestFullscreen?.().catch(() => undefined);
+  // Browsers refuse full screen without a click or a key, as when a link opens a presentation. The next request may well succeed.
+  const hasGesture = navigator.userActivation?.isActive !== false;
+  void attempt(() => document.documentElement.requestFullscreen().then(() => true), TIMEOUT).then((isGranted) =>
+    store.setState({ isFullScreenRefused: hasGesture && isGranted !== true && !document.fullscreenElement }),
+  );
   // With the lock, Esc reaches the page and can close an overlay without ending full screen.
-  void keyboard?.lock?.(['Escape']).catch(() => undefined);
+  void attempt(() => keyboard()?.lock(['Escape']), TIMEOUT);
 }
 
 function leaveFullScreen(): void {
-  keyboard?.unlock?.();
-  if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined);
+  attemptNow(() => keyboard()?.unlock());
+  if (document.fullscreenElement) void attempt(() => document.exitFullscreen(), TIMEOUT);
 }

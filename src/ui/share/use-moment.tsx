@@ -45,10 +45,11 @@ export function useMoment(): Moment {
       };
       const preview = chosen.preview ? previewPage(session.scenario().name, lang) : '';
       const pending = momentAddress(session, view, chosen.notes, preview);
-      const [address, copied] = await Promise.all([pending, copyText(pending)]);
-      if (!wanted) return;
-      setLink(address);
-      say(copied ? 'copied' : 'by-hand');
+      const copying = copyText(pending);
+      const address = await pending;
+      if (wanted) setLink(address);
+      const isCopied = await copying;
+      if (wanted) say(isCopied ? 'copied' : 'by-hand');
     };
     void offer();
     return () => {

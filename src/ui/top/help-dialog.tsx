@@ -11,6 +11,7 @@ import { KEYBOARD_MAP, type MapRow } from '../keys/keyboard-map.ts';
 import { setSingleKeys, useSingleKeys } from '../keys/single-keys.ts';
 import { openDialog } from '../page-dialogs.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
+import { OfflineLine } from '../text/offline-status.tsx';
 import { EntryPoints } from './entry-points.tsx';
 
 export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
@@ -21,6 +22,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
       <h3>{help.what}</h3>
       <p className={styles.note}>{help.whatText}</p>
       <ManualLink>{help.manual}</ManualLink>
+      <OfflineLine />
       <h3>{help.tryThis}</h3>
       <TryThis onDone={onClose} />
       <p>

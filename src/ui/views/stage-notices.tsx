@@ -2,7 +2,8 @@
 import { useState } from 'react';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { NoticeBar, NoticeRow } from '../text/notice-bar.tsx';
-import { UpdateNotice } from '../text/update-notice.tsx';
+import { OfflineNotice } from '../text/offline-notice.tsx';
+import { StorageNotice } from '../text/storage-notice.tsx';
 import { useRejectedViewParameter } from './follow-scenes.ts';
 import { availableViews } from './view-list.ts';
 
@@ -11,7 +12,8 @@ export function StageNotices() {
     <>
       <NoticeBar />
       <RejectedView />
-      <UpdateNotice />
+      <StorageNotice />
+      <OfflineNotice />
     </>
   );
 }

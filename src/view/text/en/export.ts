@@ -93,6 +93,7 @@ export const EXPORT_EN = {
     tooLarge: (kibibytes: number) =>
       `This run is larger than ${kibibytes} KiB, the maximum for a file, because of its loaded disks. Share it as a link.`,
     saved: (name: string) => `Saved ${name}.`,
+    refused: 'The browser does not allow this page to save files.',
     requested: (name: string) => `Asked the browser to save ${name}.`,
     framed: 'The page around this frame may block downloads.',
     ownTab: 'Open in a new tab',

@@ -105,6 +105,26 @@ export const NOTICES_EN = {
     text: () => 'The other tab was closed; the run continues here.',
     wayOn: 'Press Play to continue.',
   },
+  'tab-diverged': {
+    text: () => 'The other tab is still open, so this tab continues with its own copy.',
+    wayOn: 'Changes here do not affect the other tab.',
+  },
+  'no-storage': {
+    text: () => 'The browser blocks site data, so the lab runs in memory.',
+    wayOn: 'Settings and course progress are not kept. To keep a run, copy its link under Share.',
+  },
+  'settings-not-kept': {
+    text: () => 'The browser’s local storage is full or blocked.',
+    wayOn: 'Changes to settings and course progress last only until a reload.',
+  },
+  'no-downloads': {
+    text: () => 'The browser does not allow this page to save files.',
+    wayOn: 'To keep a run, copy its link under Share.',
+  },
+  'no-clipboard': {
+    text: () => 'The browser does not allow this page to use the clipboard.',
+    wayOn: 'Copy the link from the address bar or from Share.',
+  },
   'limit-loaded': {
     text: () => 'The loaded disks of this run are too large in total.',
     wayOn: 'Undo an earlier one, or load a smaller directory.',

@@ -18,6 +18,7 @@ export const PRESENT_EN = {
   beat: (number: number, all: number): string => `Scene ${number}/${all}`,
   unnamed: (step: number): string => `Step ${step}`,
   dark: 'The screen is black. Press . to continue.',
+  noFullScreen: 'The browser did not allow full screen. Try its own command (F11).',
   noPopup: 'The browser blocked the speaker window.',
 
   /** In a lesson. */

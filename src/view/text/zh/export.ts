@@ -89,6 +89,7 @@ export const EXPORT_ZH: Exports = {
     expectation: (ok, text, frame) => `第 ${whole(frame)} 步${ok ? '通过' : '失败'}：${text}`,
     tooLarge: (kibibytes) => `由于加载了磁盘，此次运行超过了文件大小上限（${kibibytes} KiB）。请改用链接分享。`,
     saved: (name) => `已保存 ${name}。`,
+    refused: '浏览器不允许此页面保存文件。',
     requested: (name) => `已请求浏览器保存 ${name}。`,
     framed: '嵌入此框架的页面可能会阻止下载。',
     ownTab: '在新标签页中打开',

@@ -22,6 +22,7 @@ export const PRESENT_ZH: Words<typeof PRESENT_EN> = {
   beat: (number, all) => `场景 ${number}/${all}`,
   unnamed: (step) => `第 ${step} 步`,
   dark: '已黑屏。按 . 继续。',
+  noFullScreen: '浏览器不允许全屏。请尝试浏览器自带的全屏命令（F11）。',
   noPopup: '浏览器拦截了演讲者窗口。',
 
   fingers: '是哪个节点？请用手指比出它的编号。',

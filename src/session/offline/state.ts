@@ -1,0 +1,18 @@
+/** What the page knows about its offline copy and about newer versions. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { CopyProblem } from './protocol.ts';
+
+export type OfflineStatus =
+  | { readonly type: 'saving' | 'ready' }
+  /** `insecure`: the host uses plain http. `refused`: the browser has no service workers, or does not allow them. */
+  | { readonly type: 'insecure' | 'refused' }
+  | { readonly type: 'failed'; readonly problem: CopyProblem; readonly hasOlderCopy: boolean };
+
+export interface OfflineState {
+  /** Undefined on a page that stores no copy: an embed, or the development server. */
+  readonly status: OfflineStatus | undefined;
+  /** Loads the newer version that is waiting; undefined if there is none. */
+  readonly loadUpdate: (() => void) | undefined;
+}
+
+export const offlineStore: StoreApi<OfflineState> = createStore<OfflineState>(() => ({ status: undefined, loadUpdate: undefined }));

@@ -1,0 +1,17 @@
+/** Offers a newer version, or says that the offline copy cannot be completed. */
+import { Suspense } from 'react';
+import { useStore } from 'zustand';
+import { offlineStore } from '#session';
+import { later } from '../later.ts';
+
+const UpdateBar = later(async () => (await import('./offline-status.tsx')).UpdateBar);
+const FailureBar = later(async () => (await import('./offline-status.tsx')).FailureBar);
+
+export function OfflineNotice() {
+  const { status, loadUpdate } = useStore(offlineStore);
+  // An interrupted download continues by itself; the other causes need a person.
+  const needsAttention = status?.type === 'failed' && status.problem.cause !== 'network';
+  return (
+    <Suspense>{loadUpdate === undefined ? needsAttention && <FailureBar status={status} /> : <UpdateBar onLoad={loadUpdate} />}</Suspense>
+  );
+}
