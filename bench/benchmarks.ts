@@ -31,5 +31,6 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'seek', target: 'page', summary: 'seeking in a run of 100,000 events' },
   { name: 'playback', target: 'page', summary: 'CPU time per animation frame', module: 'playback-figures' },
   { name: 'logs-in-page', target: 'page', summary: 'the page reading 200 MB of logs (Linux only)', isLong: true },
+  { name: 'database', target: 'page', summary: 'the page opening etcd snapshots of 100 MB and 1 GB (Linux only)', isLong: true },
   { name: 'soak', target: 'page', summary: 'memory of a page that stays open', isLong: true },
 ];

@@ -127,7 +127,7 @@ async function openIn(browser: Browser, address: string, paths: readonly string[
 }
 
 /** Of the only page there is; the one that has worked most is not the browser's spare one. */
-async function processOf(browser: Browser): Promise<number> {
+export async function processOf(browser: Browser): Promise<number> {
   const session = await browser.newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   const pages = processInfo.filter(({ type }) => type === 'renderer').sort((a, b) => b.cpuTime - a.cpuTime);
@@ -135,7 +135,7 @@ async function processOf(browser: Browser): Promise<number> {
 }
 
 /** MB, as Linux counts them and Chromium's task manager shows them. */
-function memoryOf(pid: number): number {
+export function memoryOf(pid: number): number {
   const [own, shared] = [/RssAnon:\s+(\d+) kB/, /RssShmem:\s+(\d+) kB/].map((field) => Number(field.exec(status(pid))?.[1]));
   return ((own ?? 0) + (shared ?? 0)) / 1_000;
 }
@@ -143,7 +143,7 @@ function memoryOf(pid: number): number {
 const status = (pid: number) => readFileSync(`/proc/${pid}/status`, 'utf8');
 
 /** Seconds of processor so far, a hundredth being the kernel's unit. */
-function workOf(pid: number): number {
+export function workOf(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
   return (Number(fields[11]) + Number(fields[12])) / 100;
 }

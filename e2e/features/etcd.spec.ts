@@ -160,6 +160,26 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expect(panelOf(page).getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
 });
 
+test('a snapshot file and the directory of a restored member show their keys', async ({ page }) => {
+  const recorded = 'src/features/etcd/core/real/recorded-restored';
+  await openCluster(page);
+  await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
+  await panelOf(page).getByLabel('Choose files…').setInputFiles(`${recorded}/backup.db`);
+  const snapshot = page.getByRole('region', { name: 'Snapshot of a real etcd' });
+  await expect(snapshot.getByRole('region', { name: 'Keys at revision 5' }).getByRole('row', { name: /^city Bern/ })).toBeVisible();
+  await expectNoViolation(page, ['light', 'dark'], 'opened snapshot');
+  await snapshot.getByRole('spinbutton', { name: 'Revision' }).fill('1');
+  await expect(snapshot.getByText('No keys.')).toBeVisible();
+  await snapshot.getByRole('button', { name: 'Close the file' }).click();
+  await panelOf(page).getByLabel('Choose a folder…').setInputFiles(`${recorded}/member`);
+  const keys = page.getByRole('region', { name: 'Keys at revision 7' });
+  await expect(keys.getByRole('row', { name: /^result kept/ })).toBeVisible();
+  await keys.getByRole('searchbox', { name: 'Prefix' }).pressSequentially('af');
+  await expect(keys.getByRole('rowheader')).toHaveText(['after']);
+  await page.getByRole('slider', { name: 'Entry' }).fill('0');
+  await expect(page.getByText('The store after entry 1 is unknown')).toBeVisible();
+});
+
 test('a table keeps one line per row and scrolls sideways; the panel has the terminal only beside another view', async ({ page }) => {
   await openCluster(page);
   const terminals = new Terminals(page);

@@ -7,7 +7,7 @@ export const ETCD = {
   id: 'etcd',
   title: { en: 'etcd', zh: 'etcd' },
   icon: ICON,
-  opensFiles: { en: 'Open an etcd WAL', zh: '打开 etcd WAL' },
+  opensFiles: { en: 'Open etcd files', zh: '打开 etcd 文件' },
   dock: 'right',
   selects: true,
   option: 'etcd',

@@ -1,6 +1,9 @@
 /** Checks a member's directory of which nothing is known beforehand: what a machine that started from it would find, and etcd too. */
 import { diskOf } from '../golden-format.ts';
+import { decodeMetadata } from '../payload.ts';
 import { isFailure, readLog, validSnapshotEntries } from '../read.ts';
+import { CRC_RECORD, METADATA_RECORD } from '../record.ts';
+import { RecordReader } from '../record-reader.ts';
 import { recover } from '../recover.ts';
 import { listSegments } from '../segments.ts';
 import { loadSnapshot, readSnapshotFile, snapshotFiles } from '../snapshot-file.ts';
@@ -18,8 +21,22 @@ export function checkDirectory(files: ReadonlyMap<string, Uint8Array>): readonly
     { what: 'names', problem: checkNames(files) },
     { what: 'snapshot files', problem: checkSnapshots(files) },
     { what: 'reading as etcd', problem: checkReading(files) },
-    { what: 'starting strictly', problem: checkStart(files) },
+    ...(hasLargeId(files) ? [] : [{ what: 'starting strictly', problem: checkStart(files) } as const]),
   ];
+}
+
+/** A real member's id has 64 bits. A simulated node cannot hold it exactly, so it would reject the member's votes as damaged. */
+function hasLargeId(files: ReadonlyMap<string, Uint8Array>): boolean {
+  const disk = diskOf(files);
+  const segments = listSegments(disk);
+  if (segments.length === 0) return false;
+  const reader = new RecordReader(disk, segments, 'etcd');
+  for (let step = reader.next(); step !== 'end' && step !== 'failed'; step = reader.next()) {
+    const { type, from, to } = reader.record;
+    if (type === CRC_RECORD) reader.adoptCrc();
+    else return type === METADATA_RECORD && !Number.isSafeInteger(decodeMetadata(reader.buffer.subarray(from, to))?.nodeId ?? 0);
+  }
+  return false;
 }
 
 /** There are segments, and no gap between any two of them. */

@@ -81,12 +81,11 @@ export const FOUNDING_EN = {
 /** The opened log of a real etcd. */
 export const REAL_LOG_EN = {
   title: 'WAL of a real etcd',
-  open: 'Open the WAL of a real etcd',
+  open: 'Open the files of a real etcd',
   openMeans:
-    'Drop a member’s member/wal directory on the page, or choose its files. Step through the entries and see the store at each revision. Nothing leaves your browser.',
+    'Drop a snapshot file, or a member’s data directory as a folder or archive, on the page. Browse the keys at each revision and step through the log. Nothing leaves your browser.',
   choose: 'Choose files…',
-  reading: (size: string) => `Reading… ${size}`,
-  applying: (count: number) => `Applying… ${count} entries`,
+  chooseFolder: 'Choose a folder…',
   close: 'Close the log',
   proposedBy: (member: string) => `Proposed by ${member}`,
   voted: (member: string, to: string, term: number) =>
@@ -114,8 +113,6 @@ export const REAL_LOG_EN = {
   noChange: 'This entry changes no keys.',
   uncommitted: 'The log does not show that this entry was committed. It takes effect only if a later leader had it.',
   refused: (why: string) => `The request was rejected: ${why}`,
-  middle: (index: number) =>
-    `This log starts at entry ${index}. Earlier writes are in the member’s database file, which is not read, so the store cannot be shown.`,
   hasRights: 'This cluster has users and roles. Flotilla ignores them, so writes that were denied appear as successful.',
 
   asked: {
@@ -147,13 +144,18 @@ export const REAL_LOG_EN = {
   },
 
   problem: {
-    'no-segment': () => 'None of these files is an etcd WAL segment. Segments have names like 0000000000000000-0000000000000000.wal.',
+    'no-segment': () =>
+      'None of these files is an etcd WAL segment, database or snapshot. Segments have names like 0000000000000000-0000000000000000.wal.',
     'missing-segment': (file: string) => `The segment before ${file} is missing.`,
-    'two-members': (file: string) => `${file} belongs to the log of another member. Open one member at a time.`,
+    'two-members': (file: string) => `${file} belongs to another member or snapshot. Open one at a time.`,
     damaged: (file: string, offset: number) => `${file} is truncated or corrupt at byte ${offset}.`,
-    'too-large': (file: string, offset: number) => `The log is too large for the browser; reading stopped in ${file} at byte ${offset}.`,
+    'bad-meta': (file: string) => `${file} is corrupt: neither of its two meta pages is valid.`,
+    'bad-version': (file: string) => `${file} uses a version of the bbolt format that Flotilla cannot read.`,
+    truncated: (file: string, offset: number) => `${file} is incomplete: it ends after ${offset} bytes. Copy it again.`,
+    'bad-checksum': (file: string) => `${file} is corrupt: its content does not match its SHA-256 checksum.`,
+    'not-etcd': (file: string) => `${file} is a bbolt database, but not one of etcd: it has no “key” or “meta” bucket.`,
     empty: () => 'This log has no entries yet.',
-    unreadable: () => 'The browser could not read the files.',
+    unreadable: () => 'The files could not be read.',
     'bad-link': () => 'The link to this log is incomplete. Copy it again.',
   },
   until: (index: number) => `Entries up to ${index} are shown.`,

@@ -75,11 +75,10 @@ export const FOUNDING_ZH: Words<typeof FOUNDING_EN> = {
 
 export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
   title: '真实 etcd 的 WAL',
-  open: '打开真实 etcd 的 WAL',
-  openMeans: '将成员的 member/wal 目录拖到页面上，或选择其中的文件，即可逐条查看日志和各修订版本的存储。数据不会离开浏览器。',
+  open: '打开真实 etcd 的文件',
+  openMeans: '将快照文件或成员的数据目录（文件夹或压缩包）拖到页面上，即可浏览各修订版本的键，并逐条查看日志。数据不会离开浏览器。',
   choose: '选择文件…',
-  reading: (size) => `正在读取… ${size}`,
-  applying: (count) => `正在应用… ${count} 个条目`,
+  chooseFolder: '选择文件夹…',
   close: '关闭日志',
   proposedBy: (member) => `由 ${member} 提议`,
   voted: (member, to, term) => (member === to ? `任期 ${term} 中 ${member} 投票给自己。` : `任期 ${term} 中 ${member} 投票给 ${to}。`),
@@ -106,7 +105,6 @@ export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
   noChange: '该条目不修改任何键。',
   uncommitted: '日志未表明该条目已提交。只有之后的领导者持有它，它才会生效。',
   refused: (why) => `请求被拒绝：${why}`,
-  middle: (index) => `这份日志从条目 ${index} 开始。更早写入的内容在成员的数据库文件中，这里不读取它，所以无法显示存储。`,
   hasRights: '该集群配置了用户和角色。Flotilla 不检查权限，因此被拒绝的写入也会显示为成功。',
 
   asked: {
@@ -137,13 +135,17 @@ export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
   },
 
   problem: {
-    'no-segment': () => '这些文件都不是 etcd 的 WAL 段文件。段文件名形如 0000000000000000-0000000000000000.wal。',
+    'no-segment': () => '这些文件都不是 etcd 的 WAL 段文件、数据库或快照。段文件名形如 0000000000000000-0000000000000000.wal。',
     'missing-segment': (file) => `缺少 ${file} 之前的段文件。`,
-    'two-members': (file) => `${file} 属于另一个成员的日志。请一次打开一个成员。`,
+    'two-members': (file) => `${file} 属于另一个成员或快照。请一次只打开一个。`,
     damaged: (file, offset) => `${file} 在第 ${offset} 字节处被截断或损坏。`,
-    'too-large': (file, offset) => `日志过大，浏览器无法容纳；已在 ${file} 的第 ${offset} 字节处停止读取。`,
+    'bad-meta': (file) => `${file} 已损坏：两个元数据页都无效。`,
+    'bad-version': (file) => `${file} 使用了 Flotilla 无法读取的 bbolt 格式版本。`,
+    truncated: (file, offset) => `${file} 不完整：在第 ${offset} 字节处结束。请重新复制。`,
+    'bad-checksum': (file) => `${file} 已损坏：内容与其 SHA-256 校验和不符。`,
+    'not-etcd': (file) => `${file} 是 bbolt 数据库，但不属于 etcd：它没有“key”或“meta”桶。`,
     empty: () => '这份日志还没有条目。',
-    unreadable: () => '浏览器无法读取这些文件。',
+    unreadable: () => '无法读取这些文件。',
     'bad-link': () => '指向这份日志的链接不完整。请重新复制。',
   },
   until: (index) => `显示到条目 ${index} 为止。`,

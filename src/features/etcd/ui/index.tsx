@@ -19,8 +19,8 @@ export { takeFiles } from './opened-log.ts';
 
 const FIRST_RUN = 'etcd-put';
 
-useOpenedLog.subscribe(({ log }, before) => {
-  if ((log === undefined) !== (before.log === undefined)) showInstead(log && RealRun);
+useOpenedLog.subscribe(({ files }, before) => {
+  if ((files === undefined) !== (before.files === undefined)) showInstead(files && RealRun);
 });
 
 export function Panel() {

@@ -9,13 +9,14 @@ import { ETCD_WORDS } from '../text/index.ts';
 import { linkOf } from './log-link.ts';
 import styles from './real-run.module.css';
 
-export function LogWays({ log, index }: { readonly log: RealLog; readonly index: number }) {
-  const { realLog: words } = useWords(ETCD_WORDS);
+export function LogWays({ log, index, hasDatabase }: { readonly log: RealLog; readonly index: number; readonly hasDatabase: boolean }) {
+  const { realLog: words, storeFiles } = useWords(ETCD_WORDS);
   const [said, setSaid] = useState('');
   const copy = async () => {
     const link = await linkOf(log, index);
     const isCopied = link !== undefined && (await copyText(new URL(link, new URL('.', location.href)).href));
-    setSaid(link === undefined ? words.tooLong : isCopied ? words.copied : words.notCopied);
+    const copied = hasDatabase ? storeFiles.linkWithoutDatabase : words.copied;
+    setSaid(link === undefined ? words.tooLong : isCopied ? copied : words.notCopied);
   };
   const keep = async () => {
     const { name, bytes } = await joined(log);

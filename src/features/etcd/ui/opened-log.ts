@@ -1,27 +1,21 @@
-/** The log of a real etcd that is open: it stays in the browser's memory until it is closed. */
+/** The opened files of a real etcd. A database stays on disk, and is read again for each page of keys. */
 import { create } from 'zustand';
-import type { Source } from '#input';
-import { inPieces } from '#ui/export/in-pieces.ts';
+import { type Input, type Source, sourcesOfFiles } from '#input';
 import { broughtFor, openTab } from '#ui/tabs.ts';
-import { isSegment, type LogFile, type LogProblem, type RealLog, type RealRun, readRealLog, replaying } from '../core/index.ts';
-
-/** How far the opening is. */
-export interface Done {
-  readonly of: 'bytes' | 'entries';
-  readonly count: number;
-}
+import { isMemberFile, type OpenedSources, openSources, type Stage } from '../core/index.ts';
+import { cancellable, type Problem, problemOf, spool } from './reading.ts';
 
 interface Opened {
   /** Undefined: nothing is being opened. */
-  readonly done: Done | undefined;
-  readonly log: (RealLog & RealRun) | undefined;
-  /** Why there is none. */
-  readonly problem: LogProblem | undefined;
+  readonly done: { readonly stage: Stage; readonly fraction: number } | undefined;
+  readonly files: OpenedSources | undefined;
+  /** Why there are none. */
+  readonly problem: Problem | undefined;
   /** The entry that a link led to; else the last one is shown. */
   readonly index: number | undefined;
 }
 
-const NOTHING: Opened = { done: undefined, log: undefined, problem: undefined, index: undefined };
+const NOTHING: Opened = { done: undefined, files: undefined, problem: undefined, index: undefined };
 const store = create<Opened>(() => NOTHING);
 
 export const useOpenedLog = store;
@@ -34,37 +28,25 @@ export function closeLog(): void {
   store.setState(NOTHING);
 }
 
-export async function openLog(files: readonly LogFile[], index?: number): Promise<void> {
-  if (files.length === 0) return;
+export async function openLog(sources: readonly Source[], index?: number): Promise<void> {
+  if (sources.length === 0) return;
   closeLog();
   running = new AbortController();
   const { signal } = running;
-  const tell = (of: Done['of']) => (count: number) => {
-    if (!signal.aborted) store.setState({ done: { of, count } });
-  };
-  tell('bytes')(0);
-  const opened = await read(files, tell, signal);
-  if (!signal.aborted) store.setState({ ...opened, index });
+  const show = (stage: Stage, done: number, total: number) => store.setState({ done: { stage, fraction: done / total } });
+  show('unpacking', 0, 1);
+  const opened = await openSources(sources, { signal, spool, onProgress: cancellable(signal, show) }).then(
+    (files) => ({ files }),
+    (error: unknown) => ({ problem: problemOf(error) }),
+  );
+  if (!signal.aborted) store.setState({ ...NOTHING, ...opened, index });
 }
 
-async function read(files: readonly LogFile[], tell: (of: Done['of']) => (count: number) => void, stop: AbortSignal): Promise<Opened> {
-  try {
-    const log = await readRealLog(files, tell('bytes'));
-    const { member, cluster, entries, commit, problem, states, parts } = log;
-    if (entries.length === 0) return { ...NOTHING, problem };
-    const run = await inPieces(replaying(log), tell('entries'), stop);
-    return run === undefined ? NOTHING : { ...NOTHING, log: { member, cluster, entries, commit, problem, states, parts, ...run } };
-  } catch {
-    return { ...NOTHING, problem: { code: 'unreadable', file: '', offset: 0 } };
-  }
-}
-
-/** Files that were dropped on the page, if a segment is among them. */
-export async function takeFiles(sources: readonly Source[]): Promise<boolean> {
-  const files = sources.flatMap((source) => ('blob' in source ? [source.blob as File] : []));
-  if (!files.some(isSegment)) return false;
+/** Opens files that were dropped on the page, if a segment or a database is among them. */
+export async function takeFiles(sources: readonly Source[], { files }: Input): Promise<boolean> {
+  if (!files.some(isMemberFile)) return false;
   openTab('etcd');
-  void openLog(files);
+  void openLog(sources);
   return true;
 }
 
@@ -75,5 +57,5 @@ async function openLink(text: string): Promise<void> {
   const { unlinked } = await import('./log-link.ts');
   const linked = unlinked(text);
   if (linked === undefined) store.setState({ ...NOTHING, problem: { code: 'bad-link', file: '', offset: 0 } });
-  else await openLog([linked.file], linked.index);
+  else await openLog(sourcesOfFiles([linked.file]), linked.index);
 }

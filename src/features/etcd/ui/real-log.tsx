@@ -1,20 +1,24 @@
 /** The log of a real etcd: the way in, its entries, and the store with one of them in it. */
 import { type ChangeEvent, useMemo, useRef } from 'react';
+import { sourcesOfFiles } from '#input';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { type RealRun, type Step, textOfBytes } from '../core/index.ts';
-import { ETCD_WORDS, type RealLogText } from '../text/index.ts';
-import { askedText, bytesText, clipped, listedAround, problemText, storeAfter } from '../view/index.ts';
+import { ETCD_WORDS } from '../text/index.ts';
+import { askedText, clipped, listedAround, storeAfter } from '../view/index.ts';
 import styles from './etcd.module.css';
-import { type Done, openLog, useOpenedLog } from './opened-log.ts';
+import { closeLog, openLog, useOpenedLog } from './opened-log.ts';
 import { Read, Revisions } from './revisions.tsx';
+import { useProblemText } from './use-problem-text.ts';
 
 export function OpenLog() {
-  const { realLog: words } = useWords(ETCD_WORDS);
+  const { realLog: words, storeFiles } = useWords(ETCD_WORDS);
   const { done, problem } = useOpenedLog();
-  const input = useRef<HTMLInputElement>(null);
+  const problemText = useProblemText();
+  const fileInput = useRef<HTMLInputElement>(null);
+  const folderInput = useRef<HTMLInputElement>(null);
   const change = ({ currentTarget }: ChangeEvent<HTMLInputElement>) => {
-    const files = [...(currentTarget.files ?? [])];
+    const files = sourcesOfFiles(currentTarget.files ?? []);
     // The same files may be chosen again.
     currentTarget.value = '';
     void openLog(files);
@@ -24,22 +28,33 @@ export function OpenLog() {
       <h3>{words.open}</h3>
       <p className={styles.hint}>{words.openMeans}</p>
       {problem !== undefined && (
-        <p className={styles.alarm} role="alert">
-          {problemText(words, problem)}
+        <p ref={reveal} className={styles.alarm} role="alert">
+          {problemText(problem)}
         </p>
       )}
       <div className={styles.steps}>
-        <Button onClick={() => input.current?.click()}>{words.choose}</Button>
-        <span role="status">{progressText(words, done)}</span>
+        {done === undefined ? (
+          <>
+            <Button onClick={() => fileInput.current?.click()}>{words.choose}</Button>
+            <Button onClick={() => folderInput.current?.click()}>{words.chooseFolder}</Button>
+          </>
+        ) : (
+          <>
+            <Button onClick={closeLog}>{storeFiles.cancel}</Button>
+            <progress ref={reveal} value={done.fraction} aria-label={storeFiles.stage[done.stage]} />
+          </>
+        )}
+        <span role="status">{done && storeFiles.stage[done.stage]}</span>
       </div>
-      <input ref={input} type="file" accept=".wal" multiple hidden aria-label={words.choose} onChange={change} />
+      <input ref={fileInput} type="file" multiple hidden aria-label={words.choose} onChange={change} />
+      <input ref={folderInput} type="file" hidden aria-label={words.chooseFolder} onChange={change} {...{ webkitdirectory: '' }} />
     </section>
   );
 }
 
-function progressText(words: RealLogText, done: Done | undefined): string {
-  if (done === undefined) return '';
-  return done.of === 'bytes' ? words.reading(bytesText(done.count)) : words.applying(done.count);
+/** Files can be dropped while this part of the panel is scrolled out of sight. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }
 
 interface EntriesProps {
@@ -83,12 +98,13 @@ const MOST_TOLD = 8;
 
 interface EffectProps {
   readonly step: Step;
-  readonly isWhole: boolean;
+  /** The entry was applied to a known store. */
+  readonly isKnown: boolean;
   readonly isCommitted: boolean;
 }
 
 /** What the entry did. */
-export function Effect({ step: { changes, refused }, isWhole, isCommitted }: EffectProps) {
+export function Effect({ step: { changes, refused }, isKnown, isCommitted }: EffectProps) {
   const { etcd, realLog: words } = useWords(ETCD_WORDS);
   const told = changes.slice(0, MOST_TOLD).map(({ main, sub, isDeletion, kv }) => {
     const key = clipped(textOfBytes(kv.key));
@@ -99,7 +115,7 @@ export function Effect({ step: { changes, refused }, isWhole, isCommitted }: Eff
       {told}
       {changes.length > MOST_TOLD && <li>{etcd.moreKeys(changes.length - MOST_TOLD)}</li>}
       {refused !== undefined && <li>{words.refused(refused.text)}</li>}
-      {isWhole && refused === undefined && changes.length === 0 && <li>{words.noChange}</li>}
+      {isKnown && refused === undefined && changes.length === 0 && <li>{words.noChange}</li>}
       {!isCommitted && <li>{words.uncommitted}</li>}
     </ul>
   );

@@ -10,15 +10,15 @@ import { RecordedStage } from '#ui/stage/recorded-stage.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';
 import { Steps } from '#ui/timeline/transport.tsx';
 import { termLook } from '#view/frame';
-import type { RealLog, RealRun as Run } from '../core/index.ts';
+import type { OpenedSources, Step } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
-import { idText, problemText, recordingOf, termsOf, votedOf } from '../view/index.ts';
+import { factsOf, idText, type NamedLog as Log, recordingOf, termsOf, votedOf } from '../view/index.ts';
+import { DatabaseScreen, Skipped, Warnings } from './database-screen.tsx';
+import { KeyBrowser, StoreFacts } from './key-browser.tsx';
 import { LogWays } from './log-ways.tsx';
 import { closeLog, useOpenedLog } from './opened-log.ts';
 import { Effect, Entries, StoreAfter } from './real-log.tsx';
 import styles from './real-run.module.css';
-
-type Log = RealLog & Run;
 
 /** On the stage at once; of a longer log the part around the entry that is shown. */
 const MOST_FRAMES = 20_000;
@@ -38,15 +38,21 @@ function partAround({ steps }: Log, place: number): Part {
 
 export function RealRun() {
   const simulated = useSession();
-  const { log } = useOpenedLog();
+  const { files } = useOpenedLog();
+  const log = useMemo(
+    () => files?.log && { ...files.log, stored: (files.limitation !== 'foreign' && files.database?.members) || [] },
+    [files],
+  );
   useEffect(() => {
     simulated.pause();
     simulated.store.setState({ isFirst: false });
   }, [simulated]);
-  return log && <Opened log={log} />;
+  if (files === undefined) return null;
+  if (log !== undefined) return <Opened files={files} log={log} />;
+  return files.database && files.store && <DatabaseScreen files={files} database={files.database} store={files.store} />;
 }
 
-function Opened({ log }: { readonly log: Log }) {
+function Opened({ files, log }: Pick<ScreenProps, 'files' | 'log'>) {
   const { realLog: words } = useWords(ETCD_WORDS);
   const index = useOpenedLog((state) => state.index);
   const [part, setPart] = useState(() => partAround(log, (index ?? Number.POSITIVE_INFINITY) - (log.steps[0]?.index ?? 1)));
@@ -67,19 +73,20 @@ function Opened({ log }: { readonly log: Log }) {
   };
   return (
     <SessionContext value={session}>
-      <Screen log={log} from={part.from} choose={choose} />
+      <Screen files={files} log={log} from={part.from} choose={choose} />
     </SessionContext>
   );
 }
 
 interface ScreenProps {
+  readonly files: OpenedSources;
   readonly log: Log;
   /** The place of the first frame. */
   readonly from: number;
   readonly choose: (place: number) => void;
 }
 
-function Screen({ log, from, choose }: ScreenProps) {
+function Screen({ files, log, from, choose }: ScreenProps) {
   const { realLog: words } = useWords(ETCD_WORDS);
   const session = useSession();
   const root = useMarks(session);
@@ -100,7 +107,7 @@ function Screen({ log, from, choose }: ScreenProps) {
           <h1>
             {words.title} <small>{words.member(idText(log.member), log.steps.length)}</small>
           </h1>
-          <LogWays log={log} index={step.index} />
+          <LogWays log={log} index={step.index} hasDatabase={files.database !== undefined} />
           <Button kind="strong" onClick={closeLog}>
             {words.close}
           </Button>
@@ -108,7 +115,11 @@ function Screen({ log, from, choose }: ScreenProps) {
         <RecordedStage refusal={words.refusedHere} />
         <div className={styles.said}>
           <p className={styles.sentence}>{told}</p>
-          <Effect step={step} isWhole={log.isWhole} isCommitted={step.index <= log.commit} />
+          <Effect
+            step={step}
+            isKnown={log.base !== undefined && step.index > log.base}
+            isCommitted={step.index <= Math.max(log.commit, log.base ?? 0)}
+          />
           <p className={styles.hint}>{[votedOf(words, log, place), words.noRoles].filter(Boolean).join(' ')}</p>
           <Announcer text={told} step={place} />
         </div>
@@ -117,27 +128,33 @@ function Screen({ log, from, choose }: ScreenProps) {
           <Steps />
         </div>
         <div className={styles.store}>
-          <Warnings log={log} />
+          <Warnings files={files} />
           <Entries steps={log.steps} place={place} onChoose={choose} />
           {log.isWhole && <StoreAfter log={log} step={step} onChoose={(index) => choose(index - first)} />}
+          <StoredKeys files={files} log={log} step={step} />
+          <Skipped />
         </div>
       </section>
     </main>
   );
 }
 
-function Warnings({ log: { problem, steps, isWhole, hasRights } }: { readonly log: Log }) {
-  const { realLog: words } = useWords(ETCD_WORDS);
-  const said = [
-    ...(problem === undefined ? [] : [`${problemText(words, problem)} ${words.until(steps.at(-1)?.index ?? 0)}`]),
-    ...(isWhole ? [] : [words.middle(steps[0]?.index ?? 1)]),
-    ...(hasRights ? [words.hasRights] : []),
-  ];
-  return said.map((text) => (
-    <p key={text} className={styles.warning}>
-      {text}
-    </p>
-  ));
+/** The keys after the entry if they are known, and else the newest ones. */
+function StoredKeys({ files, log, step }: Pick<ScreenProps, 'files' | 'log'> & { readonly step: Step }) {
+  const words = useWords(ETCD_WORDS);
+  const { store, database, limitation } = files;
+  if (store === undefined) return null;
+  const { base = 0, isWhole, steps } = log;
+  const isLinked = limitation === undefined;
+  const isKnown = isLinked && step.index >= base;
+  const source = base < (steps.at(-1)?.index ?? 0) ? words.storeFiles.replayed(base) : words.storeFiles.applied(base);
+  return (
+    <>
+      {isLinked && !isWhole && <p className={styles.hint}>{isKnown ? source : words.storeFiles.unknownAt(step.index)}</p>}
+      <KeyBrowser store={store} revision={isKnown ? step.revision : store.revision} />
+      <StoreFacts store={store} facts={database === undefined ? [] : factsOf(words, database)} />
+    </>
+  );
 }
 
 /** All entries, in the colours of their terms. */

@@ -3,12 +3,13 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeEntry, readRealLog, replay } from '../core/index.ts';
+import { memoryFile } from '../core/real/bbolt.testkit.ts';
 import { requests, writes } from '../core/replica/entries.testkit.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { askedText, listedAround, problemText, readAt, storeAfter, storeScene } from './index.ts';
 
 const NAME = '0000000000000000-0000000000000000.wal';
-const FILE = new File([readFileSync(new URL(`../core/real/recorded/${NAME}`, import.meta.url))], NAME);
+const FILE = memoryFile(NAME, readFileSync(new URL(`../core/real/recorded/${NAME}`, import.meta.url)));
 
 test('every entry says what it asks for', async () => {
   const { steps } = replay(await readRealLog([FILE]));
@@ -64,8 +65,8 @@ test('the store after an entry is drawn from its last revisions as from the whol
 });
 
 test('files that are no log are refused in a sentence', async () => {
-  const { problem } = await readRealLog([new File(['hello'], 'db')]);
+  const { problem } = await readRealLog([memoryFile('db', new Uint8Array(5))]);
   expect(problemText(ETCD_WORDS.en.realLog, problem ?? expect.unreachable())).toMatch(/^None of these files is an etcd WAL segment/);
-  const cut = await readRealLog([new File([FILE.slice(0, 0x350)], NAME)]);
+  const cut = await readRealLog([{ ...FILE, size: 0x350 }]);
   expect(problemText(ETCD_WORDS.en.realLog, cut.problem ?? expect.unreachable())).toBe(`${NAME} is truncated or corrupt at byte 832.`);
 });

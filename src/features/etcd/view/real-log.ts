@@ -1,5 +1,5 @@
 /** The entries of an opened log in words. */
-import { type Asked, type LogProblem, prefixEnd, type RealRun, type Step, textOfBytes, writesBetween } from '../core/index.ts';
+import { type Asked, type FileProblem, prefixEnd, type RealRun, type Step, textOfBytes, writesBetween } from '../core/index.ts';
 import type { RealLogText } from '../text/index.ts';
 import { clipped, MOST, readAt, type StoreScene, storeScene } from './scene.ts';
 
@@ -51,7 +51,7 @@ export function idText(id: bigint): string {
   return BigInt.asUintN(64, id).toString(16);
 }
 
-export function problemText({ problem }: RealLogText, { code, file, offset }: LogProblem): string {
+export function problemText({ problem }: RealLogText, { code, file, offset }: FileProblem): string {
   return problem[code](file, offset);
 }
 

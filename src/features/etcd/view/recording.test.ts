@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { entriesOf, roleOf } from '#sim';
 import { readRealLog, replay } from '../core/index.ts';
+import { memoryFile } from '../core/real/bbolt.testkit.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { recordingOf, termsOf, votedOf } from './index.ts';
 
 const NAME = '0000000000000000-0000000000000000.wal';
-const FILE = new File([readFileSync(new URL(`../core/real/recorded-three/${NAME}`, import.meta.url))], NAME);
+const FILE = memoryFile(NAME, readFileSync(new URL(`../core/real/recorded-three/${NAME}`, import.meta.url)));
 
 async function opened() {
   const log = await readRealLog([FILE]);

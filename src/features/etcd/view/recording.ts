@@ -1,7 +1,7 @@
 /** The opened log of a real member as a run that is looked at on the stage: a frame for each entry. */
 import type { Entry } from '#raft';
 import { type ClusterSetup, DEFAULT_SETUP, type Frame, type NodeView, unborn } from '#sim';
-import type { RealLog, RealRun, Step } from '../core/index.ts';
+import type { MemberContext, RealLog, RealRun, Step } from '../core/index.ts';
 import type { RealLogText } from '../text/index.ts';
 import { askedText, idText } from './real-log.ts';
 
@@ -15,8 +15,11 @@ export interface RealMember {
   readonly name: string;
 }
 
-export function membersOf({ member, steps }: Pick<RealLog & RealRun, 'member' | 'steps'>): readonly RealMember[] {
-  const names = new Map<bigint, string>();
+/** `stored`: the members in the log's database. A log that starts in the middle rarely names them. */
+export type NamedLog = RealLog & RealRun & { readonly stored?: readonly MemberContext[] };
+
+export function membersOf({ member, steps, stored = [] }: NamedLog): readonly RealMember[] {
+  const names = new Map(stored.map(({ id, name }) => [id, name || idText(id)]));
   for (const { asked } of steps) {
     if (asked.type === 'members' && !names.has(asked.member)) names.set(asked.member, idText(asked.member));
     if (asked.type === 'name' && asked.name !== '') names.set(asked.member, asked.name);
@@ -40,7 +43,7 @@ export function toldOf(words: RealLogText, members: readonly RealMember[], step:
 }
 
 /** For whom the member had voted by then; undefined: for nobody in that term. */
-export function votedOf(words: RealLogText, log: RealLog & RealRun, place: number): string | undefined {
+export function votedOf(words: RealLogText, log: NamedLog, place: number): string | undefined {
   const { term = 0, vote = 0n } = log.states[place] ?? {};
   const members = membersOf(log);
   const [own, other] = [log.member, vote].map((id) => members.find((each) => each.id === id)?.name ?? idText(id));
@@ -74,7 +77,7 @@ interface Part {
  * The frames of a part of the log. Of the others nothing is known but that they are members: a log tells neither who led nor what they had.
  * The member itself has no role either: who voted for itself may have lost.
  */
-export function recordingOf(words: RealLogText, log: RealLog & RealRun, { from, to }: Part) {
+export function recordingOf(words: RealLogText, log: NamedLog, { from, to }: Part) {
   const members = membersOf(log);
   const nodeOf = (id: bigint) => members.findIndex((each) => each.id === id) + 1;
   const own = nodeOf(log.member);
@@ -87,6 +90,12 @@ export function recordingOf(words: RealLogText, log: RealLog & RealRun, { from, 
   }));
   const snapshot = { term: 0, index: (log.steps[0]?.index ?? 1) - 1 };
   const conf = new Conf(nodeOf);
+  const added = new Set(
+    log.steps.flatMap(({ asked }) => (asked.type === 'members' && /add|learner/.test(asked.change) ? asked.member : [])),
+  );
+  for (const { id, isLearner, peerUrls } of log.stored ?? []) {
+    if (!added.has(id)) conf.add({ asked: { type: 'members', change: isLearner ? 'learner' : 'add', member: id, peerUrls } });
+  }
   for (const step of log.steps.slice(0, from)) conf.add(step);
   let nodes: readonly NodeView[] = members.map((_, i) => unborn(i + 1));
   const frames = log.steps.slice(from, to).map((step, number): Frame => {
@@ -124,7 +133,7 @@ class Conf {
     this.nodeOf = nodeOf;
   }
 
-  add({ asked }: Step): void {
+  add({ asked }: Pick<Step, 'asked'>): void {
     if (asked.type !== 'members' || asked.change === 'update') return;
     const node = this.nodeOf(asked.member);
     const [voters, learners] = [this.now.voters, this.now.learners].map((ids) => ids.filter((id) => id !== node));

@@ -9,7 +9,8 @@ import { encodeEntry } from '../wire/entry.ts';
 import { Writer } from '../wire/protobuf.ts';
 import { PUT_REQUEST } from '../wire/requests.ts';
 import { make } from '../wire/schema.ts';
-import { joined, type LogFile, readRealLog } from './log.ts';
+import type { ReadableFile } from './files.ts';
+import { joined, readRealLog } from './log.ts';
 import { replay } from './replay.ts';
 
 const NAME = '0000000000000000-0000000000000000.wal';
@@ -25,16 +26,16 @@ const ANSWERED: Readonly<Record<number, string>> = {
 };
 
 /** As in the browser; `size`: with zeros behind the bytes. */
-function fileOf(bytes: Uint8Array, { name = NAME, size = bytes.length } = {}): LogFile & { readonly most: () => number } {
+function fileOf(bytes: Uint8Array, { name = NAME, size = bytes.length } = {}): ReadableFile & { readonly most: () => number } {
   let most = 0;
   return {
     name,
     size,
-    slice: (from, to) => {
-      most = Math.max(most, to);
-      const part = new Uint8Array(Math.min(to, size) - from);
-      part.set(bytes.subarray(from, to));
-      return { arrayBuffer: async () => part.buffer };
+    read: async (offset, length) => {
+      most = Math.max(most, offset + length);
+      const part = new Uint8Array(length);
+      part.set(bytes.subarray(offset, offset + length));
+      return part;
     },
     most: () => most,
   };
@@ -62,13 +63,13 @@ test('every entry is named, and the store at each revision is what the real etcd
 test('of a segment with 64 MB of zeros only the beginning is read', async () => {
   const file = fileOf(RECORDED, { size: 64_000_000 });
   const heard: number[] = [];
-  expect((await readRealLog([file], (bytes) => heard.push(bytes))).entries).toHaveLength(16);
+  expect((await readRealLog([file], { progress: (bytes) => void heard.push(bytes) })).entries).toHaveLength(16);
   expect(file.most()).toBeLessThan(2_000_000);
   expect(heard).toHaveLength(1);
 });
 
 test('what is wrong with files is told, and what stands before it is kept', async () => {
-  const problemOf = async (...files: LogFile[]) => {
+  const problemOf = async (...files: ReadableFile[]) => {
     const { problem, entries } = await readRealLog(files);
     return `${problem?.code} ${problem?.offset} after ${entries.length}`;
   };
@@ -127,6 +128,16 @@ test('a log that begins in the middle is said to; a received snapshot makes one'
   const log = await readRealLog([fileOf(received)]);
   expect(log).toMatchObject({ problem: undefined, entries: [{ index: 33 }] });
   expect(await readRealLog([fileOf(segmentOf([2, '10011801'], [2, '10021821']))])).toMatchObject({ problem: { code: 'damaged' } });
+});
+
+test('an entry may replace entries of a segment that was removed; a snapshot of another term replaces the log', async () => {
+  const indexesOf = async (...records: Parameters<typeof segmentOf>) => {
+    const { entries, problem } = await readRealLog([fileOf(segmentOf(...records))]);
+    return problem ?? entries.map(({ index }) => index);
+  };
+  expect(await indexesOf([2, '10011809'], [2, '10021807'], [2, '10021808'])).toEqual([7, 8]);
+  expect(await indexesOf([2, '10011801'], [2, '10011802'], [5, '08021003'], [2, '10031803'])).toEqual([3]);
+  expect(await indexesOf([2, '10011801'], [2, '10011802'], [5, '08021001'], [2, '10031803'])).toEqual([1, 2, 3]);
 });
 
 /** Records with these types and contents, in frames and with their checksums. */

@@ -4,13 +4,7 @@
  */
 import { crc32c } from '#wal';
 import { Reader } from '../wire/protobuf.ts';
-
-/** A `File` of the browser is one. */
-export interface LogFile {
-  readonly name: string;
-  readonly size: number;
-  slice(from: number, to: number): { arrayBuffer(): Promise<ArrayBuffer> };
-}
+import type { FileProblem, Progress, ReadableFile } from './files.ts';
 
 export interface RealEntry {
   readonly index: number;
@@ -18,28 +12,6 @@ export interface RealEntry {
   /** 0: a request; 1 and 2: a change of members. */
   readonly type: number;
   readonly data: Uint8Array;
-}
-
-/** Why the log was not read, or not to its end. */
-export interface LogProblem {
-  readonly code: /** None of the files is a segment. */
-    | 'no-segment'
-    /** The segment before `file` is not there. */
-    | 'missing-segment'
-    /** Two segments with the same number, or of different members. */
-    | 'two-members'
-    /** From `offset` on there is no whole record. */
-    | 'damaged'
-    | 'too-large'
-    /** No entries. */
-    | 'empty'
-    /** The file system refused, or an entry holds what no etcd writes. */
-    | 'unreadable'
-    /** It came by a link that is not whole. */
-    | 'bad-link';
-  readonly file: string;
-  /** In bytes. */
-  readonly offset: number;
 }
 
 /** Raft's hard state, as the member saved it. */
@@ -58,17 +30,26 @@ export interface RealLog {
   readonly entries: readonly RealEntry[];
   /** Known as committed when the member stopped; entries above mostly are, too. */
   readonly commit: number;
-  readonly problem: LogProblem | undefined;
+  readonly problem: FileProblem | undefined;
+  /** The log was created by `snapshot restore`, so the store was not empty at entry 1. */
+  readonly isRestored: boolean;
+  /** Older entries were left out to save memory. */
+  readonly isShortened: boolean;
   /** At the place of each entry: what was saved last before the next one came. */
   readonly states: readonly RealState[];
   /** What was read of each segment: behind it are zeros, or nothing that can be read. */
-  readonly parts: readonly { readonly file: LogFile; readonly bytes: number }[];
+  readonly parts: readonly { readonly file: ReadableFile; readonly bytes: number }[];
 }
 
 /** A part that is read at once. */
 const PIECE = 1_048_576;
-/** Content kept of all segments together, zeros not counted: two full segments. */
-const MOST_BYTES = 2 * PIECE * 64;
+/** The most that is kept of a log, and of a log whose older entries are also in the database. */
+export const LOG_LIMITS = {
+  alone: { bytes: 128 * PIECE, entries: 500_000 },
+  applied: { bytes: 16 * PIECE, entries: 20_000 },
+} as const;
+/** While reading, a log may exceed its limits by this factor, so that entries are dropped in batches. */
+const SLACK = 1.125;
 const LENGTH_BYTES = 8;
 
 const METADATA = 1;
@@ -79,26 +60,49 @@ const SNAPSHOT = 5;
 
 const SEGMENT = /^([0-9a-f]{16})-[0-9a-f]{16}\.wal$/;
 
-export function isSegment({ name }: Pick<LogFile, 'name'>): boolean {
+export function isSegment({ name }: Pick<ReadableFile, 'name'>): boolean {
   return SEGMENT.test(name);
 }
 
-/** All that can be read of the segments among these files. `progress` hears the bytes read so far. Throws what reading a file throws. */
-export async function readRealLog(files: readonly LogFile[], progress?: (bytes: number) => void): Promise<RealLog> {
-  const log = new Gathered();
-  const segments = files.filter(isSegment).sort((a, b) => (a.name < b.name ? -1 : 1));
-  if (segments.length === 0) log.fail('no-segment');
+export interface LogOptions {
+  /** The consistent index of the member's database. Entries up to it are not needed for the store, so fewer of them are kept. */
+  readonly applied?: number | undefined;
+  readonly progress?: Progress | undefined;
+}
+
+/** Reads the segments among these files, and keeps the newest entries that fit. Throws what reading a file throws. */
+export async function readRealLog(files: readonly ReadableFile[], { applied = 0, progress }: LogOptions = {}): Promise<RealLog> {
+  const log = new Gathered(applied);
+  const all = files.filter(isSegment).sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (all.length === 0) log.fail('no-segment');
+  const segments = newestSegments(all, applied);
+  log.isShortened = segments.length < all.length;
+  const total = segments.reduce((sum, { size }) => sum + size, 0);
   let before: number | undefined;
   for (const file of segments) {
     const number = Number.parseInt(file.name, 16);
     if (before === number) log.fail('two-members', file.name);
     else if (before !== undefined && number !== before + 1) log.fail('missing-segment', file.name);
-    else await readSegment(log, file, progress);
+    else await readSegment(log, file, () => progress?.(log.bytes, total));
     if (log.problem !== undefined) break;
     before = number;
   }
   if (log.problem === undefined && log.entries.length === 0) log.fail('empty');
+  log.shorten(1);
   return log;
+}
+
+/** Leaves out the segments whose entries would all be dropped. Only the last segment has preallocated space, so its size says nothing. */
+function newestSegments(segments: readonly ReadableFile[], applied: number): readonly ReadableFile[] {
+  let bytes = 0;
+  for (let first = segments.length - 2; first > 0; first--) {
+    const { name, size } = segments[first] as ReadableFile;
+    bytes += size;
+    const firstIndex = Number.parseInt(name.slice(17), 16);
+    const isTwin = Number.parseInt(name, 16) === Number.parseInt(segments[first - 1]?.name ?? '', 16);
+    if (bytes >= LOG_LIMITS[firstIndex <= applied ? 'applied' : 'alone'].bytes && !isTwin) return segments.slice(first);
+  }
+  return segments;
 }
 
 /**
@@ -108,17 +112,17 @@ export async function readRealLog(files: readonly LogFile[], progress?: (bytes: 
 export async function joined({
   parts,
 }: Pick<RealLog, 'parts'>): Promise<{ readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> }> {
-  const pieces = await Promise.all(parts.map(({ file, bytes }) => file.slice(0, bytes).arrayBuffer()));
+  const pieces = await Promise.all(parts.map(({ file, bytes }) => file.read(0, bytes)));
   const bytes = new Uint8Array(pieces.reduce((sum, { byteLength }) => sum + byteLength, 0));
   let at = 0;
   for (const piece of pieces) {
-    bytes.set(new Uint8Array(piece), at);
+    bytes.set(piece, at);
     at += piece.byteLength;
   }
   return { name: parts[0]?.file.name ?? '', bytes };
 }
 
-async function readSegment(log: Gathered, file: LogFile, progress: ((bytes: number) => void) | undefined): Promise<void> {
+async function readSegment(log: Gathered, file: ReadableFile, progress: () => void | Promise<void>): Promise<void> {
   const pieces = new Pieces(file);
   const kept = log.bytes;
   const part = { file, bytes: 0 };
@@ -132,33 +136,40 @@ async function readSegment(log: Gathered, file: LogFile, progress: ((bytes: numb
     const length = (high % 2 ** 24) * 2 ** 32 + low;
     const padding = high >= 2 ** 31 ? (high >>> 24) & 7 : 0;
     const end = at + LENGTH_BYTES + length + padding;
-    if (end > file.size) return log.fail('damaged', file.name, at);
-    if (kept + end > MOST_BYTES) return log.fail('too-large', file.name, at);
+    if (end > file.size || length > LOG_LIMITS.alone.bytes) return log.fail('damaged', file.name, at);
     const problem = log.add(await pieces.take(at + LENGTH_BYTES, length));
     if (problem !== undefined) return log.fail(problem, file.name, at);
     at = end;
     part.bytes = at;
     log.bytes = kept + at;
-    if (pieces.isFresh()) progress?.(log.bytes);
+    if (!pieces.isFresh()) continue;
+    log.shorten(SLACK);
+    await progress();
   }
 }
 
-/** A window that moves over a file. */
+/** A window that moves forward over a file. No byte is read twice, so a compressed file is unpacked once. */
 class Pieces {
-  private readonly file: LogFile;
-  private piece = new Uint8Array(0);
+  private readonly file: ReadableFile;
+  private buffer = new Uint8Array(0);
+  private piece = this.buffer;
   private from = 0;
   private fresh = false;
 
-  constructor(file: LogFile) {
+  constructor(file: ReadableFile) {
     this.file = file;
   }
 
   /** Good until the next call. */
   async take(at: number, length: number): Promise<Uint8Array> {
-    if (at < this.from || at + length > this.from + this.piece.length) {
+    if (at + length > this.from + this.piece.length) {
+      const kept = this.piece.subarray(at - this.from);
       const end = Math.min(this.file.size, at + Math.max(length, PIECE));
-      this.piece = new Uint8Array(await this.file.slice(at, end).arrayBuffer());
+      const added = await this.file.read(at + kept.length, end - at - kept.length);
+      if (end - at > this.buffer.length) this.buffer = new Uint8Array(2 * (end - at));
+      this.buffer.set(kept);
+      this.buffer.set(added, kept.length);
+      this.piece = this.buffer.subarray(0, end - at);
       this.from = at;
       this.fresh = true;
     }
@@ -178,22 +189,46 @@ class Gathered implements RealLog {
   cluster = 0n;
   entries: RealEntry[] = [];
   states: RealState[] = [];
-  parts: { readonly file: LogFile; bytes: number }[] = [];
-  problem: LogProblem | undefined;
+  parts: { readonly file: ReadableFile; bytes: number }[] = [];
+  problem: FileProblem | undefined;
+  isRestored = false;
+  isShortened = false;
   bytes = 0;
+  private readonly applied: number;
+  /** Of the data of `entries`. */
+  private keptBytes = 0;
   private crc = 0;
   private state: RealState = { term: 0, vote: 0n, commit: 0 };
+
+  constructor(applied: number) {
+    this.applied = applied;
+  }
+
+  /** Drops the oldest entries if the log exceeds its limits by the factor `slack`. The newest entry always stays. */
+  shorten(slack: number): void {
+    const { entries } = this;
+    let dropped = 0;
+    const exceeds = (factor: number) => {
+      const limit = LOG_LIMITS[(entries[dropped]?.index ?? 0) <= this.applied ? 'applied' : 'alone'];
+      return this.keptBytes > limit.bytes * factor || entries.length - dropped > limit.entries * factor;
+    };
+    if (!exceeds(slack)) return;
+    while (dropped < entries.length - 1 && exceeds(1)) this.keptBytes -= entries[dropped++]?.data.length ?? 0;
+    entries.splice(0, dropped);
+    this.states.splice(0, dropped);
+    this.isShortened ||= dropped > 0;
+  }
 
   get commit(): number {
     return this.state.commit;
   }
 
-  fail(code: LogProblem['code'], file = '', offset = 0): void {
+  fail(code: FileProblem['code'], file = '', offset = 0): void {
     this.problem = { code, file, offset };
   }
 
   /** One record, without its frame. */
-  add(record: Uint8Array): LogProblem['code'] | undefined {
+  add(record: Uint8Array): FileProblem['code'] | undefined {
     const fields = fieldsOf(record);
     if (fields === undefined) return 'damaged';
     const { 1: type = 0n, 2: crc = 0n } = fields.numbers;
@@ -208,7 +243,7 @@ class Gathered implements RealLog {
     return BigInt(this.crc) === crc ? this.addContent(Number(type), data) : 'damaged';
   }
 
-  private addContent(type: number, data: Uint8Array): LogProblem['code'] | undefined {
+  private addContent(type: number, data: Uint8Array): FileProblem['code'] | undefined {
     const content = fieldsOf(data);
     if (content === undefined) return 'damaged';
     const { 1: first = 0n, 2: second = 0n, 3: third = 0n } = content.numbers;
@@ -219,27 +254,45 @@ class Gathered implements RealLog {
         this.cluster = second;
         return undefined;
       case ENTRY:
-        return this.addEntry({ type: Number(first), term: Number(second), index: Number(third), data: content.data?.slice() ?? NO_DATA });
+        return this.addEntry({
+          type: Number(first),
+          term: Number(second),
+          index: Number(third),
+          data: content.data ? new Uint8Array(content.data) : NO_DATA,
+        });
       case STATE:
         this.state = { term: Number(first), vote: second, commit: Number(third) };
         if (this.states.length > 0) this.states[this.states.length - 1] = this.state;
         return undefined;
       case SNAPSHOT:
-        // Received from the leader: what it has in it is not in the log.
-        if (Number(first) > (this.entries.at(-1)?.index ?? 0)) [this.entries, this.states] = [[], []];
+        this.addSnapshot(Number(first), Number(second));
         return undefined;
       default:
         return 'damaged';
     }
   }
 
-  /** One that is there already takes the place of that and of all after it. */
-  private addEntry(entry: RealEntry): LogProblem['code'] | undefined {
+  private addSnapshot(index: number, term: number): void {
+    const { entries } = this;
+    const place = index - (entries[0]?.index ?? 1);
+    // A restore writes one entry for each member, and a snapshot of these entries before any leader exists.
+    this.isRestored ||= index > 0 && index === entries.length && entries.every((entry) => entry.type !== 0 && entry.term === 1);
+    // A snapshot that does not match the log came from the leader, and replaces the log.
+    if (place >= 0 && entries[place]?.term !== term) this.truncate(0);
+  }
+
+  private truncate(length: number): void {
+    for (const { data } of this.entries.splice(length)) this.keptBytes -= data.length;
+    this.states.length = length;
+  }
+
+  /** An entry replaces the one with its index and all later ones. Those may start in a segment that was removed. */
+  private addEntry(entry: RealEntry): FileProblem['code'] | undefined {
     const place = entry.index - (this.entries[0]?.index ?? entry.index);
-    if (entry.index < 1 || place < 0 || place > this.entries.length) return 'damaged';
-    this.entries.length = place;
+    if (entry.index < 1 || place > this.entries.length) return 'damaged';
+    if (place < this.entries.length) this.truncate(Math.max(0, place));
     this.entries.push(entry);
-    this.states.length = place;
+    this.keptBytes += entry.data.length;
     this.states.push(this.state);
     return undefined;
   }

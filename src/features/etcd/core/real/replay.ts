@@ -1,6 +1,7 @@
 /** What the entries of a real etcd's log ask for, and what each does to the store: applied in their order, as the member did. */
 import type { EntryId } from '#raft';
 import { type EtcdError, isError } from '../api/errors.ts';
+import type { AlarmMember } from '../api/responses.ts';
 import { type Bytes, dataOf } from '../bytes.ts';
 import { decodeContext } from '../replica/members.ts';
 import { type Applied, Replica } from '../replica/replica.ts';
@@ -9,6 +10,7 @@ import { KeyIndex } from '../store/key-index.ts';
 import { decodeEntry, type EntryRequest } from '../wire/entry.ts';
 import { Reader } from '../wire/protobuf.ts';
 import { bytes, choice, decode, type Schema, schema, text, uint64 } from '../wire/schema.ts';
+import type { StoredLease } from './database.ts';
 import type { RealEntry, RealLog } from './log.ts';
 
 const CHANGES = ['add', 'remove', 'update', 'learner'] as const;
@@ -34,10 +36,10 @@ export interface Step extends EntryId {
   readonly asked: Asked;
   /** The last 16 bits of the id of the member that proposed it, with which the ids of its requests begin; undefined: nobody's request. */
   readonly proposer: number | undefined;
-  /** Empty where the log begins in the middle. */
+  /** Empty unless the entry comes after the run's `base`. */
   readonly changes: readonly Change[];
   readonly refused: EtcdError | undefined;
-  /** Of the store, with this entry in it. */
+  /** Of the store after this entry; valid from the run's `base` on. */
   readonly revision: number;
   readonly compacted: number;
 }
@@ -54,27 +56,40 @@ export interface RealRun {
   readonly writes: readonly Write[];
   /** All changes by their keys. */
   readonly past: KeyIndex;
-  /** The log begins at its first entry. If not, nobody can say from it what the store had, and the steps have no changes. */
+  /** The log starts with an empty store, so it alone determines every revision. */
   readonly isWhole: boolean;
+  /** The last entry that the initial store contains; later ones were applied. Undefined: the store is unknown. */
+  readonly base: number | undefined;
+  /** After the last entry. */
+  readonly leases: readonly StoredLease[];
+  readonly alarms: readonly AlarmMember[];
   /** Some entries are about users and roles; writes that were refused for that reason are shown as done. */
   readonly hasRights: boolean;
 }
 
-/** Leases are of no interest but for their keys. */
-const SHORTEST_TTL = 1;
+/** Seconds. etcd raises a shorter TTL to this, with its default election timeout. */
+export const SHORTEST_TTL = 2;
 
-/** Yields how many entries are done: a full segment can take seconds. */
-export function* replaying({ entries }: Pick<RealLog, 'entries'>): Generator<number, RealRun> {
-  const isWhole = entries.length === 0 || entries[0]?.index === 1;
-  const replica = new Replica({ shortestTtl: SHORTEST_TTL });
+type Log = Pick<RealLog, 'entries'> & Partial<Pick<RealLog, 'isRestored'>>;
+
+export function startsEmpty({ entries, isRestored }: Log): boolean {
+  return !isRestored && (entries[0]?.index ?? 1) === 1;
+}
+
+/** Applies the entries to `start`, or else to an empty store if the log starts with one. Yields how many entries are done. */
+export function* replaying(log: Log, start?: Replica): Generator<number, RealRun> {
+  const isWhole = start === undefined && startsEmpty(log);
+  const replica = start ?? new Replica({ shortestTtl: SHORTEST_TTL });
+  const base = isWhole ? 0 : start?.applied;
+  const isRepeated = repetitionTest(replica);
   const past = new KeyIndex();
   const steps: Step[] = [];
   const writes: Write[] = [];
-  for (const entry of entries) {
+  for (const entry of log.entries) {
     const { index, term, type, data } = entry;
-    const applied = isWhole ? replica.apply(type === 0 ? data : undefined, index) : undefined;
+    const applied = base === undefined ? undefined : replica.apply(type === 0 ? data : undefined, index);
     const { revision, compacted } = replica.store;
-    const refused = applied !== undefined && isError(applied.answer) ? applied.answer : undefined;
+    const refused = applied !== undefined && isError(applied.answer) && !isRepeated(applied.request) ? applied.answer : undefined;
     const changes = applied?.changes ?? [];
     steps.push({
       index,
@@ -90,10 +105,22 @@ export function* replaying({ entries }: Pick<RealLog, 'entries'>): Generator<num
     for (const change of changes) past.add(change);
     yield steps.length;
   }
-  return { steps, writes, past, isWhole, hasRights: steps.some(({ asked }) => asked.type === 'rights') };
+  const leases = replica.leases.all().map(({ id, ttl }) => ({ id, ttl }));
+  const hasRights = steps.some(({ asked }) => asked.type === 'rights');
+  return { steps, writes, past, isWhole, base, leases, alarms: replica.alarms.get(), hasRights };
 }
 
-export function replay(log: Pick<RealLog, 'entries'>): RealRun {
+/**
+ * etcd 3.4 advances the consistent index only when a key changes, so its database can already contain a later lease or compaction.
+ * Applying that entry again fails, although the request succeeded.
+ */
+function repetitionTest({ leases, store: { compacted } }: Replica): (request: EntryRequest) => boolean {
+  const granted = new Set(leases.all().map(({ id }) => id));
+  return ({ leaseGrant, compaction }) =>
+    leaseGrant === undefined ? compaction !== undefined && compaction.revision <= compacted : granted.has(leaseGrant.id);
+}
+
+export function replay(log: Log): RealRun {
   const work = replaying(log);
   for (;;) {
     const { done, value } = work.next();

@@ -1,0 +1,82 @@
+/** The time and memory that the page needs to open a snapshot of etcd and list its first keys. */
+import { createHash } from 'node:crypto';
+import { appendFileSync, closeSync, createReadStream, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser } from 'playwright';
+import { keyBucket, metaBucket, writeBolt } from '../src/features/etcd/core/real/bbolt.testkit.ts';
+import { type Context, type Figure, figure } from './benchmark.ts';
+import { inBrowser } from './in-browser.ts';
+import { memoryOf, processOf, workOf } from './logs-in-page.ts';
+
+const MAX_MEMORY = 300;
+/** Small values make many records, and the index grows with their number. */
+const VALUE = 'v'.repeat(256);
+const RECORDS_PER_MB = 2_670;
+
+/** Writes a snapshot of about that size in which every key is distinct. */
+export async function writeSnapshot(path: string, megabytes: number): Promise<void> {
+  const count = Math.ceil(megabytes * RECORDS_PER_MB);
+  function* changes() {
+    for (let main = 2; main < count + 2; main++) {
+      const key = `/registry/pods/default/pod-${(main * 7_919) % 1_000_000_007}`;
+      yield { main, sub: 0, isDeletion: false, kv: { key, value: VALUE, createRevision: main, modRevision: main, version: 1, lease: 0n } };
+    }
+  }
+  const file = openSync(path, 'w');
+  const buckets = { key: keyBucket(changes()), meta: metaBucket({ consistent_index: count + 4 }) };
+  writeBolt((bytes, offset) => writeSync(file, bytes, 0, bytes.length, offset), buckets);
+  closeSync(file);
+  const hash = createHash('sha256');
+  for await (const piece of createReadStream(path)) hash.update(piece);
+  appendFileSync(path, hash.digest());
+}
+
+export async function measureOpening(
+  browser: Browser,
+  address: string,
+  paths: readonly string[],
+  label: string,
+): Promise<readonly Figure[]> {
+  const page = await browser.newPage({ reducedMotion: 'reduce' });
+  await page.goto(`${address}?layout=lab#etcd-put`);
+  await page.locator('[data-settled="true"]').waitFor();
+  await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
+  const input = page.getByLabel('Choose files…');
+  await input.waitFor({ state: 'attached' });
+  const pid = await processOf(browser);
+  const [before, began] = [memoryOf(pid), workOf(pid)];
+  let peak = before;
+  const sampling = setInterval(() => {
+    peak = Math.max(peak, memoryOf(pid));
+  }, 20);
+  try {
+    await input.setInputFiles([...paths]);
+    await page.getByRole('heading', { name: /^Keys at revision/ }).waitFor({ timeout: 600_000 });
+    const opened = workOf(pid);
+    await page.getByRole('columnheader', { name: 'Modified' }).waitFor({ timeout: 600_000 });
+    return [
+      figure(`${label}: CPU time to open`, opened - began, 's'),
+      figure(`${label}: CPU time of a listing`, workOf(pid) - opened, 's'),
+      figure(`${label}: memory before`, before, 'MB'),
+      { ...figure(`${label}: peak memory`, peak, 'MB'), isFailure: peak > MAX_MEMORY },
+    ];
+  } finally {
+    clearInterval(sampling);
+  }
+}
+
+export async function benchmark({ root, dist, isSmoke }: Context): Promise<readonly Figure[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'flotilla-database-'));
+  const path = join(folder, 'snapshot.db');
+  const figures: Figure[] = [];
+  try {
+    for (const megabytes of isSmoke ? [1] : [100, 1_000]) {
+      await writeSnapshot(path, megabytes);
+      figures.push(...(await inBrowser(root, dist, (browser, address) => measureOpening(browser, address, [path], `${megabytes} MB`))));
+    }
+    return figures;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}

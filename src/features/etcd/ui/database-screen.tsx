@@ -1,0 +1,60 @@
+/** An opened snapshot or database file, in place of the simulated run. */
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import type { Database, OpenedSources, RealStore } from '../core/index.ts';
+import { ETCD_WORDS } from '../text/index.ts';
+import { factsOf, warningsOf } from '../view/index.ts';
+import { KeyBrowser, StoreFacts } from './key-browser.tsx';
+import { closeLog, useOpenedLog } from './opened-log.ts';
+import styles from './real-run.module.css';
+import { useProblemText } from './use-problem-text.ts';
+
+interface DatabaseScreenProps {
+  readonly files: OpenedSources;
+  readonly database: Database;
+  readonly store: RealStore;
+}
+
+export function DatabaseScreen({ files, database, store }: DatabaseScreenProps) {
+  const words = useWords(ETCD_WORDS);
+  const title = database.isSnapshot ? words.storeFiles.snapshot : words.storeFiles.database;
+  return (
+    <main>
+      <section className={`${styles.screen} ${styles.database}`} aria-label={title}>
+        <header className={styles.head}>
+          <h1>
+            {title} <small>{database.file.name}</small>
+          </h1>
+          <Button kind="strong" onClick={closeLog}>
+            {words.storeFiles.close}
+          </Button>
+        </header>
+        <div className={styles.keys}>
+          <Warnings files={files} />
+          <KeyBrowser store={store} revision={store.revision} />
+        </div>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
+        <div className={styles.store} tabIndex={0}>
+          <StoreFacts store={store} facts={factsOf(words, database)} />
+          <Skipped />
+        </div>
+      </section>
+    </main>
+  );
+}
+
+export function Warnings({ files }: { readonly files: OpenedSources }) {
+  const problemText = useProblemText();
+  return [...files.inputProblems.map(problemText), ...warningsOf(useWords(ETCD_WORDS), files)].map((text) => (
+    <p key={text} className={styles.warning}>
+      {text}
+    </p>
+  ));
+}
+
+/** Names the files that were given but not read. */
+export function Skipped() {
+  const { storeFiles: words } = useWords(ETCD_WORDS);
+  const skipped = useOpenedLog(({ files }) => files?.unused) ?? [];
+  return skipped.length > 0 && <p className={styles.hint}>{words.skipped(skipped.join(', '))}</p>;
+}
