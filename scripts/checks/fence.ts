@@ -47,6 +47,10 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/[^/]+\/view\//, may: ['#input', '#raft', '#sim', '#view/', 'd3'] },
   { of: /^features\/[^/]+\/ui\//, may: [...UI, ...EDITOR, '#ui/'] },
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
+  {
+    of: /^features\/own-raft\/sandbox\//,
+    may: ['#node', '#scenario', 'sucrase', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
+  },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },
   {

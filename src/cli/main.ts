@@ -29,6 +29,7 @@ export const SUBCOMMANDS: ReadonlyMap<string, () => Promise<{ readonly COMMAND: 
   ['wal', () => import('./wal.ts')],
   ['chaos', () => import('./chaos.ts')],
   ['counterexample', () => import('./counterexample.ts')],
+  ['own', () => import('./own.ts')],
   ['transcripts', () => import('./transcripts.ts')],
 ]);
 

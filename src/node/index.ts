@@ -65,6 +65,7 @@ export type {
   Recording,
   Rpc,
   SavedState,
+  Verdict,
   VoteArgs,
   VoteReply,
 } from './raft-program.ts';

@@ -18,12 +18,24 @@ export interface Recording {
   readonly nodes: readonly (readonly number[])[];
 }
 
+/** Why a recorded run failed a check. `features/own-raft` defines the rules; the three texts are in the program's notation. */
+export interface Verdict {
+  readonly stage: number;
+  readonly rule: string;
+  /** The frame of the mistake, and its node; 0 if no single node is to blame. */
+  readonly frame: number;
+  readonly node: NodeId;
+  readonly field: string;
+  readonly found: string;
+  readonly expected: string;
+}
+
 /** Where the answers of a user's program come from. */
 export type ProgramCode =
   /** A link. `source` is present only if its author included it; it is shown, and never run by opening the link. */
-  | { readonly recording: Recording; readonly source?: string; readonly digest?: never }
+  | { readonly recording: Recording; readonly verdict?: Verdict; readonly source?: string; readonly digest?: never }
   /** A program that this page is running. `digest` tells its versions apart; the scenario never holds the source. */
-  | { readonly digest: number; readonly recording?: never; readonly source?: never };
+  | { readonly digest: number; readonly recording?: never; readonly verdict?: never; readonly source?: never };
 
 export interface LogEntry {
   readonly term: Term;
@@ -110,7 +122,7 @@ export type ProgramProblem =
   /** `expected` is written in type notation, which is the same in every language. */
   | { readonly kind: 'bad-output'; readonly field: string; readonly expected: string; readonly found: string }
   | { readonly kind: 'not-json' | 'exited'; readonly text: string }
-  | { readonly kind: 'time' | 'memory' | 'output-size' | 'effects' | 'timers' | 'recording-ended' };
+  | { readonly kind: 'time' | 'memory' | 'output-size' | 'effects' | 'timers' | 'extra-line' | 'recording-ended' };
 
 interface CallBase {
   readonly input: ProgramInput;

@@ -22,9 +22,12 @@ export {
   seedsOf,
 } from './campaign.ts';
 export { type ChaosOptions, type ChaosRun, chaosRun, type Failure } from './chaos.ts';
+export { DrivenRun, play, type Timed } from './driven-run.ts';
+export { Driver } from './driver.ts';
 export { type CallsVerdict, verdictOfKey } from './key-verdict.ts';
 export { BUDGET, checkLinearizable, type Verdict } from './linearizability.ts';
 export type { Minimised } from './minimise.ts';
+export { Oddities } from './oddities.ts';
 export { NEVER, type Operation, type OperationResult } from './operation.ts';
 export { goalOf, PATIENCE, PREDICATES, type PredicateName } from './predicates.ts';
 export { PROBES } from './probes.ts';
@@ -41,5 +44,5 @@ export {
   type SearchProgress,
   search,
 } from './search.ts';
-export { STRATEGIES, type Strategy } from './swarm.ts';
+export { pick, STRATEGIES, type Strategy, type Swarm, type Trouble } from './swarm.ts';
 export { CountedRun, type RuleTally, type Tally, type Times } from './tally.ts';

@@ -1,13 +1,17 @@
 /** Turns a run of a user's program into a scenario that reproduces it without the program. */
-import type { Recording } from '#node';
+import type { Recording, Verdict } from '#node';
 import type { Frame } from '#sim';
 import type { Scenario } from './scenario.ts';
 
 /**
  * `frames`: the frames of `scenario` from frame 0 on. The result ends at the last of them and has no later acts.
- * It contains the program's source only if `source` is given.
+ * It contains the program's source only if `extras` does.
  */
-export function recordRun(scenario: Scenario, frames: readonly Frame[], source?: string): Scenario {
+export function recordRun(
+  scenario: Scenario,
+  frames: readonly Frame[],
+  extras: { readonly verdict?: Verdict; readonly source?: string } = {},
+): Scenario {
   const positions = new Map<string, number>();
   const nodes = Array.from({ length: scenario.cluster.voters }, (): number[] => []);
   for (const { event, handled = [] } of frames) {
@@ -18,5 +22,5 @@ export function recordRun(scenario: Scenario, frames: readonly Frame[], source?:
   }
   const recording: Recording = { version: 1, frames: frames.length - 1, lines: [...positions.keys()], nodes };
   const acts = scenario.acts.slice(0, frames.filter(({ event }) => event.type === 'command').length);
-  return { ...scenario, cluster: { ...scenario.cluster, code: source === undefined ? { recording } : { recording, source } }, acts };
+  return { ...scenario, cluster: { ...scenario.cluster, code: { recording, ...extras } }, acts };
 }

@@ -187,7 +187,21 @@ const recording = v.pipe(
   }),
   v.check(({ lines, nodes }) => nodes.every((answers) => answers.every((position) => position < lines.length))),
 );
-const code = v.object({ recording, source: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LIMIT))) });
+const quoted = v.pipe(v.string(), v.maxLength(400));
+const verdict = v.object({
+  stage: whole(1, 5),
+  rule: text(40),
+  frame: whole(0, LIMITS.frames),
+  node: whole(0, LIMITS.machines),
+  field: quoted,
+  found: quoted,
+  expected: quoted,
+});
+const code = v.object({
+  recording,
+  verdict: v.exactOptional(verdict),
+  source: v.exactOptional(v.pipe(v.string(), v.maxLength(SOURCE_LIMIT))),
+});
 
 const givenText = (longest: number) => v.exactOptional(v.pipe(text(longest), v.regex(GIVEN_TEXT)));
 const givenRow = v.pipe(

@@ -20,6 +20,7 @@ export const HANDLERS_EN = {
     'output-size': 'The output of one call is larger than 1 MB.',
     effects: 'One call had more than 1,000 effects. Look for a loop that sends, applies or prints without end.',
     timers: 'More than 100 timers are running on one node.',
+    'extra-line': 'The program wrote more than one line for one input line.',
     'recording-ended': 'The recording has no answer for this call.',
   },
   fails: (node: NodeId, handler: string) => `Node ${node} stops in ${handler}.`,

@@ -19,6 +19,7 @@ export const HANDLERS_ZH: Words<typeof HANDLERS_EN> = {
     'output-size': '一次调用的输出超过了 1 MB。',
     effects: '一次调用产生了超过 1,000 个效果。请检查是否有不停发送、应用或打印的循环。',
     timers: '一个节点上有超过 100 个计时器在运行。',
+    'extra-line': '程序对一行输入写出了不止一行。',
     'recording-ended': '录制中没有这次调用的回答。',
   },
   fails: (node, handler) => `节点 ${node} 在 ${handler} 中停止。`,

@@ -47,6 +47,7 @@ type Input = ProgramInput & { readonly node: number };
 /** Runs one node. `answer` takes an input line and returns the output line; it never throws. */
 export class Host {
   readonly #class: RaftClass;
+  readonly #lineOf: (error: Error) => number | undefined;
   #raft: Raft | undefined;
   #peers: readonly number[] = [];
   /** The effects of the current call, as JSON. Encoding them at once copies each message when it is sent. */
@@ -55,7 +56,9 @@ export class Host {
   #reported: LogEntry[] = [];
   #persisted: LogEntry[] = [];
 
-  constructor(raftClass: RaftClass) {
+  /** `lineOf` returns the line of the program's source that threw an error. */
+  constructor(raftClass: RaftClass, lineOf: (error: Error) => number | undefined = () => undefined) {
+    this.#lineOf = lineOf;
     this.#class = raftClass;
   }
 
@@ -66,7 +69,7 @@ export class Host {
       return `{"result":${result},"effects":[${this.#effects.join()}],"state":${JSON.stringify(this.#state())}}`;
     } catch (error) {
       if (this.#effects.length > EFFECT_LIMIT) return '{"error":"","limit":"effects"}';
-      return JSON.stringify(error instanceof Error ? { error: String(error), stack: error.stack } : { error: String(error) });
+      return JSON.stringify({ error: String(error), line: error instanceof Error ? this.#lineOf(error) : undefined });
     }
   }
 

@@ -13,11 +13,17 @@ const LONGEST_TIMER = 600_000;
 /** The most characters of a program's text that a problem quotes. */
 const QUOTED = 300;
 
-const LIMITS = ['time', 'memory', 'output-size', 'effects', 'recording-ended'] as const;
+const LIMITS = ['time', 'memory', 'output-size', 'effects', 'extra-line', 'recording-ended'] as const;
 
 /** Returns the line that stands for a call without an answer, so that a recording can hold it. */
 export function problemLine(kind: (typeof LIMITS)[number] | 'exited', text = ''): string {
   return JSON.stringify({ error: text, limit: kind });
+}
+
+/** Returns a line that has the same problem, and is short enough for a link. */
+export function shortLine(line: string, problem: ProgramProblem): string {
+  if (problem.kind === 'output-size' || problem.kind === 'effects') return problemLine(problem.kind);
+  return problem.kind === 'not-json' ? problem.text : line;
 }
 
 /** What an output line is checked against. */

@@ -4,7 +4,7 @@ import { KeyValue, type ProgramInput, type ProgramState, type ProgressView, type
 import type { Index, NodeId } from '#raft';
 import { EntryEncoder, messageOf, type RpcMessage } from './messages.ts';
 import { lastId, Observer } from './observer.ts';
-import { commonLength, readOutput } from './output.ts';
+import { commonLength, readOutput, shortLine } from './output.ts';
 import { ELECTION_TIMER, Timers } from './timers.ts';
 
 /** A computation that yields input lines and is resumed with the program's output lines. */
@@ -74,7 +74,10 @@ export class ProgramProcess {
     const line = yield JSON.stringify({ node: this.#config.id, ...input });
     const output = readOutput(line, { input, peers: this.#peers, before, saved: this.saved });
     const clock = this.timers.millis;
-    if (output.problem !== undefined) return { input, line, clock, isForced, before, problem: output.problem };
+    if (output.problem !== undefined) {
+      const { problem } = output;
+      return { input, line: shortLine(line, problem), clock, isForced, before, problem };
+    }
     const { result, effects, after, saved } = output;
     for (const effect of effects) this.#changeTimers(effect);
     const timers = this.timers.names();

@@ -1,0 +1,83 @@
+import { describe, expect, test } from 'vitest';
+import { fetchProgram } from '#programs';
+import { loadRunOptions, runScenario } from '#scenario';
+import { BUGS } from '../../bugs.testkit.ts';
+import { edited, native, REFERENCE } from '../../programs.testkit.ts';
+import { RULE_SOURCES } from '../referee/rules.ts';
+import { type CheckFailure, type CheckOptions, check, finish } from './check.ts';
+
+function failureOf(source: string, options: CheckOptions = {}): CheckFailure | undefined {
+  return finish(check(native(source), options)).failure;
+}
+
+function withBug(name: string): string {
+  const [, , ...edits] = BUGS.find(([each]) => each === name) ?? expect.unreachable(name);
+  return edited(REFERENCE, ...edits);
+}
+
+test('the reference program passes every stage', () => {
+  const { stages, failure } = finish(check(native(REFERENCE), { runs: 15 }));
+  expect(failure?.verdict).toBeUndefined();
+  expect(stages.map(({ stage, passed, runs }) => [stage, passed, runs])).toEqual([1, 2, 3, 4, 5].map((stage) => [stage, true, 15]));
+});
+
+test('a program that never calls persist passes the stages before crashes', () => {
+  const report = finish(check(native(REFERENCE.replaceAll('this.env.persist();', '')), { runs: 6, shrinks: false }));
+  expect(report.failure?.verdict).toMatchObject({ stage: 4, rule: 'persist-vote' });
+});
+
+test('every rule has a planted bug', () => {
+  expect(BUGS.map(([, rule]) => rule)).toEqual(expect.arrayContaining(Object.keys(RULE_SOURCES)));
+});
+
+test.each(BUGS)('a program that %s fails %s', (_name, rule, ...edits) => {
+  expect(failureOf(edited(REFERENCE, ...edits), { shrinks: false })?.verdict.rule).toBe(rule);
+});
+
+describe('the reported run', () => {
+  test.each([
+    ['commits an entry of an earlier term', 25],
+    ['always truncates', 20],
+    ['never decrements nextIndex', 70],
+  ])('of a program that %s has at most %i steps, and its recording has the same frames', async (name, most) => {
+    const source = withBug(name);
+    const { scenario, retry } = failureOf(source) ?? expect.unreachable();
+    expect(retry.steps).toBeLessThanOrEqual(most);
+    const recorded = runScenario(scenario, retry.steps, await loadRunOptions(scenario, fetchProgram)).last;
+    expect(recorded.hash).toBe(runScenario(scenario, retry.steps, { program: native(source) }).last.hash);
+    expect(JSON.stringify(scenario)).not.toContain('lastApplied');
+  });
+
+  test('blames the call that did not reset the timer, and continues to the early election', () => {
+    const { verdict, scenario, retry } = failureOf(withBug('does not reset its timer at a heartbeat')) ?? expect.unreachable();
+    const { frames, last } = runScenario(scenario, retry.steps, { program: native(withBug('does not reset its timer at a heartbeat')) });
+    expect([frames[verdict.frame]?.handled?.at(-1)?.input.type, last.handled?.at(-1)?.input.type]).toEqual(['appendEntries', 'timer']);
+  });
+
+  test('is tried first by the next check, and does not fail the fixed program', () => {
+    const source = withBug('skips the log check for heartbeats');
+    const { retry } = failureOf(source) ?? expect.unreachable();
+    expect(finish(check(native(source), { retry })).stages).toMatchObject([{ stage: 3, passed: false, runs: 1 }]);
+    expect(failureOf(REFERENCE, { retry, runs: 1 })).toBeUndefined();
+  });
+});
+
+test('without the referee, a bug fails by the safety property that it violates', () => {
+  expect(failureOf(withBug('votes twice'), { hasReferee: false, shrinks: false })?.verdict).toMatchObject({
+    rule: 'violation',
+    field: 'election-safety',
+  });
+  expect(failureOf(withBug('starts nextIndex at 1'), { hasReferee: false, runs: 3 })).toBeUndefined();
+});
+
+test('state that outlives a start is reported as such, and not as a wrong rule', () => {
+  const source = `let starts = 0; ${edited(REFERENCE, ["'election', 150, 300", "'election', 150 + (starts++ % 97), 300"])}`;
+  expect(failureOf(source)?.verdict.rule).toBe('not-deterministic');
+});
+
+test('messages that multiply without end fail with one verdict and a short run', () => {
+  const failure = failureOf(
+    edited(REFERENCE, ['+ 1;\n      this.advanceCommitIndex();', '+ 1; this.advanceCommitIndex(); this.broadcast();']),
+  );
+  expect([failure?.verdict.rule, failure?.retry.steps]).toEqual(['too-busy', 300]);
+});

@@ -1,0 +1,134 @@
+/** The five stages. A run is a function of its stage and its seed. */
+import { Driver, Oddities, pick, STRATEGIES, type Swarm, type Timed, type Trouble } from '#proof';
+import { type NodeId, Random } from '#raft';
+import type { Command } from '#sim';
+import { addDenseFaults } from './dense-faults.ts';
+import { awaitLeader, awaitWrites, heal, holdSteady, PATIENCE } from './progress.ts';
+import { FIRST_STAGE_WITH_CRASHES, type Subject, Trial } from './trial.ts';
+
+export const STAGES = [1, 2, 3, 4, 5] as const;
+export type Stage = (typeof STAGES)[number];
+
+export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = { 1: 10, 2: 10, 3: 40, 4: 40, 5: 200 };
+
+const NETWORK_FAULTS: readonly Trouble[] = ['pause', 'partition', 'one-way', 'links', 'museum', 'campaign'];
+
+export interface StageRun {
+  readonly trial: Trial;
+  /** The commands before the network was healed. Undefined in the scripted stages. */
+  readonly faults?: readonly Timed[];
+}
+
+/** `number` counts the runs of a stage from 0. The first has three nodes. */
+export function stageRun(subject: Subject, stage: Stage, seed: number, number: number): StageRun {
+  const runSeed = new Random(seed, stage, number).next() >>> 0;
+  const voters = number % 2 === 0 ? 3 : 5;
+  if (stage > 2) {
+    const trial = (number % 3 === 0 ? denseRun : swarmRun)(subject, stage, runSeed, number);
+    const faults = [...trial.run.timed];
+    recover(trial);
+    return { trial, faults };
+  }
+  const trial = new Trial(subject, stage, { ...subject.cluster, voters }, runSeed);
+  (stage === 1 ? elect : replicate)(trial, idsOf(trial));
+  return { trial };
+}
+
+function idsOf(trial: Trial): readonly NodeId[] {
+  return trial.head.nodes.map(({ id }) => id);
+}
+
+/** Cuts a node off, and returns the others. */
+function isolate(trial: Trial, node: NodeId): readonly NodeId[] {
+  const others = idsOf(trial).filter((id) => id !== node);
+  trial.act({ type: 'partition', groups: [[node], others] });
+  return others;
+}
+
+function elect(trial: Trial, all: readonly NodeId[]): void {
+  const first = awaitLeader(trial, all);
+  holdSteady(trial);
+  awaitLeader(trial, isolate(trial, first));
+  heal(trial);
+  awaitLeader(trial, all);
+  holdSteady(trial);
+}
+
+function replicate(trial: Trial, all: readonly NodeId[]): void {
+  awaitWrites(trial, all, ['a']);
+  awaitWrites(trial, all, ['b', 'c', 'd']);
+  const leader = awaitLeader(trial, all);
+  const others = isolate(trial, (leader % all.length) + 1);
+  awaitWrites(trial, others, ['e']);
+  awaitWrites(trial, others, ['f', 'g']);
+  heal(trial);
+  awaitWrites(trial, all, ['h']);
+}
+
+function denseRun(subject: Subject, stage: Stage, seed: number, number: number): Trial {
+  const random = new Random(seed, 1);
+  const network = pick(random, [{}, {}, { reorder: true }, { reorder: true, duplicate: 300 }]);
+  const trial = new Trial(subject, stage, { ...subject.cluster, voters: number % 2 === 0 ? 3 : 5, ...network }, seed);
+  addDenseFaults(trial, random, 300 + random.below(500));
+  return trial;
+}
+
+/** Draws faults as the chaos campaigns of the etcd core do. */
+function swarmRun(subject: Subject, stage: Stage, seed: number, number: number): Trial {
+  const random = new Random(seed, 1);
+  const swarm = drawSwarm(subject, stage, random, number);
+  const trial = new Trial(subject, stage, swarm.cluster, seed);
+  const driver = new Driver(swarm, random, new Oddities(swarm, random));
+  const events = stage === 5 ? 200 + random.below(1_000) : 200 + random.below(400);
+  // Ticks that send nothing do not count, so that a program which polls a timer meets as many faults as any other.
+  for (let counted = 0; counted < events && trial.head.number < 5 * events && trial.failure === undefined; ) {
+    const { event, flights, number: frame } = trial.head;
+    const isIdle = event.type === 'origin' || event.type === 'boot' || (event.type === 'timer' && flights.at(-1)?.sentIn !== frame);
+    const command = isIdle ? undefined : allowed(driver.next(trial.run), stage);
+    if (!isIdle) counted += 1;
+    if (command !== undefined) trial.act(command);
+    else if (!trial.step()) heal(trial);
+    if (trial.head.number === frame) break;
+  }
+  return trial;
+}
+
+/** Ends all faults. The cluster must then commit a write, and the clients' history must be linearizable. */
+export function recover(trial: Trial, patience: number = PATIENCE): void {
+  while (trial.head.nodes.some(({ incarnation }) => incarnation === 0) && trial.step());
+  heal(trial);
+  awaitWrites(trial, idsOf(trial), ['end'], patience);
+  trial.checkHistory();
+}
+
+function allowed(command: Command | undefined, stage: Stage): Command | undefined {
+  if (command?.type === 'crash') return stage < FIRST_STAGE_WITH_CRASHES ? undefined : { type: 'crash', node: command.node };
+  return command?.type === 'forget-leader' ? undefined : command;
+}
+
+/** Each run leaves out about half of the kinds of faults, so that the others meet more often. */
+function drawSwarm({ cluster }: Subject, stage: Stage, random: Random, number: number): Swarm {
+  const seldom = (values: readonly number[]) => (random.below(3) === 0 ? pick(random, values) : 0);
+  const strategy = STRATEGIES[number % STRATEGIES.length] ?? 'swarm';
+  const isTimed = strategy === 'moments' || strategy === 'museum';
+  const crashes = stage === FIRST_STAGE_WITH_CRASHES || (stage === 5 && random.below(2) === 0);
+  const troubles: Trouble[] = [...NETWORK_FAULTS.filter(() => random.below(2) === 0), ...(crashes ? (['crash', 'crash'] as const) : [])];
+  const network = {
+    latency: pick(random, [1_000, 8_000, 30_000]),
+    jitter: pick(random, [0, 6_000, 60_000]),
+    reorder: random.below(2) === 0,
+    loss: seldom([20, 100, 300]),
+    duplicate: seldom([20, 200]),
+  };
+  const clients = { clientRetries: pick(random, [0, 0, 3]), callTimeout: pick(random, [100_000, 1_000_000]) };
+  const voters = pick(random, stage === 5 ? [1, 2, 3, 3, 3, 3, 4, 5, 5, 5] : [3, 3, 5]);
+  return {
+    cluster: { ...cluster, voters, ...(isTimed && random.below(4) > 0 ? {} : network), ...(stage === 5 && clients) },
+    strategy,
+    troubles: troubles.length > 0 ? troubles : ['partition'],
+    oddities: stage === 5 && random.below(4) === 0 ? ['clocks'] : [],
+    calm: pick(random, isTimed ? [25, 50, 100] : [6, 12, 25, 50]),
+    pace: pick(random, [6, 15, 40]),
+    disks: 0,
+  };
+}

@@ -1,0 +1,114 @@
+/** The rules that the referee checks, each with its place in the paper. The texts state them; docs/own-raft.md lists what they allow. */
+import type { AppendArgs, CompletedCall, VoteArgs } from '#node';
+import type { Index, NodeId, Term } from '#raft';
+
+/** For each rule: its box of Figure 2, and the section that explains it. */
+export const RULE_SOURCES = {
+  'start-state': ['State', '5.2'],
+  restore: ['State', '5.1'],
+  'persist-vote': ['State', '5.2'],
+  'persist-log': ['State', '5.3'],
+  'term-monotonic': ['State', '5.1'],
+  'commit-monotonic': ['State', '5.3'],
+  'vote-reset': ['State', '5.2'],
+  'progress-reset': ['State', '5.3'],
+  'match-index': ['State', '5.3'],
+  'apply-order': ['All Servers', '5.3'],
+  'apply-committed': ['All Servers', '5.3'],
+  'higher-term': ['All Servers', '5.1'],
+  'term-change': ['All Servers', '5.1'],
+  'reply-term': ['All Servers', '5.1'],
+  'stale-request': ['All Servers', '5.1'],
+  'vote-args': ['RequestVote RPC', '5.4.1'],
+  'one-vote': ['RequestVote RPC', '5.2'],
+  'record-vote': ['RequestVote RPC', '5.2'],
+  'up-to-date': ['RequestVote RPC', '5.4.1'],
+  'grant-vote': ['RequestVote RPC', '5.2'],
+  'append-args': ['AppendEntries RPC', '5.3'],
+  'log-check': ['AppendEntries RPC', '5.3'],
+  'accept-entries': ['AppendEntries RPC', '5.3'],
+  'keep-entries': ['AppendEntries RPC', '5.3'],
+  'store-entries': ['AppendEntries RPC', '5.3'],
+  'follower-commit': ['AppendEntries RPC', '5.3'],
+  'election-timer': ['Followers', '5.2'],
+  'reset-timer': ['Followers', '5.2'],
+  'keep-timer': ['Followers', '5.2'],
+  'follower-log': ['Followers', '5.3'],
+  'start-election': ['Candidates', '5.2'],
+  'request-votes': ['Candidates', '5.2'],
+  'needs-majority': ['Candidates', '5.2'],
+  'wins-election': ['Candidates', '5.2'],
+  'accept-leader': ['Candidates', '5.2'],
+  'first-heartbeat': ['Leaders', '5.2'],
+  'heartbeat-timer': ['Leaders', '5.2'],
+  'leader-timeout': ['Leaders', '5.2'],
+  'leader-sends': ['Leaders', '5.2'],
+  command: ['Leaders', '5.3'],
+  'append-only': ['Leaders', '5.3'],
+  'entry-term': ['Leaders', '5.3'],
+  'commit-majority': ['Leaders', '5.3'],
+  'commit-term': ['Leaders', '5.4.2'],
+} as const;
+
+export type RuleId = keyof typeof RULE_SOURCES;
+
+/** A departure from a rule. The three texts are in the notation of the program, which is the same in every language. */
+export interface Departure {
+  readonly rule: RuleId;
+  readonly field: string;
+  readonly found: string;
+  readonly expected: string;
+  /** The frame of the call that made the mistake, if it only shows in a later call. */
+  readonly frame?: number;
+}
+
+export function departure(rule: RuleId, field: string, found: unknown, expected: unknown): Departure {
+  return { rule, field, found: String(found), expected: String(expected) };
+}
+
+/** What the referee remembers of one node in its current term and role. */
+export interface TermRecord {
+  /** The peers that granted their vote. True if the reply also carried the current term. */
+  readonly votes: Map<NodeId, boolean>;
+  /** For each peer, the highest index that the leader has reason to believe replicated. */
+  readonly matched: Map<NodeId, Index>;
+  /** The peers that have not been sent this term's first request, and the call that began the role. */
+  readonly unsent: Set<NodeId>;
+  readonly since: { readonly clock: number; readonly frame: number };
+}
+
+/** What the referee remembers of one process. */
+export interface ProcessRecord {
+  readonly peers: readonly NodeId[];
+  term: TermRecord;
+  applied: Index;
+  highestCommit: Index;
+  /** The latest term in which the node received AppendEntries. */
+  followedIn: Term;
+  /** The arguments of the requests that it has sent. */
+  readonly sent: (VoteArgs | AppendArgs)[];
+  /** The timers that were running before the current call. */
+  timers: readonly string[];
+  /** The timers that have not been set again since the last call that should have delayed an election, with that call's frame. */
+  unreset: { readonly names: Set<string>; readonly frame: number };
+}
+
+/** One call, with what is known about its node. */
+export interface Case extends CompletedCall {
+  readonly id: NodeId;
+  readonly record: ProcessRecord;
+  /** False in the stages before crashes, where a program need not call `persist`. */
+  readonly checksPersistence: boolean;
+}
+
+export type Check = (call: Case) => Departure | undefined;
+
+export function isMajority(count: number, { peers }: ProcessRecord): boolean {
+  return 2 * count > peers.length + 1;
+}
+
+/** Returns true if the same request was sent before. A retry is always legal, because the network could have duplicated the original. */
+export function isRetry({ args }: { readonly args: VoteArgs | AppendArgs }, { sent }: ProcessRecord): boolean {
+  const text = JSON.stringify(args);
+  return sent.some((earlier) => earlier.term === args.term && JSON.stringify(earlier) === text);
+}

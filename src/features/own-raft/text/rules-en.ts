@@ -1,0 +1,101 @@
+/** English: the referee's rules, and the other ways in which a run can fail. */
+import type { RuleId } from '../core/referee/rules.ts';
+
+export const RULES_EN: Readonly<Record<RuleId, string>> = {
+  'start-state': 'A node starts and restarts as a follower, with commitIndex 0.',
+  restore: 'A node starts with the currentTerm, votedFor and log that it saved.',
+  'persist-vote': 'A node saves currentTerm and votedFor before it sends a message that depends on them. Call persist().',
+  'persist-log': 'A node saves entries before it acknowledges them or counts its own copy toward a majority. Call persist().',
+  'term-monotonic': 'currentTerm never decreases.',
+  'commit-monotonic': 'commitIndex never decreases while a node runs.',
+  'vote-reset': 'votedFor belongs to one term, so a new term begins without a vote.',
+  'progress-reset': 'A new leader sets each nextIndex to its last log index + 1, and each matchIndex to 0.',
+  'match-index':
+    'matchIndex is the highest entry that the follower has acknowledged in this term: prevLogIndex plus the number of entries of the answered request.',
+  'apply-order':
+    'A node applies every committed entry once and in order, no-op entries included. After a restart it begins again at index 1.',
+  'apply-committed': 'A node applies only committed entries, each with the command that its log has at that index.',
+  'higher-term': 'A node that sees a higher term, in a request or in a reply, adopts it and becomes a follower.',
+  'term-change': 'currentTerm changes only to a higher term from a message, or by 1 when a timeout starts an election.',
+  'reply-term': 'A reply carries the currentTerm of the node that replies.',
+  'stale-request': 'A request from an earlier term is rejected and changes nothing.',
+  'vote-args': 'Only a candidate sends RequestVote, with its term, its id, and the index and term of its last entry.',
+  'one-vote': 'A node votes for at most one candidate in a term, and keeps that vote until the term ends.',
+  'record-vote': 'votedFor is set when a vote is granted, and only then.',
+  'up-to-date':
+    'A node votes only for a candidate whose log is at least as up-to-date as its own. The higher last term wins; length decides only if the last terms are equal.',
+  'grant-vote':
+    'A node grants its vote if it has voted for no other candidate in this term and the candidate’s log is at least as up-to-date as its own.',
+  'append-args':
+    'AppendEntries describes the leader’s own state: its term and id, an entry of its log, the entries after that one, and its commitIndex.',
+  'log-check':
+    'A follower rejects AppendEntries unless its log has an entry at prevLogIndex with prevLogTerm. This holds for heartbeats too.',
+  'accept-entries': 'A follower accepts AppendEntries from the current leader if its log has an entry at prevLogIndex with prevLogTerm.',
+  'keep-entries':
+    'A follower deletes entries only from the first one that conflicts with the leader’s: same index, different term. A late request must not shorten its log.',
+  'store-entries': 'A follower deletes a conflicting entry and all after it, and appends exactly the entries that it does not have.',
+  'follower-commit':
+    'A follower changes commitIndex only when it accepts AppendEntries with a higher leaderCommit: to the lower of leaderCommit and the index of the request’s last entry.',
+  'election-timer':
+    "A follower or candidate starts an election when its timeout elapses, so it always needs a running timer. Set one at the start, in each election and when a leader steps down: setTimer('election', 150, 300).",
+  'reset-timer':
+    'AppendEntries from the current leader and a granted vote restart the election timeout. This call did not restart it, and the old timer later started an election.',
+  'keep-timer':
+    'A denied vote or a request from a stale leader does not restart the election timeout. Otherwise a node that cannot win delays those that can.',
+  'follower-log': 'The log of a follower or candidate changes only through AppendEntries from the current leader.',
+  'start-election': 'To start an election, a node increments currentTerm, becomes a candidate and votes for itself.',
+  'request-votes': 'A new candidate sends RequestVote to every other node at once.',
+  'needs-majority':
+    'Only a candidate with votes from a majority becomes leader. Each node counts once, and only for the term in which its vote was requested.',
+  'wins-election':
+    'A candidate becomes leader as soon as it has votes from a majority, its own included. In a cluster of one, its own vote is enough.',
+  'accept-leader': 'A candidate that receives AppendEntries of its own term becomes a follower, even if the log check fails.',
+  'first-heartbeat': 'A new leader sends AppendEntries to every other node at once.',
+  'heartbeat-timer':
+    'A leader repeats its heartbeats, so it always needs a running timer. A timer fires only once; set it again each time.',
+  'leader-timeout': 'A leader does not start an election. Clear its election timer, or ignore it.',
+  'leader-sends': 'Only a leader sends AppendEntries. A heartbeat timer may still fire after it has stepped down.',
+  command: 'A leader accepts a client’s command, and every other node refuses it.',
+  'append-only': 'A leader never overwrites or deletes entries of its own log.',
+  'entry-term': 'A leader gives each new entry its currentTerm.',
+  'commit-majority': 'A leader commits an entry only when a majority, itself included, has acknowledged it in this term.',
+  'commit-term':
+    'A leader commits by counting replicas only for an entry of its own term. An older entry on a majority can still be overwritten (Figure 8).',
+};
+
+export const OUTCOMES = [
+  'no-leader',
+  'not-followed',
+  'not-appended',
+  'not-replicated',
+  'not-committed',
+  'not-applied',
+  'unsteady',
+  'too-busy',
+  'not-deterministic',
+  'not-linearizable',
+] as const;
+
+export type OutcomeTexts = Readonly<
+  Record<(typeof OUTCOMES)[number], (values: { readonly node: number; readonly seconds: string }) => string>
+>;
+
+export const OUTCOMES_EN: OutcomeTexts = {
+  'no-leader': ({ seconds }) =>
+    `No leader was elected in ${seconds} s, although a majority was connected. Check that a timeout starts an election, and that timeouts are drawn from a range.`,
+  'not-followed': ({ node, seconds }) =>
+    `Node ${node} is the leader, but in ${seconds} s the connected nodes never all followed it. Check that its heartbeats reach every node.`,
+  'not-appended': ({ node, seconds }) => `The leader, node ${node}, was given a command, and did not append it to its log in ${seconds} s.`,
+  'not-replicated': ({ node, seconds }) =>
+    `Node ${node} did not get the leader’s log in ${seconds} s over healthy links. Check that the leader sends from nextIndex, lowers it after a rejection, and retries.`,
+  'not-committed': ({ node, seconds }) =>
+    `Every connected node has the leader’s last entry, but node ${node} did not commit it in ${seconds} s. Check how matchIndex, commitIndex and leaderCommit advance.`,
+  'not-applied': ({ node, seconds }) =>
+    `Node ${node} did not apply its committed entries in ${seconds} s. Call apply for each entry up to commitIndex.`,
+  unsteady: ({ node }) =>
+    `Node ${node} ended a term whose leader was healthy and connected. Heartbeats must come well within the shortest election timeout.`,
+  'too-busy': () => 'One run needed more than 60,000 steps. Look for messages that answer each other without end.',
+  'not-deterministic': ({ node }) =>
+    `Node ${node} answered differently when the same run was repeated. A program must not use a clock, random numbers, the order of a hash map, or state that outlives a start.`,
+  'not-linearizable': () => 'The answers that clients received are not linearizable.',
+};

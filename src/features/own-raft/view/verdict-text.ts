@@ -1,0 +1,49 @@
+/** Puts a verdict into sentences, for the page and for the command line. */
+import type { ClusterSetup, Frame } from '#sim';
+import { problemText } from '#view/narrate';
+import type { Catalogue, Words } from '#view/text';
+import { RULE_SOURCES } from '../core/referee/rules.ts';
+import type { OWN_EN } from '../text/en.ts';
+
+export type Verdict = NonNullable<NonNullable<ClusterSetup['code']>['verdict']>;
+export type OwnCatalogue = Catalogue & { readonly own: Words<typeof OWN_EN> };
+
+export interface VerdictText {
+  readonly title: string;
+  readonly rule: string;
+  /** The place of the rule in the paper. */
+  readonly source?: string;
+  /** What was found and what was expected. */
+  readonly values?: string;
+}
+
+/** A link may name any rule, also one of a newer version. */
+function isKeyOf<Table extends object>(table: Table, key: string): key is keyof Table & string {
+  return Object.hasOwn(table, key);
+}
+
+/** `frame`: the frame of the mistake. */
+export function verdictText(text: OwnCatalogue, { rule, node, frame: step, field, found, expected }: Verdict, frame: Frame): VerdictText {
+  const { verdict: words, rules, outcomes } = text.own;
+  if (isKeyOf(rules, rule)) {
+    const [box, section] = RULE_SOURCES[rule];
+    return {
+      title: words.departs(node, step),
+      rule: rules[rule],
+      source: words.source(box, section),
+      values: words.values(field, found, expected),
+    };
+  }
+  const problem = frame.handled?.at(-1)?.problem;
+  if (rule === 'program-failed' && problem !== undefined) return { title: words.stops(node, step), rule: problemText(text, problem) };
+  if (rule === 'violation' && isKeyOf(text.propertyMeans, field)) {
+    return { title: words.violates(text.screen.property[field], step), rule: text.propertyMeans[field] };
+  }
+  const title = isStall({ rule, found }) ? words.stalls : words.fails(step);
+  return { title, rule: isKeyOf(outcomes, rule) ? outcomes[rule]({ node, seconds: found }) : rule };
+}
+
+/** Returns true if the run failed by waiting in vain. No single call is then to blame. */
+export function isStall({ rule, found }: Pick<Verdict, 'rule' | 'found'>): boolean {
+  return rule === 'too-busy' || (found !== '' && !isKeyOf(RULE_SOURCES, rule));
+}
