@@ -143,6 +143,9 @@ export function readScenarioFile(text: string): ReadScenarioFile {
   return new FileReader().read(text);
 }
 
+/** A Markdown code fence or YAML's document marker, which come along when a file is copied from a chat or a slide. */
+const WRAPPER = /^(?:```[a-z]*|---)$/;
+
 class FileReader {
   readonly #problems: FileProblem[] = [];
   readonly #header: Header = {};
@@ -167,7 +170,7 @@ class FileReader {
     const lines = text.replace(/^\ufeff/, '').split(/\r\n|\r|\n/);
     for (const [i, raw] of lines.entries()) {
       const line = lineOf(raw, i + 1);
-      if (line.text === '') continue;
+      if (line.text === '' || WRAPPER.test(line.text)) continue;
       margin ??= TOP_LEVEL_KEYS.includes(line.text.split(':')[0]?.trim() ?? '') ? line.at : 1;
       const isTopLevel = line.at <= margin && !line.text.startsWith('- ');
       this.#try(line.number, () => {

@@ -36,6 +36,7 @@ const CHANGES = {
   'a space before units': (text) => text.replace(/(\d)(ms|s)\b/g, '$1 $2'),
   'an indent': (text) => text.replace(/^/gm, '\t  '),
   'scene for beat': (text) => text.replaceAll('beat "', 'scene "').replaceAll('beat “', 'scene “'),
+  'a code fence': (text) => `\`\`\`raft\n---\n${text}\`\`\`\n`,
   'Windows line ends': (text) => text.replaceAll('\n', '\r\n'),
 };
 
