@@ -1,7 +1,12 @@
 /** `flotilla scenario`: runs scenario files and reports whether each expectation held, and at which frame. */
 import { fetchProgram } from '#programs';
 import {
+  bookmarksOf,
+  encodeLessonLink,
   encodeLink,
+  isLesson,
+  PRESETS,
+  type ScenarioFile,
   FILE_LIMIT,
   type FileRun,
   loadPresetOptions,
@@ -22,7 +27,7 @@ const SCENARIO = {
   summary: 'Runs scenario files and checks their expectations.',
   forms: ['[options] FILE…'],
   options: {
-    link: { type: 'boolean', about: 'also prints the URL fragment that opens each run at its last frame' },
+    link: { type: 'boolean', about: 'also prints the URL fragment that opens each file, with its scenes and questions' },
     json: JSON_OPTION,
   },
   details: (program) =>
@@ -95,12 +100,16 @@ async function runFile(file: WantedFile, withLink: boolean): Promise<FileResult>
   const run = runScenarioFile(read.file, await loadRunOptions(read.file, fetchProgram));
   const { number = 0, hash = 0 } = run.frames.at(-1) ?? {};
   const warnings = run.warnings.map((warning) => ({ line: warning.line, text: fileWarningText(EN, warning) }));
-  return { path, checks: checksOf(run), warnings, frames: number, hash, ...(withLink && { link: await linkTo(run) }) };
+  return { path, checks: checksOf(run), warnings, frames: number, hash, ...(withLink && { link: await linkTo(text, read.file, run) }) };
 }
 
-async function linkTo({ scenario, frames }: FileRun): Promise<string> {
+async function linkTo(source: string, file: ScenarioFile, { scenario, frames, beats }: FileRun): Promise<string> {
+  if (isLesson(file)) return encodeLessonLink(source);
   const options = await loadPresetOptions(scenario.name, fetchProgram);
-  return encodeLink({ scenario, step: frames.length - 1 }, (id, seed) => presetScenario(id, seed, options));
+  // The page has the scenes of an unchanged preset already.
+  const isPreset = PRESETS.some(({ text }) => text === source);
+  const shown = isPreset ? {} : { bookmarks: bookmarksOf(beats), view: beats.length === 0 ? file.view : undefined };
+  return encodeLink({ scenario, step: frames.length - 1, ...shown }, (id, seed) => presetScenario(id, seed, options));
 }
 
 function checksOf({ trouble, frames, ...run }: FileRun): readonly Check[] {

@@ -7,6 +7,7 @@ import { later } from '../later.ts';
 import { Workspace } from '../layout/workspace.tsx';
 import { useLesson } from '../open-lesson.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { lessonAddress } from '../share/lesson-address.ts';
 import { momentAddress } from '../share/moment.ts';
 import { Shell } from '../shell.tsx';
 import styles from './embed.module.css';
@@ -49,7 +50,7 @@ function Foot({ controls }: { readonly controls: readonly Control[] }) {
   const { screen, share } = useText();
   const { open: lesson } = useLesson();
   const open = async () => {
-    const address = await momentAddress(session, lesson === null ? {} : { lesson: `${lesson.kind}/${lesson.id}` });
+    const address = await (lesson === null ? momentAddress(session) : lessonAddress(session, lesson, {}, true));
     window.open(address, '_blank', 'noopener');
   };
   return (

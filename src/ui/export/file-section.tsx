@@ -1,10 +1,11 @@
 /** A run as a scenario file: written, edited with its mistakes told line by line, played, opened. */
 import { type DragEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
-import { FILE_LIMIT, fileOfRun, loadPresetOptions, readScenarioFile } from '#scenario';
+import { FILE_LIMIT, fileOfRun, isLesson, loadPresetOptions, readScenarioFile } from '#scenario';
 import { fileProblemText, fileStem } from '#view/export';
 import { Button } from '../controls/button.tsx';
 import { features } from '../installed-features.ts';
+import { closeDialog } from '../page-dialogs.ts';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { currentRun } from './current.ts';
@@ -47,9 +48,10 @@ export function FileSection() {
   const play = (file: ScenarioFile) =>
     run(async (stopped) => {
       setPlayed(undefined);
-      const done = await openScenarioFile(session, text, file, say, stopped);
+      const done = await openScenarioFile(session, text, content, file, say, stopped);
       if (done === undefined) return say('');
-      setPlayed(done);
+      if (isLesson(file) && done.trouble === undefined) closeDialog('export');
+      else setPlayed(done);
     });
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the dialog opens.
   useEffect(() => void write(), []);
@@ -59,7 +61,8 @@ export function FileSection() {
     const file = event.dataTransfer.files[0];
     if (file !== undefined) void pick(file);
   };
-  const file = lint.file;
+  // Errors are found a moment after typing, but the file that is played must be the text that is shown.
+  const file = lint.source === content ? lint.file : undefined;
   return (
     <section
       className={styles.section}
@@ -75,7 +78,7 @@ export function FileSection() {
       <h3 id="export-file">{tabs.file}</h3>
       <p className={styles.about}>{words.about}</p>
       <Editor ref={editor} value={content} problems={lint.problems} onChange={show} />
-      <Problems problems={lint.problems} file={file} onGo={({ line, column }) => goTo(editor.current, line, column)} />
+      <Problems problems={lint.problems} file={lint.file} onGo={({ line, column }) => goTo(editor.current, line, column)} />
       <div className={styles.row}>
         <Button kind="strong" disabled={file === undefined || busy} onClick={() => file && void play(file)}>
           {words.play}
@@ -104,11 +107,11 @@ export function FileSection() {
   );
 }
 
-function useLint(content: string): { readonly file: ScenarioFile | undefined; readonly problems: readonly FileProblem[] } {
+function useLint(content: string): { readonly source: string; readonly file: ScenarioFile | undefined; readonly problems: readonly FileProblem[] } {
   const calm = useDeferredValue(content);
   return useMemo(() => {
     const read = readScenarioFile(calm);
-    return read.ok ? { file: read.file, problems: [] } : { file: undefined, problems: read.problems };
+    return read.ok ? { source: calm, file: read.file, problems: [] } : { source: calm, file: undefined, problems: read.problems };
   }, [calm]);
 }
 

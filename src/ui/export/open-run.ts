@@ -2,7 +2,9 @@
 import type { InputFile } from '#input';
 import {
   FILE_LIMIT,
+  isLesson,
   loadRunOptions,
+  PRESETS,
   playScenarioFile,
   readScenarioFile,
   readTrace,
@@ -14,6 +16,8 @@ import type { Session } from '#session';
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
+import { openLessonSource } from '../lesson/open-source.ts';
+import { leaveLesson } from '../open-lesson.ts';
 import { openRun } from './current.ts';
 import { inPieces } from './in-pieces.ts';
 import type { Work } from './work.ts';
@@ -36,27 +40,34 @@ export async function openScenarioText(
   if (content.length > FILE_LIMIT) return say(problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
   const read = readScenarioFile(content);
   const [first] = read.ok ? [] : read.problems;
-  if (read.ok) await openScenarioFile(session, text, read.file, say, stop);
+  if (read.ok) await openScenarioFile(session, text, content, read.file, say, stop);
   else if (first !== undefined) {
     say(`${words.problems(read.problems.length)} ${words.place(first.line, first.column, fileProblemText(text, first))}`, true);
   }
 }
 
-/** Plays it; opens the run unless a step of it waited in vain. Undefined: it was stopped. */
-export async function openScenarioFile(session: Session, text: Catalogue, file: ScenarioFile, say: Work['say'], stop: AbortSignal) {
+/** Plays `file`, which was read from `source`. Unless a step of it fails, opens it as a lesson or as a run. Undefined: it was stopped. */
+export async function openScenarioFile(session: Session, text: Catalogue, source: string, file: ScenarioFile, say: Work['say'], stop: AbortSignal) {
   const { file: words } = text.exports;
   const options = await loadRunOptions(file, features().loadProgram);
   const played = await inPieces(playScenarioFile(file, options), (frame) => say(words.playing(frame)), stop);
   if (played === undefined) return undefined;
   const { trouble, scenario, frames, beats, warnings } = played;
+  const shown = warnings.slice(0, WARNINGS_SHOWN).map((warning) => words.line(warning.line, fileWarningText(text, warning)));
+  const remarks = warnings.length > WARNINGS_SHOWN ? [...shown, '…'] : shown;
   if (trouble !== undefined) say(words.line(trouble.line, fileTroubleText(text, trouble)), true);
-  else {
+  else if (isLesson(file)) {
+    openLessonSource(source);
+    say(text.screen.sentences([words.lessonOpened, ...remarks]));
+  } else {
     const step = file.show ?? frames.length - 1;
-    await openRun(session, scenario, step, beats);
+    leaveLesson();
+    // A preset is known by its id, which gives it its title and a short link.
+    const name = PRESETS.some(({ id }) => id === file.name) ? file.name : file.title;
+    await openRun(session, { ...scenario, name }, step, beats);
     // Scenes carry their own views.
     session.chooseView(beats.length === 0 ? (file.view ?? null) : null);
-    const shown = warnings.slice(0, WARNINGS_SHOWN).map((warning) => words.line(warning.line, fileWarningText(text, warning)));
-    say(text.screen.sentences([words.opened(step), ...shown, ...(warnings.length > WARNINGS_SHOWN ? ['…'] : [])]));
+    say(text.screen.sentences([words.opened(step), ...remarks]));
   }
   return played;
 }

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { Button } from '../controls/button.tsx';
 import { scenarioWords } from '../library.ts';
-import { useLesson } from '../open-lesson.ts';
 import { useSessionState, useText } from '../session-context.tsx';
 import { copyText } from './copy.ts';
 import { embedHtml, oembedJson } from './embed-html.ts';
@@ -14,10 +13,8 @@ export function EmbedCode({ link, onCopied }: { readonly link: string; readonly 
   const { share } = text;
   const name = useSessionState((state) => state.name);
   const [oembed, setOembed] = useState(false);
-  const { open: lesson } = useLesson();
-  const url = new URL(withoutPreview(link));
-  if (lesson !== null) url.searchParams.set('lesson', `${lesson.kind}/${lesson.id}`);
-  const code = (oembed ? oembedJson : embedHtml)(url.href, share.embedTitle(scenarioWords(text, name).title));
+  if (link === '') return null;
+  const code = (oembed ? oembedJson : embedHtml)(withoutPreview(link), share.embedTitle(scenarioWords(text, name).title));
   return (
     <div className={styles.embed}>
       <p className={styles.muted}>{share.embedText}</p>

@@ -11,8 +11,8 @@ const TALL = 720;
 const KEPT_PARAMETERS = ['lang', 'names', 'layout', 'tab', 'lesson'];
 
 function heightOf(link: string): number {
-  const { searchParams } = new URL(link);
-  return searchParams.has('layout') || searchParams.has('lesson') ? TALL : HEIGHT;
+  const { searchParams, hash } = new URL(link);
+  return searchParams.has('layout') || searchParams.has('lesson') || hash.startsWith('#lesson/') ? TALL : HEIGHT;
 }
 
 export function embedHtml(link: string, title: string): string {

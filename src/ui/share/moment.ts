@@ -23,7 +23,12 @@ export const LONG_LINK = 8_000;
  * scenario is about (scripts/build/preview-pages.ts).
  */
 export async function momentAddress(session: Session, view: View = {}, notes = false, preview = ''): Promise<string> {
-  const url = new URL(preview + (await session.share(notes)), new URL('.', location.href));
+  return addressOf(preview + (await session.share(notes)), view);
+}
+
+/** The full address of a fragment, or of a page beside this one. */
+export function addressOf(relative: string, view: View): string {
+  const url = new URL(relative, new URL('.', location.href));
   url.search = new URLSearchParams({ ...view }).toString();
   return url.href;
 }

@@ -31,7 +31,8 @@ export function ShareDialog({ onClose, part }: ShareProps) {
   // Before the link is made: it is that of a moment.
   useEffect(() => session.pause(), [session]);
   const [more, setMore] = useState(part);
-  const { link, said, say, options } = useMoment();
+  const { link, lesson, said, say, options } = useMoment();
+  const heading = lesson === null ? share : lesson.kind === 'challenges' ? share.challenge : share.lesson;
   const work = useWork();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
@@ -46,8 +47,8 @@ export function ShareDialog({ onClose, part }: ShareProps) {
   };
   const turn = (to: string) => setMore(more === to ? undefined : to);
   return (
-    <Dialog title={share.title} onClose={onClose} className={styles.share}>
-      <p className={styles.muted}>{share.text}</p>
+    <Dialog title={heading.title} onClose={onClose} className={styles.share}>
+      <p className={styles.muted}>{heading.text}</p>
       <input ref={field} className={styles.link} readOnly value={link} aria-label={share.link} onFocus={(event) => event.target.select()} />
       {options}
       <p className={styles.said} role="status" data-said={said}>

@@ -1,7 +1,10 @@
 /** The link of this moment, copied as soon as it is known and whenever the way in which it opens is chosen anew. */
 import { type ReactNode, useEffect, useState } from 'react';
-import { PRESETS } from '#scenario';
+import { type CourseId, PRESETS } from '#scenario';
 import { type Language, languageFor } from '#view/text';
+import { useCreating } from '../create/creating.ts';
+import { useLesson } from '../open-lesson.ts';
+import { lessonAddress } from './lesson-address.ts';
 import { useLanguageChoice } from '../language.ts';
 import { useLayout } from '../layout/layout.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
@@ -16,13 +19,15 @@ import { useMessageNaming } from '../message-naming.ts';
 
 interface Moment {
   readonly link: string;
+  /** The lesson or challenge that the link opens; null if it opens a run. */
+  readonly lesson: CourseId | null;
   readonly said: Said | null;
   readonly say: (said: Said) => void;
   /** What goes with the run, to tick. */
   readonly options: ReactNode;
 }
 
-const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: true, preview: false };
+const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: true, preview: false, lesson: true, attempt: true };
 type Part = keyof typeof NOTHING;
 
 export function useMoment(): Moment {
@@ -32,6 +37,13 @@ export function useMoment(): Moment {
   const names = useMessageNaming();
   const tab = lastTab();
   const [chosen, setChosen] = useState(NOTHING);
+  const { open } = useLesson();
+  const { playable } = useCreating();
+  const offered = open ?? playable;
+  const lesson = chosen.lesson ? offered : null;
+  // In a preview or a homework, the commands are not meant for the readers of the link.
+  const hasAttempt = open?.kind === 'challenges' && open.host === undefined;
+  const withAttempt = hasAttempt && chosen.attempt;
   const [link, setLink] = useState('');
   const [said, say] = useState<Said | null>(null);
   useEffect(() => {
@@ -44,7 +56,8 @@ export function useMoment(): Moment {
         ...(chosen.names && { names }),
       };
       const preview = chosen.preview ? previewPage(session.scenario().name, lang) : '';
-      const pending = momentAddress(session, view, chosen.notes, preview);
+      const pending =
+        lesson !== null ? lessonAddress(session, lesson, view, withAttempt) : momentAddress(session, view, chosen.notes, preview);
       const copying = copyText(pending);
       const address = await pending;
       if (wanted) setLink(address);
@@ -55,12 +68,21 @@ export function useMoment(): Moment {
     return () => {
       wanted = false;
     };
-  }, [session, chosen, layout, tab, lang, names]);
+  }, [session, chosen, layout, tab, lang, names, lesson, withAttempt]);
   const choose = (part: Part) => setChosen((now) => ({ ...now, [part]: !now[part] }));
-  return { link, said, say, options: <Options chosen={chosen} onChoose={choose} /> };
+  const options = <Options chosen={chosen} offered={offered} hasAttempt={hasAttempt} onChoose={choose} />;
+  return { link, lesson, said, say, options };
 }
 
-function Options({ chosen, onChoose }: { readonly chosen: Readonly<Record<Part, boolean>>; readonly onChoose: (part: Part) => void }) {
+interface OptionsProps {
+  readonly chosen: Readonly<Record<Part, boolean>>;
+  /** The lesson that the link can open. */
+  readonly offered: CourseId | null;
+  readonly hasAttempt: boolean;
+  readonly onChoose: (part: Part) => void;
+}
+
+function Options({ chosen, offered, hasAttempt, onChoose }: OptionsProps) {
   const text = useText();
   const { layout: words, share } = text;
   const layout = useLayout((state) => state.name);
@@ -68,13 +90,15 @@ function Options({ chosen, onChoose }: { readonly chosen: Readonly<Record<Part, 
   const naming = useMessageNaming();
   const hasNotes = useSessionState((state) => state.bookmarks.some(({ note }) => note !== undefined));
   const isPreset = useSessionState(({ name }) => PRESETS.some(({ id }) => id === name));
+  const isRun = offered === null || !chosen.lesson;
   const labels: readonly (readonly [Part, string])[] = [
-    ['layout', words.view.inLink(words.view.names[layout])],
-    ['tab', share.panel(tabTitle(text, lastTab()))],
+    ...(offered === null ? [] : ([['lesson', offered.kind === 'challenges' ? share.challenge.option : share.lesson.option]] as const)),
+    ...(hasAttempt && !isRun ? ([['attempt', share.attempt]] as const) : []),
+    ...(isRun ? ([['layout', words.view.inLink(words.view.names[layout])], ['tab', share.panel(tabTitle(text, lastTab()))]] as const) : []),
     ['lang', share.language(words.language.names[lang])],
     ['names', words.messageNames.command(words.messageNames.names[naming])],
-    ...(hasNotes ? ([['notes', share.notes]] as const) : []),
-    ...(isPreset ? ([['preview', share.preview]] as const) : []),
+    ...(hasNotes && isRun ? ([['notes', share.notes]] as const) : []),
+    ...(isPreset && isRun ? ([['preview', share.preview]] as const) : []),
   ];
   return labels.map(([part, label]) => <Option key={part} label={label} on={chosen[part]} onChange={() => onChoose(part)} />);
 }

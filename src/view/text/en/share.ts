@@ -2,6 +2,17 @@
 export const SHARE_EN = {
   title: 'Share this step',
   text: 'The link opens the same run at the same step.',
+  lesson: {
+    title: 'Share this lesson',
+    text: 'The link opens the lesson at its beginning, with its scenes and questions.',
+    option: 'Opens the lesson, not only this step',
+  },
+  challenge: {
+    title: 'Share this challenge',
+    text: 'The link opens the challenge with its goal. Commands in the link are replayed and checked against that goal.',
+    option: 'Opens the challenge, not only this step',
+  },
+  attempt: 'Include my commands',
   link: 'Link',
   copy: 'Copy',
   copied: 'Copied to the clipboard.',

@@ -85,6 +85,7 @@ export const EXPORT_ZH: Exports = {
     place: (line, column, said) => `第 ${line} 行，第 ${column} 列：${said}`,
     line: (line, said) => `第 ${line} 行：${said}`,
     opened: (steps) => `运行已打开，位于第 ${whole(steps)} 步。`,
+    lessonOpened: '文件已作为课程打开。',
     held: (held, all) => `${all} 项预期中有 ${held} 项满足。`,
     expectation: (ok, text, frame) => `第 ${whole(frame)} 步${ok ? '通过' : '失败'}：${text}`,
     tooLarge: (kibibytes) => `由于加载了磁盘，此次运行超过了文件大小上限（${kibibytes} KiB）。请改用链接分享。`,

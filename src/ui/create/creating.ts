@@ -1,0 +1,40 @@
+/** Whether Create is open, and with which draft: all that the first page knows of it. A reload of the tab comes back to it. */
+import { create } from 'zustand';
+import type { CourseId } from '#scenario';
+
+const KEY = 'flotilla/create';
+
+interface State {
+  /** The id of the open draft; empty for the start screen; null while Create is closed. */
+  readonly draft: string | null;
+  /** The open draft, while it can be played. Share offers its link. */
+  readonly playable: CourseId | null;
+}
+
+const store = create<State>(() => ({ draft: remembered(), playable: null }));
+
+export function useCreating(): State {
+  return store();
+}
+
+export function setCreating(draft: string | null): void {
+  store.setState({ draft });
+  try {
+    if (draft === null) sessionStorage.removeItem(KEY);
+    else sessionStorage.setItem(KEY, draft);
+  } catch {
+    // Without storage, a reload closes Create.
+  }
+}
+
+export function setPlayableDraft(playable: CourseId | null): void {
+  store.setState({ playable });
+}
+
+function remembered(): string | null {
+  try {
+    return sessionStorage.getItem(KEY);
+  } catch {
+    return null;
+  }
+}
