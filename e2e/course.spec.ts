@@ -282,6 +282,8 @@ test('challenge 1 is solved by hand, and its link opens the solution for somebod
   await other.goto(await link.inputValue());
   await new ClusterPage(other).settled();
   await expect(other.getByRole('button', { name: /^Node \d, leader, / })).toHaveCount(2);
+  await expect(lessonOf(other)).toContainText('Solved. No shorter solution is known.');
+  expect(await other.evaluate(() => localStorage.getItem('flotilla/course'))).toBeNull();
   await context.close();
 });
 

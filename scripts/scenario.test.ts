@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { decodeLink } from '#scenario';
 import { scenarioCommand } from '../src/cli/scenario.ts';
 
 const root = resolve(import.meta.dirname, '..');
@@ -73,6 +74,17 @@ test('what does not hold, what cannot be read and what is not there are failures
   expect(out).toMatch(/#v1\/[\w-]+\?step=\d+/);
   expect(out).toMatch(/\n2 passed, 5 failed$/);
   expect(code).toBe(1);
+});
+
+test('--link keeps the scenes and the questions of a file', async () => {
+  const linkOf = async (steps: string) => {
+    const link = decodeLink(/#\S+/.exec((await scenario('--link', fileWith('linked.raft', steps))).out)?.[0] ?? '', () => undefined);
+    return link.ok ? link.value : expect.unreachable(link.problem.code);
+  };
+  const scene = '  view logs\n  when leader: scene "Elected": A note.';
+  expect((await linkOf(scene)).bookmarks).toMatchObject([{ name: 'Elected', note: 'A note.', view: { name: 'logs' } }]);
+  const lesson = `  ask "Who wins?": n == leader\n${scene}`;
+  expect((await linkOf(lesson)).lesson?.source).toContain(lesson);
 });
 
 test('--help says how it is used; no file and a wrong option are a sentence, and exit code 2', async () => {

@@ -4,16 +4,16 @@ import {
   bookmarksOf,
   encodeLessonLink,
   encodeLink,
-  isLesson,
-  PRESETS,
-  type ScenarioFile,
   FILE_LIMIT,
   type FileRun,
+  isLesson,
   loadPresetOptions,
   loadRunOptions,
+  PRESETS,
   presetScenario,
   readScenarioFile,
   runScenarioFile,
+  type ScenarioFile,
 } from '#scenario';
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import { EN } from '#view/text';
@@ -100,7 +100,14 @@ async function runFile(file: WantedFile, withLink: boolean): Promise<FileResult>
   const run = runScenarioFile(read.file, await loadRunOptions(read.file, fetchProgram));
   const { number = 0, hash = 0 } = run.frames.at(-1) ?? {};
   const warnings = run.warnings.map((warning) => ({ line: warning.line, text: fileWarningText(EN, warning) }));
-  return { path, checks: checksOf(run), warnings, frames: number, hash, ...(withLink && { link: await linkTo(text, read.file, run) }) };
+  return {
+    path,
+    checks: checksOf(run),
+    warnings,
+    frames: number,
+    hash,
+    ...(withLink && { link: await linkTo(content.text, read.file, run) }),
+  };
 }
 
 async function linkTo(source: string, file: ScenarioFile, { scenario, frames, beats }: FileRun): Promise<string> {

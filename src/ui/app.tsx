@@ -2,9 +2,10 @@
 import { Suspense, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Session } from '#session';
+import { setCreating, useCreating } from './creating.ts';
 import { useInstead } from './instead.ts';
 import { later, loadRestSoon } from './later.ts';
-import { useLayout } from './layout/layout.ts';
+import { setLayout, useLayout } from './layout/layout.ts';
 import { Workspace } from './layout/workspace.tsx';
 import { useLesson } from './open-lesson.ts';
 import { openDialog, usePageDialog } from './page-dialogs.ts';
@@ -19,6 +20,7 @@ const Aids = later(
   () => (usePageDialog() === null ? 'nowhere' : 'page'),
 );
 const Present = later(async () => (await import('./present/present.tsx')).Present, 'page');
+const CreatePanel = later(async () => (await import('./create/create-panel.tsx')).CreatePanel, 'page');
 
 export function App({ session }: { readonly session: Session }) {
   const Instead = useInstead();
@@ -33,11 +35,13 @@ function Screen({ session }: { readonly session: Session }) {
   const { open: lesson } = useLesson();
   const isSimple = useLayout(({ name }) => name === 'learn');
   const isLessonPaced = isSimple && lesson !== null && lesson.kind !== 'challenges';
+  const draft = useShownDraft(isSimple);
   return (
     <Workspace
       mode={presenting ? 'hidden' : 'panels'}
       header={<TopBar onHelp={() => openDialog('help')} />}
       footer={!isLessonPaced && <Transport />}
+      aside={draft === null ? undefined : <CreatePanel draft={draft} />}
     >
       <Suspense>{presenting && <Present />}</Suspense>
       <Suspense>
@@ -45,6 +49,20 @@ function Screen({ session }: { readonly session: Session }) {
       </Suspense>
     </Workspace>
   );
+}
+
+/** Create shares the screen with the Simple layout. A preview hides it for a while; another lesson or another layout closes it. */
+function useShownDraft(isSimple: boolean): string | null {
+  const { draft } = useCreating();
+  const { open: lesson } = useLesson();
+  const wasShown = useRef(false);
+  useEffect(() => {
+    const isReplaced = (lesson !== null && lesson.host === undefined) || (wasShown.current && !isSimple);
+    wasShown.current = draft !== null && isSimple;
+    if (draft !== null && isReplaced) setCreating(null);
+    else if (draft !== null && !isSimple) setLayout('learn');
+  }, [draft, lesson, isSimple]);
+  return lesson === null && isSimple ? draft : null;
 }
 
 /** Removes the static picture of the first visit (first-picture.css) once the run is drawn. */

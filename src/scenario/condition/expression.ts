@@ -182,7 +182,7 @@ class Parser {
   }
 
   #call(name: Token): Part {
-    const { takes, kind, of, words } = FUNCTIONS[name.text] as (typeof FUNCTIONS)[string];
+    const { takes, nodeArguments = 0, kind, of, words } = FUNCTIONS[name.text] as (typeof FUNCTIONS)[string];
     this.#expect('(');
     const given: Part[] = [];
     while (!this.#has(')')) {
@@ -191,8 +191,7 @@ class Parser {
       if (given.length > 0) this.#expect(',');
       const part = this.#needs(wanted, () => this.#part(0));
       this.#knows(part, words);
-      // Every number that a function takes is a node.
-      this.#mentions(part);
+      if (given.length < nodeArguments) this.#mentions(part);
       given.push(part);
     }
     this.#expect(')');

@@ -1,7 +1,7 @@
 /** What a condition may look at in a frame, and what can be wrong with one. The help lists the same names. */
 import { MESSAGE_TYPES, NONE, type NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
-import { lastIdOf, ROLES, roleOf } from '#sim';
+import { entryAt, lastIdOf, ROLES, roleOf } from '#sim';
 
 export type Kind = 'number' | 'condition' | 'text';
 export type Value = number | boolean | string;
@@ -125,6 +125,8 @@ export const FIELDS: Record<string, Field> = {
 interface Callable {
   /** Kinds of what may stand in the brackets; the last ones may be left out. */
   readonly takes: readonly Kind[];
+  /** How many of the first arguments are nodes. */
+  readonly nodeArguments?: number;
   /** All that a text in the brackets can be. */
   readonly words: readonly string[];
   readonly kind: Kind;
@@ -135,6 +137,7 @@ export const FUNCTIONS: Record<string, Callable> = {
   /** Messages on their way, held ones too: all, from a node, to a node, of a type; 0 = any node. */
   inflight: {
     takes: ['number', 'number', 'text'],
+    nodeArguments: 2,
     words: MESSAGE_TYPES,
     kind: 'number',
     of: ({ flights }, [from = 0, to = 0, type = '']) =>
@@ -145,6 +148,17 @@ export const FUNCTIONS: Record<string, Callable> = {
           (to === 0 || message.to === to) &&
           (type === '' || message.type === type),
       ).length,
+  },
+  /** The term of a node's entry at an index; 0 if its log has none there. */
+  termAt: {
+    takes: ['number', 'number'],
+    nodeArguments: 1,
+    words: [],
+    kind: 'number',
+    of: ({ nodes }, [id, index]) => {
+      const log = nodes[Number(id) - 1]?.log;
+      return (log && (log.snapshot.index === index ? log.snapshot : entryAt(log, Number(index))))?.term ?? 0;
+    },
   },
   /** Nodes with that role. */
   count: {

@@ -213,7 +213,7 @@ export function writeOptions(cluster: ClusterSetup, recorded: boolean): readonly
   });
 }
 
-function writeOption(key: string, value: unknown): string {
+export function writeOption(key: string, value: unknown): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   if (key === 'regions') return (value as ClusterSetup['regions']).map(writeRegion).join(' | ');
   if (Array.isArray(value)) return value.join(' ');

@@ -62,6 +62,9 @@ export type Hidden = (typeof HIDDEN)[number];
 const ASKED_NODE = 'n';
 
 export interface FileChoice {
+  readonly line: number;
+  /** As it is written: `correct`, `wrong` or `if …`; for a question about a node, the node or `else`. */
+  readonly rule: string;
   readonly text: string;
   readonly reply: string;
   /** Of a question about a node: whom the reply is for. */
@@ -74,6 +77,8 @@ export interface Ask {
   readonly question: string;
   /** It is answered with a node: true of those that are right. */
   readonly node: Claim | undefined;
+  /** The text of `node`; empty for a question with choices. */
+  readonly condition: string;
   readonly choices: readonly FileChoice[];
 }
 
@@ -128,7 +133,7 @@ export function readAsk(text: string, at: number, names: ReadonlySet<string>, ch
   const { said, rest, restAt } = quotedIn(text, at, LONGEST.ask);
   if (rest !== '' && !rest.startsWith(':')) throw new FileTrouble('expected', restAt, ':');
   const node = rest === '' ? undefined : readClaim(rest.slice(1), restAt + 1, new Set([...names, ASKED_NODE]));
-  return { type: 'ask', question: said, node, choices };
+  return { type: 'ask', question: said, node, condition: rest.slice(1).trim(), choices };
 }
 
 /** After `you`. */
@@ -139,7 +144,7 @@ export function readYou(text: string, at: number): string {
 }
 
 /** After `choice`: with a question that has `place` of them already. */
-export function readChoice(text: string, at: number, names: ReadonlySet<string>, ask: Ask): FileChoice {
+export function readChoice(text: string, at: number, names: ReadonlySet<string>, ask: Ask): Omit<FileChoice, 'line'> {
   if (ask.choices.length >= MOST_CHOICES) throw new FileTrouble('unexpected', at, 'choice');
   // The colon is optional if no reply follows.
   const colon = UP_TO_COLON.exec(text)?.[0].length ?? text.length + 1;
@@ -150,19 +155,19 @@ export function readChoice(text: string, at: number, names: ReadonlySet<string>,
     const line = new LineReader(before, at, names);
     const who = line.has('else') ? undefined : line.node();
     line.end();
-    return { text: '', reply, who, claim: undefined };
+    return { text: '', rule: before.trim(), reply, who, claim: undefined };
   }
   const { said, rest, restAt } = quotedIn(before, at, LONGEST.choice);
   if (said.trim() === '') throw new FileTrouble('expected', at + 1, '"…"');
   if (ask.choices.some((choice) => choice.text === said)) throw new FileTrouble('twice', at + 1, said);
   const mark = rest.toLowerCase();
-  if (mark === 'correct' || mark === 'wrong') return { text: said, reply, who: undefined, claim: () => mark === 'correct' };
+  if (mark === 'correct' || mark === 'wrong') return { text: said, rule: mark, reply, who: undefined, claim: () => mark === 'correct' };
   if (!rest.startsWith('if ')) throw new FileTrouble('expected', restAt, 'correct / wrong / if …');
-  return { text: said, reply, who: undefined, claim: readClaim(rest.slice(3), restAt + 3, names) };
+  return { text: said, rule: rest, reply, who: undefined, claim: readClaim(rest.slice(3), restAt + 3, names) };
 }
 
 /** Text that is one JSON string loses its quotes, which lets it contain a `#`. Text that merely starts with a quotation stays as it is. */
-export function replyOf(text: string): string {
+function replyOf(text: string): string {
   return /^"(?:[^"\\]|\\["\\])*"$/.test(text) ? JSON.parse(text) : text;
 }
 

@@ -51,7 +51,7 @@ export function stepLines(beats: readonly Beat[]): string {
     .join('');
 }
 
-function actLine({ after, command, at }: Act): string {
+export function actLine({ after, command, at }: Act): string {
   return `step ${after}${at === undefined ? '' : ` at ${writeTime(at)}`}: ${writeCommand(command)}`;
 }
 
@@ -62,13 +62,13 @@ function sceneLines(beat: Beat): readonly string[] {
   return [...viewLines, ...(region === undefined ? [beatLine(beat)] : [`region ${region}`, beatLine(beat), 'region 1'])];
 }
 
-const viewWords = (view: StageView): string => formatView(view).replace(':', ' ');
+export const viewWords = (view: StageView): string => formatView(view).replace(':', ' ');
 
 function beatLine({ frame, name, note }: Beat): string {
   return `step ${frame}: beat ${JSON.stringify(name)}${note === '' ? '' : `: ${freeText(note)}`}`;
 }
 
 /** To the end of the line; in quotes when it would be read as something else otherwise. */
-function freeText(text: string): string {
+export function freeText(text: string): string {
   return text === '' || text !== text.trim() || /["#]/.test(text) ? JSON.stringify(text) : text;
 }

@@ -371,7 +371,8 @@ class FileReader {
   #choice(line: Line): void {
     if (this.#asked === undefined) throw new FileTrouble('expected', line.at, 'ask "…"');
     const { ask, choices } = this.#asked;
-    choices.push(readChoice(line.text.slice('choice'.length), line.at + 'choice'.length, this.#names, ask));
+    const choice = readChoice(line.text.slice('choice'.length), line.at + 'choice'.length, this.#names, ask);
+    choices.push({ ...choice, line: line.number });
   }
 
   /** A question needs choices, or a node that answers it, and a beat at which the run has answered. */
@@ -456,7 +457,7 @@ function lineOf(raw: string, number: number): Line {
 }
 
 /** The first colon outside quotes of either kind. */
-function colonIn(text: string): number {
+export function colonIn(text: string): number {
   let quote = '';
   for (let i = 0; i < text.length; i++) {
     const sign = text.charAt(i);

@@ -4,11 +4,14 @@
  */
 import { BREAK_IDS, MESSAGE_TYPES } from '#raft';
 import { DEFAULT_SETUP } from '#sim';
-import { FIELDS } from '../condition/names.ts';
+import { FIELDS, FUNCTIONS } from '../condition/names.ts';
 
 /** Names that are not all lower case, by their lower-case form. */
 const SPELLINGS: ReadonlyMap<string, string> = new Map(
-  [...Object.keys(DEFAULT_SETUP), ...Object.keys(FIELDS), ...MESSAGE_TYPES, ...BREAK_IDS].map((name) => [name.toLowerCase(), name]),
+  [...Object.keys(DEFAULT_SETUP), ...Object.keys({ ...FIELDS, ...FUNCTIONS }), ...MESSAGE_TYPES, ...BREAK_IDS].map((name) => [
+    name.toLowerCase(),
+    name,
+  ]),
 );
 
 /** A string in straight quotes. An unclosed one runs to the end of the line, where its reader reports it. */

@@ -95,6 +95,9 @@ export function FileSection() {
         >
           {words.download}
         </Button>
+        <Button disabled={content === ''} onClick={() => void editInCreate(content)}>
+          {words.toCreate}
+        </Button>
         <Button onClick={() => void write()}>{words.current}</Button>
         <span className={styles.about}>{words.drop}</span>
       </div>
@@ -107,7 +110,17 @@ export function FileSection() {
   );
 }
 
-function useLint(content: string): { readonly source: string; readonly file: ScenarioFile | undefined; readonly problems: readonly FileProblem[] } {
+async function editInCreate(source: string): Promise<void> {
+  const { startDraft } = await import('../create/open-draft.ts');
+  closeDialog('export');
+  startDraft(source);
+}
+
+function useLint(content: string): {
+  readonly source: string;
+  readonly file: ScenarioFile | undefined;
+  readonly problems: readonly FileProblem[];
+} {
   const calm = useDeferredValue(content);
   return useMemo(() => {
     const read = readScenarioFile(calm);

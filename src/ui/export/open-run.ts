@@ -2,8 +2,10 @@
 import type { InputFile } from '#input';
 import {
   FILE_LIMIT,
+  isChallenge,
   isLesson,
   loadRunOptions,
+  ownLessonId,
   PRESETS,
   playScenarioFile,
   readScenarioFile,
@@ -16,8 +18,7 @@ import type { Session } from '#session';
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
-import { openLessonSource } from '../lesson/open-source.ts';
-import { leaveLesson } from '../open-lesson.ts';
+import { leaveLesson, openLesson } from '../open-lesson.ts';
 import { openRun } from './current.ts';
 import { inPieces } from './in-pieces.ts';
 import type { Work } from './work.ts';
@@ -47,7 +48,14 @@ export async function openScenarioText(
 }
 
 /** Plays `file`, which was read from `source`. Unless a step of it fails, opens it as a lesson or as a run. Undefined: it was stopped. */
-export async function openScenarioFile(session: Session, text: Catalogue, source: string, file: ScenarioFile, say: Work['say'], stop: AbortSignal) {
+export async function openScenarioFile(
+  session: Session,
+  text: Catalogue,
+  source: string,
+  file: ScenarioFile,
+  say: Work['say'],
+  stop: AbortSignal,
+) {
   const { file: words } = text.exports;
   const options = await loadRunOptions(file, features().loadProgram);
   const played = await inPieces(playScenarioFile(file, options), (frame) => say(words.playing(frame)), stop);
@@ -57,7 +65,7 @@ export async function openScenarioFile(session: Session, text: Catalogue, source
   const remarks = warnings.length > WARNINGS_SHOWN ? [...shown, '…'] : shown;
   if (trouble !== undefined) say(words.line(trouble.line, fileTroubleText(text, trouble)), true);
   else if (isLesson(file)) {
-    openLessonSource(source);
+    openLesson(ownLessonId(source, isChallenge(file)));
     say(text.screen.sentences([words.lessonOpened, ...remarks]));
   } else {
     const step = file.show ?? frames.length - 1;

@@ -33,14 +33,15 @@ function useNames(): { readonly left: readonly TabName[]; readonly right: readon
   return { left: free.filter((tab) => TABS[tab] === 'left'), right };
 }
 
-export function Columns() {
+/** Without `hasPanels`, the Simple layout shows only the stage, with the logs on it. */
+export function Columns({ hasPanels }: { readonly hasPanels: boolean }) {
   const name = useLayout((state) => state.name);
   const narrow = useLayout((state) => state.shape === 'narrow');
-  const middle = <Middle key="middle" />;
+  const middle = <Middle key="middle" showsLogs={!hasPanels} />;
   const left = <Left key="left" />;
   const right = <Right key="right" />;
   if (narrow) return middle;
-  if (name === 'learn') return [middle, right];
+  if (name === 'learn') return hasPanels ? [middle, right] : [middle];
   return name === 'lab' ? [left, middle, right] : [middle, left, right];
 }
 
@@ -68,8 +69,14 @@ function FoldSheet() {
   );
 }
 
+interface MiddleProps {
+  readonly hasPanels?: boolean;
+  readonly hasBar?: boolean;
+  readonly showsLogs?: boolean;
+}
+
 /** The stage with its caption. Without panels, the stage shows the logs itself and offers no commands. */
-export function Middle({ hasPanels = true, hasBar = true }: { readonly hasPanels?: boolean; readonly hasBar?: boolean }) {
+export function Middle({ hasPanels = true, hasBar = true, showsLogs = !hasPanels }: MiddleProps) {
   const view = useView().name;
   const hasCaption = !useLayout(hasSentenceBesideEvents);
   const below = useLayout((state) => isOpen(state, 'below')) && view !== 'space-time';
@@ -80,7 +87,7 @@ export function Middle({ hasPanels = true, hasBar = true }: { readonly hasPanels
     <div className={styles.middle} data-part="middle">
       <Stage
         bar={hasBar && <StageBar commands={!withCommands ? 'none' : learn ? 'simple' : 'full'} />}
-        withLogs={!hasPanels || (learn && view !== 'cluster')}
+        withLogs={showsLogs || (learn && view !== 'cluster')}
       />
       {hasCaption && <Caption tells={learn ? 'story' : 'events'} />}
       {below && (

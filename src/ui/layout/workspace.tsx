@@ -10,7 +10,7 @@ import { useMarks } from '../page-marks.ts';
 import { useSession } from '../session-context.tsx';
 import { chooseTab, isSelectedIn, lastTab } from '../tabs.ts';
 import { Columns, Middle, Sheet } from './columns.tsx';
-import { openInLearn, setLayout, sizeStyle, useLayout } from './layout.ts';
+import { isOpen, openInLearn, setLayout, sizeStyle, useLayout } from './layout.ts';
 import styles from './workspace.module.css';
 
 interface WorkspaceProps {
@@ -20,10 +20,12 @@ interface WorkspaceProps {
   readonly mode: 'panels' | 'bare' | 'hidden';
   /** Settings of an embed: its label, its height in pixels, and the controls that readers get. */
   readonly embed?: { readonly label: string; readonly height: number | undefined; readonly controls: readonly string[] };
+  /** A panel beside the stage in the Simple layout. The usual panels then appear only when one is opened. */
+  readonly aside?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function Workspace({ header, footer, mode, embed, children }: WorkspaceProps) {
+export function Workspace({ header, footer, mode, embed, aside, children }: WorkspaceProps) {
   const session = useSession();
   useKeyboard(session);
   useLessonInAddress(session);
@@ -38,6 +40,8 @@ export function Workspace({ header, footer, mode, embed, children }: WorkspacePr
   useEffect(() => session.setPlay({ byMeaning: name === 'learn' }), [session, name]);
   const sizes: CSSProperties = useLayout(useShallow(sizeStyle));
   const isShown = mode !== 'hidden';
+  const hasAside = isShown && aside !== undefined;
+  const hasPanels = useLayout((state) => !hasAside || isOpen(state, 'right'));
   return (
     <main
       ref={root}
@@ -48,12 +52,21 @@ export function Workspace({ header, footer, mode, embed, children }: WorkspacePr
       data-layout={name}
       data-lesson={lesson?.kind}
       data-mode={mode}
+      data-aside={hasAside || undefined}
+      data-panels={hasPanels}
       data-controls={embed?.controls.join(' ')}
     >
       <MayWait>{isShown && header}</MayWait>
-      <MayWait>{mode === 'bare' ? <Middle hasPanels={false} hasBar={embed?.controls.length !== 0} /> : isShown && <Columns />}</MayWait>
+      <MayWait>
+        {mode === 'bare' ? (
+          <Middle hasPanels={false} hasBar={embed?.controls.length !== 0} />
+        ) : (
+          isShown && <Columns hasPanels={hasPanels} />
+        )}
+      </MayWait>
       <MayWait>{isShown && footer}</MayWait>
-      <MayWait>{mode === 'panels' && shape === 'narrow' && <Sheet />}</MayWait>
+      <MayWait>{mode === 'panels' && shape === 'narrow' && !hasAside && <Sheet />}</MayWait>
+      <MayWait>{hasAside && aside}</MayWait>
       {children}
     </main>
   );

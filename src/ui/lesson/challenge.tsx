@@ -9,6 +9,7 @@ import { openDialog } from '../page-dialogs.ts';
 import { useText } from '../session-context.tsx';
 import { Announcer } from '../text/announcer.tsx';
 import type { OpenRun } from './course-run.ts';
+import { EditCopy } from './edit-copy.tsx';
 import { GoalChecklist } from './goal-checklist.tsx';
 import styles from './lesson.module.css';
 import { useStepView } from './mark.ts';
@@ -38,6 +39,7 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
       <header className={styles.head}>
         <h2>{challenge === undefined ? title : words.challenge(challenge, title)}</h2>
         <span className={styles.space}>{words.used(used, best)}</span>
+        {(of.source === undefined || isSolved) && <EditCopy of={of} inHead />}
         {of.source === undefined && (
           <Button kind="icon" label={words.challenges} onClick={() => openDialog('course', 'challenges')}>
             <Icon name="course" />

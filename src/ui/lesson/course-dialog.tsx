@@ -4,6 +4,7 @@ import { COURSE, COURSE_KINDS, type CourseId, type CourseText, courseFile, saidI
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { openCreate } from '../creating.ts';
 import { openLesson } from '../open-lesson.ts';
 import { useText } from '../session-context.tsx';
 import styles from './course-dialog.module.css';
@@ -21,8 +22,12 @@ export function CourseDialog({ onClose, part }: CourseDialogProps) {
   const [done, setDone] = useState(progress);
   const wanted = useRef<HTMLElement>(null);
   useEffect(() => void wanted.current?.scrollIntoView(), []);
+  const create = () => {
+    onClose();
+    openCreate();
+  };
   return (
-    <Dialog title={words.course} onClose={onClose} className={styles.course}>
+    <Dialog title={words.course} onClose={onClose} className={styles.course} tools={<Button onClick={create}>{words.create}</Button>}>
       <p>{words.about}</p>
       {COURSE_KINDS.map((kind) => (
         <section key={kind} ref={kind === part ? wanted : undefined} aria-label={words.kinds[kind]}>

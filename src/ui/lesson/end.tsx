@@ -10,6 +10,7 @@ import { useSession, useText } from '../session-context.tsx';
 import { copyText } from '../share/copy.ts';
 import { Announcer } from '../text/announcer.tsx';
 import type { OpenRun } from './course-run.ts';
+import { EditCopy } from './edit-copy.tsx';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
 import { answerKept, nextExercise } from './progress.ts';
@@ -81,6 +82,7 @@ function WaysOn({ run }: { readonly run: OpenRun }) {
       {isBuiltIn && of.kind === 'lessons' && <Button onClick={() => openLesson(nextExercise())}>{words.practice}</Button>}
       {of.kind === 'misconceptions' && <CopyLink of={of} />}
       <Button onClick={leaveLesson}>{words.try}</Button>
+      {!isBuiltIn && <EditCopy of={of} />}
     </>
   );
 }

@@ -4,18 +4,19 @@ import { leaveLesson, type OpenLesson } from '../open-lesson.ts';
 import { useText } from '../session-context.tsx';
 import { Challenge } from './challenge.tsx';
 import { useCourseRun } from './course-run.ts';
+import { EditCopy } from './edit-copy.tsx';
 import styles from './lesson.module.css';
 import { Next } from './next.tsx';
 import { Steps } from './steps.tsx';
 
 export function Lesson({ open }: { readonly open: OpenLesson }) {
   const { run, failure } = useCourseRun(open);
-  if (failure !== undefined) return <Failure cause={failure} />;
+  if (failure !== undefined) return <Failure open={open} cause={failure} />;
   if (run === undefined) return null;
   return run.start === undefined ? <Steps run={run} /> : <Challenge run={run} />;
 }
 
-function Failure({ cause }: { readonly cause: string }) {
+function Failure({ open, cause }: { readonly open: OpenLesson; readonly cause: string }) {
   const { course: words } = useText();
   return (
     <section className={styles.lesson} aria-label={words.label}>
@@ -24,6 +25,7 @@ function Failure({ cause }: { readonly cause: string }) {
       </p>
       <Next>
         <Button onClick={leaveLesson}>{words.leave}</Button>
+        <EditCopy of={open} />
       </Next>
     </section>
   );

@@ -11,6 +11,7 @@ import { useFrame, useSession, useSetup, useText } from '../session-context.tsx'
 import { openTab } from '../tabs.ts';
 import { Announcer } from '../text/announcer.tsx';
 import type { OpenRun } from './course-run.ts';
+import { EditCopy } from './edit-copy.tsx';
 import { End } from './end.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
 import styles from './lesson.module.css';
@@ -145,6 +146,7 @@ function Head({ run, shown, onGo }: HeadProps) {
           );
         })}
       </ol>
+      {of.source === undefined && <EditCopy of={of} inHead />}
       <Button kind="icon" label={words.back} disabled={shown === 0} onClick={() => onGo(shown - 1)}>
         <Icon name="back" />
       </Button>

@@ -2,14 +2,14 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { type CourseId, PRESETS } from '#scenario';
 import { type Language, languageFor } from '#view/text';
-import { useCreating } from '../create/creating.ts';
-import { useLesson } from '../open-lesson.ts';
-import { lessonAddress } from './lesson-address.ts';
+import { useCreating } from '../creating.ts';
 import { useLanguageChoice } from '../language.ts';
 import { useLayout } from '../layout/layout.ts';
+import { useLesson } from '../open-lesson.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { lastTab, tabTitle } from '../tabs.ts';
 import { copyText } from './copy.ts';
+import { lessonAddress } from './lesson-address.ts';
 import { momentAddress, previewPage } from './moment.ts';
 import styles from './share.module.css';
 
@@ -94,7 +94,12 @@ function Options({ chosen, offered, hasAttempt, onChoose }: OptionsProps) {
   const labels: readonly (readonly [Part, string])[] = [
     ...(offered === null ? [] : ([['lesson', offered.kind === 'challenges' ? share.challenge.option : share.lesson.option]] as const)),
     ...(hasAttempt && !isRun ? ([['attempt', share.attempt]] as const) : []),
-    ...(isRun ? ([['layout', words.view.inLink(words.view.names[layout])], ['tab', share.panel(tabTitle(text, lastTab()))]] as const) : []),
+    ...(isRun
+      ? ([
+          ['layout', words.view.inLink(words.view.names[layout])],
+          ['tab', share.panel(tabTitle(text, lastTab()))],
+        ] as const)
+      : []),
     ['lang', share.language(words.language.names[lang])],
     ['names', words.messageNames.command(words.messageNames.names[naming])],
     ...(hasNotes && isRun ? ([['notes', share.notes]] as const) : []),

@@ -6,6 +6,7 @@ import { type Command as Act, leaderOf } from '#sim';
 import type { Catalogue } from '#view/text';
 import { MESSAGE_NAMINGS } from '#view/text';
 import { setTheme, THEMES } from '../controls/theme.ts';
+import { openCreate } from '../creating.ts';
 import { ACTS } from '../keys/acts.ts';
 import { useWrittenKey } from '../keys/bindings.ts';
 import { KEY_ACTS } from '../keys/default-keys.ts';
@@ -58,6 +59,7 @@ function ofThePage(text: Catalogue, session: Session): readonly Command[] {
   /** In the reader's language; on the page each is called by its own name. */
   const called = new Intl.DisplayNames(text.language, { type: 'language' });
   return [
+    free(text.course.create, openCreate),
     free(top.command.panels, () => openDialog('panels')),
     free(newCluster.open, () => openDialog('cluster'), newCluster.openMeans),
     free(screen.top.anotherSeed, () => void session.reseed(crypto.getRandomValues(new Uint32Array(1))[0] as number)),

@@ -2,6 +2,7 @@
 
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { openCreate } from '../creating.ts';
 import { useLayout } from '../layout/layout.ts';
 import { openLesson, useLesson } from '../open-lesson.ts';
 import { openDialog } from '../page-dialogs.ts';
@@ -26,6 +27,12 @@ export function TopBar({ onHelp }: { readonly onHelp: () => void }) {
       </h1>
       <ScenarioButton />
       <CourseButton />
+      {!narrow && (
+        <Button className={styles.course} label={screen.top.create} data-paper="no" onClick={openCreate}>
+          <Icon name="pencil" />
+          <span className={styles.createWord}>{screen.top.create}</span>
+        </Button>
+      )}
       <nav className={styles.entries} aria-label={views.entries.label} data-paper="no" data-simple={learn}>
         <EntryPoints kind="plain" />
       </nav>

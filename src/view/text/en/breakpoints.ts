@@ -67,7 +67,7 @@ const CONDITION_HELP = {
   fields: 'One node, by its number:',
   functions: 'Functions:',
   calls:
-    'inflight(1, 3) counts the messages in flight from node 1 to node 3; 0 means any node; a third argument names a type, such as "MsgApp". count("leader") counts the nodes with that role.',
+    'inflight(1, 3) counts the messages in flight from node 1 to node 3; 0 means any node; a third argument names a type, such as "MsgApp". count("leader") counts the nodes with that role. termAt(2, 5) is the term of entry 5 on node 2.',
   missing: 'For a node that does not exist all fields are 0 and up is false. Time is in milliseconds.',
 };
 

@@ -59,6 +59,8 @@ export const COURSE_EN = {
         : `Solved with ${used} commands. It can be done with ${best}.`,
   refused: (command: string) => `“${command}” is not allowed in this challenge. Undo it or start again.`,
   otherSetup: 'This run does not begin with the challenge’s setup. Undo or start again.',
+  editCopy: 'Edit a copy',
+  create: 'Create your own lesson',
   broken: 'This lesson cannot be played.',
   /** The checklist of a challenge's goal. */
   parts: { label: 'Goal progress', met: 'Met:', unmet: 'Not met:' },

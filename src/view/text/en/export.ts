@@ -88,6 +88,7 @@ export const EXPORT_EN = {
     place: (line: number, column: number, said: string) => `Line ${line}, column ${column}: ${said}`,
     line: (line: number, said: string) => `Line ${line}: ${said}`,
     opened: (steps: number) => `The run is open, at step ${whole(steps)}.`,
+    toCreate: 'Edit in Create',
     lessonOpened: 'The file is open as a lesson.',
     held: (held: number, all: number) => `${held} of ${all} expectations are met.`,
     expectation: (ok: boolean, text: string, frame: number) => `${ok ? 'Passed' : 'Failed'} at step ${whole(frame)}: ${text}`,

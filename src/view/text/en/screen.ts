@@ -52,6 +52,7 @@ export const SCREEN_EN = {
   top: {
     scenario: 'Scenario',
     course: 'Lessons',
+    create: 'Create',
     backToLesson: 'Back to the lesson',
     present: 'Present',
     seed: 'Seed',

@@ -73,7 +73,7 @@ const CONDITION_HELP: Words<(typeof BREAKPOINTS_EN)['help']> = {
   fields: '单个节点（按编号）：',
   functions: '函数：',
   calls:
-    'inflight(1, 3) 计算从节点 1 到节点 3 传输中的消息；0 表示任一节点；第三个参数是消息类型，如 "MsgApp"。count("leader") 计算具有该角色的节点数。',
+    'inflight(1, 3) 计算从节点 1 到节点 3 传输中的消息；0 表示任一节点；第三个参数是消息类型，如 "MsgApp"。count("leader") 计算具有该角色的节点数。termAt(2, 5) 是节点 2 上条目 5 的任期。',
   missing: '不存在的节点所有字段均为 0，up 为 false。时间单位为毫秒。',
 };
 

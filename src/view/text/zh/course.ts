@@ -50,6 +50,8 @@ export const COURSE_ZH: Catalogue['course'] = {
         : `挑战成功，用了 ${used} 条命令。最少只需 ${best} 条。`,
   refused: (command) => `本挑战不允许使用“${command}”。请撤销或重新开始。`,
   otherSetup: '此次运行并非从本挑战的初始状态开始。请撤销或重新开始。',
+  editCopy: '编辑副本',
+  create: '创作自己的课程',
   broken: '此课程无法播放。',
   parts: { label: '目标进度', met: '已满足：', unmet: '未满足：' },
   held: (held, needed) => `已持续 ${held} 秒，需要 ${needed} 秒（模拟时间）`,

@@ -85,6 +85,7 @@ export const EXPORT_ZH: Exports = {
     place: (line, column, said) => `第 ${line} 行，第 ${column} 列：${said}`,
     line: (line, said) => `第 ${line} 行：${said}`,
     opened: (steps) => `运行已打开，位于第 ${whole(steps)} 步。`,
+    toCreate: '在“创作”中编辑',
     lessonOpened: '文件已作为课程打开。',
     held: (held, all) => `${all} 项预期中有 ${held} 项满足。`,
     expectation: (ok, text, frame) => `第 ${whole(frame)} 步${ok ? '通过' : '失败'}：${text}`,

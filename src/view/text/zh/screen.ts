@@ -160,6 +160,7 @@ export const SCREEN_ZH: Screen = {
   top: {
     scenario: '场景',
     course: '课程',
+    create: '创作',
     backToLesson: '返回课程',
     present: '演示',
     seed: '种子',

@@ -1,6 +1,7 @@
 /** Whether Create is open, and with which draft: all that the first page knows of it. A reload of the tab comes back to it. */
 import { create } from 'zustand';
 import type { CourseId } from '#scenario';
+import { leaveLesson } from './open-lesson.ts';
 
 const KEY = 'flotilla/create';
 
@@ -25,6 +26,12 @@ export function setCreating(draft: string | null): void {
   } catch {
     // Without storage, a reload closes Create.
   }
+}
+
+/** Opens the start screen of Create. */
+export function openCreate(): void {
+  leaveLesson();
+  setCreating('');
 }
 
 export function setPlayableDraft(playable: CourseId | null): void {

@@ -1,0 +1,106 @@
+/** Turns an outline back into text, and writes the lines of its scenes. */
+import type { ClusterSetup } from '#sim';
+import { writeOption } from '../file/cluster.ts';
+import { freeText, viewWords } from '../file/print.ts';
+import { colonIn, readScenarioFile } from '../file/read.ts';
+import { tidyLine } from '../file/tidy.ts';
+import { plainOf } from '../plain-text.ts';
+import { formatView } from '../stage-view.ts';
+import { linesOf, type Outline, type QuestionText, type Row, type Scene } from './outline.ts';
+
+const clean = (text: string): string => plainOf(text, ' ').trim();
+const quoted = (text: string): string => JSON.stringify(clean(text));
+const afterColon = (text: string): string => (clean(text) === '' ? '' : `: ${freeText(clean(text))}`);
+
+export function sceneWords({ name, note }: Pick<Scene, 'name' | 'note'>, keyword = 'scene'): string {
+  return `${keyword} ${quoted(name)}${afterColon(note)}`;
+}
+
+export function questionLines({ text, condition, choices }: QuestionText): readonly string[] {
+  const ask = `ask ${quoted(text)}${condition === undefined ? '' : `: ${condition}`}`;
+  const nameOf = (choice: string): string => (condition === undefined ? `${quoted(choice)} ` : '');
+  return [ask, ...choices.map((choice) => `choice ${nameOf(choice.text)}${choice.rule}${afterColon(choice.reply)}`)];
+}
+
+/** Splits the line of a step into its indentation and moment, its action, and its comment. */
+export function partsOf({ text, step }: Row): { readonly prefix: string; readonly action: string; readonly comment: string } {
+  const tidied = tidyLine(text).trimEnd();
+  const momentEnd = step === undefined || !/^(?:at|after|past|step|when|unless)\b/.test(step.text) ? 0 : colonIn(tidied) + 1;
+  const start = momentEnd + (/^\s*(?:- +)?/.exec(tidied.slice(momentEnd))?.[0].length ?? 0);
+  return { prefix: text.slice(0, start), action: tidied.slice(start), comment: text.slice(tidied.length) };
+}
+
+const indentationOf = (line: string): string => /^\s*/.exec(line)?.[0] ?? '';
+
+function keyIndex(lines: readonly string[], key: string): number {
+  const margin = indentationOf(lines.find((line) => tidyLine(line).trim() !== '') ?? '').length;
+  return lines.findIndex((line) => indentationOf(line).length <= margin && tidyLine(line).trim().split(/\s*:/)[0] === key);
+}
+
+/** Adds an empty section at the end, unless the text has it. Returns its index and the indentation of its lines. */
+function sectionIn(lines: string[], key: string): { readonly index: number; readonly indentation: string } {
+  const margin = indentationOf(lines.find((line) => tidyLine(line).trim() !== '') ?? '');
+  if (keyIndex(lines, key) < 0) {
+    const steps = keyIndex(lines, 'steps');
+    lines.splice(steps < 0 ? lines.findLastIndex((line) => line.trim() !== '') + 1 : steps, 0, `${margin}${key}:`);
+  }
+  return { index: keyIndex(lines, key), indentation: `${margin}  ` };
+}
+
+/** Returns the rows with a `steps:` line, and the index after the last step. */
+export function withStepsSection(rows: readonly Row[]): { readonly rows: readonly Row[]; readonly start: number; readonly end: number } {
+  const lines = rows.map(({ text }) => text);
+  const { index } = sectionIn(lines, 'steps');
+  const all = lines.length === rows.length ? rows : rows.toSpliced(index, 0, { text: lines[index] ?? '', role: 'other' });
+  return {
+    rows: all,
+    start: index + 1,
+    end:
+      Math.max(
+        index,
+        all.findLastIndex(({ role }) => role !== 'other'),
+      ) + 1,
+  };
+}
+
+/**
+ * A new row has no indentation yet, and a new scene no text. `view` and `region` steps apply to all later scenes, so they are added
+ * wherever a scene would otherwise inherit another one than its own.
+ */
+export function writeOutline({ rows, scenario, openingView }: Outline): string {
+  const texts = rows.map(({ text }) => text);
+  const written = rows.find(({ step }) => step !== undefined);
+  const indentation = written === undefined ? sectionIn([...texts], 'steps').indentation : indentationOf(written.text);
+  let [view, region] = [formatView(openingView), 1];
+  const lines = rows.flatMap(({ text, role, scene, step }) => {
+    if (step?.action.type === 'region') region = step.action.region;
+    if (role !== 'scene' || scene === undefined) return role === 'other' || /^\s/.test(text) ? [text] : [indentation + text];
+    const hasView = view === formatView(scene.view) || rows.some((row) => row.role === 'view' && row.scene === scene);
+    view = formatView(scene.view);
+    const own = text === '' ? `${indentation}step ${scene.frame}: ${sceneWords(scene)}` : text;
+    const inRegion = scene.region === region ? [own] : [`${indentation}region ${scene.region}`, own, `${indentation}region ${region}`];
+    return hasView ? inRegion : [`${indentation}view ${viewWords(scene.view)}`, ...inRegion];
+  });
+  return withCluster(`${lines.join('\n').trimEnd()}\n`, scenario.cluster);
+}
+
+/** Some defaults depend on whether a file has a `step N:` command. Writes out the options that an edit would change that way. */
+function withCluster(source: string, cluster: ClusterSetup): string {
+  const read = readScenarioFile(source);
+  if (!read.ok) return source;
+  const actual: Readonly<Record<string, unknown>> = { ...read.file.cluster };
+  const changed = Object.entries(cluster).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(actual[key]));
+  if (changed.length === 0) return source;
+  const lines = linesOf(source);
+  const { index, indentation } = sectionIn(lines, 'cluster');
+  return lines.toSpliced(index + 1, 0, ...changed.map(([key, value]) => `${indentation}${key}: ${writeOption(key, value)}`)).join('\n');
+}
+
+/** Sets the title, on the `title:` line if there is one and on the `scenario:` line otherwise. */
+export function withTitle(source: string, title: string): string {
+  const lines = linesOf(source);
+  const key = keyIndex(lines, 'title') < 0 ? 'scenario' : 'title';
+  const index = keyIndex(lines, key);
+  const line = `${indentationOf(lines[index] ?? '')}${key}: ${freeText(clean(title))}`;
+  return lines.toSpliced(Math.max(0, index), index < 0 ? 0 : 1, line).join('\n');
+}

@@ -1,0 +1,6 @@
+/** Lesson links of version 1. They must always open; add to them, and never change one. */
+export const GOLDEN_LESSON =
+  '#lesson/v1/TY8xakMxEET7f4pBBzDYIY3A_MomfQKphbT2Xyxrg1Z84S4pU_sivkCOE7BvYf3ECe4G5s3MrnpKLrNYvA6CSC5oj_Pp4_vreHn_7JQoWMznnRZ6U9sBk8CjhbYgwTwXl4uxWPNI2EiMUinrrIFOdzBTaeWkfUMSlsufBcrNHpkqomy16TpQujn_xatIvlAwf01PUrF36YBRCikCB3BBavf1E-MHYd9iC4OaJW0tXgZXwAqHPSfJXA6zO-7BwEvObWP66XfSdFc';
+
+export const GOLDEN_SOLUTION =
+  '#lesson/v1/VYxBCoQwEATv84p-wuplYcBf-IFBGwxIIjOBXHz8JqCHPXVRTXdszOapKNZWcNJ2eojTtoO7vgLLglmCQ02TROUVKsAAfD_awbx2cfVINZX8LHHDGaNpB_PfnaJZqvID?run=FcxBCsIwEEbhq8i_noVRizBr8QSCi5BFqEGGShNmpoiU3t0U3vLjrZjBeHzr4VPyq6iBYOAQCCN4hcs42TOL36vexCaw61I2QgbHeD1SJ79W-qNldXGpcz-8tS7NdnGmS6IY6ERDSlvvDw&step=300';

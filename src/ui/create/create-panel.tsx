@@ -1,0 +1,17 @@
+/** Create: the panel beside the stage in which a lecturer writes a lesson. It shows the start screen or one draft. */
+import { useMemo } from 'react';
+import styles from './create.module.css';
+import { DraftEditor } from './draft-editor.tsx';
+import { drafts } from './open-draft.ts';
+import { StartScreen } from './start-screen.tsx';
+import { useCreateText } from './words.ts';
+
+export function CreatePanel({ draft }: { readonly draft: string }) {
+  const { create: words } = useCreateText();
+  const hasDraft = useMemo(() => drafts.read(draft) !== undefined, [draft]);
+  return (
+    <aside className={styles.panel} aria-label={words.label} data-editing={hasDraft} data-paper="no">
+      {hasDraft ? <DraftEditor key={draft} id={draft} /> : <StartScreen />}
+    </aside>
+  );
+}
