@@ -14,7 +14,7 @@ import { PROPERTIES_EN } from '../../src/view/text/en/properties.ts';
 import { codeIn, matchesIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
 
 const SCENARIOS = 'docs/scenarios.md';
-const LESSONS = 'docs/lessons.md';
+const LESSONS = 'docs/lesson-reference.md';
 const DIFFERENCES = 'docs/etcd-vs-paper.md';
 
 const SAMPLE_ARGUMENTS: Readonly<Record<string, string>> = {

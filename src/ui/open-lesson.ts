@@ -56,6 +56,12 @@ export function leaveLesson(): void {
   openLesson(null);
 }
 
+/** Leaves the open lesson without offering the way back to it. */
+export function dismissLesson(): void {
+  leaveLesson();
+  store.setState({ left: null });
+}
+
 export function openLesson(open: OpenLesson | null): void {
   const { open: before, left } = store.getState();
   store.setState({ open, left: open !== null || before?.host?.onLeave !== undefined ? null : (before ?? left) });

@@ -1,5 +1,5 @@
 /** Create: the panel beside the stage in which a lecturer writes a lesson. It shows the start screen or one draft. */
-import { useMemo } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import styles from './create.module.css';
 import { DraftEditor } from './draft-editor.tsx';
 import { drafts } from './open-draft.ts';
@@ -9,8 +9,11 @@ import { useCreateText } from './words.ts';
 export function CreatePanel({ draft }: { readonly draft: string }) {
   const { create: words } = useCreateText();
   const hasDraft = useMemo(() => drafts.read(draft) !== undefined, [draft]);
+  const panel = useRef<HTMLElement>(null);
+  // On a phone the panel is below the stage.
+  useEffect(() => void panel.current?.scrollIntoView({ block: 'nearest' }), []);
   return (
-    <aside className={styles.panel} aria-label={words.label} data-editing={hasDraft} data-paper="no">
+    <aside ref={panel} className={styles.panel} aria-label={words.label} data-editing={hasDraft} data-paper="no">
       {hasDraft ? <DraftEditor key={draft} id={draft} /> : <StartScreen />}
     </aside>
   );

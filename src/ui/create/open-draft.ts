@@ -1,7 +1,7 @@
 /** Starts and opens drafts. A new text always becomes a new draft, so nothing that is opened can replace one. */
 import { COURSE, type CourseId, editableCopy } from '#scenario';
 import { setCreating } from '../creating.ts';
-import { leaveLesson } from '../open-lesson.ts';
+import { dismissLesson } from '../open-lesson.ts';
 import { Drafts } from './drafts.ts';
 
 export const drafts = new Drafts(() => localStorage);
@@ -11,7 +11,7 @@ export const runRequest = { isPending: false };
 
 export function openDraft(id: string, showsRun = true): void {
   runRequest.isPending = showsRun;
-  leaveLesson();
+  dismissLesson();
   setCreating(id);
 }
 

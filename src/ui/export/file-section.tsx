@@ -50,7 +50,9 @@ export function FileSection() {
       setPlayed(undefined);
       const done = await openScenarioFile(session, text, content, file, say, stopped);
       if (done === undefined) return say('');
-      if (isLesson(file) && done.trouble === undefined) closeDialog('export');
+      // The dialog stays open while it has something to report.
+      const isClean = done.trouble === undefined && done.warnings.length === 0 && done.expectations.every(({ ok }) => ok);
+      if (isLesson(file) && isClean) closeDialog('export');
       else setPlayed(done);
     });
   // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the dialog opens.

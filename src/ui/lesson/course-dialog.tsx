@@ -27,8 +27,14 @@ export function CourseDialog({ onClose, part }: CourseDialogProps) {
     openCreate();
   };
   return (
-    <Dialog title={words.course} onClose={onClose} className={styles.course} tools={<Button onClick={create}>{words.create}</Button>}>
-      <p>{words.about}</p>
+    <Dialog title={words.course} onClose={onClose} className={styles.course}>
+      <div className={styles.intro}>
+        <p>{words.about}</p>
+        <Button onClick={create}>
+          <Icon name="pencil" size={16} />
+          {words.create}
+        </Button>
+      </div>
       {COURSE_KINDS.map((kind) => (
         <section key={kind} ref={kind === part ? wanted : undefined} aria-label={words.kinds[kind]}>
           <h3>{words.kinds[kind]}</h3>
