@@ -12,22 +12,28 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Stryker } from '@stryker-mutator/core';
+import { placesOf, SCOPES } from './mutant-scopes.mjs';
 
 const root = resolve(import.meta.dirname, '../..');
 const source = resolve(root, 'src');
 const FLOORS = ['raft', 'node', 'wal', 'sim', 'scenario', 'proof', 'session'];
 /** Tested by runs of many clusters, or checks themselves, or tables: they are changed only if they are named. */
 const APART = /\/(?:groups|regions|conformance|check|presets|course)\//;
-const USAGE = `npm run mutants -- [--concurrency N] [--sample N [--seed S]] [PLACE…]
+const USAGE = `npm run mutants -- [--concurrency N] [--sample N [--seed S]] [--scope faults | PLACE…]
 
 Runs mutation tests. PLACE is a file of src/raft, or a file or folder with its layer (sim/network); the default is all of src/raft.
+--scope faults mutates all code for crashes, pauses, links and snapshots in node and sim.
 --sample mutates only N random lines. Exit codes: 0 every mutant is killed or listed as equivalent, 1 otherwise.`;
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
   console.log(USAGE);
   process.exit(0);
 }
-const { values, positionals } = parseArgs({
+const {
+  values: { scope, ...values },
+  positionals,
+} = parseArgs({
   options: {
+    scope: { type: 'string' },
     concurrency: { type: 'string', default: '1' },
     sample: { type: 'string', default: '0' },
     seed: { type: 'string', default: '1' },
@@ -39,9 +45,15 @@ for (const [name, text] of Object.entries(values)) {
   console.error(`--${name} ${text}: a whole number is needed.\n\n${USAGE}`);
   process.exit(1);
 }
-/** With their floor. */
-const files = positionals.length > 0 ? positionals.flatMap(named) : sourcesOf('raft');
-const places = Number(values.sample) > 0 ? linesByChance(Number(values.sample)) : files;
+if (scope !== undefined && (!Object.hasOwn(SCOPES, scope) || positionals.length > 0 || Number(values.sample) > 0)) {
+  console.error(`--scope takes one of: ${Object.keys(SCOPES).join(', ')}. It cannot be combined with places or --sample.\n\n${USAGE}`);
+  process.exit(1);
+}
+/** Paths under src. A scope covers only parts of its files, so it lists none. */
+const files = scope !== undefined ? [] : positionals.length > 0 ? positionals.flatMap(named) : sourcesOf('raft');
+const wholeOrSampled = Number(values.sample) > 0 ? linesByChance(Number(values.sample)) : files;
+const places = scope === undefined ? wholeOrSampled : placesOf(SCOPES[scope], source);
+if (scope !== undefined) process.env.MUTANTS_OWN_TESTS = '1';
 
 function named(file) {
   const inSource = file.replace(/^src\//, '').replace(/\/$/, '');

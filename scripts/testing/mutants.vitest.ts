@@ -14,6 +14,9 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   session: ['src/session/**/*.test.ts'],
 };
 
+/** For a scope: behaviour tests of `node` and `sim` alone. A changed hash of an old link does not count as noticing a fault. */
+const OWN_TESTS = ['src/node/*.test.ts', 'src/sim/{agenda,simulation}.test.ts', 'src/sim/{monitors,network,stories}/*.test.ts'];
+
 const floor = process.env.MUTANTS_FLOOR ?? 'raft';
 
 // biome-ignore lint/style/noDefaultExport: Vitest reads the default export of its config file.
@@ -21,7 +24,7 @@ export default defineConfig({
   test: {
     name: 'mutants',
     environment: 'node',
-    include: [...(TESTS[floor] ?? [])],
+    include: process.env.MUTANTS_OWN_TESTS ? OWN_TESTS : [...(TESTS[floor] ?? [])],
     setupFiles: floor === 'raft' ? [] : ['scripts/with-etcd.ts'],
     // Slow, and it should not take luck to see a mistake.
     exclude: [

@@ -1,53 +1,12 @@
 import { beforeEach, expect, test } from 'vitest';
-import { type Entry, type Message, type MessageType, message } from '#raft';
+import { message } from '#raft';
+import { append, CONFIG, entry, from2, POWER_CUT, put, START } from './node.testkit.ts';
 import { Node } from './node.ts';
-import type { NodeConfig, NodeInput, NodeOutput } from './protocol.ts';
-
-const CONFIG: NodeConfig = {
-  id: 1,
-  initial: { voters: [1, 2, 3], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false },
-  electionTick: 10,
-  heartbeatTick: 2,
-  preVote: false,
-  checkQuorum: false,
-  leaseReads: false,
-  asyncStorageWrites: false,
-  maxSizePerMsg: 1_024,
-  maxInflightMsgs: 8,
-  maxUncommittedSize: 65_536,
-  disableProposalForwarding: false,
-  stepDownOnRemoval: true,
-  snapshotEvery: 0,
-  catchUpEntries: 2,
-  segmentBytes: 4_096,
-  brokenRules: [],
-};
-const START: NodeInput = { type: 'start', ticks: 0, seed: 1, electionTimeout: 10 };
-const POWER_CUT: NodeInput = { type: 'crash', ticks: 0, survive: { keep: 0, tornBytes: 0 } };
+import type { NodeInput, NodeOutput } from './protocol.ts';
 
 let node: Node;
 beforeEach(() => {
   node = new Node(CONFIG);
-});
-
-const from2 = (type: MessageType, fields: Partial<Message>): NodeInput => ({
-  type: 'message',
-  ticks: 0,
-  message: message(type, { from: 2, to: 1, ...fields }),
-});
-const entry = (term: number, index: number): Entry => ({
-  type: 'EntryNormal',
-  term,
-  index,
-  data: new TextEncoder().encode(`e${index}`),
-  typeSet: false,
-});
-const append = (term: number, index: number, commit = 0): NodeInput =>
-  from2('MsgApp', { term, logTerm: 0, index: index - 1, entries: [entry(term, index)], commit });
-const put = (call: number): NodeInput => ({
-  type: 'request',
-  ticks: 0,
-  request: { call, client: 1, seq: call, op: { type: 'put', key: 'x', value: `${call}` } },
 });
 
 /** The disk finishes the flushes that the output began, and no others. */
