@@ -22,6 +22,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'recovery', target: 'node', summary: 'recovering a WAL' },
   { name: 'etcd', target: 'node', summary: 'the etcd store, and a real etcd if one is installed' },
   { name: 'server-logs', target: 'node', summary: 'reading server logs' },
+  { name: 'grading', target: 'node', summary: 'time and memory of grading 30 and 300 results' },
   { name: 'ten-minutes', target: 'node', summary: 'memory of a session after ten minutes of playback' },
   { name: 'cores', target: 'node', summary: 'the speed-up of chaos on all cores', isLong: true },
   { name: 'wal', target: 'browser', summary: 'WAL appends to IndexedDB' },

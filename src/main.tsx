@@ -11,6 +11,7 @@ import { fetchProgram } from '#programs';
 import { confirmStart, openBrowserSession, openEmbeddedSession, type Session, startOfflineCopy, trustOwnScripts } from '#session';
 import { App } from './ui/app.tsx';
 import { startTheme } from './ui/controls/theme.ts';
+import { watchHomeworkLinks } from './ui/homework-entry.tsx';
 import { guardComposition } from './ui/keys/composition.ts';
 import { later } from './ui/later.ts';
 import { pageOf } from './ui/page.ts';
@@ -31,6 +32,7 @@ async function screen(): Promise<ReactNode> {
       return <SpeakerApp />;
     default: {
       reloadForFeatureLinks();
+      watchHomeworkLinks();
       const session = openBrowserSession(fetchProgram);
       await opened(session);
       startOfflineCopy();

@@ -43,6 +43,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^ui\//, may: UI },
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
   { of: /^features\/etcd\/core\/real\/database\.ts$/, may: ['@noble/hashes/sha2.js'] },
+  { of: /^features\/homework\/core\/(?:format|documents)\.ts$/, may: ['#scenario', '#sim', 'valibot'] },
   { of: /^features\/[^/]+\/core\//, may: ['#input', '#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
   { of: /^features\/[^/]+\/view\//, may: ['#input', '#raft', '#sim', '#view/', 'd3'] },
   { of: /^features\/[^/]+\/ui\//, may: [...UI, ...EDITOR, '#ui/'] },

@@ -8,3 +8,7 @@ export async function fetchScreen(id: string): Promise<Screen> {
   if (fetch === undefined) throw new Error(`${id} is no feature`);
   return fetch();
 }
+
+export async function fetchHomework(): Promise<typeof import('./homework/ui/open.ts').Opening> {
+  return (await import('./homework/ui/open.ts')).Opening;
+}

@@ -1,7 +1,7 @@
 /** Some steps of the run as text for other tools: a sequence diagram, a log with vector clocks, tables. */
 import { useState } from 'react';
 import type { FrameNumber } from '#sim';
-import { callsCsv, fileStem, framesCsv, shivizLog } from '#view/export';
+import { BYTE_ORDER_MARK, callsCsv, fileStem, framesCsv, shivizLog } from '#view/export';
 import { extendSpaceTime, mermaidText } from '#view/space-time';
 import { Button } from '../controls/button.tsx';
 import { save } from '../picture/save.ts';
@@ -9,9 +9,6 @@ import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { savedText } from './download-hint.tsx';
 import styles from './export.module.css';
 import { RangeFields } from './range-fields.tsx';
-
-/** Without it Excel reads a CSV file in the system's legacy encoding. */
-const BYTE_ORDER_MARK = '\uFEFF';
 
 export function TextSection() {
   const text = useText();

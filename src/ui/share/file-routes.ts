@@ -11,6 +11,7 @@ import type { Catalogue } from '#view/text';
 import { openScenarioText, openTrace, SCENARIO_BYTES } from '../export/open-run.ts';
 import type { Work } from '../export/work.ts';
 import type { Feature } from '../feature.ts';
+import { looksLikeHomework, openHomework } from '../homework-entry.tsx';
 import { features } from '../installed-features.ts';
 import { linkInText } from './link-file.ts';
 
@@ -77,4 +78,20 @@ const feature: FileRoute = async (opening) => {
   return false;
 };
 
-export const FILE_ROUTES: readonly FileRoute[] = [alone(scenario), alone(trace), feature, scenario, trace, alone(otherJson), alone(link)];
+const homework: FileRoute = async ({ files, sources, say }) => {
+  if (!files.some((file) => file.kind !== 'scenario' && looksLikeHomework(file.preview()))) return false;
+  say('');
+  openHomework({ type: 'files', sources });
+  return true;
+};
+
+export const FILE_ROUTES: readonly FileRoute[] = [
+  homework,
+  alone(scenario),
+  alone(trace),
+  feature,
+  scenario,
+  trace,
+  alone(otherJson),
+  alone(link),
+];

@@ -11,6 +11,9 @@ interface Range {
 
 type FrameAt = (number: FrameNumber) => Frame;
 
+/** Without it Excel reads a CSV file in the system's legacy encoding. */
+export const BYTE_ORDER_MARK = '\ufeff';
+
 const FRAME_COLUMNS = 'frame,time_us,event,node,role,term,commit,applied,last_index,message,from,to,sent_us,hash';
 
 /** A row a frame: the node of its event as it stands after it, and the message, if one arrived. */
@@ -24,7 +27,7 @@ export function framesCsv(frameAt: FrameAt, { from, to }: Range): string {
       node === undefined ? [0, '', '', '', '', ''] : [node.id, roleOf(node), node.term, node.commit, node.applied, endOf(node.log)];
     const on = flight === undefined ? ['', '', '', ''] : [flight.message.type, flight.message.from, flight.message.to, flight.sentAt];
     const what = event.type === 'command' ? event.command.type : event.type;
-    rows.push(row([number, time, what, ...of, ...on, hash.toString(16).padStart(14, '0')]));
+    rows.push(csvRow([number, time, what, ...of, ...on, hash.toString(16).padStart(14, '0')]));
   }
   return `${rows.join('\n')}\n`;
 }
@@ -50,14 +53,14 @@ function callRow({ call, node, op, askedIn, askedAt, endedAt, status, attempts, 
   const ended: readonly Cell[] = status === 'pending' ? ['', ''] : [endedAt, endedAt - askedAt];
   const outcome: readonly Cell[] = result === undefined ? ['', ''] : result.ok ? ['ok', result.value ?? ''] : [result.reason, ''];
   const expected = op.type === 'cas' ? op.expect : '';
-  return row([call, node, op.type, op.key, value, expected, askedIn, askedAt, ...ended, status, attempts, repeated, ...outcome]);
+  return csvRow([call, node, op.type, op.key, value, expected, askedIn, askedAt, ...ended, status, attempts, repeated, ...outcome]);
 }
 
 function endOf({ snapshot, length }: Frame['nodes'][number]['log']): number {
   return snapshot.index + length;
 }
 
-function row(cells: readonly Cell[]): string {
+export function csvRow(cells: readonly Cell[]): string {
   return cells.map(cell).join(',');
 }
 

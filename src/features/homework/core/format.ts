@@ -1,0 +1,66 @@
+/** The two stored formats of homework, version 1: an assignment and a student's result. Both are JSON, in a file or packed into a link. */
+import * as v from 'valibot';
+import { FILE_LIMIT } from '#scenario';
+
+export const HOMEWORK_LIMITS = {
+  items: 30,
+  /** Generated questions in one item. */
+  count: 10,
+  /** UTF-16 units of a title, a student id or a name. */
+  text: 80,
+  /** UTF-16 units of an assignment or a result. */
+  document: 1_000_000,
+  results: 5_000,
+  printedVariants: 100,
+} as const;
+
+export const QUESTION_KINDS = ['electable', 'entry', 'possible'] as const;
+export type QuestionKind = (typeof QUESTION_KINDS)[number];
+
+export const QUESTION_SIZES = [3, 5] as const;
+
+const wholeNumber = (least: number, most: number) => v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
+const SHORT_TEXT = v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.text));
+const KEY = v.pipe(v.string(), v.regex(/^\d+\.\d+$/));
+
+const ITEM = v.variant('type', [
+  // The text of a lesson or challenge. A built-in one is copied in, so that a later release cannot change what is graded.
+  v.strictObject({ type: v.literal('lesson'), source: v.pipe(v.string(), v.maxLength(FILE_LIMIT)) }),
+  v.strictObject({
+    type: v.literal('logs'),
+    question: v.picklist(QUESTION_KINDS),
+    nodes: v.picklist(QUESTION_SIZES),
+    count: wholeNumber(1, HOMEWORK_LIMITS.count),
+  }),
+]);
+
+export const ASSIGNMENT = v.strictObject({
+  format: v.literal('flotilla-assignment'),
+  version: v.literal(1),
+  title: SHORT_TEXT,
+  /** Makes the variants of two assignments differ even for the same student. */
+  seed: wholeNumber(0, 0xffff_ffff),
+  items: v.pipe(v.array(ITEM), v.maxLength(HOMEWORK_LIMITS.items)),
+});
+
+export const RESULT = v.strictObject({
+  format: v.literal('flotilla-result'),
+  version: v.literal(1),
+  /** The fingerprint of the assignment. */
+  assignment: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
+  /** The title of the assignment, to name it if the result is handed in for another one. */
+  title: SHORT_TEXT,
+  student: v.pipe(SHORT_TEXT, v.regex(/\S/)),
+  name: SHORT_TEXT,
+  /** First answers by question key, such as `2.1` for the first question of the second item. */
+  answers: v.record(KEY, v.pipe(v.string(), v.maxLength(200))),
+  /** Solutions of challenges by question key: a scenario in the compact form of links, and the frame at which it reaches the goal. */
+  solutions: v.record(KEY, v.strictObject({ frame: wholeNumber(0, Number.MAX_SAFE_INTEGER), scenario: v.unknown() })),
+  /** The score that the student saw. Grading only compares it with the replayed score. */
+  score: v.optional(v.number()),
+});
+
+export type Assignment = v.InferOutput<typeof ASSIGNMENT>;
+export type Item = Assignment['items'][number];
+export type LogsItem = Extract<Item, { type: 'logs' }>;
+export type Result = v.InferOutput<typeof RESULT>;

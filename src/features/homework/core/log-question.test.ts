@@ -1,0 +1,56 @@
+import { describe, expect, test } from 'vitest';
+import { Random } from '#raft';
+import { electableOf, fateOf, logsOfTerms, possibilityOf, runScenario } from '#scenario';
+import { entriesOf } from '#sim';
+import { QUESTION_KINDS, QUESTION_SIZES } from './format.ts';
+import { generateQuestion, seriesOf } from './log-question.ts';
+import { scenarioOf } from './marks.ts';
+import { logsOfRun } from './real-logs.ts';
+import { reasonsOf } from './reasons.ts';
+
+const SEEDS = Array.from({ length: 14 }, (_, seed) => seed);
+const termsOf = (logs) => logs.map(({ entries }) => entries.map(({ term }) => term));
+
+test.each(QUESTION_SIZES)('no state of a scripted run of %i nodes is called impossible', (nodes) => {
+  const states = SEEDS.flatMap((seed) => [...logsOfRun(nodes, new Random(seed))]);
+  expect(states.length).toBeGreaterThan(30);
+  expect(states.filter((terms) => possibilityOf(logsOfTerms(terms)).verdict === 'impossible')).toEqual([]);
+});
+
+describe.each(QUESTION_SIZES.flatMap((nodes) => QUESTION_KINDS.map((question) => ({ question, nodes }))))(
+  '$question, $nodes nodes',
+  (spec) => {
+    test('variants differ, have every answer, and their key is what the analysis says', () => {
+      const questions = SEEDS.map((seed) => generateQuestion(spec, seed));
+      expect(new Set(questions.map(({ logs }) => JSON.stringify(logs))).size).toBeGreaterThan(11);
+      expect(new Set(questions.map(({ answer }) => answer)).size).toBeGreaterThanOrEqual(spec.question === 'possible' ? 2 : 3);
+      for (const question of questions) {
+        const { logs, kind, answer, node, index } = question;
+        const analyse = {
+          electable: () => electableOf(logs).join(' '),
+          entry: () => fateOf(logs, node, index).verdict,
+          possible: () => possibilityOf(logs).verdict,
+        };
+        expect([kind, logs.length, answer]).toEqual([spec.question, spec.nodes, analyse[kind]()]);
+        expect(Math.max(...logs.map(({ entries }) => entries.length))).toBeLessThanOrEqual(8);
+        expect(reasonsOf(question, 'zh').join('')).toMatch(/[\u4e00-\u9fff]/);
+      }
+    });
+  },
+);
+
+test('the link of a variant starts the real core from its logs', () => {
+  const question = generateQuestion({ question: 'entry', nodes: 5 }, 3);
+  const { nodes } = runScenario(scenarioOf(question, 'x'), 5).frames.at(-1);
+  expect(nodes.map(({ log }) => entriesOf(log).map(({ term }) => term))).toEqual(termsOf(question.logs));
+});
+
+test('a printed series is reproducible and has no variant twice', () => {
+  const first = (series: number) => {
+    const source = seriesOf({ question: 'electable', nodes: 3 }, series);
+    return Array.from({ length: 20 }, () => JSON.stringify(source.next().value.logs));
+  };
+  expect(new Set(first(5)).size).toBe(20);
+  expect(first(5)).toEqual(first(5));
+  expect(first(6)).not.toEqual(first(5));
+});

@@ -1,0 +1,103 @@
+/** Generates a question about given logs from a seed. Students' results depend on it: golden.test.ts pins what each seed gives. */
+import { type Index, type NodeId, Random } from '#raft';
+import { electableOf, fateOf, logsOfTerms, possibilityOf } from '#scenario';
+import type { GivenLogs } from '#sim';
+import type { LogsItem } from './format.ts';
+import { logsOfRun, shuffled, type TermLogs } from './real-logs.ts';
+
+export const FATES = ['safe', 'open', 'lost'] as const;
+export const POSSIBILITIES = ['possible', 'impossible'] as const;
+
+export type LogQuestion = { readonly logs: GivenLogs } & (
+  | { readonly kind: 'electable'; readonly answer: string }
+  | { readonly kind: 'entry'; readonly answer: (typeof FATES)[number]; readonly node: NodeId; readonly index: Index }
+  | { readonly kind: 'possible'; readonly answer: (typeof POSSIBILITIES)[number] }
+);
+
+export type QuestionSpec = Pick<LogsItem, 'question' | 'nodes'>;
+
+/** Runs to try. A few suffice; the bound turns a bug into an error instead of a hang. */
+const MOST_RUNS = 1_000;
+
+/** The answer to "Who can win?", as it is stored: node ids in ascending order. */
+export function nodesAnswer(nodes: readonly NodeId[]): string {
+  return nodes.toSorted((a, b) => a - b).join(' ');
+}
+
+export function generateQuestion({ question: kind, nodes }: QuestionSpec, seed: number): LogQuestion {
+  const random = new Random(seed);
+  // The answer is drawn first, so that each one is equally frequent.
+  const fate = FATES[random.below(FATES.length)] ?? 'open';
+  const isPossible = random.below(2) === 0;
+  const ask = (terms: TermLogs): LogQuestion | undefined => {
+    if (kind === 'possible') return isPossible ? possibleQuestion(terms) : impossibleQuestion(terms, random);
+    const down = nodes > 3 && random.below(3) === 0 ? 1 + random.below(nodes) : 0;
+    return kind === 'electable' ? electableQuestion(rowsOf(terms, down)) : entryQuestion(rowsOf(terms, down), fate, random);
+  };
+  for (let runs = 0; runs < MOST_RUNS; runs++) {
+    for (const terms of logsOfRun(nodes, random)) {
+      const question = isVaried(terms) ? ask(terms) : undefined;
+      if (question !== undefined) return question;
+    }
+  }
+  throw new Error(`No ${kind} question with ${nodes} nodes was found for seed ${seed}.`);
+}
+
+/** Three terms, no empty log, and most logs differ. */
+function isVaried(terms: TermLogs): boolean {
+  const logs = new Set(terms.map((log) => log.join()));
+  return new Set(terms.flat()).size >= 3 && !logs.has('') && logs.size >= Math.min(terms.length, 4);
+}
+
+function rowsOf(terms: TermLogs, down: NodeId = 0): GivenLogs {
+  return logsOfTerms(terms).map((row, at) => ({ ...row, down: at + 1 === down }));
+}
+
+/** Only logs on which "the longest logs win" gives a wrong answer. */
+function electableQuestion(logs: GivenLogs): LogQuestion | undefined {
+  const winners = electableOf(logs);
+  const shortest = Math.min(...winners.map((node) => logs[node - 1]?.entries.length ?? 0));
+  const longerLoses = logs.some(({ entries, down }, at) => !down && !winners.includes(at + 1) && entries.length >= shortest);
+  return longerLoses ? { kind: 'electable', logs, answer: nodesAnswer(winners) } : undefined;
+}
+
+/** Asks about an entry that some running node lacks. */
+function entryQuestion(logs: GivenLogs, answer: (typeof FATES)[number], random: Random): LogQuestion | undefined {
+  const cells = logs.flatMap(({ entries, down }, at) => (down ? [] : entries.map(({ term }, i) => ({ node: at + 1, index: i + 1, term }))));
+  const fitting = cells.filter(
+    ({ node, index, term }) =>
+      logs.some(({ entries, down }) => !down && entries[index - 1]?.term !== term) && fateOf(logs, node, index).verdict === answer,
+  );
+  const cell = fitting.length === 0 ? undefined : fitting[random.below(fitting.length)];
+  return cell && { kind: 'entry', logs, answer, node: cell.node, index: cell.index };
+}
+
+function possibleQuestion(terms: TermLogs): LogQuestion | undefined {
+  const logs = rowsOf(terms);
+  return possibilityOf(logs).verdict === 'possible' ? { kind: 'possible', logs, answer: 'possible' } : undefined;
+}
+
+/** Changes the term of one entry of a real state. Terms still rise along each log, so that the flaw is not obvious. */
+function impossibleQuestion(terms: TermLogs, random: Random): LogQuestion | undefined {
+  const highest = Math.max(...terms.flat());
+  for (const node of shuffled(terms.length, random)) {
+    const log = terms[node - 1] ?? [];
+    const at = random.below(log.length);
+    const [least, most] = [log[at - 1] ?? 1, log[at + 1] ?? highest];
+    const logs = rowsOf(terms.with(node - 1, log.with(at, least + random.below(most - least + 1))));
+    if (possibilityOf(logs).verdict === 'impossible') return { kind: 'possible', logs, answer: 'impossible' };
+  }
+  return undefined;
+}
+
+/** An endless series of different variants, for printing. */
+export function* seriesOf(spec: QuestionSpec, series: number): Generator<LogQuestion, never> {
+  const random = new Random(series);
+  const seen = new Set<string>();
+  for (;;) {
+    const question = generateQuestion(spec, random.next());
+    const logs = JSON.stringify(question.logs);
+    if (!seen.has(logs)) yield question;
+    seen.add(logs);
+  }
+}

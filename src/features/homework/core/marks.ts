@@ -1,0 +1,69 @@
+/** Marks one result by replaying it against the assignment. The student's page and the lecturer's grading both use it. */
+import { type Choice, encodeLink, fromCompact, judgeSolution, presetScenario, type Scenario } from '#scenario';
+import { DEFAULT_SETUP } from '#sim';
+import type { Result } from './format.ts';
+import type { LogQuestion } from './log-question.ts';
+import { type Task, variantOf, type Worksheet } from './worksheet.ts';
+
+export interface Mark {
+  readonly verdict: 'right' | 'wrong' | 'unanswered';
+  /** The chosen text or node, the answer to a log question, or the verdict on a solution. Empty if there is none. */
+  readonly answer: string;
+  /** The number of commands of a solution that reaches the goal. */
+  readonly commands?: number;
+  /** The fragment of a link that shows the solution, or the student's variant. */
+  readonly fragment?: string;
+}
+
+const UNANSWERED: Mark = { verdict: 'unanswered', answer: '' };
+
+const verdictOf = (isRight: boolean): Mark['verdict'] => (isRight ? 'right' : 'wrong');
+
+export function choiceLabel({ text, node }: Choice): string {
+  return text === '' ? `n${node}` : text;
+}
+
+/** A scenario that starts from the logs of a question. */
+export function scenarioOf({ logs }: LogQuestion, name: string): Scenario {
+  return { version: 1, name, seed: 1, cluster: { ...DEFAULT_SETUP, voters: logs.length, maxSizePerMsg: 0, given: logs }, acts: [] };
+}
+
+export async function markOf(sheet: Worksheet, task: Task, { student, answers, solutions }: Result): Promise<Mark> {
+  if (task.type === 'challenge') return markSolution(task, solutions[task.key]);
+  const answer = answers[task.key];
+  if (answer === undefined || answer === '') return UNANSWERED;
+  if (task.type === 'choice') {
+    const choice = task.question.choices.find((_, index) => `${index + 1}` === answer);
+    return { verdict: verdictOf(choice?.isRight === true), answer: choice === undefined ? answer : choiceLabel(choice) };
+  }
+  const question = variantOf(sheet, task, student);
+  // The first frames start the nodes.
+  const running = question.logs.filter(({ down }) => !down).length;
+  const fragment = await encodeLink({ scenario: scenarioOf(question, task.key), step: running, view: { name: 'logs' } }, presetScenario);
+  return { verdict: verdictOf(answer === question.answer), answer, fragment };
+}
+
+async function markSolution(
+  { source, run, options }: Task & { type: 'challenge' },
+  solution: Result['solutions'][string] | undefined,
+): Promise<Mark> {
+  if (solution === undefined) return UNANSWERED;
+  const read = fromCompact(solution.scenario);
+  if (!read.ok) return { verdict: 'wrong', answer: 'damaged' };
+  const judged = judgeSolution(run, read.value, solution.frame, options);
+  if (judged.type === 'other-setup') return { verdict: 'wrong', answer: judged.type };
+  const isSolved = judged.type === 'solved';
+  const step = isSolved ? judged.frame : read.value.acts.at(-1)?.after;
+  const fragment = await encodeLink({ scenario: read.value, step, lesson: { source, isChallenge: true } }, presetScenario);
+  return { verdict: verdictOf(isSolved), answer: judged.type, fragment, ...(isSolved && { commands: judged.commands }) };
+}
+
+export async function marksOf(sheet: Worksheet, result: Result): Promise<readonly Mark[]> {
+  const marks: Mark[] = [];
+  for (const task of sheet.tasks) marks.push(await markOf(sheet, task, result));
+  return marks;
+}
+
+export function scoreOf(marks: readonly Mark[]): number {
+  return marks.filter(({ verdict }) => verdict === 'right').length;
+}

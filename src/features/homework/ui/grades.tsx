@@ -1,0 +1,124 @@
+/** The outcome of grading: the table, the chart, and the files that do not count. */
+import type { ReactNode } from 'react';
+import type { Gradebook, Mark } from '../core/index.ts';
+import { rejectionText, taskTitle } from '../view/index.ts';
+import { pageAddress } from './address.ts';
+import styles from './grades.module.css';
+import shared from './homework.module.css';
+import { useHomeworkWords, useLanguage } from './words.ts';
+
+interface BookProps {
+  readonly book: Gradebook;
+}
+
+const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '–' } as const;
+
+export function ResultsTable({ book: { sheet, results } }: BookProps): ReactNode {
+  const all = useHomeworkWords();
+  const { grade: words } = all;
+  return (
+    <section className={shared.card} aria-label={words.results}>
+      <h2>{words.results}</h2>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
+      <div className={styles.scroller} tabIndex={0}>
+        <table className={styles.table}>
+          <thead>
+            <tr>
+              <th scope="col">{words.student}</th>
+              <th scope="col">{words.name}</th>
+              <th scope="col">{words.score}</th>
+              {sheet.tasks.map((task) => (
+                <th key={task.key} scope="col" title={taskTitle(all, task)}>
+                  {task.key}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {results.map(({ student, name, score, claimed, marks, source }) => (
+              <tr key={student}>
+                <th scope="row" title={source}>
+                  {student}
+                </th>
+                <td>{name}</td>
+                <td>
+                  {score}/{sheet.tasks.length} {claimed !== undefined && <small>{words.claimed(claimed)}</small>}
+                </td>
+                {sheet.tasks.map(({ key }, at) => (
+                  <MarkCell key={key} mark={marks[at] as Mark} />
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {results.some(({ marks }) => marks.some(({ fragment }) => fragment !== undefined)) && <p className={shared.hint}>{words.linkHint}</p>}
+    </section>
+  );
+}
+
+function MarkCell({ mark: { verdict, answer, commands, fragment } }: { readonly mark: Mark }): ReactNode {
+  const { grade, solve } = useHomeworkWords();
+  const detail = commands === undefined ? answer : solve.solved(commands);
+  const label = detail === '' ? grade.verdicts[verdict] : `${grade.verdicts[verdict]}: ${detail}`;
+  return (
+    <td data-verdict={verdict} title={label}>
+      {fragment === undefined ? (
+        <span role="img" aria-label={label}>
+          {SYMBOLS[verdict]}
+        </span>
+      ) : (
+        <a href={pageAddress() + fragment} target="_blank" rel="noopener" aria-label={label}>
+          {SYMBOLS[verdict]}
+        </a>
+      )}
+    </td>
+  );
+}
+
+export function AnswerChart({ book }: BookProps): ReactNode {
+  const all = useHomeworkWords();
+  const { grade: words } = all;
+  const total = book.results.length;
+  return (
+    <section className={shared.card} aria-label={words.chart}>
+      <h2>{words.chart}</h2>
+      <div className={styles.charts}>
+        {book.sheet.tasks.map((task) => (
+          <figure key={task.key}>
+            <figcaption>
+              <strong>{task.key}</strong> {taskTitle(all, task)}
+            </figcaption>
+            {book.answersTo(task).map(({ answer, verdict, count }) => (
+              <div key={`${verdict} ${answer}`} className={styles.bar} data-verdict={verdict}>
+                <span>
+                  {SYMBOLS[verdict]} {answer || words.verdicts[verdict]}
+                </span>
+                <i style={{ width: `${(100 * count) / total}%` }} />
+                <span className="number">{count}</span>
+              </div>
+            ))}
+          </figure>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+export function Rejections({ book }: BookProps): ReactNode {
+  const { grade: words } = useHomeworkWords();
+  const language = useLanguage();
+  return (
+    <section className={shared.card} aria-label={words.rejected}>
+      <h2>{words.rejected}</h2>
+      <ul className={styles.rejected}>
+        {book.rejected.map((rejection, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the same file can be added twice.
+          <li key={at}>
+            <strong>{rejection.source}</strong> {rejectionText(language, rejection)}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

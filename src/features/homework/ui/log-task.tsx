@@ -1,0 +1,77 @@
+/** One generated question for a student. The first answer is final; the reason is shown after it. */
+import { type ReactNode, useId, useMemo, useState } from 'react';
+import { Button } from '#ui/controls/button.tsx';
+import { useText } from '#ui/session-context.tsx';
+import { type Mark, nodesAnswer, reasonsOf, type Task, variantOf, type Worksheet } from '../core/index.ts';
+import { answerText, optionsOf, promptOf } from '../view/index.ts';
+import { pageAddress } from './address.ts';
+import { LogsTable } from './logs-table.tsx';
+import styles from './question.module.css';
+import { useHomeworkWords, useLanguage } from './words.ts';
+
+interface LogTaskProps {
+  readonly sheet: Worksheet;
+  readonly task: Task & { readonly type: 'logs' };
+  readonly student: string;
+  readonly answer: string | undefined;
+  readonly mark: Mark | undefined;
+  readonly onAnswer: (answer: string) => void;
+}
+
+export function LogTask({ sheet, task, student, answer, mark, onAnswer }: LogTaskProps): ReactNode {
+  const text = useText();
+  const language = useLanguage();
+  const words = useHomeworkWords();
+  const id = useId();
+  const question = useMemo(() => variantOf(sheet, task, student), [sheet, task, student]);
+  const [picked, setPicked] = useState<readonly string[]>([]);
+  const isMultiple = question.kind === 'electable';
+  const chosen = answer?.split(' ') ?? picked;
+  const pick = (value: string, isOn: boolean): void =>
+    setPicked([...picked.filter((other) => isMultiple && other !== value), ...(isOn ? [value] : [])]);
+  const reasons = useMemo(() => (answer === undefined ? [] : reasonsOf(question, language)), [answer, language, question]);
+  return (
+    <section className={styles.question} aria-labelledby={id}>
+      <h3 id={id}>{words.question.number(task.key)}</h3>
+      <LogsTable question={question} />
+      <div>
+        <fieldset disabled={answer !== undefined}>
+          <legend>{text.screen.sentences(promptOf(words, question))}</legend>
+          {optionsOf(words, question).map(({ value, label }) => (
+            <label key={value}>
+              <input
+                type={isMultiple ? 'checkbox' : 'radio'}
+                name={id}
+                checked={chosen.includes(value)}
+                onChange={({ target }) => pick(value, target.checked)}
+              />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+        {answer === undefined && (
+          <Button
+            kind="strong"
+            disabled={picked.length === 0}
+            onClick={() => onAnswer(isMultiple ? nodesAnswer(picked.map(Number)) : picked.join())}
+          >
+            {words.solve.submit}
+          </Button>
+        )}
+        <div role="status" className={styles.feedback} data-right={answer === question.answer}>
+          {answer !== undefined && (
+            <strong>{answer === question.answer ? words.solve.right : words.solve.wrong(answerText(words, question))}</strong>
+          )}
+          {reasons.map((reason) => (
+            <p key={reason}>{reason}</p>
+          ))}
+          {mark?.fragment !== undefined && (
+            <a href={pageAddress() + mark.fragment} target="_blank" rel="noopener">
+              {words.solve.explore}
+            </a>
+          )}
+        </div>
+      </div>
+    </section>
+  );
+}

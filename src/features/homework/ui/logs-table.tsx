@@ -1,0 +1,45 @@
+/** The logs of a question as a table. Terms are printed in the cells, so it needs no colour. */
+import type { ReactNode } from 'react';
+import { termLook } from '#view/frame';
+import type { LogQuestion } from '../core/index.ts';
+import styles from './question.module.css';
+import { useHomeworkWords } from './words.ts';
+
+export function LogsTable({ question }: { readonly question: LogQuestion }): ReactNode {
+  const { question: words } = useHomeworkWords();
+  const indexes = Array.from({ length: Math.max(...question.logs.map(({ entries }) => entries.length)) }, (_, at) => at + 1);
+  const rows = question.logs.map((row, at) => ({ ...row, node: at + 1 }));
+  const isAsked = (node: number, index: number): boolean => question.kind === 'entry' && question.node === node && question.index === index;
+  return (
+    <table className={styles.logs}>
+      <caption>{words.logs}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{words.index}</th>
+          {indexes.map((index) => (
+            <th key={index} scope="col">
+              {index}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ node, entries, down }) => (
+          <tr key={node}>
+            <th scope="row">
+              {words.node(node)} {down && <small>{words.down}</small>}
+            </th>
+            {indexes.map((index) => {
+              const term = entries[index - 1]?.term;
+              return (
+                <td key={index} data-slot={term && termLook(term).slot} data-asked={isAsked(node, index) || undefined}>
+                  {term}
+                </td>
+              );
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,89 @@
+/** Takes what the user opens into the homework screen: links, files and lessons. */
+import { INPUT_WORDS, type Input, InputError } from '#input';
+import { decodeLink, FILE_LIMIT, presetScenario } from '#scenario';
+import { features } from '#ui/installed-features.ts';
+import { currentCatalogue } from '#ui/language.ts';
+import type { Language } from '#view/text';
+import type { Assignment, Item, Received } from '../core/index.ts';
+import { BrokenLessonError, fingerprintOf, HOMEWORK_LIMITS, isResult, receivedIn, sectionOf, writeDocument } from '../core/index.ts';
+import { problemText } from '../view/index.ts';
+import { notify, setDraft, showView, useHomework } from './state.ts';
+import { handedOut } from './storage.ts';
+
+const inputWords = (): (typeof INPUT_WORDS)[Language] => INPUT_WORDS[currentCatalogue().language as Language];
+
+export function reportInputError(error: unknown): void {
+  if (!(error instanceof InputError)) throw error;
+  notify(() => inputWords().problem(error.problem));
+}
+
+/** While an assignment is being composed, lesson files become its items. */
+export async function openInputFiles(input: Input): Promise<void> {
+  const { files, skipped } = input;
+  const areLessons = files.length > 0 && skipped.every(({ code }) => code === 'system') && files.every(({ kind }) => kind === 'scenario');
+  if (areLessons && useHomework.getState().view === 'compose') {
+    for (const file of files) if (!(await addLesson(await file.readText(3 * FILE_LIMIT)))) return;
+    return;
+  }
+  const received: Received[] = [];
+  for await (const each of receivedIn(input)) received.push(each);
+  receive(received);
+}
+
+/** One assignment opens for answering. Everything else goes to grading. */
+export function receive(added: readonly Received[]): void {
+  const { view, received: earlier, assignment } = useHomework.getState();
+  const only = added.length === 1 ? added[0] : undefined;
+  if (only?.ok && !isResult(only.document)) return showView(view === 'grade' ? 'grade' : 'solve', only.document);
+  if (only?.ok === false && view !== 'grade') {
+    return notify((words) =>
+      'unreadable' in only ? inputWords().problem(only.unreadable) : words.cannotOpen(only.source, problemText(words, only.problem)),
+    );
+  }
+  const received = [...earlier, ...added];
+  useHomework.setState({ received });
+  // Once results are shown, more files never switch the assignment.
+  showView('grade', earlier.length > 0 && assignment !== undefined ? assignment : bestAssignment(received));
+}
+
+/** The assignment that most results are for. On a tie the lecturer's own copies come before those among the files. */
+function bestAssignment(received: readonly Received[]): Assignment | undefined {
+  const { assignment, draft, view } = useHomework.getState();
+  const documents = received.flatMap((each) => (each.ok ? [each.document] : []));
+  const wanted = documents.filter(isResult).map((result) => result.assignment);
+  const dropped = documents.flatMap((document) => (isResult(document) ? [] : [document]));
+  if (view === 'grade' && assignment !== undefined && dropped.length === 0 && wanted.includes(fingerprintOf(assignment))) return assignment;
+  const candidates = [assignment ?? [], draft, [...new Set(wanted)].flatMap((each) => handedOut(each) ?? []), dropped].flat();
+  const counts = candidates.map(fingerprintOf).map((fingerprint) => wanted.filter((each) => each === fingerprint).length);
+  const most = Math.max(...counts);
+  return most > 0 ? candidates[counts.indexOf(most)] : (dropped[0] ?? assignment);
+}
+
+/** Adds an item to the draft, or says why not. */
+export function addItem(item: Item): boolean {
+  const { draft } = useHomework.getState();
+  const next = { ...draft, items: [...draft.items, item] };
+  if (next.items.length > HOMEWORK_LIMITS.items) notify(({ compose }) => compose.full(HOMEWORK_LIMITS.items));
+  else if (writeDocument(next).length > HOMEWORK_LIMITS.document) notify(({ compose }) => compose.tooLarge);
+  else setDraft(next);
+  return useHomework.getState().draft === next;
+}
+
+/** `text`: the source of a lesson or challenge, or its link. */
+export async function addLesson(text: string): Promise<boolean> {
+  const isLink = !/^\s*scenario\s*[:：]/im.test(text);
+  const link = isLink ? decodeLink(text.trim().replace(/^[^#]*/, ''), presetScenario) : undefined;
+  const source = link === undefined ? text : link.ok ? link.value.lesson?.source : undefined;
+  if (source === undefined) {
+    notify(({ compose }) => compose.notLesson);
+    return false;
+  }
+  try {
+    await sectionOf({ type: 'lesson', source }, 1, 'en', features().loadProgram);
+  } catch (error) {
+    if (!(error instanceof BrokenLessonError)) throw error;
+    notify(({ compose }) => compose.lessonError(error.line));
+    return false;
+  }
+  return addItem({ type: 'lesson', source });
+}

@@ -1,0 +1,69 @@
+/** An assignment or a result as a link and as a file. */
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button } from '#ui/controls/button.tsx';
+import { DownloadHint } from '#ui/export/download-hint.tsx';
+import { save } from '#ui/picture/save.ts';
+import { copyText } from '#ui/share/copy.ts';
+import { LONG_LINK } from '#ui/share/moment.ts';
+import { documentFragment, type HomeworkDocument, isResult, writeDocument } from '../core/index.ts';
+import { pageAddress } from './address.ts';
+import styles from './homework.module.css';
+import { useHomeworkWords } from './words.ts';
+
+/** A file name without characters that some system forbids. */
+export function fileName(parts: readonly string[], extension: string): string {
+  const stem = parts.join(' ').match(/[\p{L}\p{N}]+/gu) ?? [];
+  return `${stem.join('-').slice(0, 80)}.${extension}`;
+}
+
+interface ShareDocumentProps {
+  readonly document: HomeworkDocument;
+  /** Called when the link or the file is taken. */
+  readonly onShare?: () => void;
+}
+
+export function ShareDocument({ document, onShare }: ShareDocumentProps): ReactNode {
+  const { link: words, longLink } = useHomeworkWords();
+  const [made, setMade] = useState<{ readonly of: HomeworkDocument; readonly link: string; readonly isCopied?: boolean }>();
+  useEffect(() => {
+    let isCurrent = true;
+    void documentFragment(document).then((fragment) => isCurrent && setMade({ of: document, link: pageAddress() + fragment }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [document]);
+  const { link = '', isCopied = undefined } = made?.of === document ? made : {};
+  const copy = async (): Promise<void> => {
+    onShare?.();
+    setMade({ of: document, link, isCopied: await copyText(link) });
+  };
+  const download = (): void => {
+    onShare?.();
+    const parts = isResult(document) ? [document.student, 'result', document.title] : [document.title, 'assignment'];
+    save(fileName(parts, 'json'), writeDocument(document), 'application/json');
+  };
+  return (
+    <>
+      <div className={styles.row}>
+        <input
+          className={styles.grow}
+          readOnly
+          aria-label={words.label}
+          value={link}
+          onFocus={({ target }) => {
+            onShare?.();
+            target.select();
+          }}
+        />
+        <Button kind="strong" disabled={link === ''} onClick={() => void copy()}>
+          {words.copy}
+        </Button>
+        <Button onClick={download}>{words.download}</Button>
+      </div>
+      <p role="status" className={styles.hint}>
+        {isCopied !== undefined && (isCopied ? words.copied : words.byHand)} {link.length > LONG_LINK && longLink}
+      </p>
+      <DownloadHint />
+    </>
+  );
+}

@@ -1,0 +1,186 @@
+/** The student's view of an assignment: the id, the items, and the result to hand in. */
+import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
+import { Button } from '#ui/controls/button.tsx';
+import { showInstead } from '#ui/instead.ts';
+import { openLessonSource } from '#ui/lesson/open-source.ts';
+import { leaveLesson } from '#ui/open-lesson.ts';
+import type { Assignment, Mark, Result, Section, Worksheet } from '../core/index.ts';
+import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts';
+import { sectionTitle } from '../view/index.ts';
+import styles from './homework.module.css';
+import { LogTask } from './log-task.tsx';
+import { ShareDocument } from './share-document.tsx';
+import { replaceDraft, showView, useHomework } from './state.ts';
+import { useWorksheet } from './use-worksheet.ts';
+import { useHomeworkWords } from './words.ts';
+import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useWork } from './work.ts';
+
+interface SolveProps {
+  readonly assignment: Assignment;
+  /** Shows the homework screen again after a lesson. */
+  readonly onReturn: () => void;
+}
+
+export function Solve({ assignment, onReturn }: SolveProps): ReactNode {
+  const words = useHomeworkWords();
+  const sheet = useWorksheet(assignment);
+  const { draft, notice } = useHomework();
+  const isOwn = draft.seed === assignment.seed;
+  const edit = (): void => {
+    if (!isOwn) replaceDraft(assignment);
+    showView('compose', undefined);
+  };
+  return (
+    <>
+      {sheet === undefined ? notice === undefined && <p>{words.loading}</p> : <Work sheet={sheet} onReturn={onReturn} />}
+      <div className={styles.row}>
+        <Button kind="plain" onClick={edit}>
+          {isOwn ? words.solve.edit : words.solve.copy}
+        </Button>
+        <Button kind="plain" onClick={() => showView('grade', assignment)}>
+          {words.solve.grade}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** The work with its replayed score. */
+interface Marked {
+  readonly result: Result;
+  readonly marks: readonly Mark[];
+}
+
+function Work({ sheet, onReturn }: { readonly sheet: Worksheet; readonly onReturn: () => void }): ReactNode {
+  const all = useHomeworkWords();
+  const { solve: words } = all;
+  const work = useWork(sheet);
+  const [latest, setMarked] = useState<Marked>();
+  useLayoutEffect(() => resumeWork(sheet), [sheet]);
+  useEffect(() => {
+    if (work === undefined) return undefined;
+    let isCurrent = true;
+    void marksOf(sheet, work).then((marks) => isCurrent && setMarked({ result: { ...work, score: scoreOf(marks) }, marks }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [sheet, work]);
+  if (work === undefined) return <SignIn sheet={sheet} />;
+  const marked = latest?.result.student === work.student && latest.result.assignment === work.assignment ? latest : undefined;
+  const markOf = (key: string): Mark | undefined => marked?.marks[sheet.tasks.findIndex((task) => task.key === key)];
+  const open = sheet.tasks.filter(({ key }) => !(key in work.answers || key in work.solutions)).length;
+  return (
+    <>
+      <div className={styles.row}>
+        <p className={styles.grow}>{words.workingAs(work.student, work.name)}</p>
+        <Button kind="plain" onClick={() => changeStudent(sheet)}>
+          {words.change}
+        </Button>
+      </div>
+      {sheet.sections.map((section, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.
+        <section key={at} className={styles.card} aria-label={sectionTitle(all, section)}>
+          <h2>
+            {at + 1}. {sectionTitle(all, section)}
+          </h2>
+          <LessonRow sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} onReturn={onReturn} />
+          {section.tasks.map(
+            (task) =>
+              task.type === 'logs' && (
+                <LogTask
+                  key={`${work.student} ${task.key}`}
+                  sheet={sheet}
+                  task={task}
+                  student={work.student}
+                  answer={work.answers[task.key]}
+                  mark={markOf(task.key)}
+                  onAnswer={(answer) => recordAnswer(sheet, task.key, answer)}
+                />
+              ),
+          )}
+        </section>
+      ))}
+      {marked !== undefined && (
+        <section className={styles.card} aria-label={words.handIn}>
+          <h2>{words.handIn}</h2>
+          <p>
+            <strong>{words.score(scoreOf(marked.marks), sheet.tasks.length)}</strong> {open > 0 && words.open(open)}
+          </p>
+          <p>{words.handInAbout}</p>
+          <ShareDocument document={marked.result} />
+        </section>
+      )}
+    </>
+  );
+}
+
+function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
+  const { solve: words } = useHomeworkWords();
+  const [student, setStudent] = useState('');
+  const [name, setName] = useState('');
+  return (
+    <form
+      className={styles.card}
+      onSubmit={(event) => {
+        event.preventDefault();
+        beginWork(sheet, student.trim(), name.trim());
+      }}
+    >
+      <p>{words.about}</p>
+      <div className={styles.row}>
+        <label className={`${styles.field} ${styles.grow}`}>
+          {words.student}
+          <input
+            value={student}
+            maxLength={HOMEWORK_LIMITS.text}
+            autoCapitalize="none"
+            spellCheck={false}
+            onChange={({ target }) => setStudent(target.value)}
+          />
+        </label>
+        <label className={`${styles.field} ${styles.grow}`}>
+          {words.name}
+          <input value={name} maxLength={HOMEWORK_LIMITS.text} autoComplete="name" onChange={({ target }) => setName(target.value)} />
+        </label>
+        <Button type="submit" kind="strong" disabled={studentKey(student) === ''}>
+          {words.begin}
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+interface LessonRowProps {
+  readonly sheet: Worksheet;
+  readonly section: Section;
+  readonly work: Result;
+  /** The mark of the section's first task, which for a challenge is its only one. */
+  readonly mark: Mark | undefined;
+  readonly onReturn: () => void;
+}
+
+function LessonRow({ sheet, section: { item, tasks }, work, mark, onReturn }: LessonRowProps): ReactNode {
+  const { solve: words } = useHomeworkWords();
+  if (item.type !== 'lesson') return null;
+  const done = tasks.filter(({ key }) => key in work.answers || key in work.solutions).length;
+  const ofChallenge = mark?.commands === undefined ? words.unsolved : words.solved(mark.commands);
+  const ofLesson = tasks.length === 0 ? words.noQuestions : words.answered(done, tasks.length);
+  const open = (): void => {
+    openLessonSource(item.source, {
+      // Asking to see the answer uses up the first answer.
+      onAnswer: ({ index, choice }) => recordAnswer(sheet, tasks[index]?.key ?? '', choice === undefined ? '' : `${choice + 1}`),
+      onSolved: (scenario, frame) => recordSolution(sheet, tasks[0]?.key ?? '', scenario, frame),
+      onLeave: onReturn,
+      closing: { label: words.back, onClick: leaveLesson },
+    });
+    showInstead(undefined);
+  };
+  return (
+    <div className={styles.row}>
+      <p className={styles.grow}>{tasks[0]?.type === 'challenge' ? ofChallenge : ofLesson}</p>
+      <Button kind={done > 0 && done === tasks.length ? 'quiet' : 'strong'} onClick={open}>
+        {done === 0 ? words.start : words.again}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+/** The grades as a table for a spreadsheet. */
+import { BYTE_ORDER_MARK, csvRow } from '#view/export';
+import type { Gradebook } from '../core/index.ts';
+
+/** Text that a spreadsheet reads back unchanged. It would turn 007, 1E5, 3-4, MAR1, TRUE and 12 digits into something else. */
+const PLAIN_NUMBER = /^[1-9]\d{0,10}$/;
+const CONVERTED =
+  /^(?:[\d\s.,:/%$€£()-]+(?:e[+-]?\d+|\s?[ap]m?)?|true|false|\d*[\s/-]*(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[\s/,-]*\d+|\d+[\s/-]*(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*)$/i;
+
+function asText(text: string): string {
+  return CONVERTED.test(text) && !PLAIN_NUMBER.test(text) ? `'${text}` : text;
+}
+
+/** One row per student, 1 or 0 per question and an empty cell for no answer. `base`: the page's address, for links to solutions. */
+export function gradesCsv({ sheet: { tasks }, results }: Gradebook, base: string): string {
+  const challenges = tasks.flatMap(({ type, key }, index) => (type === 'challenge' ? [{ key, index }] : []));
+  const header = [
+    'student',
+    'name',
+    'score',
+    'maximum',
+    ...tasks.map(({ key }) => `Q${key}`),
+    ...challenges.map(({ key }) => `Q${key} solution`),
+    'file',
+  ];
+  const rows = results.map(({ student, name, score, marks, source }) => [
+    asText(student),
+    asText(name),
+    score,
+    tasks.length,
+    ...marks.map(({ verdict }) => ({ right: 1, wrong: 0, unanswered: '' })[verdict]),
+    ...challenges.map(({ index }) => marks[index]?.fragment?.replace(/^/, () => base)),
+    source,
+  ]);
+  return `${BYTE_ORDER_MARK}${[header, ...rows].map(csvRow).join('\r\n')}\r\n`;
+}
