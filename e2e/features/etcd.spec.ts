@@ -241,3 +241,39 @@ test.describe('on a phone', () => {
     await expect(workbenchOf(page).getByRole('row', { name: 'fruit' })).toContainText('apple');
   });
 });
+
+test('the quorum is lost for good, a backup is restored, and its keys are read back', async ({ page }) => {
+  const cluster = await openCluster(page);
+  const terminals = new Terminals(page);
+  await terminals.type('etcdctl put city Berlin && etcdctl snapshot save backup.db', 'Snapshot saved at backup.db');
+  await terminals.type('etcdctl put city Bern', 'OK');
+  for (const node of [2, 3]) {
+    await terminals.at(node);
+    await terminals.type(`pkill etcd && rm -r n${node}.etcd && echo wiped`, 'wiped');
+  }
+  await terminals.at(1);
+  await terminals.type('etcdctl put city Rome --command-timeout=500ms', 'context deadline exceeded');
+  const members = '--initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380';
+  for (const node of [1, 2, 3]) {
+    await terminals.at(node);
+    const restore = `etcdutl snapshot restore backup.db --data-dir restored ${members}`;
+    await terminals.type(`scp n1:backup.db . && ${restore} && etcd --data-dir restored`, `started n${node}`);
+  }
+  await terminals.type('etcdctl get city', 'Berlin');
+  const note = workbenchOf(page).getByRole('note', { name: 'Recovery' });
+  await expect(note).toContainText('1 acknowledged write was lost:Revision 3: put city = BernThis does not violate Raft.');
+  await test.step('after a reload, the restored cluster takes an interactive transaction', async () => {
+    await cluster.pause();
+    await page.reload();
+    await cluster.settled();
+    await cluster.faster();
+    await terminals.type('etcdctl txn -i', 'compares:');
+    for (const line of ['value("city") = "Berlin"', '', 'put city Bern', '', '']) {
+      await expect(page.getByRole('button', { name: 'Send' })).toBeVisible();
+      await page.getByRole('textbox', { name: /^Command on n/ }).fill(line);
+      await page.keyboard.press('Enter');
+    }
+    await terminals.prints('etcdctl txn -i', 'SUCCESS');
+  });
+  await expectNoViolation(page);
+});

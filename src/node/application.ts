@@ -1,18 +1,23 @@
 /**
- * A state machine that is more than a table: it has work of its own that goes on over time, proposes entries by itself, and talks to the same
- * program on other members. Whole etcd servers are such; their code is a feature, so an entry point passes it down as a `Program`.
+ * The interfaces of an etcd machine. A `Host` is its operating system: the terminal, the files, and the decision to start or end the server.
+ * An `Application` is the server: a state machine that also proposes entries and has timers. The code for both is a feature, so an entry
+ * point passes it down as a `Program`.
  */
 import type { ConfChangeSingle, ConfChangeV2, Index, Message, NodeId, Peer, RawNode, ReadState } from '#raft';
 import type { Disk } from '#wal';
-import type { EndpointOutcome, TerminalOp } from './etcd-protocol.ts';
+import type { EndpointOutcome, HostInput, HostOutput, TerminalOp } from './etcd-protocol.ts';
 import type { Outbox } from './outbox.ts';
-import type { MachineFact, NodeConfig, NodeInput, NodeOutput } from './protocol.ts';
+import type { MachineFact, NodeConfig, NodeFailure, NodeInput, NodeOutput } from './protocol.ts';
 import type { Algorithm, ProgramCode } from './raft-program.ts';
 import type { StateMachine } from './state-machine.ts';
 
 export interface Application extends StateMachine {
-  /** Ticks have passed. `connected`: members that a connection stands to now. */
-  pass(ticks: number, connected: readonly NodeId[]): void;
+  /** False while the Raft core has a configuration in which this member must not campaign. */
+  readonly mayCampaign: boolean;
+  /** Whether a Raft message is meant for this member. */
+  accepts(message: Message): boolean;
+  /** Adds the transport's headers to a Raft message. */
+  addressed(message: Message): Message;
   /** Goes on as far as it can now; it may propose, ask for read indexes and send messages. */
   resume(): void;
   /** Ticks until it wants to go on by itself; 0: never. */
@@ -26,16 +31,35 @@ export interface Application extends StateMachine {
   applyConfChange(change: ConfChangeV2, index: Index): boolean;
   /** What a change that an operator has asked for carries along. */
   contextOf(changes: readonly ConfChangeSingle[]): Uint8Array;
-  /** The founding members, as the first entries of a log name them. */
+  /** The members to write at the start of an empty log; none if this member joins an existing cluster. */
   founders(): readonly Peer[];
+}
+
+/** Lives from the machine's first input until it crashes. */
+export interface Host {
+  pass(input: HostInput): void;
+  /** Chooses the data directory and the settings of the next process, or returns why none can start. `seed` differs between all starts. */
+  prepare(seed: number): NodeConfig | NodeFailure;
+  /** Starts the server that `prepare` has chosen. */
+  attach(raw: RawNode): Application;
+  /** Tells the host that the process has ended, or has failed to start. */
+  detach(failure: NodeFailure | undefined): void;
+  /** Defined if the process is to end now. `failure` is undefined if the operator has stopped it. */
+  readonly exit: { readonly failure: NodeFailure | undefined } | undefined;
+  /** Why no process runs, if the host knows. */
+  readonly failure: NodeFailure | undefined;
+  // These three are called while no process runs. Otherwise the application passes them on.
+  hear(message: Message): void;
+  type(op: TerminalOp): void;
+  resume(): void;
+  /** Called once, at the end of each event. */
+  report(): HostOutput;
 }
 
 export interface Surroundings {
   readonly config: NodeConfig;
-  readonly raw: RawNode;
+  readonly disk: Disk;
   readonly out: Outbox;
-  /** Differs between all starts of all members. */
-  readonly seed: number;
 }
 
 /** A node of any kind. */
@@ -46,8 +70,8 @@ export interface AnyNode {
 
 /** Code that nodes need beside the engine. Programs with different members can be merged into one. */
 export interface Program {
-  /** Starts the etcd server of a node whose configuration has `etcd`. */
-  readonly start?: (surroundings: Surroundings) => Application;
+  /** Starts the machine of a node whose configuration has `etcd`. */
+  readonly start?: (surroundings: Surroundings) => Host;
   /** Creates a node whose configuration has `algorithm`. */
   readonly createNode?: (config: NodeConfig, disk: Disk) => AnyNode;
   /** The frame at which the run ends, if the program is a recording. */
@@ -71,6 +95,18 @@ export function jobStarted(job: number, line: string): MachineFact {
 
 export function printed(job: number, text: string, isError: boolean): MachineFact {
   return { type: 'Printed', job, text, isError };
+}
+
+export function jobWaits(job: number): MachineFact {
+  return { type: 'JobWaits', job };
+}
+
+export function jobInput(job: number, line: string): MachineFact {
+  return { type: 'JobInput', job, line };
+}
+
+export function clusterRecovered(by: 'restore' | 'force-new-cluster', revision: number, state: Uint8Array): MachineFact {
+  return { type: 'ClusterRecovered', by, revision, state };
 }
 
 export function endpointTried(node: NodeId, call: string, outcome: EndpointOutcome): MachineFact {

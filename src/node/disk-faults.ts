@@ -50,7 +50,7 @@ export function restoreOld(disk: Disk, records: number): MachineFact {
 }
 
 export function lose(disk: Disk): MachineFact {
-  for (const folder of [SEGMENTS, SNAPSHOTS, NEWEST]) for (const name of disk.list(folder)) disk.remove(`${folder}/${name}`);
+  for (const { path } of disk.image().files) disk.remove(path);
   disk.sync();
   return { type: 'DiskLost' };
 }

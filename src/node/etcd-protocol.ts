@@ -1,5 +1,5 @@
 /** The etcd part of the node protocol (protocol.ts). A machine may run an etcd server, with a terminal, in place of the key-value table. */
-import type { NodeId } from '#raft';
+import type { ConfState, Message, NodeId } from '#raft';
 
 export interface EtcdOptions {
   /** The length of one tick, in microseconds. */
@@ -8,6 +8,78 @@ export interface EtcdOptions {
   readonly quota: number;
   /** How much history automatic compaction keeps, in milliseconds; 0 keeps all of it. */
   readonly retention: number;
+  /** How many revisions automatic compaction keeps, in place of `retention`; absent or 0 selects the periodic mode. */
+  readonly revisions?: number;
+}
+
+/** What the simulation tells an etcd machine with every input. */
+export interface HostInput {
+  /** Ticks since the last input. Unlike the Raft core's, they also pass while the process waits for its disk. */
+  readonly ticks: number;
+  /** Virtual time, in microseconds. */
+  readonly time: number;
+  /** The number of machines in the run. */
+  readonly machines: number;
+  /** The etcd processes that this machine can connect to; undefined if unchanged. */
+  readonly listeners: readonly Listener[] | undefined;
+}
+
+/** What an etcd machine reports after every input. Its terminal runs until the machine crashes, with or without an etcd process. */
+export interface HostOutput {
+  /** Ticks until the terminal or the server needs to run again; 0 if neither does. */
+  readonly wakeIn: number;
+  /** Undefined if unchanged, null if no process listens. */
+  readonly listener: Listener | null | undefined;
+  /** The data directory whose log the node shows; undefined if there is none. */
+  readonly data: DataIdentity | undefined;
+  /** The machine asks for a `start` input. */
+  readonly wantsStart: boolean;
+}
+
+/** Identifies a data directory, and the member that it belongs to. IDs are hexadecimal. */
+export interface DataIdentity {
+  /** Unique within a run. */
+  readonly directory: string;
+  /** Names the history that the log belongs to: the cluster ID, extended by a restore or by --force-new-cluster. */
+  readonly lineage: string;
+  readonly member: string;
+}
+
+/** The open ports of an etcd process, and what it tells a peer that connects. */
+export interface Listener {
+  readonly node: NodeId;
+  /** Differs between all processes of the machine. */
+  readonly life: number;
+  readonly urls: { readonly client: readonly string[]; readonly peer: readonly string[] };
+  readonly ports: { readonly client: readonly number[]; readonly peer: readonly number[] };
+  /** The client ports are served only after the member has published its name through the log. */
+  readonly isServing: boolean;
+  /** Undefined while the process waits for discovery. */
+  readonly cluster: ClusterInfo | undefined;
+}
+
+/** A member's view of its cluster. IDs are hexadecimal. */
+export interface ClusterInfo {
+  readonly id: string;
+  readonly lineage: string;
+  readonly member: string;
+  /** The configuration at index 0. */
+  readonly initial: ConfState;
+  readonly members: readonly {
+    readonly id: string;
+    readonly node: NodeId;
+    readonly peerUrls: readonly string[];
+    readonly hasStarted: boolean;
+  }[];
+  readonly removed: readonly string[];
+}
+
+/** A message between etcd machines. */
+export interface PeerMessage extends Message {
+  /** The headers of a Raft message, as in etcd's transport. `to` is undefined if the sender does not know the receiver's member ID. */
+  readonly headers?: { readonly lineage: string; readonly from: string; readonly to: string | undefined };
+  /** The message is for the machine's shell, which answers even if no etcd process runs. */
+  readonly isForShell?: true;
 }
 
 /** Input to a member's terminal: a command line, or Ctrl-C for a running job. */
@@ -17,6 +89,10 @@ export type TerminalOp = { readonly type: 'run'; readonly line: string } | { rea
 export interface ServerView {
   /** The server's own clock, in milliseconds. */
   readonly clock: number;
+  /** The election timeout of this process, in ticks. A flag may set it apart from the cluster's. */
+  readonly electionTick: number;
+  /** The revisions whose writes this member has acknowledged to clients since its previous view. */
+  readonly acknowledged: readonly number[];
   readonly revision: number;
   /** Reads below this revision are refused; -1 if nothing has been compacted. */
   readonly compacted: number;
@@ -49,10 +125,20 @@ export type EndpointOutcome =
   /** No response came. The call may have taken effect, so the client does not repeat it. */
   | 'given-up';
 
-/** What a member's terminal reports. Jobs are numbered from 1 after each start of the member. */
+/** What a member's terminal reports. Jobs are numbered from 1 after each crash of the machine. */
 export type TerminalFact =
   | { readonly type: 'JobStarted'; readonly job: number; readonly line: string }
   | { readonly type: 'Printed'; readonly job: number; readonly text: string; readonly isError: boolean }
+  /** The job reads standard input, so it gets the lines that are typed from now on. */
+  | { readonly type: 'JobWaits'; readonly job: number }
+  | { readonly type: 'JobInput'; readonly job: number; readonly line: string }
+  /** The member starts a new cluster from existing data. `state` is that data as a snapshot, and `revision` its revision before any bump. */
+  | {
+      readonly type: 'ClusterRecovered';
+      readonly by: 'restore' | 'force-new-cluster';
+      readonly revision: number;
+      readonly state: Uint8Array;
+    }
   /** `exit` is the exit status, or -1 after Ctrl-C. */
   | { readonly type: 'JobEnded'; readonly job: number; readonly exit: number }
   /** A client with several endpoints tried `node` (0: no member has that address). `call` is the method's name in etcd's API. */

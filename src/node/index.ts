@@ -8,11 +8,23 @@
 export { offerProgram, prepareProgram } from '#compat';
 export type { DirectoryFile, DiskPicture, FieldPicture, FilePicture, PortableFile, RecordContent, RecordPicture } from '#wal';
 export { directoryOf, packFile } from '#wal';
-export type { AnyNode, Application, Program, ProgramLoader, ProgramNeed, Surroundings } from './application.ts';
-export { endpointTried, jobEnded, jobStarted, printed } from './application.ts';
-export type { EndpointOutcome, EtcdOptions, ServerView, TerminalOp } from './etcd-protocol.ts';
+export type { AnyNode, Application, Host, Program, ProgramLoader, ProgramNeed, Surroundings } from './application.ts';
+export { clusterRecovered, endpointTried, jobEnded, jobInput, jobStarted, jobWaits, printed } from './application.ts';
+export type {
+  ClusterInfo,
+  DataIdentity,
+  EndpointOutcome,
+  EtcdOptions,
+  HostInput,
+  HostOutput,
+  Listener,
+  PeerMessage,
+  ServerView,
+  TerminalOp,
+} from './etcd-protocol.ts';
 export { encodeGivenEntry } from './given.ts';
 export { prepareGroups } from './groups.ts';
+export { CLUSTER_ID } from './journal.ts';
 export { decodeRequest, decodeSplit, KeyValue, nameRequest } from './key-value.ts';
 export { LocalHost } from './local-host.ts';
 export { type MemoryHost, singleGroupHost } from './memory-host.ts';

@@ -51,7 +51,7 @@ export class NodeWorker {
     for (const input of inputs) last = node.handle(input);
     if (isMore) return last;
     await this.#commit();
-    if (last?.node.health === 'down') this.#store?.close();
+    if (last?.node.health === 'down' && last.host === undefined) this.#store?.close();
     return last;
   }
 

@@ -7,7 +7,7 @@ import { offeredProgram } from '#compat';
 import type { Index, NodeId } from '#raft';
 import { assertNever, brokenRules, MemoryStorage, Random, RawNode, type Rules, type Snapshot } from '#raft';
 import { Disk, decodeMetadata } from '#wal';
-import type { AnyNode, Program } from './application.ts';
+import type { AnyNode, Host, Program } from './application.ts';
 import { damage, load, lose, restoreOld } from './disk-faults.ts';
 import { brokenAssumption, diskFailure, logFailure } from './failure.ts';
 import { writeGivenDisk } from './given.ts';
@@ -15,7 +15,7 @@ import { believed, CLUSTER_ID, type Found, OwnStore, POWER_CUT, type Store } fro
 import { KeyValue } from './key-value.ts';
 import { Outbox } from './outbox.ts';
 import { Process } from './process.ts';
-import type { DiskOp, DurableView, LogDelta, MachineFact, NodeConfig, NodeFailure, NodeInput, NodeOutput } from './protocol.ts';
+import type { DiskOp, DurableView, LogDelta, MachineFact, NodeConfig, NodeDelta, NodeFailure, NodeInput, NodeOutput } from './protocol.ts';
 import { lifeless, Viewer } from './view.ts';
 
 /** Wraps the rules that a machine consults, to observe their calls. The result has the same rules and must give the same answers. */
@@ -29,9 +29,13 @@ export class Node {
   private readonly program: Program | undefined;
   private readonly out = new Outbox();
   private process: Process | undefined;
+  /** The terminal and files of an etcd machine. It outlives the process, but not a crash. */
+  private host: Host | undefined;
   private viewer = new Viewer();
   /** Why there is no process, if it was not a crash. */
   private failure: NodeFailure | undefined;
+  /** What was last read from the disk of a host without a process, and for which data directory. */
+  private idle: { readonly directory: string | undefined; readonly delta: NodeDelta } | undefined;
 
   /**
    * `store`: where its log stands, if the disk is not for it alone.
@@ -58,28 +62,59 @@ export class Node {
 
   handle(input: NodeInput): NodeOutput {
     if (input.type === 'crash') return this.crash(input);
+    if (input.type !== 'disk') this.host ??= this.program?.start?.({ config: this.config, disk: this.disk, out: this.out });
+    if (input.host !== undefined) this.host?.pass(input.host);
     if (input.type === 'disk') return this.changeDisk(input.op);
     let failure: NodeFailure | undefined;
     try {
       if (input.type === 'start') failure = this.start(input);
-      else this.process?.handle(input);
+      else if (this.process !== undefined) this.process.handle(input);
+      else if (this.host !== undefined) return this.runShell(this.host, input);
     } catch (error) {
       // A broken assumption of the core, or of its disk, stops this machine and no other (as a panic stops an etcd member).
       failure = this.disk.failure === undefined ? brokenAssumption(error) : diskFailure(this.disk.failure);
     }
     if (failure !== undefined) return this.stop(failure);
+    if (this.host?.exit !== undefined) return this.exit(this.host.exit.failure);
     return this.process === undefined ? this.withoutProcess() : this.running(this.process);
   }
 
   private running(process: Process): NodeOutput {
     const { raw, journal, machine, applied } = process;
-    return this.out.take(process.wakeIn(), this.viewer.delta(raw, journal, this.disk, machine, applied));
+    const host = this.host?.report();
+    const output = this.out.take(process.wakeIn(), this.viewer.delta(raw, journal, this.disk, machine, applied));
+    return host === undefined ? output : { ...output, host };
+  }
+
+  private runShell(host: Host, input: NodeInput): NodeOutput {
+    if (input.type === 'message') host.hear(input.message);
+    else if (input.type === 'admin' && (input.op.type === 'run' || input.op.type === 'interrupt')) host.type(input.op);
+    host.resume();
+    this.failure = host.failure;
+    return this.withoutProcess(this.idle);
+  }
+
+  /** Ends the process without a power cut, so that everything it has written reaches the disk. */
+  private exit(failure: NodeFailure | undefined): NodeOutput {
+    this.disk.sync();
+    this.out.work = [];
+    if (failure !== undefined) this.out.facts.push({ type: 'Stopped', failure });
+    return this.ended(failure);
+  }
+
+  private ended(failure: NodeFailure | undefined): NodeOutput {
+    this.process = undefined;
+    this.failure = failure;
+    this.host?.detach(failure);
+    return this.withoutProcess();
   }
 
   /** Gives the reason why it must not start. */
   private start({ seed, electionTimeout, capacity }: NodeInput & { type: 'start' }): NodeFailure | undefined {
     this.failure = undefined;
     this.disk.capacity = capacity ?? Number.MAX_SAFE_INTEGER;
+    const config = this.host?.prepare(seed) ?? this.config;
+    if ('code' in config) return config;
     const recovery = believed(this.store.open());
     // A repair that found no room is no damage.
     if (this.disk.failure !== undefined) return diskFailure(this.disk.failure);
@@ -88,22 +123,23 @@ export class Node {
     if (foreign !== undefined) return foreign;
     const { snapshot, hardState, entries, journal } = recovery;
     const storage = new MemoryStorage();
-    storage.applySnapshot(snapshot ?? { data: undefined, metadata: { confState: this.config.initial, index: 0, term: 0 } });
+    storage.applySnapshot(snapshot ?? { data: undefined, metadata: { confState: config.initial, index: 0, term: 0 } });
     storage.setHardState(hardState);
     storage.append(entries);
-    const raw = this.rawNode(storage, seed, snapshot?.metadata.index ?? 0);
-    const application = this.program?.start?.({ config: this.config, raw, out: this.out, seed });
+    const raw = this.rawNode(config, storage, seed, snapshot?.metadata.index ?? 0);
+    const application = this.host?.attach(raw);
     const machine = application ?? this.store.table?.() ?? new KeyValue(this.rules);
     if (snapshot !== undefined && !machine.restore(snapshot.data)) {
       return { code: 'snapshot-unreadable', index: snapshot.metadata.index };
     }
     // A founding member's log begins with the members.
     const isNew = snapshot === undefined && raw.lastIndex === 0;
-    if (application !== undefined && isNew && this.config.initial.voters.includes(this.config.id)) raw.bootstrap(application.founders());
+    const founders = isNew ? (application?.founders() ?? []) : [];
+    if (founders.length > 0) raw.bootstrap(founders);
     if (electionTimeout > 0) raw.setRandomizedElectionTimeout(electionTimeout);
     this.viewer = new Viewer();
     this.process = new Process({
-      config: this.config,
+      config,
       rules: this.rules,
       disk: this.disk,
       storage,
@@ -120,8 +156,7 @@ export class Node {
     return undefined;
   }
 
-  private rawNode(storage: MemoryStorage, seed: number, applied: Index): RawNode {
-    const { config } = this;
+  private rawNode(config: NodeConfig, storage: MemoryStorage, seed: number, applied: Index): RawNode {
     const random = new Random(seed);
     return new RawNode({
       id: config.id,
@@ -148,6 +183,7 @@ export class Node {
 
   private crash(input: NodeInput & { type: 'crash' }): NodeOutput {
     this.process = undefined;
+    this.host = undefined;
     this.failure = undefined;
     const { lostOps, lostBytes, keptOps } = this.store.crash(input.survive);
     this.out.facts.push({ type: 'Crashed', lostOps, lostBytes, keptOps });
@@ -156,18 +192,18 @@ export class Node {
 
   /** Fail-stop: the process is gone. What had not reached the disk goes with it: a restart must not take for durable what is only cached. */
   stop(failure: NodeFailure): NodeOutput {
-    this.process = undefined;
-    this.failure = failure;
     this.store.crash(POWER_CUT);
     this.out.discard();
     this.out.facts.push({ type: 'Stopped', failure });
-    return this.withoutProcess();
+    return this.ended(failure);
   }
 
   private changeDisk(op: DiskOp): NodeOutput {
     if (op.type === 'capacity') this.disk.capacity = op.bytes;
     else this.out.facts.push(this.harm(op));
     if (op.type === 'lose') this.failure = { code: 'disk-lost' };
+    // The terminal does not survive the replacement of its disk.
+    if (op.type === 'lose' || op.type === 'load') this.host = undefined;
     return this.process === undefined ? this.withoutProcess() : this.running(this.process);
   }
 
@@ -186,9 +222,22 @@ export class Node {
     }
   }
 
-  private withoutProcess(): NodeOutput {
-    const { durable, log } = this.onDisk();
-    return this.out.take(0, lifeless(this.failure === undefined ? 'down' : 'stopped', this.failure, durable, log));
+  /** `known` is reused unless the data directory has changed, so that a busy terminal does not read the whole log at every event. */
+  private withoutProcess(known?: Node['idle']): NodeOutput {
+    const host = this.host?.report();
+    const { failure } = this;
+    const health = failure === undefined ? 'down' : 'stopped';
+    const directory = host?.data?.directory;
+    let delta: NodeDelta;
+    if (known !== undefined && known.directory === directory)
+      delta = { ...known.delta, health, failure, durable: undefined, log: undefined };
+    else {
+      const { durable, log } = this.onDisk();
+      delta = lifeless(health, failure, durable, log);
+    }
+    this.idle = host && { directory, delta };
+    const output = this.out.take(host?.wakeIn ?? 0, delta);
+    return host === undefined ? output : { ...output, host };
   }
 
   /** What a restart would find, read from the disk as a restart would read it, on a copy; nothing, if it could not start. */

@@ -86,16 +86,13 @@ export class Process {
   }
 
   handle(input: Exclude<NodeInput, { type: 'start' | 'crash' | 'disk' }>): void {
-    this.raw.pass(input.ticks);
-    this.application?.pass(input.ticks, input.connected ?? []);
+    this.raw.pass(this.mustNotCampaign ? Math.min(input.ticks, this.raw.ticksUntilTimeout() - 1) : input.ticks);
     this.ticks += input.ticks;
     switch (input.type) {
       case 'tick':
         break;
       case 'message':
-        if (input.message.type === 'MsgReadIndex') this.reads.forwarded(input.message);
-        else if (input.message.type === 'gRPC') this.application?.hear(input.message);
-        else this.raw.step(input.message);
+        this.receive(input.message);
         break;
       case 'stored':
         this.stored(input);
@@ -112,6 +109,18 @@ export class Process {
     this.goOn();
   }
 
+  private receive(message: Message): void {
+    if (message.type === 'gRPC') this.application?.hear(message);
+    else if (this.application?.accepts(message) === false) return;
+    else if (message.type === 'MsgReadIndex') this.reads.forwarded(message);
+    else this.raw.step(message);
+  }
+
+  /** The election timer of such a member stops one tick before it would fire. */
+  private get mustNotCampaign(): boolean {
+    return this.application?.mayCampaign === false && this.raw.ticksUntilTimeout() > 0;
+  }
+
   /** The core's work, and that of the server above it, until neither has any. */
   goOn(): void {
     this.drain();
@@ -124,7 +133,7 @@ export class Process {
 
   /** Ticks until it acts by itself; 0: never. */
   wakeIn(): number {
-    const own = this.raw.ticksUntilTimeout();
+    const own = this.mustNotCampaign ? 0 : this.raw.ticksUntilTimeout();
     const above = this.application?.wakeIn() ?? 0;
     return own === 0 || above === 0 ? own + above : Math.min(own, above);
   }
@@ -289,8 +298,8 @@ export class Process {
     const { type, snapshot, to } = message;
     if (type === 'MsgSnap') this.snapshotSentAt = this.ticks;
     const isGood = snapshot === undefined || (this.machine.info === undefined && isMember(snapshot.metadata.confState, to));
-    if (isGood) this.out.messages.push(message);
-    else this.out.messages.push({ ...message, snapshot: this.currentSnapshot() });
+    const sent = isGood ? message : { ...message, snapshot: this.currentSnapshot() };
+    this.out.messages.push(this.application?.addressed(sent) ?? sent);
   }
 
   private currentSnapshot(): Snapshot {
@@ -410,7 +419,7 @@ export class Process {
   private admin(op: AdminOp): void {
     switch (op.type) {
       case 'campaign':
-        this.raw.campaign();
+        if (!this.mustNotCampaign) this.raw.campaign();
         return;
       case 'transfer-leader':
         return this.raw.transferLeader(op.to);

@@ -23,7 +23,7 @@ import type {
   Term,
 } from '#raft';
 import type { PortableFile, WalFailureKind } from '#wal';
-import type { EtcdOptions, ServerView, TerminalFact, TerminalOp } from './etcd-protocol.ts';
+import type { EtcdOptions, HostInput, HostOutput, ServerView, TerminalFact, TerminalOp } from './etcd-protocol.ts';
 import type { Algorithm, HandlerCall, ProgramProblem } from './raft-program.ts';
 import type { MemberView, MultiRaftConfig, Refusal, RegionFact, SplitOp } from './region-protocol.ts';
 
@@ -125,8 +125,8 @@ export interface CrashSpec {
 export type StorageThread = 'append' | 'apply';
 
 export type NodeInput = SingleInput & {
-  /** The peers that this member is connected to; only for etcd members. */
-  readonly connected?: readonly NodeId[];
+  /** Only for etcd machines. */
+  readonly host?: HostInput;
   /** The input for each affected region of a Multi-Raft machine. The other fields then only say whether the process starts or ends. */
   readonly groups?: readonly GroupInput[];
 };
@@ -272,6 +272,10 @@ export type NodeFailure =
   | { readonly code: 'disk-lost' }
   /** A call of the node's Raft program gave no usable output. */
   | { readonly code: 'program-failed'; readonly problem: ProgramProblem }
+  /** The etcd member has exited because it was removed from its cluster. */
+  | { readonly code: 'member-removed' }
+  /** The etcd member can neither join nor found a cluster; `etcd` is its error message. */
+  | { readonly code: 'cannot-join'; readonly etcd: string }
   /** The core met what Raft excludes (where etcd panics); `detail`: the assumption, in the core's words. */
   | { readonly code: 'assumption-broken'; readonly detail: string };
 
@@ -375,6 +379,8 @@ export interface NodeOutput {
   readonly answers: readonly ClientAnswer[];
   readonly facts: readonly AnyFact[];
   readonly node: NodeDelta;
+  /** Present while the terminal of an etcd machine runs. */
+  readonly host?: HostOutput;
   /** The output of each affected region of a Multi-Raft machine. The other fields repeat the first region's output. */
   readonly groups?: readonly GroupOutput[];
   /** The calls of the node's Raft program, if it runs one. */

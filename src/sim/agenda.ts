@@ -75,7 +75,7 @@ export class Agenda {
 
   /** Queues the machine's timer if it is due before the one in the queue. */
   queueTimer(machine: Machine): void {
-    if (machine.wakeTick === 0 || machine.view.paused || machine.view.saving) return;
+    if (machine.wakeTick === 0 || machine.isTimerBlocked) return;
     const time = machine.timeOfTick(machine.wakeTick);
     if (machine.timerQueued !== 0 && machine.timerQueued <= time) return;
     machine.timerQueued = time;
@@ -116,7 +116,7 @@ export class Agenda {
     if (due.type === 'timer') return this.isStaleTimer(machine, item) ? 'stale' : 'event';
     if (due.type === 'deliver' && this.isStaleDelivery(item, due.message)) return 'stale';
     if (due.type === 'stored' && due.incarnation !== view.incarnation) return 'stale';
-    if (due.type === 'boot') return 'event';
+    if (due.type === 'boot') return due.isRequested && !machine.isStartRequested ? 'stale' : 'event';
     if (due.type === 'feedback' && view.faults.feedbackMuted) return 'passes';
     if (view.health === 'up') return view.paused ? 'passes' : 'event';
     return due.type === 'deliver' && this.begins?.(machine, (this.network.find(due.message) as Flight).message) ? 'event' : 'passes';
@@ -145,7 +145,8 @@ export class Agenda {
   private isStaleTimer(machine: Machine, item: QueueItem): boolean {
     if (item.time !== machine.timerQueued) return true;
     const { view, wakeTick } = machine;
-    if (view.health === 'up' && !view.paused && !view.saving && wakeTick > 0 && machine.timeOfTick(wakeTick) <= item.time) return false;
+    const isRunning = view.health === 'up' || machine.hasShell;
+    if (isRunning && !machine.isTimerBlocked && wakeTick > 0 && machine.timeOfTick(wakeTick) <= item.time) return false;
     machine.timerQueued = 0;
     this.queueTimer(machine);
     return true;

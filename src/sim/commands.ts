@@ -27,6 +27,8 @@ export interface World {
   isLost(node: NodeId): boolean;
   hasFlight(message: number): boolean;
   readonly mayGrow: boolean;
+  /** The machines have terminals, which take commands even while the node is down. */
+  readonly hasTerminals?: boolean;
   /** The nodes run a Raft program in place of the etcd core. */
   readonly runsProgram?: boolean;
 }
@@ -67,9 +69,12 @@ export function plan(command: Command, world: World): Plan {
     case 'conf-change':
     case 'report-unreachable':
     case 'report-snapshot':
-    case 'run':
-    case 'interrupt':
       return running(command.node, world) ?? { type: 'admin', node: command.node, op: adminOp(command) };
+    case 'run':
+    case 'interrupt': {
+      const refused = world.hasTerminals && !world.isPaused(command.node) ? undefined : running(command.node, world);
+      return refused ?? { type: 'admin', node: command.node, op: adminOp(command) };
+    }
     case 'split':
       if ((command.into ?? 0) === 0) return running(command.node, world) ?? nothing('not-inside');
       return running(command.node, world) ?? { type: 'admin', node: command.node, op: adminOp(command) };

@@ -8,7 +8,8 @@ import type { FrameNumber, MessageId, VirtualTime } from './command.ts';
 export const LANE = { boot: 0, timer: 1, stored: 2, deliver: 3, feedback: 4, callTimeout: 5 } as const;
 
 export type Due =
-  | { readonly type: 'boot' }
+  /** `isRequested`: the machine's own terminal has asked for it. */
+  | { readonly type: 'boot'; readonly isRequested?: true }
   | { readonly type: 'timer' }
   | { readonly type: 'stored'; readonly thread: StorageThread; readonly id: number; readonly incarnation: number }
   | { readonly type: 'deliver'; readonly message: MessageId }

@@ -92,6 +92,8 @@ export interface NodeView {
   readonly saving: boolean;
   /** Of an etcd server that runs; `toldAt`: the moment at which its clock showed `clock`. */
   readonly server: (ServerView & { readonly toldAt: VirtualTime }) | undefined;
+  /** In an etcd run: the cluster whose data it has, from 1. A restore or a second bootstrap founds another one. */
+  readonly cluster?: number | undefined;
   /** Where regions have epochs: of its member in this one; undefined: it has none here. */
   readonly member?: MemberView | undefined;
 }

@@ -63,6 +63,12 @@ export class Machine {
   wakeTick = 0;
   /** Time of its timer in the event queue; 0 = none is queued. */
   timerQueued: VirtualTime = 0;
+  /** The terminal of an etcd machine runs, so the machine has timers even without a process. */
+  hasShell = false;
+  /** Its terminal has asked for a start that has not happened yet. */
+  isStartRequested = false;
+  /** Ticks that `takeTicks` has counted since `takeHostTicks`, including those that the Raft core misses. */
+  private hostTicks = 0;
   /** While paused: its clock's tick at that moment. */
   pausedAt = 0;
   /** While paused: what was due meanwhile, in order. */
@@ -123,10 +129,22 @@ export class Machine {
     const now = this.ticksAt(time);
     const ticks = now - this.ticksGiven;
     this.ticksGiven = now;
+    this.hostTicks += ticks;
     if (!this.view.saving) return ticks;
     const one = Math.min(1, this.waitingTick + ticks);
     this.waitingTick = done ? 0 : one;
     return done ? one : 0;
+  }
+
+  takeHostTicks(): number {
+    const ticks = this.hostTicks;
+    this.hostTicks = 0;
+    return ticks;
+  }
+
+  /** Timers do not fire while it is paused or saves a Ready. Those of a terminal do not wait for the disk. */
+  get isTimerBlocked(): boolean {
+    return this.view.paused || (this.view.saving && !this.hasShell);
   }
 
   /** The process stands still; the ticks of the meantime will never reach it. */
@@ -217,6 +235,7 @@ export function unborn(id: NodeId): NodeView {
     flushDue: 0,
     saving: false,
     server: undefined,
+    cluster: undefined,
     member: undefined,
   };
 }
@@ -258,6 +277,7 @@ export function foldNode(
     flushDue: disk.flushDue,
     saving: disk.saving,
     server: delta.server === undefined ? view.server : delta.server === null ? undefined : { ...delta.server, toldAt: asOf },
+    cluster: view.cluster,
     member: delta.member ?? view.member,
   };
 }

@@ -71,6 +71,10 @@ export interface ClusterSetup {
   readonly quotaBytes: number;
   /** etcd's --auto-compaction-retention; 0: off. */
   readonly compactionRetention: number;
+  /** The revisions that etcd keeps with --auto-compaction-mode=revision; 0: off. */
+  readonly compactionRevisions: number;
+  /** No machine starts by itself: etcd members are started by `etcd` commands in their terminals. */
+  readonly manualStart: boolean;
   /** Ascending by their first key; the first region has all keys before it too. None: one group on all machines. */
   readonly regions: readonly RegionSetup[];
   /** For comparison: each region has syncs of its own, one after the other, on the disk of a machine. */
@@ -158,6 +162,8 @@ export const DEFAULT_SETUP: ClusterSetup = {
   etcd: false,
   quotaBytes: 0,
   compactionRetention: 0,
+  compactionRevisions: 0,
+  manualStart: false,
   regions: [],
   syncEachRegion: false,
   epochs: false,
@@ -301,6 +307,18 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     ...(given && { given }),
     ...(setup.regions.length > 0 ? { groups, epochs: setup.epochs, ...(setup.hibernate ? { hibernate: true } : {}) } : {}),
     ...(setup.algorithm && { algorithm: { name: setup.algorithm, tick: setup.tick } }),
-    ...(setup.etcd ? { etcd: { tick: setup.tick, quota: setup.quotaBytes, retention: setup.compactionRetention / 1_000 } } : {}),
+    ...(setup.etcd ? etcdConfig(setup) : {}),
+  };
+}
+
+/** What etcd's server sets for `MaxUncommittedEntriesSize`. */
+const ETCD_MAX_UNCOMMITTED = 1 << 30;
+
+/** The default limit on uncommitted entries is meant for the key-value table. An etcd cluster has etcd's, unless the scenario sets another. */
+function etcdConfig(setup: ClusterSetup): Pick<NodeConfig, 'etcd' | 'maxUncommittedSize'> {
+  const { tick, quotaBytes, compactionRetention, compactionRevisions, maxUncommittedSize } = setup;
+  return {
+    etcd: { tick, quota: quotaBytes, retention: compactionRetention / 1_000, revisions: compactionRevisions },
+    maxUncommittedSize: maxUncommittedSize === DEFAULT_SETUP.maxUncommittedSize ? ETCD_MAX_UNCOMMITTED : maxUncommittedSize,
   };
 }

@@ -2,7 +2,7 @@
  * The world as values: queue, network, disks' timing and the virtual clock. `next()` says what is due and what to ask which machine;
  * `settle()` folds in what came of it and gives the next frame. Nothing here waits, and nothing here knows where machines run.
  */
-import type { AnyFact, ClientOp, NodeConfig, NodeInput, NodeOutput, StorageThread } from '#node';
+import type { AnyFact, ClientOp, HostInput, NodeConfig, NodeInput, NodeOutput, PeerMessage, StorageThread } from '#node';
 import type { NodeId } from '#raft';
 import { assert, assertNever } from '#raft';
 import { Agenda, type Begins } from './agenda.ts';
@@ -10,11 +10,13 @@ import { Calls } from './calls.ts';
 import type { Command, FrameNumber, MessageId, VirtualTime } from './command.ts';
 import { type Plan, plan } from './commands.ts';
 import { BYTES, type Cost } from './cost.ts';
+import { EtcdHosts } from './etcd-hosts.ts';
 import { EventQueue, type QueueItem } from './event-queue.ts';
 import type { Frame, FrameEvent, NodeView, Violation } from './frame.ts';
 import { hashFrame } from './frame-hash.ts';
 import { type DiskClock, foldNode, Machine } from './machine.ts';
 import { applyToMachine } from './machine-commands.ts';
+import { Clusters } from './monitors/clusters.ts';
 import type { Finding } from './monitors/monitor.ts';
 import { Monitors } from './monitors/monitors.ts';
 import { Network, type Pipes } from './network/network.ts';
@@ -94,12 +96,11 @@ export class Simulation implements World {
   protected readonly network: Network;
   private droppedBefore = 0;
   protected readonly calls: Calls;
-  private readonly monitors: Monitors | undefined;
+  private readonly monitors: Monitors | Clusters | undefined;
   private readonly machines: Machine[] = [];
   protected readonly agenda: Agenda;
   private readonly acts: PlannedAct[] = [];
-  /** By machine, while the links are these. */
-  private connections: { readonly links: Frame['links'] | undefined; readonly of: (readonly NodeId[])[] } = { links: undefined, of: [] };
+  private readonly etcd: { readonly hosts: EtcdHosts; readonly clusters: Clusters } | undefined;
   protected readonly shared: Shared | undefined;
   protected frame: Frame;
   /** Frames made here; the frames of other groups count too where there are any. */
@@ -112,10 +113,12 @@ export class Simulation implements World {
     this.eager = options.eagerTicks ?? false;
     this.calls = new Calls(setup.clientRetries);
     this.network = new Network(setup, seed, this.queue, shared?.pipes);
-    this.agenda = new Agenda(this.queue, this.network, this.calls, this.machines, shared?.begins);
-    this.monitors = options.watched === false ? undefined : new Monitors(setup, (node) => this.machines[node - 1]?.view);
+    this.agenda = new Agenda(this.queue, this.network, this.calls, this.machines, setup.etcd ? isForShell : shared?.begins);
+    const viewOf = (node: NodeId) => this.machines[node - 1]?.view;
+    this.etcd = setup.etcd ? { hosts: new EtcdHosts(this.network, this.machines), clusters: new Clusters(setup, viewOf) } : undefined;
+    this.monitors = this.etcd?.clusters ?? (options.watched === false ? undefined : new Monitors(setup, viewOf));
     for (const id of foundingIds(setup)) this.addMachine(id, 0);
-    if (setup.given !== undefined) this.monitors?.startFrom(this.machines.map(({ view }) => view));
+    if (setup.given !== undefined && this.monitors instanceof Monitors) this.monitors.startFrom(this.machines.map(({ view }) => view));
     this.origin = {
       number: 0,
       time: 0,
@@ -172,26 +175,15 @@ export class Simulation implements World {
   /** Takes the next event; `settle` must follow. Undefined: the world is quiet for ever. */
   next(): SimEvent | undefined {
     const act = this.acts.shift();
-    if (act !== undefined) return this.connected(this.commandEvent(act.command, this.timeOfAct(act)));
+    if (act !== undefined) return this.withHost(this.commandEvent(act.command, this.timeOfAct(act)));
     const item = this.agenda.take();
-    return item && this.connected(this.queuedEvent(item));
+    return item && this.withHost(this.queuedEvent(item));
   }
 
-  /** An etcd member is told where its connections stand. */
-  private connected(event: SimEvent): SimEvent {
-    const input: { connected?: readonly NodeId[] } | undefined = event.input;
-    if (this.setup.etcd && input !== undefined) input.connected = this.connectionsOf(event.node);
+  private withHost(event: SimEvent): SimEvent {
+    const input: { host?: HostInput } | undefined = event.input;
+    if (this.etcd !== undefined && input !== undefined) input.host = this.etcd.hosts.inputFor(this.machine(event.node), event.time);
     return event;
-  }
-
-  /** To who runs, if both ways are open. The same list until a link changes, or who runs. */
-  private connectionsOf(node: NodeId): readonly NodeId[] {
-    const { changedLinks } = this.network;
-    if (this.connections.links !== changedLinks) this.connections = { links: changedLinks, of: [] };
-    const isOpen = ({ id, view }: Machine) =>
-      id !== node && view.health === 'up' && !this.network.on(node, id).cut && !this.network.on(id, node).cut;
-    this.connections.of[node] ??= this.machines.filter(isOpen).map(({ id }) => id);
-    return this.connections.of[node];
   }
 
   /** The world after the event. `output`: what the machine answered, if one was asked. */
@@ -262,6 +254,7 @@ export class Simulation implements World {
       machines: this.machines.length,
       runsProgram: this.setup.algorithm !== undefined,
       mayGrow: this.machines.length < LIMITS.machines,
+      hasTerminals: this.setup.etcd,
       isUp: (node) => this.machine(node).view.health === 'up',
       isLost: (node) => this.machine(node).view.faults.lost,
       isPaused: (node) => this.machine(node).view.paused,
@@ -386,17 +379,32 @@ export class Simulation implements World {
     if (starts) machine.ticksGiven = machine.ticksAt(time);
     if (input?.type === 'stored' && input.outcome === 'failed') machine.suffer({ failNextFlush: false });
     if (output.node.health !== 'up') this.agenda.stop(machine, time);
+    this.etcd?.hosts.settle(machine, output.host);
     this.schedule(machine, output, time, incarnation, event.event);
     machine.view = foldNode(machine.view, output.node, time, incarnation, machine.diskWork);
-    if (machine.view.health !== before.health) this.connections = { links: undefined, of: [] };
     this.countKept(output, machine.view);
-    machine.wakeTick = output.wakeIn === 0 ? 0 : machine.ticksGiven + (this.eager ? 1 : output.wakeIn);
+    const wakeIn = machine.view.saving && output.host !== undefined ? output.host.wakeIn : output.wakeIn;
+    machine.wakeTick = wakeIn === 0 ? 0 : machine.ticksGiven + (this.eager ? 1 : wakeIn);
     this.agenda.queueTimer(machine);
     for (const message of output.messages) this.network.send(message, time, number);
     for (const answer of output.answers) this.calls.answer(answer, time);
     if (event.event.type === 'deliver') this.network.feedBack(event.event.flight, true, time);
     const findings = this.monitors?.check(before, machine.view, input as NodeInput, output);
+    if (this.etcd !== undefined) this.settleHost(machine, event, output, this.etcd.clusters);
     return findings === undefined || findings.length === 0 ? NO_VIOLATIONS : this.violations(findings, number);
+  }
+
+  private settleHost(machine: Machine, { input, time }: SimEvent, { host }: NodeOutput, clusters: Clusters): void {
+    const { id } = machine;
+    const wantsStart = host?.wantsStart === true;
+    if (wantsStart && !machine.isStartRequested) this.queue.push(time, id, { type: 'boot', isRequested: true });
+    machine.isStartRequested = wantsStart;
+    const cluster = clusters.numberOf(id);
+    if (cluster !== machine.view.cluster) machine.view = { ...machine.view, cluster };
+    // An `etcd` command can put a new member on a machine whose disk was lost.
+    if (machine.view.faults.lost && machine.view.health === 'up') machine.suffer({ lost: false });
+    const isRaft = input?.type === 'message' && input.message.type !== 'gRPC';
+    if (isRaft && clusters.areConfused(id, input.message.from)) machine.suffer({ beyondModel: true });
   }
 
   /** Lists that this frame has and the one before it had not. Messages and links are counted by the network. */
@@ -448,7 +456,7 @@ export class Simulation implements World {
 
   private addMachine(id: NodeId, time: VirtualTime): void {
     this.machines.push(new Machine(this.setup, this.seed, nodeConfig(this.setup, id), this.shared?.disk(id)));
-    if (this.setup.given?.[id - 1]?.down) return;
+    if (this.setup.given?.[id - 1]?.down || this.setup.manualStart) return;
     if (isMember(this.setup, id) && this.shared?.isUnborn !== true) this.queue.push(time, id, { type: 'boot' });
   }
 
@@ -465,6 +473,11 @@ function storedInput(machine: Machine, thread: StorageThread, id: number, time: 
   const { failNextFlush, lying } = machine.view.faults;
   if (thread === 'apply' || !(failNextFlush || lying)) return { type: 'stored', ticks, thread, id };
   return { type: 'stored', ticks, thread, id, outcome: failNextFlush ? 'failed' : 'lied' };
+}
+
+/** A terminal gets the responses to its calls even while no etcd process runs on its machine. */
+function isForShell({ hasShell }: Machine, message: PeerMessage): boolean {
+  return message.isForShell === true || (hasShell && message.type === 'gRPC');
 }
 
 function isOnItsWay(network: Network, message: MessageId): boolean {

@@ -289,10 +289,41 @@ export class Disk {
     }
   }
 
+  /** Writes a whole file durably, without waiting for other unsynced operations. False if the disk has no room for it. */
+  put(path: string, bytes: Uint8Array): boolean {
+    const growth = bytes.length - (this.cache.get(path)?.size ?? 0);
+    if (growth > 0 && !this.hasRoomFor(growth)) return false;
+    this.install(path, { buffer: bytes, used: bytes.length, size: bytes.length });
+    return true;
+  }
+
+  /** Renames a file durably. The file must have no unsynced operations. */
+  move(from: string, to: string): void {
+    const content = this.cached(from);
+    this.lose(from);
+    this.install(to, content);
+  }
+
   /** Takes a file away. */
   lose(path: string): void {
     this.cache.delete(path);
     if (this.durable.delete(path)) this.removed.add(path);
+  }
+
+  private install(path: string, source: FileContent): void {
+    this.forget(path);
+    const durable = copyContent(source);
+    markDirty(durable, 0, durable.used);
+    this.durable.set(path, durable);
+    this.resized.add(path);
+    this.cache.set(path, copyContent(source));
+  }
+
+  private hasRoomFor(growth: number): boolean {
+    if (this.capacity === Number.MAX_SAFE_INTEGER) return true;
+    let total = growth;
+    for (const content of this.cache.values()) total += content.size;
+    return total <= this.capacity;
   }
 
   private cached(path: string): Content {
@@ -302,11 +333,7 @@ export class Disk {
   }
 
   private refuses(growth: number): boolean {
-    if (this.failure === undefined && growth > 0 && this.capacity !== Number.MAX_SAFE_INTEGER) {
-      let total = growth;
-      for (const content of this.cache.values()) total += content.size;
-      if (total > this.capacity) this.failure = 'full';
-    }
+    if (this.failure === undefined && growth > 0 && !this.hasRoomFor(growth)) this.failure = 'full';
     return this.failure !== undefined;
   }
 

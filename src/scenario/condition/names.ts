@@ -116,6 +116,10 @@ export const FIELDS: Record<string, Field> = {
   /** In the configuration that it follows. */
   voters: count((node) => node.conf.voters.length),
   starts: count((node) => node.incarnation),
+  /** Of its etcd server; 0 without one. */
+  revision: count((node) => node.server?.revision ?? 0),
+  /** The etcd cluster whose data it has: 1 for the first, and one more for each restore or new bootstrap. */
+  cluster: count((node) => node.cluster ?? 0),
   joint: { kind: 'condition', of: (node) => node.conf.votersOutgoing.length > 0, none: false },
   role: { kind: 'text', of: roleOf, none: '', words: ROLES },
   up: { kind: 'condition', of: (node) => node.health === 'up', none: false },

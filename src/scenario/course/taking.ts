@@ -1,5 +1,5 @@
 /** A lesson being taken: where the run rests at each step, and what comes next. Pure: the screen keeps a `Place` and plays to its frame. */
-import type { FrameNumber } from '#sim';
+import type { FrameNumber, RunOptions } from '#sim';
 import type { Choice } from '../file/lesson.ts';
 import type { ScenarioFile } from '../file/read.ts';
 import { type FileRun, type LessonStep, playScenarioFile } from '../file/run.ts';
@@ -24,11 +24,11 @@ export interface Place {
 export const placeAt = (step: number): Place => ({ step, hasActed: false });
 
 /** Plays a file of the course in pieces, in that language; undefined: there is no such file. */
-export function* playCourse(id: string, language: string): Generator<FrameNumber, CourseRun | undefined> {
+export function* playCourse(id: string, language: string, options?: RunOptions): Generator<FrameNumber, CourseRun | undefined> {
   const file = courseFile(id);
   const kind = COURSE.find((each) => each.id === id)?.kind;
   if (file === undefined || kind === undefined) return undefined;
-  const run = yield* playScenarioFile(file);
+  const run = yield* playScenarioFile(file, options);
   const { next } = file.course;
   return {
     ...run,

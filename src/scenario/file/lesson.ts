@@ -223,7 +223,7 @@ function readGoalCondition(text: string, at: number): GoalPart['holds'] {
   const happens = Object.hasOwn(HAPPENS, text) ? HAPPENS[text] : undefined;
   if (happens !== undefined) return happens;
   const holds = readClaim(text, at, new Set());
-  return (_previous, frame) => holds(frame, () => 0);
+  return (_previous, frame) => holds(frame, (node) => (node.type === 'id' ? node.id : 0));
 }
 
 /** Reads the value of `reached:`. Without a condition the goal has no parts yet: they follow on indented lines. */

@@ -28,11 +28,12 @@ const BEYOND = ['lying-disk', 'stale-disk'];
 const LEASE = 'lease-drift';
 const within = opened.filter(({ id }) => !BEYOND.includes(id) && id !== LEASE && !BROKEN.includes(id));
 /** In these a machine stays stopped. */
-const STOPPED: Readonly<Record<string, string>> = {
-  'flipped-bit': 'log-damaged',
-  'flipped-tail': 'log-damaged',
-  'flipped-header': 'log-damaged',
-  'lost-disk': 'disk-lost',
+const STOPPED: Readonly<Record<string, readonly string[]>> = {
+  'flipped-bit': ['log-damaged'],
+  'flipped-tail': ['log-damaged'],
+  'flipped-header': ['log-damaged'],
+  'lost-disk': ['disk-lost'],
+  'etcd-restore': ['disk-lost', 'disk-lost'],
 };
 
 test.each(within)(
@@ -40,12 +41,16 @@ test.each(within)(
   ({ id }) => {
     const { last, frames } = playOn(id, 1_000).run;
     expect(last.violations).toEqual([]);
-    expect(last.nodes.flatMap((node) => node.failure?.code ?? [])).toEqual(STOPPED[id] === undefined ? [] : [STOPPED[id]]);
+    expect(last.nodes.flatMap((node) => node.failure?.code ?? [])).toEqual(STOPPED[id] ?? []);
     const notes = frames.flatMap(({ event }) => (event.type === 'command' ? [event.note] : []));
     expect(notes).toEqual(notes.map(() => undefined));
-    const up = last.nodes.filter((node) => node.health === 'up');
     expect(establishedLeader(last)).not.toBe(0);
-    expect(up.map((node) => node.lead)).toEqual(up.map(() => establishedLeader(last)));
+    // A discovery service is a cluster of its own.
+    const up = last.nodes.filter((node) => node.health === 'up');
+    const leaderFor = (cluster: number | undefined) =>
+      establishedLeader({ ...last, nodes: last.nodes.map((node) => (node.cluster === cluster ? node : { ...node, health: 'down' })) });
+    expect(up.map((node) => node.lead)).toEqual(up.map((node) => leaderFor(node.cluster)));
+    expect(up.map((node) => node.lead)).not.toContain(0);
   },
 );
 

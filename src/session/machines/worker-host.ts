@@ -97,7 +97,8 @@ export class WorkerHost implements MachineHost {
 }
 
 function isLifeOrDeath(input: NodeInput): boolean {
-  return input.type === 'start' || input.type === 'crash';
+  // Any input but a disk fault starts the terminal of an etcd machine.
+  return input.type === 'start' || input.type === 'crash' || (input.host !== undefined && input.type !== 'disk');
 }
 
 /**

@@ -44,7 +44,7 @@ export class Durability {
   }
 
   /** Another member is there now. */
-  private forget(node: NodeId): void {
+  forget(node: NodeId): void {
     this.bound[node] = 0;
     for (const place of this.votes.keys()) if (place % pairKey(1, 0) === node) this.votes.delete(place);
   }

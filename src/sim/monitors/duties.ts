@@ -65,8 +65,9 @@ export class Duties extends Monitor {
     // Whoever joins has time to speak, and handing over puts the next check off.
     const putsOff = before.conf !== after.conf || (after.leadTransferee !== 0 && before.leadTransferee !== after.leadTransferee);
     if (putsOff) for (const { id } of after.progress) reign.heard.set(id, reign.ticks);
-    if (input.ticks === 0 || reign.ticks <= this.patience || reign.unheard) return;
-    const since = reign.ticks - this.patience;
+    const patience = after.server === undefined ? this.patience : 2 * after.server.electionTick;
+    if (input.ticks === 0 || reign.ticks <= patience || reign.unheard) return;
+    const since = reign.ticks - patience;
     if (isQuorum(after.conf, (id) => id === after.id || (reign.heard.get(id) ?? 0) >= since)) return;
     reign.unheard = true;
     this.report('quorum-heard', [after.id], after.term, 0);

@@ -55,6 +55,10 @@ export class Invariants {
     return this.found;
   }
 
+  forget(node: NodeId): void {
+    this.shadows.delete(node);
+  }
+
   private report(property: PropertyName, nodes: readonly NodeId[], term: Term, index: Index): void {
     this.found.push({ property, nodes, term, index });
   }

@@ -1,5 +1,6 @@
 /** All that is watched at every event. */
 import type { NodeInput, NodeOutput } from '#node';
+import type { NodeId } from '#raft';
 import type { NodeView } from '../frame.ts';
 import type { ClusterSetup } from '../setup.ts';
 import { Clients } from './clients.ts';
@@ -44,6 +45,12 @@ export class Monitors {
    */
   startFrom(nodes: readonly NodeView[]): void {
     for (const node of nodes.toSorted((a, b) => a.term - b.term)) this.invariants.check({ ...node, commit: 0 }, node, 1);
+  }
+
+  /** Forgets the log and the votes of a machine, because it now has another data directory. */
+  forget(node: NodeId): void {
+    this.invariants.forget(node);
+    this.durability?.forget(node);
   }
 
   /** Compares one machine after an event with what it was before; `viewOf` must already give what it is now. */

@@ -1,6 +1,15 @@
 /** A file of the course as it is played on the page: beforehand in the background, and then by the session, up to where a step rests. */
 import { useEffect, useMemo, useState } from 'react';
-import { type CourseRun, loadLessonOptions, type PlayedLesson, playCourse, playLesson, playPractice } from '#scenario';
+import {
+  type CourseRun,
+  courseFile,
+  loadLessonOptions,
+  loadRunOptions,
+  type PlayedLesson,
+  playCourse,
+  playLesson,
+  playPractice,
+} from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { fileProblemText, fileTroubleText } from '#view/export';
@@ -45,7 +54,9 @@ async function play({ id, kind, source }: OpenLesson, language: string, stop: Ab
     const options = await loadLessonOptions(source, features().loadProgram);
     return inPieces(playLesson(source, language, options), () => {}, stop);
   }
-  const run = await inPieces(kind === 'practice' ? playPractice(Number(id), language) : playCourse(id, language), () => {}, stop);
+  const file = kind === 'practice' ? undefined : courseFile(id);
+  const options = file && (await loadRunOptions(file, features().loadProgram));
+  const run = await inPieces(kind === 'practice' ? playPractice(Number(id), language) : playCourse(id, language, options), () => {}, stop);
   return run && { ok: true, run };
 }
 

@@ -32,6 +32,9 @@ const ASKED = [
   'clientRetries',
   'etcd',
   'quotaBytes',
+  'compactionRetention',
+  'compactionRevisions',
+  'manualStart',
 ] as const satisfies readonly (keyof ClusterSetup)[];
 
 /** Of its server, version 3.6: one tick a heartbeat. */

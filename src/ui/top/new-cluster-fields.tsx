@@ -1,6 +1,6 @@
 /** The fields of a new cluster. */
 import { useId } from 'react';
-import type { ClusterSetup } from '#sim';
+import { type ClusterSetup, LIMITS } from '#sim';
 import { useText } from '../session-context.tsx';
 import styles from './new-cluster-dialog.module.css';
 
@@ -19,6 +19,10 @@ const MOST_LATENCY = 2_000;
 /** Ticks of a millisecond, so that any times can be chosen. */
 const TICK = 1_000;
 
+const SECOND = 1_000_000;
+const MOST_REVISIONS = 1_000_000;
+const ETCD_DEFAULTS = { quotaBytes: 0, compactionRetention: 0, compactionRevisions: 0, manualStart: false } as const;
+
 interface FieldsProps {
   readonly chosen: ClusterSetup;
   readonly choose: (change: Partial<ClusterSetup>) => void;
@@ -26,19 +30,8 @@ interface FieldsProps {
 
 export function ClusterFields({ chosen, choose }: FieldsProps) {
   const { newCluster: words } = useText();
-  const {
-    voters,
-    learners,
-    preVote,
-    checkQuorum,
-    leaseReads,
-    asyncStorageWrites,
-    snapshotEvery,
-    segmentBytes,
-    clientRetries,
-    etcd,
-    quotaBytes,
-  } = chosen;
+  const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, clientRetries, etcd } =
+    chosen;
   return (
     <>
       <Count label={words.voters} value={voters} low={1} high={MOST_VOTERS} onChange={(count) => choose({ voters: count })} />
@@ -76,16 +69,8 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
         high={MOST_SNAPSHOT_EVERY}
         onChange={(entries) => choose({ snapshotEvery: entries })}
       />
-      <Option label={words.etcd} hint={words.etcdMeans} value={etcd} onChange={(on) => choose({ etcd: on, quotaBytes: 0 })} />
-      {etcd && (
-        <Count
-          label={words.quota}
-          hint={words.quotaMeans}
-          value={quotaBytes / KIB}
-          high={MOST_QUOTA}
-          onChange={(size) => choose({ quotaBytes: size * KIB })}
-        />
-      )}
+      <Option label={words.etcd} hint={words.etcdMeans} value={etcd} onChange={(on) => choose({ etcd: on, ...ETCD_DEFAULTS })} />
+      {etcd && <EtcdFields chosen={chosen} choose={choose} />}
       <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
       <Count
         label={words.clientRetries}
@@ -94,6 +79,37 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
         high={MOST_RETRIES}
         onChange={(times) => choose({ clientRetries: times })}
       />
+    </>
+  );
+}
+
+/** The two modes of automatic compaction exclude each other, so setting one clears the other. */
+function EtcdFields({ chosen: { quotaBytes, compactionRetention, compactionRevisions, manualStart }, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  return (
+    <>
+      <Count
+        label={words.quota}
+        hint={words.quotaMeans}
+        value={quotaBytes / KIB}
+        high={MOST_QUOTA}
+        onChange={(size) => choose({ quotaBytes: size * KIB })}
+      />
+      <Count
+        label={words.retention}
+        hint={words.retentionMeans}
+        value={Math.ceil(compactionRetention / SECOND)}
+        high={LIMITS.micros / SECOND}
+        onChange={(seconds) => choose({ compactionRetention: seconds * SECOND, ...(seconds > 0 && { compactionRevisions: 0 }) })}
+      />
+      <Count
+        label={words.revisions}
+        hint={words.revisionsMean}
+        value={compactionRevisions}
+        high={MOST_REVISIONS}
+        onChange={(count) => choose({ compactionRevisions: count, ...(count > 0 && { compactionRetention: 0 }) })}
+      />
+      <Option label={words.manualStart} hint={words.manualStartMeans} value={manualStart} onChange={(on) => choose({ manualStart: on })} />
     </>
   );
 }

@@ -27,6 +27,10 @@ export function failureText(text: Catalogue, failure: NodeFailure): string {
       return words.diskLost();
     case 'program-failed':
       return problemText(text, failure.problem);
+    case 'member-removed':
+      return words.memberRemoved();
+    case 'cannot-join':
+      return words.cannotJoin(failure.etcd);
     case 'assumption-broken':
       return words.assumptionBroken(failure.detail);
     default:

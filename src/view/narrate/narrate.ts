@@ -27,10 +27,14 @@ export function narrate(frame: Frame, previous: Frame | undefined, text: Catalog
     text,
     frame.facts.filter(({ type }) => type === 'EndpointTried'),
   );
-  const told = narrateHandlers(scene) ?? narrateClient(scene, way) ?? narrateEvent(scene);
+  const told = narrateHandlers(scene) ?? narrateEtcdProcess(scene) ?? narrateClient(scene, way) ?? narrateEvent(scene);
   const so = [
     told.so,
     ...way.filter((sentence) => sentence !== told.what),
+    ...factSentences(
+      text,
+      frame.facts.filter(({ type }) => type === 'ClusterRecovered'),
+    ),
     membershipText(scene),
     frame.handled === undefined ? timerText(scene) : undefined,
     snapshotText(scene),
@@ -39,6 +43,21 @@ export function narrate(frame: Frame, previous: Frame | undefined, text: Catalog
     violationText(text, frame, previous),
   ].filter((sentence) => sentence !== undefined);
   return { ...told, so: so.length === 0 ? undefined : text.screen.sentences(so) };
+}
+
+/** An etcd process that exits, and events of a terminal on a machine without a process. */
+function narrateEtcdProcess(scene: Scene): Narration | undefined {
+  const { frame, before, after, text, t, id } = scene;
+  const { event } = frame;
+  if (after === undefined || after.health === 'up' || frame.told !== undefined) return undefined;
+  const stopped = factOf(scene, 'Stopped');
+  if (stopped?.failure.code === 'member-removed') return say(t.stopped(id), failureText(text, stopped.failure));
+  if (stopped !== undefined || (event.type !== 'timer' && event.type !== 'deliver')) return undefined;
+  const words = text.faults.told;
+  if (before?.health === 'up') return say(words.etcdExits(id), words.etcdExitsBecause());
+  const printed = factOf(scene, 'Printed');
+  if (printed !== undefined) return say(text.story.headline.printed(id, printed.text.trim()));
+  return event.type === 'timer' ? say(words.terminalGoesOn(id), words.terminalGoesOnBecause()) : undefined;
 }
 
 /** A client that goes on, or has its answer, has more to tell than the clock that let it. `way`: the endpoints that it tried. */

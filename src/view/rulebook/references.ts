@@ -204,6 +204,9 @@ export const FACT_REFERENCES: Readonly<Record<FactType | MachineFactType, Refere
   JobStarted: at('node/application.ts:jobStarted', ETCD),
   Printed: at('node/application.ts:printed', ETCD),
   EndpointTried: at('node/application.ts:endpointTried', ETCD),
+  JobWaits: at('node/application.ts:jobWaits', ETCD),
+  JobInput: at('node/application.ts:jobInput', ETCD),
+  ClusterRecovered: at('node/application.ts:clusterRecovered', ETCD),
   JobEnded: at('node/application.ts:jobEnded', ETCD),
   MessagesDropped: at('sim/simulation.ts:noticed', ETCD),
 };

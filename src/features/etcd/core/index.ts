@@ -3,7 +3,7 @@
  *
  * From below: `store` has all revisions; `replica` applies log entries to it and is the same on every member; `server` is one member, with what
  * only it knows (watches, the time of leases, its database file); `client` looks for members as etcd's own does; `shell` runs command lines.
- * `cluster` hosts members in this process, and shows what a host has to do: give a `Server` what its core has committed and confirmed, and the time.
+ * `member` is one etcd process on a simulated node, and `host` is the machine around it.
  */
 export type { Answer, Call, Calls, CallType } from './api/calls.ts';
 export type { EtcdError } from './api/errors.ts';
@@ -15,8 +15,6 @@ export { bytesOf, bytesOfText, dataOf, textOfBytes } from './bytes.ts';
 export type { Client, Watching } from './client/client.ts';
 export { WATCH } from './client/client.ts';
 export { RemoteClient } from './client/remote-client.ts';
-export type { MemberSetup, Settings } from './cluster/cluster.ts';
-export { Cluster } from './cluster/cluster.ts';
 export { nodeAt, urlOf } from './member/addresses.ts';
 export type { Database } from './real/database.ts';
 export { realDirectory, startCommands } from './real/directory.ts';

@@ -1,11 +1,11 @@
-/** What a machine of an etcd cluster runs above its core: fetched when the first such cluster is opened, by the page and by each machine's worker. */
+/** The code of an etcd machine. The page and each machine's worker load it when the first etcd cluster is opened. */
 import type { Program } from '#node';
-import { EtcdMember } from './member/member.ts';
+import { EtcdHost } from './host/host.ts';
 
-export const PROGRAM: Program = {
+export const PROGRAM: Required<Pick<Program, 'start'>> = {
   start: (surroundings) => {
     const { etcd } = surroundings.config;
     if (etcd === undefined) throw new Error('this machine runs no etcd');
-    return new EtcdMember(surroundings, etcd);
+    return new EtcdHost(surroundings, etcd);
   },
 };

@@ -16,9 +16,11 @@ export const ETCD_EN = {
   workbench: 'etcd terminals and store',
   terminal: (id: number) => `Terminal on n${id}`,
   input: (id: number) => `Command on n${id}`,
-  down: (id: number) => `n${id} is down. Restart it, or choose another member.`,
   first: 'Type a command, for example:',
   examples: ['etcdctl put city Berlin', 'etcdctl get --prefix ""', 'etcdctl watch city', 'etcdctl endpoint status --cluster -w table'],
+  examplesWhileDown: ['etcd', 'etcd --help', 'ls'],
+  inputHint: 'The running command reads this line. Enter also sends an empty line; Ctrl-C ends the command.',
+  send: 'Send',
   hint: 'Tab completes, ↑ recalls earlier commands, Shift+Enter adds a line. Lines that start with < are standard input.',
   unfold: (hidden: number) => `Show ${hidden === 1 ? '1 more column' : `${hidden} more columns`} (the same in all rows)`,
   fold: 'Hide the columns that are the same in all rows',
@@ -26,10 +28,10 @@ export const ETCD_EN = {
   interrupt: 'Ctrl-C',
   interruptMeans: 'Interrupt the running command',
   exit: (code: string) => `exit code ${code}`,
-  restart: 'The node was restarted.',
+  restart: 'The machine crashed, and its commands ended.',
 
   store: (id: number, revision: number) => `Store of n${id} at revision ${revision}`,
-  noStore: (id: number) => `The store of n${id} is unavailable while the member is not running.`,
+  noStore: (id: number) => `No etcd runs on n${id}, so it has no store to show. Its terminal still works.`,
   storeMeans: 'Each write creates a revision. Rows are keys; columns are revisions.',
   noKeys: 'No keys yet.',
   older: (count: number) => (count === 1 ? 'One older revision is not shown.' : `${count} older revisions are not shown.`),
@@ -45,6 +47,20 @@ export const ETCD_EN = {
   at: (ids: string) => `${ids} is at this revision`,
   watching: (key: string) => `A watch on ${key} is waiting for this revision`,
 
+  recovery: 'Recovery',
+  recovered: {
+    restore: (revision: number) => `Restored from a backup at revision ${revision}.`,
+    'force-new-cluster': (revision: number) => `Forced into a new cluster at revision ${revision}.`,
+  },
+  lost: (count: number) =>
+    count === 0
+      ? 'No acknowledged write was lost.'
+      : count === 1
+        ? '1 acknowledged write was lost:'
+        : `${count} acknowledged writes were lost:`,
+  moreLost: (count: number) => `… and ${count} more`,
+  lostMeans: 'This does not violate Raft. Its guarantees hold within one cluster, and the operator has started a new one.',
+
   database: 'Database file',
   size: (inUse: string, free: string, quota: string) => `${inUse} in use, ${free} free, quota ${quota}`,
   alarm: (names: string) => `Alarm ${names}: all members reject writes until it is disarmed.`,
@@ -58,7 +74,7 @@ export const ETCD_EN = {
   download: 'Download data directories',
   noReal: 'A real etcd cannot start from this log: it changes several members at once, or its beginning is missing.',
   commands: 'Extract the archive, change to its directory, and start the members:',
-  leftOut: 'Not supported here: users and roles, TLS, make-mirror, downgrade, the gRPC proxy and etcdctl check.',
+  leftOut: 'Not supported here: users and roles, TLS, the v2 API, make-mirror, downgrade, the gRPC proxy and etcdctl check.',
   /** The members that a client has tried, for screen readers. */
   way: (tries: readonly { readonly node: number; readonly number: number; readonly state: string }[], speaks: string, port: number) =>
     `Client using ${speaks} on port ${port}: ${tries.map(({ node, state }) => `node ${node} ${WAY[state] ?? ''}`).join(', ')}.`,
@@ -71,7 +87,7 @@ export const FOUNDING_EN = {
   discovery:
     'Discovery: another etcd collects addresses until the expected cluster size is reached, then gives every member the same list.',
   join: 'Runtime reconfiguration: a member is first added through a log entry. It is then started and receives the log from the leader.',
-  watch: 'Show step by step',
+  watch: { list: 'Show static bootstrap', discovery: 'Show discovery', join: 'Show a member joining' },
   even: 'Committing an entry needs a majority. An even cluster size raises the majority without tolerating more failures: 4 members tolerate one failure, as 3 do.',
   members: 'Members',
   majority: 'Majority',

@@ -6,8 +6,8 @@ import { ETCD_WORDS } from '../text/index.ts';
 import { foundingCommands, SIZES } from '../view/index.ts';
 import styles from './etcd.module.css';
 
-/** Shows it step by step. */
-const PRESET = 'etcd-bootstrap';
+/** The preset that shows each way step by step. */
+const PRESETS = { list: 'etcd-static', discovery: 'etcd-discovery', join: 'etcd-bootstrap' } as const;
 
 export function Founding() {
   const { founding: words } = useWords(ETCD_WORDS);
@@ -22,9 +22,9 @@ export function Founding() {
         <div key={way}>
           <p className={styles.hint}>{words[way]}</p>
           <pre>{commands[way].join('\n')}</pre>
+          <Button onClick={() => void session.openPreset(PRESETS[way])}>{words.watch[way]}</Button>
         </div>
       ))}
-      <Button onClick={() => void session.openPreset(PRESET)}>{words.watch}</Button>
       <p className={styles.hint}>{words.even}</p>
       <table className={styles.sizes}>
         <thead>

@@ -25,7 +25,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();
   const hintId = useId();
-  const { parts, running } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
+  const { parts, running, isReading } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
   const job = running.at(-1);
   const isRunning = job !== undefined;
   const onInterrupt = () => isRunning && void session.act({ type: 'interrupt', node, job }).then(() => session.play());
@@ -37,11 +37,13 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   /** How far back in what was typed; 0: the line that is being typed. */
   const [back, setBack] = useState(0);
   const earlier = parts.filter(({ kind }) => kind === 'command').map(({ text }) => text);
-  const found = completionsOf(line);
+  const found = isReading ? [] : completionsOf(line);
   const hasChoices = line !== '' && found.length > 1 && found.length < 12;
+  // An empty line ends a section of `etcdctl txn`.
+  const canSubmit = isReading || line.trim() !== '';
   const submit = () => {
-    if (line.trim() === '') return;
-    onRun(node, line.trim());
+    if (!canSubmit) return;
+    onRun(node, isReading ? line : line.trim());
     setLine('');
     setBack(0);
   };
@@ -81,7 +83,7 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   return (
     <>
       <div className={styles.prompt} data-moves-run="">
-        <span aria-hidden="true">$</span>
+        <span aria-hidden="true">{isReading ? '>' : '$'}</span>
         <textarea
           value={line}
           rows={Math.min(6, line.split('\n').length)}
@@ -102,12 +104,12 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
             {words.interrupt}
           </Button>
         )}
-        <Button kind="strong" data-low="" disabled={line.trim() === ''} onClick={submit}>
-          {words.run}
+        <Button kind="strong" data-low="" disabled={!canSubmit} onClick={submit}>
+          {isReading ? words.send : words.run}
         </Button>
       </div>
       <p id={hintId} className={styles.hint} data-completions={hasChoices} data-moves-run="">
-        {hasChoices ? found.join('  ') : words.hint}
+        {hasChoices ? found.join('  ') : isReading ? words.inputHint : words.hint}
       </p>
     </>
   );

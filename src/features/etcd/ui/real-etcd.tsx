@@ -17,7 +17,7 @@ export function RealEtcd() {
   const frame = useFrame();
   const history = useEtcdHistory();
   const [isRefused, setRefused] = useState(false);
-  const members = frame.nodes.filter(({ log }) => log.length > 0);
+  const members = exportedMembers(frame);
   const download = () => {
     const files = archived(members, history);
     setRefused(files === undefined);
@@ -35,6 +35,13 @@ export function RealEtcd() {
   );
 }
 
+/** The current members of the cluster that has applied the most entries. */
+function exportedMembers({ nodes }: Frame): Frame['nodes'] {
+  const [newest] = nodes.toSorted((a, b) => b.applied - a.applied);
+  const ids = [...(newest?.conf.voters ?? []), ...(newest?.conf.learners ?? [])];
+  return nodes.filter(({ id, log, cluster }) => lastIndexOf(log) > 0 && cluster === newest?.cluster && ids.includes(id));
+}
+
 type Archived = readonly { readonly path: string; readonly bytes: Uint8Array }[];
 
 function archived(members: Frame['nodes'], history: EtcdHistory): Archived | undefined {
@@ -47,7 +54,8 @@ function archived(members: Frame['nodes'], history: EtcdHistory): Archived | und
 }
 
 /** From the first entry on, also where the member has only a snapshot of them; undefined: they are nowhere. */
-function logOf({ log }: NodeView, { committed }: EtcdHistory) {
+function logOf({ log, cluster }: NodeView, { clusters }: EtcdHistory) {
+  const committed = clusters.get(cluster ?? 0)?.committed ?? [];
   const entries = Array.from({ length: lastIndexOf(log) }, (_, i) => entryAt(log, i + 1) ?? committed[i]);
   return entries.every((entry, i) => entry?.index === i + 1) ? entries.flatMap((entry) => entry ?? []) : undefined;
 }

@@ -3,15 +3,19 @@ import { useMemo, useState } from 'react';
 import type { EntryId } from '#raft';
 import { leaderOf, type NodeView } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { useFrame, useSession, useSessionState, useShownTime } from '#ui/session-context.tsx';
+import { useFrame, useSession, useSessionState, useShownTime, useText } from '#ui/session-context.tsx';
+import { failureText } from '#view/narrate';
 import { ETCD_WORDS } from '../text/index.ts';
-import { bytesText, cellLabel, leftOf, readAt, storeScene } from '../view/index.ts';
+import { bytesText, cellLabel, leftOf, readAt, storeScene, type Write } from '../view/index.ts';
 import styles from './etcd.module.css';
+import { LostWrites } from './lost-writes.tsx';
 import { Read, Revisions } from './revisions.tsx';
 import { useEtcdHistory } from './use-etcd.ts';
 import layout from './workbench.module.css';
 
 type Server = NonNullable<NodeView['server']>;
+
+const NO_WRITES: readonly Write[] = [];
 
 interface StoreProps {
   readonly node: NodeView;
@@ -21,16 +25,25 @@ interface StoreProps {
 
 export function Store({ node, isBrief }: StoreProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const { server } = node;
+  const text = useText();
+  const { server, failure } = node;
   if (server !== undefined) return <Running node={node} server={server} isBrief={isBrief} />;
-  return <p className={layout.store}>{words.noStore(node.id)}</p>;
+  return (
+    <div className={`${styles.store} ${layout.store}`}>
+      <p>{words.noStore(node.id)}</p>
+      {failure !== undefined && <p className={styles.alarm}>{failureText(text, failure)}</p>}
+    </div>
+  );
 }
 
 function Running({ node, server, isBrief }: StoreProps & { readonly server: Server }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();
-  const { writes } = useEtcdHistory();
-  const { nodes } = useFrame();
+  const cluster = useEtcdHistory().clusters.get(node.cluster ?? 0);
+  const writes = cluster?.writes ?? NO_WRITES;
+  const frame = useFrame();
+  const nodes = frame.nodes.filter((each) => each.cluster === node.cluster);
+  const recovery = cluster?.recoveryAt(frame.number);
   const thereAt = (of: number) => nodes.filter((each) => each.server?.revision === of).map(({ id }) => `n${id}`);
   const { revision, compacted, alarms } = server;
   const scene = useMemo(() => storeScene(writes, { revision, compacted }), [writes, revision, compacted]);
@@ -52,10 +65,11 @@ function Running({ node, server, isBrief }: StoreProps & { readonly server: Serv
       aria-label={words.store(node.id, revision)}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a box that scrolls must be reachable by keyboard.
       tabIndex={0}
-      data-brief={isBrief || alarms.length + server.leases.length > 0 || scene.rows.length > 2}
+      data-brief={isBrief || recovery !== undefined || alarms.length + server.leases.length > 0 || scene.rows.length > 2}
     >
       <h3>{words.store(node.id, revision)}</h3>
       {alarms.length > 0 && <p className={styles.alarm}>{words.alarm(alarms.join(', '))}</p>}
+      {recovery !== undefined && <LostWrites recovery={recovery} />}
       {scene.rows.length === 0 ? (
         <p className={styles.hint}>
           {words.noKeys} <span className={layout.optional}>{words.storeMeans}</span>
@@ -75,7 +89,7 @@ function Running({ node, server, isBrief }: StoreProps & { readonly server: Serv
           {scene.moreKeys > 0 && <p className={styles.hint}>{words.moreKeys(scene.moreKeys)}</p>}
         </>
       )}
-      <Leases server={server} />
+      <Leases server={server} nodes={nodes} />
       <Database server={server} />
     </section>
   );
@@ -96,11 +110,11 @@ function Watches({ server: { watches, revision } }: { readonly server: Server })
 }
 
 /** The leases of a member, with the time left as the leader counts it: no other member does. */
-function Leases({ server: { leases } }: { readonly server: Server }) {
+function Leases({ server: { leases }, nodes }: { readonly server: Server; readonly nodes: readonly NodeView[] }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const frame = useFrame();
   const time = useShownTime(frame);
-  const leader = leaderOf(frame);
+  const leader = leaderOf({ nodes });
   if (leases.length === 0) return null;
   const { leases: counted = [], clock = 0, toldAt = 0 } = leader?.server ?? {};
   return (

@@ -8,11 +8,13 @@ import { ETCD_WORDS } from '../text/index.ts';
 import { type CommandBlock, commandBlocks, foldTable, outputRuns, type TerminalPart, type Told, terminalAt } from '../view/index.ts';
 import styles from './workbench.module.css';
 
+export type TerminalStatus = 'leader' | 'off' | 'down' | 'stopped' | undefined;
+
 interface TerminalProps {
   readonly node: NodeId;
   readonly told: readonly Told[];
   readonly until: FrameNumber;
-  readonly status: 'leader' | 'down' | undefined;
+  readonly status: TerminalStatus;
   readonly isChosen: boolean;
   readonly onRun: (node: NodeId, line: string) => void;
 }
@@ -29,16 +31,12 @@ export function Terminal({ node, told, until, status, isChosen, onRun }: Termina
         <Transcript node={node} parts={parts} isWhole={isChosen} />
       ) : (
         <div className={styles.examples} data-moves-run="">
-          {status !== 'down' && (
-            <>
-              <p>{words.first}</p>
-              {words.examples.map((line) => (
-                <button key={line} type="button" data-low="" onClick={() => onRun(node, line)}>
-                  $ {line}
-                </button>
-              ))}
-            </>
-          )}
+          <p>{words.first}</p>
+          {(status === undefined || status === 'leader' ? words.examples : words.examplesWhileDown).map((line) => (
+            <button key={line} type="button" data-low="" onClick={() => onRun(node, line)}>
+              $ {line}
+            </button>
+          ))}
         </div>
       )}
     </section>
@@ -108,6 +106,7 @@ function Block({ node, block: { command, output } }: { readonly node: NodeId; re
 
 const Part = memo(function Part({ kind, text, frame }: TerminalPart) {
   const { etcd: words } = useWords(ETCD_WORDS);
+  if (kind === 'input') return <pre data-kind="input">{`> ${text}`}</pre>;
   if (kind === 'exit') return <pre data-kind="note">{words.exit(text)}</pre>;
   if (kind === 'interrupted' || kind === 'restart') return <pre data-kind="note">{kind === 'restart' ? words.restart : '^C'}</pre>;
   return outputRuns(text.replace(/\n$/, '')).map((run, i) =>

@@ -9,7 +9,7 @@ import { ETCD_WORDS } from '../text/index.ts';
 import { lastActiveMember, shownMembers, type Told } from '../view/index.ts';
 import { Prompt } from './prompt.tsx';
 import { Store } from './store.tsx';
-import { Terminal } from './terminal.tsx';
+import { Terminal, type TerminalStatus } from './terminal.tsx';
 import { useEtcdHistory } from './use-etcd.ts';
 import styles from './workbench.module.css';
 
@@ -34,7 +34,6 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
   const id = chosen?.id ?? 1;
   const most = Math.min(PANES.most, Math.floor(width / PANES.width));
   const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
-  const leader = leaderOf(frame)?.id;
   const run = (node: NodeId, line: string) => {
     onChoose(node);
     void session.act({ type: 'run', node, line }).then(() => session.play());
@@ -50,7 +49,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
                 node={node}
                 told={told}
                 until={until}
-                status={nodeOf(frame.nodes, node)?.health !== 'up' ? 'down' : node === leader ? 'leader' : undefined}
+                status={statusOf(frame, node)}
                 isChosen={node === id}
                 onRun={run}
               />
@@ -58,17 +57,21 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
           </div>
           <div className={styles.controls}>
             <MemberChoice frame={frame} chosen={id} onChoose={onChoose} />
-            {chosen?.health === 'up' ? (
-              <Prompt node={id} told={told} until={until} onRun={run} onEdit={() => onChoose(id)} />
-            ) : (
-              <p className={styles.down}>{words.down(id)}</p>
-            )}
+            <Prompt node={id} told={told} until={until} onRun={run} onEdit={() => onChoose(id)} />
           </div>
         </div>
         {chosen !== undefined && <Store node={chosen} isBrief={shown.length > 1} />}
       </div>
     </section>
   );
+}
+
+/** A run may have several clusters, each with a leader of its own. */
+function statusOf({ nodes }: Frame, id: NodeId): TerminalStatus {
+  const node = nodeOf(nodes, id);
+  if (node === undefined) return undefined;
+  if (node.health !== 'up') return node.incarnation === 0 ? 'off' : node.health;
+  return leaderOf({ nodes: nodes.filter(({ cluster }) => cluster === node.cluster) })?.id === id ? 'leader' : undefined;
 }
 
 /** Falls back to the last active member, and before any command to the first one that runs. */
@@ -83,12 +86,11 @@ function chosenMember({ nodes, number }: Frame, member: NodeId | undefined, told
 
 function MemberChoice({ frame, chosen, onChoose }: { readonly frame: Frame; readonly chosen: NodeId } & Pick<WorkbenchProps, 'onChoose'>) {
   const { etcd: words } = useWords(ETCD_WORDS);
-  const leader = leaderOf(frame)?.id;
   return (
     <fieldset className={styles.members}>
       <legend className="hidden-text">{words.members}</legend>
       {frame.nodes.map(({ id, health }) => (
-        <label key={id} data-chosen={id === chosen} data-down={health !== 'up'} title={words.member(id, id === leader)}>
+        <label key={id} data-chosen={id === chosen} data-down={health !== 'up'} title={words.member(id, statusOf(frame, id) === 'leader')}>
           <input className="hidden-text" type="radio" name="member" checked={id === chosen} onChange={() => onChoose(id)} />n{id}
         </label>
       ))}

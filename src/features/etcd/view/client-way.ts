@@ -27,6 +27,8 @@ const ENDPOINT = /(?:https?:\/\/)?(?:localhost|127\.0\.0\.1|n\d+):(2379|2380)/;
 export function addressOf(line: string, own: NodeId): Address | undefined {
   const [, program] = /(?:^|[\s;|(])(curl|etcdctl)\s/.exec(line) ?? [];
   if (program === undefined) return undefined;
+  // Only the member knows who listens at any other address.
+  if (/--endpoints[= ]/.test(line) && !ENDPOINT.test(line)) return undefined;
   const [address = 'localhost:2379', port = '2379'] = ENDPOINT.exec(line) ?? [];
   const node = nodeAt(address, port === '2379' ? 'client' : 'peer', own) ?? own;
   return { node, port: Number(port), speaks: program === 'curl' ? 'HTTP' : 'gRPC' };

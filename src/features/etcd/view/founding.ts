@@ -29,8 +29,8 @@ export function foundingCommands(members: number): Readonly<Record<'list' | 'dis
   return {
     list: [start(1, `--initial-cluster ${list(members)} --initial-cluster-state new`)],
     discovery: [
-      `etcdctl --endpoints http://discovery:2379 put /_etcd/registry/TOKEN/_config/size ${members}`,
-      start(1, '--discovery-endpoints http://discovery:2379 --discovery-token TOKEN'),
+      `etcdctl --endpoints ${urlOf(next, 'client')} put /_etcd/registry/TOKEN/_config/size ${members}`,
+      start(1, `--discovery-endpoints ${urlOf(next, 'client')} --discovery-token TOKEN`),
     ],
     join: [
       `etcdctl member add n${next} --peer-urls=${peer(next)}`,

@@ -1,8 +1,9 @@
 /** What the panel shows, as data. */
 
 export { type Address, addressOf, clientWay, type Try, typedLast } from './client-way.ts';
+export type { Recovery, Write } from './cluster-history.ts';
 export { foundingCommands, SIZES } from './founding.ts';
-export type { EtcdHistory, Told, Write } from './history.ts';
+export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory } from './history.ts';
 export { lastActiveMember, shownMembers } from './panes.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';

@@ -2,7 +2,7 @@
 import type { EntryId } from '#raft';
 import type { NodeView } from '#sim';
 import { type Change, textOfBytes } from '../core/index.ts';
-import type { Write } from './history.ts';
+import type { Write } from './cluster-history.ts';
 
 /** More are not drawn at once: older revisions and further keys are counted. */
 export const MOST = { columns: 60, rows: 40 } as const;
@@ -44,7 +44,7 @@ export function storeScene(
   { revision, compacted }: Pick<NonNullable<NodeView['server']>, 'revision' | 'compacted'>,
 ): StoreScene {
   const first = Math.max(1, revision - MOST.columns + 1);
-  const made = new Map<number, EntryId>();
+  const made = new Map<number, EntryId | undefined>();
   const byKey = new Map<string, Change[]>();
   for (const { entry, changes } of writes) {
     for (const change of changes) {

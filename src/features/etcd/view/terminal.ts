@@ -4,8 +4,8 @@ import type { FrameNumber } from '#sim';
 import type { Told } from './history.ts';
 
 export interface TerminalPart {
-  /** `interrupted`: by Ctrl-C. `restart`: the machine started anew, and all that ran here is gone. */
-  readonly kind: 'command' | 'output' | 'error' | 'exit' | 'interrupted' | 'restart';
+  /** `interrupted`: by Ctrl-C. `input`: a line that a running command has read. `restart`: the machine crashed, and its commands have ended. */
+  readonly kind: 'command' | 'input' | 'output' | 'error' | 'exit' | 'interrupted' | 'restart';
   /** What was typed or printed; of `exit` the code. */
   readonly text: string;
   readonly frame: FrameNumber;
@@ -15,6 +15,8 @@ export interface TerminalView {
   readonly parts: readonly TerminalPart[];
   /** The jobs that go on, as Ctrl-C knows them. */
   readonly running: readonly number[];
+  /** A job will get the next typed line as its input. */
+  readonly isReading: boolean;
 }
 
 /** Parts that are shown; older ones have scrolled away. */
@@ -23,22 +25,29 @@ const MOST = 300;
 export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNumber): TerminalView {
   const parts: TerminalPart[] = [];
   let running: readonly number[] = [];
+  const reading = new Set<number>();
   for (const { frame, node, fact } of told) {
     if (frame > until) break;
     if (node !== member) continue;
     if (fact === undefined) {
       running = [];
-      if (parts.length > 0) parts.push({ kind: 'restart', text: '', frame });
+      reading.clear();
+      if (parts.length > 0 && parts.at(-1)?.kind !== 'restart') parts.push({ kind: 'restart', text: '', frame });
     } else if (fact.type === 'JobStarted') {
       running = [...running, fact.job];
       parts.push({ kind: 'command', text: fact.line, frame });
     } else if (fact.type === 'Printed') parts.push({ kind: fact.isError ? 'error' : 'output', text: fact.text, frame });
-    else if (fact.type === 'JobEnded') {
+    else if (fact.type === 'JobWaits') reading.add(fact.job);
+    else if (fact.type === 'JobInput') {
+      reading.delete(fact.job);
+      parts.push({ kind: 'input', text: fact.line, frame });
+    } else if (fact.type === 'JobEnded') {
+      reading.delete(fact.job);
       running = running.filter((job) => job !== fact.job);
       if (fact.exit !== 0) parts.push({ kind: fact.exit < 0 ? 'interrupted' : 'exit', text: `${fact.exit}`, frame });
     }
   }
-  return { parts: parts.slice(-MOST), running };
+  return { parts: parts.slice(-MOST), running, isReading: reading.size > 0 };
 }
 
 /** A command, and all that its terminal printed before the next one. */

@@ -5,6 +5,7 @@ import {
   bytesText,
   cellLabel,
   commandBlocks,
+  type EtcdHistory,
   extendEtcdHistory,
   foldTable,
   leftOf,
@@ -35,6 +36,8 @@ function played(...lines: readonly string[]) {
   return { run, node, head, history, server };
 }
 
+const writesOf = ({ clusters }: EtcdHistory) => clusters.get(1)?.writes ?? expect.unreachable();
+
 test('the store is drawn with its lives, its tombstones and what a compaction has forgotten', () => {
   const { history, server } = played(
     'etcdctl put a 1',
@@ -45,7 +48,7 @@ test('the store is drawn with its lives, its tombstones and what a compaction ha
     'etcdctl compact 4',
   );
   expect(server).toMatchObject({ revision: 6, compacted: 4 });
-  const scene = storeScene(history.writes, server);
+  const scene = storeScene(writesOf(history), server);
   expect(scene.columns.map(({ revision, isCompacted }) => `${revision}${isCompacted ? ' gone' : ''}`)).toEqual([
     ...['1 gone', '2 gone', '3 gone', '4', '5', '6'],
   ]);
@@ -53,11 +56,11 @@ test('the store is drawn with its lives, its tombstones and what a compaction ha
     ({ key, cells }) => `${key}: ${cells.map(({ kind, value, isGone }) => `${kind}${value}${isGone ? '!' : ''}`).join(' ')}`,
   );
   expect(drawn).toEqual(['a: none put1! alive put2 alive put3', 'b: none none put1 alive deleted none']);
-  expect(readAt(history.writes, 4)).toEqual([
+  expect(readAt(writesOf(history), 4)).toEqual([
     ['a', '2'],
     ['b', '1'],
   ]);
-  expect(readAt(history.writes, 6)).toEqual([['a', '3']]);
+  expect(readAt(writesOf(history), 6)).toEqual([['a', '3']]);
 });
 
 test('a terminal shows what had been typed and printed at that moment, and which commands go on', () => {
@@ -86,8 +89,8 @@ test('what grew with the run is the same as what is gathered at once', () => {
   const grown = extendEtcdHistory(half, at, head.number);
   const whole = extendEtcdHistory(undefined, at, head.number);
   expect(grown.told).toEqual(whole.told);
-  expect(grown.writes).toEqual(whole.writes);
-  expect(whole.writes.length).toBe(2);
+  expect(writesOf(grown)).toEqual(writesOf(whole));
+  expect(writesOf(whole).length).toBe(2);
 });
 
 test('leases are told with their keys, and only the leader counts their time', () => {

@@ -2,7 +2,7 @@
 import type { AnyFact } from '#node';
 
 /** Of a terminal. */
-export const TERMINAL: readonly AnyFact['type'][] = ['JobStarted', 'Printed', 'JobEnded', 'EndpointTried'];
+export const TERMINAL: readonly AnyFact['type'][] = ['JobStarted', 'Printed', 'JobWaits', 'JobInput', 'JobEnded', 'EndpointTried'];
 
 /** Behind the flush that they are about: no Ready waits for it. */
 export const WRITTEN_DOWN: readonly (AnyFact['type'] | undefined)[] = ['SnapshotTaken', 'SplitOff'];

@@ -97,9 +97,6 @@ class Reader {
   read(): void {
     const { event } = this.frame;
     switch (event.type) {
-      case 'origin':
-      case 'call-timeout':
-        return;
       case 'boot':
         return this.start();
       case 'timer':
@@ -160,6 +157,8 @@ class Reader {
 
   private input(kind: StepKind, more: Partial<SmallStep> = {}): void {
     this.add(kind, more);
+    // The terminal of an etcd machine also runs without a process.
+    if (this.hasServer && this.was.health !== 'up') return void this.serverGoesOn();
     this.core();
     this.note(madeBy(this.frame.event, this.facts, this.was, this.now, readAsked(this.frame) > 0));
     if (kind === 'order') this.snapshot();

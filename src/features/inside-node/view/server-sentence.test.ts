@@ -23,12 +23,13 @@ test('a command that is typed goes through the etcd server, its core and its sto
     const whats = said.map(({ what }) => what);
     const put = whats.indexOf('A client runs: etcdctl put price 6');
     const told = whats.slice(put).filter((what) => /runs:|etcd server|applied|Watchers|terminal/.test(what));
-    expect(told.slice(0, 6)).toMatchInlineSnapshot(`
+    expect(told.slice(0, 7)).toMatchInlineSnapshot(`
       [
         "A client runs: etcdctl put price 6",
         "The etcd server proposes: put price = 6.",
         "Entry 14 is applied: put price = 6.",
         "The terminal shows: OK",
+        "Entry 14 is applied: put price = 6.",
         "Entry 14 is applied: put price = 6.",
         "Watchers receive revision 7.",
       ]

@@ -9,18 +9,22 @@ import { isCall } from './ways.ts';
 /** Characters of what was typed or printed that a sentence has room for. */
 const MOST = 60;
 
+const TERMINAL_STEPS: readonly SmallStep['kind'][] = ['ask', 'arrive', 'call', 'print'];
+
 /** Undefined: the step is of Raft, or of a client that uses a button. */
 export function serverSentence(steps: readonly SmallStep[], at: number, frame: Frame, text: InsideText): readonly string[] | undefined {
   const node = frame.event.type === 'origin' ? undefined : frame.nodes[frame.event.node - 1];
   const step = steps[at];
-  if (node?.server === undefined || step === undefined) return undefined;
+  if (node === undefined || step === undefined) return undefined;
+  // A terminal also runs on a machine without an etcd process.
+  if (node.server === undefined && !(node.health !== 'up' && TERMINAL_STEPS.includes(step.kind))) return undefined;
   const { etcd } = text.inside;
   const { kind, facts, flights, call } = step;
   switch (kind) {
     case 'ask': {
       if (call > 0) return undefined;
       const [typed] = facts;
-      return typed?.type === 'JobStarted' ? etcd.typed(clipped(typed.line)) : etcd.interrupted;
+      return typed?.type === 'JobStarted' || typed?.type === 'JobInput' ? etcd.typed(clipped(typed.line)) : etcd.interrupted;
     }
     case 'arrive':
       return isCall(flights) ? etcd.arrive(flights[0]?.message.from ?? 0) : undefined;
@@ -29,7 +33,7 @@ export function serverSentence(steps: readonly SmallStep[], at: number, frame: F
     case 'apply':
       return applied(step, node, text);
     case 'watch':
-      return etcd.watch(node.server.revision);
+      return etcd.watch(node.server?.revision ?? 0);
     case 'call':
       // Which endpoint a client has chosen, and why.
       if (facts.length > 0) return factSentences(text, facts.slice(-1));

@@ -217,6 +217,9 @@ const MACHINES: Pick<
   | 'ReadServed'
   | 'JobStarted'
   | 'Printed'
+  | 'JobWaits'
+  | 'JobInput'
+  | 'ClusterRecovered'
   | 'JobEnded'
   | 'EndpointTried'
   | 'MessagesDropped'
@@ -253,6 +256,10 @@ const MACHINES: Pick<
   ReadServed: ({ call, index }) => `It served read ${call} at read index ${index}.`,
   JobStarted: ({ line }) => `$ ${line}`,
   Printed: ({ text }) => text.trimEnd(),
+  JobWaits: () => 'The command waits for a line of input.',
+  JobInput: ({ line }) => (line === '' ? 'The command reads an empty line.' : `The command reads: ${line}`),
+  ClusterRecovered: ({ by, revision }) =>
+    `It starts a new cluster from ${by === 'restore' ? 'a backup' : 'its own data'} at revision ${revision}. Later writes of the old cluster are not in it.`,
   JobEnded: ({ exit }) =>
     exit === 0 ? 'The command succeeded.' : exit < 0 ? 'The command was interrupted.' : `The command exited with code ${exit}.`,
   EndpointTried: ({ node, call, outcome }) => {

@@ -46,6 +46,8 @@ const FAILURES_EN = {
   /** Ids as etcd prints them: those of real members are long. */
   foreignDisk: (owner: number | undefined) =>
     `The log on this disk ${owner === undefined ? 'has no member ID' : `belongs to another member or cluster (member ID ${owner.toString(16)})`}. A member must not start with another member’s log.`,
+  memberRemoved: () => 'This member was removed from the cluster, so etcd has exited. Its machine can rejoin only as a new member.',
+  cannotJoin: (error: string) => `etcd cannot start this member: “${error}”.`,
   diskLost: () => 'The disk is lost, and with it the votes and acknowledged entries of this member. It can rejoin only as a new member.',
   assumptionBroken: (detail: string) => `Raft core panic: ${detail}`,
 };
@@ -253,6 +255,10 @@ const TOLD_EN = {
       : `Node ${node} crashes; ${counted(kept, 'unsynced write')} still reached the disk${tornBytes === 0 ? '' : `, and ${tornBytes} bytes of the next`}.`,
   restarts: (node: NodeId, last: Index, torn: boolean, setAside: number) =>
     `Node ${node} restarts; ${last === 0 ? 'its log is empty' : `its log ends at entry ${last}`}${torn ? ', a torn record was truncated' : ''}${setAside === 0 ? '' : ', a damaged snapshot was skipped'}.`,
+  etcdExits: (node: NodeId) => `etcd exits on node ${node}.`,
+  etcdExitsBecause: () => 'A command in its terminal has stopped it. Everything it has written is on the disk.',
+  terminalGoesOn: (node: NodeId) => `The terminal on node ${node} continues its work.`,
+  terminalGoesOnBecause: () => 'A terminal also runs while there is no etcd member on its machine.',
   restartFails: (node: NodeId) => `Node ${node} cannot restart.`,
   tornSo: () => 'The next restart must detect the torn record and truncate it.',
   luckySo: () => 'Nothing is lost, although these writes were not acknowledged.',

@@ -10,6 +10,8 @@ export const TROUBLE_EN = {
     'disk-full': 'disk full',
     'flush-failed': 'fsync failed',
     'disk-lost': 'disk lost',
+    'member-removed': 'removed',
+    'cannot-join': 'cannot join',
     'foreign-disk': 'wrong disk',
     'program-failed': 'program failed',
     'assumption-broken': 'panic',

@@ -127,6 +127,10 @@ const MACHINES = {
   RequestDropped: ({ call }) => `请求 ${call} 被丢弃。`,
   JobStarted: ({ line }) => `$ ${line}`,
   Printed: ({ text }) => text.trimEnd(),
+  JobWaits: () => '命令正在等待一行输入。',
+  JobInput: ({ line }) => (line === '' ? '命令读到一个空行。' : `命令读到：${line}`),
+  ClusterRecovered: ({ by, revision }) =>
+    `它用${by === 'restore' ? '备份' : '自己的数据'}（修订版本 ${revision}）建立新集群。旧集群此后的写入不在其中。`,
   JobEnded: ({ exit }) => (exit === 0 ? '命令执行成功。' : exit < 0 ? '命令被中断。' : `命令结束，退出码为 ${exit}。`),
   ReadServed: ({ call, index }) => `它以读索引 ${index} 响应了读请求 ${call}。`,
   EndpointTried: ({ node, call, outcome }) => {

@@ -41,6 +41,8 @@ const FAILURES: Faults['failure'] = {
   flushFailed: () => 'fsync 失败。无法确定哪些写入已落盘，因此节点不能重试。',
   foreignDisk: (owner) =>
     `这块磁盘上的日志${owner === undefined ? '没有成员 ID' : `属于另一个成员或集群（成员 ID 为 ${owner.toString(16)}）`}。成员不能使用其他成员的日志启动。`,
+  memberRemoved: () => '该成员已从集群中移除，因此 etcd 已退出。这台机器只能作为新成员重新加入。',
+  cannotJoin: (error) => `etcd 无法启动该成员：“${error}”。`,
   diskLost: () => '磁盘已丢失，该成员的投票记录和已确认的条目也随之丢失。它只能作为新成员重新加入。',
   assumptionBroken: (detail) => `Raft 核心 panic：${detail}`,
 };
@@ -199,6 +201,10 @@ const TOLD: Faults['told'] = {
       : `节点 ${node} 宕机；${kept} 次未刷盘的写入仍到达磁盘${tornBytes === 0 ? '' : `，还有下一次的 ${tornBytes} 字节`}。`,
   restarts: (node, last, torn, setAside) =>
     `节点 ${node} 重启；${last === 0 ? '它的日志为空' : `它的日志结束于条目 ${last}`}${torn ? '，已截断不完整的记录' : ''}${setAside === 0 ? '' : '，已跳过损坏的快照'}。`,
+  etcdExits: (node) => `节点 ${node} 上的 etcd 退出。`,
+  etcdExitsBecause: () => '终端中的命令停止了它。它写入的内容都已落盘。',
+  terminalGoesOn: (node) => `节点 ${node} 的终端继续工作。`,
+  terminalGoesOnBecause: () => '即使机器上没有 etcd 成员，终端也照常运行。',
   restartFails: (node) => `节点 ${node} 无法重启。`,
   tornSo: () => '下次重启必须检测到不完整的记录并将其截断。',
   luckySo: () => '没有数据丢失，尽管这些写入尚未确认。',

@@ -10,6 +10,8 @@ export const TROUBLE_ZH: Words<typeof TROUBLE_EN> = {
     'disk-full': '磁盘已满',
     'flush-failed': '刷盘失败',
     'disk-lost': '磁盘丢失',
+    'member-removed': '已被移除',
+    'cannot-join': '无法加入',
     'foreign-disk': '磁盘不匹配',
     'program-failed': '程序出错',
     'assumption-broken': '发生 panic',

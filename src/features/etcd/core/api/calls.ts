@@ -78,6 +78,18 @@ export interface LeaderKey {
   readonly lease: LeaseId;
 }
 
+export interface PageRequest {
+  readonly port: 'client' | 'peer';
+  readonly method: string;
+  /** The path and the query. */
+  readonly url: string;
+}
+
+export interface PageResponse {
+  readonly status: number;
+  readonly body: string;
+}
+
 /** Each call: what is asked, what is answered. */
 export interface Calls {
   range: [RangeRequest, RangeResponse];
@@ -93,7 +105,10 @@ export interface Calls {
   alarm: [AlarmRequest, AlarmResponse];
   hashKv: [{ readonly revision: Revision }, HashKvResponse];
   status: [object, StatusResponse];
-  // These two answers have no header.
+  // These answers have no header.
+  snapshot: [object, { readonly file: Bytes }];
+  /** An HTTP request outside the gRPC gateway. */
+  page: [PageRequest, PageResponse];
   defragment: [object, object];
   moveLeader: [{ readonly target: MemberId }, object];
   memberList: [{ readonly linearizable: boolean }, MembersResponse];

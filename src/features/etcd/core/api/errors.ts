@@ -35,6 +35,7 @@ export const ERRORS = {
   futureRevision: etcd('OutOfRange', 'mvcc: required revision is a future revision'),
   leaseTtlTooLarge: etcd('OutOfRange', 'too large lease TTL'),
   noSpace: etcd('ResourceExhausted', 'mvcc: database space exceeded'),
+  tooManyRequests: etcd('ResourceExhausted', 'too many requests'),
   leaseNotFound: etcd('NotFound', 'requested lease not found'),
   memberNotFound: etcd('NotFound', 'member not found'),
   leaseExists: etcd('FailedPrecondition', 'lease already exists'),

@@ -1,17 +1,18 @@
-/** Plays recorded sessions of etcdctl on a cluster of members. */
-import { bytesOfText, textOfBytes } from '../bytes.ts';
-import { addressOf, Cluster, type MemberSetup, type Settings } from '../cluster/cluster.ts';
-import { Job } from '../shell/shell.ts';
-import { settingsOf } from './flags.ts';
+/** Plays recorded sessions of etcdctl in the terminals of a simulated cluster. */
+import { Lab, RECORDED_CLUSTER, settle, startMember, type Typed } from './lab.ts';
 import { arrange, DrawnIds, mask } from './masks.ts';
 import { type Failure, firstFailure, type Step } from './steps.ts';
 
+/** The machine on which commands are typed; those before it are for members. */
+const CLIENT = 6;
+/** The machine of commands that run in the background, which must not take later commands as their input. */
+const BACKGROUND = 7;
 const PORTS: Readonly<Record<string, number>> = { n1: 21379, n2: 22379, n3: 32379, n4: 42379, n5: 52379 };
 /** Milliseconds that the recorder waited: after a member's start, and before it looked at a job. */
 const AFTER_START = 3_000;
 const BEFORE_LOOK = 1_000;
-/** Between two commands. */
-const PAUSE = 20;
+/** Between two commands, while the recorder starts the next process. */
+const PAUSE = 60;
 /** Before a command is interrupted. */
 const PATIENCE = 60_000;
 
@@ -27,31 +28,29 @@ export function isLeftOut(text: string): boolean {
 /** Undefined if everything is printed as expected. */
 export function checkSession(text: string): Failure | undefined {
   const [, names = 'n1 n2 n3', flags = ''] = /^# cluster ((?:n\d ?)+)(--.*)?$/m.exec(text) ?? [];
-  const player = new Player(names.trim().split(' '), settingsOf(flags));
+  const player = new Player(names.trim().split(' '), flags);
   return firstFailure(text, (step) => player.play(step), arrange);
 }
 
-function setupOf(name: string): MemberSetup {
-  const port = PORTS[name] ?? 0;
-  return { name, clientUrl: `http://127.0.0.1:${port}`, peerUrl: `http://127.0.0.1:${port + 1}` };
+function urlOf(name: string, port: 'client' | 'peer'): string {
+  return `http://127.0.0.1:${(PORTS[name] ?? 0) + (port === 'peer' ? 1 : 0)}`;
 }
 
-/** A job, and the beginnings of lines that it has not ended yet. */
-interface Shown {
-  readonly job: Job;
-  stdout: string;
-  stderr: string;
-}
+const nodeOf = (name: string): number => Number(name.slice(1));
 
 class Player {
-  private readonly cluster: Cluster;
+  private readonly lab = new Lab({ ...RECORDED_CLUSTER, voters: BACKGROUND }, 1, true);
+  private readonly flags: string;
   private readonly ids: DrawnIds;
-  private readonly jobs = new Map<string, Shown>();
+  private readonly jobs = new Map<string, Typed>();
+  /** The jobs whose exit code has been shown. */
+  private readonly ended = new Set<Typed>();
 
-  constructor(names: readonly string[], settings: Settings) {
-    this.cluster = new Cluster(names.map(setupOf), settings);
-    this.cluster.settle();
-    const first = this.cluster.serverOf('n1');
+  constructor(names: readonly string[], flags: string) {
+    this.flags = flags;
+    for (const name of names) this.start(name, names, 'new');
+    settle(this.lab, names.map(nodeOf));
+    const first = this.lab.serverOf(1);
     const members = first?.replica.members.all() ?? [];
     this.ids = new DrawnIds([...members.map(({ id }) => id), first?.config.clusterId ?? 0n].map((id) => id.toString(16)));
   }
@@ -59,85 +58,81 @@ class Player {
   play({ command, input, expected }: Step): readonly string[] {
     // Where the real one breaks off with a panic, ours says what is wrong.
     if (expected.some((line) => line.startsWith('2> panic: '))) return expected;
+    const { lab } = this;
     const [word = '', name = '', ...rest] = command.split(' ');
     switch (word) {
       case 'wait':
-        return this.elapse(Number(name) * 1_000);
+        lab.elapse(Number(name) * 1_000);
+        return [];
       case 'stop':
-        this.cluster.stopMember(name);
+        lab.act({ type: 'crash', node: nodeOf(name) });
         return [];
       case 'start':
-        this.cluster.startMember(setupOf(name));
-        return this.elapse(AFTER_START);
+        if (rest.length === 0) lab.act({ type: 'restart', node: nodeOf(name) });
+        else this.start(name, rest, 'existing');
+        lab.elapse(AFTER_START);
+        return [];
       case 'begin':
-        this.jobs.set(name, this.begin(rest.join(' '), ''));
-        return this.look(name, BEFORE_LOOK);
+        this.jobs.set(name, lab.begin(BACKGROUND, this.lineOf(rest.join(' '), [])));
+        return this.look(name);
       case 'more':
-        return this.look(name, BEFORE_LOOK);
-      case 'end':
-        this.jobs.get(name)?.job.interrupt();
-        return this.look(name, BEFORE_LOOK);
-      default:
-        return this.run(command, input.map((line) => `${line.slice(2)}\n`).join(''));
+        return this.look(name);
+      case 'end': {
+        const job = this.jobs.get(name);
+        if (job !== undefined) lab.interrupt(job);
+        return this.look(name);
+      }
+      default: {
+        const job = lab.type(CLIENT, this.lineOf(command, input), PATIENCE);
+        lab.elapse(PAUSE);
+        return this.show(job);
+      }
     }
   }
 
-  private begin(command: string, input: string): Shown {
-    const env = new Map([['ETCDCTL_ENDPOINTS', addressOf(setupOf('n1').clientUrl)]]);
-    // The recorder closes standard input only behind what it has written there.
-    const given = input === '' || input === '\n' ? undefined : bytesOfText(input);
+  private start(name: string, members: readonly string[], state: 'new' | 'existing'): void {
+    const urls = `--initial-advertise-peer-urls ${urlOf(name, 'peer')} --advertise-client-urls ${urlOf(name, 'client')}`;
+    const cluster = members.map((each) => `${each}=${urlOf(each, 'peer')}`).join(',');
+    startMember(
+      this.lab,
+      nodeOf(name),
+      `--name ${name} ${urls} --initial-cluster ${cluster} --initial-cluster-state ${state} ${this.flags}`,
+    );
+  }
+
+  /** Like the recorder, it runs each command in a shell of its own. */
+  private lineOf(command: string, input: readonly string[]): string {
     // A call of etcdctl takes the place of the recorder's shell; it has a line of its own in front of all else.
-    const line = /^etcdctl [^;|]*$/.test(command) ? `exec ${command}` : `\n${command}`;
-    return { job: new Job(this.cluster, this.ids.show(line), env, given), stdout: '', stderr: '' };
+    const script = this.ids.show(/^etcdctl [^;|]*$/.test(command) ? `exec ${command}` : `\n${command}`);
+    // The recorder closes standard input only behind what it has written there.
+    const given = input.length === 1 && input[0]?.slice(2) === '' ? [] : input;
+    return [`ETCDCTL_ENDPOINTS=127.0.0.1:${PORTS.n1} sh -c '${script.replaceAll("'", "'\\''")}'`, ...given].join('\n');
   }
 
-  private run(command: string, input: string): readonly string[] {
-    const shown = this.begin(command, input);
-    const { job } = shown;
-    const end = this.cluster.now + PATIENCE;
-    while (job.exit === undefined) {
-      if (this.cluster.now >= end) job.interrupt();
-      job.resume();
-      this.step();
-    }
-    this.elapse(PAUSE);
-    return this.show(shown);
-  }
-
-  private look(name: string, milliseconds: number): readonly string[] {
-    this.elapse(milliseconds);
-    const shown = this.jobs.get(name);
-    return shown === undefined ? [] : this.show(shown);
-  }
-
-  private elapse(milliseconds: number): readonly string[] {
-    for (const end = this.cluster.now + milliseconds; this.cluster.now < end; ) this.step();
-    return [];
-  }
-
-  private step(): void {
-    this.cluster.step();
-    for (const { job } of this.jobs.values()) job.resume();
+  private look(name: string): readonly string[] {
+    this.lab.elapse(BEFORE_LOOK);
+    const job = this.jobs.get(name);
+    return job === undefined ? [] : this.show(job);
   }
 
   /** Standard output, then errors, then the exit code; only what is new. */
-  private show(shown: Shown): readonly string[] {
-    const { job } = shown;
+  private show(job: Typed): readonly string[] {
     const hasEnded = job.exit !== undefined;
-    const exit = job.takeExit();
-    const [stdout, stderr] = [divide(shown.stdout + job.stdout.take(), hasEnded), divide(shown.stderr + job.stderr.take(), hasEnded)];
-    shown.stdout = stdout.rest;
-    shown.stderr = stderr.rest;
+    const exit = this.ended.has(job) ? undefined : job.exit;
+    if (hasEnded) this.ended.add(job);
+    const [stdout, stderr] = [divide(job.stdout, hasEnded), divide(job.stderr, hasEnded)];
+    job.stdout = stdout.rest;
+    job.stderr = stderr.rest;
     const lines = [...stdout.lines, ...stderr.lines.map((line) => `2> ${line}`)];
-    const all = exit === undefined || exit === 0 ? lines : [...lines, `exit ${exit}`];
+    const all = exit === undefined || exit === 0 ? lines : [...lines, `exit ${exit < 0 ? 'SIGINT' : exit}`];
     return mask(all.map((line) => this.ids.hide(line)));
   }
 }
 
 /** A line shows when it has ended, the last one also when the job has. */
 function divide(content: string, hasEnded: boolean): { readonly lines: readonly string[]; readonly rest: string } {
-  const lines = content.split('\n').map(textOfBytes);
+  const lines = content.split('\n');
   const last = lines.pop() ?? '';
-  if (!hasEnded || last === '') return { lines, rest: hasEnded ? '' : content.slice(content.lastIndexOf('\n') + 1) };
+  if (!hasEnded || last === '') return { lines, rest: last };
   return { lines: [...lines, `${last} (no newline)`], rest: '' };
 }

@@ -1,20 +1,18 @@
-/** Plays the commands of a story on a fresh member. */
+/** Plays the commands of a story on a fresh member of the simulation. */
 import type { Answer, Call, CallType, LeaderKey } from '../api/calls.ts';
 import { isError } from '../api/errors.ts';
 import { ALARMS, type AlarmAction, type AlarmType } from '../api/requests.ts';
 import { WATCH } from '../client/client.ts';
-import { Cluster, type Settings } from '../cluster/cluster.ts';
 import type { Server } from '../server/server.ts';
-import { Running } from '../server/task.ts';
 import type { WatchRequest, WatchResponse, WatchStream } from '../server/watches.ts';
 import { RANGE_REQUEST } from '../wire/requests.ts';
 import { make } from '../wire/schema.ts';
 import { answerLines, watchLines } from './answers.ts';
-import { settingsOf } from './flags.ts';
+import { Lab, RECORDED_CLUSTER, settle, startMember } from './lab.ts';
 import { type Failure, firstFailure, type Step } from './steps.ts';
 import { deleteOf, optionsOf, putOf, rangeOf, txnOf, wordsOf } from './words.ts';
 
-const ADDRESS = '127.0.0.1:2379';
+const URLS = '--initial-advertise-peer-urls http://127.0.0.1:2380 --advertise-client-urls http://127.0.0.1:2379';
 /** A round for watches that are behind, and a little. */
 const ROUND = 110;
 /** Puts by which a store must be full. */
@@ -60,27 +58,27 @@ export function isStory(text: string): boolean {
 
 /** Undefined if every command is answered as expected. */
 export function checkStory(text: string): Failure | undefined {
-  const player = new Player(settingsOf(/^# etcd (--.*)$/m.exec(text)?.[1] ?? ''));
+  const player = new Player(/^# etcd (--.*)$/m.exec(text)?.[1] ?? '');
   return firstFailure(text, (step) => player.play(step));
 }
 
 class Player {
   leader: LeaderKey = { name: '', key: '', revision: 0, lease: 0n };
-  private readonly cluster: Cluster;
+  private readonly lab = new Lab({ ...RECORDED_CLUSTER, voters: 1 }, 1, true);
   private readonly stream: WatchStream;
   private inbox: WatchResponse[] = [];
   private raftIndex: number | undefined;
   /** How many puts fill a store is not certain: from there on revisions are not shown. */
   private hidesRevisions = false;
 
-  constructor(settings: Settings) {
-    this.cluster = new Cluster([{ name: 'n1', peerUrl: 'http://127.0.0.1:2380', clientUrl: `http://${ADDRESS}` }], settings);
-    this.cluster.settle();
+  constructor(flags: string) {
+    startMember(this.lab, 1, `${URLS} ${flags}`);
+    settle(this.lab, [1]);
     this.stream = this.server.openStream((response) => this.inbox.push(response));
   }
 
   private get server(): Server {
-    return this.cluster.serverOf('n1') as Server;
+    return this.lab.serverOf(1) as Server;
   }
 
   play({ command, input }: Step): readonly string[] {
@@ -93,12 +91,16 @@ class Player {
   }
 
   call<T extends CallType>(call: Call<T>): Answer<T> {
-    const running = new Running(this.server.call(call));
-    for (;;) {
-      running.resume();
-      if (running.result !== undefined) return running.result.value;
-      this.cluster.step();
-    }
+    const { server, lab } = this;
+    const answers: Answer<T>[] = [];
+    server.tasks.start(
+      (function* () {
+        answers.push(yield* server.call(call));
+      })(),
+    );
+    if (answers.length === 0) lab.wake(1);
+    lab.until(() => answers.length > 0);
+    return answers[0] as Answer<T>;
   }
 
   answer<T extends CallType>(call: Call<T>): readonly string[] {
@@ -157,13 +159,12 @@ class Player {
   }
 
   expire(id: bigint): readonly string[] {
-    this.cluster.stepUntil(() => this.server.replica.leases.get(id) === undefined);
+    this.lab.until(() => this.server.replica.leases.get(id) === undefined);
     return [`expired ${id}`];
   }
 
   elapse(milliseconds: number): readonly string[] {
-    const end = this.cluster.now + milliseconds;
-    this.cluster.stepUntil(() => this.cluster.now >= end);
+    this.lab.elapse(milliseconds);
     return [];
   }
 

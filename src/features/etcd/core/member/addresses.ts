@@ -1,11 +1,13 @@
 /** What the members of the lab are called, and where they listen: etcd's own ports, on machines called n1, n2, … */
+import type { Listener } from '#node';
 import type { NodeId } from '#raft';
+import { LIMITS } from '#sim';
 import type { MemberId } from '../api/requests.ts';
 import { type Bytes, bytesOfText } from '../bytes.ts';
-import { clusterIdOf, memberIdOf } from '../replica/ids.ts';
+import { memberIdOf } from '../replica/ids.ts';
 
 /** --initial-cluster-token. */
-const TOKEN = 'etcd-cluster';
+export const TOKEN = 'etcd-cluster';
 const PORTS = { client: 2379, peer: 2380 } as const;
 
 export type Port = keyof typeof PORTS;
@@ -28,6 +30,37 @@ export function foundingId(node: NodeId): MemberId {
   return memberIdOf([urlOf(node, 'peer')], TOKEN);
 }
 
-export function clusterOf(founders: readonly NodeId[]): bigint {
-  return clusterIdOf(founders.map(foundingId));
+export function hostOf(address: string): string {
+  return /^(?:\w+:\/\/)?(.*?)(?::\d+)?$/.exec(address)?.[1] ?? '';
+}
+
+export function portOf(address: string): number {
+  return Number(/:(\d+)$/.exec(address)?.[1]);
+}
+
+/** The machine that has this name: 2 for `n2`. */
+export function machineNamed(name: string): NodeId | undefined {
+  const node = /^n[1-9]\d{0,2}$/.test(name) ? Number(name.slice(1)) : undefined;
+  return node !== undefined && node <= LIMITS.machines ? node : undefined;
+}
+
+/** The machine that the host of a member's URL names, or else the member's name. */
+export function machineNamedBy(urls: readonly string[], name = ''): NodeId | undefined {
+  return [...urls.map(hostOf), name].map(machineNamed).find((node) => node !== undefined);
+}
+
+function isLoopback(host: string): boolean {
+  return ['localhost', '127.0.0.1', '0.0.0.0', '[::1]'].includes(host);
+}
+
+/**
+ * The process that a connection from the machine `own` reaches. Besides its machine's name, a process has the addresses that it advertises.
+ * That includes loopback addresses, so that the single-host clusters of etcd's guides can be spread over the machines.
+ */
+export function listenerAt(listeners: readonly Listener[], address: string, port: Port, own: NodeId): Listener | undefined {
+  const [host, number] = [hostOf(address), portOf(address)];
+  const open = listeners.filter(({ ports }) => ports[port].includes(number));
+  const machine = isLoopback(host) ? own : machineNamed(host);
+  const isAdvertised = (url: string) => portOf(url) === number && (hostOf(url) === host || (isLoopback(host) && isLoopback(hostOf(url))));
+  return open.find(({ node }) => node === machine) ?? open.find(({ urls }) => urls[port].some(isAdvertised));
 }

@@ -8,7 +8,7 @@ import type { EtcdError } from '../api/errors.ts';
 import { bytesOf, bytesOfText, dataOf, textOfBytes } from '../bytes.ts';
 import type { Client, Watching } from '../client/client.ts';
 import type { Server } from '../server/server.ts';
-import type { Task, Tasks } from '../server/task.ts';
+import { type Task, untilLate } from '../server/task.ts';
 import type { WatchRequest, WatchResponse, WatchStream } from '../server/watches.ts';
 
 type Said =
@@ -39,8 +39,8 @@ const CONNECTION_LOST: EtcdError = { code: 'Unavailable', text: 'error reading f
 
 interface Host {
   readonly id: NodeId;
-  readonly server: Server;
-  readonly tasks: Tasks;
+  /** Undefined while no process runs. */
+  server(): Server | undefined;
   /** Numbers the connections to another member: it changes when one ends. Undefined: none stands. */
   connection(node: NodeId): number | undefined;
   send(message: Message): void;
@@ -66,15 +66,16 @@ export class Calls {
   hear({ from, context }: Message): void {
     const said = context && read(context);
     if (said === undefined) return;
-    const { server, tasks } = this.host;
+    const server = this.host.server();
     switch (said.type) {
       case 'call':
-        tasks.start(this.answer(from, said.id, said.call));
+        server?.tasks.start(this.answer(server, from, said.id, said.call));
         return;
       case 'answer':
         if (this.answers.has(said.id)) this.answers.set(said.id, said.answer);
         return;
       case 'watch': {
+        if (server === undefined) return;
         if (server.isLearner) return this.say(from, { type: 'refused', id: said.id });
         const stream = server.openStream((response) => this.say(from, { type: 'told', id: said.id, response }));
         const served = { stream, to: from, id: said.id, isLeaderless: server.leaderless(), isTold: false };
@@ -95,7 +96,7 @@ export class Calls {
       }
       case 'close': {
         const served = this.streams.get(`${from} ${said.id}`);
-        if (served !== undefined) server.closeStream(served.stream);
+        if (served !== undefined) server?.closeStream(served.stream);
         this.streams.delete(`${from} ${said.id}`);
         return;
       }
@@ -115,16 +116,25 @@ export class Calls {
   forget(node: NodeId): void {
     for (const [key, { stream }] of this.streams) {
       if (!key.startsWith(`${node} `)) continue;
-      this.host.server.closeStream(stream);
+      this.host.server()?.closeStream(stream);
       this.streams.delete(key);
     }
   }
 
-  private own(): Client {
-    const { server } = this.host;
+  /** The process has ended, and its watches with it. */
+  closeStreams(): void {
+    this.streams.clear();
+  }
+
+  private own(): Client | undefined {
+    const server = this.host.server();
+    if (server === undefined) return undefined;
+    const isBroken = () => this.host.server() !== server;
     return {
-      call: (call) => server.call(call),
-      watch: (request, send) => server.watch(request, send),
+      *call(call) {
+        return (isBroken() ? undefined : yield* untilLate(server.call(call), isBroken)) ?? CONNECTION_LOST;
+      },
+      watch: (request, send) => ({ ...server.watch(request, send), isBroken }),
     };
   }
 
@@ -138,6 +148,7 @@ export class Calls {
   }
 
   private *ask<T extends CallType>(node: NodeId, call: Call<T>, isBroken: () => boolean): Task<Answer<T>> {
+    if (isBroken()) return CONNECTION_LOST;
     const id = this.nextId++;
     this.answers.set(id, WAITING);
     this.say(node, { type: 'call', id, call: call as unknown as Call });
@@ -165,8 +176,8 @@ export class Calls {
     return { close, isBroken, isRefused: () => watched.isRefused, isLeaderless: () => watched.isLeaderless };
   }
 
-  private *answer(to: NodeId, id: number, call: Call): Task<void> {
-    const answer = yield* this.host.server.call(call);
+  private *answer(server: Server, to: NodeId, id: number, call: Call): Task<void> {
+    const answer = yield* server.call(call);
     this.say(to, { type: 'answer', id, answer });
   }
 

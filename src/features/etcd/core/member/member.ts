@@ -1,171 +1,189 @@
-/** A whole etcd member as a machine of the simulation runs it: the server, a terminal on the machine, and its calls to other members. */
-
+/** One etcd process: the server above the Raft core of a node, and its transport to the other members. */
 import type {
+  AnyFact,
   Application,
   ClientRequest,
-  EndpointOutcome,
-  EtcdOptions,
+  DataIdentity,
+  Listener,
+  NodeConfig,
   PairChange,
+  PeerMessage,
   ServerView,
   StateMachine,
-  Surroundings,
   TerminalOp,
 } from '#node';
-import { decodeRequest, endpointTried } from '#node';
-import type { ConfChangeSingle, ConfChangeV2, Index, Message, NodeId, Peer, ReadState } from '#raft';
-import { textOfBytes } from '../bytes.ts';
-import type { Client } from '../client/client.ts';
+import { decodeRequest } from '#node';
+import type { ConfChangeSingle, ConfChangeV2, Index, Message, NodeId, Peer, RawNode, ReadState } from '#raft';
+import type { Answer, Call, CallType } from '../api/calls.ts';
+import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
+import type { DataInfo } from '../host/data-directory.ts';
+import type { EtcdHost } from '../host/host.ts';
+import { type Settings, serverDefaults } from '../host/settings.ts';
 import { encodeContext } from '../replica/members.ts';
-import { DEFAULTS, type ServerConfig } from '../server/config.ts';
-import { contextOf, Server } from '../server/server.ts';
+import { contextOf, type Peers, Server } from '../server/server.ts';
 import type { Task } from '../server/task.ts';
-import type { World } from '../shell/world.ts';
 import { encodeEntry } from '../wire/entry.ts';
 import { callOf, entryOf, resultOf } from './acts.ts';
-import { clusterOf, foundingId, nameOf, nodeAt, type Port, urlOf } from './addresses.ts';
-import { Calls } from './calls.ts';
+import { foundingId, machineNamedBy, nameOf, urlOf } from './addresses.ts';
 import { Shown } from './shown.ts';
-import { Terminal } from './terminal.ts';
+import { Transport } from './transport.ts';
 
-/** Milliseconds after which a member looks again whether something that it waits for has come: soon after something happened, later more rarely. */
-const PAUSE = { shortest: 20, longest: 100 } as const;
-/** What a command does without waiting for anybody is done in so many rounds, at once. */
-const ROUNDS = 8;
-/** As often it looks for leases that have ended. */
+/** Milliseconds between two checks for expired leases. */
 const LEASES = 500;
-const HOUR = 3_600_000;
-/** Entries that a read index asked for by the server is known by have 8 bytes; those of buttons 4. */
+/** Milliseconds until a removed member exits: after applying its own removal, and after a peer has rejected its connection. */
+const EXIT_DELAY = { applied: 1_000, rejected: 100 } as const;
+/** A URL may name a machine up to this one before it exists. A higher number is taken for a typing error. */
+const NAMED_AHEAD = 9;
+/** The context of a read index has 8 bytes if the server asked for it, and 4 if a button did. */
 const CONTEXT_BYTES = 8;
 
 type ClientApplied = ReturnType<StateMachine['apply']>;
 
-export class EtcdMember implements Application, World {
-  private readonly surroundings: Surroundings;
-  private readonly options: EtcdOptions;
-  private readonly server: Server;
-  private readonly calls: Calls;
-  private readonly terminal: Terminal;
+interface MemberParts {
+  readonly config: NodeConfig;
+  readonly settings: Settings;
+  readonly info: DataInfo;
+  readonly addresses: Pick<Listener, 'node' | 'urls' | 'ports'>;
+  readonly raw: RawNode;
+  /** Differs between all starts of all members. */
+  readonly seed: number;
+}
+
+export class EtcdMember implements Application, Peers {
+  readonly server: Server;
+  private readonly host: EtcdHost;
+  private readonly data: DataInfo;
+  private readonly transport: Transport;
   private readonly shown: Shown;
-  private ticks = 0;
-  /** When something last happened here, in milliseconds. */
-  private activeAt = 0;
-  /** How often something has. */
-  private stirred = 0;
-  /** Since when a connection stands to whom. */
-  private readonly connections = new Map<NodeId, number>();
-  /** As it was told last. */
-  private connected: readonly NodeId[] = [];
+  /** The host's tick at the start of this process. */
+  private readonly firstTick: number;
+  private exitAt = Number.POSITIVE_INFINITY;
   private changes = new Map<string, string | null>();
   private isReset = true;
 
-  constructor(surroundings: Surroundings, options: EtcdOptions) {
-    this.surroundings = surroundings;
-    this.options = options;
-    const { raw, out, seed } = surroundings;
-    const peers = {
-      ask: <T extends Parameters<Client['call']>[0]>(node: NodeId, call: T) => this.ask(node, call),
-      connectedSince: (node: NodeId) => this.connections.get(node),
+  constructor(host: EtcdHost, { config, settings, info, addresses, raw, seed }: MemberParts) {
+    this.host = host;
+    this.data = info;
+    this.firstTick = host.ticks;
+    const identity = {
+      id: BigInt(`0x${info.member}`),
+      clusterId: BigInt(`0x${info.clusterId}`),
+      name: bytesOfText(settings.name),
+      clientUrls: settings.clientUrls.map(bytesOfText),
     };
-    this.server = new Server(this.config(), raw, peers as ConstructorParameters<typeof Server>[2], 0, seed);
-    this.calls = new Calls({
-      id: raw.id,
-      server: this.server,
-      tasks: this.server.tasks,
-      connection: (node) => this.connections.get(node),
-      send: (message) => out.messages.push(message),
-    });
-    this.terminal = new Terminal(this, (fact) => out.facts.push(fact));
-    this.shown = new Shown(this.server);
+    this.server = new Server({ ...serverDefaults(config), ...settings.server, ...identity }, raw, this, 0, seed);
+    this.transport = new Transport(this.server, info, { ...addresses, life: seed });
+    this.shown = new Shown(this.server, config.electionTick);
+    // A scenario's founding learners are in the configuration at index 0 only, so no entry adds them.
+    for (const nodeId of info.initial.learners) this.applyWithoutEntry({ type: 'ConfChangeAddLearnerNode', nodeId });
   }
 
-  private config(): ServerConfig {
-    const { id, initial, electionTick } = this.surroundings.config;
-    const { quota, retention, tick } = this.options;
-    const members = () => this.server?.replica.members;
-    return {
-      ...DEFAULTS,
-      // Who joins later has the id that it was added with, and hears it from the log.
-      get id() {
-        return members()?.byNode(id)?.id ?? foundingId(id);
-      },
-      clusterId: clusterOf(initial.voters),
-      name: nameOf(id),
-      clientUrls: [urlOf(id, 'client')],
-      electionTimeout: (electionTick * tick) / 1_000,
-      quota,
-      autoCompaction: { mode: 'periodic', retention },
-    };
-  }
-
-  /** Something has happened here. */
-  private stir(): void {
-    this.activeAt = this.now;
-    this.stirred += 1;
+  get identity(): DataIdentity {
+    return this.data;
   }
 
   // Time.
 
-  get now(): number {
-    return Math.floor((this.ticks * this.options.tick) / 1_000);
-  }
-
-  pass(ticks: number, connected: readonly NodeId[]): void {
-    this.ticks += ticks;
-    if (connected === this.connected) return;
-    this.connected = connected;
-    for (const node of [...this.connections.keys()]) {
-      if (connected.includes(node)) continue;
-      this.connections.delete(node);
-      this.calls.forget(node);
-    }
-    // Two connections to the same member never begin at the same moment.
-    for (const node of connected) if (!this.connections.has(node)) this.connections.set(node, this.now);
+  private get now(): number {
+    return this.host.millisOf(this.host.ticks - this.firstTick);
   }
 
   resume(): void {
-    for (let round = 0; round < (this.terminal.isBusy ? ROUNDS : 1); round++) {
-      const hasServed = this.server.resume(this.now);
-      this.calls.resume();
-      const done = this.terminal.resume();
-      if (done === 'spoken') this.stir();
-      if (!hasServed && done === 'nothing') break;
-    }
+    this.host.resume();
   }
 
   wakeIn(): number {
-    const { server, terminal, now } = this;
-    const waits = [];
-    if (terminal.isBusy || server.isBusy) waits.push(Math.min(PAUSE.longest, Math.max(PAUSE.shortest, (now - this.activeAt) >> 2)));
-    if (server.isLeader && server.replica.leases.all().length > 0) waits.push(LEASES - (now % LEASES));
-    if (this.options.retention > 0) waits.push(Math.min(this.options.retention, HOUR) / 10);
-    return waits.length === 0 ? 0 : Math.max(1, Math.ceil((Math.min(...waits) * 1_000) / this.options.tick));
+    return this.host.wakeIn();
   }
 
-  // Others.
+  /** Runs the server's tasks. False if none had anything to do. */
+  serve(): boolean {
+    return this.server.resume(this.now);
+  }
+
+  /** Milliseconds until each of the server's timers. */
+  timers(): number[] {
+    const { server, now } = this;
+    const timers = [];
+    if (server.isLeader && server.replica.leases.all().length > 0) timers.push(LEASES - (now % LEASES));
+    if (server.compactor.isOn) timers.push(server.compactor.interval);
+    const { watchTimer } = server;
+    if (watchTimer !== undefined) timers.push(watchTimer);
+    if (this.isRemoved) timers.push(this.exitAt - now);
+    return timers;
+  }
+
+  /** Counts what the node has reported in this event. */
+  observe(facts: readonly AnyFact[]): void {
+    for (const fact of facts) this.server.metrics.observe(fact, this.host.time);
+  }
+
+  // Membership.
+
+  get isRemoved(): boolean {
+    return Number.isFinite(this.exitAt);
+  }
+
+  get mustExit(): boolean {
+    return this.now >= this.exitAt;
+  }
+
+  checkRemoval(): void {
+    const { transport, now } = this;
+    if (transport.hasAppliedRemoval) this.exitAt = Math.min(this.exitAt, now + EXIT_DELAY.applied);
+    else if (this.host.connections.listeners.some((peer) => transport.isRejectedBy(peer)))
+      this.exitAt = Math.min(this.exitAt, now + EXIT_DELAY.rejected);
+  }
+
+  /** A member that replaces another on the same machine has its node ID, and so is a voter in configurations from before it was added. */
+  get mayCampaign(): boolean {
+    const { replica, config } = this.server;
+    return this.data.founders.length > 0 || replica.members.get(config.id) !== undefined;
+  }
+
+  /** The machine for a new member: the one that its URL names, or else the first without a member. */
+  machineFor(peerUrls: readonly Bytes[]): NodeId {
+    const { members } = this.server.replica;
+    const named = machineNamedBy(peerUrls);
+    const isPlausible = named !== undefined && named <= Math.max(NAMED_AHEAD, this.host.machines + 1);
+    if (isPlausible && members.byNode(named) === undefined) return named;
+    const hasOtherCluster = (node: NodeId) =>
+      (this.host.connections.to(node)?.listener.cluster?.id ?? this.data.clusterId) !== this.data.clusterId;
+    let node = 1;
+    while (members.byNode(node) !== undefined || hasOtherCluster(node)) node += 1;
+    return node;
+  }
+
+  // The network.
+
+  get listener(): Listener {
+    return this.transport.listener;
+  }
+
+  accepts(message: PeerMessage): boolean {
+    return this.transport.accepts(message);
+  }
+
+  addressed(message: Message): PeerMessage {
+    return this.transport.addressed(message);
+  }
 
   hear(message: Message): void {
-    this.stir();
-    this.calls.hear(message);
+    this.host.hear(message);
   }
 
   type(op: TerminalOp): void {
-    this.stir();
-    this.terminal.type(op);
+    this.host.type(op);
   }
 
-  connect(address: string, port: Port = 'client'): Client | undefined {
-    const { id } = this.surroundings.raw;
-    const node = nodeAt(address, port, id);
-    return node === undefined ? undefined : this.calls.to(node);
+  connectedSince(node: NodeId): number | undefined {
+    const connection = this.host.connections.to(node);
+    if (connection === undefined || !this.transport.isPeer(connection.listener)) return undefined;
+    return Math.max(0, connection.since - this.host.millisOf(this.firstTick));
   }
 
-  tried(address: string, call: string, outcome: EndpointOutcome): void {
-    const { raw, out } = this.surroundings;
-    out.facts.push(endpointTried(nodeAt(address, 'client', raw.id) ?? 0, call, outcome));
-  }
-
-  private *ask(node: NodeId, call: Parameters<Client['call']>[0]): Task<unknown> {
-    const other = this.calls.to(node);
+  *ask<T extends CallType>(node: NodeId, call: Call<T>): Task<Answer<T> | undefined> {
+    const other = node === this.server.raw.id || this.connectedSince(node) !== undefined ? this.host.calls.to(node) : undefined;
     return other && (yield* other.call(call));
   }
 
@@ -176,7 +194,7 @@ export class EtcdMember implements Application, World {
   }
 
   apply(data: Uint8Array | undefined, index: Index): ClientApplied {
-    this.stir();
+    this.host.noteActivity();
     const applied = this.server.apply(data, index);
     if (applied === undefined) return undefined;
     for (const { kv, isDeletion } of applied.changes) this.changes.set(textOfBytes(kv.key), isDeletion ? null : textOfBytes(kv.value));
@@ -186,8 +204,17 @@ export class EtcdMember implements Application, World {
   }
 
   applyConfChange(change: ConfChangeV2, index: Index): boolean {
-    this.stir();
-    return this.server.applyConfChange(change, index) === undefined;
+    this.host.noteActivity();
+    if (this.server.applyConfChange(change, index) !== undefined) return false;
+    // Only a scenario changes several members at once, and the entry's context describes just the first.
+    for (const single of change.changes.slice(1)) this.applyWithoutEntry(single);
+    this.transport.isJoint = change.changes.length > 1 || (change.changes.length > 0 && change.transition !== 'ConfChangeTransitionAuto');
+    this.checkRemoval();
+    return true;
+  }
+
+  private applyWithoutEntry(change: ConfChangeSingle): void {
+    this.server.replica.members.apply({ transition: 'ConfChangeTransitionAuto', changes: [change], context: this.contextOf([change]) });
   }
 
   confirmReads(states: readonly ReadState[]): void {
@@ -197,7 +224,10 @@ export class EtcdMember implements Application, World {
   }
 
   founders(): readonly Peer[] {
-    return this.surroundings.config.initial.voters.map((id) => ({ id, context: this.contextFor(id, false) }));
+    return this.data.founders.map(({ id, node, name, peerUrls }) => ({
+      id: node,
+      context: encodeContext({ id: BigInt(`0x${id}`), peerUrls: peerUrls.map(bytesOfText), name: bytesOfText(name) }),
+    }));
   }
 
   contextOf([change]: readonly ConfChangeSingle[]): Uint8Array {
@@ -215,7 +245,7 @@ export class EtcdMember implements Application, World {
   }
 
   get view(): ServerView {
-    return this.shown.at(this.now, this.stirred);
+    return this.shown.at(this.now, this.host.activity);
   }
 
   // The table that the page shows.
@@ -235,6 +265,7 @@ export class EtcdMember implements Application, World {
     for (const { key, value } of this.server.replica.store.range({ key: '\0', rangeEnd: '\0' }))
       this.changes.set(textOfBytes(key), textOfBytes(value));
     this.isReset = true;
+    this.checkRemoval();
     return true;
   }
 

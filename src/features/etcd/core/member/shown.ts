@@ -10,6 +10,7 @@ const ROUND = 100;
 
 export class Shown {
   private readonly server: Server;
+  private readonly electionTick: number;
   private told: ServerView | undefined;
   /** All that it was made of. */
   private parts: readonly unknown[] = [];
@@ -17,14 +18,16 @@ export class Shown {
   private round = -1;
   private wasLeader = false;
 
-  constructor(server: Server) {
+  constructor(server: Server, electionTick: number) {
     this.server = server;
+    this.electionTick = electionTick;
   }
 
   /** The same object until something but the time has changed. `stirred`: differs when something has happened. */
   at(clock: number, stirred: number): ServerView {
     const { isLeader } = this.server;
     const round = Math.floor(clock / ROUND);
+    if (this.server.acknowledged.length > 0) this.told = undefined;
     if (this.told !== undefined && stirred === this.stirred && round === this.round && isLeader === this.wasLeader) return this.told;
     [this.stirred, this.round, this.wasLeader] = [stirred, round, isLeader];
     const parts = this.look();
@@ -62,6 +65,8 @@ export class Shown {
       })),
       watches: first(watches).map(({ key, rangeEnd, next }) => ({ key: textOfBytes(key), rangeEnd: textOfBytes(rangeEnd), next })),
       clock,
+      electionTick: this.electionTick,
+      acknowledged: this.server.acknowledged.splice(0),
     };
   }
 }

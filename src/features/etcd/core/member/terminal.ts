@@ -1,5 +1,5 @@
 /** The jobs of one terminal: what was typed, what it prints, Ctrl-C. */
-import { jobEnded, jobStarted, type MachineFact, printed, type TerminalOp } from '#node';
+import { jobEnded, jobInput, jobStarted, jobWaits, type MachineFact, printed, type TerminalOp } from '#node';
 import { bytesOfText, textOfBytes } from '../bytes.ts';
 import { Job } from '../shell/shell.ts';
 import type { World } from '../shell/world.ts';
@@ -15,6 +15,8 @@ interface Running {
   readonly number: number;
   readonly job: Job;
   printed: number;
+  /** The page has been told that the job waits for a line. */
+  isPrompting: boolean;
 }
 
 export class Terminal {
@@ -38,6 +40,13 @@ export class Terminal {
       this.running.find(({ number }) => number === op.job)?.job.interrupt();
       return;
     }
+    const reader = this.running.findLast(({ isPrompting }) => isPrompting);
+    if (reader !== undefined) {
+      reader.isPrompting = false;
+      reader.job.keyboard.writeFree(bytesOfText(`${op.line}\n`));
+      this.tell(jobInput(reader.number, op.line));
+      return;
+    }
     this.count += 1;
     this.tell(jobStarted(this.count, op.line));
     if (this.running.length >= MOST_JOBS) {
@@ -46,7 +55,10 @@ export class Terminal {
       return;
     }
     const { command, input } = divided(op.line);
-    this.running = [...this.running, { number: this.count, job: new Job(this.world, command, this.variables, input), printed: 0 }];
+    this.running = [
+      ...this.running,
+      { number: this.count, job: new Job(this.world, command, this.variables, input), printed: 0, isPrompting: false },
+    ];
   }
 
   /** `spoken`: something was printed, or has ended. `moved`: a job has gone on in silence. */
@@ -64,7 +76,11 @@ export class Terminal {
   private hear(running: Running): boolean {
     const { job, number } = running;
     const hasPrinted = [this.print(running, job.stdout.take(), false), this.print(running, job.stderr.take(), true)].includes(true);
-    if (job.exit === undefined) return hasPrinted;
+    if (job.exit === undefined) {
+      if (job.keyboard.isAwaited && !running.isPrompting) this.tell(jobWaits(number));
+      running.isPrompting = job.keyboard.isAwaited;
+      return hasPrinted;
+    }
     this.variables = job.variables;
     this.tell(jobEnded(number, job.exit === 'SIGINT' ? INTERRUPTED : job.exit));
     return true;
@@ -80,10 +96,13 @@ export class Terminal {
   }
 }
 
-/** Lines that begin with `< ` are standard input, as for `etcdctl txn`. */
-function divided(typed: string): { readonly command: string; readonly input: string } {
+/** Lines that begin with `< ` are standard input, as for `etcdctl txn`. Without them, the job reads the keyboard. */
+function divided(typed: string): { readonly command: string; readonly input: string | undefined } {
   const lines = typed.split('\n');
   const isInput = (line: string) => line === '<' || line.startsWith('< ');
   const input = lines.filter(isInput).map((line) => `${line.slice(2)}\n`);
-  return { command: lines.filter((line) => !isInput(line)).join('\n'), input: bytesOfText(input.join('')) };
+  return {
+    command: lines.filter((line) => !isInput(line)).join('\n'),
+    input: input.length === 0 ? undefined : bytesOfText(input.join('')),
+  };
 }

@@ -11,11 +11,14 @@ import { decodeEntry } from '../wire/entry.ts';
 /** Any number but 0. */
 const CLUSTER_ID = 0x1000;
 const PAGE = 4_096;
-const PORTS = { client: 2379, peer: 2380, apart: 10_000 } as const;
+const PORTS = { client: 2379, peer: 2380, apart: 10_000, near: 100 } as const;
 
-/** 2379 and 2380, then 22379 and 22380, and so on. */
+/** The last node whose ports fit the pattern of the Procfile. */
+const LAST_APART = 6;
+
+/** 2379 and 2380, then 22379 and 22380, and so on; from n7 on 3079 and 3080, then 3179 and 3180. */
 export function localUrl(node: NodeId, port: 'client' | 'peer'): string {
-  return `http://127.0.0.1:${PORTS[port] + (node === 1 ? 0 : node * PORTS.apart)}`;
+  return `http://127.0.0.1:${PORTS[port] + (node === 1 ? 0 : node * (node <= LAST_APART ? PORTS.apart : PORTS.near))}`;
 }
 
 /** Undefined: the log has a change of several members at once, which no etcd server makes. */

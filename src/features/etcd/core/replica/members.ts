@@ -38,6 +38,12 @@ export class Members {
   private removed = new Set<MemberId>();
   /** Of all that ever were members. */
   highestNode: NodeId = 0;
+  /** Increases with every change. */
+  version = 0;
+
+  wasRemoved(id: MemberId): boolean {
+    return this.removed.has(id);
+  }
 
   get(id: MemberId): Member | undefined {
     return this.members.get(id);
@@ -85,6 +91,9 @@ export class Members {
     if (refused !== undefined) return refused;
     const { id, peerUrls, name = '', isLearner = false } = content;
     const known = this.members.get(id);
+    // Two concurrent additions may have chosen the same machine.
+    if (known === undefined && this.byNode(change.nodeId) !== undefined) return ERRORS.memberExists;
+    this.version += 1;
     this.highestNode = Math.max(this.highestNode, change.nodeId);
     if (change.type === 'ConfChangeRemoveNode') {
       this.members.delete(id);
@@ -99,6 +108,7 @@ export class Members {
   introduce(id: MemberId, attributes: Pick<Member, 'name' | 'clientUrls'>): void {
     const known = this.members.get(id);
     if (known !== undefined) this.members.set(id, { ...known, ...attributes });
+    this.version += 1;
   }
 
   image(): MembersImage {
@@ -107,6 +117,7 @@ export class Members {
   }
 
   restore({ members, removed, highestNode }: MembersImage): void {
+    this.version += 1;
     this.highestNode = highestNode;
     this.members = new Map(members.map((member) => [member.id, member]));
     this.removed = new Set(removed);

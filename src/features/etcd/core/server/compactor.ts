@@ -36,7 +36,11 @@ export class Compactor {
     return revision;
   }
 
-  private get interval(): number {
+  get isOn(): boolean {
+    return this.retention > 0;
+  }
+
+  get interval(): number {
     return this.mode === 'revision' ? LOOK_EVERY : Math.min(this.retention, HOUR) / 10;
   }
 

@@ -8,8 +8,9 @@ import { type EntryRequest, messageSize } from '../wire/entry.ts';
 import { refuseForm } from './checks.ts';
 import { keepAlive, leases, timeToLive } from './lease-calls.ts';
 import { campaign, leader, lock, proclaim, resign, unlock } from './locks.ts';
-import { defragment, hashKv, moveLeader, status } from './maintenance.ts';
+import { defragment, hashKv, moveLeader, snapshot, status } from './maintenance.ts';
 import { addMember, listMembers, promoteMember, removeMember, updateMember } from './member-calls.ts';
+import { page } from './pages.ts';
 import type { Server } from './server.ts';
 import type { Task } from './task.ts';
 
@@ -31,6 +32,8 @@ export const HANDLERS: Handlers = {
   status,
   defragment,
   moveLeader,
+  snapshot,
+  page,
   memberList: listMembers,
   memberAdd: addMember,
   memberRemove: removeMember,
@@ -58,6 +61,8 @@ function* write<T extends HeaderResponse>(server: Server, request: EntryRequest)
   const applied = yield* server.propose(request);
   if (isError(applied)) return applied;
   const answer = applied.answer as T | EtcdError;
+  const [change] = applied.changes;
+  if (change !== undefined) server.acknowledged.push(change.main);
   return isError(answer) ? answer : { ...answer, header: server.header(answer.header.revision) };
 }
 

@@ -2,6 +2,8 @@
 import { NONE } from '#raft';
 import type { Answer, Calls } from '../api/calls.ts';
 import { ERRORS, isError } from '../api/errors.ts';
+import { bytesOf } from '../bytes.ts';
+import { encodeBackup } from '../replica/backup.ts';
 import { CLUSTER_VERSION, VERSION } from './config.ts';
 import type { Server } from './server.ts';
 import { type Task, waitFor } from './task.ts';
@@ -33,11 +35,22 @@ export function* hashKv(server: Server, { revision }: Calls['hashKv'][0]): Task<
   return { header: server.header(), hash: found.hash, compactRevision: found.compacted, hashRevision: found.revision };
 }
 
-// biome-ignore lint/correctness/useYield: it has the answer at once, as a call that need not wait.
+/** The time to rewrite the database file: a fixed part in milliseconds, and the bytes copied per millisecond. */
+const DEFRAGMENT = { fixed: 20, rate: 50_000 } as const;
+
+/** The member serves no other request meanwhile. */
 export function* defragment(server: Server): Task<Answer<'defragment'>> {
   if (server.isLearner) return ERRORS.notForLearners;
   server.file.defragment();
+  server.lockedUntil = server.now + DEFRAGMENT.fixed + Math.ceil(server.file.inUse / DEFRAGMENT.rate);
+  yield* server.unlocked();
   return {};
+}
+
+/** Like etcd's, it needs no quorum: the backup has what this member has applied. */
+// biome-ignore lint/correctness/useYield: it does not wait.
+export function* snapshot({ replica, file }: Server): Task<Answer<'snapshot'>> {
+  return { file: bytesOf(encodeBackup({ state: replica.encode(), size: file.size })) };
 }
 
 export function* moveLeader(server: Server, { target }: Calls['moveLeader'][0]): Task<Answer<'moveLeader'>> {

@@ -31,9 +31,9 @@ export function* addMember(server: Server, { peerUrls, isLearner }: Calls['membe
   const isFirst = voters.length === 1 && started === 1;
   if (!isLearner && !isFirst && started < majority(voters.length + 1)) return ERRORS.notEnoughStarted;
   if (connected(server, voters) < Math.min(majority(voters.length + 1), voters.length)) return ERRORS.unhealthy;
-  const id = memberIdOf(peerUrls, String(EPOCH + Math.floor(server.now / 1_000)));
+  const id = newMemberId(server, peerUrls);
   const type = isLearner ? 'ConfChangeAddLearnerNode' : 'ConfChangeAddNode';
-  const answer = yield* change(server, type, nextNode(server), { id, peerUrls, isLearner });
+  const answer = yield* change(server, type, server.peers.machineFor(peerUrls), { id, peerUrls, isLearner });
   if (isError(answer)) return answer;
   return { ...answer, member: answer.members.find((member) => member.id === id) as Member };
 }
@@ -98,7 +98,10 @@ function connected(server: Server, members: readonly Member[]): number {
   return members.filter((member) => member.id === server.config.id || isHealthy(member)).length;
 }
 
-/** In our Raft core members are numbered. */
-function nextNode(server: Server): NodeId {
-  return server.replica.members.highestNode + 1;
+/** etcd hashes the time of day into the ID. A server's clock restarts at 0 here, so the ID of a removed member could come up again. */
+function newMemberId(server: Server, peerUrls: Member['peerUrls']): MemberId {
+  for (let second = EPOCH + Math.floor(server.now / 1_000); ; second++) {
+    const id = memberIdOf(peerUrls, String(second));
+    if (!server.replica.members.wasRemoved(id)) return id;
+  }
 }

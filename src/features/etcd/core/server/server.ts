@@ -17,6 +17,7 @@ import { CLUSTER_VERSION, DEFAULT_QUOTA, GRPC_OVERHEAD, requestTimeout, type Ser
 import { DatabaseFile } from './database-file.ts';
 import { HANDLERS } from './handlers.ts';
 import { Lessor } from './lessor.ts';
+import { Metrics } from './metrics.ts';
 import { type Task, Tasks, waitFor } from './task.ts';
 import { type WatchPlace, type WatchRequest, type WatchResponse, WatchStream } from './watches.ts';
 
@@ -26,6 +27,8 @@ export interface Peers {
   ask<T extends CallType>(node: NodeId, call: Call<T>): Task<Answer<T> | undefined>;
   /** Since when the connection to it stands; undefined: it does not. */
   connectedSince(node: NodeId): number | undefined;
+  /** The machine, and so the ID in the Raft core, for a new member. */
+  machineFor(peerUrls: readonly Bytes[]): NodeId;
 }
 
 /** Commits of the database, and rounds for watches that are behind. */
@@ -34,6 +37,8 @@ const ROUND = 100;
 const LEASE_ROUND = 500;
 /** Election timeouts without a leader after which watches are told. */
 const LEADERLESS = 3;
+/** Committed entries that may wait to be applied before writes are refused. */
+const MAX_APPLY_GAP = 5_000;
 
 export class Server {
   readonly config: ServerConfig;
@@ -43,20 +48,26 @@ export class Server {
   readonly lessor: Lessor;
   readonly file = new DatabaseFile();
   readonly tasks = new Tasks();
+  readonly compactor: Compactor;
+  readonly metrics = new Metrics();
+  /** The revisions of the writes that were acknowledged to clients since the view last took them. */
+  readonly acknowledged: number[] = [];
   now: number;
+  /** Defragmentation locks the database until this time. */
+  lockedUntil = 0;
   /** When the present leader was first heard of. */
   leaderSince = 0;
   private leaderlessSince: number;
   private lead: NodeId = NONE;
   private readonly streams = new Set<WatchStream>();
-  private readonly compactor: Compactor;
   /** Entries that were proposed here, and what came of them. */
   private readonly proposed = new Map<bigint, Applied | undefined>();
   /** The same for configuration changes, by what they carry along. */
   private readonly changes = new Map<Bytes, { readonly refused: EtcdError | undefined } | undefined>();
   private readonly confirmed = new Map<number, Index>();
   private nextId: bigint;
-  private isIntroduced = false;
+  /** It has published its name and client URLs through the log. etcd serves no client before that. */
+  isServing = false;
 
   /** `life`: differs between all lives of a member, so that no id comes twice. */
   constructor(config: ServerConfig, raw: RawNode, peers: Peers, now: number, life = now) {
@@ -72,9 +83,14 @@ export class Server {
     this.tasks.start(this.introduce());
   }
 
-  call<T extends CallType>(call: Call<T>): Task<Answer<T>> {
+  *call<T extends CallType>(call: Call<T>): Task<Answer<T>> {
+    if (call.type !== 'page') yield* this.unlocked();
     const handle = HANDLERS[call.type] as unknown as (server: Server, request: Call<T>['request']) => Task<Answer<T>>;
-    return handle(this, call.request);
+    return yield* handle(this, call.request);
+  }
+
+  *unlocked(): Task<void> {
+    yield* waitFor(() => this.now >= this.lockedUntil || undefined);
   }
 
   /** A client's stream of watches, as long as it is not closed. */
@@ -118,6 +134,7 @@ export class Server {
     const { id, request, changes } = applied;
     if (this.proposed.has(id)) this.proposed.set(id, applied);
     for (const lease of [request.leaseGrant, request.leaseRevoke]) if (lease) this.lessor.follow(lease.id, this.now);
+    this.metrics.applied(changes);
     this.file.write(changes);
     if (request.compaction && !isError(applied.answer)) this.file.compact(new Set(this.replica.store.changesFrom(0)));
     if (changes.length > 0) for (const stream of this.streams) stream.notify(changes);
@@ -149,8 +166,11 @@ export class Server {
     this.now = now;
     if (this.raw.lead !== this.lead) {
       this.lead = this.raw.lead;
-      if (this.lead !== NONE) this.leaderSince = now;
-      else this.leaderlessSince = now;
+      if (this.lead === NONE) this.leaderlessSince = now;
+      else {
+        this.leaderSince = now;
+        this.metrics.counts.leaderChanges += 1;
+      }
     }
     if (!this.isLeader) this.lessor.demote();
     if (Math.floor(now / ROUND) !== Math.floor(before / ROUND)) {
@@ -169,7 +189,7 @@ export class Server {
     const { id, name, clientUrls } = this.config;
     const attributes = { clusterMemberAttrSet: { memberId: id, attributes: { name, clientUrls } } };
     while (isError(yield* this.propose(attributes))) yield;
-    this.isIntroduced = true;
+    this.isServing = true;
     yield* waitFor(() => this.isLeader || this.replica.clusterVersion !== '' || undefined);
     if (this.replica.clusterVersion === '') yield* this.propose({ clusterVersionSet: { version: CLUSTER_VERSION } });
   }
@@ -179,9 +199,16 @@ export class Server {
     return !this.tasks.isEmpty;
   }
 
+  /** Milliseconds until its watches need attention: one that is behind catches up in the next round. Undefined if there are none. */
+  get watchTimer(): number | undefined {
+    if (this.streams.size === 0) return undefined;
+    const isBehind = this.watches.some(({ next }) => next <= this.replica.store.revision);
+    return isBehind ? ROUND - (this.now % ROUND) : Math.max(ROUND, this.config.progressInterval / 10);
+  }
+
   /** It has said who it is, and the cluster has a version. */
   get isSettled(): boolean {
-    return this.isIntroduced && this.replica.clusterVersion !== '';
+    return this.isServing && this.replica.clusterVersion !== '';
   }
 
   private endLeases(): void {
@@ -189,6 +216,11 @@ export class Server {
   }
 
   // What calls are made of.
+
+  /** Proposals of this member that wait to be applied. */
+  get pendingProposals(): number {
+    return [...this.proposed.values()].filter((result) => result === undefined).length;
+  }
 
   get isLeader(): boolean {
     return this.raw.state === 'StateLeader';
@@ -227,10 +259,18 @@ export class Server {
 
   /** Proposes an entry, and gives what came of it when this member has applied it. */
   *propose(request: EntryRequest): Task<Applied | EtcdError> {
+    if (this.raw.committed > this.replica.applied + MAX_APPLY_GAP) return ERRORS.tooManyRequests;
     const id = this.drawId();
     const data = encodeEntry(id, request);
     if (data.length > this.config.maxRequestBytes) return ERRORS.requestTooLarge;
-    return yield* this.follow(this.proposed, id, () => this.raw.propose(data).ok);
+    let result: Applied | EtcdError | undefined;
+    try {
+      result = yield* this.follow(this.proposed, id, () => this.raw.propose(data).ok);
+      return result;
+    } finally {
+      // A client that gives up cancels its proposal, which counts as a failure too.
+      if (result === undefined || isError(result)) this.metrics.counts.proposalsFailed += 1;
+    }
   }
 
   /** Proposes a change of members; gives why it was not carried out. */
@@ -248,13 +288,16 @@ export class Server {
       yield () => this.raw.lead !== NONE || this.isLate(start);
     }
     results.set(key, undefined);
-    if (!send()) return PROPOSAL_DROPPED;
-    const result = yield* waitFor(
-      () => results.get(key),
-      () => this.isLate(start),
-    );
-    results.delete(key);
-    return result ?? this.lateError(start);
+    const isLate = () => this.isLate(start);
+    if (!send()) {
+      results.delete(key);
+      return PROPOSAL_DROPPED;
+    }
+    try {
+      return (yield* waitFor(() => results.get(key), isLate)) ?? this.lateError(start);
+    } finally {
+      results.delete(key);
+    }
   }
 
   /** The leader answers in this member's place, as soon as there is one that can be reached. */

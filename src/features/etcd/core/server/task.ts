@@ -93,13 +93,15 @@ export function* waitFor<T>(look: () => T | undefined, isLate: () => boolean = (
 /** What comes of it; undefined: it took too long, and was given up. */
 export function* untilLate<T>(task: Task<T>, isLate: () => boolean): Task<T | undefined> {
   const running = new Running(task);
-  for (;;) {
-    running.resume();
-    if (running.result !== undefined) return running.result.value;
-    if (isLate()) {
-      running.end();
-      return undefined;
+  try {
+    for (;;) {
+      running.resume();
+      if (running.result !== undefined) return running.result.value;
+      if (isLate()) return undefined;
+      yield () => running.isReady() || isLate();
     }
-    yield () => running.isReady() || isLate();
+  } finally {
+    // Also when this task is itself given up.
+    if (running.result === undefined) running.end();
   }
 }

@@ -56,7 +56,7 @@ export function optionsOf(args: readonly string[], { flags = '', valued = '', lo
   return { given, expressions, rest: rest.concat(args.slice(at)) };
 }
 
-/** There is no file system, so the only valid file operand is `-`, standard input. */
+/** The text programs do not read files, so the only valid file operand is `-`, standard input. */
 export function refuseFiles(operands: readonly string[]): void {
   const file = operands.find((operand) => operand !== '-');
   if (file !== undefined) throw new UsageError(`${file}: No such file or directory`);

@@ -3,6 +3,8 @@ import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import { Running, type Task, Tasks, waitFor } from '../server/task.ts';
 import { Budget, BudgetExceeded, MAX_WORK } from './budget.ts';
 import { etcdctl } from './etcdctl/etcdctl.ts';
+import { Keyboard } from './keyboard.ts';
+import { MACHINE_PROGRAMS } from './machine/programs.ts';
 import { UsageError } from './options.ts';
 import { parseScript, SyntaxProblem } from './parse.ts';
 import { filled, Pipe } from './pipe.ts';
@@ -52,6 +54,7 @@ export class Job {
   private readonly budget = new Budget();
   readonly stdout = new Pipe(this.budget);
   readonly stderr = new Pipe(this.budget);
+  readonly keyboard = new Keyboard(this.budget);
   /** Undefined while it runs; 'SIGINT': Ctrl-C has ended it. */
   exit: number | 'SIGINT' | undefined;
   /** As the line has left them. */
@@ -60,7 +63,7 @@ export class Job {
   private readonly running: Running<number>;
   private isTold = false;
 
-  /** `env`: variables that are set. `input`: undefined: standard input stays open, and nothing comes. */
+  /** `env`: variables that are set. `input`: undefined: standard input is `keyboard`. */
   constructor(world: World, line: string, env: ReadonlyMap<string, string>, input: Bytes | undefined) {
     const { stdout, stderr, signals, budget } = this;
     const variables = new Map(env);
@@ -68,7 +71,7 @@ export class Job {
     const scope: Scope = {
       world,
       variables,
-      stdin: input === undefined ? new Pipe(budget) : filled(input, budget),
+      stdin: input === undefined ? this.keyboard : filled(input, budget),
       stdout,
       stderr,
       signals,
@@ -339,7 +342,7 @@ function* reportingUsage(name: string, program: Program, process: Process): Task
 
 function programOf(name: string): Program | undefined {
   if (name === 'etcdctl') return etcdctl;
-  return name === 'sh' ? sh : PROGRAMS.get(name);
+  return name === 'sh' ? sh : (PROGRAMS.get(name) ?? MACHINE_PROGRAMS.get(name));
 }
 
 /** `sh -c TEXT`. */

@@ -1,6 +1,7 @@
 /** What the programs of the terminal run in: a clock, and members that answer at their addresses. */
 import type { EndpointOutcome } from '#node';
 import type { Client } from '../client/client.ts';
+import type { EtcdHost } from '../host/host.ts';
 import type { Task, Tasks } from '../server/task.ts';
 import type { Budget } from './budget.ts';
 import type { Pipe } from './pipe.ts';
@@ -8,6 +9,8 @@ import type { Pipe } from './pipe.ts';
 export interface World {
   /** Milliseconds of virtual time. */
   readonly now: number;
+  /** The machine of the terminal, with its files and its etcd process. Tests of the shell alone have none. */
+  readonly host?: EtcdHost;
   /** The member that listens at this host and port, for clients or for its peers; undefined: nobody does. */
   connect(address: string, port?: 'client' | 'peer'): Client | undefined;
   /** Hears how a client with several endpoints goes from one to the next. */

@@ -124,7 +124,7 @@ export function printRows(cli: Cli, titles: readonly string[], rows: readonly (r
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'];
 
 /** `2.1 GB`: two digits, in thousands. */
-function sizeText(bytes: number): string {
+export function sizeText(bytes: number): string {
   let value = bytes;
   let unit = 0;
   for (; value >= 1_000 && unit < UNITS.length - 1; unit++) value /= 1_000;

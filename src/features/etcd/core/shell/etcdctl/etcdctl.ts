@@ -1,5 +1,6 @@
 /** etcdctl 3.6: its commands, and how a command line finds one. What is printed is equal to the real one's, letter for letter. */
-import { bytesOfText } from '../../bytes.ts';
+import { bytesOfText, dataOf } from '../../bytes.ts';
+import { FileError } from '../../host/files.ts';
 import { CLUSTER_VERSION, VERSION } from '../../server/config.ts';
 import type { Task } from '../../server/task.ts';
 import type { Process } from '../world.ts';
@@ -25,8 +26,23 @@ export interface Commands {
   readonly [name: string]: Command;
 }
 
-const NO_USERS = 'users, roles and authentication are left out in this lab';
-const LEFT_OUT = 'this command is left out in this lab';
+const NO_USERS = 'users, roles and authentication are not simulated';
+const LEFT_OUT = 'this command is not simulated';
+const NO_TLS = 'TLS is not simulated; use http:// endpoints without certificates';
+
+/** Each flag, the value that asks for nothing, and why other values are refused. */
+const UNSUPPORTED_FLAGS = [
+  ['user', '', NO_USERS],
+  ['password', '', NO_USERS],
+  ['cacert', '', NO_TLS],
+  ['cert', '', NO_TLS],
+  ['key', '', NO_TLS],
+  ['insecure-transport', 'true', NO_TLS],
+  ['insecure-skip-tls-verify', 'false', NO_TLS],
+  ['insecure-discovery', 'true', NO_TLS],
+  ['discovery-srv', '', 'DNS discovery is not simulated'],
+  ['discovery-srv-name', '', 'DNS discovery is not simulated'],
+] as const;
 
 /** In the order in which etcdctl suggests them. */
 export const COMMANDS: Commands = {
@@ -75,7 +91,7 @@ export const COMMANDS: Commands = {
     },
   },
   snapshot: {
-    summary: 'Manages etcd node snapshots',
+    summary: 'Manages etcd node snapshots (status and restore are commands of etcdutl)',
     commands: { save: { summary: 'Stores an etcd node backend snapshot to a given file', run: saveSnapshot } },
   },
   'make-mirror': leftOut(LEFT_OUT),
@@ -116,6 +132,7 @@ function* runCommand(process: Process): Task<void> {
     throw error;
   }
   if (command.run === undefined || line.flags.is('help')) return usage(process, path, command);
+  refuseUnsupported(process, line);
   yield* command.run(new Cli(process, line));
 }
 
@@ -201,13 +218,30 @@ function* version(cli: Cli): Task<void> {
   cli.line(`API version: ${CLUSTER_VERSION.replace(/\.\d+$/, '')}`);
 }
 
-/** There are no files here: it only asks the member, as the real one does. */
 function* saveSnapshot(cli: Cli): Task<void> {
-  const [file] = cli.args;
-  if (file === undefined || cli.args.length !== 1) throw new Failure(EXIT.args, 'snapshot save expects one argument <filename>');
-  const { storageVersion } = expectAnswer(yield* cli.client().call({ type: 'status', request: {} }));
-  cli.line(`Snapshot saved at ${bytesOfText(file)}`);
-  cli.line(`Server version ${storageVersion}`);
+  const [path] = cli.args;
+  if (path === undefined || cli.args.length !== 1) throw new Failure(EXIT.args, 'snapshot save expects one argument <filename>');
+  if (cli.endpoints.length > 1)
+    throw new Failure(EXIT.interrupted, `snapshot must be requested to one selected node, not multiple [${cli.endpoints.join(' ')}]`);
+  const { file } = expectAnswer(yield* cli.client().call({ type: 'snapshot', request: {} }), EXIT.interrupted);
+  try {
+    const files = cli.process.world.host?.files;
+    if (files === undefined) throw new FileError('Read-only file system');
+    files.write(path, dataOf(file));
+  } catch (error) {
+    throw error instanceof FileError ? new Failure(EXIT.interrupted, `could not open ${path} (${error.message})`) : error;
+  }
+  cli.line(`Snapshot saved at ${bytesOfText(path)}`);
+  cli.line(`Server version ${CLUSTER_VERSION}`);
+}
+
+/** A command must not appear to work with credentials, encryption or an API version that it has not used. */
+function refuseUnsupported({ env }: Process, { flags }: CommandLine): void {
+  if (env.get('ETCDCTL_API') === '2')
+    throw new Failure(EXIT.feature, 'ETCDCTL_API=2: the v2 API is not simulated, and etcd 3.6 has removed it');
+  for (const [name, harmless, reason] of UNSUPPORTED_FLAGS) {
+    if (flags.has(name) && flags.text(name) !== harmless) throw new Failure(EXIT.feature, `--${name}: ${reason}`);
+  }
 }
 
 function leftOut(summary: string): Command {

@@ -26,6 +26,11 @@ export class Flags {
     return this.given.get(name) ?? this.known.find((flag) => flag.name === name)?.fallback ?? '';
   }
 
+  /** Whether the command line or a variable sets the flag. */
+  has(name: string): boolean {
+    return this.given.has(name);
+  }
+
   is(name: string): boolean {
     return this.text(name) === 'true';
   }

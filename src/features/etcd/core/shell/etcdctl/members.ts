@@ -26,7 +26,7 @@ function peerUrls(cli: Cli): readonly Bytes[] {
   return urls.map(bytesOfText);
 }
 
-function problemWithUrl(url: string): string | undefined {
+export function problemWithUrl(url: string): string | undefined {
   if (!/^[a-z]/i.test(url) && /^[^/]*:/.test(url)) return `parse ${JSON.stringify(url)}: first path segment in URL cannot contain colon`;
   const [, scheme = '', host = '', path = ''] = /^(\w+):\/\/([^/]*)(.*)$/.exec(url) ?? [];
   if (/^unixs?$/.test(scheme)) return undefined;

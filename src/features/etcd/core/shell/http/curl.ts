@@ -9,6 +9,7 @@ const BAD_USE = 2;
 const COULD_NOT_CONNECT = 7;
 const REFUSED = 22;
 const TIMED_OUT = 28;
+const TLS_FAILED = 35;
 /** From here on a status says that something went wrong. */
 const FIRST_BAD_STATUS = 400;
 /** As the first line of an answer names them. */
@@ -80,6 +81,10 @@ export function* curl(process: Process): Task<number> {
 function* ask(process: Process, { url, options }: Request): Task<number> {
   yield;
   const { world, stderr } = process;
+  if (url.startsWith('https://')) {
+    stderr.writeLine('curl: (35) TLS is not simulated; use http://');
+    return TLS_FAILED;
+  }
   const [, address = '', asked = '/'] = /^(?:https?:\/\/)?([^/?]+)(.*)$/.exec(url) ?? [];
   // What was typed to etcd 3.3 still works.
   const path = asked.replace(/^\/v3beta\//, '/v3/');
