@@ -7,6 +7,7 @@ import { Icon } from '../controls/icon.tsx';
 import { ManualLink } from '../controls/manual-link.tsx';
 import { setCreating, setPlayableDraft } from '../creating.ts';
 import type { CodeEditorHandle } from '../editor/code-editor.tsx';
+import { openHomework } from '../homework-entry.tsx';
 import { later } from '../later.ts';
 import { openLessonSource } from '../lesson/open-source.ts';
 import { leaveLesson } from '../open-lesson.ts';
@@ -144,6 +145,9 @@ function Foot({ draft: { source, isSaved }, analysis }: { readonly draft: DraftS
       </Button>
       <Button disabled={run === undefined} onClick={preview}>
         {words.preview}
+      </Button>
+      <Button disabled={run === undefined} onClick={() => openHomework({ type: 'compose', lesson: source })}>
+        {words.toAssignment}
       </Button>
       <Button onClick={() => save(exports.file.name(fileStem(analysis?.played.run?.file.title ?? 'lesson')), source)}>
         {exports.file.download}

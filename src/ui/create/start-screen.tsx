@@ -7,6 +7,7 @@ import { setCreating } from '../creating.ts';
 import { SCENARIO_BYTES } from '../export/open-run.ts';
 import { Picker } from '../export/picker.tsx';
 import { withOneFile } from '../export/read-file.ts';
+import { openHomework } from '../homework-entry.tsx';
 import { openDialog } from '../page-dialogs.ts';
 import { useScenes } from '../scene.ts';
 import { useSession } from '../session-context.tsx';
@@ -46,6 +47,7 @@ export function StartScreen() {
           <StartOption {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
           <StartOption {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
           <StartOption {...words.start.copy} onClick={() => openDialog('course')} />
+          <StartOption {...words.start.assignment} onClick={() => openHomework({ type: 'compose' })} />
         </ul>
         <div className={styles.row}>
           <Picker label={words.start.file} onPick={openFile} />

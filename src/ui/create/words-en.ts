@@ -9,6 +9,7 @@ export const CREATE_EN = {
     logs: { title: 'Questions about given logs', about: 'Set the logs, then ask who can win or which entries are safe.' },
     challenge: { title: 'New challenge', about: 'Set a goal that students reach with their own commands.' },
     copy: { title: 'Copy of a built-in lesson', about: 'Open a lesson or a challenge and choose “Edit a copy”.' },
+    assignment: { title: 'Assignment', about: 'Set homework, grade the results, or print variants of a log question.' },
     file: 'Edit a file…',
   },
   drafts: {
@@ -54,6 +55,7 @@ export const CREATE_EN = {
   preview: 'Preview as a student',
   backToEditing: 'Back to editing',
   getLink: 'Get the link',
+  toAssignment: 'Add to an assignment',
   saved: 'Saved in this browser',
   notSaved: 'This browser cannot save the draft. Download it or keep its link.',
   manual: 'Manual',

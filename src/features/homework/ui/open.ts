@@ -1,6 +1,7 @@
 /** The entry point of the homework screen, which src/ui/homework-entry.tsx loads on demand. */
 import { useEffect } from 'react';
 import { openInput } from '#input';
+import { setCreating } from '#ui/creating.ts';
 import type { HomeworkRequest } from '#ui/homework-entry.tsx';
 import { showInstead } from '#ui/instead.ts';
 import { leaveLesson } from '#ui/open-lesson.ts';
@@ -20,6 +21,8 @@ export function Opening({ request }: { readonly request: HomeworkRequest }): nul
 
 async function open(request: HomeworkRequest, linkName: string): Promise<void> {
   leaveLesson();
+  // An open draft would take over the stage when a lesson of the assignment ends.
+  setCreating(null);
   if (request.type === 'resume') {
     const { view, assignment } = storedView();
     showView(view === 'solve' && assignment === undefined ? 'compose' : view, assignment);

@@ -1,0 +1,159 @@
+/** Homework, from the lecturer's mouse through a student's phone to the grades; and printing. */
+import { readFileSync } from 'node:fs';
+import {
+  answerQuestion,
+  authorElectionLesson,
+  createPanel,
+  ELECTION_LESSON,
+  finishLesson,
+  lessonArea,
+  openOnPhone,
+} from '../support/authoring.ts';
+import { expectNoViolation } from '../support/axe.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { letAllFall } from '../support/handing.ts';
+import { expect, type Locator, type Page, test } from '../support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+const golden = (name: string) => readFileSync(new URL(`../../src/features/homework/core/golden/${name}`, import.meta.url), 'utf8');
+
+async function shownLink(page: Page): Promise<string> {
+  const link = page.getByRole('textbox', { name: 'Link', exact: true });
+  await expect(link).toHaveValue(/homework=/);
+  return link.inputValue();
+}
+
+async function download(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+/** Works out who can win from the table on the screen, as a student would. */
+async function winnersIn(question: Locator): Promise<readonly number[]> {
+  const rows = await question.locator('tbody tr').evaluateAll((all) =>
+    all.map((row) => {
+      const terms = [...row.querySelectorAll('td')].map((cell) => Number(cell.textContent)).filter(Boolean);
+      return { down: row.textContent.includes('down'), rank: 100 * terms.at(-1) + terms.length };
+    }),
+  );
+  const votes = (rank: number) => rows.filter((voter) => !voter.down && voter.rank <= rank).length;
+  return rows.flatMap(({ down, rank }, at) => (!down && votes(rank) > rows.length / 2 ? [at + 1] : []));
+}
+
+test('homework is written by mouse, answered on a phone, and graded by replay', async ({ page, browser }) => {
+  test.slow();
+  await authorElectionLesson(page);
+  await button(createPanel(page), 'Add to an assignment').click();
+  await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
+  await page.getByRole('combobox', { name: 'Built-in lesson or challenge' }).selectOption('01-two-leaders');
+  await button(page, 'Add from the course').click();
+  await expect(region(page, 'Items').getByRole('listitem')).toHaveCount(2);
+  await page.getByRole('combobox', { name: 'Number of questions' }).selectOption('1');
+  await button(page, 'Add questions').click();
+  await page.reload();
+  await expect(region(page, 'Items').getByRole('listitem')).toHaveText([/Who leads\?.*2 points/, /Challenge · 1 point/, /Who can win\?/]);
+  await expectNoViolation(page, ['light', 'dark'], 'an assignment', 'main');
+
+  const phone = await openOnPhone(browser, `${await shownLink(page)}).`);
+  await phone.getByRole('textbox', { name: 'Student id' }).fill('00123');
+  await phone.getByRole('textbox', { name: 'Name' }).fill('=张伟');
+  await button(phone, 'Begin').tap();
+  const [first, second] = ELECTION_LESSON.questions;
+  await button(region(phone, 'Who leads?'), 'Start').tap();
+  await answerQuestion(phone, first.text, first.wrong);
+  await phone.reload();
+  await button(region(phone, 'Who leads?'), 'Open again').tap();
+  await answerQuestion(phone, first.text, first.correct);
+  await answerQuestion(phone, second.text, second.correct);
+  await finishLesson(phone);
+  await button(phone, 'Back to the assignment').tap();
+  await expect(region(phone, 'Hand in')).toContainText('Your score: 1 of 4. 2 questions still unanswered.');
+
+  await button(phone, 'Start').tap();
+  await solveTwoLeaders(phone);
+  await button(phone, 'Back to the assignment').tap();
+  const question = region(phone, 'Question 3.1');
+  for (const node of await winnersIn(question)) await question.getByRole('checkbox', { name: `Node ${node}` }).tap();
+  await button(question, 'Submit answer').tap();
+  await expect(question.getByRole('status')).toContainText('Correct.');
+  await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 4.');
+  expect(await phone.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+  await expectNoViolation(phone, ['light', 'dark'], 'a result', 'main');
+  const result = JSON.parse(await download(phone, 'Download file'));
+  const link = await shownLink(phone);
+
+  await button(page, 'Close').click();
+  await letAllFall(page, {
+    'a.json': JSON.stringify({ ...result, score: 4 }),
+    'b.txt': `My result: ${link}`,
+    'c.json': JSON.stringify(result).slice(0, -9),
+    'd.json': golden('result-v1.json'),
+  });
+  await expect(page.getByText('1 result graded, 3 not counted.')).toBeVisible();
+  await expect(region(page, 'Results').getByRole('row').last()).toHaveText('00123=张伟3/4 the file says 4✗✓✓✓');
+  await expect(region(page, 'Not counted').getByRole('listitem')).toHaveText([/same answers/, /not valid JSON/, /another assignment/]);
+  await expect(region(page, 'Answers by question').getByRole('figure').nth(1)).toHaveText(/✗ Two0✓ Three1✗ Four0/);
+  await expectNoViolation(page, ['light', 'dark'], 'grades', 'main');
+  expect(await download(page, 'Download CSV')).toContain("\r\n'00123,'=张伟,3,4,0,1,1,1,http");
+  await page.goto((await page.getByRole('link', { name: /^Correct: Solved with/ }).getAttribute('href')) ?? '');
+  await expect(lessonArea(page)).toContainText(/Solved/);
+});
+
+async function solveTwoLeaders(phone: Page): Promise<void> {
+  await expect(lessonArea(phone)).toContainText('Commands: 0');
+  await new ClusterPage(phone).settled();
+  await phone.locator('[data-mark="node"][data-node="3"]').click({ button: 'right' });
+  await phone.getByRole('menuitem', { name: /^Isolate/ }).tap();
+  await expect(lessonArea(phone)).toContainText('Commands: 1');
+  for (const key of ['+', '+', 'Space']) await phone.keyboard.press(key);
+  await expect(lessonArea(phone)).toContainText('Solved.', { timeout: 60_000 });
+}
+
+test('an assignment file opens for answering, and its results are graded in another browser', async ({ page }) => {
+  await new ClusterPage(page).open('', 'remembered');
+  await letAllFall(page, { 'result.json': golden('result-v1.json') });
+  await expect(page.getByText('Add the file or the link of your assignment too.')).toBeVisible();
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer: Buffer.from(golden('assignment-v1.json')) });
+  await expect(region(page, 'Results').getByRole('row').last()).toContainText('s1234Ada20/20');
+  await button(page, 'Close').click();
+  await letAllFall(page, { 'a.json': golden('assignment-v1.json') });
+  await expect(page.getByRole('heading', { name: 'Week 3' })).toBeVisible();
+  await expect(page.getByRole('textbox', { name: 'Student id' })).toBeVisible();
+});
+
+test('a cut link says so', async ({ page }) => {
+  await page.goto(`./${new URL(golden('links-v1.txt').split('\n')[0]).hash.slice(0, -40)}`);
+  await expect(page.getByRole('alert')).toHaveText('The link cannot be opened. The link is incomplete or damaged.');
+});
+
+test('variants are printed in black and white, with the key on its own page', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  const cluster = new ClusterPage(page);
+  await cluster.open('', 'remembered');
+  await cluster.button('Create').click();
+  await createPanel(page)
+    .getByRole('button', { name: /^Assignment/ })
+    .click();
+  await button(page, 'Print').click();
+  await page.getByRole('textbox', { name: 'Variants' }).fill('101');
+  await expect(page.getByRole('alert').last()).toHaveText('Enter a whole number from 1 to 100.');
+  await page.getByRole('textbox', { name: 'Variants' }).fill('3');
+  await page.getByRole('textbox', { name: 'Series' }).fill('12');
+  const key = region(page, 'Answer key').getByRole('heading', { level: 3 });
+  await expect(key).toHaveCount(3);
+  for (const number of [1, 2, 3]) {
+    const winners = await winnersIn(region(page, `Variant 12-${number}`));
+    await expect(key.nth(number - 1)).toHaveText(`Variant 12-${number}: ${winners.map((node) => `Node ${node}`).join(', ')}`);
+  }
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('button')).toHaveCount(0);
+  const cell = page.locator('td').first();
+  await expect(cell).toHaveCSS('color', 'rgb(0, 0, 0)');
+  await expect(cell).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
+  expect((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+});
