@@ -53,6 +53,14 @@ test('a file that cannot be read is refused with its cause', async ({ page }, in
   expect(await cluster.frame()).toBe(5);
 });
 
+test('a scenario whose expectation fails opens, and says which', async ({ page }) => {
+  await new ClusterPage(page).open('#calm-election?step=5');
+  await pick(page, ['a.raft', Buffer.from(SCENARIO.replace('北京 on', '广州 on'))]);
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText(
+    /0 of 1 expectations are met\. Line 4: Failed at step \d+: expect value/,
+  );
+});
+
 test('a changed link opens, and one that cannot be read stays in the address bar', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await page.goto('./?layout=lab&amp;tab=leader#Leader-%0D%0Acrash%3Fseed%3D7%26amp%3Bstep%3D60）。');

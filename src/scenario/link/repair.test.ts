@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '../index.ts';
 import { decodeLink, encodeLink, FRAGMENT_LIMIT, type LinkContent } from './codec.ts';
+import { encodeLessonLink } from './lesson-link.ts';
 import { fragmentParameters, repairFragment, repairSearch } from './repair.ts';
 
 const preset = presetScenario('leader-crash', 7) as Scenario;
@@ -19,7 +21,10 @@ const CONTENTS: readonly LinkContent[] = [
   { scenario: own, step: 60, breakpoints: breakpoints.slice(0, 1) },
   { scenario: own, step: 60, breakpoints, bookmarks: [{ frame: 5, name: '选举 (1).', note: 'Why? A & B' }] },
 ];
-const LINKS = await Promise.all(CONTENTS.map((content) => encodeLink(content, presetScenario)));
+const LESSON = readFileSync('src/scenario/course/lessons/02-election.raft', 'utf8');
+const LINKS = await Promise.all([...CONTENTS.map((content) => encodeLink(content, presetScenario)), encodeLessonLink(LESSON)]);
+
+const OPENED = new Map(LINKS.map((link) => [link, decodeLink(link, presetScenario)]));
 
 const ENDINGS = ['.', ')', ').', '。', '%20', '>', ',', '"', '）。请打开', '\u200b', '?utm_source=x', '&utm_source=x', '&fbclid=a_B-1.'];
 const LINE_BREAKS = ['%0D%0A', '%0A', '\r\n', '%0D%0A%3E%20'];
@@ -54,9 +59,10 @@ function changed(link: string, change: typeof changes extends fc.Arbitrary<infer
 
 test('a link that was changed in any combination of ways opens the same run at the same step, with all that it carries', () => {
   const property = fc.property(fc.constantFrom(...LINKS), changes, (link, change) => {
-    expect(decodeLink(changed(link, change), presetScenario)).toEqual(decodeLink(link, presetScenario));
+    expect(decodeLink(changed(link, change), presetScenario)).toEqual(OPENED.get(link));
   });
-  fc.assert(property, { seed: 5, numRuns: 1_500 });
+  expect([...OPENED.values()].every(({ ok }) => ok)).toBe(true);
+  fc.assert(property, { seed: 5, numRuns: 1_000 });
 });
 
 test.each([

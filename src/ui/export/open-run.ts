@@ -29,7 +29,7 @@ const WARNINGS_SHOWN = 5;
 /** The most bytes that a scenario file can have. The parser has the exact limit, in characters. */
 export const SCENARIO_BYTES = 4 * FILE_LIMIT;
 
-/** Plays the text of a scenario file, or names its first error. */
+/** Plays the text of a scenario file, and names its first error or its first failed expectation. */
 export async function openScenarioText(
   session: Session,
   text: Catalogue,
@@ -40,11 +40,27 @@ export async function openScenarioText(
   const { file: words, problem } = text.exports;
   if (content.length > FILE_LIMIT) return say(problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
   const read = readScenarioFile(content);
-  const [first] = read.ok ? [] : read.problems;
-  if (read.ok) await openScenarioFile(session, text, content, read.file, say, stop);
-  else if (first !== undefined) {
-    say(`${words.problems(read.problems.length)} ${words.place(first.line, first.column, fileProblemText(text, first))}`, true);
+  if (!read.ok) {
+    const place = read.problems.slice(0, 1).map((first) => words.place(first.line, first.column, fileProblemText(text, first)));
+    return say([words.problems(read.problems.length), ...place].join(' '), true);
   }
+  let outcome = '';
+  const remember: Work['say'] = (sentence, bad) => {
+    outcome = sentence;
+    say(sentence, bad);
+  };
+  const played = await openScenarioFile(session, text, content, read.file, remember, stop);
+  if (played === undefined || played.trouble !== undefined) return;
+  const { expectations, warnings } = played;
+  const failed = expectations.filter(({ ok }) => !ok);
+  const firstFailure = failed
+    .slice(0, 1)
+    .flatMap((each) => [
+      words.held(expectations.length - failed.length, expectations.length),
+      words.line(each.line, words.expectation(false, each.text, each.frame)),
+    ]);
+  // Marking the outcome as bad keeps the Share dialog open, so that it can be read.
+  if (failed.length + warnings.length > 0) say(text.screen.sentences([outcome, ...firstFailure]), true);
 }
 
 /** Plays `file`, which was read from `source`. Unless a step of it fails, opens it as a lesson or as a run. Undefined: it was stopped. */
