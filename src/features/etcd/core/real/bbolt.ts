@@ -141,6 +141,7 @@ export class BoltFile {
     let end = 0;
     const move = async (offset: number, length: number) => {
       await options.progress?.(offset, fileEnd);
+      this.file.release?.(window.bytes);
       window = { bytes: await this.file.read(offset, length), offset };
     };
     for (const [i, position] of order.entries()) {
@@ -159,6 +160,7 @@ export class BoltFile {
       if (end > window.offset + window.bytes.length) await move(offset, length);
       visit({ bytes: window.bytes.subarray(offset - window.offset, end - window.offset), offset }, position);
     }
+    this.file.release?.(window.bytes);
   }
 
   private childrenOf(page: Page): number[] {

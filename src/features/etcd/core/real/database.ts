@@ -109,7 +109,9 @@ async function verifyChecksum(file: ReadableFile, progress: Progress): Promise<v
   const hash = sha256.create();
   for (let offset = 0; offset < end; offset += PIECE) {
     await progress(offset, end);
-    hash.update(await file.read(offset, Math.min(PIECE, end - offset)));
+    const piece = await file.read(offset, Math.min(PIECE, end - offset));
+    hash.update(piece);
+    file.release?.(piece);
   }
   if (bytesOf(hash.digest()) !== bytesOf(await file.read(end, CHECKSUM_BYTES))) throw new FileError('bad-checksum', file.name);
 }
