@@ -201,6 +201,17 @@ export const INSIDE_EN = {
       etcd: 'A leader sends before it persists (thesis 10.2.1). Followers persist first.',
       flotilla: 'As in the etcd server, but entries are applied only after they are persisted.',
     },
+    channelsTitle: 'Channels and connections',
+    channels: {
+      proposeC: 'raftexample: writes from the store to the node loop',
+      confChangeC: 'raftexample: membership changes to the node loop',
+      commitC: 'raftexample: committed entries to the store (applyc in the etcd server)',
+      propc: 'Raft library: proposals to the core',
+      recvc: 'Raft library: other messages to the core',
+      readyc: 'Raft library: each Ready to the node loop',
+      stream: 'rafthttp: long-lived connections to each peer, for small and frequent messages',
+      pipeline: 'rafthttp: one HTTP request per message, for snapshots and while no stream is open',
+    },
     hint: 'Double-click a node, or press i, to look inside.',
   },
 };

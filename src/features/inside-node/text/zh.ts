@@ -147,6 +147,17 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
       etcd: '领导者先发送再持久化（博士论文 10.2.1），跟随者先持久化。',
       flotilla: '与 etcd 服务器相同，但条目在持久化之后才应用。',
     },
+    channelsTitle: '通道与连接',
+    channels: {
+      proposeC: 'raftexample：把写请求从存储传给节点循环',
+      confChangeC: 'raftexample：把成员变更传给节点循环',
+      commitC: 'raftexample：把已提交的条目传给存储（etcd 服务器中为 applyc）',
+      propc: 'Raft 库：把提案传给核心',
+      recvc: 'Raft 库：把其他消息传给核心',
+      readyc: 'Raft 库：把每个 Ready 传给节点循环',
+      stream: 'rafthttp：到每个对等节点的长连接，用于小而频繁的消息',
+      pipeline: 'rafthttp：每条消息一个 HTTP 请求，用于快照以及 stream 不可用时',
+    },
     hint: '双击节点，或按 i，查看内部。',
   },
 };

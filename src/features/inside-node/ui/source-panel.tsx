@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { useWords } from '#ui/feature-text.ts';
 import { useInside } from '#ui/stage/zoom/inside.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { LIBRARY, PROJECTS, type Project, SOURCE, SOURCE_ROWS, stationsOf } from '../view/index.ts';
+import { CHANNELS, LIBRARY, PROJECTS, type Project, SOURCE, SOURCE_ROWS, stationsOf } from '../view/index.ts';
 import { useShown } from './place.ts';
 import styles from './source-panel.module.css';
 
@@ -37,6 +37,15 @@ export function SourcePanel() {
         ))}
       </dl>
       <p>{source.how[project]}</p>
+      <h3>{source.channelsTitle}</h3>
+      <dl className={styles.channels}>
+        {CHANNELS.map((name) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{source.channels[name]}</dd>
+          </div>
+        ))}
+      </dl>
       {node === 0 && <p>{source.hint}</p>}
     </section>
   );

@@ -2,11 +2,12 @@
 import { useEffect, useRef } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
-import { channelsOf, curve, type InsideScene, middleOf } from '../view/index.ts';
+import { channelLabels, channelsOf, curve, type InsideScene, middleOf } from '../view/index.ts';
 import { loadOf } from '../view/load.ts';
 import styles from './inside.module.css';
 
 export function Ways({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
+  const { channels: meanings } = useWords(INSIDE_WORDS).inside.source;
   const { places, ways, peers } = scene;
   const { transport, loop } = places.stations;
   const out = `M${transport.x + transport.width} ${middleOf(loop).y}`;
@@ -20,6 +21,14 @@ export function Ways({ scene, turn }: { readonly scene: InsideScene; readonly tu
           <path key={node.id} d={out + curve(at, places, false)} />
         ))}
       </g>
+      {channelLabels(places).map(({ channels, text, x, y }) => (
+        <g key={text}>
+          <title>{channels.map((name) => `${name}: ${meanings[name]}`).join('\n')}</title>
+          <text className={styles.second} x={x} y={y} dy="0.32em">
+            {text}
+          </text>
+        </g>
+      ))}
       {ways.map(({ path }) => (
         <path key={`${turn} ${path}`} className={styles.way} d={path} markerEnd="url(#inside-end)" />
       ))}

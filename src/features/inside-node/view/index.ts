@@ -1,4 +1,5 @@
 /** The inside of a node: where everything stands, what moves, what there is to say, and where it is in the source. */
+export { CHANNELS, channelLabels } from './channel-labels.ts';
 export type { Inner } from './inner.ts';
 export { pairsLabel } from './pairs-label.ts';
 export { type Box, MIN_HEIGHT, middleOf, STATIONS, type Station } from './places.ts';

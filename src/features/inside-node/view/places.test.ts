@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { CHANNELS, channelLabels } from './channel-labels.ts';
 import { pairsLabel } from './pairs-label.ts';
 import { MIN_HEIGHT, placesIn } from './places.ts';
 
@@ -18,6 +19,35 @@ test('at every size the rows stand in order inside the frame, each high enough f
       }
       expect(bottom, `${width}x${height}`).toBeLessThanOrEqual(frame.y + frame.height);
       expect(frame.y + frame.height).toBeLessThanOrEqual(height);
+    }
+  }
+});
+
+test('all channels are named unless the stage is small, and no name covers a part or another name', () => {
+  for (const [width, height, hasServer] of [...WIDTHS, 720].flatMap((w) =>
+    [...HEIGHTS, 290, 330].flatMap(
+      (h) =>
+        [
+          [w, h, true],
+          [w, h, false],
+        ] as const,
+    ),
+  )) {
+    const places = placesIn({ width, height }, 4, hasServer);
+    const labels = channelLabels(places);
+    if (width >= 593 && width !== 660 && height >= 290)
+      expect(
+        labels.flatMap(({ channels }) => channels),
+        `${width}x${height}`,
+      ).toEqual(CHANNELS);
+    const boxes = [...Object.values(places.stations), ...(places.server ?? [])];
+    for (const label of labels) {
+      const own = { ...label, y: label.y - 6.5, height: 13 };
+      const covered = boxes.filter(
+        ({ x, y, width: w, height: h }) => own.x < x + w && x < own.x + own.width && own.y < y + h && y < own.y + own.height,
+      );
+      expect(covered, `${label.text} at ${width}x${height}`).toEqual([]);
+      boxes.push(own);
     }
   }
 });

@@ -66,6 +66,10 @@ const WITH_BARS = 280;
 const LOW = 370;
 const TALL = 480;
 
+/** From this height on, the three gaps and the indexes get enough pixels for the names of the channels. */
+const WITH_NAMES = 290;
+const NAMED_GAPS = 61;
+
 /** Pixels between the parts of an etcd server. */
 const BETWEEN = 7;
 
@@ -90,10 +94,13 @@ export function placesIn(
   const top = frame.y + (isLow ? 17 : 27);
   const free = frame.y + frame.height - (barHigh === 0 ? 8 : 2 * barHigh + 12) - top;
   // Three boxes and three rows share the height with the indexes and the gaps.
-  const high = Math.min(size.high + Math.max(0, Math.min(14, (height - TALL) / 10)), (free - 34) / (isLow ? 6.3 : 7));
+  const high = Math.min(
+    size.high + Math.max(0, Math.min(14, (height - TALL) / 10)),
+    isLow && height >= WITH_NAMES ? (free - NAMED_GAPS) / 6 : (free - 34) / (isLow ? 6.3 : 7),
+  );
   // What is left of the height goes to the rows of the logs first, then between the boxes.
   const room = free - 3 * high;
-  const row = Math.max(high, Math.min(66, (room - (height < WITH_BARS ? 38 : isLow ? 50 : 78)) / 3));
+  const row = Math.max(high, Math.min(66, (room - (height < WITH_BARS ? 38 : height < WITH_NAMES ? 50 : isLow ? NAMED_GAPS : 78)) / 3));
   const gap = (room - 3 * row - 16) / 3;
   const loopEnd = right - size.transport - size.between;
   const y = (line: number) => top + line * (high + gap);
