@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
-import type { Frame } from '#sim';
+import { type Frame, leaderOf } from '#sim';
 import { extendWrites, heatOf, wouldStop } from './index.ts';
 
 await preparePresets('machine-gone');
@@ -21,6 +21,17 @@ test('once a node is gone, each region says without whom it would stop', () => {
     [1, 2, 5, 6, 9, 10],
     [2, 4, 6, 8, 10, 12],
   ]);
+});
+
+test('a region without a leader counts too', () => {
+  const frames = framesOf('machine-gone', 800);
+  const frame = frames.find(({ number, regions }) => number > 400 && regions?.some((own) => leaderOf(own) === undefined)) as Frame;
+  const place = frame.regions?.findIndex((own) => leaderOf(own) === undefined) ?? -1;
+  const left = frame.regions?.[place]?.nodes
+    .filter(({ id, health, conf }) => health === 'up' && conf.voters.includes(id))
+    .map(({ id }) => id);
+  expect(left).toHaveLength(2);
+  expect([1, 2, 3, 4].filter((node) => wouldStop(frame, node).includes(place + 1))).toEqual(left);
 });
 
 test('growing keys climb down the heat map, and scattered ones fill it evenly', () => {
