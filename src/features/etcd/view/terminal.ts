@@ -69,7 +69,7 @@ export function commandBlocks(parts: readonly TerminalPart[]): readonly CommandB
   return blocks;
 }
 
-/** Lines as they are copied from a page or a terminal: without the prompt. */
+/** Removes the `$ ` prompts of pasted lines. `# ` stays: it may be root's prompt, but in a guide it starts a comment. */
 export function withoutPrompt(pasted: string): string {
-  return pasted.replace(/\r\n?/g, '\n').replace(/^[$#] /gm, '');
+  return pasted.replace(/\r\n?/g, '\n').replace(/^\$ /gm, '');
 }

@@ -104,7 +104,7 @@ test('leases are told with their keys, and only the leader counts their time', (
 
 test('sizes and pasted lines', () => {
   expect([900, 24_576, 2_147_483_648, 1_500_000].map(bytesText)).toEqual(['900 B', '24 KiB', '2 GiB', '1.4 MiB']);
-  expect(withoutPrompt('$ etcdctl put a 1\r\n# etcdctl get a\necho $ a')).toBe('etcdctl put a 1\netcdctl get a\necho $ a');
+  expect(withoutPrompt('$ etcdctl put a 1\r\n# etcdctl get a\necho $ a')).toBe('etcdctl put a 1\n# etcdctl get a\necho $ a');
 });
 
 test('the table of endpoint status is kept apart from other output, and folds to the columns that differ', () => {

@@ -15,11 +15,11 @@ test.each([
   [`head -c 1000000 /dev/zero | awk '{print ${'$0'.repeat(600)}}'`, WORK],
   ["head -c 1000000 /dev/zero | grep -oE '.|.*b'", WORK],
   ['a=$(seq 10000); for i in $a; do for j in $a; do done; done', WORK],
-  ['seq 1e19 1e20', ''],
+  ['seq 999999999999999', WORK],
   [`a='sh -c "$a"'; sh -c "$a"`, 'sh: programs are nested too deeply; the command line was stopped\n'],
 ])('a line that multiplies its data or work ends: case %#', (line, message) => {
   const job = typed(`${line}; true`);
-  expect([job.stderr.take(), job.exit]).toEqual([message, message === '' ? 0 : 2]);
+  expect([job.stderr.take(), job.exit]).toEqual([message, 2]);
 });
 
 test.each([

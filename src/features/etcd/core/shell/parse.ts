@@ -1,4 +1,4 @@
-/** Reads the little shell: variables, $(…), $((…)), quotes, pipes, groups, `while`, `until`, `for`, `if`, and where output and input go. */
+/** Parses the shell: variables, $(…), $((…)), quotes, pipes, `&`, groups, `while`, `until`, `for`, `if`, and where output and input go. */
 import type { Command, Part, Redirect, Script, Simple, Step, Word } from './script.ts';
 
 /** The text cannot be read; the message says why. */
@@ -55,7 +55,12 @@ class Parser {
       const isDenied = this.take('! ');
       this.skipBlank(false);
       steps.push({ when, isDenied, pipeline: this.pipeline() });
-      when = this.joint();
+      if (/^&(?!&)/.test(this.text.slice(this.at, this.at + 2))) {
+        this.at += 1;
+        const body = steps.splice(steps.findLastIndex((step) => step.when === 'always'));
+        steps.push({ when: 'always', isDenied: false, pipeline: [{ type: 'background', body, redirects: [] }] });
+        when = 'always';
+      } else when = this.joint();
     }
   }
 
@@ -197,6 +202,9 @@ class Parser {
   /** `>/dev/null`, `2>/dev/null`, `2>&1`, `>&2`, `</dev/null`, `<<<TEXT`, `<<END`. */
   private redirect(): Redirect | undefined {
     this.skipBlank(false);
+    if (this.text.startsWith('&>', this.at)) {
+      this.text = this.text.slice(0, this.at) + this.text.slice(this.at + 1).replace(/^>\s*\/dev\/null/, '$& 2>&1');
+    }
     if (this.text[this.at] === '<') return { from: 'stdin', text: this.input() };
     const found = /^([12]?)>(?:&([12])|>?\s*([^\s;|&<>]*))/.exec(this.text.slice(this.at, this.at + 256));
     if (found === null) return undefined;
@@ -241,6 +249,7 @@ class Parser {
     while (this.at < this.text.length) {
       const character = this.text[this.at] as string;
       if (/[\s;|&<>()]/.test(character)) break;
+      if (this.take('\\\n')) continue;
       this.at += 1;
       if (character === "'") parts.push({ type: 'text', text: this.until("'") });
       else if (character === '"') parts.push(...this.quotedParts('"'));
@@ -257,6 +266,7 @@ class Parser {
     // Also if nothing stands between the quotes, there is a word.
     const parts: Part[] = [{ type: 'text', text: '' }];
     for (;;) {
+      if (this.take('\\\n')) continue;
       const character = this.text[this.at++];
       if (character === end) return parts;
       if (character === undefined) throw new SyntaxProblem('Syntax error: Unterminated quoted string', this.line);
@@ -284,6 +294,10 @@ class Parser {
     const [all, plain, braced, fallback] = variable.exec(this.text.slice(this.at, this.at + 256)) ?? [''];
     this.at += all.length;
     const name = plain ?? braced;
+    const next = name === undefined ? this.text[this.at] : undefined;
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: shell syntax.
+    if (next === '{') throw new SyntaxProblem('only ${NAME} and ${NAME:-TEXT} are supported here', this.line);
+    if (next === '!') throw new SyntaxProblem('$! is not supported here', this.line);
     if (name === undefined) return { type: 'text', text: '$' };
     return { type: 'variable', name, quoted, ...(fallback === undefined ? {} : { fallback }) };
   }

@@ -2,24 +2,28 @@
 import { Random } from '#raft';
 import { type Bytes, bytesOf, bytesOfText } from '../bytes.ts';
 import { type Task, waitFor } from '../server/task.ts';
+import { bracket, test } from './condition.ts';
 import { curl } from './http/curl.ts';
+import { jq } from './jq.ts';
 import { readLines } from './lines.ts';
-import { optionsOf } from './options.ts';
+import { optionsOf, refuseFiles, UsageError } from './options.ts';
 import { escaped, TEXT_TOOLS } from './text-tools.ts';
 import type { Process, Program } from './world.ts';
 
 /** Bytes that dd gives at most. */
 const MOST_BYTES = 16_777_216;
+const DEVICES = ['/dev/zero', '/dev/urandom', '/dev/random'];
 
 export const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   [':', exit(0)],
   ['true', exit(0)],
   ['false', exit(1)],
-  ['[', test],
+  ['[', bracket],
   ['curl', curl],
   ['dd', dd],
   ['echo', echo],
   ['env', environment],
+  ['jq', jq],
   ['printf', printf],
   ['seq', seq],
   ['sleep', sleep],
@@ -34,10 +38,11 @@ const LINES: ReadonlyMap<string, Program> = new Map(TEXT_TOOLS);
 /** `head -n N`; `head -c N` also of the files that have no end. */
 function* head(process: Process): Task<number> {
   const { given, rest } = optionsOf(process.args, { flags: '0123456789', valued: 'nc', long: { lines: 'n', bytes: 'c' } });
-  const count = Number(given.get('c'));
-  const [file] = rest;
+  const count = sizeOf(given.get('c') ?? '');
+  const [file = ''] = rest;
   if (!given.has('c')) return yield* (LINES.get('head') ?? exit(0))(process);
-  const isEndless = file === '/dev/zero' || file === '/dev/urandom';
+  const isEndless = DEVICES.includes(file);
+  refuseFiles(rest.slice(isEndless ? 1 : 0));
   if (!Number.isSafeInteger(count) || count < 0 || (isEndless && count > MOST_BYTES)) {
     process.stderr.writeLine(bytesOfText(`head: invalid number of bytes: ‘${given.get('c') ?? ''}’`));
     return 1;
@@ -58,50 +63,25 @@ function exit(code: number): Program {
   };
 }
 
-const COMPARISONS: Readonly<Record<string, (a: number, b: number) => boolean>> = {
-  '-eq': (a, b) => a === b,
-  '-ne': (a, b) => a !== b,
-  '-lt': (a, b) => a < b,
-  '-le': (a, b) => a <= b,
-  '-gt': (a, b) => a > b,
-  '-ge': (a, b) => a >= b,
-};
-
-/** `[ WORD ]`, `[ -z WORD ]`, `[ A = B ]`, `[ 1 -lt 2 ]`, each with a `!` in front or without. */
-function* test({ args, line, stderr }: Process): Task<number> {
-  yield;
-  const words = args.at(-1) === ']' ? args.slice(0, -1) : args;
-  const isDenied = words[0] === '!' && words.length > 1;
-  const [a = '', operator = '', b = ''] = isDenied ? words.slice(1) : words;
-  const compare = COMPARISONS[operator];
-  const wrong = compare === undefined ? undefined : [a, b].find((each) => !/^-?\d+$/.test(each));
-  if (wrong !== undefined) {
-    stderr.writeLine(`sh: ${line}: [: Illegal number: ${bytesOfText(wrong)}`);
-    return 2;
-  }
-  return holds(a, operator, b, compare) === isDenied ? 1 : 0;
-}
-
-function holds(a: string, operator: string, b: string, compare: ((a: number, b: number) => boolean) | undefined): boolean {
-  if (compare !== undefined) return compare(Number(a), Number(b));
-  if (operator === '=' || operator === '==') return a === b;
-  if (operator === '!=') return a !== b;
-  if (a === '-z') return operator === '';
-  return a === '-n' ? operator !== '' : a !== '';
-}
-
-/** As dash has it: what stands behind a backslash has its meaning without -e too. */
+/** Interprets backslash escapes with or without -e, as dash does. */
 function* echo({ args, stdout }: Process): Task<number> {
   yield;
-  const isOpen = args[0] === '-n';
-  stdout.write(bytesOfText(escaped((isOpen ? args.slice(1) : args).join(' '))) + (isOpen ? '' : '\n'));
+  const flags = /^-[ne]+$/.test(args[0] ?? '') ? args[0] : undefined;
+  stdout.write(bytesOfText(escaped(args.slice(flags === undefined ? 0 : 1).join(' '))) + (flags?.includes('n') ? '' : '\n'));
   return 0;
 }
 
-/** `env`: what a program is given, as that of `etcdctl watch` or `lock`. */
-function* environment({ env, stdout }: Process): Task<number> {
+/** `env [NAME=VALUE…] [COMMAND]`: runs the command with these variables, or prints all variables. */
+function* environment({ args, env, stdout, run }: Process): Task<number> {
   yield;
-  for (const [name, value] of env) stdout.writeLine(bytesOfText(`${name}=${value}`));
+  const words = [...optionsOf(args, { stopsAtOperand: true }).rest];
+  const variables = new Map(env);
+  while (words[0]?.includes('=')) {
+    const [name = '', ...value] = (words.shift() as string).split('=');
+    variables.set(name, value.join('='));
+  }
+  if (words.length > 0) return yield* run(words, variables);
+  for (const [name, value] of variables) stdout.writeLine(bytesOfText(`${name}=${value}`));
   return 0;
 }
 
@@ -111,27 +91,37 @@ const WIDEST = 1_000;
 /** `printf FORMAT WORD…` with %s, %d and %x; the format is used again as long as there are words. */
 function* printf({ args: [format = '', ...words], stdout, budget }: Process): Task<number> {
   yield;
-  const pattern = /%(0?)(\d*)([sdx%])/g;
-  const wanted = [...format.matchAll(pattern)].filter(([, , , kind]) => kind !== '%').length;
+  const pattern = /%([-0]?)(\d*)(.?)/gs;
+  const directives = [...format.matchAll(pattern)];
+  const unknown = directives.find(([, , width, kind = '']) => !/[sdx%]/.test(kind) || Number(width) > WIDEST);
+  if (unknown !== undefined) throw new UsageError(`${unknown[0]} is not supported here`);
+  const isRepeated = directives.some(([, , , kind]) => kind !== '%');
   let next = 0;
   do {
     budget.spendWork(format.length);
-    const text = escaped(format).replace(pattern, (_, zero: string, width: string, kind: string) => {
+    const text = escaped(format).replace(pattern, (_, flag: string, width: string, kind: string) => {
       if (kind === '%') return '%';
       const word = words[next++] ?? '';
-      const shown = kind === 's' ? word : Number(word).toString(kind === 'x' ? 16 : 10);
-      budget.spendWork(Math.min(Number(width), WIDEST) / 8);
-      return shown.padStart(Math.min(Number(width), WIDEST), zero === '' ? ' ' : '0');
+      if (kind !== 's' && !/^([-+]?\d{1,20}|0x[\da-f]{1,16}|)$/i.test(word)) throw new UsageError(`${word}: expected a whole number`);
+      const shown = kind === 's' ? word : BigInt(word).toString(kind === 'x' ? 16 : 10);
+      budget.spendWork(Number(width) / 8);
+      if (flag === '-') return shown.padEnd(Number(width));
+      return flag === '0' && kind !== 's' ? zeroPadded(shown, Number(width)) : shown.padStart(Number(width));
     });
     stdout.write(bytesOfText(text));
-  } while (wanted > 0 && next < words.length);
+  } while (isRepeated && next < words.length);
   return 0;
+}
+
+function zeroPadded(number: string, width: number): string {
+  return number.startsWith('-') ? `-${number.slice(1).padStart(width - 1, '0')}` : number.padStart(width, '0');
 }
 
 /** `xargs COMMAND`: its words come from standard input; with `-n N` so many a time, with `-I NAME` a line in the place of that. */
 function* xargs(process: Process): Task<number> {
   const { args, run, env, budget } = process;
   const { given, rest } = optionsOf(args, { flags: 'r', valued: 'nI', stopsAtOperand: true });
+  if (!/^[1-9]\d*$/.test(given.get('n') ?? '1')) throw new UsageError('option -n needs a number from 1 on');
   const lines = (yield* readLines(process)).lines.filter((line) => line.trim() !== '');
   const place = given.get('I');
   const command = rest.length === 0 ? ['echo'] : rest;
@@ -153,18 +143,40 @@ function* xargs(process: Process): Task<number> {
   return exit;
 }
 
-/** `dd if=/dev/urandom bs=1024 count=1024`, or /dev/zero. */
+const UNITS: Readonly<Record<string, number>> = {
+  '': 1,
+  k: 1_024,
+  K: 1_024,
+  KiB: 1_024,
+  kB: 1_000,
+  KB: 1_000,
+  M: 1_048_576,
+  MiB: 1_048_576,
+  MB: 1_000_000,
+};
+
+/** Parses a size such as `512`, `4K` or `1MB`; NaN if it is none. */
+function sizeOf(text: string): number {
+  const [, digits, unit = ''] = /^(\d+)([kKM]i?B?)?$/.exec(text) ?? [];
+  return Number(digits) * (UNITS[unit] ?? Number.NaN);
+}
+
+/** `dd if=/dev/urandom bs=1K count=1024`, or /dev/zero. */
 function* dd({ args, stdout, stderr, world }: Process): Task<number> {
   yield;
-  const option = (name: string) => args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
-  const [size, count] = [Number(option('bs') ?? 512), Number(option('count') ?? 1)];
-  const bytes = size * count;
-  if (!Number.isSafeInteger(bytes) || bytes < 0 || bytes > MOST_BYTES) {
+  const unknown = args.find((arg) => !/^(if=|bs=|count=|status=none$|iflag=fullblock$)/.test(arg));
+  if (unknown !== undefined) throw new UsageError(`operand ${unknown.replace(/^(?!status|iflag)(\w+=).*/s, '$1')} is not supported here`);
+  const option = (name: string) => args.findLast((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
+  const [file = '', countText] = [option('if'), option('count')];
+  if (!DEVICES.includes(file) || countText === undefined) throw new UsageError('needs count= and if=/dev/zero or if=/dev/urandom here');
+  const count = sizeOf(countText);
+  const bytes = sizeOf(option('bs') ?? '512') * count;
+  if (!(bytes <= MOST_BYTES)) {
     stderr.writeLine('dd: bs and count must be whole numbers, and give 16 MiB at most');
     return 1;
   }
-  stdout.write(endless(option('if') ?? '/dev/urandom', bytes, world.now));
-  stderr.write(`${count}+0 records in\n${count}+0 records out\n${bytes} bytes copied\n`);
+  stdout.write(endless(file, bytes, world.now));
+  if (option('status') === undefined) stderr.write(`${count}+0 records in\n${count}+0 records out\n${bytes} bytes copied\n`);
   return 0;
 }
 
@@ -174,16 +186,34 @@ function noise(bytes: number, seed: number): Bytes {
   return bytesOf(new Uint8Array(words.buffer)).slice(0, bytes);
 }
 
-/** `seq LAST`, `seq FIRST LAST`. */
+/** `seq [-w] [-s SEPARATOR] [FIRST [INCREMENT]] LAST`. Only the line's budget limits its length. */
 function* seq({ args, stdout }: Process): Task<number> {
   yield;
-  const [first, last] = args.length > 1 ? args.map(Number) : [1, Number(args[0])];
-  for (let i = first ?? 1, count = 0; i <= (last ?? 0) && count < 10_000; i++, count++) stdout.writeLine(String(i));
+  const negative = args.findIndex((arg) => /^-\d/.test(arg));
+  const { given, rest } = optionsOf(negative < 0 ? args : args.toSpliced(negative, 0, '--'), { flags: 'w', valued: 's' });
+  if (rest.length === 0 || rest.length > 3) throw new UsageError(rest.length === 0 ? 'missing operand' : `extra operand '${rest[3]}'`);
+  const wrong = rest.find((operand) => !/^[-+]?\d{1,15}$/.test(operand));
+  if (wrong !== undefined) throw new UsageError(`only whole numbers of up to 15 digits are supported here, not '${wrong}'`);
+  const [first = '', last = ''] = [rest.length > 1 ? rest[0] : '1', rest.at(-1)];
+  const step = rest.length === 3 ? Number(rest[1]) : 1;
+  if (step === 0) throw new UsageError('the increment must not be 0');
+  const width = given.has('w') ? Math.max(first.length, last.length) : 0;
+  const separator = bytesOfText(given.get('s') ?? '\n');
+  const isWithin = (number: number) => (Number(last) - number) * step >= 0;
+  for (let i = Number(first); isWithin(i); i += step) stdout.write(zeroPadded(String(i), width) + (isWithin(i + step) ? separator : '\n'));
   return 0;
 }
 
+const SECONDS: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 };
+
 function* sleep({ args, world }: Process): Task<number> {
-  const end = world.now + Number(args[0] ?? 0) * 1_000;
+  if (args.length === 0) throw new UsageError('missing operand');
+  let end = world.now;
+  for (const arg of args) {
+    const [, number, unit = ''] = /^(\d+(?:\.\d*)?|\.\d+|infinity)([smhd]?)$/.exec(arg) ?? [];
+    if (number === undefined) throw new UsageError(`invalid time interval '${arg}'`);
+    end += (number === 'infinity' ? Number.POSITIVE_INFINITY : Number(number)) * (SECONDS[unit] as number) * 1_000;
+  }
   yield* waitFor(() => world.now >= end || undefined);
   return 0;
 }

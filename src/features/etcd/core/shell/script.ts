@@ -38,6 +38,8 @@ export type Command = { readonly redirects: readonly Redirect[] } & (
   | Loop
   /** `apart`: with variables of its own, as in parentheses. */
   | { readonly type: 'group'; readonly apart: boolean; readonly body: Script }
+  /** Commands that end with `&`. */
+  | { readonly type: 'background'; readonly body: Script }
   | { readonly type: 'for'; readonly name: string; readonly words: readonly Word[]; readonly body: Script }
   | { readonly type: 'if'; readonly condition: Script; readonly body: Script; readonly otherwise: Script }
 );

@@ -2,6 +2,7 @@
 import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import { Running, type Task, Tasks, waitFor } from '../server/task.ts';
 import { Budget, BudgetExceeded, MAX_WORK } from './budget.ts';
+import { checkBuiltIn, help, MAX_BACKGROUND, withBackground } from './built-ins.ts';
 import { etcdctl } from './etcdctl/etcdctl.ts';
 import { Keyboard } from './keyboard.ts';
 import { MACHINE_PROGRAMS } from './machine/programs.ts';
@@ -41,6 +42,8 @@ interface Scope {
   readonly signals: Signals;
   readonly budget: Budget;
   readonly depth: number;
+  /** The commands that `&` has started. */
+  readonly background: Running<number>[];
   /** Of the command that runs, from 1. */
   line: number;
   /** The exit code of the last command. */
@@ -77,6 +80,7 @@ export class Job {
       signals,
       budget,
       depth: 0,
+      background: [],
       line: 1,
       last: 0,
       breaks: undefined,
@@ -124,7 +128,7 @@ function* runLine(line: string, scope: Scope): Task<number> {
   // The parser counts lines from the start for each command.
   scope.budget.spendWork(line.length + (line.length * line.length) / 256);
   try {
-    return yield* runScript(parseScript(line), scope);
+    return yield* withBackground(runScript(parseScript(line), scope), scope.background);
   } catch (error) {
     if (!(error instanceof SyntaxProblem)) throw error;
     scope.stderr.writeLine(`sh: ${error.line ?? scope.line}: ${bytesOfText(error.message)}`);
@@ -186,11 +190,20 @@ function* runKind(command: Command, scope: Scope): Task<number> {
       return yield* runWhile(command, scope);
     case 'group':
       return yield* runScript(command.body, command.apart ? { ...scope, variables: new Map(scope.variables) } : scope);
+    case 'background':
+      return startBackground(command.body, scope);
     case 'for':
       return yield* runFor(command.name, yield* expandAll(command.words, scope), command.body, scope);
     case 'if':
       return yield* runIf(command.condition, command.body, command.otherwise, scope);
   }
+}
+
+function startBackground(body: Script, scope: Scope): number {
+  if (scope.background.length >= MAX_BACKGROUND) throw new SyntaxProblem('Cannot fork');
+  const child: Scope = { ...scope, variables: new Map(scope.variables), stdin: filled('', scope.budget), background: [] };
+  scope.background.push(new Running(withBackground(runScript(body, child), child.background)));
+  return 0;
 }
 
 function* runIf(condition: Script, body: Script, otherwise: Script, scope: Scope): Task<number> {
@@ -200,7 +213,8 @@ function* runIf(condition: Script, body: Script, otherwise: Script, scope: Scope
 
 function* runWhile({ until, condition, body }: Loop, scope: Scope): Task<number> {
   let exit = 0;
-  for (let round = 0; round < MOST_ROUNDS && scope.breaks === undefined; round++) {
+  for (let round = 0; scope.breaks === undefined; round++) {
+    if (round > MOST_ROUNDS) throw new SyntaxProblem(`the loop was stopped after ${MOST_ROUNDS} rounds`);
     const isMet = (yield* runScript(condition, scope)) === 0;
     if (isMet === until) break;
     exit = yield* runScript(body, scope);
@@ -252,7 +266,13 @@ function* runSimple({ line, assignments, words }: Simple, scope: Scope): Task<nu
     for (const [name, value] of given) scope.variables.set(name, value);
     return 0;
   }
-  if (args[0] === 'read') return yield* read(args.slice(1), scope);
+  checkBuiltIn(args);
+  if (args[0] === 'wait') return (yield* waitFor(() => (scope.background.length === 0 ? 0 : undefined))) ?? 0;
+  if (args[0] === 'read')
+    return yield* read(
+      args.slice(1).filter((each) => each !== '-r'),
+      scope,
+    );
   // The program takes the shell's place: nothing comes after it.
   if (args[0] === 'exec') scope.breaks = 'all';
   const own = args[0] === 'exec' ? args.slice(1) : args;
@@ -263,7 +283,7 @@ function* runSimple({ line, assignments, words }: Simple, scope: Scope): Task<nu
 function* read(names: readonly string[], { stdin, variables }: Scope): Task<number> {
   const line = yield* stdin.readLine();
   let rest = textOfBytes(line ?? '').trim();
-  for (const [i, name] of names.filter((each) => each !== '-r').entries()) {
+  for (const [i, name] of names.entries()) {
     const [word = ''] = i === names.length - 1 ? [rest] : rest.split(/\s+/, 1);
     variables.set(name, word);
     rest = rest.slice(word.length).trimStart();
@@ -340,7 +360,10 @@ function* reportingUsage(name: string, program: Program, process: Process): Task
   }
 }
 
-function programOf(name: string): Program | undefined {
+/** etcd's guides start its programs from the folder that they were unpacked to, as in `./etcdctl`. */
+function programOf(path: string): Program | undefined {
+  const name = /\/(etcd|etcdctl|etcdutl)$/.exec(path)?.[1] ?? path;
+  if (name === 'help') return help([...PROGRAMS.keys(), ...MACHINE_PROGRAMS.keys()]);
   if (name === 'etcdctl') return etcdctl;
   return name === 'sh' ? sh : (PROGRAMS.get(name) ?? MACHINE_PROGRAMS.get(name));
 }
@@ -361,6 +384,7 @@ function* sh({ args, env, stdin, stdout, stderr, signals, world, budget, depth }
     signals,
     budget,
     depth: depth + 1,
+    background: [],
     line: 1,
     last: 0,
     breaks: undefined,

@@ -73,10 +73,13 @@ export function escaped(text: string): string {
 function sort(lines: readonly string[], { args, budget }: Process): readonly string[] {
   const given = flagsOf(args, { flags: 'nru', long: { reverse: 'r', unique: 'u', 'numeric-sort': 'n' } });
   budget.spendWork(lines.length * (32 - Math.clz32(lines.length)));
-  const sorted = [...lines].sort();
-  if (given.has('n')) sorted.sort((a, b) => Number.parseFloat(a) - Number.parseFloat(b));
-  if (given.has('r')) sorted.reverse();
-  return given.has('u') ? [...new Set(sorted)] : sorted;
+  const numberOf = (line: string) => Number(/^\s*-?\d*\.?\d+/.exec(line.slice(0, 64))?.[0] ?? 0);
+  const keyed = lines.map((line) => ({ line, key: given.has('n') ? numberOf(line) : line }));
+  // -u keeps the first of the lines with equal keys.
+  const kept = given.has('u') ? [...new Map(keyed.toReversed().map((each) => [each.key, each])).values()] : keyed;
+  const order = <T>(a: T, b: T) => Number(a > b) - Number(a < b);
+  const sorted = kept.sort((a, b) => order(a.key, b.key) || order(a.line, b.line)).map(({ line }) => line);
+  return given.has('r') ? sorted.reverse() : sorted;
 }
 
 /** `uniq [-c]`. */
@@ -96,6 +99,10 @@ function cut(lines: readonly string[], { args, budget }: Process): readonly stri
   const given = flagsOf(args, { valued: 'dfc' });
   const separator = given.has('c') ? '' : (given.get('d') ?? '\t');
   const parts = (given.get('c') ?? given.get('f') ?? '').split(',');
+  if (given.has('c') === given.has('f') || !parts.every((part) => /^([1-9]\d*|[1-9]\d*-\d*|-\d+)$/.test(part))) {
+    throw new UsageError('needs one list of fields (-f) or characters (-c), such as 1,3-5');
+  }
+  if (separator.length > 1) throw new UsageError('the delimiter must be a single character');
   const isWanted = (place: number) =>
     parts.some((part) => {
       const [, from = '', dash, to = ''] = /^(\d*)(-?)(\d*)$/.exec(part) ?? [];
@@ -129,15 +136,21 @@ function awk(lines: readonly string[], { args, stderr, budget }: Process): reado
   const expression = pattern === undefined ? undefined : new Expression(pattern, budget);
   const separator = given.get('F');
   const items = list?.match(item) ?? [];
+  const unknown = items.find((each) => !/^(".*"|,|\$\d+|\$?NF|NR|\d+)$/s.test(each));
+  if (unknown !== undefined) throw new UsageError(`${unknown} is not supported here`);
+  if (separator !== undefined && separator.length > 1 && /[\\[\]|*+?.(^$]/.test(separator)) {
+    throw new UsageError('a regular expression after -F is not supported here');
+  }
   return lines.flatMap((line, i) => {
     if (row !== undefined && i + 1 !== Number(row)) return [];
     if (expression?.isIn(line) === false) return [];
     budget.spendWork((line.length + 1) * (items.length + 1) + (list?.length ?? 0));
-    const fields = separator === undefined ? line.trim().split(/\s+/) : line.split(separator);
+    const fields = separator === undefined || separator === ' ' ? (line.match(/\S+/g) ?? []) : line.split(separator);
     const shown = items.map((each) => {
       if (each === ',') return ' ';
       if (each.startsWith('"')) return escaped(each.slice(1, -1));
       if (each === 'NR') return String(i + 1);
+      if (!each.startsWith('$')) return each === 'NF' ? String(fields.length) : each;
       return each === '$0' ? line : ((each === '$NF' ? fields.at(-1) : fields[Number(each.slice(1)) - 1]) ?? '');
     });
     return [items.length === 0 ? line : shown.join('')];
@@ -147,6 +160,7 @@ function awk(lines: readonly string[], { args, stderr, budget }: Process): reado
 /** `tr SET SET`, `tr -d SET`; a set is letters and ranges. */
 function* tr({ args, stdin, stdout, budget }: Process): Task<number> {
   const { given, rest } = optionsOf(args, { flags: 'd', stopsAtOperand: true });
+  if (rest.length !== (given.has('d') ? 1 : 2)) throw new UsageError('needs two sets, or one with -d');
   const [from = [], to = []] = rest.map((set) => setOf(set, budget));
   const text = textOfBytes(yield* stdin.readAll());
   budget.spendWork(text.length * (1 + from.length / 64));
@@ -158,9 +172,22 @@ function* tr({ args, stdin, stdout, budget }: Process): Task<number> {
   return 0;
 }
 
+const CLASSES: Readonly<Record<string, string>> = {
+  upper: 'A-Z',
+  lower: 'a-z',
+  digit: '0-9',
+  alpha: 'A-Za-z',
+  alnum: '0-9A-Za-z',
+  space: '\t-\r ',
+};
+
 function setOf(text: string, budget: Budget): readonly string[] {
   budget.spendWork(text.length);
-  const ranges = escaped(text).replace(/(.)-(.)/gs, (_, first: string, last: string) => {
+  const withoutClasses = escaped(text).replace(/\[:([a-z]{1,9}):\]/g, (found, name: string) => {
+    if (!Object.hasOwn(CLASSES, name)) throw new UsageError(`${found} is not supported here`);
+    return CLASSES[name] as string;
+  });
+  const ranges = withoutClasses.replace(/(.)-(.)/gs, (_, first: string, last: string) => {
     const start = first.charCodeAt(0);
     budget.spendWork(Math.max(0, last.charCodeAt(0) - start));
     return Array.from({ length: Math.max(0, last.charCodeAt(0) - start + 1) }, (__, i) => String.fromCharCode(start + i)).join('');
@@ -177,16 +204,20 @@ function* wc({ args, stdin, stdout, budget }: Process): Task<number> {
     for (; pattern.test(content); found++) budget.spendWork(1);
     return found;
   };
-  stdout.writeLine(String(given.has('c') ? content.length : count(given.has('w') ? /\S+/g : /\n/g)));
+  const letters = [...'lwc'].filter((letter) => given.size === 0 || given.has(letter));
+  const counts = letters.map((letter) => String(letter === 'c' ? content.length : count(letter === 'w' ? /\S+/g : /\n/g)));
+  stdout.writeLine(counts.map((text) => text.padStart(counts.length > 1 ? 7 : 0)).join(' '));
   return 0;
 }
 
-function* cat({ args: [file], stdin, stdout, stderr }: Process): Task<number> {
-  if (file !== undefined && file !== '-' && file !== '/dev/null') {
+function* cat({ args, stdin, stdout, stderr }: Process): Task<number> {
+  const { rest } = optionsOf(args, {});
+  const file = rest.find((each) => each !== '-' && each !== '/dev/null');
+  if (file !== undefined) {
     stderr.writeLine(`cat: ${bytesOfText(file)}: No such file or directory`);
     return 1;
   }
-  stdout.write(file === '/dev/null' ? '' : yield* stdin.readAll());
+  stdout.write(rest.length === 0 || rest.includes('-') ? yield* stdin.readAll() : '');
   return 0;
 }
 

@@ -1,6 +1,7 @@
 /** `curl` on the ports of members: what etcd tells by HTTP. */
 import { bytesOfText } from '../../bytes.ts';
 import { type Task, untilLate } from '../../server/task.ts';
+import { type OptionSpec, optionsOf, UsageError } from '../options.ts';
 import type { Process } from '../world.ts';
 import { answerGateway } from './gateway.ts';
 import { answerPage, type Response } from './pages.ts';
@@ -25,22 +26,29 @@ const REASONS: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 };
 
-/** Long names of the options that matter, and those that have a value. */
-const SHORT: Readonly<Record<string, string>> = {
-  request: 'X',
-  data: 'd',
-  'data-raw': 'd',
-  'data-binary': 'd',
-  header: 'H',
-  'max-time': 'm',
-  output: 'o',
-  'write-out': 'w',
-  silent: 's',
-  fail: 'f',
-  include: 'i',
-  head: 'I',
+const OPTIONS: OptionSpec = {
+  // -g, -k, -L, -N, -S, -A and -H change nothing: no answer redirects, buffers or depends on a header.
+  flags: 'fgiIkLNsS',
+  valued: 'XdHmowA',
+  long: {
+    request: 'X',
+    data: 'd',
+    'data-raw': 'd',
+    'data-binary': 'd',
+    header: 'H',
+    'max-time': 'm',
+    output: 'o',
+    'write-out': 'w',
+    silent: 's',
+    'show-error': 'S',
+    fail: 'f',
+    include: 'i',
+    head: 'I',
+    location: 'L',
+    insecure: 'k',
+    'no-buffer': 'N',
+  },
 };
-const VALUED = 'XdHmowuA';
 
 interface Request {
   readonly url: string;
@@ -48,23 +56,14 @@ interface Request {
 }
 
 function requestOf(args: readonly string[]): Request {
-  const options = new Map<string, string>();
-  let url = '';
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at] as string;
-    if (arg.startsWith('--')) {
-      const short = SHORT[arg.slice(2)] ?? '';
-      options.set(short, VALUED.includes(short) && short !== '' ? (args[++at] ?? '') : '');
-    } else if (!arg.startsWith('-')) url = arg;
-    else {
-      // Several letters can stand together; one with a value is the last.
-      const letters = [...arg.slice(1)];
-      const valued = letters.findIndex((letter) => VALUED.includes(letter));
-      for (const letter of valued < 0 ? letters : letters.slice(0, valued)) options.set(letter, '');
-      if (valued >= 0) options.set(letters[valued] as string, arg.slice(valued + 2) || (args[++at] ?? ''));
-    }
-  }
-  return { url, options };
+  const { given: options, rest } = optionsOf(args, OPTIONS);
+  if (rest.length > 1) throw new UsageError(`only one URL is supported here, not also ${rest[1]}`);
+  if ((options.get('o') ?? '/dev/null') !== '/dev/null') throw new UsageError('option -o supports only /dev/null here');
+  if (options.get('d')?.startsWith('@')) throw new UsageError('option -d cannot read a file here');
+  if (!(Number(options.get('m') ?? 1) > 0)) throw new UsageError('option -m needs a number of seconds');
+  const variable = /%\{(?!http_code\})\w*\}/.exec(options.get('w') ?? '');
+  if (variable !== null) throw new UsageError(`${variable[0]} is not supported here`);
+  return { url: rest[0] ?? '', options };
 }
 
 export function* curl(process: Process): Task<number> {
@@ -93,7 +92,7 @@ function* ask(process: Process, { url, options }: Request): Task<number> {
   if (member === undefined) {
     const [host = '', number = '80'] = address.split(':');
     const text = `curl: (7) Failed to connect to ${host} port ${number} after 0 ms: Couldn't connect to server`;
-    if (!options.has('s')) stderr.writeLine(bytesOfText(text));
+    if (!options.has('s') || options.has('S')) stderr.writeLine(bytesOfText(text));
     return COULD_NOT_CONNECT;
   }
   const body = options.get('d');
