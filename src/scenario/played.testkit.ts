@@ -3,7 +3,8 @@
  * frames, which are values.
  */
 import type { FrameNumber } from '#sim';
-import { framesOfActs, runScenario, type ScenarioRun } from './run.ts';
+import { framesOfActs } from './frames-of-acts.ts';
+import { runScenario, type ScenarioRun } from './run.ts';
 import type { Scenario } from './scenario.ts';
 
 /** Frames after the last act, and in all: as many as most tests want, so that few runs are played again to go on. */

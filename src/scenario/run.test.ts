@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { framesOfActs } from './frames-of-acts.ts';
 import { playedOnce } from './played.testkit.ts';
-import { framesOfActs, runScenario } from './run.ts';
+import { runScenario } from './run.ts';
 import { randomScenario } from './sample/random.ts';
 import { fromCompact, toCompact } from './schema.ts';
 

@@ -2,6 +2,7 @@
 import type { ProgramLoader } from '#node';
 import type { Frame, FrameNumber, LocalRunOptions, RunOptions } from '#sim';
 import { LocalRun } from '#sim';
+import { framesOfActs } from './frames-of-acts.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface ScenarioRun {
@@ -31,10 +32,4 @@ export function runScenario(scenario: Scenario, upTo: FrameNumber = framesOfActs
   }
   run.runTo(upTo);
   return { frames: run.frames, last: run.head, journals: run.journals };
-}
-
-/** The number of the frame that the last act makes; of the last boot when there are no acts. Each act makes a frame of its own. */
-export function framesOfActs(scenario: Scenario): FrameNumber {
-  const { voters, learners } = scenario.cluster;
-  return scenario.acts.reduce((head, act) => Math.max(head, act.after) + 1, 0) || voters + learners;
 }

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { framesOfActs } from '../frames-of-acts.ts';
 import { presetScenario } from '../presets/library.ts';
-import { framesOfActs, runScenario } from '../run.ts';
+import { runScenario } from '../run.ts';
 import { randomScenario } from '../sample/random.ts';
 import type { Scenario } from '../scenario.ts';
 import { readTrace, type TraceVerdict, verifyTrace, writeTrace } from './trace.ts';

@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { establishedLeader } from '../file/leaders.ts';
 import { readScenarioFile } from '../file/read.ts';
 import { runCommands, runScenarioFile } from '../file/run.ts';
+import { framesOfActs } from '../frames-of-acts.ts';
 import { playedOnce } from '../played.testkit.ts';
-import { framesOfActs, runScenario } from '../run.ts';
+import { runScenario } from '../run.ts';
 import { PRESETS, preparePresets, presetFile, presetScenario } from './library.ts';
 import { openingScenario } from './opening.ts';
 
