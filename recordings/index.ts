@@ -22,6 +22,7 @@ export const EXTERNAL_VARIABLE = 'FLOTILLA_EXTERNAL_DATA';
 /** For each part of the external folder: where it is, and the names of its subfolders. */
 const EXTERNAL_PARTS = {
   transcripts: { path: 'raft/transcripts', names: /^(?:interaction|confchange|quorum)$/ },
+  logForms: { path: 'review/logs', names: /^(?:\d\d-|more$)/ },
   incidents: { path: 'logs', names: /^(?:field|lab)-/ },
 } as const;
 export type ExternalPart = keyof typeof EXTERNAL_PARTS;

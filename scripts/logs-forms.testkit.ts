@@ -19,7 +19,7 @@ function timeOf(line: string): number {
 }
 
 /** The lines, each with its time, or with that of the last one before it that has one. */
-function timed(text: string): readonly { readonly line: string; readonly at: Date }[] {
+export function timed(text: string): readonly { readonly line: string; readonly at: Date }[] {
   const lines = text.split('\n').filter((line) => line !== '');
   let latest = lines.map(timeOf).find((at) => !Number.isNaN(at)) ?? 0;
   return lines.map((line) => {

@@ -1,14 +1,11 @@
 /** Recorded incidents of real clusters: what the reader finds is what was done, whatever form the logs come in. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { EXTERNAL_VARIABLE, externalFolders, recordingFolder } from '#recordings';
-import { logsCommand } from '../src/cli/logs.ts';
-import { compare, type Truth, truthIn } from '../src/cli/logs-truth.ts';
+import { EXTERNAL_VARIABLE, externalFolders } from '#recordings';
+import { compare, type Truth } from '../src/cli/logs-truth.ts';
 import {
   diagnose,
-  LogReader,
   logsFrom,
   observedRun,
   type ReadLogs,
@@ -18,36 +15,13 @@ import {
   summaryOf,
 } from '../src/features/server-logs/core/index.ts';
 import { FORMS, type LogFile, TEXT_FORMS, ZAP_FORMS } from './logs-forms.testkit.ts';
+import { FOLDER, type Incident, logs, RECORDED, readFiles, readIncident } from './logs-recordings.testkit.ts';
 
-const FOLDER = recordingFolder('incidents');
-const RECORDED = readdirSync(FOLDER).map((name) => join(FOLDER, name));
 const EXTERNAL = externalFolders('incidents');
-
-interface Incident {
-  readonly name: string;
-  readonly files: readonly LogFile[];
-  readonly truth: Truth;
-}
-
-function readIncident(folder: string): Incident {
-  const truth = truthIn(readFileSync(join(folder, 'truth.md'), 'utf8'));
-  if (truth === undefined) throw new Error(`${folder}/truth.md has no JSON block.`);
-  const logs = readdirSync(folder).filter((file) => file.endsWith('.log'));
-  const files = logs.map((file) => ({ name: file.replace('.log', ''), text: readFileSync(join(folder, file), 'utf8') }));
-  return { name: basename(folder), files, truth };
-}
 
 const INCIDENTS = [...RECORDED, ...EXTERNAL].map(readIncident);
 
-function logsOf(files: readonly LogFile[], truth: Truth): ReadLogs {
-  const reader = new LogReader(Date.parse('2026-12-31') * 1_000, truth.pattern === undefined ? undefined : new RegExp(truth.pattern));
-  for (const { name, text } of files) {
-    reader.open(`${name}.log`);
-    // Files come in pieces, cut anywhere.
-    for (let from = 0; from < text.length; from += 10_007) reader.feed(text.slice(from, from + 10_007));
-  }
-  return reader.end();
-}
+const logsOf = (files: readonly LogFile[], truth: Truth): ReadLogs => readFiles(files, truth.pattern);
 
 const runOf = (files: readonly LogFile[], truth: Truth) => observedRun(logsOf(files, truth));
 
@@ -140,12 +114,6 @@ test('in the simulator the same faults elect the same leaders', () => {
   expect(replays.flatMap(({ name, isSame }) => (isSame ? [] : name))).toEqual(['one-link-cut']);
 });
 
-async function logs(...args: readonly string[]) {
-  const [said, complaints]: [string[], string[]] = [[], []];
-  const code = await logsCommand(args, { say: (text) => said.push(text), complain: (text) => complaints.push(text) });
-  return { out: said.join('\n'), complaints: complaints.join('\n'), code };
-}
-
 test('the command says the cause first, with its lines, and whether all agrees', async () => {
   const { out, complaints, code } = await logs(join(FOLDER, 'leader-killed'), join(FOLDER, 'first-boot'));
   expect(out).toMatch(/leader-killed\n {2}The process of the leader m1 ended at 15:23:01\.52\d; m3 became leader after 0\.5 s\.\n/);
@@ -159,7 +127,17 @@ test('the command says the cause first, with its lines, and whether all agrees',
 test('one object for scripts, and nothing else', async () => {
   const { out } = await logs('--json', join(FOLDER, 'two-of-three-lost'));
   const summary = JSON.parse(out) as Summary;
-  expect(Object.keys(summary)).toEqual(['elections', 'leaderless', 'restarts', 'diagnosis']);
+  expect(Object.keys(summary)).toEqual([
+    'elections',
+    'leaderless',
+    'restarts',
+    'diagnosis',
+    'findings',
+    'sawNoLeader',
+    'missing',
+    'files',
+    'skipped',
+  ]);
   expect(summary.restarts[0]).toEqual({
     member: 'm1',
     gone: expect.stringMatching(/^2026-12-17T15:30:14\.15\dZ$/),
@@ -172,5 +150,5 @@ test('one object for scripts, and nothing else', async () => {
 test('a question that is not understood gets a sentence and exit code 2', async () => {
   expect(await logs()).toMatchObject({ out: '', complaints: expect.stringContaining('There is no folder to read.'), code: 2 });
   expect(await logs('--pattern={time} {text}', '.')).toMatchObject({ complaints: expect.stringContaining('{member}'), code: 2 });
-  expect(await logs('no/such/folder')).toMatchObject({ complaints: expect.stringContaining('no/such/folder is no folder.'), code: 2 });
+  expect(await logs('no/such/folder')).toMatchObject({ complaints: expect.stringContaining('no/such/folder does not exist.'), code: 2 });
 });

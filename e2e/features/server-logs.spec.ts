@@ -24,6 +24,13 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await line.press('Enter');
   await expect(report.locator('[aria-current]')).toContainText('lost TCP streaming connection');
 
+  await expect(report.getByText('Shown by the log lines.')).toBeVisible();
+  await expect(report.getByRole('row', { name: /^m2\.log 12 12 m2 2026-12-17 12:00:00/ })).toBeVisible();
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await report.getByRole('button', { name: 'Copy as Markdown' }).click();
+  await expect(report.getByRole('button', { name: 'Copied as Markdown' })).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(`**${CAUSE}**`);
+
   await report.getByRole('button', { name: 'Share', exact: true }).click();
   const field = report.getByRole('textbox', { name: 'Link to this report' });
   await expect(field).toHaveValue(/server-logs=/);
@@ -68,7 +75,7 @@ test('on a phone a log is pasted; members without a log are named, and text that
   await expect(page.getByRole('alert').filter({ hasText: '2 lines read, but none is from etcd' })).toBeVisible();
   await paste(FILES['m3.log'] ?? '');
   const report = page.getByRole('dialog', { name: 'Server logs' });
-  await expect(report.getByText('The log of m1 and m2 is missing, so this report may be incomplete.')).toBeVisible();
+  await expect(report.getByText('The logs of m1 and m2 are missing, so this report may be incomplete.')).toBeVisible();
   expect(await report.evaluate((element) => element.scrollWidth <= element.clientWidth)).toBe(true);
 });
 

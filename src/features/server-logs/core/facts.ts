@@ -17,7 +17,11 @@ export type LinkTrouble =
   | 'unreachable'
   /** This side closed it itself. */
   | 'own'
-  | 'other';
+  | 'other'
+  | 'tls';
+
+/** Why a TLS handshake failed. `rejected`: the other side did not accept the certificate. `plaintext`: one side does not use TLS. */
+export type TlsProblem = 'expired' | 'authority' | 'name' | 'usage' | 'plaintext' | 'rejected' | 'other';
 
 /** What a text says of its last entry. */
 export interface LastEntry {
@@ -43,9 +47,11 @@ export type Statement =
       readonly vote: MemberId;
     }
   | { readonly type: 'heard'; readonly pre: boolean; readonly granted: boolean; readonly from: MemberId; readonly term: number }
-  | { readonly type: 'higher-term'; readonly from: MemberId; readonly message: string; readonly term: number }
+  | { readonly type: 'higher-term'; readonly from: MemberId; readonly message: string; readonly term: number; readonly ownTerm?: number }
   | { readonly type: 'lower-term'; readonly from: MemberId; readonly message: string; readonly term: number }
   | { readonly type: 'no-quorum' }
+  /** The writer dropped a request because it knew no leader. */
+  | { readonly type: 'no-leader'; readonly term: number }
   /** Whom the writer follows from now on. `was`: whom it had followed, as far as the line says so. */
   | { readonly type: 'follows'; readonly leader: MemberId | undefined; readonly term: number; readonly was?: MemberId }
   | { readonly type: 'transfer'; readonly to: MemberId }
@@ -62,6 +68,10 @@ export type Statement =
   | { readonly type: 'settings'; readonly settings: Settings }
   /** It has caught up and serves clients. */
   | { readonly type: 'published' }
+  /** It has started, but cannot reach a majority to announce itself. */
+  | { readonly type: 'unpublished' }
+  /** The line says nothing but who wrote it. */
+  | { readonly type: 'identity' }
   | { readonly type: 'signal' }
   /** It shuts down, by a signal or since it could not start. */
   | { readonly type: 'closing' }
@@ -73,12 +83,18 @@ export type Statement =
   | { readonly type: 'removed'; readonly id: MemberId }
   // Links
   | { readonly type: 'link-lost'; readonly peer: MemberId; readonly why: LinkTrouble }
-  | { readonly type: 'link-failed'; readonly peer: MemberId; readonly why: LinkTrouble }
+  | {
+      readonly type: 'link-failed';
+      readonly peer: MemberId;
+      readonly why: LinkTrouble;
+      readonly address?: string;
+      readonly problem?: TlsProblem;
+    }
   | { readonly type: 'link-made'; readonly peer: MemberId }
   | { readonly type: 'clock-ahead'; readonly peer: MemberId; readonly ahead: Micros }
   | { readonly type: 'other-cluster'; readonly peer: MemberId | undefined }
   /** The writer has refused a connection from there: certificates do not fit, or one side speaks without TLS. */
-  | { readonly type: 'tls-refused'; readonly host: string }
+  | { readonly type: 'tls-refused'; readonly host: string; readonly problem?: TlsProblem; readonly isPeer?: boolean }
   // Trouble
   | { readonly type: 'late-heartbeat'; readonly late: Micros }
   | { readonly type: 'slow-sync'; readonly took: Micros }

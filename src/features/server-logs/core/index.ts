@@ -1,15 +1,17 @@
 /** Logs of real clusters: text in, facts out, and what they say together. */
-export { type Change, CODES, type Code, type Finding } from './diagnose/finding.ts';
+export type { FileAccount } from './accounts.ts';
+export { type Certainty, type Change, CODES, type Code, type Finding } from './diagnose/finding.ts';
 export { diagnose } from './diagnose/index.ts';
-export type { Fact, FactOf, MemberId, Place, Role, Statement } from './facts.ts';
+export type { Fact, FactOf, MemberId, Place, Role, Statement, TlsProblem } from './facts.ts';
 export { type ObservedFrame, type ObservedFrames, observedFrames } from './frames/frames.ts';
 export type { Said } from './frames/step.ts';
 export type { Election, Leaderless, Reign } from './leaders.ts';
 export type { Ending, Life } from './lives.ts';
+export { readInput, type Skipped } from './log-input.ts';
 export type { Member } from './members.ts';
 export { neutral } from './neutral.ts';
-export { type LogsReply, type LogsRequest, MOST_FILES, type Quote } from './protocol.ts';
-export { decoderOf } from './read/encoding.ts';
+export type { LogsReply, LogsRequest } from './protocol.ts';
+export { type Quote, quotesOf } from './quotes.ts';
 export { lineForm } from './read/line-form.ts';
 export { LogReader, type ReadLogs } from './reader.ts';
 export { logsFrom, reducedText } from './reduced.ts';

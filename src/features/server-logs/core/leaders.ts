@@ -1,9 +1,9 @@
 /** Who was elected, and when a leader was in charge: it says so itself, and a majority of the voters follows it. */
 import type { Fact, FactOf } from './facts.ts';
-import { groupsBy } from './lists.ts';
-import type { Life } from './lives.ts';
+import { groupsBy, latestAt } from './lists.ts';
+import { hasEarlierProcess, type Life, LONGEST_SILENCE } from './lives.ts';
 import type { Member, Members } from './members.ts';
-import type { Micros } from './time.ts';
+import { type Micros, SECOND } from './time.ts';
 import type { Voters } from './voters.ts';
 
 export interface Election {
@@ -69,31 +69,46 @@ function reportedElections(winner: Member, members: Members, votesFor: VotesFor)
       if (fact.at < (first.get(fact.term)?.at ?? Number.POSITIVE_INFINITY)) first.set(fact.term, fact);
     }
   }
-  return [...first].map(([term, fact]) => {
+  return [...first].flatMap(([term, fact]) => {
     const cast = votesFor(winner, term);
+    // A member that restarts or reconnects also logs `elected leader`, long after the election.
+    if (cast.length === 0 && isRejoining(members.of(fact.by ?? '')?.facts ?? [], fact, term)) return [];
     const votes = distinct([winner, ...cast.flatMap(({ by }) => members.of(by ?? '') ?? [])]);
     return { at: fact.at, term, winner, votes, proof: [fact, ...cast] };
   });
 }
 
+/** Whether the writer had just started, or was already in this term without a leader, when it began to follow one. */
+function isRejoining(facts: readonly Fact[], follows: Fact, term: number): boolean {
+  const before = facts.slice(0, facts.indexOf(follows));
+  const previous = before.findLast(({ type }) => type === 'follows' || type === 'raft-start');
+  return (previous?.type === 'raft-start' && previous.term > 0) || before.some((fact) => isWaitingIn(fact, term));
+}
+
+const isWaitingIn = (fact: Fact, term: number): boolean => fact.type === 'role' && fact.role === 'pre-candidate' && fact.term === term;
+
 function distinct(members: readonly Member[]): readonly Member[] {
   return [...new Set(members)].sort((a, b) => (a.label < b.label ? -1 : 1));
 }
 
-/** From this moment on somebody else is in charge, or nobody. */
+/** From this moment on another member is in charge, or nobody, or the logs do not tell. */
 export interface Reign {
   readonly from: Micros;
   readonly leader: Member | undefined;
+  /** No given log shows a leader, but the other members are a majority and may have had one. */
+  readonly isUnknown?: boolean;
   readonly fact: Fact | undefined;
 }
 
-/** A time without a leader in charge. It may have begun up to two election timeouts earlier: then the others gave up. */
+/** A time after a leader was lost. It may have begun up to two election timeouts earlier: then the others gave up. */
 export interface Leaderless {
   readonly from: Micros;
   /** Undefined: to the end of the logs. */
   readonly to: Micros | undefined;
   /** Who had led. */
   readonly after: Member;
+  /** Only some members are known to have been without a leader. */
+  readonly isUnknown: boolean;
   readonly proof: readonly Fact[];
 }
 
@@ -103,19 +118,58 @@ export function leaderlessOf(reigns: readonly Reign[]): readonly Leaderless[] {
     if (before === undefined) return [];
     // Leadership may pass on without a gap that the lines can show.
     const next = reign.leader === undefined ? reigns[i + 1] : reign;
-    return { from: reign.from, to: next?.from, after: before, proof: [reign.fact, next?.fact].filter((fact) => fact !== undefined) };
+    const proof = [reign.fact, next?.fact].filter((fact) => fact !== undefined);
+    return { from: reign.from, to: next?.from, after: before, isUnknown: reign.isUnknown === true, proof };
   });
 }
 
+/** An election that one member saw begin and end within this time was the cluster's. */
+const ONE_ELECTION = 4 * SECOND;
+
 /** Who was in charge when; the first leader begins the list. */
 export function reignsOf(members: Members, lives: readonly (readonly Life[])[], voters: readonly Voters[]): readonly Reign[] {
-  const following = new Following();
-  const reigns: Reign[] = [];
-  for (const change of changesOf(members, lives, voters)) {
-    const leader = following.after(change);
-    if (leader !== reigns.at(-1)?.leader) reigns.push({ from: change.at, leader, fact: change.fact });
+  const following = new Following(incumbentOf(members), voters[0]?.fact === undefined && !knowsAllVoters(members));
+  const reigns: { -readonly [Key in keyof Reign]: Reign[Key] }[] = [];
+  const changes = changesOf(members, lives, voters);
+  for (const [i, change] of changes.entries()) {
+    following.apply(change);
+    if (change.at === Number.NEGATIVE_INFINITY && changes[i + 1]?.at === change.at) continue;
+    const state = following.inCharge();
+    const leader = typeof state === 'string' ? undefined : state;
+    const last = reigns.at(-1);
+    if (leader === last?.leader) {
+      // If it turns out that no majority was left, it is known from then on; what came just before belongs to it.
+      if (last?.isUnknown && state === 'none') {
+        last.isUnknown = false;
+        if (change.at > last.from + ONE_ELECTION) last.from = change.at;
+      }
+    } else if (last?.isUnknown && leader === reigns.at(-2)?.leader && termOf(change.fact) === termOf(last.fact)) {
+      // A leader never regains its leadership within a term, so it had not lost it.
+      reigns.pop();
+    } else {
+      if (last?.isUnknown && change.at < last.from + ONE_ELECTION) last.isUnknown = false;
+      reigns.push({ from: change.at, leader, fact: change.fact, ...(state === 'unknown' ? { isUnknown: true } : {}) });
+    }
   }
   return reigns;
+}
+
+const termOf = (fact: Fact | undefined): number => (fact?.type === 'follows' ? fact.term : Number.NaN);
+
+/** A candidate asks every voter, and the lines of a lab mention all servers. */
+const knowsAllVoters = ({ all }: Members): boolean => all.some(({ facts }) => facts.some(({ type }) => type === 'campaign'));
+
+/** The leader from before the logs begin, if a member returns to it within one term. */
+function incumbentOf(members: Members): Member | undefined {
+  const firsts = members.all.flatMap((member) => {
+    const index = member.facts.findIndex(({ type }) => type === 'follows' || type === 'raft-start');
+    const fact = member.facts[index];
+    return fact === undefined ? [] : [{ member, fact, before: member.facts.slice(0, index) }];
+  });
+  const [first] = firsts.sort((a, b) => a.fact.at - b.fact.at);
+  if (first?.fact.type !== 'follows') return undefined;
+  const { leader = '', term } = first.fact;
+  return first.before.some((fact) => isWaitingIn(fact, term)) ? members.of(leader) : undefined;
 }
 
 interface Change {
@@ -125,15 +179,17 @@ interface Change {
   /** From now on; undefined: nobody. */
   readonly leader?: Member | undefined;
   readonly isAlive?: boolean;
-  /** Whom it follows. */
-  readonly isUnknown?: boolean;
+  /** Why it is unknown whom it follows. `quiet`: its log covers this time and reports no change. `absent`: no log covers this time. */
+  readonly silence?: 'quiet' | 'absent' | undefined;
   readonly voters?: ReadonlySet<Member>;
 }
 
 function changesOf(members: Members, lives: readonly (readonly Life[])[], voters: readonly Voters[]): readonly Change[] {
+  const begin = Math.min(...members.all.flatMap(({ moments }) => moments.slice(0, 1)));
   const changes = members.all.flatMap((member, i): readonly Change[] => [
+    ...(hasEarlierProcess(lives[i] ?? []) ? [{ at: Number.NEGATIVE_INFINITY, member, isAlive: true, silence: 'absent' } as const] : []),
     ...(lives[i] ?? []).flatMap(({ from, to, facts }) => [
-      from === Number.NEGATIVE_INFINITY ? alreadyAlive(member, facts, members) : { at: from, member, isAlive: true, leader: undefined },
+      ...(from === Number.NEGATIVE_INFINITY ? alreadyAlive(member, facts, members, begin) : [{ at: from, member, isAlive: true }]),
       ...(to === undefined ? [] : [{ at: to, member, isAlive: false, leader: undefined }]),
     ]),
     ...member.facts.flatMap((fact): readonly Change[] => {
@@ -141,52 +197,108 @@ function changesOf(members: Members, lives: readonly (readonly Life[])[], voters
       return fact.type === 'follows' ? [{ at: fact.at, member, fact, leader: members.of(fact.leader ?? '') }] : [];
     }),
   ]);
-  return [...voters, ...changes].sort((a, b) => a.at - b.at);
+  return [...voters, ...changes].sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
 }
 
-/** Its log begins later than its process: whom it followed then is what it says first of that; else nobody knows. */
-function alreadyAlive(member: Member, facts: readonly Fact[], members: Members): Change {
+/** The state of a member whose log begins later than its process. Its first change of leader tells whom it had followed. */
+function alreadyAlive(member: Member, facts: readonly Fact[], members: Members, begin: Micros): readonly Change[] {
+  const absent: Change = { at: Number.NEGATIVE_INFINITY, member, isAlive: true, silence: 'absent' };
+  if (facts.length === 0 && member.moments.length === 0) return [absent];
   const first = facts.find((fact) => fact.type === 'follows');
-  return { at: Number.NEGATIVE_INFINITY, member, isAlive: true, isUnknown: first === undefined, leader: members.of(first?.was ?? '') };
+  const isQuiet = first === undefined && !facts.some(({ type }) => type === 'campaign' || type === 'no-leader');
+  const known: Change = { ...absent, silence: isQuiet ? 'quiet' : undefined, leader: members.of(first?.was ?? '') };
+  const covered = (member.moments[0] ?? begin) - LONGEST_SILENCE;
+  return covered > begin ? [absent, { ...known, at: covered }] : [known];
 }
+
+/** Where no line lists the voters, a cluster is taken to have at least this many. */
+const USUAL_SIZE = 3;
 
 class Following {
   readonly #leaders = new Map<Member, Member | undefined>();
   readonly #alive = new Set<Member>();
-  readonly #unknown = new Set<Member>();
+  readonly #silences = new Map<Member, Change['silence']>();
   #voters: ReadonlySet<Member> = new Set();
+  #incumbent: Member | undefined;
+  /** A later line shows that the incumbent is still the leader then. */
+  #isConfirmed: boolean;
+  #mayHaveMoreVoters: boolean;
 
-  /** Who is in charge after the change. */
-  after({ member, leader, isAlive, isUnknown, voters }: Change): Member | undefined {
+  constructor(incumbent: Member | undefined, mayHaveMoreVoters: boolean) {
+    this.#incumbent = incumbent;
+    this.#isConfirmed = incumbent !== undefined;
+    this.#mayHaveMoreVoters = mayHaveMoreVoters;
+  }
+
+  apply({ member, leader, isAlive, silence, voters, fact }: Change): void {
     if (voters !== undefined) this.#voters = voters;
-    if (member !== undefined) {
-      if (isUnknown === true) this.#unknown.add(member);
-      else this.#unknown.delete(member);
-      this.#leaders.set(member, leader);
-      if (isAlive === true) this.#alive.add(member);
-      if (isAlive === false) this.#alive.delete(member);
-    }
-    return this.#inCharge();
+    if (fact?.type === 'voters') this.#mayHaveMoreVoters = false;
+    if (fact?.type === 'follows') this.#isConfirmed = false;
+    if (member === undefined) return;
+    this.#silences.set(member, member.files.length === 0 ? 'absent' : silence);
+    this.#leaders.set(member, leader);
+    if (isAlive === true) this.#alive.add(member);
+    if (isAlive === false) this.#alive.delete(member);
   }
 
-  #isSilent(member: Member): boolean {
-    return member.files.length === 0 || this.#unknown.has(member);
-  }
-
-  #inCharge(): Member | undefined {
+  inCharge(): Member | 'none' | 'unknown' {
+    const size = this.#mayHaveMoreVoters ? Math.max(USUAL_SIZE, this.#voters.size) : this.#voters.size;
     const counts = new Map<Member, number>();
-    let unknown = 0;
+    let silent = size - this.#voters.size;
+    let hasQuiet = false;
     for (const voter of this.#voters) {
       if (!this.#alive.has(voter)) continue;
-      const leader = this.#leaders.get(voter);
-      // Who does not say may follow whom the others follow.
-      if (this.#isSilent(voter)) unknown += 1;
+      const [leader, silence] = [this.#leaders.get(voter), this.#silences.get(voter)];
+      hasQuiet ||= silence === 'quiet';
+      // A member that does not say may follow whom the others follow.
+      if (silence !== undefined) silent += 1;
       else if (leader !== undefined) counts.set(leader, 1 + (counts.get(leader) ?? 0));
     }
+    // A quiet member would have logged the loss of its leader.
+    if (this.#incumbent !== undefined && !counts.has(this.#incumbent) && (hasQuiet || this.#isConfirmed)) counts.set(this.#incumbent, 0);
     for (const [leader, count] of counts) {
-      const leads = this.#isSilent(leader) || this.#leaders.get(leader) === leader;
-      if (leads && this.#alive.has(leader) && 2 * (count + unknown) > this.#voters.size) return leader;
+      const leads = this.#silences.get(leader) !== undefined || this.#leaders.get(leader) === leader;
+      if (!leads || !this.#alive.has(leader) || 2 * (count + silent) <= size) continue;
+      this.#incumbent = leader;
+      return leader;
     }
-    return undefined;
+    this.#incumbent = undefined;
+    return 2 * silent > size ? 'unknown' : 'none';
   }
+}
+
+/** A time in which one member had no leader, whatever the cluster had. */
+export interface WithoutLeader {
+  readonly member: Member;
+  readonly from: Micros;
+  /** Undefined: to the end of its log. */
+  readonly to: Micros | undefined;
+  readonly fact: Fact;
+}
+
+/** An ordinary election leaves a member without a leader for less than this. */
+const ORDINARY_ELECTION = 2.5 * SECOND;
+
+/** The times in which a member campaigned or dropped requests while the logs do not show that the cluster had no leader. */
+export function withoutLeaderOf({ all }: Members, reigns: readonly Reign[]): readonly WithoutLeader[] {
+  const spans = all.flatMap((member) => {
+    const own: WithoutLeader[] = [];
+    let first: Fact | undefined;
+    for (const fact of member.facts) {
+      if (fact.type === 'campaign' || fact.type === 'no-leader' || fact.type === 'no-quorum') first ??= fact;
+      const hasLeader = (fact.type === 'follows' && fact.leader !== undefined) || (fact.type === 'role' && fact.role === 'leader');
+      if (first === undefined || !hasLeader) continue;
+      own.push({ member, from: first.at, to: fact.at, fact: first });
+      first = undefined;
+    }
+    return first === undefined ? own : [...own, { member, from: first.at, to: undefined, fact: first }];
+  });
+  const isOwn = ({ member, from, to }: WithoutLeader) => {
+    if (to !== undefined && to - from < ORDINARY_ELECTION) return false;
+    const reign = latestAt(reigns, from + SECOND, (each) => each.from);
+    // A new cluster has no leader before its first election.
+    if (reign === undefined) return !member.facts.some((fact) => fact.type === 'raft-start' && fact.term === 0) || reigns.length === 0;
+    return reign.isUnknown === true || (reign.leader !== undefined && reign.leader !== member);
+  };
+  return spans.filter(isOwn).sort((a, b) => a.from - b.from);
 }

@@ -33,7 +33,7 @@ const SLACK = 50 * MILLISECOND;
 const FIRST_LINES = SECOND;
 
 /** A process that only serves may write nothing for so long. */
-const LONGEST_SILENCE = 5 * MINUTE;
+export const LONGEST_SILENCE = 5 * MINUTE;
 
 const SHORTEST_RESTART = 500 * MILLISECOND;
 
@@ -43,10 +43,23 @@ export function livesOf(members: Members): readonly (readonly Life[])[] {
   const lives = members.all.map((member) => {
     const own = seen.get(member) ?? [];
     if (member.files.length === 0) return livesFromOutside(own);
-    const lives = ownLives(member, own);
+    const lives = ownLives(member, own).map((life, i, all) => withMissedLeader(life, all[i + 1], member, members));
     return [...lifeBefore(lives[0]?.from ?? 0, own), ...lives];
   });
   return lives.map((own, i) => own.map((life) => withOthers(life, lives.toSpliced(i, 1))));
+}
+
+/** Where only Raft's lines are logged, no connection is seen to close. A leader that restarts had ended by the time the others missed it. */
+function withMissedLeader(life: Life, next: Life | undefined, member: Member, members: Members): Life {
+  const { to, how, proof, facts } = life;
+  if (to === undefined || next === undefined || how !== 'killed' || proof.length > 0) return life;
+  const last = facts.findLast((fact) => fact.type === 'follows');
+  if (members.of(last?.leader ?? '') !== member) return life;
+  const campaigns = members.all.flatMap(
+    (other) => between(other.facts, to, next.from, ({ at }) => at).find(({ type }) => type === 'campaign') ?? [],
+  );
+  const [first] = campaigns.sort((a, b) => a.at - b.at);
+  return first === undefined ? life : { ...life, to: first.at, proof: [first, ...next.facts.slice(0, 1)] };
 }
 
 /** Nobody saw it end, so those who would have seen it were gone by then, as after a power cut. */
@@ -119,6 +132,12 @@ function ownLives(member: Member, seen: readonly Seen[]): readonly Life[] {
 
 /** The log has the beginning of this process. */
 export const isStart = (facts: readonly Fact[]) => facts.some(({ type }) => type === 'raft-start' || type === 'boot');
+
+/** The log begins with a restart, as that of a container does. Whether the member ran before is unknown, so it is not taken to be down. */
+export function hasEarlierProcess([first]: readonly Life[]): boolean {
+  if (first === undefined || first.from === Number.NEGATIVE_INFINITY) return false;
+  return first.facts.some((fact) => (fact.type === 'raft-start' && fact.term > 0) || (fact.type === 'boot' && fact.sign === 'initialized'));
+}
 
 /** It comes when Raft runs already, and is all that a log of warnings has of a start. */
 const LATE_SIGN = 'token';

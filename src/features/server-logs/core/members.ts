@@ -1,16 +1,21 @@
 /** Who is who: ids, names and addresses of one member belong together, and every fact gets its writer. */
 import type { Fact, MemberId } from './facts.ts';
+import { peersIn } from './groups.ts';
+import { labelsOf } from './labels.ts';
 import { groupsBy } from './lists.ts';
 import { inOrder } from './order.ts';
+import { pathWords } from './paths.ts';
 import { hostOf } from './read/values.ts';
 import type { ReadLogs, Stream } from './reader.ts';
 import { type Micros, SECOND } from './time.ts';
 
 /** One lane: it follows a name and an address, since a replaced member has a new id. */
 export interface Member {
-  /** As the files call it, where each has its own; else its name, its address or its id. */
+  /** Different for each member; see `labelsOf`. */
   readonly label: string;
   readonly name: string | undefined;
+  /** Where its peers reach it. */
+  readonly address: string | undefined;
   /** The latest one last. */
   readonly ids: readonly MemberId[];
   /** Empty: others speak of it, and its log is missing. */
@@ -21,6 +26,8 @@ export interface Member {
   readonly moments: readonly Micros[];
   /** Its lines say in which time zone they are. */
   readonly hasZone: boolean;
+  /** Its lines alternate with those of others and most do not name their writer, so its silence means nothing. */
+  readonly isInterleaved: boolean;
 }
 
 export interface Members {
@@ -41,6 +48,8 @@ class Names {
   /** Name or address of an id. */
   readonly #nameOfId = new Map<MemberId, string>();
   readonly #addressOfId = new Map<MemberId, string>();
+  /** Where others tried to reach an id. Behind a proxy, several ids may have the same. */
+  readonly #dialed = new Map<MemberId, string>();
   readonly #nameOfAddress = new Map<string, string>();
   /** Undefined: several are there. */
   readonly #nameOfHost = new Map<string, string | undefined>();
@@ -56,6 +65,7 @@ class Names {
 
   #learn(fact: Fact): void {
     if (fact.type === 'known' && fact.address !== undefined) this.#addressOfId.set(fact.id, fact.address);
+    if (fact.type === 'link-failed' && fact.address !== undefined) this.#dialed.set(fact.peer, fact.address);
     if (fact.type === 'settings') for (const [name, address] of fact.settings.cluster) this.#nameOfAddress.set(address, name);
     if (fact.type !== 'name') return;
     this.#names.add(fact.name);
@@ -77,12 +87,23 @@ class Names {
     for (const fact of facts) if (fact.type === 'settings') this.#learnHost(name, fact.settings.host);
     const ids = new Set(facts.flatMap(({ by }) => (by === undefined || by === name ? [] : [by])));
     const others = [...ids].filter((id) => (this.#nameOf(id) ?? name) !== name);
-    if (others.length === 0) for (const id of ids) this.#nameOfId.set(id, name);
+    if (others.length > 0) return;
+    if (ids.size === 1 || isOneAfterAnother(facts, ids)) for (const id of ids) this.#nameOfId.set(id, name);
+    else {
+      // Several members share the stream, and the name belongs to the one that starts.
+      const named = facts.findIndex(({ type }) => type === 'name');
+      const start = facts.find(({ type }, i) => i > named && type === 'raft-start');
+      if (start?.by !== undefined) this.#nameOfId.set(start.by, name);
+    }
+  }
+
+  addressOf(id: MemberId): string | undefined {
+    return this.#addressOfId.get(id) ?? this.#dialed.get(id);
   }
 
   #nameOf(id: MemberId): string | undefined {
-    const address = this.#addressOfId.get(id) ?? '';
-    return this.#nameOfId.get(id) ?? this.#nameOfAddress.get(address) ?? this.#nameOfHost.get(hostOf(address));
+    const host = hostOf(this.#addressOfId.get(id) ?? '');
+    return this.#nameOfId.get(id) ?? this.#nameOfAddress.get(this.addressOf(id) ?? '') ?? this.#nameOfHost.get(host);
   }
 
   /** Members that nobody gave a name are all called `default`. */
@@ -107,6 +128,22 @@ class Names {
   }
 }
 
+/** Whether each id begins with a start after the last line of the one before, as when a member is removed and added again. */
+function isOneAfterAnother(facts: readonly Fact[], ids: ReadonlySet<MemberId>): boolean {
+  const seen = new Set<MemberId>();
+  let last: Fact | undefined;
+  let hasStarted = false;
+  for (const fact of facts) {
+    hasStarted ||= fact.type === 'boot';
+    if (fact.by === undefined || !ids.has(fact.by)) continue;
+    if (last !== undefined && fact.by !== last.by && (seen.has(fact.by) || !hasStarted || fact.at < last.at - SECOND)) return false;
+    seen.add(fact.by);
+    last = fact;
+    hasStarted = false;
+  }
+  return true;
+}
+
 /** Who wrote, and who is only spoken of. */
 export function whoIsWho({ files, streams }: ReadLogs): Members {
   const names = new Names(streams);
@@ -115,27 +152,47 @@ export function whoIsWho({ files, streams }: ReadLogs): Members {
   const ids = groupsBy(idsIn(streams, names), (id) => names.keyOf(id) ?? id);
   const shares = groupsBy(
     withLastOne(
-      divided.flatMap(([own]) => own),
+      withRotated(
+        divided.flatMap(([own]) => own),
+        files,
+      ),
       [...ids.keys()],
+      names,
     ),
     ({ writer }) => writer,
   );
-  const writers = files.map((_, file) => [...shares.values()].filter((own) => own.some((share) => share.file === file)).length);
-  const memberOf = (key: string): Member => {
+  const owners = groupsBy([...shares.values()].flat(), ({ file }) => file);
+  const keys = [...new Set([...shares.keys(), ...ids.keys()])];
+  const clues = keys.map((key) => {
     const own = shares.get(key) ?? [];
-    const ownFiles = [...new Set(own.map(({ file }) => file))];
-    const fileNames = ownFiles.map((file) => files[file] ?? '');
+    const alone = own.filter(({ file }) => owners.get(file)?.every(({ writer }) => writer === key));
     return {
-      label: ownFiles.every((file) => writers[file] === 1) ? labelOf(fileNames, key) : key,
+      key,
+      name: names.isName(key) || (ids.get(key)?.every((id) => id !== key && names.addressOf(id) !== key) ?? false) ? key : undefined,
+      address: ids
+        .get(key)
+        ?.map((id) => names.addressOf(id))
+        .findLast(Boolean),
+      paths: alone.map(({ file }) => files[file] ?? ''),
+      writers: own.map(({ wrapper }) => wrapper),
+    };
+  });
+  const labels = labelsOf(clues);
+  const all = clues.map(({ key, address }, i): Member => {
+    const own = shares.get(key) ?? [];
+    return {
+      label: labels[i] ?? key,
       name: names.isName(key) ? key : undefined,
+      address,
       ids: ids.get(key) ?? [],
-      files: ownFiles,
-      facts: inOrder(own.map(({ facts }) => facts)),
+      files: [...new Set(own.map(({ file }) => file))],
+      facts: inOrder(own.map(({ facts }) => facts.filter(({ type }) => type !== 'identity'))),
       moments: own.flatMap(({ moments }) => moments).sort((a, b) => a - b),
       hasZone: own.some(({ hasZone }) => hasZone),
+      isInterleaved: own.some(({ isInterleaved }) => isInterleaved),
     };
-  };
-  const all = [...new Set([...shares.keys(), ...ids.keys()])].map(memberOf).sort((a, b) => byLabel(a.label, b.label));
+  });
+  all.sort((a, b) => byLabel(a.label, b.label));
   return renewed({ all, unclaimed, of: () => undefined }, all);
 }
 
@@ -146,30 +203,18 @@ function byLabel(a: string, b: string): number {
   return isA ? Number(a) - Number(b) : a < b ? -1 : 1;
 }
 
-/** `logs/m1.log` and its copy are m1's. */
-function labelOf(files: readonly string[], key: string): string {
-  const names = files.map((file) => file.replace(/^.*\//, '').replace(/(?:\.(?:log|txt|json|out|err))?(?:\.gz)?$/, ''));
-  // Pasted text has no name.
-  return names.find((name) => name === key) ?? (names[0] || key);
-}
-
 /** More than any cluster ever had, with all that were replaced. */
 const MOST_MEMBERS = 300;
 
 /** Ids of members: of writers, and of those that they speak of. */
 function idsIn(streams: readonly Stream[], names: Names): ReadonlySet<MemberId> {
   const ids = new Set<MemberId>();
-  // A log of warnings names members only where they cannot be reached.
-  const isListed = streams.some(({ facts }) => facts.some(({ type }) => type === 'voters' || type === 'known'));
   for (const { facts } of streams) {
     for (const fact of facts) {
       if (ids.size >= MOST_MEMBERS) return ids;
-      if (!isListed && (fact.type === 'link-lost' || fact.type === 'link-failed')) ids.add(fact.peer);
-      if (fact.type === 'voters') for (const id of fact.voters) ids.add(id);
-      if (fact.type === 'known') ids.add(fact.id);
-      if (fact.type === 'asked') ids.add(fact.to);
-      if (fact.type === 'answered') ids.add(fact.candidate);
-      if (fact.type === 'follows' && fact.leader !== undefined) ids.add(fact.leader);
+      const peers = peersIn(fact) ?? [];
+      if (typeof peers === 'string') ids.add(peers);
+      else for (const id of peers) ids.add(id);
       if (fact.by !== undefined && !names.isName(fact.by)) ids.add(fact.by);
     }
   }
@@ -179,18 +224,37 @@ function idsIn(streams: readonly Stream[], names: Names): ReadonlySet<MemberId> 
 /** What one member wrote of a stream. */
 interface Share extends Pick<Stream, 'file' | 'facts' | 'moments' | 'hasZone'> {
   readonly writer: string;
+  /** What the wrappers call the writer. */
+  readonly wrapper: string;
   /** No line says who wrote it. */
   readonly isNameless?: boolean;
+  readonly isInterleaved?: boolean;
+}
+
+/** A rotated file that does not name its writer has the writer of the files that it was rotated with. */
+function withRotated(shares: readonly Share[], files: readonly string[]): readonly Share[] {
+  const sourceOf = ({ file, wrapper }: Share) => `${pathWords(files[file] ?? '').join('/')} ${wrapper}`;
+  const bySource = groupsBy(shares, sourceOf);
+  return shares.map((share) => {
+    if (share.isNameless !== true) return share;
+    const rotated = bySource.get(sourceOf(share)) ?? [];
+    const [named, ...others] = new Set(rotated.flatMap(({ writer, isNameless }) => (isNameless ? [] : [writer])));
+    if (named === undefined) return { ...share, writer: rotated[0]?.writer ?? share.writer };
+    return others.length === 0 ? { ...share, writer: named, isNameless: false } : share;
+  });
 }
 
 /** Who only served does not say who it is. If all others are known, it is the one that they speak of. */
-function withLastOne(shares: readonly Share[], known: readonly string[]): readonly Share[] {
+function withLastOne(shares: readonly Share[], known: readonly string[], names: Names): readonly Share[] {
   const [nameless, ...others] = new Set(shares.flatMap(({ writer, isNameless }) => (isNameless ? [writer] : [])));
   const [unheard, ...more] = known.filter((key) => shares.every(({ writer }) => writer !== key));
-  const isClear = nameless !== undefined && others.length === 0 && unheard !== undefined && more.length === 0;
+  // A member that it cannot reach is not itself.
+  const mentions = (share: Share) => share.facts.some((fact) => 'peer' in fact && names.keyOf(fact.peer ?? '') === unheard);
+  const isOther = shares.some((share) => share.writer === nameless && mentions(share));
+  const isClear = nameless !== undefined && others.length === 0 && unheard !== undefined && more.length === 0 && !isOther;
   return shares.flatMap((share) => {
     if (isClear && share.writer === nameless) return { ...share, writer: unheard };
-    return share.facts.length === 0 ? [] : share;
+    return share.facts.length === 0 && share.isNameless && known.length > 0 ? [] : share;
   });
 }
 
@@ -202,14 +266,15 @@ function sharesOf(
   const [only, ...others] = new Set(keys.filter((key) => key !== undefined));
   if (facts.length === 0 && !isEtcd) return [[], []];
   const isNameless = only === undefined && isEtcd;
-  if (others.length === 0) return [[{ writer: only ?? (writer || `file ${file + 1}`), isNameless, file, facts, moments, hasZone }], []];
+  if (others.length === 0)
+    return [[{ writer: only ?? (writer || `file ${file + 1}`), wrapper: writer, isNameless, file, facts, moments, hasZone }], []];
   const writers = withNeighbours(keys, facts);
   const own = groupsBy(facts.keys(), (i) => writers[i]);
   const factsAt = (places: readonly number[] = []) => places.flatMap((i) => facts[i] ?? []);
   const shares = [...own].flatMap(([key, places]) => {
     if (key === undefined) return [];
     const said = factsAt(places);
-    return { writer: key, file, facts: said, moments: said.map(({ at }) => at), hasZone };
+    return { writer: key, wrapper: '', file, facts: said, moments: said.map(({ at }) => at), hasZone, isInterleaved: true };
   });
   return [shares, factsAt(own.get(undefined))];
 }

@@ -1,11 +1,11 @@
 /** The same logs with neutral names and addresses, for those who show them to others. */
 import type { Fact, Settings } from './facts.ts';
-import { hostOf } from './read/values.ts';
+import { DATABASE_DAMAGE, DISK_FAILURE, hostOf, WAL_DAMAGE } from './read/values.ts';
 import type { ReadLogs } from './reader.ts';
 import { type Kind, SHAPES } from './shapes.ts';
 
 /** Of a process's last words: what the diagnoses know, and nothing that its author may have put between. */
-const REASONS = /crc mismatch|input\/output error|read-only file system|no space left on device|has already been bootstrapped|out of range/;
+const REASONS = [DISK_FAILURE, WAL_DAMAGE, DATABASE_DAMAGE, /has already been bootstrapped|out of range/];
 
 export function neutral(logs: ReadLogs): ReadLogs {
   const numbered = (make: (count: number) => string) => {
@@ -44,7 +44,7 @@ export function neutral(logs: ReadLogs): ReadLogs {
       const change = typeof kind === 'string' ? changes[kind] : undefined;
       if (change !== undefined && own[field] !== undefined) own[field] = change(own[field] as never);
     }
-    if (fact.type === 'fatal') own.reason = REASONS.exec(fact.reason)?.[0] ?? '';
+    if (fact.type === 'fatal') own.reason = REASONS.map((words) => words.exec(fact.reason)?.[0]).find(Boolean) ?? '';
     return own as unknown as Fact;
   };
   return {

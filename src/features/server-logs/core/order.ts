@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from './time.ts';
 
 /** Lists of one member's facts, each as it stood in a file. */
 export function inOrder(lists: readonly (readonly Fact[])[]): readonly Fact[] {
-  const parts = withoutCopies(lists);
+  const parts = withoutCopies(lists.filter(({ length }) => length > 0));
   parts.sort((a, b) => startOf(a) - startOf(b));
   const overlap = parts.some((part, i) => i > 0 && endOf(parts[i - 1] ?? []) > startOf(part));
   if (overlap) return parts.flat().map(atItsLatest).sort(byMeaning);

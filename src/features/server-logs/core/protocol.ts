@@ -1,19 +1,15 @@
 /** What the worker that reads logs is asked, and what it answers: plain data, and files, which the browser hands over without copying. */
+import type { InputProblem, Source } from '#input';
 import type { Place } from './facts.ts';
 import type { ObservedFrames } from './frames/frames.ts';
+import type { Quote } from './quotes.ts';
 import type { Replay } from './replay/replay.ts';
 import type { Report } from './report.ts';
 import type { Micros } from './time.ts';
 
-/** Lines of a file, and the number of the first. */
-export interface Quote {
-  readonly first: number;
-  readonly lines: readonly string[];
-}
-
-export type LogsRequest<File> =
+export type LogsRequest =
   /** `format`: how lines of the person's own lab are built, for `lineForm`; '' where nobody has said it. */
-  | { readonly type: 'read'; readonly files: readonly File[]; readonly format: string }
+  | { readonly type: 'read'; readonly sources: readonly Source[]; readonly format: string }
   /** Facts of a link; see `link`. */
   | { readonly type: 'open'; readonly link: string }
   /** `isNeutral`: with other names and addresses. */
@@ -31,9 +27,7 @@ export type LogsReply =
   | { readonly type: 'quote'; readonly id: number; readonly quote: Quote }
   /** The facts for a link, and the run that it opens. Undefined: there are too many. */
   | { readonly type: 'link'; readonly link: string | undefined; readonly replay: Replay | undefined }
-  /** `unreadable`: the browser does not give the text of this file. `no-fit`: no line is built as the person says, and no other one is known. */
-  | { readonly type: 'problem'; readonly problem: 'unreadable' | 'too-large' | 'bad-link' | 'no-fit'; readonly name: string };
-
-/** Of all files together, in bytes of text. */
-export const MOST_TEXT = 2_000_000_000;
-export const MOST_FILES = 100;
+  /** `no-fit`: no line is built as the person says, and no other one is known. */
+  | { readonly type: 'problem'; readonly problem: 'bad-link' | 'no-fit' }
+  /** The input as a whole cannot be read. */
+  | { readonly type: 'unreadable'; readonly problem: InputProblem };

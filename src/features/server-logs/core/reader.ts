@@ -1,92 +1,92 @@
-/** Text of log files in, facts out: read in pieces, and nothing of the text is kept. */
+/** Turns the text of log files into facts. The text is read in pieces, and none of it is kept. */
 import { factOf } from './fact-line.ts';
-import { countOf, type Fact, type LastEntry, type Statement } from './facts.ts';
-import { etcdStatements } from './read/etcd-json.ts';
-import { textStatements } from './read/etcd-text.ts';
+import type { LastEntry, Statement } from './facts.ts';
+import { EntrySplitter } from './read/entries.ts';
 import { LabServers } from './read/lab.ts';
 import { OpenLine } from './read/open-line.ts';
-import { raftStatement, type Spoken } from './read/raft-lines.ts';
-import { textMessage } from './read/text.ts';
+import type { Pair } from './read/pairs.ts';
+import { isLibrary, programOf } from './read/programs.ts';
+import type { Spoken } from './read/raft-lines.ts';
+import { readPairs, readText, readZap } from './read/record.ts';
 import { type TracedLine, TracedNodes } from './read/trace.ts';
-import { copyOf } from './read/values.ts';
-import { unwrap } from './read/wrappers.ts';
-import { fieldsOf, zapMessage } from './read/zap.ts';
-import { DAY, MILLISECOND, type Micros, SECOND, withYear } from './time.ts';
+import { copyOf, DATABASE_DAMAGE, WAL_DAMAGE } from './read/values.ts';
+import { isNewestFirst, type Stream, StreamBuilder } from './stream-builder.ts';
+import { DAY, MILLISECOND, type Micros } from './time.ts';
 
-/** What one writer wrote in one file, in its order. */
-export interface Stream {
-  readonly file: number;
-  /** What the wrapper calls the writer; '' where it names none. */
-  readonly writer: string;
-  readonly facts: readonly Fact[];
-  /** When it wrote anything at all, to 50 ms. */
-  readonly moments: readonly Micros[];
-  /** Its times name their zone, so they can be trusted. */
-  readonly hasZone: boolean;
-  /** Some line is etcd's, though none may state a fact. */
-  readonly isEtcd: boolean;
+export type { Stream } from './stream-builder.ts';
+
+/** How much of a file was read. */
+export interface FileCounts {
+  readonly lines: number;
+  /** Lines that belong to a record of etcd or of a lab. */
+  readonly understood: number;
+  /** The program that wrote the file, if nothing was understood and the program is a known one. */
+  readonly program?: string | undefined;
 }
 
 export interface ReadLogs {
   /** The names of the files in the order they were read. */
   readonly files: readonly string[];
   readonly lines: number;
+  /** In the order of the files. Empty for a link of version 1. */
+  readonly counts: readonly FileCounts[];
   readonly streams: readonly Stream[];
+  /** The Raft groups that lines name, in programs that run several. */
+  readonly groups: readonly string[];
   /** Lines of Raft's state tracing, in the order they were read. A link does not hold them. */
   readonly traced: readonly TracedLine[];
 }
 
-interface OpenStream extends Stream {
-  readonly facts: Fact[];
-  readonly moments: Micros[];
-  /** The beginning of a line that the container's runtime has cut. */
-  begun: string;
-  /** When its last line was written. */
-  latest: Micros;
-  hasZone: boolean;
-  isEtcd: boolean;
-}
-
-/** Characters; what is longer is cut. */
-const LONGEST_LINE = 16_384;
-/** A pasted line is put together from so many pieces at most. */
-const MOST_PIECES = 12;
-const APART = 50 * MILLISECOND;
-/** The lines of more are read as those of nobody. */
-const MOST_WRITERS = 300;
+/** Lines of further writers are read as if they named none. */
+const MAX_WRITERS = 300;
+/** With more writers than this in a file, the prefix varies from line to line and identifies nobody. */
+const MAX_PLAUSIBLE_WRITERS = 20;
 /** Each is kept whole, some 2 kB of memory with its frame. Of a longer trace the facts are kept, as of any other log. */
-const MOST_TRACED = 500_000;
+const MAX_TRACED = 500_000;
+/** Unrecognized lines per file that are checked for other programs. */
+const MAX_INSPECTED = 500;
 /** Shorter delays are in every log and mean nothing. */
 const LATE = 300 * MILLISECOND;
+const IDENTITY: Statement = { type: 'identity' };
 
-/** Who is asked by a member of a higher term becomes a follower, which is a line of its own. */
-const isRequest = (says: Statement) => says.type === 'higher-term' && !says.message.endsWith('Resp');
+/** A vote request with a higher term is followed by a line of its own, `became follower`. */
+const isNoise = (says: Statement): boolean =>
+  (says.type === 'higher-term' && !says.message.endsWith('Resp')) || (says.type === 'late-heartbeat' && says.late < LATE);
 
-/** Many lines in a row that say the same are one fact. */
-const FOLDED = new Set<Statement['type']>(['tls-refused', 'other-cluster', 'late-heartbeat', 'slow-sync', 'no-space']);
+/** Whether a process's last words are etcd's even without other lines. */
+const isEtcdFailure = (says: Statement): boolean =>
+  says.type === 'fatal' && (DATABASE_DAMAGE.test(says.reason) || WAL_DAMAGE.test(says.reason) || says.reason.includes('been bootstrapped'));
+
+/** The state of the file that is being read. */
+interface OpenFile {
+  readonly splitter: EntrySplitter;
+  readonly writers: Map<string, StreamBuilder>;
+  readonly lab: LabServers;
+  readonly traced: TracedNodes;
+  /** The time of the last line that had one. */
+  now: Micros;
+  /** Whether a shipper has added the writer to zap's own fields. Undefined before the first such line. */
+  hasAddedFields: boolean | undefined;
+  /** The last entry, if it stated nothing: pasted text may continue it after a line break. */
+  unfinished: { readonly text: string; readonly line: number } | undefined;
+  /** The stream and the first line of the last entry, if it was a record. It extends to the next entry. */
+  lastStream: StreamBuilder | undefined;
+  lastLine: number;
+  inspected: number;
+  program: string | undefined;
+}
 
 export class LogReader {
   readonly #files: string[] = [];
-  readonly #streams: OpenStream[] = [];
-  /** Of the file that is open, by writer. */
-  #writers = new Map<string, OpenStream>();
-  readonly #line = new OpenLine();
-  readonly #latest: Micros;
+  readonly #counts: FileCounts[] = [];
+  readonly #streams: Stream[] = [];
+  readonly #groups = new Set<string>();
+  readonly #line: OpenLine;
   readonly #pattern: RegExp | undefined;
-  #lab: LabServers;
-  #traced = new TracedNodes();
+  #file: OpenFile | undefined;
   #tracedLines: TracedLine[] = [];
-  readonly #mostTraced: number;
+  readonly #maxTraced: number;
   #hasManyTraced = false;
-  /** Of the last line with a time: one without was written with it. */
-  #now = 0;
-  #lines = 0;
-  #inFile = 0;
-  #rest = '';
-  /** A line that said nothing and may go on in the next: pasted text is wrapped anywhere. */
-  #pieces: string[] = [];
-  /** The first of them is the beginning of an object. */
-  #isOpen = false;
   readonly #speakers = new Set<string>();
   /** The few ids and names that occur, each once. */
   readonly #texts = new Map<string, string>();
@@ -96,174 +96,198 @@ export class LogReader {
    * `now`: journals name no year; theirs is the last one that puts them before this moment. `pattern`: how lines of a lab are built, with
    * the named parts `member`, `text` and, where they are there, `time` and `term`.
    */
-  constructor(now: Micros, pattern?: RegExp, mostTraced = MOST_TRACED) {
-    this.#mostTraced = mostTraced;
-    this.#latest = now + DAY;
+  constructor(now: Micros, pattern?: RegExp, maxTraced = MAX_TRACED) {
+    this.#maxTraced = maxTraced;
+    this.#line = new OpenLine(now + DAY);
     this.#pattern = pattern;
-    this.#lab = new LabServers(pattern);
   }
 
-  /** Begins a file; the one before is at its end. */
+  /** Begins a file, and ends the previous one. */
   open(name: string): void {
     this.#close();
     this.#files.push(name);
-    this.#writers = new Map();
-    this.#lab = new LabServers(this.#pattern);
-    this.#traced = new TracedNodes();
-    this.#inFile = 0;
-    this.#now = 0;
+    const file: OpenFile = {
+      splitter: new EntrySplitter({
+        text: (text, line, spaced) => this.#readText(file, text, line, spaced),
+        zap: (text, line) => this.#readZap(file, text, line),
+        pairs: (pairs, line) => this.#readPairs(file, pairs, line),
+      }),
+      writers: new Map(),
+      lab: new LabServers(this.#pattern),
+      traced: new TracedNodes(),
+      now: 0,
+      hasAddedFields: undefined,
+      unfinished: undefined,
+      lastStream: undefined,
+      lastLine: 0,
+      inspected: 0,
+      program: undefined,
+    };
+    this.#file = file;
   }
 
-  /** The next piece of the open file's text. */
+  /** Reads the next piece of the open file's text. */
   feed(piece: string): void {
-    let from = 0;
-    for (let to = piece.indexOf('\n'); to >= 0; to = piece.indexOf('\n', from)) {
-      const line = piece.slice(from, Math.min(to, from + LONGEST_LINE));
-      this.#read(this.#rest === '' ? line : (this.#rest + line).slice(0, LONGEST_LINE));
-      this.#rest = '';
-      from = to + 1;
-    }
-    if (this.#rest.length < LONGEST_LINE) this.#rest += piece.slice(from, from + LONGEST_LINE - this.#rest.length);
+    this.#file?.splitter.feed(piece);
   }
 
-  /** Of the open file, as far as they have ended. */
+  /** The lines of the open file that have been read. */
   get linesInFile(): number {
-    return this.#inFile;
+    return this.#file?.splitter.lines ?? 0;
   }
 
   end(): ReadLogs {
     this.#close();
-    return { files: this.#files, lines: this.#lines, streams: this.#streams, traced: this.#tracedLines };
+    const lines = this.#counts.reduce((sum, counts) => sum + counts.lines, 0);
+    return {
+      files: this.#files,
+      lines,
+      counts: this.#counts,
+      streams: this.#streams,
+      groups: [...this.#groups],
+      traced: this.#tracedLines,
+    };
   }
 
   #close(): void {
-    if (this.#rest !== '') this.#read(this.#rest);
-    this.#rest = '';
-    this.#pieces = [];
+    const file = this.#file;
+    if (file === undefined) return;
+    file.splitter.end();
+    this.#file = undefined;
+    countLines(file, file.splitter.lines + 1);
+    const all = [...file.writers.values()].filter(({ hasRecords }) => hasRecords);
+    const named = all.filter(({ writer }) => writer !== '');
+    const isOneWriter = named.length <= 1 || named.length > MAX_PLAUSIBLE_WRITERS;
+    const builders = isOneWriter && all.some(({ isEtcd }) => isEtcd) ? all : all.filter(({ isEtcd }) => isEtcd);
+    const isReversed = isNewestFirst(builders);
+    const streams = builders.map((builder) => builder.finish(isReversed));
+    if (isOneWriter && streams.length > 1)
+      this.#streams.push(merged(streams, named.length === 1 ? (named[0]?.writer ?? '') : '', isReversed));
+    else this.#streams.push(...streams);
+    const understood = builders.reduce((sum, { lines }) => sum + lines, 0);
+    const { lines } = file.splitter;
+    this.#counts.push({ lines, understood, ...(understood === 0 && file.program !== undefined ? { program: file.program } : {}) });
   }
 
-  #read(text: string): void {
-    this.#lines += 1;
-    this.#inFile += 1;
-    if (text === '') return;
+  #readText(file: OpenFile, text: string, number: number, spaced: string | undefined): void {
     const line = this.#line;
-    line.open(text);
-    const isPlain = text.startsWith('{"level"');
-    const lab = isPlain ? undefined : this.#lab.read(line);
-    if (!isPlain && lab === undefined) unwrap(line);
-    const own = lab ?? this.#traced.read(line);
-    const stream = this.#streamOf(line.writer);
-    if (line.goesOn) {
-      stream.begun = (stream.begun + line.text).slice(0, LONGEST_LINE);
-      return;
+    let spoken = this.#find(file, text);
+    if (spaced !== undefined && spoken.length === 0) spoken = this.#find(file, spaced);
+    if (spoken.length === 0 && line.kind === undefined && Number.isNaN(line.at) && file.unfinished !== undefined) {
+      const { text: before, line: first } = file.unfinished;
+      const rest = text.replace(/^[>\s]{1,99}/, '');
+      for (const whole of [`${before} ${rest}`, before + rest]) {
+        spoken = this.#find(file, whole);
+        if (spoken.length === 0) continue;
+        this.#note(file, spoken, first);
+        file.unfinished = undefined;
+        return;
+      }
+      spoken = this.#find(file, text);
     }
-    if (stream.begun !== '') {
-      line.text = stream.begun + line.text;
-      stream.begun = '';
-    }
-    const body = line.text;
-    // The rest of a message may look like one of its own.
-    if (this.#isOpen && this.#pieces.length > 0 && this.#isJoined(stream, body)) return;
-    const spoken = own ?? this.#spoken(line);
-    const isRecord = !Number.isNaN(line.at) || body.startsWith('{');
-    if (spoken.length > 0) {
-      this.#note(stream, line, spoken);
-      this.#pieces = [];
-    } else if (!isRecord) this.#isJoined(stream, body);
-    else {
-      this.#timed(stream, line);
-      this.#pieces = [text];
-      this.#isOpen = body.startsWith('{') && !body.endsWith('}');
-    }
-    const event = lab === undefined ? this.#traced.event : undefined;
+    const isOpen = spoken.length === 0 && !Number.isNaN(line.at) && !text.endsWith('}');
+    file.unfinished = isOpen ? { text, line: number } : undefined;
+    this.#note(file, spoken, number);
+    if (line.kind === undefined) this.#inspect(file, text);
+    const { event } = file.traced;
     if (event === undefined || this.#hasManyTraced) return;
-    this.#tracedLines.push({ ...event, at: this.#now, file: stream.file, line: this.#inFile });
-    this.#hasManyTraced = this.#tracedLines.length > this.#mostTraced;
+    this.#tracedLines.push({ ...event, at: file.now, file: this.#files.length - 1, line: number });
+    this.#hasManyTraced = this.#tracedLines.length > this.#maxTraced;
     if (this.#hasManyTraced) this.#tracedLines = [];
   }
 
-  /** Puts the piece behind those before it, with a space between and without. False: it begins a line of its own, or says nothing. */
-  #isJoined(stream: OpenStream, piece: string): boolean {
-    if (this.#pieces.length === 0 || piece.startsWith('{')) return false;
-    this.#pieces.push(piece);
-    const whole = new OpenLine();
-    for (const between of ['', ' ']) {
-      whole.open(this.#pieces.join(between));
-      unwrap(whole);
-      const spoken = this.#spoken(whole);
-      if (spoken.length === 0) continue;
-      this.#note(stream, whole, spoken);
-      this.#pieces = [];
-      return true;
+  #readZap(file: OpenFile, text: string, number: number): void {
+    this.#line.open(text);
+    const spoken = file.hasAddedFields === false ? readZap(this.#line, text, file.lastStream?.isEtcd) : undefined;
+    file.unfinished = undefined;
+    if (spoken !== undefined) this.#note(file, spoken, number);
+    else {
+      this.#readText(file, text, number, undefined);
+      file.hasAddedFields ??= this.#line.writer !== '';
     }
-    if (this.#pieces.length === MOST_PIECES) this.#pieces = [];
-    // What was wrapped more than once goes on.
-    return this.#isOpen;
   }
 
-  #spoken(line: OpenLine): readonly Spoken[] {
-    const message = zapMessage(line);
-    if (message === undefined) {
-      const text = textMessage(line);
-      const raft = raftStatement(text);
-      return raft === undefined ? textStatements(text, line.isFatal) : [raft];
-    }
-    const raft = raftStatement(message);
-    const own = raft === undefined ? etcdStatements(message, line.text) : [raft];
-    if (!line.isFatal) return own;
-    const fields = fieldsOf(line.text);
-    const reason = `${message} ${fields.text('error') ?? ''}`.trim().slice(0, 300);
-    return [...own, { by: raft?.by ?? fields.text('local-member-id'), says: { type: 'fatal', reason } }];
+  #readPairs(file: OpenFile, pairs: readonly Pair[], number: number): void {
+    this.#line.open('');
+    file.unfinished = undefined;
+    this.#note(file, readPairs(this.#line, pairs), number);
+    if (this.#line.kind === undefined && file.inspected < MAX_INSPECTED)
+      this.#inspect(file, pairs.map(([key, value]) => `"${key}":"${value}"`).join());
   }
 
-  #streamOf(name: string): OpenStream {
-    const writer = this.#writers.size < MOST_WRITERS || this.#writers.has(name) ? name : '';
-    const known = this.#writers.get(writer);
+  #find(file: OpenFile, text: string): readonly Spoken[] {
+    const line = this.#line;
+    line.open(text);
+    file.traced.event = undefined;
+    if (text.startsWith('{"level"') && !text.endsWith('}}') && file.hasAddedFields === false) {
+      const spoken = readZap(line, text, file.lastStream?.isEtcd);
+      if (spoken !== undefined) return spoken;
+    }
+    let own = file.lab.read(line);
+    if (own === undefined && text.includes('"tag":"trace"')) {
+      line.text = text.slice(text.indexOf('{'));
+      own = file.traced.read(line);
+    }
+    if (own !== undefined) {
+      line.kind = 'etcd';
+      return own;
+    }
+    return readText(line, text);
+  }
+
+  #inspect(file: OpenFile, text: string): void {
+    if (file.inspected >= MAX_INSPECTED || (file.program !== undefined && !isLibrary(file.program))) return;
+    file.inspected += 1;
+    file.program = programOf(text) ?? file.program;
+  }
+
+  #streamOf(file: OpenFile, name: string): StreamBuilder {
+    const known = file.writers.get(name) ?? (file.writers.size < MAX_WRITERS ? undefined : file.writers.get(''));
     if (known !== undefined) return known;
-    const marks = { begun: '', latest: 0, hasZone: false, isEtcd: false };
-    const made: OpenStream = { file: this.#files.length - 1, writer, facts: [], moments: [], ...marks };
-    this.#writers.set(writer, made);
-    this.#streams.push(made);
+    const made = new StreamBuilder(this.#files.length - 1, file.writers.size < MAX_WRITERS ? copyOf(name) : '');
+    file.writers.set(made.writer, made);
     return made;
   }
 
-  /** When the line was written. One without a time was written with the one before it, one with whole seconds not before it. */
-  #timed(stream: OpenStream, line: OpenLine): { readonly at: Micros; readonly precision: Micros } {
-    const { hasYear, precision } = line;
-    const written = Number.isNaN(line.at) ? this.#now : line.at;
-    const at = hasYear || written === this.#now ? written : withYear(written, this.#latest);
-    const later = precision >= SECOND && stream.latest > at && stream.latest < at + precision ? stream.latest - at : 0;
-    this.#now = at + later;
-    stream.latest = this.#now;
-    stream.hasZone ||= line.hasZone;
-    stream.isEtcd ||= line.text.includes('etcdserver');
-    if (Math.abs(this.#now - (stream.moments.at(-1) ?? 0)) >= APART) stream.moments.push(this.#now);
-    return { at: this.#now, precision: precision - later };
+  #note(file: OpenFile, spoken: readonly Spoken[], number: number): void {
+    const line = this.#line;
+    const previous = file.lastStream;
+    countLines(file, number);
+    const isNamed = line.program !== '' && line.program.includes('etcd');
+    if (line.kind === undefined && spoken.length === 0 && !isNamed) return;
+    const stream = previous?.writer === line.writer ? previous : this.#streamOf(file, line.writer);
+    if (line.kind === 'etcd' || spoken.some(({ says }) => isEtcdFailure(says))) {
+      stream.isEtcd = true;
+      if (line.program !== '' && !isNamed) stream.programs.add(this.#text(line.program));
+    } else if (line.program !== '' && !isNamed && !stream.programs.has(line.program)) {
+      // A journal holds the panics and signals of other programs too.
+      return;
+    } else if (/^etcd\d?$/.test(line.program)) stream.isEtcd = true;
+    file.lastStream = stream;
+    if (!Number.isNaN(line.at)) file.now = line.at;
+    if (line.group !== undefined && this.#groups.size < MAX_WRITERS) this.#groups.add(this.#text(line.group));
+    let hasFacts = false;
+    for (const { says } of spoken) hasFacts ||= !isNoise(says);
+    stream.addLine(line, hasFacts);
+    for (const { by, says } of spoken) if (!isNoise(says)) this.#add(stream, says, by, file.now, number);
+    const id = line.memberId;
+    if (id !== undefined && stream.isNews(this.#known(id) ?? '', file.now) && !hasFacts) this.#add(stream, IDENTITY, id, file.now, number);
   }
 
-  #note(stream: OpenStream, line: OpenLine, spoken: readonly Spoken[]): void {
-    const time = this.#timed(stream, line);
-    for (const { by, says } of spoken) {
-      if ((says.type === 'late-heartbeat' && says.late < LATE) || isRequest(says)) continue;
-      const last = stream.facts.at(-1);
-      if (last?.type === says.type && FOLDED.has(says.type)) {
-        stream.facts[stream.facts.length - 1] = folded(last, says, time.at);
-        continue;
-      }
-      const { at, precision } = time;
-      stream.facts.push(factOf(this.#kept(says), { at, precision, file: stream.file, line: this.#inFile, by: this.#known(by) }));
-    }
+  #add(stream: StreamBuilder, says: Statement, by: string | undefined, at: Micros, line: number): void {
+    const { precision } = this.#line;
+    stream.addFact(factOf(this.#kept(says), { at, precision, file: stream.file, line, by: this.#known(by) }), this.#line);
   }
 
   /** A cluster has few members: a text with thousands is none of its logs. */
   #known(by: string | undefined): string | undefined {
     if (by === undefined || this.#speakers.has(by)) return by === undefined ? undefined : this.#text(by);
-    if (this.#speakers.size >= MOST_WRITERS) return undefined;
+    if (this.#speakers.size >= MAX_WRITERS) return undefined;
     this.#speakers.add(this.#text(by));
     return this.#text(by);
   }
 
-  /** The statement with texts that do not hold on to the piece of the file that they were cut from, and what is equal only once. */
+  /** Replaces the statement's strings by shared copies, which do not keep the piece of the file alive. */
   #kept(says: Statement): Statement {
     const own = says as unknown as Record<string, unknown>;
     for (const key in own) {
@@ -274,7 +298,7 @@ export class LogReader {
     return says;
   }
 
-  /** Who asks in vain has always the same last entry. */
+  /** A member that is cut off repeats the same last entry in every request. */
   #entry(last: LastEntry): LastEntry {
     const known = this.#entries.find(({ term, index }) => term === last.term && index === last.index);
     if (known !== undefined) return known;
@@ -291,10 +315,21 @@ export class LogReader {
   }
 }
 
-/** Counts the line to the fact; the worst value stays. */
-function folded(fact: Fact, says: Statement, at: Micros): Fact {
-  const more = { count: countOf(fact) + 1, until: at };
-  if (fact.type === 'late-heartbeat' && says.type === fact.type) return { ...fact, ...more, late: Math.max(fact.late, says.late) };
-  if (fact.type === 'slow-sync' && says.type === fact.type) return { ...fact, ...more, took: Math.max(fact.took, says.took) };
-  return { ...fact, ...more };
+/** Counts the lines before `next` as part of the last record. */
+function countLines(file: OpenFile, next: number): void {
+  if (file.lastStream !== undefined) file.lastStream.lines += Math.max(0, next - file.lastLine);
+  file.lastStream = undefined;
+  file.lastLine = next;
+}
+
+/** Makes one stream of the streams of a file whose prefixes do not tell writers apart. */
+function merged(streams: readonly Stream[], writer: string, isReversed: boolean): Stream {
+  return {
+    file: streams[0]?.file ?? 0,
+    writer,
+    facts: streams.flatMap(({ facts }) => facts).sort((a, b) => (isReversed ? b.line - a.line : a.line - b.line)),
+    moments: streams.flatMap(({ moments }) => moments).sort((a, b) => a - b),
+    hasZone: streams.some(({ hasZone }) => hasZone),
+    isEtcd: true,
+  };
 }

@@ -5,7 +5,8 @@ import { type Kind, SHAPES } from './shapes.ts';
 import { MILLISECOND, type Micros } from './time.ts';
 
 const TYPES = Object.keys(SHAPES) as readonly Statement['type'][];
-const VERSION = 1;
+/** Version 2 adds the counts of each file, and more types and fields of facts. */
+const VERSION = 2;
 /** Of one link. */
 const LIMITS = { facts: 50_000, streams: 300, text: 300, moments: 100_000 };
 /** Silence that matters is longer. */
@@ -16,7 +17,9 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
   const isIn = (at: Micros) => at >= from && at <= to;
   const streams = logs.streams.map((stream) => ({
     ...stream,
-    facts: stream.facts.filter(({ at, type }) => isIn(at) || type === 'name' || type === 'known' || type === 'settings'),
+    facts: stream.facts.filter(
+      ({ at, type }) => isIn(at) || type === 'name' || type === 'identity' || type === 'known' || type === 'settings',
+    ),
     moments: thinned(stream.moments.filter(isIn)),
   }));
   if (streams.reduce((sum, { facts }) => sum + facts.length, 0) > LIMITS.facts) return undefined;
@@ -26,6 +29,7 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
     texts.set(text, known);
     return known;
   };
+  const used = [...new Set(streams.map(({ file }) => file))];
   const written = streams.map(({ file, writer, hasZone, isEtcd, facts, moments }) => {
     let before = 0;
     const since = (at: Micros) => {
@@ -33,9 +37,19 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
       before = at;
       return gone;
     };
-    return [file, writer, hasZone, facts.map((fact) => [since(fact.at), ...factParts(fact, place)]), moments.map(since), isEtcd];
+    return [
+      used.indexOf(file),
+      writer,
+      hasZone,
+      facts.map((fact) => [since(fact.at), ...factParts(fact, place)]),
+      moments.map(since),
+      isEtcd,
+    ];
   });
-  return JSON.stringify([VERSION, logs.files, logs.lines, [...texts.keys()], written]);
+  // A link names only the files that hold lines of etcd: a support bundle has thousands of others.
+  const files = used.map((file) => (logs.files[file] ?? '').slice(-LIMITS.text));
+  const counts = used.flatMap((file) => logs.counts[file] ?? []).map(({ lines, understood }) => [lines, understood]);
+  return JSON.stringify([VERSION, files, logs.lines, [...texts.keys()], written, counts]);
 }
 
 /** So many that no silence is lost. */
@@ -69,14 +83,19 @@ function partOf(value: unknown, kind: Kind, place: (text: string) => number): un
 /** What the text of a link says; undefined: it is none, or has more than its limits. Never throws. */
 export function logsFrom(text: string): ReadLogs | undefined {
   try {
-    const [version, files, lines, texts, streams] = listOf(JSON.parse(text), 5);
-    if (version !== VERSION) return undefined;
+    const [version, files, lines, texts, streams, counts] = listOf(JSON.parse(text), 6);
+    if (version !== 1 && version !== VERSION) return undefined;
     const names = listOf(files, LIMITS.streams).map(textOf);
     const known = listOf(texts, LIMITS.facts).map(textOf);
     return {
       files: names,
       lines: numberOf(lines),
       streams: listOf(streams, LIMITS.streams).map((stream) => streamOf(stream, known, names.length)),
+      counts: listOf(version === 1 ? [] : counts, names.length).map((pair) => {
+        const [read, understood] = listOf(pair, 2);
+        return { lines: numberOf(read), understood: numberOf(understood) };
+      }),
+      groups: [],
       traced: [],
     };
   } catch {

@@ -1,8 +1,10 @@
 /** What the page shows of an incident: plain data, without the facts, since these may be a million. */
-import type { Change, Code } from './diagnose/finding.ts';
+import { accountsOf, type FileAccount } from './accounts.ts';
+import type { Certainty, Change, Code, Finding } from './diagnose/finding.ts';
 import { diagnose } from './diagnose/index.ts';
-import type { Fact, Place, Role } from './facts.ts';
-import { type Ending, isStart, type Life } from './lives.ts';
+import type { Fact, Place, Role, TlsProblem } from './facts.ts';
+import { type Ending, hasEarlierProcess, isStart, type Life } from './lives.ts';
+import type { Skipped } from './log-input.ts';
 import type { Member } from './members.ts';
 import type { ReadLogs } from './reader.ts';
 import { type Replay, replayOf } from './replay/replay.ts';
@@ -28,6 +30,7 @@ export interface ReportedMember {
 
 export interface ReportedFinding {
   readonly code: Code;
+  readonly certainty: Certainty;
   readonly from: Micros;
   readonly to?: Micros | undefined;
   readonly members: readonly string[];
@@ -36,6 +39,8 @@ export interface ReportedFinding {
   readonly how?: Change | undefined;
   readonly isHarmless?: boolean | undefined;
   readonly reason?: string | undefined;
+  readonly problem?: TlsProblem | undefined;
+  readonly others: readonly string[];
   /** Whose missing logs would tell more of it. */
   readonly wouldTell: readonly string[];
   readonly proof: readonly Place[];
@@ -46,6 +51,17 @@ export interface Leading {
   readonly from: Micros;
   readonly to: Micros;
   readonly leader: string | undefined;
+  /** The given logs show no leader, but the other members may have had one. */
+  readonly isUnknown?: boolean | undefined;
+}
+
+/** Members that were on one side of a network partition. */
+export interface Partition {
+  readonly members: readonly string[];
+  readonly from: Micros;
+  readonly to: Micros;
+  /** If only one link failed, the member at its other end. */
+  readonly peer: string | undefined;
 }
 
 interface Happened {
@@ -56,13 +72,18 @@ interface Happened {
 
 export type ReportedEvent =
   | (Happened & { readonly type: 'elected'; readonly term: number; readonly votes: readonly string[] })
-  | (Happened & { readonly type: 'no-leader'; readonly lasted: Micros | undefined })
+  | (Happened & { readonly type: 'no-leader' | 'saw-no-leader'; readonly lasted: Micros | undefined })
   | (Happened & { readonly type: 'ended'; readonly how: Ending })
   | (Happened & { readonly type: 'started' });
 
 export interface Report {
   readonly files: readonly string[];
   readonly lines: number;
+  readonly accounts: readonly FileAccount[];
+  readonly skipped: readonly Skipped[];
+  /** If the logs are of several Raft groups, their names; '' where they have none. Such logs are not analyzed. */
+  readonly groups: readonly string[];
+  /** Both 0 if no line has a time. */
   readonly from: Micros;
   readonly to: Micros;
   /** The zone of the times is known; they are in UTC. */
@@ -74,6 +95,7 @@ export interface Report {
   /** The main one first. */
   readonly findings: readonly ReportedFinding[];
   readonly leading: readonly Leading[];
+  readonly partitions: readonly Partition[];
   readonly events: readonly ReportedEvent[];
   /** Undefined: these logs show nothing that the simulator could do. */
   readonly replay: Replay | undefined;
@@ -85,19 +107,32 @@ const MOST_EVENTS = 500;
 const MOST_SPANS = 2_000;
 const MOST_PROOF = 6;
 
-export function reportOf(logs: ReadLogs, run: ObservedRun = observedRun(logs)): Report {
+export interface ReportOptions {
+  readonly skipped?: readonly Skipped[];
+  /** Finding the replay runs the simulator several times. The default is true. */
+  readonly hasReplay?: boolean;
+}
+
+export function reportOf(
+  logs: ReadLogs,
+  run: ObservedRun = observedRun(logs),
+  { skipped = [], hasReplay = true }: ReportOptions = {},
+): Report {
   const { members, clocks, lives } = run;
   const findings = diagnose(run);
   const written = members.all.filter(({ files }) => files.length > 0);
-  const from = written.reduce((first, { moments }) => Math.min(first, moments[0] ?? first), Number.POSITIVE_INFINITY);
-  const to = written.reduce((last, { moments }) => Math.max(last, moments.at(-1) ?? last), Number.NEGATIVE_INFINITY);
+  const to = written.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0);
+  const from = written.reduce((first, { moments }) => Math.min(first, moments[0] ?? first), to);
   return {
     files: logs.files,
     lines: logs.lines,
+    accounts: accountsOf(logs, run),
+    skipped,
+    groups: run.groups,
     from,
     to,
     hasZone: written.some(({ hasZone }) => hasZone),
-    isLab: to < DAY,
+    isLab: to > 0 && to < DAY,
     members: shownMembers(run).map((member) => {
       const place = members.all.indexOf(member);
       const { ahead = 0, zone = 0 } = clocks[place] ?? {};
@@ -112,13 +147,26 @@ export function reportOf(logs: ReadLogs, run: ObservedRun = observedRun(logs)): 
     findings: findings.map((finding) => ({
       ...finding,
       members: finding.members.map(({ label }) => label),
+      others: finding.others?.map(({ label }) => label) ?? [],
       wouldTell: finding.wouldTell?.map(({ label }) => label) ?? [],
       proof: placesOf(finding.proof),
     })),
     leading: leadingOf(run, from, to),
+    partitions: findings.flatMap((finding) => partitionOf(finding, to)),
     events: eventsOf(run, from),
-    replay: replayOf(run, findings),
+    replay: hasReplay ? replayOf(run, findings) : undefined,
   };
+}
+
+function partitionOf({ code, from, to, members, others = [], span }: Finding, end: Micros): readonly Partition[] {
+  const [first, second] = members.map(({ label }) => label);
+  if (first === undefined) return [];
+  if (code === 'member-cut-off') return [{ members: members.map(({ label }) => label), from, to: to ?? end, peer: undefined }];
+  if (code === 'link-cut') return [{ members: [first], from, to: to ?? end, peer: second }];
+  if (code !== 'leader-cut-off') return [];
+  // The others may have elected a new leader before the old one noticed.
+  const side = [first, ...others.map(({ label }) => label)];
+  return [{ members: side, from: Math.min(from, to ?? from), to: span === undefined ? end : from + span, peer: undefined }];
 }
 
 const placeOf = ({ file, line }: Place): Place => ({ file, line });
@@ -135,9 +183,9 @@ function placesOf(facts: readonly Fact[]): readonly Place[] {
 const lineOf = (fact: Fact | undefined) => (fact === undefined ? undefined : placeOf(fact));
 
 function leadingOf({ reigns }: ObservedRun, begin: Micros, end: Micros): readonly Leading[] {
-  const leading = reigns.flatMap(({ from, leader }, i) => {
+  const leading = reigns.flatMap(({ from, leader, isUnknown }, i) => {
     const to = Math.min(end, reigns[i + 1]?.from ?? end);
-    return to > from ? { from: Math.max(begin, from), to, leader: leader?.label } : [];
+    return to > from ? { from: Math.max(begin, from), to, leader: leader?.label, isUnknown } : [];
   });
   return thinned(leading);
 }
@@ -151,7 +199,7 @@ function spansOf(member: Member, lives: readonly Life[], begin: Micros, end: Mic
     if (to !== undefined) changes.push({ at: to, is: 'down' });
   }
   // Before its first start there was none, as far as anybody can know.
-  if (changes[1]?.is === 'follower' && member.files.length > 0) changes[0] = { at: begin, is: 'down' };
+  if (changes[1]?.is === 'follower' && member.files.length > 0 && !hasEarlierProcess(lives)) changes[0] = { at: begin, is: 'down' };
   const spans: Span[] = [];
   for (const [i, { at, is }] of changes.entries()) {
     const to = Math.min(end, changes[i + 1]?.at ?? end);
@@ -185,14 +233,20 @@ function eventsOf(run: ObservedRun, begin: Micros): readonly ReportedEvent[] {
       votes: votes.map(({ label }) => label),
     }),
   );
-  const lost = run.leaderless.slice(0, MOST_EVENTS).map(({ from, to, after, proof }): ReportedEvent => {
-    return { type: 'no-leader', at: from, member: after.label, line: lineOf(proof[0]), lasted: to === undefined ? undefined : to - from };
+  const alone = run.withoutLeader.slice(0, MOST_EVENTS).map(({ member, from, to, fact }): ReportedEvent => {
+    return { type: 'saw-no-leader', at: from, member: member.label, line: placeOf(fact), lasted: to === undefined ? undefined : to - from };
   });
+  const lost = run.leaderless
+    .filter(({ isUnknown }) => !isUnknown)
+    .slice(0, MOST_EVENTS)
+    .map(({ from, to, after, proof }): ReportedEvent => {
+      return { type: 'no-leader', at: from, member: after.label, line: lineOf(proof[0]), lasted: to === undefined ? undefined : to - from };
+    });
   const processes = run.members.all.flatMap(({ label }, i) =>
     (run.lives[i] ?? []).flatMap(({ from, to, how, facts, proof }): readonly ReportedEvent[] => [
       ...(from > begin && isStart(facts) ? [{ type: 'started', at: from, member: label, line: lineOf(facts[0]) } as const] : []),
       ...(to === undefined || how === undefined ? [] : [{ type: 'ended', at: to, member: label, line: lineOf(proof[0]), how } as const]),
     ]),
   );
-  return [...processes, ...lost, ...elected].sort((a, b) => a.at - b.at).slice(0, MOST_EVENTS);
+  return [...processes, ...lost, ...alone, ...elected].sort((a, b) => a.at - b.at).slice(0, MOST_EVENTS);
 }

@@ -1,7 +1,17 @@
 /** What the facts of all members say together: the run that the diagnoses look at. */
 import { type Clock, clocksOf, corrected } from './clocks.ts';
 import type { Fact, FactOf, Statement } from './facts.ts';
-import { type Election, electionsOf, type Leaderless, leaderlessOf, type Reign, reignsOf } from './leaders.ts';
+import { mixedGroups } from './groups.ts';
+import {
+  type Election,
+  electionsOf,
+  type Leaderless,
+  leaderlessOf,
+  type Reign,
+  reignsOf,
+  type WithoutLeader,
+  withoutLeaderOf,
+} from './leaders.ts';
 import { type Life, livesOf, withLooseLines } from './lives.ts';
 import { type Member, type Members, renewed, whoIsWho } from './members.ts';
 import type { TracedLine } from './read/trace.ts';
@@ -25,13 +35,17 @@ export interface ObservedRun {
   readonly elections: readonly Election[];
   readonly reigns: readonly Reign[];
   readonly leaderless: readonly Leaderless[];
+  readonly withoutLeader: readonly WithoutLeader[];
+  /** If the logs are of several Raft groups, their names. Then nothing else is analyzed. */
+  readonly groups: readonly string[];
   /** Those who voted or were asked, and whose log nobody has given. */
   readonly missing: readonly Member[];
   readonly traced: readonly TracedLine[];
 }
 
 export function observedRun(logs: ReadLogs): ObservedRun {
-  const asWritten = whoIsWho(logs);
+  const groups = mixedGroups(logs);
+  const asWritten = whoIsWho(groups.length > 0 ? { ...logs, streams: [] } : logs);
   const clocks = clocksOf(asWritten);
   const all = asWritten.all.map((member, i) => {
     const clock = clocks[i];
@@ -51,7 +65,9 @@ export function observedRun(logs: ReadLogs): ObservedRun {
     elections: electionsOf(members),
     reigns,
     leaderless: leaderlessOf(reigns),
-    missing: all.filter((member) => member.files.length === 0 && present.has(member)),
+    withoutLeader: withoutLeaderOf(members, reigns),
+    groups,
+    missing: members.all.filter((member) => member.files.length === 0 && present.has(member)),
     traced: logs.traced,
   };
 }

@@ -1,11 +1,12 @@
 /** What each kind of fact is made of, for those who write facts down. The compiler holds the list complete. */
-import type { LinkTrouble, Role, Statement } from './facts.ts';
+import type { LinkTrouble, Role, Statement, TlsProblem } from './facts.ts';
 
 /** A list: one of these words. */
 export type Kind = 'number' | 'flag' | 'id' | 'ids' | 'name' | 'address' | 'host' | 'text' | 'entry' | 'settings' | readonly string[];
 
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
-const TROUBLES: readonly LinkTrouble[] = ['ended', 'reset', 'silence', 'refused', 'unreachable', 'own', 'other'];
+const TROUBLES: readonly LinkTrouble[] = ['ended', 'reset', 'silence', 'refused', 'unreachable', 'own', 'other', 'tls'];
+const TLS_PROBLEMS: readonly TlsProblem[] = ['expired', 'authority', 'name', 'usage', 'plaintext', 'rejected', 'other'];
 
 type Shapes = {
   readonly [T in Statement['type']]: Readonly<Record<Exclude<keyof Extract<Statement, { readonly type: T }>, 'type'>, Kind>>;
@@ -19,7 +20,7 @@ export const SHAPES = {
   asked: { pre: 'flag', to: 'id', term: 'number', last: 'entry' },
   answered: { pre: 'flag', answer: ['cast', 'rejected', 'ignored'], candidate: 'id', term: 'number', last: 'entry', vote: 'id' },
   heard: { pre: 'flag', granted: 'flag', from: 'id', term: 'number' },
-  'higher-term': { from: 'id', message: 'text', term: 'number' },
+  'higher-term': { from: 'id', message: 'text', term: 'number', ownTerm: 'number' },
   'lower-term': { from: 'id', message: 'text', term: 'number' },
   'no-quorum': {},
   follows: { leader: 'id', term: 'number', was: 'id' },
@@ -39,7 +40,7 @@ export const SHAPES = {
   added: { id: 'id' },
   removed: { id: 'id' },
   'link-lost': { peer: 'id', why: TROUBLES },
-  'link-failed': { peer: 'id', why: TROUBLES },
+  'link-failed': { peer: 'id', why: TROUBLES, address: 'address', problem: TLS_PROBLEMS },
   'link-made': { peer: 'id' },
   'clock-ahead': { peer: 'id', ahead: 'number' },
   'other-cluster': { peer: 'id' },
@@ -49,5 +50,8 @@ export const SHAPES = {
   'no-space': {},
   network: { connected: 'flag' },
   'timeout-now': { from: 'id' },
-  'tls-refused': { host: 'host' },
+  'tls-refused': { host: 'host', problem: TLS_PROBLEMS, isPeer: 'flag' },
+  'no-leader': { term: 'number' },
+  unpublished: {},
+  identity: {},
 } satisfies Shapes;

@@ -8,13 +8,14 @@ import { DAY, isoTime, type Micros, SECOND } from './time.ts';
 export interface Summary {
   /** `atSeconds`: of a lab, whose logs count from their beginning. */
   readonly elections: readonly { t: string; atSeconds?: number; term: number; winner: string; votes: readonly string[] }[];
+  /** Times in which the cluster had no leader; not those in which only some members saw none. */
   readonly leaderless: readonly { from: string; to: string | null }[];
   readonly restarts: readonly { member: string; gone: string; how: string; back: string | null }[];
   /** The main one first. */
   readonly diagnosis: readonly string[];
 }
 
-export function summaryOf(run: ObservedRun, findings: readonly Finding[]): Summary {
+export function summaryOf(run: ObservedRun, findings: readonly Pick<Finding, 'code'>[]): Summary {
   const timeOf = (at: Micros | undefined) => (at === undefined ? null : isoTime(at));
   const ends = run.members.all.flatMap((member, i) => endsOf(member, run.lives[i] ?? []));
   return {
@@ -25,7 +26,7 @@ export function summaryOf(run: ObservedRun, findings: readonly Finding[]): Summa
       winner: winner.label,
       votes: votes.map(({ label }) => label),
     })),
-    leaderless: run.leaderless.map(({ from, to }) => ({ from: isoTime(from), to: timeOf(to) })),
+    leaderless: run.leaderless.filter(({ isUnknown }) => !isUnknown).map(({ from, to }) => ({ from: isoTime(from), to: timeOf(to) })),
     restarts: ends
       .sort((a, b) => a.gone - b.gone)
       .map(({ member, gone, how, back }) => ({ member, gone: isoTime(gone), how, back: timeOf(back) })),

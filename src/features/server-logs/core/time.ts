@@ -72,12 +72,12 @@ export class Stamp {
     return isDigit(code) ? this.#dated(text, from) : this.#monthNamed(text, from);
   }
 
-  /** `1660799998.7567253` */
+  /** Reads `1660799998.7567253`, or whole milliseconds, microseconds or nanoseconds. */
   readUnix(text: string, from: number): boolean {
     const seconds = digits(text, from, 10);
     if (seconds < 0) return false;
     this.#set(seconds * SECOND, true);
-    this.#fraction(text, from + 10);
+    this.#fraction(text, from + 10, isDigit(text.charCodeAt(from + 10)));
     this.hasZone = true;
     return true;
   }
@@ -118,10 +118,11 @@ export class Stamp {
   }
 
   /** `.03824`: trailing zeros may be left out. Digits beyond microseconds are passed over. */
-  #fraction(text: string, from: number): void {
-    this.end = from;
+  #fraction(text: string, end: number, lacksPoint = false): void {
+    this.end = end;
+    const from = lacksPoint ? end - 1 : end;
     const point = text.charCodeAt(from);
-    if ((point !== 46 && point !== 44) || !isDigit(text.charCodeAt(from + 1))) return;
+    if ((point !== 46 && point !== 44 && !lacksPoint) || !isDigit(text.charCodeAt(from + 1))) return;
     let unit = SECOND;
     let i = from + 1;
     for (; isDigit(text.charCodeAt(i)) && i < from + 10; i++) {

@@ -1,7 +1,7 @@
-/** Who votes, and since when: every start writes the whole history of the members again, and only what comes after it is news. */
-import type { Fact } from './facts.ts';
+/** Who votes, and since when. Every start logs the whole history of the membership again; only what comes after that is news. */
+import type { Fact, FactOf } from './facts.ts';
 import type { Member, Members } from './members.ts';
-import type { Micros } from './time.ts';
+import { MILLISECOND, type Micros } from './time.ts';
 
 export interface Voters {
   readonly at: Micros;
@@ -10,46 +10,84 @@ export interface Voters {
   readonly fact: Fact | undefined;
 }
 
+export type MembershipFact = FactOf<'voters' | 'added' | 'removed'>;
+
+const isMembership = (fact: Fact): fact is MembershipFact => fact.type === 'voters' || fact.type === 'added' || fact.type === 'removed';
+const isBoot = ({ type }: Fact): boolean => type === 'boot' || type === 'raft-start';
+
+/** A start replays its history within this time. */
+const REPLAY = 300 * MILLISECOND;
+
+/** Whether the log begins while its process is serving, and not during a start. */
+function beginsWhileServing({ facts, moments, ids }: Member): boolean {
+  const boot = facts.findIndex(isBoot);
+  const first = boot < 0 ? facts : facts.slice(0, boot);
+  if (first.some(({ type }) => type === 'published' || type === 'unpublished')) return false;
+  // A member learns that it was added only by replaying the history.
+  if (first.some((fact) => fact.type === 'added' && ids.includes(fact.id))) return false;
+  const early = first.filter(({ at }) => at < (moments[0] ?? at) + REPLAY);
+  // Raft logs its configuration just before it says that it starts.
+  if (boot >= 0 && early.length === first.length && (facts[boot]?.at ?? 0) < (moments[0] ?? 0) + REPLAY) return false;
+  return early.filter(({ type }) => type === 'voters').length < 2 && early.filter(({ type }) => type === 'added').length < 2;
+}
+
+/** Calls `visit` for each line about the membership, and with no line when the member has caught up. */
+function walk(member: Member, visit: (fact: MembershipFact | undefined, isNews: boolean) => void): void {
+  let isNews = beginsWhileServing(member);
+  // In an extract of Raft's lines, the configuration of a start precedes the only sign of that start.
+  const starts = member.facts.flatMap(({ type, at }) => (type === 'raft-start' ? [at] : []));
+  for (const fact of member.facts) {
+    if (isBoot(fact)) isNews = false;
+    if (isMembership(fact)) visit(fact, isNews && !starts.some((at) => at >= fact.at && at < fact.at + REPLAY));
+    // A leader applies a change before it can be one for anybody else.
+    if (isNews || (fact.type !== 'published' && !(fact.type === 'role' && fact.role === 'leader'))) continue;
+    visit(undefined, false);
+    isNews = true;
+  }
+  if (!isNews) visit(undefined, false);
+}
+
+/** The lines that report a change of membership as it happens, in the order of time. */
+export function membershipNews({ all }: Members): readonly MembershipFact[] {
+  const news: MembershipFact[] = [];
+  for (const member of all) walk(member, (fact, isNews) => isNews && fact !== undefined && news.push(fact));
+  return news.sort((a, b) => a.at - b.at);
+}
+
 /** Configurations in the order of time; the first one holds from the beginning. */
 export function votersOf(members: Members): readonly Voters[] {
+  const before = votersBefore(members, membershipNews(members));
   const news: Voters[] = [];
   const caughtUp: Voters[] = [];
   for (const member of members.all) {
-    let isNews = false;
+    // From 3.4 on, one line lists all voters. Before, members are added and removed one by one.
+    const listsVoters = member.facts.some(({ type }) => type === 'voters');
     let last: Voters | undefined;
-    const own = new Set<Member>();
-    for (const fact of member.facts) {
-      if (fact.type === 'boot') isNews = false;
-      const voters = changed(own, fact, member, members);
-      if (voters !== undefined) {
-        last = { at: fact.at, voters, fact };
-        if (isNews) news.push(last);
+    walk(member, (fact, isNews) => {
+      if (fact === undefined) {
+        if (last !== undefined) caughtUp.push(last);
+        return;
       }
-      // A leader applies a change before it can be one for anybody else.
-      if (fact.type !== 'published' && !(fact.type === 'role' && fact.role === 'leader')) continue;
-      if (last !== undefined && !isNews) caughtUp.push(last);
-      isNews = true;
-    }
-    if (last !== undefined && !isNews) caughtUp.push(last);
+      if (listsVoters && fact.type !== 'voters') return;
+      last = { at: fact.at, voters: changed(last?.voters ?? (isNews ? before : new Set()), fact, members), fact };
+      if (isNews) news.push(last);
+    });
   }
   news.sort((a, b) => a.at - b.at);
-  return [{ ...firstVoters(members, caughtUp, news), at: Number.NEGATIVE_INFINITY }, ...news];
-}
-
-/** The set after this line; undefined: it is about something else. From 3.4 on one line says it all; before, members come and go. */
-function changed(own: Set<Member>, fact: Fact, member: Member, members: Members): ReadonlySet<Member> | undefined {
-  if (fact.type === 'voters') return new Set(fact.voters.flatMap((id) => members.of(id) ?? []));
-  if (fact.type !== 'added' && fact.type !== 'removed') return undefined;
-  const about = members.of(fact.id);
-  if (about === undefined || member.facts.some(({ type }) => type === 'voters')) return undefined;
-  if (fact.type === 'added') own.add(about);
-  else own.delete(about);
-  return new Set(own);
-}
-
-/** What the first member to catch up says; without such a line, everybody who is spoken of. */
-function firstVoters(members: Members, caughtUp: readonly Voters[], news: readonly Voters[]): Voters {
   const begin = news[0]?.at ?? Number.POSITIVE_INFINITY;
-  const early = caughtUp.filter(({ at, voters }) => at <= begin && voters.size > 0).sort((a, b) => b.voters.size - a.voters.size);
-  return early[0] ?? { at: begin, voters: new Set(members.all.filter(({ ids }) => ids.length > 0)), fact: undefined };
+  const [first] = caughtUp.filter(({ at, voters }) => at <= begin && voters.size > 0).sort((a, b) => b.voters.size - a.voters.size);
+  return [{ voters: first?.voters ?? before, fact: first?.fact, at: Number.NEGATIVE_INFINITY }, ...news];
+}
+
+function changed(voters: ReadonlySet<Member>, fact: MembershipFact, members: Members): ReadonlySet<Member> {
+  if (fact.type === 'voters') return new Set(fact.voters.flatMap((id) => members.of(id) ?? []));
+  const about = members.of(fact.id);
+  const others = [...voters].filter((member) => member !== about);
+  return new Set(fact.type === 'added' && about !== undefined ? [...others, about] : others);
+}
+
+/** The voters when the logs begin, if no start lists them: all who are mentioned, except those who are added later. */
+function votersBefore(members: Members, news: readonly MembershipFact[]): ReadonlySet<Member> {
+  const isAddedLater = (member: Member) => news.find((fact) => fact.type !== 'voters' && members.of(fact.id) === member)?.type === 'added';
+  return new Set(members.all.filter((member) => member.ids.length > 0 && !isAddedLater(member)));
 }

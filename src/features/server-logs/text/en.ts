@@ -1,6 +1,6 @@
 /** English: what happened to a real cluster, by the code of the diagnosis, and what to do about it; and the words of the panel. */
 
-import type { Change } from '../core/index.ts';
+import type { Change, TlsProblem } from '../core/index.ts';
 
 /** What a sentence may name. Texts are empty and numbers 0 where the lines do not tell. */
 export interface Told {
@@ -20,9 +20,14 @@ export interface Told {
   readonly how: Change;
   /** No leader was lost for it. */
   readonly isHarmless: boolean;
+  /** The lines fit it best, but do not show it. */
+  readonly isLikely: boolean;
+  readonly problem: TlsProblem | undefined;
+  /** See `Finding.others`. */
+  readonly others: string;
   /** What the process has written of its end; undefined: nothing. */
   readonly reason: string | undefined;
-  /** Whose missing log would tell more. '': it is proved. */
+  /** Whose missing log would tell more. */
   readonly wouldTell: string;
 }
 
@@ -43,7 +48,30 @@ const whyItEnded = ({ reason, wouldTell }: Told) =>
     ? 'Look for out-of-memory kills and restarts of the host.'
     : reason === undefined
       ? 'Its log gives no reason. Look for out-of-memory kills and restarts of the host.'
-      : 'The last line of its log gives the reason.';
+      : reason === ''
+        ? 'The last line of its log gives the reason.'
+        : `Its log ends with: ${reason}`;
+const count = (number: number, one: string, many: string) => `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
+const occurrences = (number: number) => (number === 1 ? 'once' : `${number.toLocaleString('en')} times`);
+const logOf = (who: string, logs: number) => `The ${logs === 1 ? 'log' : 'logs'} of ${who}`;
+const REPLACE =
+  'If a majority of the members is healthy, keep a copy of this member’s data directory, remove the member, and add it again with an empty one. Otherwise restore the cluster from a snapshot.';
+
+const TLS_PROBLEMS: Readonly<Record<TlsProblem, readonly [cause: string, advice: string]>> = {
+  expired: [
+    'a certificate has expired or is not yet valid',
+    'Check the dates of the certificates and the clocks of the hosts. Renew what has expired.',
+  ],
+  authority: ['a certificate is signed by an unknown authority', 'Check that all members trust the CA that signed the certificates.'],
+  name: ['a certificate is not valid for the address in use', 'Compare the names and IP addresses in the certificates with the URLs.'],
+  usage: ['a certificate does not allow this key usage', 'A peer certificate must allow both server and client authentication.'],
+  plaintext: ['one side does not use TLS', 'Check http and https in the URLs on both sides.'],
+  rejected: [
+    'a certificate was missing or not accepted',
+    'The log of the other side gives the reason. Check the certificates, their dates and the CA.',
+  ],
+  other: ['the handshake failed', 'Compare the certificates, their dates, and http or https in the peer URLs.'],
+};
 const subject = (who: string, otherwise: string) => (who === '' ? otherwise : who);
 
 const FINDINGS: Readonly<Record<string, Said>> = {
@@ -53,13 +81,20 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'wal-corrupt': {
     says: ({ who, at }) => `The write-ahead log of ${subject(who, 'a member')} is corrupt: it has been unable to start since ${at}.`,
-    advice: 'Remove the member, delete its data, and add it again.',
+    advice: REPLACE,
+  },
+  'database-damaged': {
+    says: ({ who, at, reason }) =>
+      `The database of ${subject(who, 'a member')} is damaged or missing (${reason}): it stopped at ${at} and cannot start with these files.`,
+    advice: REPLACE,
   },
   'disk-error': {
     says: ({ who, at, reason = '' }) =>
       `The disk of ${subject(who, 'a member')} ${reason === FULL ? 'was full' : 'failed'} at ${at}, and the member stopped, as it should.`,
     advice: ({ reason }) =>
-      reason === FULL ? 'Free disk space, then restart the member.' : 'Replace the disk, then remove the member and add it again.',
+      reason === FULL
+        ? 'Free disk space, then restart the member.'
+        : 'Check the disk and its file system, then restart the member. If its data is lost, remove the member and add it again.',
   },
   'member-data-lost': {
     says: ({ who }) => `${subject(who, 'A member')} lost its data and rejoined under its old ID, without entries that it had acknowledged.`,
@@ -68,8 +103,8 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   'cluster-id-mismatch': {
     says: ({ who, count }) =>
       who === ''
-        ? `Members of two different clusters contact each other (${count} rejected connections).`
-        : `${who} was started with a different member list or token. The result is two clusters that reject each other (${count} times).`,
+        ? `Members of two different clusters contact each other (rejected ${occurrences(count)}).`
+        : `${who} was started with a different member list or token. The result is two clusters that reject each other (${occurrences(count)}).`,
     advice:
       'Compare --initial-cluster and --initial-cluster-token of all members. Add a new member with `member add`; do not start it as a new cluster.',
   },
@@ -78,30 +113,41 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'Compact, defragment, then disarm the alarm; raise --quota-backend-bytes if the data is needed.',
   },
   'quorum-lost': {
-    says: ({ who, at, lasted, count, isAll }) =>
-      isAll
-        ? `${count === 1 ? `The only member, ${who}, was` : `All ${count} members were`} down from ${at}${after(', for ', lasted)}.`
-        : `No leader and no writes from ${at}${after(', for ', lasted)}: of ${count} members, ${who} did not respond.`,
+    says: ({ who, at, lasted, count, isAll, others }) =>
+      others !== ''
+        ? `Too few members were running: ${others} saw no leader from ${at}${after(', for ', lasted)}, and ${who} did not respond. If the fault is in the network instead, the others may have a leader.`
+        : isAll
+          ? `${count === 1 ? `The only member, ${who}, was` : `All ${count} members were`} down from ${at}${after(', for ', lasted)}.`
+          : `No leader and no writes from ${at}${after(', for ', lasted)}: of ${count} members, ${who} did not respond.`,
     // Processes that stood still have a length.
-    advice: ({ span }) =>
-      span === '' ? 'Start the missing members with their data.' : 'They were paused: look for paused VMs or CPU starvation.',
+    advice: ({ span, isLikely, who }) =>
+      span === ''
+        ? isLikely
+          ? `Check whether etcd runs on ${who} and can be reached. Start stopped members with their data.`
+          : 'Start the missing members with their data.'
+        : 'They were paused: look for paused VMs or CPU starvation.',
   },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
-      `The disk of ${subject(who, 'a member')} was ${isHarmless ? 'slow' : 'too slow'} from ${at}: ${count} writes took up to ${span} each.${isHarmless ? '' : ' A leader that waits for its disk loses its leadership.'}`,
-    advice: 'Give etcd a dedicated disk.',
+      `The disk of ${subject(who, 'a member')} was ${isHarmless ? 'slow' : 'too slow'} from ${at}: ${count === 1 ? `one write took ${span}` : `${count} writes took up to ${span} each`}.${isHarmless ? '' : ' A member that waits for its disk sends no messages, which causes elections.'}`,
+    advice: ({ isLikely }) =>
+      isLikely
+        ? 'Check the latency of the disk at that time. A paused machine can cause a single slow write too.'
+        : 'Give etcd a dedicated disk.',
   },
   'leader-stalled': {
     says: ({ first, second, at, span, count, wouldTell }) =>
-      wouldTell !== ''
-        ? `The leader ${first} stopped responding at ${at}, and ${second} replaced it: ${first} was paused, or the network failed.${times(count)}`
+      wouldTell !== '' && second !== ''
+        ? `The leader ${first} stopped responding at ${at}, and ${second} replaced it. These lines cannot tell a pause from a slow disk or a network fault.${times(count)}`
         : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member replaced it.' : `, and ${second} replaced it.`}${times(count)}`,
-    advice: 'Look for a paused virtual machine or CPU starvation.',
+    advice: ({ first, wouldTell }) =>
+      wouldTell === '' ? 'Look for a paused virtual machine or CPU starvation.' : `Check the load, the disk and the network of ${first}.`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count }) =>
-      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${times(count)}`,
-    advice: ({ first }) => `Check the network between ${first} and the other members.`,
+    says: ({ first, second, at, count, others, isLikely }) =>
+      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${others === '' ? '' : ` The partition cut off ${others} with it.`}${isLikely && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
+    advice: ({ first, others }) =>
+      `Check the network between ${others === '' ? first : `this side (${first}, ${others})`} and the other members.`,
   },
   'leader-died': {
     says: ({ first, second, at, lasted, count }) =>
@@ -110,12 +156,12 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'link-cut': {
     says: ({ first, second, at, lasted }) =>
-      `${first} and the leader ${second} could not reach each other from ${at}${after(', for ', lasted)}; other members reached both.`,
+      `${first} and the leader${after(' ', second)} could not reach each other from ${at}${after(', for ', lasted)}; other members reached both.`,
     advice: 'Check the network between these two members.',
   },
   'member-cut-off': {
-    says: ({ who, at, lasted, count }) =>
-      `${who} could not reach the other members from ${at}${after(', for ', lasted)}; meanwhile the cluster kept its leader.${count > 1 ? ` This happened ${count} times.` : ''}`,
+    says: ({ who, at, lasted, count, isLikely, others }) =>
+      `${others === '' ? `${who} could not reach the other members` : `${who} was cut off or its host was down: ${others} lost contact with it`} from ${at}${after(', for ', lasted)}${isLikely ? '. The other members may have had a leader throughout' : '; meanwhile the cluster kept its leader'}.${count > 1 ? ` This happened ${count} times.` : ''}`,
     advice: ({ who }) => `Check the network between ${who} and the other members.`,
   },
   'half-open-link': {
@@ -124,8 +170,11 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'The other members must be able to reach its peer port. Check its firewall.',
   },
   'tls-refused': {
-    says: ({ who, at, count }) => `${who} rejected connections from other members from ${at} (${count} times): TLS failed.`,
-    advice: 'Compare the certificates, their dates, and http or https in the peer URLs.',
+    says: ({ who, at, count, others, isLikely, problem = 'other' }) =>
+      isLikely
+        ? `${subject(who, 'A member')} rejected TLS connections from ${at} (${occurrences(count)}): ${TLS_PROBLEMS[problem][0]}. They may come from members or from clients.`
+        : `TLS connections of ${subject(who, 'a member')} with ${others || 'other members'} failed from ${at} (${occurrences(count)}): ${TLS_PROBLEMS[problem][0]}.`,
+    advice: ({ problem = 'other' }) => TLS_PROBLEMS[problem][1],
   },
   'term-inflation': {
     says: ({ first, second, at, count }) =>
@@ -135,14 +184,15 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   'state-went-back': {
     says: ({ who, at, count }) =>
       `The disk of ${who} lost persisted state: at ${at} it restarted with a term below ${count} or a shorter log. It may vote twice.`,
-    advice: 'Never restore an older copy of a data directory. Remove the member and add it again; then compare the data of all members.',
+    advice:
+      'If the whole cluster was restored from a snapshot, this is expected. Otherwise never restore an older copy of a data directory. Remove the member and add it again; then compare the data of all members.',
   },
   'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at}: ${who}.` },
   'leadership-transferred': { says: ({ first, second, at }) => `Planned leadership transfer from ${first} to ${second} at ${at}.` },
   'membership-changed': {
     says: ({ who, first, second, at, how }) =>
       ({
-        removed: `${who} was removed from the cluster at ${at}.`,
+        removed: `${subject(who, 'A member')} was removed from the cluster at ${at}.`,
         added: `${who} was added to the cluster at ${at}.`,
         replaced: `${first} was replaced by ${second}, from ${at}.`,
         readded: `${who} was removed from the cluster at ${at} and added again as a new member.`,
@@ -154,20 +204,23 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'To rejoin it, delete its data and add it again.',
   },
   'follower-needs-snapshot': {
-    says: ({ who, at, count }) => `${subject(who, 'A member')} was ${count} entries behind and received a snapshot at ${at}.`,
+    says: ({ who, at, count }) =>
+      `${subject(who, 'A member')} was ${count > 1 ? `${count} entries` : 'far'} behind and received a snapshot at ${at}.`,
   },
   'waiting-for-members': {
     says: ({ who, at, lasted, count }) =>
       `${who} waited for the other members from ${at}${after(', for ', lasted)}${count === 0 ? '' : `; the first leader has term ${count}`}. Nothing was lost.`,
   },
   'member-died': {
-    says: ({ who, at, lasted, count }) =>
-      `The process of ${who} ended ${count > 1 ? `${count} times, first at ${at}` : `at ${at}${after(' and restarted after ', lasted)}`}. The other members kept running.`,
+    says: ({ who, at, lasted, count, others }) =>
+      count === 0
+        ? `${who} was not running at ${at}: its host refused connections.`
+        : `The process of ${who} ended ${count > 1 ? `${count} times, first at ${at}` : `at ${at}${after(' and restarted after ', lasted)}`}.${others === '' ? '' : ' The other members kept running.'}`,
     advice: whyItEnded,
   },
   overloaded: {
     says: ({ who, count, span }) =>
-      `The leader ${who} sent heartbeats late ${count} times, by up to ${span}. This did not cost it the leadership.`,
+      `The leader${after(' ', who)} sent heartbeats late ${occurrences(count)}, by up to ${span}. These lines show no election because of it.`,
     advice: 'Check its disk and CPU.',
   },
   'unstable-leadership': {
@@ -183,9 +236,8 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   'healthy-start': { says: ({ who, at }) => `A normal start: ${who} was elected at ${at}, and these logs show no fault.` },
 };
 
-const count = (number: number, one: string, many: string) => `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
-
 export const SERVER_LOGS_EN = {
+  language: 'en' as string,
   title: 'Server logs',
   /** By the code of the diagnosis. */
   findings: FINDINGS,
@@ -193,24 +245,59 @@ export const SERVER_LOGS_EN = {
   privacy: 'Nothing leaves your browser.',
   drop: 'Drop log files here',
   choose: 'Choose files',
+  chooseFolder: 'Choose a folder',
   paste: 'or paste log lines',
   pasted: 'pasted text',
-  kinds: 'Logs from etcd, journald, docker or kubectl, also .gz; etcd Raft state traces (.ndjson); 6.5840 lab logs.',
+  kinds:
+    'etcd’s logs as files, folders or archives, from journald, Docker, kubectl or a log service; etcd Raft state traces (.ndjson); 6.5840 lab logs.',
   reading: (percent: number) => `Reading: ${percent} %`,
   cancel: 'Cancel',
 
   problem: {
     empty: (lines: number) =>
-      `${count(lines, 'line', 'lines')} read, but none is from etcd or a 6.5840 lab. Open the log of an etcd member, or describe your lab’s log format below.`,
+      `${count(lines, 'line', 'lines')} read, but none is from etcd or a 6.5840 lab. Open the log of an etcd member.`,
     'no-fit': () => 'No line that matches your format reports a candidate or a leader. Compare the format with a line of the log.',
-    unreadable: (name: string) => `${name} cannot be read. Choose it again.`,
-    'too-large': () => 'More than 2 GB of text. Open only the hours around the incident.',
-    'too-many': (most: number) => `At most ${most} files at a time.`,
     'bad-link': () => 'The link is damaged and its report cannot be read. Ask the sender for a new link.',
     stopped: () => 'The log reader stopped, possibly out of memory. Open only the hours around the incident.',
   },
 
+  refusal: {
+    program: (name: string) =>
+      `This is a log of ${name}, which cannot be read yet. Only etcd and programs that embed its Raft library are supported.`,
+    groups: (names: readonly string[]) =>
+      `These logs are of several Raft groups${after(': ', names.slice(0, 5).join(', '))}${names.length > 5 ? ', …' : ''}. Their terms and votes are unrelated. Open the lines of one group or cluster at a time.`,
+  },
+
+  certainty: {
+    prefixed: (sentence: string) => `Likely: ${sentence}`,
+    shown: (who: string, logs: number) => `Shown by the log lines.${logs === 0 ? '' : ` ${logOf(who, logs)} would tell why.`}`,
+    likely: (who: string, logs: number) =>
+      `Likely, but not shown. ${logs === 0 ? 'A longer part of all members’ logs, or the system log of the host,' : `${logOf(who, logs)} for that time`} would decide it.`,
+    unknown: (who: string, logs: number) =>
+      `The cause is not shown. ${logs === 0 ? 'The system logs of the hosts' : logOf(who, logs)} may show it.`,
+    changeNothing: 'Change nothing yet: these lines are not enough. Open the complete log of this member first.',
+  },
+
+  input: {
+    title: 'Files',
+    columns: ['File', 'Lines read', 'Understood', 'Member', 'Time span'] as readonly string[],
+    notEtcd: 'no line of etcd',
+    unknownMember: 'member unknown',
+    empty: 'empty',
+    document: (path: string) => `${path} is skipped: it is a document, not a log.`,
+    unread: (files: number) => `${count(files, 'file was', 'files were')} skipped, incomplete or not understood; see “Files” below.`,
+    more: (files: number) => `${count(files, 'more file is', 'more files are')} not listed.`,
+  },
+
+  markdown: {
+    copy: 'Copy as Markdown',
+    copied: 'Copied as Markdown',
+    title: 'Incident report',
+    columns: ['Time', 'Event'] as readonly string[],
+  },
+
   format: {
+    hint: 'For a lab, describe its log format below.',
     title: '6.5840: custom log format',
     label: 'Line format',
     how: 'Copy one line of your log and replace the variable parts with placeholders: {member} for the server number and {text} for the message; {time} and {term} if the line has them. Any other name matches one word.',
@@ -222,11 +309,11 @@ export const SERVER_LOGS_EN = {
 
   open: 'Show the report',
   other: 'Open other logs',
-  /** `wouldTell`: whose log would tell more of the cause. */
-  missing: (who: string, wouldTell: string) =>
-    `The log of ${who} is missing${who === wouldTell ? ' and would help find the cause' : ', so this report may be incomplete'}.`,
+  missing: (who: string, logs: number) => `${logOf(who, logs)} ${logs === 1 ? 'is' : 'are'} missing, so this report may be incomplete.`,
   quiet: 'The cluster had a leader throughout, and these logs show no fault.',
   unclear: 'These lines do not show what happened.',
+  sawNoLeader: (who: string, at: string) => `${who} saw no leader from ${at}.`,
+  cannotTell: 'These lines cannot tell why, or whether the other members had one.',
   evidence: 'Supporting log lines',
   place: (file: string, line: number) => `${file}:${line}`,
   also: 'Also found',
@@ -236,12 +323,15 @@ export const SERVER_LOGS_EN = {
     `The clock of ${who} was ${by} ${isAhead ? 'ahead' : 'behind'}; its times are corrected here.`,
   scope: (members: string, lines: number) => `${members} · ${count(lines, 'line', 'lines')}`,
   utc: 'UTC',
+  localTime: '(time zone of the logs)',
 
   timeline: {
     name: 'Timeline',
     leader: 'Leader',
     none: 'no leader',
     noLog: 'no log',
+    cutOff: 'cut off',
+    cutFrom: (who: string) => `cut off from ${who}`,
     is: {
       leader: 'leader',
       candidate: 'candidate',
@@ -257,6 +347,8 @@ export const SERVER_LOGS_EN = {
   event: {
     elected: (who: string, term: number, votes: string) => `${who} became leader in term ${term}${after(', with votes from ', votes)}.`,
     'no-leader': (lasted: string) => (lasted === '' ? 'No leader until the end of the logs.' : `No leader for ${lasted}.`),
+    'saw-no-leader': (who: string, lasted: string) =>
+      `${who} saw no leader ${lasted === '' ? 'until the end of its log' : `for ${lasted}`}.`,
     replaced: (who: string) => `${who} lost its leadership to another member at once.`,
     started: (who: string) => `${who} started.`,
     ended: {

@@ -1,5 +1,6 @@
 /** Chinese: what happened to a real cluster, and what to do about it; and the words of the panel. */
 import type { Words } from '#view/text';
+import type { TlsProblem } from '../core/index.ts';
 import { FULL, type Said, type SERVER_LOGS_EN, type Told } from './en.ts';
 
 const after = (words: string, value: string, end = '') => (value === '' ? '' : `${words}${value}${end}`);
@@ -9,7 +10,20 @@ const whyItEnded = ({ reason, wouldTell }: Told) =>
     ? '检查是否因内存不足被终止，或主机重启。'
     : reason === undefined
       ? '它的日志没有说明原因：检查是否因内存不足被终止，或主机重启。'
-      : '它的最后一行日志说明了原因。';
+      : reason === ''
+        ? '它的最后一行日志说明了原因。'
+        : `它的日志最后写道：${reason}`;
+const REPLACE = '如果多数成员正常，请先备份该成员的数据目录，再移除该成员，并以空数据目录重新加入。否则请从快照恢复集群。';
+
+const TLS_PROBLEMS: Readonly<Record<TlsProblem, readonly [cause: string, advice: string]>> = {
+  expired: ['证书已过期或尚未生效', '检查证书的有效期和各主机的时钟，并更新已过期的证书。'],
+  authority: ['证书由未知的 CA 签发', '检查所有成员是否信任签发这些证书的 CA。'],
+  name: ['证书与所用的地址不符', '比较证书中的域名、IP 地址与 URL。'],
+  usage: ['证书不允许这种密钥用途', 'peer 证书必须同时允许服务器认证和客户端认证。'],
+  plaintext: ['有一方没有使用 TLS', '检查双方 URL 中的 http 和 https。'],
+  rejected: ['证书缺失或未被接受', '对方的日志会说明原因。检查证书、有效期和 CA。'],
+  other: ['握手失败', '比较证书、证书有效期，以及 peer URL 中的 http 或 https。'],
+};
 const subject = (who: string) => (who === '' ? '某个成员' : ` ${who} `);
 
 const FINDINGS: Readonly<Record<string, Said>> = {
@@ -19,11 +33,18 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'wal-corrupt': {
     says: ({ who, at }) => `${subject(who)}的预写日志已损坏：自 ${at} 起无法启动。`,
-    advice: '移除该成员，删除其数据，再重新加入。',
+    advice: REPLACE,
+  },
+  'database-damaged': {
+    says: ({ who, at, reason }) => `${subject(who)}的数据库已损坏或丢失（${reason}）：它在 ${at} 停止，无法用这些文件启动。`,
+    advice: REPLACE,
   },
   'disk-error': {
     says: ({ who, at, reason }) => `${subject(who)}的磁盘在 ${at} ${reason === FULL ? '已满' : '出错'}，该成员按预期停止。`,
-    advice: ({ reason }) => (reason === FULL ? '腾出磁盘空间，然后重新启动该成员。' : '更换磁盘，然后移除该成员并重新加入。'),
+    advice: ({ reason }) =>
+      reason === FULL
+        ? '腾出磁盘空间，然后重新启动该成员。'
+        : '检查磁盘及其文件系统，然后重新启动该成员。如果数据已丢失，请移除该成员并重新加入。',
   },
   'member-data-lost': {
     says: ({ who }) => `${subject(who)}丢失了数据，却以原 ID 重新加入，缺少它已确认过的条目。`,
@@ -41,28 +62,36 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '先压缩并整理碎片，再解除告警；如果数据确实需要，调高 --quota-backend-bytes。',
   },
   'quorum-lost': {
-    says: ({ who, at, lasted, count, isAll }) =>
-      isAll
-        ? `${count === 1 ? `唯一的成员 ${who}` : `全部 ${count} 个成员`}自 ${at} 起没有运行${after('，持续 ', lasted)}。`
-        : `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：${count} 个成员中，${who} 没有响应。`,
-    advice: ({ span }) => (span === '' ? '用原有数据启动缺少的成员。' : '它们曾停顿：检查虚拟机是否被暂停，或CPU 资源是否不足。'),
+    says: ({ who, at, lasted, count, isAll, others }) =>
+      others !== ''
+        ? `运行中的成员太少：${others} 自 ${at} 起没有看到领导者${after('，持续 ', lasted)}，${who} 没有响应。如果故障出在网络，其他成员可能仍有领导者。`
+        : isAll
+          ? `${count === 1 ? `唯一的成员 ${who}` : `全部 ${count} 个成员`}自 ${at} 起没有运行${after('，持续 ', lasted)}。`
+          : `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：${count} 个成员中，${who} 没有响应。`,
+    advice: ({ span, isLikely, who }) =>
+      span === ''
+        ? isLikely
+          ? `检查 ${who} 上的 etcd 是否在运行、能否访问。用原有数据启动已停止的成员。`
+          : '用原有数据启动缺少的成员。'
+        : '它们曾停顿：检查虚拟机是否被暂停，或CPU 资源是否不足。',
   },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
-      `自 ${at} 起${subject(who)}的磁盘${isHarmless ? '较慢' : '太慢'}：${count} 次写入，每次最长 ${span}。${isHarmless ? '' : '等待磁盘的领导者会失去领导权。'}`,
-    advice: '为 etcd 配备专用磁盘。',
+      `自 ${at} 起${subject(who)}的磁盘${isHarmless ? '较慢' : '太慢'}：${count === 1 ? `一次写入耗时 ${span}` : `${count} 次写入，每次最长 ${span}`}。${isHarmless ? '' : '等待磁盘的成员不发送消息，从而引发选举。'}`,
+    advice: ({ isLikely }) => (isLikely ? '检查当时的磁盘延迟。机器停顿也可能造成单次写入缓慢。' : '为 etcd 配备专用磁盘。'),
   },
   'leader-stalled': {
     says: ({ first, second, at, span, count, wouldTell }) =>
-      wouldTell !== ''
-        ? `自 ${at} 起收不到领导者 ${first} 的消息，由 ${second} 接替：${first} 停顿了，或网络断开。${times(count)}`
+      wouldTell !== '' && second !== ''
+        ? `自 ${at} 起收不到领导者 ${first} 的消息，由 ${second} 接替。这些日志无法区分停顿、磁盘缓慢和网络故障。${times(count)}`
         : `领导者 ${first} 在 ${at} 停顿${after('，至少 ', span)}${second === '' ? '。没有其他成员接替它。' : `，由 ${second} 接替。`}${times(count)}`,
-    advice: '检查虚拟机是否被暂停，或CPU 资源是否不足。',
+    advice: ({ first, wouldTell }) =>
+      wouldTell === '' ? '检查虚拟机是否被暂停，或 CPU 资源是否不足。' : `检查 ${first} 的负载、磁盘和网络。`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count }) =>
-      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${times(count)}`,
-    advice: ({ first }) => `检查 ${first} 与其他成员之间的网络。`,
+    says: ({ first, second, at, count, others, isLikely }) =>
+      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${after('网络分区把 ', others, ' 和它隔在同一侧。')}${isLikely && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
+    advice: ({ first, others }) => `检查 ${first}${after('、', others)} 与其他成员之间的网络。`,
   },
   'leader-died': {
     says: ({ first, second, at, lasted, count }) =>
@@ -75,8 +104,8 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '检查这两个成员之间的网络。',
   },
   'member-cut-off': {
-    says: ({ who, at, lasted, count }) =>
-      `${who} 自 ${at} 起无法联系其他成员${after('，持续 ', lasted)}；其间集群仍有领导者。${count > 1 ? `共发生 ${count} 次。` : ''}`,
+    says: ({ who, at, lasted, count, isLikely, others }) =>
+      `${others === '' ? `${who} 自 ${at} 起无法联系其他成员` : `${who} 被隔离或其主机已停机：${others} 自 ${at} 起与它失去联系`}${after('，持续 ', lasted)}；${isLikely ? '其他成员可能一直有领导者' : '其间集群仍有领导者'}。${count > 1 ? `共发生 ${count} 次。` : ''}`,
     advice: ({ who }) => `检查 ${who} 与其他成员之间的网络。`,
   },
   'half-open-link': {
@@ -85,8 +114,11 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '其他成员必须能访问它的 peer 端口：检查它的防火墙。',
   },
   'tls-refused': {
-    says: ({ who, at, count }) => `${who} 自 ${at} 起拒绝其他成员的连接（${count} 次）：TLS 失败。`,
-    advice: '比较证书、证书有效期，以及 peer URL 中的 http 或 https。',
+    says: ({ who, at, count, others, isLikely, problem = 'other' }) =>
+      isLikely
+        ? `自 ${at} 起${subject(who)}拒绝 TLS 连接（${count} 次）：${TLS_PROBLEMS[problem][0]}。这些连接可能来自成员，也可能来自客户端。`
+        : `自 ${at} 起${subject(who)}与${after(' ', others, ' ') || '其他成员'}之间的 TLS 连接失败（${count} 次）：${TLS_PROBLEMS[problem][0]}。`,
+    advice: ({ problem = 'other' }) => TLS_PROBLEMS[problem][1],
   },
   'term-inflation': {
     says: ({ first, second, at, count }) => `${first} 以更高的任期 ${count} 重新加入，导致正常的领导者 ${second} 在 ${at} 退位。`,
@@ -94,14 +126,14 @@ const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'state-went-back': {
     says: ({ who, at, count }) => `${who} 的磁盘丢失了已持久化的状态：在 ${at} 重启时，任期低于 ${count} 或日志变短。它可能重复投票。`,
-    advice: '不要恢复数据目录的旧副本。移除该成员并重新加入，然后比较所有成员的数据。',
+    advice: '如果整个集群是从快照恢复的，这属于正常现象。否则不要恢复数据目录的旧副本。移除该成员并重新加入，然后比较所有成员的数据。',
   },
   'planned-restart': { says: ({ who, at }) => `计划内的重启，自 ${at} 起：${who}。` },
   'leadership-transferred': { says: ({ first, second, at }) => `${at}，领导权按计划从 ${first} 转移给 ${second}。` },
   'membership-changed': {
     says: ({ who, first, second, at, how }) =>
       ({
-        removed: `${who} 在 ${at} 被移出集群。`,
+        removed: `${who || '某个成员'} 在 ${at} 被移出集群。`,
         added: `${who} 在 ${at} 加入集群。`,
         replaced: `自 ${at} 起，${first} 被 ${second} 替换。`,
         readded: `${who} 在 ${at} 被移出集群，又作为新成员重新加入。`,
@@ -112,18 +144,22 @@ const FINDINGS: Readonly<Record<string, Said>> = {
     says: ({ who, at }) => `${who} 已被移出集群，又用旧数据启动，在 ${at} 停止。`,
     advice: '如需重新加入，请先删除其数据，再添加该成员。',
   },
-  'follower-needs-snapshot': { says: ({ who, at, count }) => `${subject(who)}落后 ${count} 个条目，在 ${at} 收到快照。` },
+  'follower-needs-snapshot': {
+    says: ({ who, at, count }) => `${subject(who)}${count > 1 ? `落后 ${count} 个条目` : '落后太多'}，在 ${at} 收到快照。`,
+  },
   'waiting-for-members': {
     says: ({ who, at, lasted, count }) =>
       `${who} 自 ${at} 起等待其他成员${after('，持续 ', lasted)}${count === 0 ? '' : `；第一个领导者的任期为 ${count}`}。没有丢失任何内容。`,
   },
   'member-died': {
-    says: ({ who, at, lasted, count }) =>
-      `${who} 的进程${count > 1 ? `结束了 ${count} 次，第一次在 ${at}` : `在 ${at} 结束${after('，', lasted, ' 后恢复')}`}。其他成员继续工作。`,
+    says: ({ who, at, lasted, count, others }) =>
+      count === 0
+        ? `${who} 在 ${at} 没有运行：它的主机拒绝连接。`
+        : `${who} 的进程${count > 1 ? `结束了 ${count} 次，第一次在 ${at}` : `在 ${at} 结束${after('，', lasted, ' 后恢复')}`}。${others === '' ? '' : '其他成员继续工作。'}`,
     advice: whyItEnded,
   },
   overloaded: {
-    says: ({ who, count, span }) => `领导者 ${who} 有 ${count} 次心跳发送过晚，最多晚 ${span}。它没有因此被取代。`,
+    says: ({ who, count, span }) => `领导者 ${who} 有 ${count} 次心跳发送过晚，最多晚 ${span}。这些日志中没有因此发生的选举。`,
     advice: '检查它的磁盘和 CPU。',
   },
   'unstable-leadership': {
@@ -139,29 +175,57 @@ const FINDINGS: Readonly<Record<string, Said>> = {
 };
 
 export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
+  language: 'zh',
   title: '服务器日志',
   findings: FINDINGS,
   about: '查明真实的 etcd 集群为何失去领导者：打开各成员的日志，尽可能全部打开。',
   privacy: '任何内容都不会离开浏览器。',
   drop: '把日志文件拖放到这里',
   choose: '选择文件',
+  chooseFolder: '选择文件夹',
   paste: '或粘贴日志内容',
   pasted: '粘贴的文本',
-  kinds: '支持 etcd、journald、docker、kubectl 的日志，包括 .gz；也支持 etcd 的 Raft 状态跟踪（.ndjson）和 6.5840 实验的日志。',
+  kinds:
+    '支持来自 journald、Docker、kubectl 或日志服务的 etcd 日志，可以是文件、文件夹或压缩包；也支持 etcd 的 Raft 状态跟踪（.ndjson）和 6.5840 实验的日志。',
   reading: (percent) => `正在读取：${percent} %`,
   cancel: '取消',
 
   problem: {
-    empty: (lines) => `读取了 ${lines} 行，但没有一行来自 etcd 或 6.5840 实验。请打开 etcd 成员的日志，或在下方描述你自己实验的日志格式。`,
+    empty: (lines) => `读取了 ${lines} 行，但没有一行来自 etcd 或 6.5840 实验。请打开 etcd 成员的日志。`,
     'no-fit': () => '符合该格式的行中没有候选人或领导者的信息。请将格式与日志中的一行对照。',
-    unreadable: (name) => `无法读取 ${name}。请重新选择。`,
-    'too-large': () => '文本超过 2 GB。请只打开事故前后几小时的日志。',
-    'too-many': (most) => `一次最多 ${most} 个文件。`,
     'bad-link': () => '链接已损坏：无法读取其中的报告。请重新索取。',
     stopped: () => '读取日志的 worker 已停止，可能是内存不足。请只打开事故前后几小时的日志。',
   },
 
+  refusal: {
+    program: (name) => `这是 ${name} 的日志，目前还无法读取。只支持 etcd 和内嵌其 Raft 库的程序。`,
+    groups: (names) =>
+      `这些日志来自多个 Raft 组${after('：', names.slice(0, 5).join('、'))}${names.length > 5 ? '等' : ''}。它们的任期和投票互不相关。请每次只打开一个组或一个集群的日志。`,
+  },
+
+  certainty: {
+    prefixed: (sentence) => `很可能：${sentence}`,
+    shown: (who) => `日志已证实。${after('', who, ' 的日志可以说明原因。')}`,
+    likely: (who) => `很可能如此，但尚未证实。${who === '' ? '所有成员更长时间的日志或主机的系统日志' : `${who} 当时的日志`}可以确定。`,
+    unknown: (who) => `日志没有显示原因。${who === '' ? '各主机的系统日志' : `${who} 的日志`}或许可以说明。`,
+    changeNothing: '先不要做任何更改：这些日志还不够。请先打开该成员的完整日志。',
+  },
+
+  input: {
+    title: '文件',
+    columns: ['文件', '读取行数', '已识别', '成员', '时间范围'],
+    notEtcd: '没有 etcd 的日志行',
+    unknownMember: '成员未知',
+    empty: '空文件',
+    document: (path) => `已跳过 ${path}：它是文档，不是日志。`,
+    unread: (files) => `有 ${files} 个文件被跳过、不完整或无法识别，见下方“文件”。`,
+    more: (files) => `另有 ${files} 个文件未列出。`,
+  },
+
+  markdown: { copy: '复制为 Markdown', copied: '已复制为 Markdown', title: '故障报告', columns: ['时间', '事件'] },
+
   format: {
+    hint: '如果是实验的日志，请在下方描述其格式。',
     title: '6.5840：自定义的日志格式',
     label: '行格式',
     how: '复制日志中的一行，把会变化的部分换成花括号中的名称：{member} 是服务器的编号，{text} 是发生的事情；如果行中有时间和任期，则用 {time} 和 {term}；其他名称代表任意一个词。',
@@ -173,9 +237,11 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
 
   open: '显示报告',
   other: '打开其他日志',
-  missing: (who, wouldTell) => `缺少 ${who} 的日志，${who === wouldTell ? '该日志有助于查明原因' : '因此报告可能不完整'}。`,
+  missing: (who) => `缺少 ${who} 的日志，因此本报告可能不完整。`,
   quiet: '集群始终有领导者，这些日志中没有故障。',
   unclear: '从这些日志看不出发生了什么。',
+  sawNoLeader: (who, at) => `${who} 自 ${at} 起没有看到领导者。`,
+  cannotTell: '这些日志无法说明原因，也无法说明其他成员是否有领导者。',
   evidence: '作为依据的日志行',
   place: (file, line) => `${file}:${line}`,
   also: '其他发现',
@@ -183,12 +249,15 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   earlier: '成员要等选举超时之后才能发现领导者失联，所以写入可能在此前一两秒就已失败。',
   clocks: (who, by, isAhead) => `${who} 的时钟${isAhead ? '快' : '慢'} ${by}；这里的时间已校正。`,
   scope: (members, lines) => `${members} · ${lines} 行`,
+  localTime: '（日志所用的时区）',
   utc: 'UTC',
 
   timeline: {
     name: '时间线',
     leader: '领导者',
     none: '无领导者',
+    cutOff: '被隔离',
+    cutFrom: (who) => `与 ${who} 断开`,
     noLog: '无日志',
     is: {
       leader: '领导者',
@@ -205,6 +274,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   event: {
     elected: (who, term, votes) => `${who} 在任期 ${term} 成为领导者${after('，投票者：', votes)}。`,
     'no-leader': (lasted) => (lasted === '' ? '直到日志结束都没有领导者。' : `没有领导者，持续 ${lasted}。`),
+    'saw-no-leader': (who, lasted) => `${who} ${lasted === '' ? '直到其日志结束都' : `有 ${lasted} `}没有看到领导者。`,
     replaced: (who) => `${who} 的领导权立即转到另一个成员。`,
     started: (who) => `${who} 启动。`,
     ended: {

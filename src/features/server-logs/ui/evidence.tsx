@@ -34,36 +34,22 @@ export function Evidence({ places, files }: EvidenceProps) {
 
 const AROUND = 6;
 
-/** Of a line in JSON what it says, without the time and the place in the source before it. */
-function messageIn(line: string): string {
-  const at = line.indexOf('"msg":"');
-  return at < 0
-    ? line
-    : line
-        .slice(at + 7)
-        .replace(/,"stacktrace":".*/, '')
-        .replaceAll(/["{}]/g, '')
-        .replaceAll(',', ', ')
-        .slice(0, 300);
-}
-
 function Line({ place, file }: { readonly place: Place; readonly file: string }) {
   const { serverLogs: words } = useWords(LOGS_WORDS);
   const members = useIncident(({ report }) => report?.members);
   const [isOpen, setOpen] = useState(false);
   const [found, setFound] = useState<Quote>();
   useEffect(() => void quote(place, AROUND).then(setFound), [place]);
-  const own = found?.lines[place.line - found.first] ?? '';
   return (
     <li>
       <button type="button" className={styles.line} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        <b>{words.place(file || words.pasted, place.line)}</b> <code>{withNames(messageIn(own), members ?? [])}</code>
+        <b>{words.place(file || words.pasted, place.line)}</b> <code>{withNames(found?.record ?? '', members ?? [])}</code>
       </button>
       {isOpen && found !== undefined && (
         <ol className={styles.around} start={found.first}>
           {found.lines.map((line, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: lines of a file stay in their places.
-            <li key={i} aria-current={found.first + i === place.line ? 'true' : undefined}>
+            <li key={i} value={found.first + i} hidden={line === ''} aria-current={found.first + i === place.line ? 'true' : undefined}>
               <code>{line}</code>
             </li>
           ))}

@@ -23,7 +23,7 @@ export function FormatField() {
     setLineFormat(written);
   };
   return (
-    <details className={styles.format} open={isKnown || problem === 'empty' || problem === 'no-fit'}>
+    <details className={styles.format} open={isKnown || problem === 'refused' || problem === 'no-fit'}>
       <summary>{words.title}</summary>
       <label>
         {words.label}

@@ -1,15 +1,13 @@
 /** The logs that are open: read by a worker, of which the page gets the report and the lines that it quotes. */
 import { create } from 'zustand';
-import type { Source } from '#input';
+import type { Input, InputFile, InputProblem, Source } from '#input';
 import { Beside } from '#session';
 import { broughtFor, openTab } from '#ui/tabs.ts';
 import {
-  decoderOf,
   LogReader,
   type LogsReply,
   type LogsRequest,
   type Micros,
-  MOST_FILES,
   type ObservedFrames,
   type Place,
   type Quote,
@@ -17,14 +15,18 @@ import {
 } from '../core/index.ts';
 import { lineFormat } from './line-format.ts';
 
-export type Problem = 'empty' | 'no-fit' | 'unreadable' | 'too-large' | 'too-many' | 'bad-link' | 'stopped';
+export type Problem =
+  | { readonly code: 'no-fit' | 'bad-link' | 'stopped' }
+  | { readonly code: 'unreadable'; readonly cause: InputProblem }
+  /** The files were read, but give no report. */
+  | { readonly code: 'refused'; readonly report: Report };
 
 type Shared = Extract<LogsReply, { readonly type: 'link' }>;
 
 interface Incident {
   /** 0 to 1; undefined: nothing is being read. */
   readonly progress: number | undefined;
-  readonly problem: { readonly code: Problem; readonly detail: string | number } | undefined;
+  readonly problem: Problem | undefined;
   readonly report: Report | undefined;
   /** It came by a link, without the lines. */
   readonly isLinked: boolean;
@@ -50,24 +52,22 @@ const store = create<Incident>(() => NOTHING);
 
 export const useIncident = store;
 
-let worker: Beside<LogsRequest<File>, LogsReply> | undefined;
+let worker: Beside<LogsRequest, LogsReply> | undefined;
 const quotes = new Map<number, (quote: Quote) => void>();
 let asked = 0;
 
-export function readFiles(files: readonly File[]): void {
-  if (files.length === 0) return;
-  if (files.length > MOST_FILES) return fail('too-many', MOST_FILES);
-  begin({ type: 'read', files, format: lineFormat() });
+export function readSources(sources: readonly Source[]): void {
+  if (sources.length > 0) begin({ type: 'read', sources, format: lineFormat() });
 }
 
-function begin(request: LogsRequest<File>): void {
+function begin(request: LogsRequest): void {
   close();
   store.setState({ progress: 0, isLinked: request.type === 'open' });
   worker = new Beside(() => new Worker(new URL('../core/logs-worker.ts', import.meta.url), { type: 'module' }), {
     // Of a large file; whoever waits can cancel.
     patience: undefined,
     heard,
-    failed: () => fail('stopped', ''),
+    failed: () => fail({ code: 'stopped' }),
   });
   worker.ask(request);
 }
@@ -130,42 +130,44 @@ function heard(reply: LogsReply): boolean {
       store.setState({ shared: reply });
       return false;
     case 'problem':
-      fail(reply.problem, reply.name);
+      fail({ code: reply.problem });
+      return false;
+    case 'unreadable':
+      fail({ code: 'unreadable', cause: reply.problem });
       return false;
     case 'report': {
       const { report } = reply;
-      if (report.members.length === 0) fail('empty', report.lines);
+      if (report.members.length === 0) fail({ code: 'refused', report });
       else store.setState({ progress: undefined, report, isOpen: true });
       return false;
     }
   }
 }
 
-function fail(code: Problem, detail: string | number): void {
+export function fail(problem: Problem): void {
   close();
-  store.setState({ problem: { code, detail } });
+  store.setState({ problem });
 }
 
-/** Files that were dropped on the page, if they begin as logs do. */
-export async function takeFiles(sources: readonly Source[]): Promise<boolean> {
-  const files = sources.flatMap((source) => ('blob' in source ? [source.blob as File] : []));
-  const heads = await Promise.all(files.map((file) => file.slice(0, HEAD).arrayBuffer()));
-  if (!heads.every(isLog)) return false;
+/** Opens files that were dropped on the page, if some begin as logs do. */
+export async function takeFiles(sources: readonly Source[], input: Input): Promise<boolean> {
+  if (!input.files.some(isLog)) return false;
   openTab('server-logs');
-  readFiles(files);
+  readSources(sources);
   return true;
 }
 
-const HEAD = 65_536;
-
-/** Packed, or with lines that have a time. */
-function isLog(head: ArrayBuffer): boolean {
-  const [first, second] = new Uint8Array(head);
-  if (first === 0x1f && second === 0x8b) return true;
+/** A log of another Raft implementation counts too, so that it is refused by name. */
+function isLog(file: InputFile): boolean {
+  if (file.kind !== 'text' && file.kind !== 'json') return false;
   const reader = new LogReader(Date.now() * 1_000);
+  const head = file.preview();
   reader.open('');
-  reader.feed(decoderOf(new Uint8Array(head)).decode(head));
-  return reader.end().streams.some(({ facts, moments }) => facts.length + moments.length > 0);
+  reader.feed(head);
+  // A system's log may begin with other programs.
+  return (
+    reader.end().counts.some(({ understood, program }) => understood > 0 || program !== undefined) || /^.{0,40}\d\d:\d\d:\d\d/.test(head)
+  );
 }
 
 const link = broughtFor('server-logs');

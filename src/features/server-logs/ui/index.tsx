@@ -4,7 +4,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { showInstead } from '#ui/instead.ts';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { clockOf, findingText } from '../view/index.ts';
+import { clockOf, findingText, noFindingText } from '../view/index.ts';
 import { close, showReport, useIncident } from './incident.ts';
 import { Intake } from './intake.tsx';
 import { Observed } from './observed.tsx';
@@ -35,7 +35,7 @@ function Short({ report }: { readonly report: Report }) {
   const [main] = report.findings;
   return (
     <>
-      <p className={styles.short}>{main === undefined ? words.unclear : findingText(text, main, clockOf(report)).says}</p>
+      <p className={styles.short}>{main === undefined ? noFindingText(text, report) : findingText(text, main, clockOf(report)).says}</p>
       <div className={styles.ways}>
         <Button kind="strong" onClick={() => showReport(true)}>
           {words.open}

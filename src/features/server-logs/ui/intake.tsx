@@ -1,18 +1,30 @@
 /** The way in: files that are dropped or chosen, or pasted text; then how far the reading is. */
 import { type ClipboardEvent, type DragEvent, useRef, useState } from 'react';
+import { InputError, type Source, sourcesOfDrop, sourcesOfFiles } from '#input';
 import { TRACE_FORMAT } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWork } from '#ui/export/work.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { openFile } from '#ui/share/open-file.ts';
-import { LOGS_WORDS } from '../text/index.ts';
+import { type IncidentText, LOGS_WORDS } from '../text/index.ts';
+import { refusalText, skippedText } from '../view/index.ts';
+import { Accounts } from './accounts.tsx';
 import { FormatField } from './format-field.tsx';
-import { close, readFiles, useIncident } from './incident.ts';
+import { close, fail, type Problem, readSources, useIncident } from './incident.ts';
 import styles from './server-logs.module.css';
 
 /** Characters. */
 const HEAD = 60;
+
+function problemText(text: IncidentText, problem: Problem): string | undefined {
+  const { serverLogs: words } = text;
+  if (problem.code === 'unreadable') return skippedText(text, problem.cause);
+  if (problem.code !== 'refused') return words.problem[problem.code]();
+  const { report } = problem;
+  const mayBeLab = report.groups.length === 0 && report.accounts.every(({ program }) => program === undefined);
+  return words.sentences([refusalText(text, report) ?? '', ...(mayBeLab ? [words.format.hint] : [])]);
+}
 
 export function Intake() {
   const text = useWords(LOGS_WORDS);
@@ -21,6 +33,7 @@ export function Intake() {
   const { said, say, run } = useWork();
   const { progress, problem } = useIncident();
   const input = useRef<HTMLInputElement>(null);
+  const folder = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
   if (progress !== undefined) {
     const percent = Math.floor(100 * progress);
@@ -32,15 +45,16 @@ export function Intake() {
       </div>
     );
   }
-  const open = (files: readonly File[]) =>
+  const open = (sources: readonly Source[]) =>
     run(async (stop) => {
-      const [file, ...others] = files;
+      const [first, ...others] = sources;
+      const file = first !== undefined && 'blob' in first && first.blob instanceof File ? first.blob : undefined;
       // A run of the simulator has all that its own trace tells, and more.
       const head = await file
         ?.slice(0, HEAD)
         .text()
         .catch(() => '');
-      if (file === undefined || others.length > 0 || !head?.includes(TRACE_FORMAT)) return readFiles(files);
+      if (file === undefined || others.length > 0 || !head?.includes(TRACE_FORMAT)) return readSources(sources);
       await openFile(session, text, file, say, stop);
     });
   const over = (event: DragEvent) => {
@@ -50,23 +64,27 @@ export function Intake() {
   const drop = (event: DragEvent) => {
     event.preventDefault();
     setOver(false);
-    void open([...event.dataTransfer.files]);
+    sourcesOfDrop(event.dataTransfer).then(open, (error) => {
+      if (!(error instanceof InputError)) throw error;
+      fail({ code: 'unreadable', cause: error.problem });
+    });
   };
   const paste = (event: ClipboardEvent) => {
     const { files } = event.clipboardData;
     const pasted = event.clipboardData.getData('text');
     if (files.length === 0 && pasted.trim() === '') return;
     event.preventDefault();
-    void open(files.length > 0 ? [...files] : [new File([pasted], '')]);
+    void open(sourcesOfFiles(files.length > 0 ? files : [new File([pasted], '')]));
   };
   return (
     <>
       <p>{words.about}</p>
       {problem !== undefined && (
         <p className={styles.problem} role="alert">
-          {words.problem[problem.code](problem.detail as never)}
+          {problemText(text, problem)}
         </p>
       )}
+      {problem?.code === 'refused' && problem.report.files[0] !== '' && <Accounts report={problem.report} />}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: files can be chosen by the button inside, too. */}
       <div className={styles.drop} data-over={isOver} onDragOver={over} onDragLeave={() => setOver(false)} onDrop={drop}>
         <strong>{words.drop}</strong>
@@ -79,7 +97,16 @@ export function Intake() {
           multiple
           hidden
           aria-label={words.choose}
-          onChange={({ target }) => void open([...(target.files ?? [])])}
+          onChange={({ target }) => void open(sourcesOfFiles(target.files ?? []))}
+        />
+        <Button onClick={() => folder.current?.click()}>{words.chooseFolder}</Button>
+        <input
+          ref={folder}
+          type="file"
+          hidden
+          {...{ webkitdirectory: '' }}
+          aria-label={words.chooseFolder}
+          onChange={({ target }) => void open(sourcesOfFiles(target.files ?? []))}
         />
         <textarea rows={1} aria-label={words.paste} placeholder={words.paste} value="" onChange={() => undefined} onPaste={paste} />
       </div>

@@ -1,16 +1,19 @@
 /** The report of an incident: the cause and what to do, the timeline, the lines that prove it, and all that happened. */
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import type { Report, ReportedFinding } from '../core/index.ts';
+import { copyText } from '#ui/share/copy.ts';
+import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { clockOf, eventText, findingText, lengthText } from '../view/index.ts';
+import { clockNotes, clockOf, dateText, eventText, findingText, markdownOf, missingText, noFindingText } from '../view/index.ts';
+import { Accounts } from './accounts.tsx';
 import { Evidence } from './evidence.tsx';
-import { close, showMoment, showReport } from './incident.ts';
+import { close, quote, showMoment, showReport, useIncident } from './incident.ts';
 import { MomentButton, WithMoments } from './moment.tsx';
 import { PlayButton } from './replay.tsx';
+import own from './report.module.css';
 import styles from './server-logs.module.css';
 import { Share } from './share.tsx';
 import { Timeline } from './timeline.tsx';
@@ -18,21 +21,24 @@ import { Timeline } from './timeline.tsx';
 export function ReportDialog({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { serverLogs: words } = text;
-  const { members, findings, leading, lines } = report;
+  const { members, findings, lines } = report;
   const [main, ...others] = findings;
-  const missing = members.filter(({ isMissing }) => isMissing).map(({ label }) => label);
-  const isQuiet = missing.length === 0 && leading.length > 0 && leading.every(({ leader }) => leader !== undefined);
+  const missing = missingText(text, report);
+  const unread =
+    report.accounts.filter(({ understood }) => understood === 0).length +
+    report.skipped.filter(({ code }) => code !== 'system' && code !== 'document').length;
   return (
     <Dialog title={words.title} onClose={() => showReport(false)} className={styles.report}>
+      <p className={styles.hint}>{dateText(text, report)}</p>
       {main === undefined ? (
-        <p className={styles.main}>{isQuiet ? words.quiet : words.unclear}</p>
+        <p className={styles.main}>{noFindingText(text, report)}</p>
       ) : (
         <Finding finding={main} report={report} isMain />
       )}
-      {missing.length > 0 && (
+      {(missing !== undefined || unread > 0) && (
         <p className={styles.missing}>
           <Icon name="alert" size={16} />
-          {words.missing(words.and(missing), words.and(main?.wouldTell ?? []))}
+          {words.sentences([missing ?? '', unread === 0 ? '' : words.input.unread(unread)].filter(Boolean))}
         </p>
       )}
       <Timeline report={report} onChoose={showMoment} />
@@ -56,6 +62,7 @@ export function ReportDialog({ report }: { readonly report: Report }) {
         </section>
       )}
       {report.events.length > 0 && <Happened report={report} />}
+      <Accounts report={report} />
       <p className={styles.hint}>
         {words.scope(words.and(members.map(({ label }) => label)), lines)} · {words.privacy}
       </p>
@@ -80,9 +87,32 @@ function Actions({ report }: { readonly report: Report }) {
         <Button aria-expanded={isSharing} onClick={() => setSharing(!isSharing)}>
           {words.share.open}
         </Button>
+        <CopyButton report={report} />
         <Button onClick={close}>{words.other}</Button>
       </div>
       {isSharing && <Share />}
+    </>
+  );
+}
+
+/** Copies the report as Markdown. The lines are fetched beforehand, because browsers allow copying only during the click. */
+function CopyButton({ report }: { readonly report: Report }) {
+  const text = useWords(LOGS_WORDS);
+  const { markdown: words } = text.serverLogs;
+  const isLinked = useIncident((state) => state.isLinked);
+  const [records, setRecords] = useState<ReadonlyMap<Place, string>>();
+  const [isCopied, setCopied] = useState<boolean>();
+  useEffect(() => {
+    const places = isLinked ? [] : report.findings.flatMap(({ proof }) => proof);
+    void Promise.all(places.map(async (place) => [place, (await quote(place, 0)).record] as const)).then((all) => setRecords(new Map(all)));
+  }, [report, isLinked]);
+  const markdown = () => markdownOf(text, report, (place) => records?.get(place));
+  return (
+    <>
+      <Button disabled={records === undefined} onClick={() => void copyText(markdown()).then(setCopied)}>
+        <span aria-live="polite">{isCopied ? words.copied : words.copy}</span>
+      </Button>
+      {isCopied === false && <textarea className={own.markdown} readOnly rows={8} aria-label={words.copy} value={markdown()} />}
     </>
   );
 }
@@ -95,7 +125,7 @@ interface FindingProps {
 
 /** The sentence of the main one, and what to do. */
 function Finding({ finding, report, isMain = false }: FindingProps) {
-  const { says, advice } = findingText(useWords(LOGS_WORDS), finding, clockOf(report));
+  const { says, advice, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report));
   return (
     <>
       {isMain && (
@@ -104,6 +134,9 @@ function Finding({ finding, report, isMain = false }: FindingProps) {
         </p>
       )}
       {advice !== undefined && <p className={styles.advice}>{advice}</p>}
+      <p className={own.basis} data-certainty={finding.certainty}>
+        {basis}
+      </p>
     </>
   );
 }
@@ -112,7 +145,6 @@ function Happened({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { serverLogs: words } = text;
   const clock = clockOf(report);
-  const wrong = report.members.filter(({ ahead }) => ahead !== 0);
   return (
     <section aria-label={words.happened}>
       <h3>{words.happened}</h3>
@@ -127,9 +159,9 @@ function Happened({ report }: { readonly report: Report }) {
         ))}
       </ol>
       {report.events.some(({ type }) => type === 'no-leader') && <p className={styles.hint}>{words.earlier}</p>}
-      {wrong.map(({ label, ahead }) => (
-        <p key={label} className={styles.hint}>
-          {words.clocks(label, lengthText(text, Math.abs(ahead)), ahead > 0)}
+      {clockNotes(text, report).map((note) => (
+        <p key={note} className={styles.hint}>
+          {note}
         </p>
       ))}
     </section>

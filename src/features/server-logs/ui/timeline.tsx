@@ -5,8 +5,8 @@ import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import type { Micros, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { type Bar, clockOf, lengthText, timelineDrawing } from '../view/index.ts';
-import styles from './server-logs.module.css';
+import { type Bar, clockOf, lengthText, type TimelineDrawing, timelineDrawing } from '../view/index.ts';
+import styles from './timeline.module.css';
 
 /** Pixels. */
 const LEADING = 34;
@@ -28,20 +28,22 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
   const { timeline: words } = text.serverLogs;
   const [box, { width }] = useBox();
   const drawing = useMemo(() => timelineDrawing(report, Math.max(1, width)), [report, width]);
-  const { about, leading, lanes, ticks, breaks, xOf, momentAt } = drawing;
+  const { about, leading, lanes, cuts, ticks, breaks, xOf, momentAt } = drawing;
   const clock = clockOf(report);
   const height = LEADING + GAP + LANE * lanes.length;
   const title = (who: string, { is, from, to }: Bar) => words.span(who, is === 'none' ? words.none : words.is[is], clock(from), clock(to));
   const leads = ({ is, leader = '', from, to, width: room }: Bar) => {
     const lasted = lengthText(text, to - from);
-    return (is === 'none' ? [`${words.none} ${lasted}`, lasted] : [leader]).find(({ length }) => (length + 1) * LETTER < room) ?? '';
+    const labels = is === 'none' ? [`${words.none} ${lasted}`, lasted] : [is === 'unknown' ? words.is.unknown : leader];
+    return labels.find(({ length }) => (length + 1) * LETTER < room) ?? '';
   };
+  const gaps = leading.filter(({ is }) => is === 'none');
   return (
     <section className={styles.timeline} aria-label={words.name}>
       <div className={styles.names} aria-hidden="true">
         <span style={{ height: LEADING, marginBottom: GAP }}>{words.leader}</span>
         {report.members.map(({ label }) => (
-          <bdi key={label} style={{ height: LANE, lineHeight: `${LANE}px` }}>
+          <bdi key={label} title={label} style={{ height: LANE, lineHeight: `${LANE}px` }}>
             {label}
           </bdi>
         ))}
@@ -69,11 +71,9 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
                 </text>
               </g>
             ))}
-            {leading
-              .filter(({ is }) => is === 'none')
-              .map(({ x, width: wide, from }) => (
-                <rect key={from} className={styles.without} x={x} y={LEADING} width={wide} height={height - LEADING} />
-              ))}
+            {gaps.map(({ x, width: wide, from }) => (
+              <rect key={from} className={styles.without} x={x} y={LEADING} width={wide} height={height - LEADING} />
+            ))}
             {lanes.map(({ label, bars }, i) =>
               bars.map((bar) => (
                 <rect
@@ -89,9 +89,25 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
                 </rect>
               )),
             )}
+            {cuts.map(({ lane, x, width: wide, from, to, peer }) => {
+              const label = peer === undefined ? words.cutOff : words.cutFrom(peer);
+              return (
+                <g key={`${lane} ${from}`} className={styles.cut}>
+                  <rect x={x} y={LEADING + GAP + LANE * lane + 1} width={wide} height={LANE - 2} rx={4}>
+                    <title>{words.span(lanes[lane]?.label ?? '', label, clock(from), clock(to))}</title>
+                  </rect>
+                  {(label.length + 1) * LETTER < wide && (
+                    <text x={x + wide / 2} y={LEADING + GAP + LANE * (lane + 0.5)}>
+                      {label}
+                    </text>
+                  )}
+                </g>
+              );
+            })}
             {report.members.map(
               ({ label, isMissing }, i) =>
                 isMissing &&
+                cuts.every(({ lane }) => lane !== i) &&
                 lanes[i]?.bars.every(({ is }) => is !== 'leader') && (
                   <text key={label} className={styles.noLog} x={width / 2} y={LEADING + GAP + LANE * (i + 0.5)}>
                     {words.noLog}
@@ -115,16 +131,40 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
           </svg>
         )}
       </div>
-      <p className={styles.legend}>
-        {(['leader', 'candidate', 'follower', 'down'] as const).map((is) => (
-          <span key={is}>
-            <i data-is={is} />
-            {words.is[is]}
-          </span>
-        ))}
-        {breaks.length > 0 && <span>{words.shortened}</span>}
-        {report.hasZone && <span>{text.serverLogs.utc}</span>}
-      </p>
+      <Legend drawing={drawing} hasZone={report.hasZone} />
     </section>
+  );
+}
+
+function Legend({ drawing: { leading, cuts, breaks }, hasZone }: { readonly drawing: TimelineDrawing; readonly hasZone: boolean }) {
+  const text = useWords(LOGS_WORDS);
+  const { timeline: words } = text.serverLogs;
+  const gaps = leading.filter(({ is }) => is === 'none');
+  // The legend names a gap that is too narrow for its own label.
+  const gapLegend =
+    gaps.length === 1 && gaps[0] !== undefined ? `${words.none} ${lengthText(text, gaps[0].to - gaps[0].from)}` : words.none;
+  return (
+    <p className={styles.legend}>
+      {(['leader', 'candidate', 'follower', 'down'] as const).map((is) => (
+        <span key={is}>
+          <i data-is={is} />
+          {words.is[is]}
+        </span>
+      ))}
+      {gaps.length > 0 && (
+        <span>
+          <i data-is="none" />
+          {gapLegend}
+        </span>
+      )}
+      {cuts.length > 0 && (
+        <span>
+          <i data-is="cut" />
+          {words.cutOff}
+        </span>
+      )}
+      {breaks.length > 0 && <span>{words.shortened}</span>}
+      {hasZone && <span>{text.serverLogs.utc}</span>}
+    </p>
   );
 }

@@ -1,4 +1,7 @@
 /** An incident in words, and its timeline. */
+
+export { markdownOf } from './markdown.ts';
 export { recordingOf, saidText } from './recording.ts';
+export { accountCells, clockNotes, dateText, missingText, noFindingText, refusalText, skippedText } from './report-text.ts';
 export { clockOf, eventText, findingText, fineClockOf, lengthText, withNames } from './sentences.ts';
 export { type Bar, type TimelineDrawing, timelineDrawing } from './timeline.ts';

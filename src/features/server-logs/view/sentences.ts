@@ -1,5 +1,5 @@
 /** What happened, in words. */
-import { isoTime, type Micros, type Report, type ReportedEvent, type ReportedFinding } from '../core/index.ts';
+import { type Code, isoTime, type Micros, type Report, type ReportedEvent, type ReportedFinding } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
 
 export type Clock = (at: Micros) => string;
@@ -10,6 +10,7 @@ const SHORT = 10 * SECOND;
 
 /** How times of this incident are written: to the second, with the day if there are several; to the millisecond if it was short. */
 export function clockOf({ from, to, isLab }: Pick<Report, 'from' | 'to' | 'isLab'>): Clock {
+  if (to === 0) return () => '--:--:--';
   if (isLab) return (at) => `${Math.round(at / 10_000) / 100} s`;
   // Traces of tests are over in seconds.
   if (to - from < SHORT) return (at) => isoTime(at).slice(11, 23);
@@ -43,11 +44,40 @@ export function withNames(line: string, members: Report['members']): string {
   return line.replace(ID, (id) => members.find(({ ids }) => ids.includes(id))?.label ?? id);
 }
 
-export function findingText(
-  text: IncidentText,
-  { code, from, to, members, count, span, how = 'several', isHarmless = false, reason, wouldTell }: Omit<ReportedFinding, 'proof'>,
-  clock: Clock,
-): { readonly says: string; readonly advice: string | undefined } {
+/** The findings whose advice removes a member or deletes data. It is given only if the finding is shown. */
+const DESTRUCTIVE = new Set<Code>([
+  'wal-corrupt',
+  'database-damaged',
+  'disk-error',
+  'member-data-lost',
+  'state-went-back',
+  'member-removed',
+]);
+
+export interface FindingText {
+  readonly says: string;
+  readonly advice: string | undefined;
+  /** Whether the lines show it or only make it likely, and which log would decide. */
+  readonly basis: string;
+}
+
+export function findingText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'>, clock: Clock): FindingText {
+  const {
+    code,
+    certainty,
+    from,
+    to,
+    members,
+    others,
+    count,
+    span,
+    how = 'several',
+    isHarmless = false,
+    reason,
+    problem,
+    wouldTell,
+  } = finding;
+  const isLikely = certainty === 'likely';
   const said = text.serverLogs.findings[code];
   const told = {
     who: text.serverLogs.and(members),
@@ -60,11 +90,19 @@ export function findingText(
     count: count ?? 0,
     how,
     isHarmless,
+    isLikely,
     reason,
+    problem,
+    others: text.serverLogs.and(others),
     wouldTell: text.serverLogs.and(wouldTell),
   };
-  const advice = typeof said?.advice === 'function' ? said.advice(told) : said?.advice;
-  return { says: said?.says(told) ?? code, advice };
+  const { certainty: words } = text.serverLogs;
+  const says = said?.says(told) ?? code;
+  const usual = typeof said?.advice === 'function' ? said.advice(told) : said?.advice;
+  const advice = DESTRUCTIVE.has(code) && isLikely ? words.changeNothing : usual;
+  if (code === 'unstable-leadership') return { says, advice, basis: words.unknown(told.wouldTell, wouldTell.length) };
+  if (!isLikely) return { says, advice, basis: words.shown(told.wouldTell, wouldTell.length) };
+  return { says: words.prefixed(says), advice, basis: words.likely(told.wouldTell, wouldTell.length) };
 }
 
 /** Microseconds: the others had elected before the old leader noticed. */
@@ -79,6 +117,8 @@ export function eventText(text: IncidentText, event: ReportedEvent): string {
       return event.lasted !== undefined && event.lasted < AT_ONCE
         ? words.replaced(event.member)
         : words['no-leader'](lengthText(text, event.lasted));
+    case 'saw-no-leader':
+      return words['saw-no-leader'](event.member, lengthText(text, event.lasted));
     case 'started':
       return words.started(event.member);
     case 'ended':

@@ -9,12 +9,16 @@ const SECOND = 1_000_000;
 const REPORT: Report = {
   files: ['m1.log'],
   lines: 1,
+  accounts: [],
+  skipped: [],
+  groups: [],
   from: 0,
   to: 24 * HOUR,
   hasZone: true,
   isLab: false,
   members: [{ label: 'm1', ids: [], isMissing: false, ahead: 0, spans: [{ from: 0, to: 24 * HOUR, is: 'follower' }] }],
   findings: [],
+  partitions: [],
   leading: [
     { from: 0, to: 12 * HOUR, leader: 'm1' },
     { from: 12 * HOUR, to: 12 * HOUR + SECOND / 2, leader: undefined },

@@ -20,6 +20,8 @@ export interface TimelineDrawing {
   readonly leading: readonly Bar[];
   /** In the order of the members. */
   readonly lanes: readonly { readonly label: string; readonly bars: readonly Bar[] }[];
+  /** One for each member of a partition. `lane` is the member's index. */
+  readonly cuts: readonly (Pick<Bar, 'x' | 'width' | 'from' | 'to'> & { readonly lane: number; readonly peer: string | undefined })[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
   /** Where more time passes than is drawn. */
   readonly breaks: readonly number[];
@@ -37,17 +39,17 @@ const TICK = 66;
 const TICK_WITH_DAY = 104;
 
 export function timelineDrawing(report: Report, width: number): TimelineDrawing {
-  const { leading, members, findings } = report;
+  const { leading, members, findings, partitions } = report;
   const [main] = findings;
   const about = main === undefined ? [] : [main.from, main.to ?? main.from].map((at) => Math.min(Math.max(at, report.from), report.to));
-  const turns = [...about, ...leading.flatMap(({ from, to }) => [from, to])];
+  const turns = [...about, ...[...leading, ...partitions].flatMap(({ from, to }) => [from, to])];
   const axis = axisOf(report, turns, width);
   const bar = ({ from, to }: { readonly from: Micros; readonly to: Micros }) => {
     const [x, end] = [xAt(axis, from), xAt(axis, to)];
     return { x, width: end - x, from, to };
   };
   const leadingBars = leading.map(
-    (each): Bar => ({ ...bar(each), is: each.leader === undefined ? 'none' : 'leader', leader: each.leader }),
+    (each): Bar => ({ ...bar(each), is: each.isUnknown ? 'unknown' : each.leader === undefined ? 'none' : 'leader', leader: each.leader }),
   );
   const [begin = 0, end = begin] = about.map((at) => xAt(axis, at));
   return {
@@ -58,6 +60,12 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
       const seen = spans.map((span): Bar => ({ ...bar(span), is: span.is })).filter((each) => each.width >= THINNEST);
       // Its own log would say so, too.
       return { label, bars: isMissing ? [...seen, ...leadingBars.filter(({ leader }) => leader === label)] : seen };
+    }),
+    cuts: partitions.flatMap(({ members: side, from, to, peer }) => {
+      const span = bar({ from: Math.max(from, report.from), to: Math.min(to, report.to) });
+      return side
+        .map((label) => ({ ...span, peer, lane: members.findIndex((member) => member.label === label) }))
+        .filter(({ lane }) => lane >= 0);
     }),
     ticks: ticksOf(report, axis, turns, width),
     breaks: breaksOf(axis),
@@ -121,7 +129,7 @@ function ticksOf(report: Report, axis: readonly Moment[], turns: readonly Micros
     const text = clock(at);
     const room = text.length > 8 ? TICK_WITH_DAY : TICK;
     const x = Math.min(Math.max(xAt(axis, at), room / 2), width - room / 2);
-    if (ticks.every((tick) => Math.abs(tick.x - x) >= room)) ticks.push({ x, text });
+    if (ticks.every((tick) => Math.abs(tick.x - x) >= room && tick.text !== text)) ticks.push({ x, text });
   }
   return ticks.sort((a, b) => a.x - b.x);
 }

@@ -9,9 +9,9 @@ export const clusterIdMismatch: Diagnosis = (run) => {
   const facts = written(run, 'other-cluster').map(({ fact }) => fact);
   const { count, until } = linesOf(facts);
   const [first] = facts;
-  const isAllThereIs = run.members.all.every(({ facts: own }) => own.every(({ type }) => type === 'other-cluster'));
-  if (first === undefined || (count <= FEW && !isAllThereIs)) return undefined;
-  return { from: first.at, to: until, members: oddOnes(run), count, proof: facts };
+  const isRemoval = written(run, 'removed').length + written(run, 'removed-for-good').length > 0;
+  if (first === undefined || (count <= FEW && isRemoval)) return undefined;
+  return { from: first.at, to: until, members: oddOnes(run), count, isLikely: count <= FEW, proof: facts };
 };
 
 /** Whose list of members, or token, differs from what most were started with. */

@@ -1,12 +1,12 @@
-/** A member's disk is slow to write. One slow write may be a pause that fell into the call; a row of them is the disk. */
-
+/** A member's disk is slow to write. Repeated slow writes show it; a single one may also be a pause that fell into the call. */
 import { type FactOf, untilOf } from '../facts.ts';
-import { groupsBy, largest } from '../lists.ts';
+import { firstFrom, groupsBy, largest } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
+import type { Micros } from '../time.ts';
 import { type Diagnosis, electionTimeout, endOfLeader, linesOf, listed, losses, settledAt } from './finding.ts';
 
-const ROW = 3;
+const REPEATED = 3;
 
 type SlowSync = FactOf<'slow-sync'>;
 
@@ -14,23 +14,37 @@ export const diskStalled: Diagnosis = (run) => {
   // While a cluster starts, all its disks are busy.
   const settled = settledAt(run);
   const slow = written(run, 'slow-sync').filter(({ fact }) => untilOf(fact) > settled);
-  const found = [...groupsBy(slow, ({ member }) => member)].flatMap(([member, own]) => {
+  const found = [...groupsBy(slow, ({ member }) => member)].map(([member, own]) => {
     const facts = own.map(({ fact }) => fact);
-    const { count } = linesOf(facts);
-    return count < ROW ? [] : [{ member, facts, count, isHarmless: !hasCostLeadership(run, member, facts) }];
+    return { member, facts, count: linesOf(facts).count, culprit: writeAcrossElection(run, member, facts) };
   });
-  const worst = found.find(({ isHarmless }) => !isHarmless) ?? found[0];
+  found.sort((a, b) => b.count - a.count);
+  const worst = found.find(({ culprit }) => culprit !== undefined) ?? found[0];
   if (worst === undefined) return undefined;
-  const { member, facts, count, isHarmless } = worst;
-  const span = largest(facts.map(({ took }) => took));
-  return { from: facts[0]?.at ?? 0, to: linesOf(facts).until, members: listed(member), count, span, isHarmless, proof: facts };
+  const { member, facts, count, culprit } = worst;
+  const isFew = count < REPEATED;
+  const first = (isFew ? culprit : undefined) ?? facts[0];
+  return {
+    from: first === undefined ? 0 : first.at - (isFew ? first.took : 0),
+    to: linesOf(facts).until,
+    members: listed(member),
+    count,
+    span: largest(facts.map(({ took }) => took)),
+    isHarmless: culprit === undefined,
+    isLikely: isFew,
+    proof: culprit === undefined ? facts : [culprit, ...facts],
+  };
 };
 
-/** It led, its process went on, and the others gave it up while it waited for its disk, or just after. */
-function hasCostLeadership(run: ObservedRun, member: Member | undefined, facts: readonly SlowSync[]): boolean {
+/** The write during which, or just after which, the member lost its leadership while its process went on. */
+function writeAcrossElection(run: ObservedRun, member: Member | undefined, facts: readonly SlowSync[]): SlowSync | undefined {
   const near = 2 * electionTimeout(run);
-  return losses(run).some((span) => {
-    const isMeanwhile = facts.some((fact) => fact.at - fact.took <= span.from && untilOf(fact) >= span.from - near);
-    return (member === undefined || span.after === member) && isMeanwhile && endOfLeader(run, span) === undefined;
-  });
+  const across = (at: Micros) => {
+    const [just, next] = [at - near, at].map((from) => firstFrom(facts, from, untilOf));
+    return [next, just].find((fact) => fact !== undefined && fact.at - fact.took <= at);
+  };
+  const lost = losses(run).filter((span) => (member === undefined || span.after === member) && endOfLeader(run, span) === undefined);
+  // Where no leader is known, the member's own elections are all there is.
+  const moments = run.reigns.length > 0 ? lost.map(({ from }) => from) : written(run, 'campaign').map(({ fact }) => fact.at);
+  return moments.map(across).find(Boolean);
 }

@@ -1,19 +1,21 @@
 /** What a diagnosis says, and what the diagnoses ask of a run. */
-import { countOf, type Fact, type FactOf, type Statement, untilOf } from '../facts.ts';
+import { countOf, type Fact, type FactOf, type Statement, type TlsProblem, untilOf } from '../facts.ts';
 import type { Leaderless } from '../leaders.ts';
-import { firstFrom, latestAt } from '../lists.ts';
-import type { Life } from '../lives.ts';
+import { between, firstFrom, latestAt } from '../lists.ts';
+import { hasEarlierProcess, type Life, LONGEST_SILENCE } from '../lives.ts';
 import type { Member } from '../members.ts';
-import { type ObservedRun, written } from '../run.ts';
+import { type ObservedRun, type Written, written } from '../run.ts';
 import { MINUTE, type Micros, SECOND } from '../time.ts';
 
 /** In the order in which one is the main one. */
 export const CODES = [
   'voted-twice',
   'wal-corrupt',
+  'database-damaged',
   'disk-error',
   'member-data-lost',
   'cluster-id-mismatch',
+  'tls-refused',
   'no-space',
   'quorum-lost',
   'disk-stalled',
@@ -23,7 +25,6 @@ export const CODES = [
   'link-cut',
   'member-cut-off',
   'half-open-link',
-  'tls-refused',
   'term-inflation',
   'state-went-back',
   'planned-restart',
@@ -44,8 +45,12 @@ export type Code = (typeof CODES)[number];
 /** What was done to the members. `readded`: removed, and added again with a new id. */
 export type Change = 'removed' | 'added' | 'replaced' | 'readded' | 'several';
 
+/** `shown`: the lines leave no other explanation. `likely`: they fit this one best, and more logs could overturn it. */
+export type Certainty = 'shown' | 'likely';
+
 export interface Finding {
   readonly code: Code;
+  readonly certainty: Certainty;
   readonly from: Micros;
   /** Undefined: one moment, or to the end of the logs. */
   readonly to?: Micros | undefined;
@@ -60,14 +65,20 @@ export interface Finding {
   readonly isHarmless?: boolean | undefined;
   /** What the process has written of its end. */
   readonly reason?: string | undefined;
-  /** Their logs are missing, and would tell whether it was this, or why. */
+  readonly problem?: TlsProblem | undefined;
+  /** Other members that it concerns: those cut off with a leader, the member that got no answers, or those that kept running. */
+  readonly others?: readonly Member[] | undefined;
+  /** Their logs are missing or do not cover the time, and would tell whether it was this, or why. */
   readonly wouldTell?: readonly Member[] | undefined;
   /** The lines that prove it, the best first. */
   readonly proof: readonly Fact[];
 }
 
+/** A finding is `shown` unless its diagnosis says `isLikely`. */
+export type Diagnosed = Omit<Finding, 'code' | 'certainty'> & { readonly isLikely?: boolean | undefined };
+
 /** `found`: what is known already, by the codes before this one. */
-export type Diagnosis = (run: ObservedRun, found: readonly Finding[]) => Omit<Finding, 'code'> | undefined;
+export type Diagnosis = (run: ObservedRun, found: readonly Finding[]) => Diagnosed | undefined;
 
 /** One of them is found, and did harm. */
 export const explains = (found: readonly Finding[], ...codes: readonly Code[]) =>
@@ -111,7 +122,7 @@ export function livesOf({ members, lives }: ObservedRun, member: Member): readon
 /** Its process runs, and no test of a lab has taken its network away. */
 export function isAlive(run: ObservedRun, member: Member, at: Micros): boolean {
   const life = latestAt(livesOf(run, member), at, ({ from }) => from);
-  const runs = life !== undefined && (life.to === undefined || at < life.to);
+  const runs = life === undefined ? hasEarlierProcess(livesOf(run, member)) : life.to === undefined || at < life.to;
   return runs && written(run, 'network').findLast((each) => each.member === member && each.fact.at <= at)?.fact.connected !== false;
 }
 
@@ -124,7 +135,37 @@ export function stoodStill(run: ObservedRun, member: Member, at: Micros): boolea
   const next = firstFrom(member.moments, at - timeout, (moment) => moment);
   // In a log of warnings all are silent.
   const tellsRoles = member.facts.some(({ type }) => type === 'role');
-  return tellsRoles && isAlive(run, member, at) && next !== undefined && next > at + 2.5 * timeout;
+  const isCovered = (member.moments[0] ?? at) < at + LONGEST_SILENCE && !member.isInterleaved && !startsAfter(run, member, at);
+  return tellsRoles && isCovered && isAlive(run, member, at) && next !== undefined && next > at + 2.5 * timeout;
+}
+
+/** Whether the member's log begins with a start after that moment. */
+export const startsAfter = (run: ObservedRun, member: Member, at: Micros): boolean => (livesOf(run, member)[0]?.from ?? at) > at;
+
+/** Whether the member's log has lines from before `from` to after `to`, so that what it does not say in between did not happen. */
+export function covers({ moments }: Member, from: Micros, to: Micros = from): boolean {
+  return (moments[0] ?? Number.POSITIVE_INFINITY) <= from && (moments.at(-1) ?? Number.NEGATIVE_INFINITY) >= to;
+}
+
+/** Whether the member has a log that reaches near that moment. An idle member may write nothing for minutes. */
+export const hasLogAt = (run: ObservedRun, member: Member, at: Micros): boolean =>
+  covers(member, at + LONGEST_SILENCE, at - LONGEST_SILENCE) && !startsAfter(run, member, at);
+
+/** The voters that have no log for that moment. */
+export const unseenAt = (run: ObservedRun, at: Micros): readonly Member[] => votersAt(run, at).filter((voter) => !hasLogAt(run, voter, at));
+
+/** Whether the logs leave open if the cluster had a leader at that moment. */
+export function isLeaderUnknown({ reigns }: ObservedRun, at: Micros): boolean {
+  const reign = latestAt(reigns, at, ({ from }) => from);
+  return reign === undefined || reign.isUnknown === true;
+}
+
+/** The failed and lost connections that a member logged between two moments, with their peers. */
+export function linkTroubles(run: ObservedRun, member: Member, from: Micros, to: Micros) {
+  return between(member.facts, from, to, ({ at }) => at).flatMap((fact) => {
+    const peer = fact.type === 'link-lost' || fact.type === 'link-failed' ? run.members.of(fact.peer) : undefined;
+    return peer === undefined ? [] : [{ peer, fact: fact as FactOf<'link-lost' | 'link-failed'> }];
+  });
 }
 
 /** Until then a new cluster is starting: leaders come and go, and nobody is harmed. */
@@ -153,9 +194,41 @@ export function endOfLeader(run: ObservedRun, { after, from, to }: Leaderless): 
   return last?.to !== undefined && last.to >= from - SECOND ? last : undefined;
 }
 
+/** Whether more than closed connections show that a process ended: its own last words, its next start, or a refused connection. */
+export function isEndShown(run: ObservedRun, member: Member, life: Life): boolean {
+  const { how, to = 0 } = life;
+  const next = livesOf(run, member).find(({ from }) => from > life.from);
+  if (how !== 'killed' || (next !== undefined && member.files.length > 0)) return true;
+  const isRefused = ({ fact }: Written<'link-failed'>) => fact.why === 'refused' && run.members.of(fact.peer) === member;
+  const failures = between(written(run, 'link-failed'), to - SECOND, next?.from ?? Number.POSITIVE_INFINITY, ({ fact }) => fact.at);
+  // Its own log ends just then, while the others go on.
+  return failures.some(isRefused) || (member.files.length > 0 && life.proof.length > 1);
+}
+
 /** As the members wrote it at their start; else etcd's own. */
 export function electionTimeout(run: ObservedRun): Micros {
   return written(run, 'settings').find(({ fact }) => fact.settings.electionTimeout)?.fact.settings.electionTimeout ?? SECOND;
+}
+
+/** The line in which a leader reports, at about that moment, that it missed its heartbeats for most of an election timeout. */
+export function lateHeartbeatNear(run: ObservedRun, leader: Member, at: Micros): FactOf<'late-heartbeat'> | undefined {
+  const timeout = electionTimeout(run);
+  const near = between(written(run, 'late-heartbeat'), at - 2 * timeout, at + MINUTE, ({ fact }) => fact.at);
+  return near.find(({ member, fact }) => member === leader && 2 * fact.late > timeout && fact.at - fact.late < at + timeout)?.fact;
+}
+
+/** The peers that closed or refused a member's connections in the minute before `from` or until `to`, and had not come back by `from`. */
+export function endedPeers(run: ObservedRun, member: Member, from: Micros, to: Micros): ReadonlyMap<Member, Fact> {
+  const ended = new Map<Member, Fact>();
+  for (const fact of between(member.facts, from - MINUTE, to, ({ at }) => at)) {
+    if (fact.type !== 'link-lost' && fact.type !== 'link-failed' && fact.type !== 'link-made') continue;
+    const peer = run.members.of(fact.peer);
+    if (peer === undefined) continue;
+    if (fact.type === 'link-made') {
+      if (fact.at <= from) ended.delete(peer);
+    } else if (!ended.has(peer) && (fact.why === 'refused' || (fact.why === 'ended' && fact.at <= from))) ended.set(peer, fact);
+  }
+  return ended;
 }
 
 /** Longer than an election takes when the others only had to notice. */
@@ -184,7 +257,9 @@ export function isLongAway(run: ObservedRun, answer: FactOf<'higher-term'>): boo
   if (by === undefined || by.files.length > 0) return by !== undefined && campaignedFor(by, answer.at) > longCampaign(run);
   const leader = run.members.of(answer.by ?? '');
   const own = leader?.facts.findLast(({ type, at }) => type === 'role' && at < answer.at);
-  const campaigns = own?.type === 'role' ? answer.term - own.term : undefined;
+  const ownTerm = answer.ownTerm ?? (own?.type === 'role' ? own.term : undefined);
+  const campaigns = ownTerm === undefined ? undefined : answer.term - ownTerm;
+  if (leader !== undefined && lateHeartbeatNear(run, leader, answer.at) !== undefined) return false;
   if (campaigns === 1 || (campaigns ?? 0) > 2) return campaigns !== 1;
   const near = <T extends Fact>({ fact }: { readonly fact: T }) => Math.abs(fact.at - answer.at) < MINUTE;
   const isRefused = written(run, 'answered').some(

@@ -2,7 +2,7 @@
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { type Micros, SECOND } from '../time.ts';
-import { type Diagnosis, isAlive, livesOf } from './finding.ts';
+import { covers, type Diagnosis, isAlive, livesOf } from './finding.ts';
 
 export const halfOpenLink: Diagnosis = (run) => {
   for (const member of run.members.all) {
@@ -15,8 +15,15 @@ export const halfOpenLink: Diagnosis = (run) => {
     const refused = written(run, 'link-failed').filter(({ fact }) => fact.why === 'refused' && fact.at >= first.at && isAbout(fact));
     const last = refused.at(-1)?.fact;
     if (last === undefined || hasNoticed(member, first.at, last.at) || restarts(run, member, first.at, last.at)) continue;
-    const wouldTell = member.files.length === 0 ? [member] : undefined;
-    return { from: first.at, to: last.at, members: [member], wouldTell, proof: [first, last] };
+    const wouldTell = covers(member, first.at, last.at) ? undefined : [member];
+    return {
+      from: first.at,
+      to: last.at,
+      members: [member],
+      isLikely: !covers(member, first.at, last.at),
+      wouldTell,
+      proof: [first, last],
+    };
   }
   return undefined;
 };

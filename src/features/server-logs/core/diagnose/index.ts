@@ -1,12 +1,13 @@
-/** Why it happened: every diagnosis that the lines prove, the main one first. */
+/** Why it happened: every diagnosis that the lines support, the main one first. */
 import { largest } from '../lists.ts';
 import type { ObservedRun } from '../run.ts';
 import { SECOND } from '../time.ts';
 import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
+import { databaseDamaged } from './database-damaged.ts';
 import { diskError } from './disk-error.ts';
 import { diskStalled } from './disk-stalled.ts';
-import { CODES, type Code, type Diagnosis, type Finding } from './finding.ts';
+import { CODES, type Code, type Diagnosis, type Finding, unseenAt } from './finding.ts';
 import { followerNeedsSnapshot } from './follower-needs-snapshot.ts';
 import { halfOpenLink } from './half-open-link.ts';
 import { healthyStart } from './healthy-start.ts';
@@ -35,6 +36,7 @@ import { walCorrupt } from './wal-corrupt.ts';
 const DIAGNOSES: Readonly<Record<Code, Diagnosis>> = {
   'voted-twice': votedTwice,
   'wal-corrupt': walCorrupt,
+  'database-damaged': databaseDamaged,
   'disk-error': diskError,
   'member-data-lost': memberDataLost,
   'cluster-id-mismatch': clusterIdMismatch,
@@ -68,11 +70,14 @@ const ENDS = new Set<Code>(['quorum-lost', 'leader-stalled', 'leader-cut-off', '
 
 function isAtEnd({ members }: ObservedRun, { from, to }: Pick<Finding, 'from' | 'to'>): boolean {
   const end = largest(members.all.map(({ moments }) => moments.at(-1) ?? 0));
-  return to === undefined && from > end - 2 * SECOND;
+  // An excerpt of a few seconds was chosen for what it shows.
+  const isLong = members.all.some(({ moments }) => (moments[0] ?? end) < end - 10 * SECOND);
+  return isLong && to === undefined && from > end - 2 * SECOND;
 }
 
 export function diagnose(run: ObservedRun): readonly Finding[] {
   const findings: Finding[] = [];
+  if (run.members.all.length === 0) return findings;
   for (const code of CODES) {
     const finding = DIAGNOSES[code](run, findings);
     if (finding === undefined) continue;
@@ -82,10 +87,13 @@ export function diagnose(run: ObservedRun): readonly Finding[] {
     const [first] = finding.members;
     // Why a process ended is in its own log.
     const isUnexplained = (code === 'leader-died' || code === 'member-died') && first !== undefined && run.missing.includes(first);
+    const { isLikely, ...rest } = finding;
+    const wouldTell = finding.wouldTell ?? (isUnexplained ? [first] : isLikely ? unseenAt(run, finding.from) : []);
     findings.push({
       code,
-      ...finding,
-      ...(isUnexplained ? { wouldTell: [first] } : {}),
+      certainty: isLikely ? 'likely' : 'shown',
+      ...rest,
+      ...(wouldTell.length > 0 ? { wouldTell } : {}),
       ...(isLast ? { isHarmless: true } : {}),
     });
   }

@@ -1,11 +1,18 @@
 /** The leader had no answer from a majority, though a majority was alive. */
+import { between } from '../lists.ts';
+import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
+import { MINUTE, type Micros } from '../time.ts';
 import {
+  type Diagnosed,
   type Diagnosis,
+  electionTimeout,
+  endedPeers,
   endOfLeader,
-  type Finding,
+  hasLogAt,
   isAlive,
   leaderAt,
+  linkTroubles,
   listed,
   losses,
   settledAt,
@@ -24,21 +31,40 @@ export const leaderCutOff: Diagnosis = (run) => {
     // The others may have elected a new one before it noticed.
     const own = run.elections.findLast(({ at, winner }) => winner === member && at <= fact.at);
     const next = run.elections.find(({ at, winner }) => winner !== member && at > (own?.at ?? fact.at));
-    return [{ from: fact.at, to: next?.at, members: listed(member, next?.winner), proof: [fact, ...(next?.proof ?? [])] }];
+    const timeout = electionTimeout(run);
+    const troubles = linkTroubles(run, member, fact.at - 3 * timeout, next?.at ?? fact.at + MINUTE);
+    const refusing = endedPeers(run, member, fact.at, next?.at ?? fact.at + MINUTE);
+    // A host that refuses a connection is reachable, and its process is not running.
+    if (2 * answering.filter((voter) => !refusing.has(voter)).length <= voters.length) return [];
+    // Only a majority that elects another leader meanwhile shows that it was running.
+    const isReplaced = fact.type === 'network' || (next !== undefined && !next.votes.includes(member) && next.at < fact.at + 5 * timeout);
+    const isWitnessed = (voter: Member) => hasLogAt(run, voter, fact.at) && next !== undefined && voter !== member;
+    const others = isReplaced ? voters.filter((voter) => isWitnessed(voter) && wasLeftBehind(voter, fact.at, timeout)) : [];
+    const timeouts = troubles.flatMap(({ fact: trouble }) => (trouble.why === 'silence' || trouble.why === 'unreachable' ? [trouble] : []));
+    const proof = [fact, ...(next?.proof ?? timeouts)];
+    const healed = member.facts.find((each) => each.at > fact.at && each.type === 'follows' && each.leader !== undefined)?.at;
+    const span = healed === undefined ? undefined : healed - fact.at;
+    return [{ from: fact.at, to: next?.at, members: listed(member, next?.winner), others, span, isLikely: !isReplaced, proof }];
   });
   const [first] = [...found, ...knownByOthers(run)];
   return first && { ...first, count: Math.max(1, found.length) };
 };
 
+/** Whether a member kept campaigning after the others had elected a new leader: it was on the old leader's side of the partition. */
+function wasLeftBehind({ facts }: Member, at: Micros, timeout: Micros): boolean {
+  const later = between(facts, at - 2 * timeout, at + 5 * timeout, (fact) => fact.at);
+  return later.some(({ type }) => type === 'campaign') && !later.some((fact) => fact.type === 'follows' && fact.leader !== undefined);
+}
+
 /** Its log is missing. It asks for votes when it is back: so it had run without a majority, where one that stood still hears the new leader at once. */
-function knownByOthers(run: ObservedRun): readonly Omit<Finding, 'code'>[] {
+function knownByOthers(run: ObservedRun): readonly Diagnosed[] {
   return losses(run).flatMap((span) => {
     const { after: old, from, to } = span;
     const next = to === undefined ? undefined : leaderAt(run, to);
     if (to === undefined || next === undefined || next === old || old.files.length > 0 || endOfLeader(run, span) !== undefined) return [];
     const asked = written(run, 'answered').find(({ fact }) => fact.at > to && run.members.of(fact.candidate) === old)?.fact;
-    return asked === undefined || leaderAt(run, asked.at) !== next
+    return asked === undefined || ![asked.at, asked.at - 3 * electionTimeout(run)].some((at) => leaderAt(run, at) === next)
       ? []
-      : [{ from, to, members: [old, next], proof: [asked, ...span.proof] }];
+      : [{ from, to, members: [old, next], span: asked.at - from, isLikely: true, proof: [asked, ...span.proof] }];
   });
 }

@@ -3,7 +3,7 @@
 import type { Life } from '../lives.ts';
 import type { Member } from '../members.ts';
 import { written } from '../run.ts';
-import { type Diagnosis, endOfLeader, leaderAt, listed, livesOf, losses } from './finding.ts';
+import { type Diagnosis, endOfLeader, isEndShown, leaderAt, listed, livesOf, losses } from './finding.ts';
 
 export const leaderDied: Diagnosis = (run, found) => {
   const deaths = losses(run).flatMap((span) => {
@@ -15,6 +15,7 @@ export const leaderDied: Diagnosis = (run, found) => {
       to: span.to,
       reason: life.how === 'crashed' ? lastWordsOf(life) : undefined,
       members: listed(span.after, next === span.after ? undefined : next),
+      isLikely: !isEndShown(run, span.after, life),
       proof: [...life.proof, ...span.proof],
     };
     return [death];
@@ -29,7 +30,7 @@ const onlyWarnings: Diagnosis = (run) => {
   for (const { member, fact } of written(run, 'late-heartbeat')) {
     const life = member && livesOf(run, member).findLast(({ from }) => from <= fact.at);
     if (member === undefined || life?.to === undefined || (life.how !== 'killed' && life.how !== 'crashed')) continue;
-    return { from: life.to, members: [member], proof: [...life.proof, fact] };
+    return { from: life.to, members: [member], isLikely: true, proof: [...life.proof, fact] };
   }
   return undefined;
 };
@@ -50,7 +51,8 @@ const unreachable: Diagnosis = (run) => {
     if (member === undefined || leader === undefined || leader.files.length > 0 || followed.get(member) !== leader) continue;
     const campaign = member.facts.find(({ type }) => type === 'campaign');
     if (campaign === undefined || run.elections.some(({ at }) => at > fact.at)) continue;
-    if (fact.why === 'refused' || fact.why === 'unreachable') return { from: fact.at, members: [leader], proof: [fact, campaign] };
+    if (fact.why === 'refused' || fact.why === 'unreachable')
+      return { from: fact.at, members: [leader], isLikely: true, proof: [fact, campaign] };
   }
   return undefined;
 };

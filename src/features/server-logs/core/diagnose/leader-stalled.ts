@@ -1,17 +1,21 @@
 /** The leader said nothing when the others gave up, and lived on: a machine that stood still. */
 import type { Fact } from '../facts.ts';
 import type { Election, Leaderless } from '../leaders.ts';
-import { between, firstFrom } from '../lists.ts';
+import { between, firstFrom, largest } from '../lists.ts';
+import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
-import { MILLISECOND, MINUTE, type Micros } from '../time.ts';
+import { MILLISECOND, MINUTE, type Micros, SECOND } from '../time.ts';
 import {
   campaignedFor,
+  covers,
   type Diagnosis,
   electionTimeout,
   endOfLeader,
   explains,
   factsOf,
+  hasLogAt,
   isLongAway,
+  lateHeartbeatNear,
   leaderAt,
   listed,
   livesOf,
@@ -34,7 +38,7 @@ export const leaderStalled: Diagnosis = (run, found) => {
   const stalls = losses(run).flatMap((span): readonly Stall[] => {
     const { after: leader, to } = span;
     if (endOfLeader(run, span) !== undefined) return [];
-    if (leader.files.length === 0) return unheard(run, span);
+    if (!hasLogAt(run, leader, span.from)) return unheard(run, span);
     // The heir's log may be missing: others had followed it before the old leader woke up.
     const from = Math.min(span.from, successionOf(run, span)?.at ?? span.from);
     const near = between(leader.facts, from - 2 * timeout, (to ?? from) + 2 * timeout, ({ at }) => at);
@@ -49,10 +53,13 @@ export const leaderStalled: Diagnosis = (run, found) => {
     // An extract may be silent for hours, and who writes of the loss itself was there.
     const isThere = (momentFrom(from - MINUTE) ?? Number.POSITIVE_INFINITY) < from + MINUTE;
     const isAway = isSilent && isThere && next !== from;
-    const isLate = by === undefined ? isAway : deposed !== undefined && !isLongAway(run, deposed);
+    const late = lateHeartbeatNear(run, leader, from);
+    const isLate = by === undefined ? isAway || late !== undefined : deposed !== undefined && !isLongAway(run, deposed);
     if (!isLate) return [];
     // At least: it may have been silent before without any reason.
-    const stood = next === undefined || next - from < NOTICED ? undefined : next - from;
+    const stood = next === undefined || next - from < NOTICED ? late?.late : next - from;
+    // A log that ends before the others gave up shows nothing.
+    if (!covers(leader, Number.POSITIVE_INFINITY, from) && ended === undefined) return unheard(run, span);
     const heir = to === undefined ? undefined : leaderAt(run, to);
     return [
       {
@@ -60,13 +67,27 @@ export const leaderStalled: Diagnosis = (run, found) => {
         to,
         members: listed(leader, heir === leader ? undefined : heir),
         span: stood,
-        proof: [...(deposed === undefined ? [] : [deposed]), ...span.proof],
+        isLikely: !isPauseShown(run, leader, from),
+        wouldTell: covers(leader, from - timeout, from + AFTERMATH) ? [] : [leader],
+        proof: [...[late, deposed].filter((fact) => fact !== undefined), ...span.proof],
       },
     ];
   });
   const [first] = stalls;
   return first === undefined ? stoodStill(run, found) : { ...first, count: stalls.length };
 };
+
+/** A slow write is logged when it ends, so the log must go on for this long to rule one out. */
+const AFTERMATH = 3 * SECOND;
+
+/** The leader itself logs that it was late, and no slow write that would explain it. */
+function isPauseShown(run: ObservedRun, leader: Member, at: Micros): boolean {
+  const near = between(leader.facts, at - MINUTE, at + MINUTE, (fact) => fact.at);
+  const late = factsOf({ facts: near }, 'late-heartbeat').find((fact) => fact.at >= at - SECOND && 2 * fact.late > electionTimeout(run));
+  return (
+    late !== undefined && covers(leader, at, late.at + AFTERMATH) && !leader.isInterleaved && !near.some(({ type }) => type === 'slow-sync')
+  );
+}
 
 /** Who took over, in the next term in which there was a leader. */
 function successionOf(run: ObservedRun, { after, from }: Leaderless): Election | undefined {
@@ -89,8 +110,19 @@ function unheard(run: ObservedRun, span: Leaderless): readonly Stall[] {
     ({ member, fact }) =>
       fact.at > from - 2 * timeout && fact.at < to && member !== undefined && campaignedFor(member, fact.at) > longCampaign(run),
   );
-  if (hasAsked || isPlanned || isRemoved || isDeposed) return [];
-  return [{ from, to, members: [leader, heir], wouldTell: [leader], proof: span.proof }];
+  // A member that only voted cannot tell a silent leader from a transfer.
+  const hasTimedOut = [...written(run, 'campaign'), ...written(run, 'answered').filter(({ fact }) => fact.pre)].some(
+    ({ fact }) => isOn(fact) && fact.at <= to,
+  );
+  const isSilent = written(run, 'link-lost').some(
+    ({ fact }) => isOn(fact) && fact.why === 'silence' && run.members.of(fact.peer) === leader,
+  );
+  const terms = span.proof.flatMap((fact) => (fact.type === 'follows' ? [fact.term] : []));
+  const isInflated =
+    written(run, 'higher-term').some(({ fact }) => isOn(fact) && fact.term > (fact.ownTerm ?? fact.term) + 2) ||
+    largest(terms) > (terms[0] ?? 0) + 2;
+  if (hasAsked || isPlanned || isRemoved || isDeposed || isInflated || !(hasTimedOut || isSilent)) return [];
+  return [{ from, to, members: [leader, heir], isLikely: true, wouldTell: [leader], proof: span.proof }];
 }
 
 /** A majority stood still with it, so nobody could take its place: the others asked in vain until it sent its heartbeats, much too late. */
@@ -105,7 +137,15 @@ const stoodStill: Diagnosis = (run) => {
     // Who asks before and after it, too, has a trouble of its own.
     const isThen = near.every((campaign) => campaign.fact.at > from && campaign.fact.at < fact.at + longCampaign(run));
     if (asked === undefined || !isThen) continue;
-    return { from, to: fact.at, members: [member], span: fact.late, count: 1, proof: [fact, asked.fact] };
+    return {
+      from,
+      to: fact.at,
+      members: [member],
+      span: fact.late,
+      count: 1,
+      isLikely: !isPauseShown(run, member, from),
+      proof: [fact, asked.fact],
+    };
   }
   return undefined;
 };

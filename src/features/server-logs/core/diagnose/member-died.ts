@@ -1,9 +1,25 @@
 /** A member that did not lead was gone, again and again perhaps; the others went on. */
-import { type Code, type Diagnosis, endOfLeader, explains, livesOf, losses } from './finding.ts';
+import { type ObservedRun, written } from '../run.ts';
+import { MINUTE } from '../time.ts';
+import {
+  type Code,
+  type Diagnosed,
+  type Diagnosis,
+  endOfLeader,
+  explains,
+  hasLogAt,
+  isAlive,
+  isEndShown,
+  livesOf,
+  losses,
+  settledAt,
+  votersAt,
+} from './finding.ts';
 
 /** They say themselves why processes ended. */
 const EXPLAINED: readonly Code[] = [
   'wal-corrupt',
+  'database-damaged',
   'disk-error',
   'member-data-lost',
   'quorum-lost',
@@ -13,6 +29,21 @@ const EXPLAINED: readonly Code[] = [
   'membership-changed',
   'follower-needs-snapshot',
 ];
+
+/** A member without a log closes or refuses the connections of another, and does not come back. The count is 0 if its end itself was not seen. */
+function refusing(run: ObservedRun): Diagnosed | undefined {
+  // The members of a new cluster start one after another.
+  const settled = settledAt(run) + MINUTE;
+  const reconnected = new Map(written(run, 'link-made').map(({ fact }) => [fact.peer, fact.at]));
+  for (const { fact } of [...written(run, 'link-failed'), ...written(run, 'link-lost')]) {
+    const peer = run.members.of(fact.peer);
+    if (peer === undefined || fact.at < settled || hasLogAt(run, peer, fact.at) || !votersAt(run, fact.at).includes(peer)) continue;
+    if (fact.why !== 'refused' && !(fact.why === 'ended' && fact.type === 'link-lost')) continue;
+    if ((reconnected.get(fact.peer) ?? 0) > fact.at) continue;
+    return { from: fact.at, members: [peer], count: fact.why === 'refused' ? 0 : 1, isLikely: true, wouldTell: [peer], proof: [fact] };
+  }
+  return undefined;
+}
 
 export const memberDied: Diagnosis = (run, found) => {
   if (explains(found, ...EXPLAINED)) return undefined;
@@ -27,7 +58,7 @@ export const memberDied: Diagnosis = (run, found) => {
     }),
   );
   const [first] = ends.sort((a, b) => a.at - b.at);
-  if (first === undefined) return undefined;
+  if (first === undefined) return explains(found, 'half-open-link', 'planned-restart', 'waiting-for-members') ? undefined : refusing(run);
   const own = ends.filter(({ member }) => member === first.member);
   const last = own.at(-1)?.life;
   const back = livesOf(run, first.member).find(({ from }) => from > (last?.to ?? from))?.from;
@@ -37,5 +68,17 @@ export const memberDied: Diagnosis = (run, found) => {
   // Nobody has written of its end, but it starts again.
   const proof =
     seen.length > 0 ? seen : livesOf(run, first.member).flatMap(({ from, facts }) => (from > first.at ? facts.slice(0, 1) : []));
-  return { from: first.at, to: back, members: [first.member], count: own.length, reason, proof };
+  const voters = votersAt(run, first.at).filter((voter) => voter !== first.member);
+  const keptRunning = voters.every((voter) => hasLogAt(run, voter, first.at) && isAlive(run, voter, first.at));
+  const isLikely = !isEndShown(run, first.member, first.life);
+  return {
+    from: first.at,
+    to: back,
+    members: [first.member],
+    others: keptRunning ? voters : [],
+    count: own.length,
+    reason,
+    isLikely,
+    proof,
+  };
 };

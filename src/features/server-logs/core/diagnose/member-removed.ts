@@ -1,4 +1,5 @@
 /** A member that had been removed was started again with its old data. */
+import { isStart } from '../lives.ts';
 import { SECOND } from '../time.ts';
 import { type Diagnosis, factsOf, livesOf } from './finding.ts';
 
@@ -8,7 +9,9 @@ export const memberRemoved: Diagnosis = (run) => {
   for (const member of run.members.all) {
     for (const life of livesOf(run, member)) {
       const [start] = factsOf(life, 'raft-start');
-      if (life.how !== 'removed' || life.to === undefined || start === undefined || start.term === 0) continue;
+      if (life.how !== 'removed' || life.to === undefined || !isStart(life.facts) || start?.term === 0) continue;
+      // It was removed while it ran.
+      if (factsOf(life, 'published').length > 0) continue;
       if (life.to - life.from < SOON) return { from: life.to, members: [member], proof: life.proof };
     }
   }

@@ -3,7 +3,18 @@
 import { untilOf } from '../facts.ts';
 import { groupsBy, largest } from '../lists.ts';
 import { written } from '../run.ts';
-import { type Diagnosis, electionTimeout, explains, leaderAt, linesOf, listed, settledAt, votersAt } from './finding.ts';
+import {
+  type Diagnosis,
+  electionTimeout,
+  explains,
+  lateHeartbeatNear,
+  leaderAt,
+  linesOf,
+  listed,
+  losses,
+  settledAt,
+  votersAt,
+} from './finding.ts';
 
 const DELAYS = 5;
 /** Election timeouts. */
@@ -23,10 +34,12 @@ export const overloaded: Diagnosis = (run, found) => {
     if (first === undefined || replaced.some((member) => member === leader)) continue;
     const span = largest(facts.map((fact) => fact.late));
     // One delay is a line for each of the others.
-    const isOften = count >= DELAYS * (votersAt(run, first.at).length - 1);
+    const isOften = count >= DELAYS * Math.max(2, votersAt(run, first.at).length - 1);
     // Nobody noticed: all stood still together.
     if (!isOften && span < STOOD_STILL * electionTimeout(run)) continue;
-    return { from: first.at, to: until, members: listed(leader), count, span, proof: facts };
+    // It is not known to have kept its leadership.
+    if (losses(run).some((loss) => loss.after === leader && lateHeartbeatNear(run, loss.after, loss.from) !== undefined)) continue;
+    return { from: first.at, to: until, members: listed(leader), count, span, isLikely: !isOften, proof: facts };
   }
   return undefined;
 };

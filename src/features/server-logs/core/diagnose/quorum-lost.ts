@@ -1,9 +1,25 @@
 /** Fewer than a majority of the voters were alive: no leader, no writes. */
 
-import { firstFrom } from '../lists.ts';
+import { between, firstFrom } from '../lists.ts';
+import type { Member } from '../members.ts';
 import { written } from '../run.ts';
-import type { Micros } from '../time.ts';
-import { type Diagnosis, factsOf, isAlive, livesOf, losses, settledAt, stoodStill, votersAt } from './finding.ts';
+import { MINUTE, type Micros } from '../time.ts';
+import {
+  covers,
+  type Diagnosis,
+  endedPeers,
+  explains,
+  factsOf,
+  hasLogAt,
+  isAlive,
+  isEndShown,
+  leaderAt,
+  livesOf,
+  losses,
+  settledAt,
+  stoodStill,
+  votersAt,
+} from './finding.ts';
 
 export const quorumLost: Diagnosis = (run, found) => {
   const all = [gone, leaderStoodStill, majorityStoodStill].flatMap((each) => each(run, found) ?? []);
@@ -13,7 +29,7 @@ export const quorumLost: Diagnosis = (run, found) => {
 /** Their processes had ended. */
 const gone: Diagnosis = (run) => {
   const cuts = written(run, 'network').flatMap(({ fact }) => (fact.connected ? [] : [fact.at]));
-  if (run.voters[0]?.fact === undefined && cuts.length === 0) return undefined;
+  if (run.voters[0]?.fact === undefined && cuts.length === 0 && written(run, 'asked').length === 0) return undefined;
   const settled = settledAt(run);
   const ends = [...cuts, ...run.lives.flatMap((lives) => lives.flatMap(({ to }) => (to === undefined || to < settled ? [] : [to])))];
   for (const at of ends.sort((a, b) => a - b)) {
@@ -25,7 +41,9 @@ const gone: Diagnosis = (run) => {
     const away = awayAt(ends.findLast((end) => end >= at && end < firstBack) ?? at);
     const ended = away.flatMap((member) => livesOf(run, member).findLast(({ to }) => to !== undefined && to <= at) ?? []);
     const back = run.reigns.find(({ from, leader }) => from > at && leader !== undefined)?.from;
-    return { from: at, to: back, members: away, count: voters.length, proof: ended.flatMap(({ proof }) => proof.slice(0, 1)) };
+    const isShown = (member: Member) => livesOf(run, member).some((life) => life.to !== undefined && isEndShown(run, member, life));
+    const isLikely = cuts.length === 0 && !away.every(isShown);
+    return { from: at, to: back, members: away, count: voters.length, isLikely, proof: ended.flatMap(({ proof }) => proof.slice(0, 1)) };
   }
   return undefined;
 };
@@ -45,6 +63,7 @@ const leaderStoodStill: Diagnosis = (run) => {
       to,
       members: voters.filter((voter) => voter === leader || gone.includes(voter)),
       count: voters.length,
+      isLikely: true,
       proof: [...proof, ...ended],
     };
   }
@@ -61,22 +80,50 @@ const majorityStoodStill: Diagnosis = (run) => {
     if (fact.at < settled || still.length === 0 || 2 * away.length < voters.length) continue;
     const woken = still.flatMap(({ moments }) => firstFrom(moments, fact.at, (moment) => moment) ?? []);
     const to = run.reigns.find(({ from, leader: next }) => from > fact.at && next !== undefined)?.from;
-    return { from: fact.at, to, members: away, count: voters.length, span: Math.min(...woken) - fact.at, proof: [fact] };
+    return {
+      from: fact.at,
+      to,
+      members: away,
+      count: voters.length,
+      span: Math.min(...woken) - fact.at,
+      isLikely: !still.every((voter) => covers(voter, fact.at)),
+      proof: [fact],
+    };
   }
   return undefined;
 };
 
-/** The only log there is: it asks everybody for votes, and nobody answers. */
-const unanswered: Diagnosis = (run) => {
-  const [member, ...others] = run.members.all.filter(({ files }) => files.length > 0);
-  const [first] = member === undefined ? [] : factsOf(member, 'campaign');
-  if (member === undefined || first === undefined || others.length > 0 || run.missing.length === 0) return undefined;
-  const hearsSomebody = member.facts.some(
-    (fact) =>
-      fact.type === 'answered' ||
-      (fact.type === 'heard' && run.members.of(fact.from) !== member) ||
-      (fact.type === 'follows' && fact.leader !== undefined),
-  );
-  if (hearsSomebody) return undefined;
-  return { from: first.at, members: run.missing, count: run.missing.length + 1, proof: [first, ...factsOf(member, 'asked')] };
+/**
+ * A member asks for votes and no majority answers. That alone also fits a member that is cut off, so there must be more: the others
+ * refuse its connections, or it has not reached anybody since it started.
+ */
+const unanswered: Diagnosis = (run, found) => {
+  if (explains(found, 'tls-refused', 'cluster-id-mismatch') || settledAt(run) === Number.POSITIVE_INFINITY) return undefined;
+  for (const { member, from, to, fact } of run.withoutLeader) {
+    if (leaderAt(run, from) !== undefined && fact.type !== 'no-quorum') continue;
+    const until = to ?? Number.POSITIVE_INFINITY;
+    const own = between(member.facts, from - 1, until, ({ at }) => at);
+    const voters = votersAt(run, from);
+    const ended = endedPeers(run, member, from, until);
+    const refusing = voters.filter((voter) => ended.has(voter) || (voter !== member && !isAlive(run, voter, from)));
+    if (ended.size > 0 && 2 * refusing.length >= Math.max(3, voters.length)) {
+      const proof = [fact, ...refusing.flatMap((voter) => ended.get(voter) ?? [])];
+      return { from, to, members: refusing, others: [member], count: voters.length, isLikely: true, proof };
+    }
+    const silent = voters.filter((voter) => voter !== member);
+    const isHeard = own.some((each) => each.type === 'answered' || (each.type === 'heard' && run.members.of(each.from) !== member));
+    if (to !== undefined) continue;
+    const isStarting = member.facts.some(({ type }) => type === 'unpublished' || type === 'raft-start');
+    const hasFollowed = member.facts.some(({ type, at }) => type === 'follows' && at <= from + MINUTE);
+    if (isHeard || !isStarting || hasFollowed || silent.length === 0 || silent.some((voter) => hasLogAt(run, voter, from))) continue;
+    return {
+      from,
+      members: silent,
+      others: [member],
+      count: voters.length,
+      isLikely: true,
+      proof: [fact, ...factsOf(member, 'asked').slice(0, 4)],
+    };
+  }
+  return undefined;
 };

@@ -1,5 +1,6 @@
 /** A member's disk has forgotten a term, or entries: for one id both only grow, also across restarts. */
-import type { FactOf, MemberId } from '../facts.ts';
+import type { Fact, FactOf, MemberId } from '../facts.ts';
+import { SECOND } from '../time.ts';
 import type { Diagnosis } from './finding.ts';
 
 export const stateWentBack: Diagnosis = (run) => {
@@ -12,7 +13,12 @@ export const stateWentBack: Diagnosis = (run) => {
       const start = starts.get(fact.by);
       const isShorter = start !== undefined && fact.type === 'raft-start' && isBehind(fact, start);
       if (before !== undefined && (fact.term < before.term || isShorter)) {
-        return { from: fact.at, members: [member], count: before.term, proof: [before, fact] };
+        // Without a restart in between, the lines are out of order or an extract lacks the start.
+        const isRestart = (each: Fact) =>
+          (each.type === 'raft-start' || each.type === 'boot') && each.at > before.at && each.at < fact.at + SECOND;
+        const isShown = member.facts.some(isRestart);
+        if (!isShown && fact.at < before.at + 2 * SECOND) continue;
+        return { from: fact.at, members: [member], count: before.term, isLikely: !isShown, proof: [before, fact] };
       }
       highest.set(fact.by, fact);
       if (fact.type === 'raft-start') starts.set(fact.by, fact);

@@ -21,7 +21,13 @@ export const termInflation: Diagnosis = (run, found) => {
     );
     if (isStill) continue;
     if (isLongAway(run, fact) && leads(member, fact))
-      return { from: fact.at, members: [by, member], count: fact.term, proof: [fact, ...refused.map((answer) => answer.fact)] };
+      return {
+        from: fact.at,
+        members: [by, member],
+        count: fact.term,
+        isLikely: by.files.length === 0,
+        proof: [fact, ...refused.map((answer) => answer.fact)],
+      };
   }
   return undefined;
 };

@@ -1,18 +1,50 @@
-/** A member refuses the connections of others, since certificates do not fit or one side speaks without TLS. */
+/** Connections between members fail because a certificate is not accepted, or because one side does not use TLS. */
+import { type FactOf, untilOf } from '../facts.ts';
+import { groupsBy } from '../lists.ts';
 import { hostOf } from '../read/values.ts';
-import { written } from '../run.ts';
+import { type ObservedRun, written } from '../run.ts';
+import { MINUTE } from '../time.ts';
 import { type Diagnosis, linesOf, listed } from './finding.ts';
 
-/** Members try again several times a second; clients with a wrong certificate are no trouble of the cluster. */
+/** Members retry several times a second, so fewer rejections from a member's host may be a client's. */
 const FEW = 20;
 
 export const tlsRefused: Diagnosis = (run) => {
-  const hosts = new Set(written(run, 'known').map(({ fact }) => hostOf(fact.address ?? '')));
-  for (const member of run.members.all) {
-    const facts = written(run, 'tls-refused').flatMap((each) => (each.member === member && hosts.has(each.fact.host) ? each.fact : []));
-    const [first] = facts;
-    const { count, until } = linesOf(facts);
-    if (first !== undefined && count > FEW) return { from: first.at, to: until, members: listed(member), count, proof: facts };
-  }
-  return undefined;
+  const hosts = new Set(run.members.all.flatMap(({ address }) => (address === undefined ? [] : [hostOf(address)])));
+  // A rejection names the sender's IP address, which cannot be compared with a host name.
+  const knowsHosts = hosts.size >= run.members.all.length && [...hosts].every((host) => /^[\d.]{7,15}$|^\[/.test(host));
+  const dials = written(run, 'link-failed').filter(({ fact }) => fact.why === 'tls');
+  const rejections = written(run, 'tls-refused').filter(({ fact }) => fact.isPeer === true || !knowsHosts || hosts.has(fact.host));
+  const isAmongPeers = ({ fact }: (typeof rejections)[number]) =>
+    fact.isPeer === true || (hosts.has(fact.host) && !/^127\./.test(fact.host));
+  const ofPeers = rejections.filter(isAmongPeers);
+  const isShown = dials.length > 0 || linesOf(ofPeers.map(({ fact }) => fact)).count > FEW;
+  const all = [...dials, ...(isShown ? ofPeers : rejections)].sort((a, b) => a.fact.at - b.fact.at);
+  const [first] = all;
+  if (first === undefined) return undefined;
+  const facts = all.map(({ fact }): FactOf<'link-failed' | 'tls-refused'> => fact);
+  const { count, until } = linesOf(facts);
+  // The side that checks a certificate logs what is wrong with it; the other side only that it was rejected.
+  const clearest = facts.find(({ problem = 'other' }) => problem !== 'rejected' && problem !== 'other') ?? first.fact;
+  const writers = listed(...groupsBy(all, ({ member }) => member).keys());
+  const peers = listed(...new Set(dials.map(({ fact }) => run.members.of(fact.peer))));
+  return {
+    from: first.fact.at,
+    to: until,
+    members: writers,
+    others: peers.filter((peer) => !writers.includes(peer)),
+    count,
+    problem: clearest.problem,
+    isLikely: !isShown,
+    isHarmless: !isShown || !coincidesWithElections(run, facts),
+    proof: [clearest, ...facts],
+  };
 };
+
+/** TLS errors on another day do not explain an election. Without any election, they are the incident. */
+function coincidesWithElections(run: ObservedRun, facts: readonly FactOf<'link-failed' | 'tls-refused'>[]): boolean {
+  const campaigns = written(run, 'campaign');
+  const [first, last] = [facts[0], facts.at(-1)];
+  if (campaigns.length === 0 || first === undefined || last === undefined) return true;
+  return campaigns.some(({ fact }) => fact.at > first.at - MINUTE && fact.at < untilOf(last) + MINUTE);
+}

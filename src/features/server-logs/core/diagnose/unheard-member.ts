@@ -1,31 +1,107 @@
-/** A member whose log is missing, as the others' connections tell of it: nothing came from it for seconds, and then it was there again. */
-import { untilOf } from '../facts.ts';
-import { groupsBy } from '../lists.ts';
-import { written } from '../run.ts';
-import { type Code, type Diagnosis, isAlive, leaderAt, settledAt, votersAt } from './finding.ts';
+/** A member whose log is missing, as the others tell of it: connections to it time out, or its vote requests arrive while they have a leader. */
+import type { Fact } from '../facts.ts';
+import { between, groupsBy } from '../lists.ts';
+import type { Member } from '../members.ts';
+import { type ObservedRun, written } from '../run.ts';
+import { MINUTE, type Micros } from '../time.ts';
+import {
+  type Code,
+  type Diagnosed,
+  type Diagnosis,
+  electionTimeout,
+  explains,
+  type Finding,
+  hasLogAt,
+  isAlive,
+  isLeaderUnknown,
+  lateHeartbeatNear,
+  leaderAt,
+  listed,
+  losses,
+  settledAt,
+  votersAt,
+} from './finding.ts';
 
-const LED = new Set<Code>(['disk-stalled', 'leader-stalled', 'leader-cut-off', 'leader-died']);
+const LEADER_FAULTS = new Set<Code>(['disk-stalled', 'leader-stalled', 'leader-cut-off', 'leader-died']);
+/** Vote requests that show more than one missed heartbeat. */
+const REPEATED = 3;
 
 /** `isHeard`: some of the others, but not all, went on hearing it. */
 export const unheardMember =
   (isHeard: boolean): Diagnosis =>
   (run, found) => {
-    const settled = settledAt(run);
-    const lost = written(run, 'link-lost').filter(({ fact }) => fact.why === 'silence' && fact.at > settled);
-    for (const [member, own] of groupsBy(lost, ({ fact }) => run.members.of(fact.peer))) {
-      const [first] = own;
-      if (member === undefined || first === undefined || member.files.length > 0) continue;
-      // It had led, and that is told already.
-      if (found.some(({ code, members }) => LED.has(code) && members[0] === member)) continue;
-      const from = first.fact.at;
-      const leader = leaderAt(run, from);
-      const others = votersAt(run, from).filter((voter) => voter !== member && voter.files.length > 0 && isAlive(run, voter, from));
-      const missing = others.filter((other) => own.some((each) => each.member === other));
-      // Who is cut off misses the others, too: the leader is the one to ask.
-      if (leader === undefined || !missing.includes(leader) || others.length < 2 || missing.length < others.length !== isHeard) continue;
-      const back = written(run, 'link-made').find(({ fact }) => fact.at > from && run.members.of(fact.peer) === member)?.fact;
-      const members = isHeard ? [member, leader] : [member];
-      return { from, to: back && untilOf(back), members, count: 1, wouldTell: [member], proof: own.map(({ fact }) => fact) };
-    }
-    return undefined;
+    if (explains(found, 'cluster-id-mismatch', 'tls-refused', 'quorum-lost', 'link-cut', 'member-cut-off')) return undefined;
+    // A fault of the leader breaks connections and causes vote requests too.
+    const isExplained = (member: Member, at: Micros) =>
+      found.some((each) => LEADER_FAULTS.has(each.code) && each.isHarmless !== true && (each.members[0] === member || isDuring(each, at)));
+    const clues = [...timedOut(run), ...ignoredRequests(run)].filter(({ member, from }) => !isExplained(member, from));
+    const clue = clues.find(({ isOneLink }) => isOneLink) ?? clues[0];
+    if (clue === undefined || clue.isOneLink !== isHeard) return undefined;
+    const { member, from, to, proof, witnesses } = clue;
+    const members = isHeard ? listed(member, leaderAt(run, from)) : [member];
+    return { from, to, members, others: witnesses, count: 1, isLikely: true, wouldTell: [member], proof } satisfies Diagnosed;
   };
+
+const isDuring = ({ from, to = from }: Finding, at: Micros): boolean => at > from - MINUTE && at < to + MINUTE;
+
+interface Clue {
+  readonly member: Member;
+  readonly from: Micros;
+  readonly to: Micros | undefined;
+  /** Only its link to the leader failed. */
+  readonly isOneLink: boolean;
+  readonly witnesses: readonly Member[];
+  readonly proof: readonly Fact[];
+}
+
+function timedOut(run: ObservedRun): readonly Clue[] {
+  const settled = settledAt(run);
+  const troubles = [...written(run, 'link-lost'), ...written(run, 'link-failed')]
+    .filter(({ fact }) => (fact.why === 'silence' || fact.why === 'unreachable') && fact.at > settled)
+    .sort((a, b) => a.fact.at - b.fact.at);
+  const byPeer = groupsBy(troubles, ({ fact }) => run.members.of(fact.peer));
+  return [...byPeer].flatMap(([member, own]): readonly Clue[] => {
+    const from = own[0]?.fact.at ?? 0;
+    if (member === undefined || hasLogAt(run, member, from) || !isAlive(run, member, from)) return [];
+    const leader = leaderAt(run, from);
+    const witnesses = listed(...new Set(own.map((each) => each.member)));
+    // A witness without a leader may be the one that is cut off.
+    const isWitnessLost = run.withoutLeader.some(
+      (span) => witnesses.includes(span.member) && span.from <= from && (span.to ?? from) >= from,
+    );
+    const hadLed = losses(run).some((span) => span.after === member && Math.abs(span.from - from) < MINUTE);
+    const wasPaused = witnesses.some((witness) => lateHeartbeatNear(run, witness, from) !== undefined);
+    if (isWitnessLost || hadLed || wasPaused || (leader === undefined && !isLeaderUnknown(run, from))) return [];
+    const others = votersAt(run, from).filter((voter) => voter !== member && hasLogAt(run, voter, from) && isAlive(run, voter, from));
+    const isOneLink = witnesses.length === 1 && witnesses[0] === leader && others.length > 1;
+    const to = written(run, 'link-made').find(({ fact }) => fact.at > from && run.members.of(fact.peer) === member)?.fact.at;
+    return [{ member, from, to, isOneLink, witnesses, proof: own.map(({ fact }) => fact) }];
+  });
+}
+
+/** Requests that arrive one per election timeout come from a member that reaches the writer. A burst was held up in the network. */
+function ignoredRequests(run: ObservedRun): readonly Clue[] {
+  const [settled, timeout] = [settledAt(run), electionTimeout(run)];
+  const ignored = written(run, 'answered').filter(({ fact }) => fact.answer === 'ignored' && fact.at > settled);
+  return [...groupsBy(ignored, ({ fact }) => run.members.of(fact.candidate))].flatMap(([member, all]): readonly Clue[] => {
+    const from = all[0]?.fact.at ?? 0;
+    if (member === undefined || hasLogAt(run, member, from)) return [];
+    const byWitness = groupsBy(
+      between(all, from - 1, from + MINUTE, ({ fact }) => fact.at),
+      (each) => each.member,
+    );
+    const lists = [...byWitness].map(([witness, own]) => ({ witness, facts: own.map(({ fact }) => fact) }));
+    const isSpread = ({ facts }: (typeof lists)[number]) =>
+      facts.filter(({ at }, i) => at - (facts[i - 1]?.at ?? Number.NEGATIVE_INFINITY) > timeout / 2).length >= REPEATED;
+    const spread = lists.filter(isSpread);
+    const repeated = spread[0] ?? lists.find(({ facts }) => facts.length >= REPEATED);
+    const isHeardByLeader = (facts: readonly Fact[]) =>
+      (byWitness.get(leaderAt(run, from) ?? member)?.[0]?.fact.at ?? Number.POSITIVE_INFINITY) <= (facts[REPEATED - 1]?.at ?? from);
+    // If the leader hears its requests too, no link is cut in both directions.
+    if (repeated === undefined || (spread.length > 0 && isHeardByLeader(repeated.facts))) return [];
+    const isOneLink = spread.length > 0;
+    const last = repeated.facts.at(-1)?.at ?? from;
+    const begin = isOneLink ? from : from - repeated.facts.length * timeout;
+    return [{ member, from: begin, to: last, isOneLink, witnesses: listed(...byWitness.keys()), proof: repeated.facts }];
+  });
+}

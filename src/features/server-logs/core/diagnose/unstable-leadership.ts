@@ -1,6 +1,6 @@
 /** The leadership changes, and these lines do not show why. */
 import type { Fact } from '../facts.ts';
-import { type Diagnosis, endOfLeader, losses, settledAt } from './finding.ts';
+import { type Diagnosis, endOfLeader, losses, settledAt, unseenAt } from './finding.ts';
 
 const TERMS = 4;
 
@@ -17,8 +17,10 @@ export const unstableLeadership: Diagnosis = (run, found) => {
   const terms = [...first.values()].sort((a, b) => a.at - b.at);
   const [from, to] = [terms[0]?.at ?? 0, terms.at(-1)?.at ?? 0];
   // Why a process ends is said elsewhere.
-  const lost = losses(run).filter((span) => endOfLeader(run, span) === undefined);
-  const changes = Math.max(lost.length, terms.length < TERMS ? 0 : terms.length - 1);
+  const lost = losses(run).filter((span) => endOfLeader(run, span) === undefined && (!span.isUnknown || span.to !== undefined));
+  // A member that is cut off raises its term without any change of leader.
+  const hasLeaders = run.members.all.some(({ facts }) => facts.some((fact) => fact.type === 'follows' && fact.leader !== undefined));
+  const changes = Math.max(lost.length, terms.length < TERMS || !hasLeaders ? 0 : terms.length - 1);
   if (changes === 0 || terms.length === 0) return undefined;
-  return { from, to, members: [], count: changes, span: (to - from) / changes, proof: terms };
+  return { from, to, members: [], wouldTell: unseenAt(run, from), count: changes, span: (to - from) / changes, proof: terms };
 };

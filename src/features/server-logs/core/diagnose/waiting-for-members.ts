@@ -16,5 +16,12 @@ export const waitingForMembers: Diagnosis = (run) => {
   const [first] = early;
   if (first === undefined || early.length < ROW) return undefined;
   const members = [...new Set(early.flatMap(({ member }) => member ?? []))];
-  return { from: first.fact.at, to: leader?.at, members, count: leader?.term, proof: early.map(({ fact }) => fact) };
+  return {
+    from: first.fact.at,
+    to: leader?.at,
+    members,
+    count: leader?.term,
+    isLikely: run.missing.length > 0 || leader === undefined,
+    proof: early.map(({ fact }) => fact),
+  };
 };

@@ -1,8 +1,8 @@
 /** etcd's own lines as zap writes them, from 3.4 on: by their message, which is always the same text. */
 import type { Statement } from '../facts.ts';
 import type { Spoken } from './raft-lines.ts';
-import { addressOf, clusterOf, copyOf, durationOf, endOf, hostOf, IS_TLS, published, streamTrouble, troubleOf } from './values.ts';
-import { type Fields, fieldsOf } from './zap.ts';
+import { addressOf, clusterOf, durationOf, endOf, linkFailed, published, streamTrouble, tlsRefused, troubleOf } from './values.ts';
+import type { Fields } from './zap.ts';
 
 type Rule = (fields: Fields) => Statement | readonly Statement[] | undefined;
 
@@ -17,7 +17,7 @@ const noSpace: Rule = (fields) => ((fields.text('alarm') ?? 'NOSPACE') === 'NOSP
 
 const failed: Rule = (fields) => {
   const peer = fields.text('remote-peer-id') ?? fields.text('remote-member-id');
-  return peer === undefined ? undefined : { type: 'link-failed', peer, why: troubleOf(fields.text('error') ?? '') };
+  return peer === undefined ? undefined : linkFailed(peer, fields.text('error') ?? '', fields.text('address'));
 };
 
 const started: Rule = (fields) => {
@@ -43,8 +43,14 @@ const started: Rule = (fields) => {
   ];
 };
 
-const rejected: Rule = (fields) =>
-  IS_TLS.test(fields.text('error') ?? '') ? { type: 'tls-refused', host: hostOf(fields.text('remote-addr') ?? '') } : undefined;
+const rejected: (isPeer: boolean) => Rule = (isPeer) => (fields) =>
+  tlsRefused(fields.text('remote-addr') ?? '', fields.text('error') ?? '', isPeer);
+
+/** A line that gives the address of a member. */
+const located: (idField: string, urlsField: string) => Rule = (idField, urlsField) => (fields) => {
+  const [id, address] = [fields.text(idField), addressOf(fields.list(urlsField)[0] ?? '')];
+  return id === undefined || address === '' ? undefined : { type: 'known', id, address };
+};
 
 const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['Running: ', boot('running')],
@@ -75,7 +81,14 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
     'removed member',
     (fields) => {
       const id = fields.text('removed-remote-peer-id');
-      return id === undefined ? undefined : { type: 'removed', id };
+      const address = addressOf(fields.list('removed-remote-peer-urls')[0] ?? '');
+      if (id === undefined) return undefined;
+      return address === ''
+        ? { type: 'removed', id }
+        : [
+            { type: 'known', id, address },
+            { type: 'removed', id },
+          ];
     },
   ],
   [
@@ -97,8 +110,10 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
     (fields) => ({ type: 'late-heartbeat', late: durationOf(fields.text('exceeded-duration')) }),
   ],
   ['slow fdatasync', (fields) => ({ type: 'slow-sync', took: durationOf(fields.text('took')) })],
-  ['rejected connection', rejected],
-  ['rejected connection on peer endpoint', rejected],
+  ['rejected connection', rejected(false)],
+  ['rejected connection on peer endpoint', rejected(true)],
+  ['recovered/added member from store', located('recovered-remote-peer-id', 'recovered-remote-peer-urls')],
+  ['failed to publish local member to cluster through raft', () => ({ type: 'unpublished' })],
   ['request cluster ID mismatch', mismatch],
   ['request sent was ignored by remote peer due to cluster ID mismatch', mismatch],
   ['sending database snapshot', (fields) => ({ type: 'snapshot', way: 'sent', index: Number(fields.text('snapshot-index')) })],
@@ -107,16 +122,20 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
     (fields) => ({ type: 'snapshot', way: 'received', index: Number(fields.text('incoming-snapshot-index')) }),
   ],
   ['alarm raised', noSpace],
+  ['serving /health false due to an alarm', (fields) => (fields.text('alarm')?.includes('NOSPACE') ? { type: 'no-space' } : undefined)],
+  ['failed to apply request', (fields) => (/no space$|space exceeded/.test(fields.text('error') ?? '') ? { type: 'no-space' } : undefined)],
   ['message exceeded backend quota; raising alarm', noSpace],
 ]);
 
+export const ZAP_MESSAGES: ReadonlySet<string> = new Set(RULES.keys());
+
 /** What the line states; nothing, as a rule. */
-export function etcdStatements(message: string, line: string): readonly Spoken[] {
+export function etcdStatements(message: string, fields: Fields): readonly Spoken[] {
   const rule = RULES.get(message);
   if (rule === undefined) return [];
-  const fields = fieldsOf(copyOf(line));
   const found = rule(fields) ?? [];
   // A start does not know its id yet.
-  const by = fields.text('local-member-id') ?? fields.text('name');
+  const id = fields.text('local-member-id');
+  const by = id === undefined || id === '0' ? fields.text('name') : id;
   return ('type' in found ? [found] : found).map((says) => ({ by, says }));
 }

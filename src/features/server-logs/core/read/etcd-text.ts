@@ -1,7 +1,7 @@
 /** etcd's own lines as text, to 3.4: the values stand in the sentence. */
 import type { Statement } from '../facts.ts';
 import type { Spoken } from './raft-lines.ts';
-import { addressOf, clusterOf, durationOf, endOf, hostOf, IS_TLS, published, settings, streamTrouble, troubleOf } from './values.ts';
+import { addressOf, clusterOf, durationOf, endOf, hostOf, linkFailed, published, settings, streamTrouble, tlsRefused } from './values.ts';
 
 type Rule = (found: RegExpExecArray) => Statement | readonly Statement[] | undefined;
 
@@ -22,25 +22,21 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
   ['published ', /\{Name:\S{1,253} ClientURLs:\[[^\]\s]{0,300}/y, ([attributes]) => published(attributes)],
   [
     'added member ',
-    /([0-9a-f]{1,16}) \[([^\]\s]{0,300})/y,
-    ([, id = '', urls = '']) => [
+    /([0-9a-f]{1,16}) \[([^\]\s]{0,300})(.{0,400} from store)?/y,
+    ([, id = '', urls = '', isStored]) => [
       { type: 'known', id, address: addressOf(urls.split(',')[0] ?? '') },
-      { type: 'added', id },
+      ...(isStored === undefined ? [{ type: 'added', id } as const] : []),
     ],
   ],
   ['removed member ', /([0-9a-f]{1,16}) from cluster/y, ([, id = '']) => ({ type: 'removed', id })],
   ['failed to ', /(?:read|write|dial) [0-9a-f]{1,16} on .{1,300}/y, ([rest]) => streamTrouble(`failed to ${rest}`)],
   ['peer ', /([0-9a-f]{1,16}) became active/y, ([, peer = '']) => ({ type: 'link-made', peer })],
   ['established a TCP streaming connection with peer ', /([0-9a-f]{1,16}) \(/y, ([, peer = '']) => ({ type: 'link-made', peer })],
-  [
-    'health check for peer ',
-    /([0-9a-f]{1,16}) could not connect: (.{0,400})/y,
-    ([, peer = '', error = '']) => ({ type: 'link-failed', peer, why: troubleOf(error) }),
-  ],
+  ['health check for peer ', /([0-9a-f]{1,16}) could not connect: (.{0,400})/y, ([, peer = '', error = '']) => linkFailed(peer, error)],
   [
     'failed to reach the peerURL(',
-    /[^)]{1,300}\) of member ([0-9a-f]{1,16}) (.{0,400})/y,
-    ([, peer = '', error = '']) => ({ type: 'link-failed', peer, why: troubleOf(error) }),
+    /([^)]{1,300})\) of member ([0-9a-f]{1,16}) (.{0,400})/y,
+    ([, url, peer = '', error = '']) => linkFailed(peer, error, url),
   ],
   [
     'the clock difference against peer ',
@@ -53,11 +49,7 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
     ([, by]) => ({ type: 'late-heartbeat', late: durationOf(by) }),
   ],
   ['sync duration of ', /([\w.]{1,30})/y, ([, took]) => ({ type: 'slow-sync', took: durationOf(took) })],
-  [
-    'rejected connection from ',
-    /"([^"]{1,100})" \(error "([^"]{1,300})/y,
-    ([, from = '', error = '']) => (IS_TLS.test(error) ? { type: 'tls-refused', host: hostOf(from) } : undefined),
-  ],
+  ['rejected connection from ', /"([^"]{1,100})" \(error "(.{1,300})/y, ([, from = '', error = '']) => tlsRefused(from, error, false)],
   ['request cluster ID mismatch', /.*/y, () => ({ type: 'other-cluster', peer: undefined })],
   [
     'request sent was ignored (cluster ID mismatch: ',
@@ -66,6 +58,8 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
   ],
   ['start to send database snapshot ', /\[index: (\d{1,15})/y, ([, index]) => ({ type: 'snapshot', way: 'sent', index: Number(index) })],
   ['receiving database snapshot ', /\[index: ?(\d{1,15})/y, ([, index]) => ({ type: 'snapshot', way: 'received', index: Number(index) })],
+  ['publish error: ', /etcdserver: request timed out/y, () => ({ type: 'unpublished' })],
+  ['/health error due to ', /.{0,200}NOSPACE/y, () => ({ type: 'no-space' })],
   ['alarm NOSPACE raised', /.*/y, () => ({ type: 'no-space' })],
   ['applying raft message exceeded backend quota', /.*/y, () => ({ type: 'no-space' })],
   ['the member has been permanently removed', /.*/y, () => ({ type: 'removed-for-good' })],
@@ -74,8 +68,13 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
 /** `starting member 118dbe2082688029 in cluster 71bfcdeeaf211f5e`: the writer says who it is. */
 const ITSELF = /^(?:re)?starting member ([0-9a-f]{1,16}) in cluster /;
 
-/** Where the level is gone, as in a journal. */
-const LAST_WORDS = /^(?:panic: |walpb: crc mismatch|error validating peerURLs|member [0-9a-f]{1,16} has already been bootstrapped)/;
+/** How the messages of this file begin. */
+export const TEXT_BEGINNINGS: readonly string[] = [
+  ...RULES.map(([beginning]) => beginning),
+  'starting member ',
+  'restarting member ',
+  'panic: ',
+];
 
 /** What a line states; nothing, as a rule. */
 export function textStatements(message: string, isFatal: boolean): readonly Spoken[] {
@@ -89,6 +88,7 @@ export function textStatements(message: string, isFatal: boolean): readonly Spok
     if (says !== undefined)
       return ('type' in says ? [says] : says).map((each) => ({ by: each.type === 'name' ? each.name : undefined, says: each }));
   }
-  if (isFatal || LAST_WORDS.test(message) || message.endsWith(': input/output error')) return [{ by: undefined, says: endOf(message) }];
+  if (isFatal || message.startsWith('panic: ') || message.endsWith(': input/output error'))
+    return [{ by: undefined, says: endOf(message) }];
   return [];
 }

@@ -45,6 +45,7 @@ export class LabServers {
 
   /** Undefined: this is no line of a lab. */
   read(line: OpenLine): readonly Spoken[] | undefined {
+    if (this.#pattern === undefined && !PRETTY.test(line.text)) return undefined;
     const network = NETWORK.exec(line.text.replace(PRETTY, 'test S$2 '));
     const found = PRETTY.exec(line.text);
     if (found !== null) {

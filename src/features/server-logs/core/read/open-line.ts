@@ -1,53 +1,101 @@
-/** A line whose wrappers are being taken off: what is left of it, who is said to have written it, and when. */
-import { MINUTE, type Micros, SECOND, Stamp } from '../time.ts';
+/** What is known about the line that is being read: who wrote it, when, and whether it is etcd's. */
+import { MINUTE, type Micros, SECOND, Stamp, withYear } from '../time.ts';
 
 const QUARTER = 15 * MINUTE;
+const MAX_WRITER = 200;
+
+const quarters = (span: Micros): Micros => QUARTER * Math.round(span / QUARTER);
+
+/** What a prefix says besides its times. */
+export interface Origin {
+  readonly writer: string;
+  readonly program: string | undefined;
+  readonly isFatal: boolean;
+}
 
 /** One object serves all lines of a file. */
 export class OpenLine {
   text = '';
-  /** What the wrapper calls the writer: a host, a pod, a member of a test. */
+  /** What the wrappers call the writer, as words: a host, a pod, a member of a test. */
   writer = '';
-  /** NaN: the line has no time. */
+  /** The program that syslog or the journal names. */
+  program = '';
+  /** NaN if the line has no time. */
   at: Micros = Number.NaN;
   precision: Micros = SECOND;
   hasZone = false;
   hasYear = false;
-  /** The runtime has cut the line: the rest is in the next one of this writer. */
-  goesOn = false;
+  /** The only time is a wrapper's, which lacks its year or zone. */
+  isWrapperTime = false;
+  /** How far the record's own time is from such a wrapper's time. NaN unless the line has both. */
+  wrapperOffset: Micros = Number.NaN;
+  /** The record has whole seconds, and the fraction is a wrapper's. */
+  isRefined = false;
   isFatal = false;
-  /** Scratch for those who take wrappers off. */
+  /** `etcd`: only etcd or its Raft library writes such a line. `log`: it has the form of a log record, which other programs share. */
+  kind: 'etcd' | 'log' | undefined;
+  /** The record's `local-member-id`. */
+  memberId: string | undefined;
+  /** The Raft group, in programs that run several. */
+  group: string | undefined;
+  /** The record without its wrappers and header. */
+  message = '';
+  /** Scratch space for reading times. */
   readonly stamp = new Stamp();
+  /** Prefixes that have been read, without their times. */
+  readonly origins = new Map<string, Origin>();
+  readonly #latest: Micros;
+
+  /** A time without a year gets the last year that puts it before `latest`. */
+  constructor(latest: Micros) {
+    this.#latest = latest;
+  }
 
   open(text: string): void {
     this.text = text;
     this.writer = '';
+    this.program = '';
     this.at = Number.NaN;
     this.precision = SECOND;
     this.hasZone = false;
     this.hasYear = false;
-    this.goesOn = false;
+    this.isWrapperTime = false;
+    this.wrapperOffset = Number.NaN;
+    this.isRefined = false;
     this.isFatal = false;
+    this.kind = undefined;
+    this.memberId = undefined;
+    this.group = undefined;
+    this.message = '';
   }
 
-  skip(length: number): void {
-    this.text = this.text.slice(length);
+  addWriter(words: string): void {
+    if (words !== '') this.writer = (this.writer === '' ? words : `${this.writer} ${words}`).slice(0, MAX_WRITER);
   }
 
-  /**
-   * The line names its time again, further inside. The inner one is the writer's own, unless it is coarser; what it does not say of
-   * zone or year is taken from the outer one.
-   */
-  take(stamp: Stamp): void {
+  /** Notes a time, from the outermost wrapper inwards. The inner time wins; the outer one supplies a missing zone or fraction. */
+  take(stamp: Stamp, isWrapper = false): void {
     const outer = this.at;
-    const isFiner = stamp.precision < SECOND || this.precision >= SECOND;
-    if (Number.isNaN(outer) || (stamp.hasYear && isFiner)) {
-      this.at = stamp.at;
+    if (Number.isNaN(outer)) {
+      this.at = stamp.hasYear ? stamp.at : withYear(stamp.at, this.#latest);
       this.precision = stamp.precision;
-      const isLocal = !stamp.hasZone && this.hasZone && !Number.isNaN(outer);
-      if (isLocal) this.at += QUARTER * Math.round((outer - stamp.at) / QUARTER);
-      this.hasZone ||= stamp.hasZone;
-      this.hasYear ||= stamp.hasYear;
+      this.hasZone = stamp.hasZone;
+      this.hasYear = stamp.hasYear;
+      this.isWrapperTime = !stamp.hasYear || (isWrapper && !stamp.hasZone);
+      return;
     }
+    if (!stamp.hasYear) return;
+    const offset = quarters(stamp.at - outer);
+    const isLocal = !stamp.hasZone && this.hasZone;
+    const inner = isLocal ? stamp.at - offset : stamp.at;
+    const aligned = isLocal ? outer : outer + offset;
+    const isRefined = stamp.precision >= SECOND && this.precision < SECOND && aligned >= inner && aligned < inner + SECOND;
+    if (this.isWrapperTime) this.wrapperOffset = offset;
+    this.isRefined = isRefined;
+    this.at = isRefined ? aligned : inner;
+    if (!isRefined) this.precision = stamp.precision;
+    this.hasZone ||= stamp.hasZone;
+    this.hasYear = true;
+    this.isWrapperTime = false;
   }
 }

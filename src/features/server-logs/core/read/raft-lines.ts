@@ -88,14 +88,12 @@ const BY_WORD: Readonly<Record<string, readonly Rule[]>> = {
   '[term:': [
     {
       form: new RegExp(
-        `^\\[term: \\d{1,15}\\] (received|ignored) a (\\w{1,40}) message with (?:higher|lower) term from ${ID} \\[term: (\\d{1,15})\\]`,
+        `^\\[term: (\\d{1,15})\\] (received|ignored) a (\\w{1,40}) message with (?:higher|lower) term from ${ID} \\[term: (\\d{1,15})\\]`,
       ),
-      of: (parts) => ({
-        type: parts.text(1) === 'received' ? 'higher-term' : 'lower-term',
-        message: parts.text(2),
-        from: parts.text(3),
-        term: parts.number(4),
-      }),
+      of: (parts) => {
+        const sent = { message: parts.text(3), from: parts.text(4), term: parts.number(5) };
+        return parts.text(2) === 'received' ? { type: 'higher-term', ...sent, ownTerm: parts.number(1) } : { type: 'lower-term', ...sent };
+      },
     },
   ],
   '[term': [
@@ -108,6 +106,7 @@ const BY_WORD: Readonly<Record<string, readonly Rule[]>> = {
       of: (parts) => ({ type: 'timeout-now', from: parts.text(1) }),
     },
   ],
+  no: [{ form: new RegExp(`^no leader ${TERM}`), of: (parts) => ({ type: 'no-leader', term: parts.number(1) }) }],
   stepped: [{ form: /^stepped down to follower since quorum is not active/, of: () => ({ type: 'no-quorum' }) }],
   switched: [
     {
@@ -128,6 +127,9 @@ const STARTED = new RegExp(
 );
 const FOLLOWS = new RegExp(`^raft\\.node: ${ID} (elected leader|changed leader from ${ID} to|lost leader) ${ID} ${TERM}`);
 const OUT_OF_RANGE = /^(?:panic: )?tocommit\((\d{1,15})\) is out of range \[lastIndex\((\d{1,15})\)\]/;
+
+/** The source of a pattern that finds where one of Raft's messages begins. */
+export const RAFT_BEGINNING = String.raw`[0-9a-f]{1,16} (?=became |is starting |\[logterm: |received |\[term|no leader |stepped |switched |\[commit: )|newRaft |raft\.node: |tocommit\(`;
 
 /** Decimal here, hexadecimal everywhere else. Of a joint configuration both halves are members. */
 function votersOf(list: string): readonly MemberId[] {

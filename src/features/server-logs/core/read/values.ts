@@ -1,5 +1,5 @@
 /** Values that both forms of etcd's lines have in common: durations, errors of connections, lists of members. */
-import type { LinkTrouble, Settings, Statement } from '../facts.ts';
+import type { LinkTrouble, Settings, Statement, TlsProblem } from '../facts.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from '../time.ts';
 
 const UNITS: Readonly<Record<string, Micros>> = { h: 60 * MINUTE, m: MINUTE, s: SECOND, ms: MILLISECOND, µs: 1, us: 1, ns: 0.001 };
@@ -15,6 +15,9 @@ export function durationOf(text: string | undefined): Micros {
 
 /** The first words that are found count. */
 const TROUBLES: readonly (readonly [string, LinkTrouble])[] = [
+  ['x509: ', 'tls'],
+  ['tls: ', 'tls'],
+  ['HTTP response to HTTPS client', 'tls'],
   ['EOF', 'ended'],
   ['connection reset', 'reset'],
   ['broken pipe', 'reset'],
@@ -37,8 +40,39 @@ export function troubleOf(error: string): LinkTrouble {
 export function streamTrouble(error: string): Statement | undefined {
   const found = /^failed to (read|write|dial|heartbeat|query) ([0-9a-f]{1,16}) on /.exec(error);
   if (found === null) return undefined;
-  const type = found[1] === 'read' || found[1] === 'write' ? 'link-lost' : 'link-failed';
-  return { type, peer: found[2] ?? '', why: troubleOf(error) };
+  const [, action, peer = ''] = found;
+  const why = troubleOf(error);
+  return (action === 'read' || action === 'write') && why !== 'tls' ? { type: 'link-lost', peer, why } : linkFailed(peer, error);
+}
+
+/** A connection to a peer could not be made. The error, or the line's `url`, often gives the peer's address. */
+export function linkFailed(peer: string, error: string, url?: string): Statement {
+  const why = troubleOf(error);
+  const dialed = /dial tcp ([\w.:[\]-]{1,260}:\d{1,5}): |dial tcp: lookup ([\w.-]{1,253})/.exec(error);
+  const address = url === undefined ? (dialed?.[1] ?? dialed?.[2]) : addressOf(url).replace(/\/\w{1,20}$/, '');
+  return {
+    type: 'link-failed',
+    peer,
+    why,
+    ...(address === undefined ? {} : { address }),
+    ...(why === 'tls' ? { problem: tlsProblem(error) } : {}),
+  };
+}
+
+const TLS_PROBLEMS: readonly (readonly [RegExp, TlsProblem])[] = [
+  [/expired/, 'expired'],
+  [/unknown (?:certificate )?authority/, 'authority'],
+  [/is valid for|not valid for|IP SANs|does not match any of/, 'name'],
+  [/key usage/, 'usage'],
+  [/does not look like a TLS|HTTP response to HTTPS|oversized record/, 'plaintext'],
+  [/bad certificate|provide a certificate|certificate required/, 'rejected'],
+];
+
+const tlsProblem = (error: string): TlsProblem => TLS_PROBLEMS.find(([words]) => words.test(error))?.[1] ?? 'other';
+
+/** A connection was rejected. Scanners and health checks that hang up give `EOF`, which is not a TLS error. */
+export function tlsRefused(from: string, error: string, isPeer: boolean): Statement | undefined {
+  return troubleOf(error) === 'tls' ? { type: 'tls-refused', host: hostOf(from), problem: tlsProblem(error), isPeer } : undefined;
 }
 
 /** `m1=http://192.0.2.11:2380,m2=…`: address by name. */
@@ -67,15 +101,36 @@ export function published(attributes: string | undefined): readonly Statement[] 
   return [{ type: 'published' }, { type: 'name', name: found[1] ?? '', host: hostOf(addressOf(found[2] ?? '')) }];
 }
 
-/** What Go says when two sides cannot agree on TLS; scanners and health checks that hang up say `EOF`. */
-export const IS_TLS = /\b(?:tls|x509): /;
-
 /** Without the port: a member's peers and its clients reach it at one machine. */
 export function hostOf(address: string): string {
   return address.replace(/:\d{1,5}$/, '');
 }
 
 export const settings = (some: Partial<Settings>): Statement => ({ type: 'settings', settings: { cluster: new Map(), ...some } });
+
+/** What etcd writes when it stops because its write-ahead log is damaged. */
+export const WAL_DAMAGE =
+  /(?<!snap: )crc mismatch|wal: (?:max entry size limit exceeded|file not found|slice bounds out of range|snapshot not found)/;
+
+/** What etcd and bbolt write when they stop because the database is damaged or missing. */
+export const DATABASE_DAMAGE =
+  /failed to recover v3 backend|recovering backend from snapshot error|failed to find database snapshot file|does not match with snapshot|of the backend is missing|invalid database|checksum error|file size too small|freepages: failed|already freed|invalid page type|invalid freelist page|[Pp]age expected to be|cannot find rev|failed to find revision pair/;
+
+/** What the operating system reports when a disk fails or is full. */
+export const DISK_FAILURE = /input\/output error|read-only file system|no space left on device/;
+
+/** Whether a message without a level, as in the journal of etcd 3.3, is one with which etcd stops. */
+export function isLastWords(message: string): boolean {
+  if (
+    /^(?:walpb: crc|read wal error|open wal error|error validating peerURLs|cannot open database|recovering backend|database file )/.test(
+      message,
+    )
+  )
+    return true;
+  return /member [0-9a-f]{1,16} has already been bootstrapped|: input\/output error$|^cannot commit tx|^raft save state and entries error/.test(
+    message,
+  );
+}
 
 /** The last words of a process that ends itself. */
 export function endOf(reason: string): Statement {

@@ -1,6 +1,8 @@
 /** A line of zap: `{"level":"info","ts":"…","msg":"…",…}`, also one that was cut on its right. */
+
+import { endOfString, unescaped, wholeWords } from './json-text.ts';
 import type { OpenLine } from './open-line.ts';
-import { endOfString, unescaped } from './wrappers.ts';
+import { copyOf } from './values.ts';
 
 /** The fields of a line, each read when it is asked for. */
 export interface Fields {
@@ -10,22 +12,24 @@ export interface Fields {
   list(name: string): readonly string[];
 }
 
-/** The message of the line, and its time, which is noted in it; undefined: this is no such line. */
-export function zapMessage(line: OpenLine): string | undefined {
-  const { text, stamp } = line;
-  if (!text.startsWith('{"')) return undefined;
-  const from = text.indexOf('"msg":"');
-  if (from < 0) return undefined;
-  const time = text.indexOf('"ts":');
-  if (time >= 0 && time < from) {
-    const isText = text.charCodeAt(time + 5) === 34;
-    if (isText ? stamp.read(text, time + 6) : stamp.readUnix(text, time + 5)) line.take(stamp);
-  }
-  line.isFatal = text.startsWith('fatal"', 10) || text.startsWith('panic"', 10);
+/** Returns the message and notes the time and the level. Undefined unless the text has zap's own key order and spacing. */
+export function zapMessage(line: OpenLine, text: string): string | undefined {
+  const { stamp } = line;
+  const time = text.indexOf('"', 10) + 2;
+  const from = text.indexOf('"msg":"', time);
+  if (from < 0 || !text.startsWith('"ts":', time) || text.charCodeAt(from + 7) === 123) return undefined;
+  const isText = text.charCodeAt(time + 5) === 34;
+  if (isText ? stamp.read(text, time + 6) : stamp.readUnix(text, time + 5)) line.take(stamp);
+  // `fatal` or `panic`.
+  line.isFatal = text.charCodeAt(10) === 102 || text.charCodeAt(10) === 112;
   const end = endOfString(text, from + 7);
-  // Of a message that was cut the last word may be a half one.
-  return text.slice(from + 7, end < text.length ? end : Math.max(from + 7, text.lastIndexOf(' ')));
+  return end < text.length ? text.slice(from + 7, end) : wholeWords(text.slice(from + 7));
 }
+
+const MEMBER_ID = /"local-member-id":"([1-9a-f][\da-f]{0,15})"/;
+
+/** The writer's id. While etcd starts, it writes `0`. */
+export const memberIdIn = (text: string): string | undefined => MEMBER_ID.exec(text)?.[1];
 
 /** Quotes within a value are escaped, so `"name":` is found at a field's beginning only. */
 export function fieldsOf(text: string): Fields {
@@ -39,7 +43,7 @@ export function fieldsOf(text: string): Fields {
       if (from < 0) return undefined;
       if (text.charCodeAt(from) !== 34) return /^[\w.+-]+(?=[,}])/.exec(text.slice(from, from + 40))?.[0];
       const end = endOfString(text, from + 1);
-      return end === text.length ? undefined : unescaped(text.slice(from + 1, end));
+      return end === text.length ? undefined : copyOf(unescaped(text.slice(from + 1, end)));
     },
     list(name) {
       const from = valueAt(name);
@@ -48,7 +52,7 @@ export function fieldsOf(text: string): Fields {
       return text
         .slice(from + 1, end)
         .split(',')
-        .map((each) => each.slice(1, -1));
+        .map((each) => copyOf(each.slice(1, -1)));
     },
   };
 }

@@ -1,0 +1,93 @@
+/** The report of `flotilla logs` as text and as JSON. */
+import { isoTime, type Micros, type Place, type Quote, type Report, type Summary } from '#features/server-logs/core/index.ts';
+import { LOGS_WORDS } from '#features/server-logs/text/index.ts';
+import {
+  accountCells,
+  clockNotes,
+  dateText,
+  findingText,
+  missingText,
+  noFindingText,
+  skippedText,
+  withNames,
+} from '#features/server-logs/view/index.ts';
+
+export type QuoteAt = (place: Place) => Quote | undefined;
+
+const TEXT = LOGS_WORDS.en;
+const { and } = TEXT.serverLogs;
+/** Longer lines are shown without their wrappers. */
+const MAX_LINE = 160;
+const QUOTED_LINES = 2;
+const DAY = 86_400_000_000;
+
+/** To the millisecond, and with the day if the logs span several. */
+function clockOf({ from, to }: Report): (at: Micros) => string {
+  const isOneDay = Math.floor(from / DAY) === Math.floor(to / DAY);
+  return (at) =>
+    isoTime(at)
+      .slice(isOneDay ? 11 : 5, 23)
+      .replace('T', ' ');
+}
+
+/** Log text must not control the terminal. */
+export const printable = (text: string): string => text.replace(/(?!\n)\p{Cc}/gu, ' ');
+
+/** The findings first, each with the lines that support it; then the events. */
+export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt): readonly string[] {
+  const clock = clockOf(report);
+  const lines = report.findings.length === 0 ? [noFindingText(TEXT, report)] : [];
+  for (const finding of report.findings) {
+    const { says, advice, basis } = findingText(TEXT, finding, clock);
+    lines.push(says, ...(advice === undefined ? [] : [`  ${advice}`]), `  ${basis}`);
+    for (const place of finding.proof.slice(0, QUOTED_LINES)) {
+      const { lines: [whole = ''] = [], record = '' } = quoteAt(place) ?? {};
+      lines.push(`    ${report.files[place.file]}:${place.line} ${whole.length > MAX_LINE ? withNames(record, report.members) : whole}`);
+    }
+  }
+  lines.push(missingText(TEXT, report) ?? '', ...clockNotes(TEXT, report), dateText(TEXT, report));
+  const at = (time: string) => clock(1_000 * Date.parse(time));
+  for (const { t, term, winner, votes } of summary.elections) lines.push(`${at(t)} ${winner} leads in term ${term}, by ${and(votes)}`);
+  for (const { from, to } of summary.leaderless) lines.push(`${at(from)} no leader, ${to === null ? 'to the end' : `until ${at(to)}`}`);
+  for (const { member, from, to } of sawNoLeader(report)) {
+    lines.push(`${at(from)} ${member} saw no leader, ${to === null ? 'to the end of its log' : `until ${at(to)}`}`);
+  }
+  for (const { member, gone, how, back } of summary.restarts)
+    lines.push(`${at(gone)} ${member} ${how}${back === null ? '' : `, back at ${at(back)}`}`);
+  return lines.filter(Boolean);
+}
+
+/** One line for each file that was read or skipped. */
+export function accountLines({ accounts, skipped, isLab }: Report): readonly string[] {
+  const read = accounts.map((account) => {
+    const [path, lines, understood, writer, period] = accountCells(TEXT, account, isLab);
+    return `${path}: ${[`${lines} ${account.lines === 1 ? 'line' : 'lines'} read`, `${understood} understood`, writer, period].filter(Boolean).join(', ')}`;
+  });
+  return [...read, ...skipped.map((each) => skippedText(TEXT, each))];
+}
+
+const timeOf = (at: Micros | undefined): string | null => (at === undefined ? null : isoTime(at));
+
+function sawNoLeader({ events }: Report) {
+  return events.flatMap((event) => {
+    if (event.type !== 'saw-no-leader') return [];
+    return { member: event.member, from: isoTime(event.at), to: timeOf(event.lasted === undefined ? undefined : event.at + event.lasted) };
+  });
+}
+
+/** The object that `--json` prints. */
+export function jsonOf(report: Report, summary: Summary) {
+  return {
+    ...summary,
+    findings: report.findings.map((finding) => {
+      const { code, certainty, members, from, to, wouldTell, proof } = finding;
+      const { says, advice = null } = findingText(TEXT, finding, clockOf(report));
+      const evidence = proof.map(({ file, line }) => ({ file: report.files[file], line }));
+      return { code, certainty, members, from: isoTime(from), to: timeOf(to), text: says, advice, wouldTell, evidence };
+    }),
+    sawNoLeader: sawNoLeader(report),
+    missing: report.members.flatMap(({ label, isMissing }) => (isMissing ? [label] : [])),
+    files: report.accounts.map(({ from, to, ...account }) => ({ ...account, from: timeOf(from), to: timeOf(to) })),
+    skipped: report.skipped.map((skipped) => ({ path: skipped.path, code: skipped.code, text: skippedText(TEXT, skipped) })),
+  };
+}

@@ -1,0 +1,115 @@
+/** Detects input from several Raft groups. Their terms and votes are unrelated, so they are never analyzed together. */
+import type { Fact, MemberId } from './facts.ts';
+import { groupsBy } from './lists.ts';
+import type { ReadLogs } from './reader.ts';
+import type { Micros } from './time.ts';
+
+/** The groups by the names that lines give them, or by the files that hold them. One entry stands for groups that cannot be told apart. */
+export function mixedGroups(logs: ReadLogs): readonly string[] {
+  if (logs.groups.length > 1) return logs.groups;
+  const clusters = separateClusters(logs);
+  if (clusters.length > 1) return clusters;
+  return logs.traced.length === 0 && logs.streams.some(({ facts }) => votesTwiceWhileRunning(facts)) ? [''] : [];
+}
+
+/** The Raft library never does this. Where members have small numbers as ids, it means that each of them is in several groups. */
+function votesTwiceWhileRunning(facts: readonly Fact[]): boolean {
+  const votes = new Map<string, MemberId>();
+  for (const fact of facts) {
+    if (fact.type === 'raft-start' || fact.type === 'boot') votes.clear();
+    if (fact.by === undefined || fact.by.length > 4 || fact.by.startsWith('S')) continue;
+    const isCandidate = fact.type === 'role' && fact.role === 'candidate';
+    if (!isCandidate && !(fact.type === 'answered' && !fact.pre && fact.answer === 'cast')) continue;
+    const [key, candidate] = [`${fact.by} ${fact.term}`, fact.type === 'answered' ? fact.candidate : fact.by];
+    if ((votes.get(key) ?? candidate) !== candidate) return true;
+    votes.set(key, candidate);
+  }
+  return false;
+}
+
+interface Writer {
+  readonly files: Set<number>;
+  readonly peers: Set<MemberId>;
+  from: Micros;
+  to: Micros;
+  /** A line lists all voters, or it asked all of them for votes. */
+  knowsAll: boolean;
+}
+
+/** Sets of members that ran at the same time, knew all their voters, and never mention each other: Kubernetes' two etcd clusters, say. */
+function separateClusters({ streams, files }: ReadLogs): readonly string[] {
+  const writers = new Map<MemberId, Writer>();
+  for (const { facts } of streams) {
+    for (const fact of facts) {
+      // Clusters that contact each other are a finding.
+      if (fact.type === 'other-cluster') return [];
+      const peers = peersIn(fact);
+      if (fact.by === undefined || peers === undefined) continue;
+      const writer = writers.get(fact.by) ?? { files: new Set(), peers: new Set(), from: fact.at, to: fact.at, knowsAll: false };
+      writers.set(fact.by, writer);
+      writer.files.add(fact.file);
+      if (typeof peers === 'string') writer.peers.add(peers);
+      else for (const peer of peers) writer.peers.add(peer);
+      writer.from = Math.min(writer.from, fact.at);
+      writer.to = Math.max(writer.to, fact.at);
+      writer.knowsAll ||= fact.type === 'voters' || fact.type === 'asked';
+    }
+  }
+  const parents = new Map<MemberId, MemberId>();
+  const rootOf = (id: MemberId): MemberId => {
+    let root = id;
+    for (let parent = parents.get(root); parent !== undefined; parent = parents.get(root)) root = parent;
+    return root;
+  };
+  for (const [id, { peers }] of writers) for (const peer of peers) if (rootOf(peer) !== rootOf(id)) parents.set(rootOf(peer), rootOf(id));
+  const clusters = [...groupsBy(writers, ([id]) => rootOf(id)).values()].flatMap((members) => {
+    const own = members.map(([, writer]) => writer);
+    if (!own.some(({ knowsAll }) => knowsAll)) return [];
+    const ownFiles = [...new Set(own.flatMap((writer) => [...writer.files]))];
+    const ends = ownFiles.flatMap((file) =>
+      streams.filter(
+        (stream) =>
+          stream.file === file && stream.facts.every(({ by }) => by === undefined || !writers.has(by) || members.some(([id]) => id === by)),
+      ),
+    );
+    const to = Math.max(...own.map((writer) => writer.to), ...ends.map(({ moments }) => moments.at(-1) ?? 0));
+    return { ids: members.map(([id]) => id), files: ownFiles, from: Math.min(...own.map((writer) => writer.from)), to };
+  });
+  // A cluster that is restored from a snapshot gets new ids, but does not run beside the old one.
+  const concurrent = clusters.filter((one) => clusters.some((other) => other !== one && other.from <= one.to && one.from <= other.to));
+  return concurrent.map((one) => {
+    const hasOwnFiles = concurrent.every((other) => other === one || other.files.every((file) => !one.files.includes(file)));
+    return (hasOwnFiles ? one.files.map((file) => files[file] ?? '') : one.ids).join(' + ');
+  });
+}
+
+/** The members that a fact mentions besides its writer. */
+export function peersIn(fact: Fact): MemberId | readonly MemberId[] | undefined {
+  switch (fact.type) {
+    case 'voters':
+      return fact.voters;
+    case 'asked':
+    case 'transfer':
+      return fact.to;
+    case 'answered':
+      return fact.candidate;
+    case 'heard':
+    case 'higher-term':
+    case 'lower-term':
+    case 'timeout-now':
+      return fact.from;
+    case 'follows':
+      return [fact.leader, fact.was].filter((id) => id !== undefined);
+    case 'known':
+    case 'added':
+    case 'removed':
+      return fact.id;
+    case 'link-lost':
+    case 'link-failed':
+    case 'link-made':
+    case 'clock-ahead':
+      return fact.peer === '' ? undefined : fact.peer;
+    default:
+      return undefined;
+  }
+}

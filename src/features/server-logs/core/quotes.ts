@@ -1,0 +1,77 @@
+/** Reads lines of the logs again, to show them as evidence. */
+import type { InputFile } from '#input';
+import type { Place } from './facts.ts';
+import { groupsBy } from './lists.ts';
+import { EntrySplitter } from './read/entries.ts';
+import { OpenLine } from './read/open-line.ts';
+import { readPairs, readText, readZap } from './read/record.ts';
+
+/** Lines of a file, and the number of the first. A line that is part of an earlier entry is empty. */
+export interface Quote {
+  readonly first: number;
+  readonly lines: readonly string[];
+  /** What the requested line says, without its wrappers, time and source location. */
+  readonly record: string;
+}
+
+const MAX_LINE = 2_000;
+const MAX_RECORD = 300;
+/** Fields that say nothing about the incident. */
+const OMITTED = /,"(?:stacktrace":".*|(?:local-member-id|cluster-id|round-tripper-name|rtt|stream-\w{1,9}-type)":"[^"]{0,99}")/g;
+
+function recordIn({ message }: OpenLine): string {
+  const at = message.indexOf('"msg":"');
+  if (at < 0) return message.trim().slice(0, MAX_RECORD);
+  const fields = message.slice(at + 7).replace(OMITTED, '');
+  return fields
+    .replaceAll('":', ': ')
+    .replaceAll('",', ', ')
+    .replace(/["{}\\]/g, '')
+    .slice(0, MAX_RECORD);
+}
+
+/** Quotes each place with `around` lines before and after it. Each file is read once, and only as far as needed. */
+export async function quotesOf(files: readonly InputFile[], places: readonly Place[], around: number): Promise<readonly Quote[]> {
+  const quotes = places.map(({ file, line }) => ({ file, line, first: Math.max(1, line - around), lines: [] as string[], record: '' }));
+  const open = new OpenLine(Number.MAX_SAFE_INTEGER / 4);
+  for (const [index, own] of [...groupsBy(quotes, ({ file }) => file)].sort(([a], [b]) => a - b)) {
+    const wanted = groupsBy(
+      own.flatMap((quote) => Array.from({ length: quote.line + around - quote.first + 1 }, (_, i) => ({ quote, number: quote.first + i }))),
+      ({ number }) => number,
+    );
+    const note = (number: number, read: () => string) => {
+      for (const { quote } of wanted.get(number) ?? []) {
+        open.open('');
+        const text = read();
+        while (quote.lines.length <= number - quote.first) quote.lines.push('');
+        quote.lines[number - quote.first] = text.slice(0, MAX_LINE);
+        if (number === quote.line) quote.record = recordIn(open) || text.slice(0, MAX_RECORD);
+      }
+    };
+    const noteText = (text: string, number: number) => {
+      if (!wanted.has(number)) return;
+      note(number, () => {
+        if (!text.startsWith('{"level"') || readZap(open, text) === undefined) readText(open, text);
+        return text;
+      });
+    };
+    const splitter = new EntrySplitter({
+      text: noteText,
+      zap: noteText,
+      pairs(pairs, number) {
+        note(number, () => {
+          readPairs(open, pairs);
+          return pairs.map(([key, value]) => (key === '' ? value : `${key}=${value.trimEnd()}`)).join(' ');
+        });
+      },
+    });
+    const last = Math.max(...wanted.keys());
+    for await (const piece of files[index]?.text({ onProblem: () => undefined }) ?? []) {
+      splitter.feed(piece);
+      // An entry may continue for some lines.
+      if (splitter.lines > last + 200) break;
+    }
+    splitter.end();
+  }
+  return quotes.map(({ first, lines, record }) => ({ first, lines, record }));
+}

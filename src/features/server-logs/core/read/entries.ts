@@ -1,0 +1,233 @@
+/**
+ * Splits a file into entries. Most entries are one line. The others are lines that a console wrapped, rows of a CSV file, elements of a
+ * JSON document, and the blocks of `journalctl -o export` and `-o verbose`.
+ */
+import { JsonScanner } from './json-scanner.ts';
+import { type Pair, roleOf } from './pairs.ts';
+import { withoutColors } from './record.ts';
+import { SplitLines } from './split-lines.ts';
+import { cellsOf, type Table, tableOf } from './table.ts';
+import { continues, wrapWidth } from './wrapped.ts';
+
+/** `line` counts from 1. The entries of a JSON document on a single line count as one line each. */
+export interface EntryHandler {
+  /** `spaced` is the other reading of wrapped text, with the spaces that wrapping at words drops. */
+  text(text: string, line: number, spaced?: string): void;
+  /** A line that is one JSON object and begins as zap's records do. */
+  zap(text: string, line: number): void;
+  pairs(pairs: readonly Pair[], line: number): void;
+}
+
+/** Longer lines are truncated. */
+const MAX_LINE = 32_768;
+/** Characters that are inspected for the width of wrapped lines. */
+const HEAD = 32_768;
+const MAX_PIECES = 200;
+/** A CSV header is among the first lines. */
+const HEADER_LINES = 3;
+
+const DOCUMENT_START = /^\s{0,99}(?:[[{]\s{0,9}$|\[\s{0,9}(?:"|\{\s{0,9}(?:"|$)|\[\s{0,9}["{]))/;
+const NESTED_ENTRIES = /": ?\[ ?(?:\{ ?"|\[ ?["{\d])/;
+const JOURNAL_START = /^(?:__CURSOR=|__REALTIME_TIMESTAMP=|.{20,50} \[s=[\da-f]{32};)/;
+const JOURNAL_FIELD = /^ {0,4}([A-Z_][A-Z\d_]{0,63})=/;
+
+export class EntrySplitter {
+  readonly #handler: EntryHandler;
+  /** The beginning of the file, until there is enough to inspect. */
+  #head: string | undefined = '';
+  readonly #splitLines = new SplitLines();
+  #width = 0;
+  #rest = '';
+  /** Lines that the next one may continue. */
+  #pieces: string[] = [];
+  #firstPiece = 0;
+  #table: Table | undefined;
+  #document: JsonScanner | undefined;
+  /** The line in which a document ended has been counted. */
+  #isCounted = false;
+  #block: Pair[] | undefined;
+  #blockLine = 0;
+  lines = 0;
+
+  constructor(handler: EntryHandler) {
+    this.#handler = handler;
+  }
+
+  feed(piece: string): void {
+    if (this.#head === undefined) this.#split(piece);
+    else {
+      this.#head += piece;
+      if (this.#head.length >= HEAD) this.#inspect(this.#head);
+    }
+  }
+
+  end(): void {
+    if (this.#head !== undefined) this.#inspect(this.#head);
+    if (this.#rest !== '') this.#split('\n');
+    if (this.#document !== undefined) this.#endDocument(this.#document);
+    this.#flush();
+    this.#flushBlock();
+  }
+
+  #inspect(head: string): void {
+    this.#head = undefined;
+    this.#width = wrapWidth(withoutColors(head.slice(0, HEAD)));
+    this.#split(head.replace(/^\ufeff/, ''));
+  }
+
+  #split(piece: string): void {
+    let text = piece;
+    let from = 0;
+    while (from < text.length) {
+      if (this.#document !== undefined) {
+        from = this.#document.feed(text, from);
+        if (from < 0) return;
+        this.#endDocument(this.#document);
+        continue;
+      }
+      const end = text.indexOf('\n', from);
+      const carried = this.#rest;
+      const line = carried + text.slice(from, Math.min(end < 0 ? text.length : end, from + MAX_LINE - carried.length));
+      this.#rest = end < 0 ? line : '';
+      const isTruncated = line.length === MAX_LINE;
+      if (end < 0 && !isTruncated) return;
+      if (end >= 0 && this.#isWholeRecord(line)) {
+        if (this.#pieces.length > 0) this.#flush();
+        this.lines += 1;
+        this.#handler.zap(line, this.lines);
+        from = end + 1;
+        continue;
+      }
+      if (carried.length < MAX_LINE && this.#isDocument(line, isTruncated)) {
+        if (carried !== '') [text, from] = [carried + text.slice(from), 0];
+        this.#beginDocument();
+        continue;
+      }
+      if (end < 0) return;
+      this.#line(line.endsWith('\r') ? line.slice(0, -1) : line);
+      from = end + 1;
+    }
+  }
+
+  /** Most lines are zap's own and need none of the other checks. */
+  #isWholeRecord(line: string): boolean {
+    const last = line.length - 1;
+    if (this.#width > 0 || this.#isCounted || this.#table !== undefined || line.charCodeAt(last) !== 125) return false;
+    return line.charCodeAt(last - 1) !== 125 && line.startsWith('{"level"') && (line.indexOf('}') === last || !line.includes('}{"level"'));
+  }
+
+  #isDocument(line: string, isTruncated: boolean): boolean {
+    const code = line.charCodeAt(0);
+    if ((code !== 123 && code !== 91 && code !== 32) || line.startsWith('{"level"') || this.#table !== undefined) return false;
+    if (this.#pieces.length > 0 && this.#pieces.at(-1)?.length === this.#width) return false;
+    if (DOCUMENT_START.test(line)) return this.#width === 0 || line.length < this.#width;
+    return code === 123 && (isTruncated || (line.trimEnd().endsWith('}') && NESTED_ENTRIES.test(line) && !line.includes('"tag":"trace"')));
+  }
+
+  #beginDocument(): void {
+    this.#flush();
+    this.#rest = '';
+    const first = this.lines + (this.#isCounted ? 0 : 1);
+    this.#firstPiece = first;
+    this.#document = new JsonScanner((pairs, line) => {
+      this.lines = Math.max(this.lines + 1, first + line);
+      this.#handler.pairs(pairs, this.lines);
+    });
+  }
+
+  #endDocument(document: JsonScanner): void {
+    document.end();
+    this.lines = Math.max(this.lines, this.#firstPiece + document.lines);
+    this.#document = undefined;
+    this.#isCounted = true;
+  }
+
+  #line(written: string): void {
+    if (!this.#isCounted) this.lines += 1;
+    this.#isCounted = false;
+    const text = withoutColors(written);
+    if (this.#table !== undefined) this.#row(text, this.#table);
+    else if (!this.#isHeader(text) && !this.#isJournalField(text)) {
+      if (this.#pieces.length === MAX_PIECES || !continues(this.#pieces, text, this.#width)) this.#flush();
+      if (text !== '') this.#hold(text);
+    }
+  }
+
+  #hold(text: string): void {
+    if (this.#pieces.length === 0) this.#firstPiece = this.lines;
+    this.#pieces.push(text);
+  }
+
+  #isHeader(text: string): boolean {
+    const table = this.lines > HEADER_LINES ? undefined : tableOf(text);
+    if (table === undefined || !table.columns.some((name) => roleOf(name) !== undefined)) return false;
+    this.#flush();
+    this.#table = table;
+    return true;
+  }
+
+  /** A quoted cell may contain line breaks. A row that does not fit the header is read as text. */
+  #row(text: string, { columns, delimiter }: Table): void {
+    this.#hold(text);
+    const row = this.#pieces.join('\n');
+    const cells = cellsOf(row, delimiter);
+    if (cells === undefined && this.#pieces.length < MAX_PIECES && row.length < MAX_LINE) return;
+    const pieces = this.#pieces.splice(0);
+    if (cells?.length === columns.length) {
+      this.#handler.pairs(
+        cells.map((cell, i) => [columns[i] ?? '', cell]),
+        this.#firstPiece,
+      );
+    } else for (const [i, piece] of pieces.entries()) this.#emit(piece, this.#firstPiece + i);
+  }
+
+  #isJournalField(text: string): boolean {
+    if (
+      (text.startsWith('__') || text.includes(' [s=')) &&
+      JOURNAL_START.test(text) &&
+      !(text.startsWith('__R') && this.#block?.length === 1)
+    ) {
+      this.#flush();
+      this.#flushBlock();
+      this.#block = text.startsWith('__') ? [] : [['time', text.slice(0, text.indexOf(' ['))]];
+      if (this.#block.length > 0) return true;
+    }
+    if (this.#block === undefined) return false;
+    const field = JOURNAL_FIELD.exec(text);
+    if (field === null || this.#block.length === MAX_PIECES) {
+      this.#flushBlock();
+      return false;
+    }
+    if (field[1] === 'MESSAGE') this.#blockLine = this.lines;
+    this.#block.push([field[1] ?? '', text.slice(field[0].length)]);
+    return true;
+  }
+
+  #flushBlock(): void {
+    if (this.#block !== undefined) this.#handler.pairs(this.#block, this.#blockLine);
+    this.#block = undefined;
+  }
+
+  #flush(): void {
+    const pieces = this.#pieces;
+    if (pieces.length === 0) return;
+    this.#pieces = [];
+    if (pieces.length === 1) this.#emit(pieces[0] ?? '', this.#firstPiece);
+    else if (this.#width > 0) {
+      // A terminal drops the spaces at the end of a row.
+      const padded = pieces.map((piece, i) => (i < pieces.length - 1 ? piece.padEnd(this.#width) : piece));
+      this.#emit(padded.join(''), this.#firstPiece);
+    } else {
+      const unquoted = pieces.map((piece, i) => (i === 0 ? piece : piece.replace(/^(?:> ){1,9}/, '')));
+      this.#handler.text(unquoted.join(''), this.#firstPiece, unquoted.map((piece) => piece.trim()).join(' '));
+    }
+  }
+
+  /** Pasted records may have lost the line breaks between them. */
+  #emit(part: string, line: number): void {
+    const text = this.#splitLines.join(part);
+    if (text === undefined) return;
+    if (text.length < 240 || !text.includes('}{"level"')) this.#handler.text(text, line);
+    else for (const record of text.split(/(?<=\})(?=\{"level")/)) this.#handler.text(record, line);
+  }
+}

@@ -1,0 +1,188 @@
+/** Collects what one writer wrote in one file, and puts it in order once the file's direction is known. */
+import { countOf, type Fact, type Statement, untilOf } from './facts.ts';
+import type { OpenLine } from './read/open-line.ts';
+import { MILLISECOND, type Micros, SECOND } from './time.ts';
+
+/** What one writer wrote in one file, oldest first. */
+export interface Stream {
+  readonly file: number;
+  /** What the wrappers call the writer, as words; '' where they name none. */
+  readonly writer: string;
+  readonly facts: readonly Fact[];
+  /** When it wrote anything at all, to 50 ms. */
+  readonly moments: readonly Micros[];
+  /** Its times name their zone, so they can be trusted. */
+  readonly hasZone: boolean;
+  /** Some line is etcd's, though none may state a fact. */
+  readonly isEtcd: boolean;
+}
+
+/** The parts of a fact that may change until its stream is finished. */
+interface OpenFact {
+  at: Micros;
+  precision: Micros;
+  line: number;
+  count?: number;
+  until?: Micros;
+}
+
+/** Consecutive facts without an exact time, and the exact times of the lines above and below them. */
+interface InexactRun {
+  readonly start: number;
+  end: number;
+  readonly above: Micros;
+  below: Micros;
+}
+
+const RESOLUTION = 50 * MILLISECOND;
+/** Lines of these types come many times a second. Consecutive equal ones become one fact. */
+const FOLDED = new Set<Statement['type']>(['tls-refused', 'other-cluster', 'no-space', 'no-leader']);
+const MAX_FOLDED_GAP = 10 * SECOND;
+/** Where members share a stream, each one's presence is noted this often. */
+const PRESENCE_INTERVAL = 500 * MILLISECOND;
+
+/** Keeps the earliest time of each 50 ms, which does not depend on the order of the lines. */
+function addMoment(moments: Micros[], at: Micros): void {
+  const last = moments.length - 1;
+  const latest = moments[last] ?? -RESOLUTION;
+  if (Math.floor(at / RESOLUTION) !== Math.floor(latest / RESOLUTION)) moments.push(at);
+  else if (at < latest) moments[last] = at;
+}
+
+export class StreamBuilder {
+  readonly file: number;
+  readonly writer: string;
+  isEtcd = false;
+  hasRecords = false;
+  /** Lines that belong to its records. */
+  lines = 0;
+  /** Programs of this host that have written lines of etcd. */
+  readonly programs = new Set<string>();
+  /** Steps forward minus steps back: between whole seconds, within a second, and between terms. */
+  readonly trend: [number, number, number] = [0, 0, 0];
+  readonly #facts: Fact[] = [];
+  readonly #moments: Micros[] = [];
+  readonly #runs: InexactRun[] = [];
+  readonly #untimed = new Set<Fact>();
+  /** Facts and moments with a wrapper's time, which lacks its year or zone. */
+  readonly #wrapperFacts: Fact[] = [];
+  readonly #wrapperMoments: Micros[] = [];
+  #wrapperOffset = 0;
+  readonly #lastSeen = new Map<string, Micros>();
+  #run: InexactRun | undefined;
+  #lastExact = Number.NaN;
+  #lastTime = Number.NaN;
+  #lastTerm = Number.NaN;
+  #hasZone = false;
+  #hasOwnMicroseconds = true;
+
+  constructor(file: number, writer: string) {
+    this.file = file;
+    this.writer = writer;
+  }
+
+  /** Notes the time of a record. The moments of inexact facts are added later, when their times are settled. */
+  addLine(line: OpenLine, hasFacts: boolean): void {
+    const { at } = line;
+    this.hasRecords = true;
+    if (Number.isNaN(at)) return;
+    const isExact = line.precision < SECOND;
+    this.#hasZone ||= line.hasZone;
+    if (!Number.isNaN(line.wrapperOffset)) this.#wrapperOffset = line.wrapperOffset;
+    const step = Math.floor(at / SECOND) - Math.floor(this.#lastTime / SECOND);
+    if (step !== 0) this.trend[0] += Math.sign(step) || 0;
+    else if (isExact) this.trend[1] += Math.sign(at - this.#lastExact) || 0;
+    this.#lastTime = at;
+    if (isExact || (!hasFacts && step !== 0)) addMoment(line.isWrapperTime ? this.#wrapperMoments : this.#moments, at);
+    if (!isExact || line.isWrapperTime) return;
+    this.#lastExact = at;
+    if (this.#run !== undefined) this.#run.below = at;
+    this.#run = undefined;
+  }
+
+  /** Whether a line that only names its writer is worth a fact. */
+  isNews(id: string, at: Micros): boolean {
+    const last = this.#lastSeen.get(id);
+    if (last !== undefined && (this.#lastSeen.size === 1 || !(Math.abs(at - last) >= PRESENCE_INTERVAL))) return false;
+    this.#lastSeen.set(id, at);
+    return true;
+  }
+
+  addFact(fact: Fact, line: OpenLine): void {
+    if (fact.type === 'role') {
+      this.trend[2] += Math.sign(fact.term - this.#lastTerm) || 0;
+      this.#lastTerm = fact.term;
+    }
+    if (FOLDED.has(fact.type) && this.#isFolded(fact)) return;
+    this.#facts.push(fact);
+    this.#hasOwnMicroseconds &&= fact.precision < SECOND && !line.isRefined;
+    if (line.isWrapperTime) this.#wrapperFacts.push(fact);
+    if (Number.isNaN(line.at)) this.#untimed.add(fact);
+    if (fact.precision < SECOND) return;
+    if (this.#run === undefined) {
+      this.#run = { start: this.#facts.length - 1, end: 0, above: this.#lastExact, below: Number.NaN };
+      this.#runs.push(this.#run);
+    }
+    this.#run.end = this.#facts.length;
+  }
+
+  #isFolded(fact: Fact): boolean {
+    const last = this.#facts.at(-1);
+    if (last?.type !== fact.type || last.by !== fact.by) return false;
+    if (fact.at < last.at - MAX_FOLDED_GAP || fact.at > untilOf(last) + MAX_FOLDED_GAP) return false;
+    if (fact.type === 'tls-refused' && last.type === fact.type && (last.host !== fact.host || last.problem !== fact.problem)) return false;
+    const open: OpenFact = last;
+    open.count = countOf(last) + 1;
+    open.until = Math.max(untilOf(last), fact.at);
+    if (fact.at < last.at) [open.at, open.line] = [fact.at, fact.line];
+    return true;
+  }
+
+  finish(isNewestFirst: boolean): Stream {
+    for (const fact of this.#wrapperFacts as OpenFact[]) {
+      fact.at += this.#wrapperOffset;
+      if (fact.until !== undefined) fact.until += this.#wrapperOffset;
+    }
+    const times = this.#moments;
+    for (const at of this.#wrapperMoments) times.push(at + this.#wrapperOffset);
+    for (const run of this.#runs) this.#settle(run, isNewestFirst);
+    const moments: Micros[] = [];
+    for (const at of Float64Array.from(times).sort()) addMoment(moments, at);
+    const facts = isNewestFirst ? reversedByLine(this.#facts) : this.#facts;
+    // Exports sort by a coarser time than etcd's own, and leave ties in any order.
+    if (isNewestFirst && this.#hasOwnMicroseconds) facts.sort((a, b) => a.at - b.at);
+    return { file: this.file, writer: this.writer, facts, moments, hasZone: this.#hasZone, isEtcd: this.isEtcd };
+  }
+
+  /** A line without a time was written with the line before it, and one with whole seconds not before that line. */
+  #settle({ start, end, above, below }: InexactRun, isNewestFirst: boolean): void {
+    const [earlier, later] = isNewestFirst ? [below, above] : [above, below];
+    for (const fact of this.#facts.slice(start, end)) {
+      const open: OpenFact = fact;
+      if (fact.precision < SECOND) continue;
+      if (this.#untimed.has(fact) && (isNewestFirst || fact.at === 0)) open.at = earlier || fact.at || later || 0;
+      else if (earlier > fact.at && earlier < fact.at + fact.precision)
+        [open.at, open.precision] = [earlier, fact.precision - (earlier - fact.at)];
+      if (fact.until !== undefined) open.until = Math.max(fact.until, fact.at);
+      if (fact.at > 0) addMoment(this.#moments, fact.at);
+    }
+  }
+}
+
+/** Reverses the lines, but keeps the order of the facts within each. */
+function reversedByLine(facts: readonly Fact[]): Fact[] {
+  const reversed: Fact[] = [];
+  for (let end = facts.length; end > 0; ) {
+    let start = end - 1;
+    while (start > 0 && facts[start - 1]?.line === facts[start]?.line) start -= 1;
+    for (let i = start; i < end; i++) reversed.push(facts[i] as Fact);
+    end = start;
+  }
+  return reversed;
+}
+
+/** Whether most steps in these streams of one file go back in time. */
+export function isNewestFirst(streams: readonly StreamBuilder[]): boolean {
+  const sums = [0, 1, 2].map((i) => streams.reduce((sum, { trend }) => sum + (trend[i] ?? 0), 0));
+  return (sums.find((sum) => sum !== 0) ?? 0) < 0;
+}

@@ -1,0 +1,41 @@
+/** A report as Markdown, for a post-mortem. */
+import type { Place, Report, ReportedFinding } from '../core/index.ts';
+import type { IncidentText } from '../text/index.ts';
+import { accountCells, clockNotes, dateText, eventRows, missingText, noFindingText, skippedText } from './report-text.ts';
+import { clockOf, findingText, withNames } from './sentences.ts';
+
+/** Names and messages come from the logs, so they must not turn into markup. */
+const plain = (text: string): string => text.replace(/[\\`*_[\]<>|&]/g, '\\$&').replace(/\s+/g, ' ');
+
+function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [head.map(plain), head.map(() => '---'), ...rows.map((row) => row.map(plain))]
+    .map((cells) => `| ${cells.join(' | ')} |`)
+    .join('\n');
+}
+
+/** `recordAt` returns what a line says, or undefined where the text is not available, as in a report from a link. */
+export function markdownOf(text: IncidentText, report: Report, recordAt: (place: Place) => string | undefined): string {
+  const { serverLogs: words } = text;
+  const findingBlocks = (finding: ReportedFinding): readonly string[] => {
+    const { says, advice, basis } = findingText(text, finding, clockOf(report));
+    const lines = finding.proof.map((place) => {
+      const where = words.place(report.files[place.file] || words.pasted, place.line);
+      return `    ${where} ${withNames(recordAt(place) ?? '', report.members)}`.replace(/[\r\n]/g, ' ').trimEnd();
+    });
+    return [`**${plain(says)}**`, plain(advice ?? ''), plain(basis), lines.join('\n')];
+  };
+  const [main, ...others] = report.findings;
+  const accounts = report.accounts.map((account) => accountCells(text, account, report.isLab));
+  const blocks = [
+    `# ${words.markdown.title}`,
+    dateText(text, report),
+    ...(main === undefined ? [`**${plain(noFindingText(text, report))}**`] : findingBlocks(main)),
+    plain(missingText(text, report) ?? ''),
+    ...(others.length === 0 ? [] : [`## ${words.also}`, ...others.flatMap(findingBlocks)]),
+    ...(report.events.length === 0 ? [] : [`## ${words.happened}`, table(words.markdown.columns, eventRows(text, report))]),
+    ...clockNotes(text, report).map(plain),
+    ...(accounts.length === 0 ? [] : [`## ${words.input.title}`, table(words.input.columns, accounts)]),
+    report.skipped.map((skipped) => `- ${plain(skippedText(text, skipped))}`).join('\n'),
+  ];
+  return `${blocks.filter(Boolean).join('\n\n')}\n`;
+}

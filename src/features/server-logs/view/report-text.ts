@@ -1,0 +1,80 @@
+/** The parts of a report that the page, the command line and the Markdown export put into the same words. */
+import { INPUT_WORDS } from '#input';
+import { type FileAccount, isoTime, type Micros, type Report, type Skipped } from '../core/index.ts';
+import type { IncidentText } from '../text/index.ts';
+import { clockOf, eventText, lengthText } from './sentences.ts';
+
+/** Why there is no report. Undefined if there is one. */
+export function refusalText(text: IncidentText, report: Report): string | undefined {
+  const { refusal, and } = text.serverLogs;
+  if (report.groups.length > 0) return refusal.groups(report.groups.filter(Boolean));
+  if (report.members.length > 0) return undefined;
+  const programs = [...new Set(report.accounts.flatMap(({ program }) => program ?? []))];
+  return programs.length > 0 ? refusal.program(and(programs)) : text.serverLogs.problem.empty(report.lines);
+}
+
+/** The headline of a report without findings. */
+export function noFindingText(text: IncidentText, report: Report): string {
+  const { serverLogs: words } = text;
+  const alone = report.events.find(({ type }) => type === 'saw-no-leader');
+  if (alone !== undefined) return words.sentences([words.sawNoLeader(alone.member, clockOf(report)(alone.at)), words.cannotTell]);
+  const hasLeader = report.leading.length > 0 && report.leading.every(({ leader }) => leader !== undefined);
+  const isComplete = report.members.length > 1 && report.members.every(({ isMissing }) => !isMissing);
+  return hasLeader && isComplete ? words.quiet : words.unclear;
+}
+
+/** Names the members whose logs were not given. */
+export function missingText({ serverLogs: words }: IncidentText, { members }: Report): string | undefined {
+  const missing = members.filter(({ isMissing }) => isMissing).map(({ label }) => label);
+  return missing.length === 0 ? undefined : words.missing(words.and(missing), missing.length);
+}
+
+/** `2026-05-12 03:10:00 – 03:11:00`; the second date only if it differs. */
+export function periodText(from: Micros | undefined, to: Micros | undefined, isLab: boolean): string {
+  if (from === undefined || to === undefined || to === 0) return '';
+  if (isLab) return `${(from / 1e6).toFixed(1)} s – ${(to / 1e6).toFixed(1)} s`;
+  const [first = '', last = ''] = [from, to].map((at) =>
+    isoTime(at - (at % 1e6))
+      .slice(0, 19)
+      .replace('T', ' '),
+  );
+  return `${first} – ${last.slice(first.slice(0, 10) === last.slice(0, 10) ? 11 : 0)}`;
+}
+
+/** The date and time span of the logs, with the time zone as far as they name it. */
+export function dateText({ serverLogs: words }: IncidentText, { from, to, isLab, hasZone }: Report): string {
+  const period = periodText(from, to, isLab);
+  return period === '' || isLab ? period : `${period} ${hasZone ? words.utc : words.localTime}`;
+}
+
+/** One row per file: its name, lines read, records understood, members and time span. */
+export function accountCells(text: IncidentText, account: FileAccount, isLab: boolean): readonly string[] {
+  const { input, pasted, and } = text.serverLogs;
+  const { path, lines, understood, members, program, from, to } = account;
+  const writer = understood === 0 ? (program ?? input.notEtcd) : and(members) || input.unknownMember;
+  return [
+    path || pasted,
+    lines.toLocaleString('en'),
+    understood.toLocaleString('en'),
+    lines === 0 ? input.empty : writer,
+    periodText(from, to, isLab),
+  ];
+}
+
+export function skippedText({ serverLogs: words }: IncidentText, skipped: Skipped): string {
+  return skipped.code === 'document'
+    ? words.input.document(skipped.path)
+    : INPUT_WORDS[words.language === 'zh' ? 'zh' : 'en'].problem(skipped);
+}
+
+/** Notes on members whose times were corrected. */
+export function clockNotes(text: IncidentText, { members }: Report): readonly string[] {
+  return members.flatMap(({ label, ahead }) =>
+    ahead === 0 ? [] : text.serverLogs.clocks(label, lengthText(text, Math.abs(ahead)), ahead > 0),
+  );
+}
+
+/** Each event with its time. */
+export function eventRows(text: IncidentText, report: Report, clock = clockOf(report)): readonly (readonly [time: string, what: string])[] {
+  return report.events.map((event) => [clock(event.at), eventText(text, event)]);
+}
