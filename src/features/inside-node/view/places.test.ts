@@ -4,7 +4,7 @@ import { pairsLabel } from './pairs-label.ts';
 import { MIN_HEIGHT, placesIn } from './places.ts';
 
 const WIDTHS = [360, 390, 490, 593, 660, 1_076];
-const HEIGHTS = [MIN_HEIGHT, 211, 240, 279, 280, 288, 369, 370, 412, 800];
+const HEIGHTS = [MIN_HEIGHT, 211, 230, 240, 279, 280, 288, 369, 370, 412, 800];
 
 test('at every size the rows stand in order inside the frame, each high enough for its text', () => {
   for (const width of WIDTHS) {
@@ -25,7 +25,7 @@ test('at every size the rows stand in order inside the frame, each high enough f
 
 test('all channels are named unless the stage is small, and no name covers a part or another name', () => {
   for (const [width, height, hasServer] of [...WIDTHS, 720].flatMap((w) =>
-    [...HEIGHTS, 290, 330].flatMap(
+    [...HEIGHTS, 330].flatMap(
       (h) =>
         [
           [w, h, true],
@@ -35,7 +35,7 @@ test('all channels are named unless the stage is small, and no name covers a par
   )) {
     const places = placesIn({ width, height }, 4, hasServer);
     const labels = channelLabels(places);
-    if (width >= 593 && width !== 660 && height >= 290)
+    if (width >= 593 && width !== 660 && height >= 230)
       expect(
         labels.flatMap(({ channels }) => channels),
         `${width}x${height}`,

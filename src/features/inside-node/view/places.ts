@@ -67,7 +67,7 @@ const LOW = 370;
 const TALL = 480;
 
 /** From this height on, the three gaps and the indexes get enough pixels for the names of the channels. */
-const WITH_NAMES = 290;
+const WITH_NAMES = 230;
 const NAMED_GAPS = 61;
 
 /** Pixels between the parts of an etcd server. */
@@ -100,7 +100,7 @@ export function placesIn(
   );
   // What is left of the height goes to the rows of the logs first, then between the boxes.
   const room = free - 3 * high;
-  const row = Math.max(high, Math.min(66, (room - (height < WITH_BARS ? 38 : height < WITH_NAMES ? 50 : isLow ? NAMED_GAPS : 78)) / 3));
+  const row = Math.max(high, Math.min(66, (room - (height < WITH_NAMES ? 38 : isLow ? NAMED_GAPS : 78)) / 3));
   const gap = (room - 3 * row - 16) / 3;
   const loopEnd = right - size.transport - size.between;
   const y = (line: number) => top + line * (high + gap);
