@@ -116,7 +116,7 @@ test('each kind of damage has its own error', async () => {
 });
 
 test('a file with random damage opens or fails with a FileError', { timeout: 120_000 }, async () => {
-  const runs = Number(process.env.FUZZ_RUNS ?? 2_000);
+  const runs = Number(process.env.FLOTILLA_FUZZ_RUNS ?? 2_000);
   const files = [BACKUP.slice(0, -32), databaseOf([...puts(700, 40), ...puts(703, 40, 'v'.repeat(3_000)).slice(700)], {}, 1_024)];
   const outcomes = new Set<string>();
   for (let seed = 0; seed < runs; seed++) {
