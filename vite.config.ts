@@ -58,7 +58,11 @@ export default defineConfig({
     manual(POLICY),
     ...[compiledAhead(), previews(), notices.main, serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
   ],
-  worker: { format: 'es', plugins: notices.workers },
+  worker: {
+    format: 'es',
+    plugins: notices.workers,
+    rolldownOptions: { treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] } },
+  },
   build: {
     target: 'es2023',
     sourcemap: true,

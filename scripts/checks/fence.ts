@@ -46,6 +46,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/homework\/core\/(?:format|documents)\.ts$/, may: ['#scenario', '#sim', 'valibot'] },
   { of: /^features\/[^/]+\/core\//, may: ['#input', '#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
   { of: /^features\/[^/]+\/view\//, may: ['#input', '#raft', '#sim', '#view/', 'd3'] },
+  { of: /^features\/own-raft\/ui\/editor\.tsx$/, may: [...UI, '#ui/', '@codemirror/'] },
   { of: /^features\/[^/]+\/ui\//, may: [...UI, ...EDITOR, '#ui/'] },
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   {
@@ -96,16 +97,19 @@ const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
   // Logs are read by the functions of log-view.ts, on any floor.
   'ui -> #sim': [
     'DAMAGE_PLACES',
+    'DEFAULT_SETUP',
     'NEW_CLUSTER',
     'NEW_REGIONS',
     'GIVEN_LIMITS',
     'LIMITS',
     'entryAt',
+    'finish',
     'firstIndexOf',
     'isThere',
     'lastIdOf',
     'lastIndexOf',
     'leaderOf',
+    'mixText',
     'nodeOf',
     'pairKey',
   ],

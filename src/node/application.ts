@@ -66,6 +66,8 @@ export interface Surroundings {
 export interface AnyNode {
   readonly disk: Disk;
   handle(input: NodeInput): NodeOutput;
+  /** Takes the place of `handle` if the node's program is remote. */
+  readonly handleLater?: (input: NodeInput) => Promise<NodeOutput>;
 }
 
 /** Code that nodes need beside the engine. Programs with different members can be merged into one. */
@@ -76,6 +78,8 @@ export interface Program {
   readonly createNode?: (config: NodeConfig, disk: Disk) => AnyNode;
   /** The frame at which the run ends, if the program is a recording. */
   readonly lastFrame?: number;
+  /** True if the program answers from another thread, so that its nodes have `handleLater`. */
+  readonly isRemote?: boolean;
 }
 
 /** The cluster options that select a program. Without `algorithm`, they select the etcd server. */

@@ -15,6 +15,11 @@ export class MemoryHost {
     return this.node.handle(input);
   }
 
+  /** Also works for a node whose program is remote. */
+  async handleLater(input: NodeInput): Promise<NodeOutput> {
+    return this.node.handleLater?.(input) ?? this.node.handle(input);
+  }
+
   close(): void {
     // There is nothing to release but memory.
   }

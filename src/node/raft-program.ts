@@ -20,6 +20,7 @@ export interface Recording {
 
 /** Why a recorded run failed a check. `features/own-raft` defines the rules; the three texts are in the program's notation. */
 export interface Verdict {
+  /** From 1; 0 for a run that the user made by hand. */
   readonly stage: number;
   readonly rule: string;
   /** The frame of the mistake, and its node; 0 if no single node is to blame. */

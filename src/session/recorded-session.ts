@@ -178,6 +178,8 @@ export class RecordedSession implements Pick<Session, keyof Session> {
   openPreset = this.#refuse;
   openLink = this.#refuse;
   openScenario = this.#refuse;
+  openProgram = this.#refuse;
+  portableScenario = (): Scenario => this.#scenario;
   takeCopy = this.#refuse;
   disk = this.#refuse;
   exportDisk = this.#refuse;

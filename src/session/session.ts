@@ -6,7 +6,7 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { loadOfferedProgram } from '#compat';
-import { type DirectoryFile, type DiskPicture, directoryOf } from '#node';
+import { type DirectoryFile, type DiskPicture, directoryOf, type Program } from '#node';
 import type { NodeId } from '#raft';
 import { type LinkedLesson, openingScenario, type Scenario, type StageView } from '#scenario';
 import type { ClusterSetup, Command, Frame, FrameNumber, Moment, Upcoming, VirtualTime } from '#sim';
@@ -23,10 +23,11 @@ import { RunLookahead } from './playback/lookahead.ts';
 import { Pacer } from './playback/pacer.ts';
 import { Player } from './playback/player.ts';
 import type { StopCondition } from './playback/stop-condition.ts';
-import { limitReached } from './run/act-limits.ts';
+import { isRecorded, limitReached } from './run/act-limits.ts';
 import { actsUpTo } from './run/acts.ts';
 import { Previewer } from './run/preview.ts';
 import { RegionRun } from './run/region-run.ts';
+import { UserPrograms } from './run/user-programs.ts';
 import { Bookmarks } from './state/bookmarks.ts';
 import { createSessionStore, notify, type Selection, type SessionState, stop, update } from './state/store.ts';
 import { TaskQueue } from './state/task-queue.ts';
@@ -37,6 +38,7 @@ export class Session {
   readonly bookmarks: Bookmarks = new Bookmarks(this.store, () => this.#publish());
   readonly #edges: SessionEdges;
   readonly #links: Links;
+  readonly #programs = new UserPrograms();
   readonly #keeper: Keeper;
   readonly #unsubscribers: readonly (() => void)[];
   readonly #queue: TaskQueue;
@@ -48,7 +50,7 @@ export class Session {
 
   constructor(edges: SessionEdges) {
     this.#edges = edges;
-    const { loadProgram = loadOfferedProgram } = edges;
+    const loadProgram = this.#programs.loader(edges.loadProgram ?? loadOfferedProgram);
     this.#links = new Links(loadProgram);
     this.#keeper = new Keeper(edges.address, edges.slot, this.#links, () => notify(this.store, 'run-not-kept', ''));
     this.#queue = new TaskQueue((outcome) => (outcome.ok ? this.#finish() : this.#fail(outcome.error)));
@@ -190,7 +192,7 @@ export class Session {
 
   /** From the frame shown on without what was done after it: that future stays as a branch. A notice says so, or that there is nothing to do. */
   fork(): Promise<void> {
-    return this.#change(() => this.#history.fork());
+    return this.#change(() => (isRecorded(this.scenario()) ? stop(this.store, 'recorded-run') : this.#history.fork()));
   }
 
   undo(): Promise<void> {
@@ -222,6 +224,7 @@ export class Session {
 
   /** The same cluster and preset with another seed (32-bit unsigned), from its start. Undo goes back. */
   reseed(seed: number): Promise<void> {
+    if (isRecorded(this.scenario())) return this.#change(() => stop(this.store, 'recorded-run'));
     return this.#opener.reseed(seed >>> 0);
   }
 
@@ -240,6 +243,16 @@ export class Session {
     return this.#opener.openScenario(scenario, step);
   }
 
+  /** Opens a scenario whose nodes run a user's program. `digest` tells versions of the program apart. Undo goes back. */
+  openProgram(scenario: Scenario, step: FrameNumber, program: Program, digest: number): Promise<void> {
+    return this.openScenario(this.#programs.add(scenario, program, digest), step);
+  }
+
+  /** The open scenario for links and files: a run of a user's program becomes its recording, without the source. */
+  portableScenario(): Scenario {
+    return this.#programs.portable(this.#run, false);
+  }
+
   /** While another tab has this run: goes on here with a copy of it, on disks of its own. */
   takeCopy(): Promise<void> {
     return this.#queue.enqueue(async () => {
@@ -252,7 +265,7 @@ export class Session {
 
   /** The fragment (with `#`) that opens this scenario at the frame shown, with its breakpoints and bookmarks; those with their notes, or without. */
   share(notes = true): Promise<string> {
-    return this.#links.encodeLink(linkContentOf(this, this.#player.cursor(), notes));
+    return this.#links.encodeLink({ ...linkContentOf(this, this.#player.cursor(), notes), scenario: this.portableScenario() });
   }
 
   select(selection: Selection | null): void {
@@ -309,6 +322,7 @@ export class Session {
    * another frame is shown before they are known, or something else is asked.
    */
   preview(command: Command): Promise<readonly Frame[] | undefined> {
+    if (isRecorded(this.scenario())) return Promise.resolve(undefined);
     const cursor = this.#player.cursor();
     return this.#previewer.of(this.#run.inRegion(command), cursor, Math.floor(this.now()), () => this.#player.cursor() === cursor);
   }
@@ -372,8 +386,9 @@ export class Session {
       seed: scenario.seed,
       acts: scenario.acts.length,
     });
-    const { speed, region, view, breakpoints, bookmarks, lesson } = this.store.getState();
-    const link = { scenario, region, view: view ?? undefined, breakpoints, bookmarks, lesson: lesson ?? undefined };
+    const { speed, region, view, breakpoints, bookmarks, lesson, playing, lookingFor } = this.store.getState();
+    const portable = this.#programs.portable(this.#run, playing || lookingFor !== null);
+    const link = { scenario: portable, region, view: view ?? undefined, breakpoints, bookmarks, lesson: lesson ?? undefined };
     this.#keeper.note({ ...link, cursor, head, now: this.now(), speed, live: this.#run.isLive(), branches: this.branches() });
   }
 

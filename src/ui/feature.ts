@@ -33,6 +33,10 @@ export interface Feature<Id extends string = string> {
   readonly selects?: true;
   /** A cluster option: runs that have it draw the screen's `OnStage` over the ring. */
   readonly option?: string;
+  /** A cluster option: opening a run that has it opens the panel. */
+  readonly opensFor?: 'code';
+  /** Its screen has a `CourseSection`. */
+  readonly inCourse?: true;
   /** A button that leads to it from where values are written. */
   readonly forClients?: Label;
   /** It opens files from outside: a button beside the scenarios. Its screen has `takeFiles`. */
@@ -50,6 +54,8 @@ export interface Screen {
   readonly Panel: ComponentType;
   /** Buttons that save its view as a picture. */
   readonly Picture?: ComponentType<TakeProps>;
+  /** Its exercises, as a section of the course's list. */
+  readonly CourseSection?: ComponentType<{ readonly onClose: () => void }>;
   /** The feature's main view. It fills the stage. */
   readonly View?: ComponentType;
   /** The inside of a node in words, for the text view. */

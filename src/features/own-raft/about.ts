@@ -6,4 +6,6 @@ export const OWN_RAFT = {
   title: { en: 'Your Raft', zh: '你的 Raft' },
   icon: 'M7 6l-4 4 4 4M13 6l4 4-4 4M11 4l-2 12',
   dock: 'right',
+  opensFor: 'code',
+  inCourse: true,
 } as const satisfies Feature;

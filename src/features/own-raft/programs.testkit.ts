@@ -4,14 +4,29 @@ import type { Program } from '#node';
 import type { RaftClass } from './core/adapter/host.ts';
 import { nativeProgram } from './core/adapter/program-node.ts';
 import REFERENCE from './programs/reference.txt?raw';
+import { STYLES } from './styles.testkit.ts';
 
 export { REFERENCE };
 
+const INDEPENDENT = import.meta.glob<string>('./programs/independent/*.txt', { query: '?raw', import: 'default', eager: true });
+
+/** Programs that were written from the manual and the paper alone, and variations of the reference program, as `[name, source]`. */
+export const CORRECT_PROGRAMS: readonly (readonly [string, string])[] = [
+  ...Object.entries(INDEPENDENT).map(([path, source]) => [path.replace(/^.*programs\/|\.txt$/g, ''), source] as const),
+  ...STYLES.map(([name, ...edits]) => [name, edited(REFERENCE, ...edits)] as const),
+  ['shows no nextIndex or matchIndex', REFERENCE.replaceAll(/\.(next|match)Index\b/g, '.$1')],
+];
+
 /** Evaluates `source` in this process, without a sandbox. */
-export function native(source: string): Program {
+export function classOf(source: string): RaftClass {
   const exports: { default?: RaftClass } = {};
   new Function('exports', transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true }).code)(exports);
-  return nativeProgram(() => exports.default as RaftClass);
+  return exports.default as RaftClass;
+}
+
+export function native(source: string): Program {
+  const raftClass = classOf(source);
+  return nativeProgram(() => raftClass);
 }
 
 /** Replaces each `[old, new]` pair. Throws unless the old text occurs exactly once. */

@@ -36,6 +36,8 @@ export class RunLookahead implements Lookahead {
   readonly #scheduler: Scheduler;
   #copy: SimulatedRun | undefined;
   #builtTo = 0;
+  /** The copies that are waiting for a remote program. */
+  readonly #extending = new WeakSet<SimulatedRun>();
   /** The scenario that the copy replays, or is being built from. */
   #copiedScenario: Scenario | undefined;
   /** A scenario whose replay failed, so that no copy exists for it. */
@@ -55,12 +57,28 @@ export class RunLookahead implements Lookahead {
     const end = this.#run.frames().last().time;
     if (copy === undefined) return end;
     const wanted = now + AHEAD * this.pace().election;
+    if (copy.engine.program?.isRemote) return Math.max(end, this.#lookRemotely(copy, wanted));
     const until = this.#scheduler.millis() + SLICE;
     while (copy.frames.last().time < wanted && this.#scheduler.millis() < until) {
       if (!copy.stepLocally()) return Number.POSITIVE_INFINITY;
     }
     if (copy.frames.head() - this.#builtTo > MAX_UNSHARED_FRAMES) this.#copiedScenario = undefined;
     return Math.max(end, copy.frames.last().time);
+  }
+
+  /** Extends the copy in the background, because a remote program answers later. */
+  #lookRemotely(copy: SimulatedRun, wanted: VirtualTime): VirtualTime {
+    const extend = async () => {
+      while (this.#copy === copy && copy.frames.last().time < wanted && (await copy.step()) === 'stepped');
+      this.#extending.delete(copy);
+    };
+    if (!this.#extending.has(copy)) {
+      this.#extending.add(copy);
+      extend().catch(() => {
+        this.#unreplayableScenario = copy.scenario();
+      });
+    }
+    return copy.due() === undefined ? Number.POSITIVE_INFINITY : copy.frames.last().time;
   }
 
   moments(): readonly Moment[] {

@@ -7,6 +7,7 @@ import { type ClusterSetup, Simulation, type World } from '#sim';
 export interface Engine {
   createWorld(cluster: ClusterSetup, seed: number): World;
   createHost(config: NodeConfig): MemoryHost;
+  readonly program?: Program | undefined;
 }
 
 /** Returns an engine for clusters without regions. `program` is needed if they run etcd or a Raft program. */
@@ -17,6 +18,7 @@ export function singleGroupEngine(program?: Program): Engine {
       return new Simulation(cluster, seed);
     },
     createHost: (config) => singleGroupHost(config, program),
+    program,
   };
 }
 

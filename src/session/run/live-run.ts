@@ -107,7 +107,7 @@ export class LiveRun implements Run {
       return 'quiet';
     }
     const result = await this.#world.step();
-    if (result === 'quiet') stop(this.#store, 'quiet');
+    if (result === 'quiet') stop(this.#store, this.#world.isAtEndOfRecording() ? 'recording-end' : 'quiet');
     await this.#recover(result);
     if (this.#world.frames.last().flights.length >= LIMITS.flights) stop(this.#store, 'limit-flights');
     return result;
@@ -130,6 +130,8 @@ export class LiveRun implements Run {
   /** From looking to doing: workers and disks take over. Where there are none, the run goes on in process all the same. */
   async goLive(): Promise<void> {
     const room = this.#room;
+    // A user's program has a worker of its own, and a recording needs none.
+    if (this.scenario().cluster.code !== undefined) return;
     if (room === undefined || !this.#world.isLocal() || !this.#mayWrite()) return;
     if (!(await this.#world.bringUp(room))) {
       this.#room = undefined;
@@ -146,7 +148,7 @@ export class LiveRun implements Run {
   /** The machines of before a reload start again; their disks are compared with what the frames say is durable. */
   async restoreMachines(): Promise<void> {
     const room = this.#room;
-    if (room === undefined || !this.#mayWrite()) return;
+    if (room === undefined || !this.#mayWrite() || this.scenario().cluster.code !== undefined) return;
     const differing = await differingDisks(this.#world, room, this.#scheduler);
     if (differing.gone.length > 0) notify(this.#store, 'disk-gone', differing.gone.join(', '));
     else if (differing.changed.length > 0) notify(this.#store, 'disk-differs', differing.changed.join(', '));

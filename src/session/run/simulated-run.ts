@@ -62,7 +62,7 @@ export class SimulatedRun {
         world.#simulation.act(act.command, act.at);
         acts += 1;
       }
-      if (!world.#stepLocally(known[next])) break;
+      if (!(engine.program?.isRemote ? await world.#stepRemotely(known[next]) : world.#stepLocally(known[next]))) break;
       if (scheduler.millis() < sliceEnd) continue;
       await scheduler.pause();
       if (!onProgress(world.frames.head(), target)) break;
@@ -84,6 +84,10 @@ export class SimulatedRun {
   /** True while all machines are local: only looking, nothing on any disk. */
   isLocal(): boolean {
     return this.#room === undefined;
+  }
+
+  isAtEndOfRecording(): boolean {
+    return this.frames.head() >= (this.engine.program?.lastFrame ?? Number.POSITIVE_INFINITY);
   }
 
   /** Its frames keep as much as a run may. */
@@ -121,6 +125,7 @@ export class SimulatedRun {
 
   /** One more frame. The only place where a run waits: for one machine at a time, so no machine's speed can change the order. */
   async step(): Promise<StepResult> {
+    if (this.engine.program?.isRemote) return (await this.#stepRemotely(undefined)) ? 'stepped' : 'quiet';
     if (this.#room === undefined) return this.#stepLocally(undefined) ? 'stepped' : 'quiet';
     const event = this.#simulation.next();
     if (event === undefined) return 'quiet';
@@ -175,15 +180,30 @@ export class SimulatedRun {
 
   /** One event on local machines, without a wait; false when the world is quiet. `known`: the frame that it is known to give. */
   #stepLocally(known: Frame | undefined): boolean {
+    const event = this.isAtEndOfRecording() ? undefined : this.#simulation.next();
+    if (event === undefined) return false;
+    return this.#settle(event, event.input && this.#localFor(event.node, event.input).handle(event.input), known);
+  }
+
+  /** The same for a remote program. Its nodes are local, and only their calls wait. */
+  async #stepRemotely(known: Frame | undefined): Promise<boolean> {
     const event = this.#simulation.next();
     if (event === undefined) return false;
-    const frame = this.#simulation.settle(event, event.input && this.#askLocal(event.node, event.input));
+    this.#asking = event;
+    const output = event.input && (await this.#localFor(event.node, event.input).handleLater(event.input));
+    this.#asking = undefined;
+    return this.#settle(event, output, known);
+  }
+
+  #settle(event: SimEvent, output: NodeOutput | undefined, known: Frame | undefined): true {
+    const frame = this.#simulation.settle(event, output);
     assert(known === undefined || known.hash === frame.hash, 'the same scenario gives the same frames');
     this.frames.push(known ?? frame);
     return true;
   }
 
-  #askLocal(id: NodeId, input: NodeInput): NodeOutput {
+  /** Returns the local node, and adds the input to its journal. */
+  #localFor(id: NodeId, input: NodeInput): MemoryHost {
     let machine = this.#locals.get(id);
     if (machine === undefined) {
       machine = this.engine.createHost(this.#simulation.configOf(id));
@@ -191,6 +211,6 @@ export class SimulatedRun {
       this.#journals.set(id, []);
     }
     this.#journals.get(id)?.push(input);
-    return machine.handle(input);
+    return machine;
   }
 }

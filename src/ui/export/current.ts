@@ -5,7 +5,7 @@ import type { Frame, FrameNumber } from '#sim';
 
 export function currentRun(session: Session): LinkContent {
   const { cursor, view, bookmarks } = session.store.getState();
-  return { scenario: session.scenario(), step: cursor, view: view ?? undefined, bookmarks };
+  return { scenario: session.portableScenario(), step: cursor, view: view ?? undefined, bookmarks };
 }
 
 /** A scenario that was read within its limits. Its beats become bookmarks, as many as are kept. Undo goes back. */

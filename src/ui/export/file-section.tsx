@@ -36,6 +36,7 @@ export function FileSection() {
   };
   const write = async () => {
     const { scenario, step, view, bookmarks = [] } = currentRun(session);
+    if (scenario.cluster.code !== undefined) return say(text.handlers.noFile, true);
     const written = fileOfRun({ scenario, show: step, view, bookmarks }, await loadPresetOptions(scenario.name, features().loadProgram));
     if (written.length > FILE_LIMIT) return say(words.tooLarge(FILE_LIMIT / 1_024), true);
     show(written);

@@ -5,6 +5,7 @@ import { isThere, lastIndexOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
 import { groupsAfterLasso, groupsOf } from '#view/network';
 import { Button } from '../controls/button.tsx';
+import { EtcdOnly } from '../etcd-only.tsx';
 import { clearPicks, togglePick, usePicks } from '../picks.ts';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
@@ -37,7 +38,9 @@ export function ClusterPanel() {
         </tbody>
       </table>
       <PickActions frame={frame} />
-      <Membership />
+      <EtcdOnly>
+        <Membership />
+      </EtcdOnly>
       <SetupList />
     </>
   );
@@ -114,7 +117,7 @@ function PickActions({ frame }: { readonly frame: Frame }) {
 }
 
 const SetupList = memo(function SetupList() {
-  const { screen, newCluster } = useText();
+  const { screen, newCluster, handlers } = useText();
   const setup = useSetup();
   const storage = useSessionState((state) => state.storage);
   const words = screen.cluster;
@@ -130,11 +133,17 @@ const SetupList = memo(function SetupList() {
   return (
     <>
       <dl className={styles.facts}>
-        <Fact name={words.electionTimeout}>{between(election, election - setup.tick)}</Fact>
-        <Fact name={words.heartbeat}>{screen.millis(setup.heartbeatTick * setup.tick)}</Fact>
+        {setup.algorithm !== 'own' && (
+          <>
+            <Fact name={words.electionTimeout}>{between(election, election - setup.tick)}</Fact>
+            <Fact name={words.heartbeat}>{screen.millis(setup.heartbeatTick * setup.tick)}</Fact>
+          </>
+        )}
         <Fact name={words.latency}>{between(setup.latency, setup.jitter)}</Fact>
-        <Fact name={words.flush}>{between(setup.flushLatency, setup.flushJitter)}</Fact>
-        <Fact name={words.algorithm}>{words.algorithmName}</Fact>
+        <EtcdOnly>
+          <Fact name={words.flush}>{between(setup.flushLatency, setup.flushJitter)}</Fact>
+        </EtcdOnly>
+        <Fact name={words.algorithm}>{setup.algorithm === 'own' ? handlers.ownProgram : words.algorithmName}</Fact>
         <Fact name={words.options}>{options.length === 0 ? words.plain : options.join(', ')}</Fact>
       </dl>
       <p className={styles.wide}>{words.storage[storage]}</p>

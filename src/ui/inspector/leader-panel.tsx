@@ -1,6 +1,7 @@
 /** What each leader believes of its followers: Probe, Replicate or Snapshot, match, next, what is in flight, and how states change. */
 import type { ProgressRow, ProgressTable } from '#view/inspector';
 import { leadersOf, progressTable } from '#view/inspector';
+import { EtcdOnly } from '../etcd-only.tsx';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
@@ -45,7 +46,9 @@ function LeaderTable({ table }: { readonly table: ProgressTable }) {
           ))}
         </tbody>
       </table>
-      <ProgressMachine table={table} />
+      <EtcdOnly>
+        <ProgressMachine table={table} />
+      </EtcdOnly>
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { machineIn } from '#view/network';
 import { linkPairs } from '#view/stage';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { EtcdOnly } from '../etcd-only.tsx';
 import { later } from '../later.ts';
 import { useSession, useSetup, useShownTime, useText } from '../session-context.tsx';
 import { TermChip } from '../text/term-chip.tsx';
@@ -105,9 +106,11 @@ function NodeActions({ node, frame }: NodeDetailProps) {
         {up ? (
           <span className={faultStyles.split}>
             <Button onClick={() => void session.act({ type: 'crash', node: id })}>{act.crash}</Button>
-            <Button label={faults.crash.menu} aria-expanded={opened === 'crash'} disabled={!runs} onClick={openCrash}>
-              <Icon name="down" size={16} />
-            </Button>
+            <EtcdOnly>
+              <Button label={faults.crash.menu} aria-expanded={opened === 'crash'} disabled={!runs} onClick={openCrash}>
+                <Icon name="down" size={16} />
+              </Button>
+            </EtcdOnly>
           </span>
         ) : (
           <Button disabled={machine.faults.lost} onClick={() => void session.act({ type: 'restart', node: id })}>
@@ -120,21 +123,25 @@ function NodeActions({ node, frame }: NodeDetailProps) {
         <Button disabled={!runs || node.state === 'StateLeader'} onClick={() => void session.act({ type: 'campaign', node: id })}>
           {act.campaign}
         </Button>
-        <Button
-          disabled={!runs || leader === undefined || leader.id === id}
-          onClick={() => leader !== undefined && void session.act({ type: 'transfer-leader', node: leader.id, to: id })}
-        >
-          {act.transfer}
-        </Button>
-        <Button disabled={!runs || node.applied === 0} onClick={() => void session.act({ type: 'snapshot', node: id })}>
-          {act.snapshot}
-        </Button>
+        <EtcdOnly>
+          <Button
+            disabled={!runs || leader === undefined || leader.id === id}
+            onClick={() => leader !== undefined && void session.act({ type: 'transfer-leader', node: leader.id, to: id })}
+          >
+            {act.transfer}
+          </Button>
+          <Button disabled={!runs || node.applied === 0} onClick={() => void session.act({ type: 'snapshot', node: id })}>
+            {act.snapshot}
+          </Button>
+        </EtcdOnly>
         <Button disabled={others.length === 0} onClick={() => void session.act({ type: 'partition', groups: [[id], others] })}>
           {act.isolate}
         </Button>
-        <Button aria-expanded={opened === 'faults'} onClick={() => toggle('faults')}>
-          {faults.menu.show} <Icon name="down" size={16} />
-        </Button>
+        <EtcdOnly>
+          <Button aria-expanded={opened === 'faults'} onClick={() => toggle('faults')}>
+            {faults.menu.show} <Icon name="down" size={16} />
+          </Button>
+        </EtcdOnly>
       </div>
       <Suspense>
         {opened === 'crash' && runs && <CrashMenu node={node} onDone={() => setOpened(undefined)} />}

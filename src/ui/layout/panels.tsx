@@ -1,5 +1,6 @@
 /** Every panel of the screen, in the order of their tabs. A new one: a line here, its name in tabs.ts, its word in the catalogue; those of features come by themselves. */
 import { type ComponentType, Suspense } from 'react';
+import { EtcdOnly } from '../etcd-only.tsx';
 import { features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { LogPanel } from '../log/log-panel.tsx';
@@ -22,6 +23,14 @@ function throttled(Body: ComponentType): ComponentType {
   );
 }
 
+function etcdOnly(Body: ComponentType): ComponentType {
+  return () => (
+    <EtcdOnly isPanel>
+      <Body />
+    </EtcdOnly>
+  );
+}
+
 export const PANELS: Partial<Record<TabName, Panel>> = {
   events: { Body: throttled(later(async () => (await import('../inspector/events-panel.tsx')).EventsPanel)), bare: true },
   why: { Body: later(async () => (await import('../why/why-panel.tsx')).WhyPanel) },
@@ -34,10 +43,10 @@ export const PANELS: Partial<Record<TabName, Panel>> = {
   details: { Body: throttled(later(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel)) },
   leader: { Body: throttled(later(async () => (await import('../inspector/leader-panel.tsx')).LeaderPanel)) },
   'space-time': { Body: later(async () => (await import('../space-time/space-time.tsx')).SpaceTime), bare: true },
-  disk: { Body: later(async () => (await import('../inspector/disk-panel.tsx')).DiskPanel) },
+  disk: { Body: etcdOnly(later(async () => (await import('../inspector/disk-panel.tsx')).DiskPanel)) },
   text: { Body: later(async () => (await import('../text-view/text-panel.tsx')).TextPanel) },
   legend: { Body: LegendPanel, bare: true },
-  rules: { Body: later(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel) },
+  rules: { Body: etcdOnly(later(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel)) },
   ...Object.fromEntries(features().list.map(({ id }) => [id, { Body: later(async () => (await features().fetchScreen(id)).Panel) }])),
 };
 

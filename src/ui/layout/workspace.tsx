@@ -3,12 +3,14 @@ import { type CSSProperties, type ReactNode, useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Session } from '#session';
 import { currentView } from '../current-view.ts';
+import type { Feature } from '../feature.ts';
+import { features } from '../installed-features.ts';
 import { useKeyboard } from '../keyboard.ts';
 import { MayWait } from '../not-loaded.tsx';
 import { useLesson, useLessonInAddress } from '../open-lesson.ts';
 import { useMarks } from '../page-marks.ts';
-import { useSession } from '../session-context.tsx';
-import { chooseTab, isSelectedIn, lastTab } from '../tabs.ts';
+import { useSession, useSetup } from '../session-context.tsx';
+import { chooseTab, isSelectedIn, lastTab, openTab } from '../tabs.ts';
 import { Columns, Middle, Sheet } from './columns.tsx';
 import { isOpen, openInLearn, setLayout, sizeStyle, useLayout } from './layout.ts';
 import styles from './workspace.module.css';
@@ -30,6 +32,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   useKeyboard(session);
   useLessonInAddress(session);
   useDetailsOnSelect(session);
+  usePanelOfRun(mode === 'panels');
   const root = useMarks(session);
   const { open: lesson } = useLesson();
   useEffect(() => {
@@ -70,6 +73,15 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       {children}
     </main>
   );
+}
+
+/** Opens the panel of a feature when a run that belongs to it is opened. */
+function usePanelOfRun(hasPanels: boolean): void {
+  const setup = useSetup();
+  useEffect(() => {
+    const feature = features().list.find(({ opensFor }: Feature) => opensFor !== undefined && setup[opensFor] !== undefined);
+    if (hasPanels && feature !== undefined) openTab(feature.id);
+  }, [setup, hasPanels]);
 }
 
 /** Shows the details of a selection. The Simple layout opens its panel for as long as something is selected. */

@@ -1,15 +1,22 @@
 /** All lessons, challenges and misconceptions, with what has been done of them on this device. */
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { COURSE, COURSE_KINDS, type CourseId, type CourseText, courseFile, saidIn } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { openCreate } from '../creating.ts';
+import type { Feature } from '../feature.ts';
+import { features } from '../installed-features.ts';
+import { later } from '../later.ts';
 import { openLesson } from '../open-lesson.ts';
 import { useText } from '../session-context.tsx';
 import styles from './course-dialog.module.css';
 import { forgetProgress, isDone, nextExercise, type Progress, progress } from './progress.ts';
 import { lessonLink } from './titles.ts';
+
+const FEATURE_SECTIONS = features()
+  .list.filter(({ inCourse }: Feature) => inCourse)
+  .map(({ id }) => ({ id, Section: later(async () => (await features().fetchScreen(id)).CourseSection ?? (() => null)) }));
 
 interface CourseDialogProps {
   readonly onClose: () => void;
@@ -49,6 +56,11 @@ export function CourseDialog({ onClose, part }: CourseDialogProps) {
             )}
           </ol>
         </section>
+      ))}
+      {FEATURE_SECTIONS.map(({ id, Section }) => (
+        <Suspense key={id}>
+          <Section onClose={onClose} />
+        </Suspense>
       ))}
       {Object.keys(done).length > 0 && (
         <Button

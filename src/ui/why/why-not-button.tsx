@@ -2,12 +2,13 @@
 import type { Question } from '#view/why';
 import { questionText } from '#view/why';
 import { Button } from '../controls/button.tsx';
-import { useFrame, useText } from '../session-context.tsx';
+import { useFrame, useSetup, useText } from '../session-context.tsx';
 import { askWhyNot } from './asking.ts';
 
 export function WhyNotButton({ question }: { readonly question: Question }) {
   const text = useText();
   const frame = useFrame();
+  if (useSetup().algorithm !== undefined) return null;
   const full = questionText(text, frame, question);
   return (
     <Button kind="plain" title={full} onClick={() => askWhyNot(question)}>

@@ -2,6 +2,7 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
 import { narrate } from '#view/narrate';
+import { EtcdOnly } from '../etcd-only.tsx';
 import { useIsAsking } from '../open-lesson.ts';
 import { useText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
@@ -19,7 +20,7 @@ export function WhyPanel() {
   return (
     <div className={styles.panel}>
       <WhySection heading={why} />
-      {!isAsking && <WhyNotSection heading={not} />}
+      <EtcdOnly>{!isAsking && <WhyNotSection heading={not} />}</EtcdOnly>
       <Sources />
     </div>
   );
@@ -59,7 +60,9 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
         </aside>
       )}
       <CauseChain frame={frame} />
-      <Grounds frame={frame} previous={previous} />
+      <EtcdOnly>
+        <Grounds frame={frame} previous={previous} />
+      </EtcdOnly>
     </section>
   );
 }

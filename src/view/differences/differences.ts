@@ -27,8 +27,8 @@ type Detector = (step: Step) => Difference | undefined;
 /** Returns the difference that the frame's event shows. Of several, it returns the one that changes the outcome most. */
 export function differenceAt(frame: Frame, previous: Frame | undefined): Difference | undefined {
   const { event } = frame;
-  // A run that was read from server logs has too little state.
-  if (event.type === 'origin' || frame.told !== undefined) return undefined;
+  // A run that was read from server logs has too little state, and a Raft program is not etcd's.
+  if (event.type === 'origin' || frame.told !== undefined || frame.handled !== undefined) return undefined;
   const [before, after] = [nodeOf(previous?.nodes, event.node), nodeOf(frame.nodes, event.node)];
   if (before === undefined || after?.health !== 'up') return undefined;
   const step: Step = { frame, before, after, message: event.type === 'deliver' ? event.flight.message : undefined };

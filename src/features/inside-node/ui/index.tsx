@@ -1,4 +1,30 @@
-/** The Inside view of the stage, and the Source panel, which shows where each part is in the source. */
-export { Inside as View } from './inside.tsx';
-export { SourcePanel as Panel } from './source-panel.tsx';
-export { Told } from './told.tsx';
+/** The Inside view of the stage, and the Source panel, which shows where each part is in the source. Both describe etcd's Raft. */
+import type { FrameNumber } from '#sim';
+import { EtcdOnly } from '#ui/etcd-only.tsx';
+import { Inside } from './inside.tsx';
+import { SourcePanel } from './source-panel.tsx';
+import { Told as InsideInWords } from './told.tsx';
+
+export function View() {
+  return (
+    <EtcdOnly isPanel>
+      <Inside />
+    </EtcdOnly>
+  );
+}
+
+export function Panel() {
+  return (
+    <EtcdOnly isPanel>
+      <SourcePanel />
+    </EtcdOnly>
+  );
+}
+
+export function Told({ number }: { readonly number: FrameNumber }) {
+  return (
+    <EtcdOnly>
+      <InsideInWords number={number} />
+    </EtcdOnly>
+  );
+}

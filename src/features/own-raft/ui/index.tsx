@@ -1,6 +1,2 @@
-import { useFrame } from '#ui/session-context.tsx';
-import { CallView } from './call-view.tsx';
-
-export function Panel() {
-  return <CallView frame={useFrame()} />;
-}
+export { CourseSection } from './course-section.tsx';
+export { Panel } from './panel.tsx';

@@ -23,6 +23,9 @@ export const HANDLERS_EN = {
     'extra-line': 'The program wrote more than one line for one input line.',
     'recording-ended': 'The recording has no answer for this call.',
   },
+  etcdOnly: 'This panel describes etcd’s Raft. The nodes of this run have a different program.',
+  noFile: 'A scenario file cannot hold the run of your own program. Share its link, or save its trace.',
+  ownProgram: 'Your own program',
   fails: (node: NodeId, handler: string) => `Node ${node} stops in ${handler}.`,
   starts: (node: NodeId) => `Node ${node} starts.`,
   savedState: (term: Term, vote: NodeId | null, length: number) =>

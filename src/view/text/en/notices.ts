@@ -12,6 +12,11 @@ const START = 'The default scenario is open instead.';
 
 export const NOTICES_EN = {
   ...TIME_NOTICES_EN,
+  'recorded-run': {
+    text: () => 'This run is a recording of a program, so it cannot be changed.',
+    wayOn: 'To experiment, run code in the panel “Your Raft”.',
+  },
+  'recording-end': { text: () => 'The recording ends here.', wayOn: 'To go further, run code in the panel “Your Raft”.' },
   'link.too-long': { text: () => 'This link is too long.', wayOn: START },
   'link.unknown-preset': { text: () => 'This link refers to an unknown scenario.', wayOn: START },
   'link.unknown-version': { text: () => 'This link was made by a newer version of Flotilla.', wayOn: START },

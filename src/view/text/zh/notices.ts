@@ -10,6 +10,8 @@ const PLAY_ON = '点击播放以继续。';
 
 export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   ...TIME_NOTICES_ZH,
+  'recorded-run': { text: () => '这次运行是程序的录制，因此不能更改。', wayOn: '要做实验，请在“你的 Raft”面板中运行代码。' },
+  'recording-end': { text: () => '录制到此结束。', wayOn: '要继续，请在“你的 Raft”面板中运行代码。' },
   'link.too-long': { text: () => '此链接过长。', wayOn: START },
   'link.unknown-preset': { text: () => '此链接指向未知的场景。', wayOn: START },
   'link.unknown-version': { text: () => '此链接由更高版本的 Flotilla 生成。', wayOn: START },

@@ -44,6 +44,26 @@ export function connectedProgram(connect: (config: NodeConfig) => Connection): P
   };
 }
 
+/** Like `connectedProgram`, for a program that answers from another thread. Only a session can run it. */
+export function remoteProgram(connect: (config: NodeConfig) => (line: string) => Promise<string>): Program {
+  return {
+    isRemote: true,
+    createNode(config: NodeConfig, disk: Disk): AnyNode {
+      const [node, answer] = [new ProgramNode(config, disk), connect(config)];
+      const handleLater = async (input: NodeInput): Promise<NodeOutput> => {
+        const dialogue = node.handle(input);
+        let step = dialogue.next();
+        while (!step.done) step = dialogue.next(await answer(step.value));
+        return step.value;
+      };
+      const handle = (): never => {
+        throw new Error('A remote program cannot answer at once. Call handleLater.');
+      };
+      return { disk, handle, handleLater };
+    },
+  };
+}
+
 export class ProgramNode {
   readonly #config: NodeConfig;
   readonly #disk: Disk;

@@ -1,0 +1,157 @@
+/** Write your own Raft in the page: editing, Check, Run, links and drafts; also offline and in Firefox. */
+import { readFileSync } from 'node:fs';
+import { firefox } from 'playwright/test';
+// biome-ignore lint/correctness/useImportExtensions: the extension is right; its types stand beside it in a .d.mts.
+import { findFirefox } from '../../scripts/testing/find-engines.mjs';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { StaticSite } from '../support/static-site.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+const REFERENCE = readFileSync(new URL('../../src/features/own-raft/programs/reference.txt', import.meta.url), 'utf8');
+const VOTES_TWICE = REFERENCE.replace('isCurrent && isFree', 'isCurrent');
+const SLOW = { timeout: 120_000 };
+
+const button = (page: Page, name: string) => page.getByRole('tabpanel').getByRole('button', { name, exact: true });
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'What went wrong' });
+
+async function open(page: Page, base = './'): Promise<ClusterPage> {
+  await page.goto(`${base}?layout=lab&tab=own-raft`);
+  await new ClusterPage(page).settled();
+  return new ClusterPage(page);
+}
+
+async function write(page: Page, source: string): Promise<void> {
+  await button(page, 'Code').click();
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
+async function checkAndRunExercise(page: Page): Promise<void> {
+  await page.getByRole('combobox', { name: 'Program' }).selectOption('lost-entries');
+  await button(page, 'Check').click();
+  await expect(verdict(page)).toContainText('A follower deletes entries only from the first one that conflicts', SLOW);
+  await button(page, 'Run').click();
+  await expect(verdict(page)).toBeHidden(SLOW);
+  await expect(new ClusterPage(page).leader()).toHaveCount(1, SLOW);
+}
+
+test.beforeEach(() => test.setTimeout(600_000));
+
+test('edit, Check, step to the mistake, share, fix and pass', async ({ page, browser }) => {
+  const cluster = await open(page);
+  await button(page, 'Check').click();
+  await expect(verdict(page)).toContainText('it always needs a running timer', SLOW);
+
+  await write(page, VOTES_TWICE);
+  await button(page, 'Check').click();
+  await expect(verdict(page)).toContainText('A node votes for at most one candidate in a term', SLOW);
+  await cluster.settled();
+  const mistake = Number(/in step (\d+)/.exec(await verdict(page).innerText())?.[1]);
+  expect(await cluster.frame()).toBe(mistake - 1);
+  await expect(page.getByRole('region', { name: 'Handler', exact: true })).toContainText(
+    /onRequestVote.*candidateId.*voteGranted: true.*votedFor/,
+  );
+  const link = await cluster.share();
+  await button(page, 'Go to the mistake').click();
+  await expect.poll(() => cluster.frame()).toBe(mistake);
+
+  const fresh = new ClusterPage(await (await browser.newContext()).newPage());
+  await fresh.page.goto(new URL(link, new URL('.', page.url())).href);
+  await expect(verdict(fresh.page)).toContainText(`departs from Figure 2 in step ${mistake}`, SLOW);
+  await button(fresh.page, 'Go to the mistake').click();
+  await expect.poll(() => fresh.hash()).toBe(await cluster.hash());
+  await button(fresh.page, 'Code').click();
+  await expect(editor(fresh.page)).toContainText('Begin here');
+  expect(fresh.page.workers()).toEqual([]);
+
+  await button(page, 'Show in the code').click();
+  await expect(page.locator('.cm-activeLine')).toHaveText(/onRequestVote\(args\)/);
+  await write(page, REFERENCE);
+  await button(page, 'Check').click();
+  await expect(page.getByText('All five stages passed: no violation in 300 runs.')).toBeVisible({ timeout: 480_000 });
+  await expect(verdict(page)).toBeHidden();
+});
+
+test('typed keys go to the editor, the draft survives a reload, and a link with code neither replaces it nor runs', async ({
+  page,
+  browser,
+}) => {
+  const author = await (await browser.newContext()).newPage();
+  await open(author);
+  await author.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await write(author, VOTES_TWICE);
+  await button(author, 'Check').click();
+  await expect(verdict(author)).toBeVisible(SLOW);
+  await button(author, 'Copy link with my code').click();
+  const link = await author.getByRole('textbox', { name: 'Copy link' }).inputValue();
+
+  const cluster = await open(page);
+  const frame = await cluster.frame();
+  await editor(page).press('ControlOrMeta+Home');
+  await page.keyboard.type('// k 1 v mine ');
+  await page.keyboard.press('ArrowRight');
+  expect([await cluster.frame(), await cluster.head()]).toEqual([frame, frame]);
+  await page.goto(link);
+  await expect(verdict(page)).toBeVisible(SLOW);
+  await button(page, 'Code').click();
+  await expect(editor(page)).toContainText('Raft as in Figure 2');
+  expect(page.workers()).toEqual([]);
+  await page.reload();
+  await page.getByRole('combobox', { name: 'Program' }).selectOption('own');
+  await expect(editor(page)).toContainText('// k 1 v mine');
+});
+
+test('a syntax error and an exception mark their line, an endless loop ends, and Check can be cancelled', async ({ page }) => {
+  await open(page);
+  const withStatement = (statement: string) => write(page, REFERENCE.replace('this.lastApplied = 0;', statement));
+  await withStatement('const = 1;');
+  await button(page, 'Run').click();
+  await expect(page.getByText(/^Line 10: SyntaxError/)).toBeVisible(SLOW);
+  await expect(page.locator('.cm-faulty')).toHaveText(/const = 1/);
+  await withStatement("fetch('/');");
+  await button(page, 'Run').click();
+  await expect(verdict(page)).toContainText("line 10: ReferenceError: 'fetch' is not defined", SLOW);
+  await expect(page.locator('.cm-faulty')).toHaveText(/fetch/);
+  await withStatement('const large = new Array(2e6).fill(1); for (;;) large.slice();');
+  await button(page, 'Check').click();
+  await expect(page.getByText('The call did not finish in time.').first()).toBeVisible(SLOW);
+  await write(page, REFERENCE);
+  await button(page, 'Check').click();
+  await button(page, 'Cancel').click();
+  await expect(page.getByText('Cancelled.')).toBeVisible();
+});
+
+test.describe('with the service worker', () => {
+  test.use({ serviceWorkers: 'allow', savesData: false });
+
+  test('the course opens an exercise offline, where Check and Run work', async ({ page, context }) => {
+    const site = await StaticSite.open('/lab/');
+    const cluster = new ClusterPage(page);
+    await page.goto(`${site.url}?layout=lab`);
+    await cluster.settled();
+    await cluster.expectInHelp('Ready for offline use.');
+    await site.close();
+    await context.setOffline(true);
+    await page.reload();
+    await page.getByRole('button', { name: 'Lessons' }).first().click();
+    await page.getByRole('link', { name: /Bug 2: vanishing entries/ }).click();
+    await expect(editor(page)).toContainText('This program has one bug');
+    await checkAndRunExercise(page);
+  });
+});
+
+const executablePath = findFirefox();
+if (executablePath !== undefined) {
+  test('Check and Run work in Firefox', async ({ baseURL }) => {
+    const browser = await firefox.launch({ channel: 'moz-firefox', executablePath });
+    try {
+      const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
+      await open(page, new URL('./', baseURL).href);
+      await expect(editor(page)).toContainText('Begin here', SLOW);
+      await checkAndRunExercise(page);
+    } finally {
+      await browser.close();
+    }
+  });
+}

@@ -1,0 +1,153 @@
+/** The panel: Run and Check, their result, and either the editor or the calls of the step. */
+import { Suspense, useEffect } from 'react';
+import type { Frame } from '#sim';
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { later } from '#ui/later.ts';
+import { leaveLesson } from '#ui/open-lesson.ts';
+import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
+import { handlerName } from '#view/narrate';
+import { EXERCISE_IDS, exerciseSource, isExercise } from '../exercises.ts';
+import { OWN_WORDS } from '../text/index.ts';
+import { isStall } from '../view/verdict-text.ts';
+import { CallView } from './call-view.tsx';
+import styles from './panel.module.css';
+import { AttemptStatus, VerdictCard } from './report.tsx';
+import { Share } from './share.tsx';
+import { useMistake } from './use-mistake.ts';
+import { useVerdict } from './use-verdict.ts';
+import { cancel, check, edit, followRun, OWN, run, select, selectedSource, showLine, sourceOfRun, useWorkbench } from './workbench.ts';
+
+const Editor = later(async () => (await import('./editor.tsx')).Editor);
+
+export function Panel() {
+  const words = useWords(OWN_WORDS).own.panel;
+  const setup = useSetup();
+  const { view, attempt, isSaved } = useWorkbench();
+  const source = useWorkbench(selectedSource);
+  const verdict = useVerdict();
+  const mistake = useMistake(verdict);
+  useEffect(() => followRun(setup), [setup]);
+  const isEdited = attempt !== undefined && attempt.source !== source;
+  const isSourceOfRun = sourceOfRun(setup) === source;
+  const problem = mistake?.handled?.at(-1)?.problem;
+  const thrownIn = isSourceOfRun && problem?.kind === 'exception' ? problem.line : undefined;
+  const faultyLine = attempt?.problem?.kind === 'source' && !isEdited ? attempt.problem.line : thrownIn;
+  const line =
+    verdict === undefined || isStall(verdict) || sourceOfRun(setup) === undefined ? undefined : (thrownIn ?? handlerLine(source, mistake));
+  // After a pass, the recorded failure is that of older code.
+  const isOutdated = attempt?.hasPassed === true && setup.code?.recording !== undefined && sourceOfRun(setup) !== undefined;
+  return (
+    <div className={styles.panel} data-wide-panel="">
+      <Toolbar />
+      <Task />
+      {!isSaved && (
+        <p className={styles.status} role="alert" data-tone="bad">
+          {words.notSaved}
+        </p>
+      )}
+      <AttemptStatus isEdited={isEdited} />
+      {verdict && mistake && !isOutdated && (
+        <VerdictCard verdict={verdict} frame={mistake} onShowCode={line === undefined ? undefined : () => showLine(line)} />
+      )}
+      <div className={styles.code} hidden={view !== 'code'}>
+        <Suspense>
+          <Editor faultyLine={faultyLine} />
+        </Suspense>
+      </div>
+      {view === 'step' && (
+        <Throttled>
+          <Step mistake={verdict && !isStall(verdict) ? mistake : undefined} />
+        </Throttled>
+      )}
+      <Share />
+    </div>
+  );
+}
+
+/** Returns the line that defines the handler of a frame's last call. */
+function handlerLine(source: string, frame: Frame | undefined): number | undefined {
+  const call = frame?.handled?.at(-1);
+  const position =
+    call === undefined ? -1 : source.split('\n').findIndex((line) => new RegExp(`(^|[^.\\w])${handlerName(call)}\\s*[(=]`).test(line));
+  return position < 0 ? undefined : position + 1;
+}
+
+function Toolbar() {
+  const session = useSession();
+  const { panel: words, exercises } = useWords(OWN_WORDS).own;
+  const { drafts, linked, view, attempt } = useWorkbench();
+  const links = Object.keys({ ...drafts.sources, ...linked }).filter((id) => id.startsWith('link-'));
+  const start = (action: typeof check) => {
+    leaveLesson();
+    void action(session);
+  };
+  return (
+    <div className={styles.row}>
+      <select aria-label={words.program} value={drafts.selected} onChange={({ target }) => select(target.value)}>
+        <option value={OWN}>{words.myCode}</option>
+        {EXERCISE_IDS.map((id) => (
+          <option key={id} value={id}>
+            {exercises[id].title}
+          </option>
+        ))}
+        {links.map((id) => (
+          <option key={id} value={id}>
+            {words.linkedCode(id.slice('link-'.length))}
+          </option>
+        ))}
+      </select>
+      <Button onClick={() => start(run)}>{words.run}</Button>
+      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : start(check))}>
+        {attempt?.isBusy ? words.cancel : words.check}
+      </Button>
+      <span className={styles.views}>
+        {(['code', 'step'] as const).map((each) => (
+          <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => useWorkbench.setState({ view: each })}>
+            {words.views[each]}
+          </Button>
+        ))}
+      </span>
+    </div>
+  );
+}
+
+/** Says what the selected program is, until Run or Check has something to say. */
+function Task() {
+  const { panel: words, exercises } = useWords(OWN_WORDS).own;
+  const { drafts, attempt } = useWorkbench();
+  const id = drafts.selected;
+  if (attempt !== undefined || id === OWN) return null;
+  if (!isExercise(id)) return <p className={styles.status}>{words.linkedHint}</p>;
+  const isChanged = (drafts.sources[id] ?? exerciseSource(id)) !== exerciseSource(id);
+  return (
+    <p className={styles.status}>
+      {exercises[id].about} {words.exerciseHint}{' '}
+      {isChanged && (
+        <Button kind="plain" onClick={() => edit(exerciseSource(id))}>
+          {words.startOver}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+/** One step before the mistake, it shows the call that is about to happen. */
+function Step({ mistake }: { readonly mistake: Frame | undefined }) {
+  const session = useSession();
+  const words = useWords(OWN_WORDS).own.panel;
+  const current = useFrame();
+  const isRecorded = useSetup().code?.recording !== undefined;
+  const frame = mistake?.number === current.number + 1 ? mistake : current;
+  return (
+    <section className={styles.step} aria-label={words.views.step}>
+      <p className={styles.status}>{frame === current ? words.step(frame.number) : words.nextStep(frame.number)}</p>
+      <CallView frame={frame} />
+      {isRecorded && (
+        <div className={styles.row}>
+          <Button onClick={() => void run(session, session.scenario())}>{words.repeat}</Button>
+        </div>
+      )}
+    </section>
+  );
+}

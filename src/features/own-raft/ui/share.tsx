@@ -1,0 +1,61 @@
+/** Copies a link to the open run, with or without the source that made it, and saves the editor's code as a file. */
+import { useState } from 'react';
+import { encodeLink, FRAGMENT_LIMIT, type Scenario, SOURCE_LIMIT } from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { save } from '#ui/picture/save.ts';
+import { useSession, useSetup } from '#ui/session-context.tsx';
+import { OWN_WORDS } from '../text/index.ts';
+import styles from './panel.module.css';
+import { selectedSource, sourceOfRun, useWorkbench } from './workbench.ts';
+
+function withSource(scenario: Scenario, source: string | undefined): Scenario {
+  const { recording, verdict } = scenario.cluster.code ?? {};
+  if (recording === undefined) return scenario;
+  const code = { recording, ...(verdict && { verdict }), ...(source !== undefined && { source }) };
+  return { ...scenario, cluster: { ...scenario.cluster, code } };
+}
+
+export function Share() {
+  const session = useSession();
+  const words = useWords(OWN_WORDS).own.panel;
+  const setup = useSetup();
+  const source = sourceOfRun(setup);
+  const [result, setResult] = useState<{ readonly of: object; readonly text: string; readonly link?: string }>();
+  const copy = async (included: string | undefined) => {
+    const scenario = withSource(session.portableScenario(), included);
+    const fragment = await encodeLink({ scenario, step: session.store.getState().cursor }, () => undefined);
+    if (fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT) return setResult({ of: setup, text: words.tooLong });
+    const link = new URL(fragment, new URL('.', location.href)).href;
+    try {
+      await navigator.clipboard.writeText(link);
+      setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode });
+    } catch {
+      setResult({ of: setup, text: words.copyByHand, link });
+    }
+  };
+  const shown = result?.of === setup ? result : undefined;
+  return (
+    <div className={styles.row}>
+      {setup.code && (
+        <Button kind="plain" onClick={() => void copy(undefined)}>
+          {words.copyLink}
+        </Button>
+      )}
+      {source !== undefined && (
+        <Button kind="plain" onClick={() => void copy(source)}>
+          {words.copyWithCode}
+        </Button>
+      )}
+      <Button kind="plain" onClick={() => save('raft.ts', selectedSource(useWorkbench.getState()))}>
+        {words.download}
+      </Button>
+      <ManualLink page="own-raft">{words.manual}</ManualLink>
+      <span role="status" className={styles.status}>
+        {shown?.text}
+      </span>
+      {shown?.link && <input readOnly aria-label={words.copyLink} value={shown.link} onFocus={({ target }) => target.select()} />}
+    </div>
+  );
+}

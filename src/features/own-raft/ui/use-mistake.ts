@@ -1,0 +1,18 @@
+/** The frame of a verdict's mistake. A link opens before it, so the session may not have made that frame yet. */
+import { useMemo } from 'react';
+import { runScenario } from '#scenario';
+import type { Frame } from '#sim';
+import { useSession, useSessionState } from '#ui/session-context.tsx';
+import { recordedProgram } from '../core/recording.ts';
+import type { Verdict } from '../view/verdict-text.ts';
+
+export function useMistake(verdict: Verdict | undefined): Frame | undefined {
+  const session = useSession();
+  const scenario = useSessionState(() => session.scenario());
+  return useMemo(() => {
+    if (verdict === undefined) return undefined;
+    const recording = scenario.cluster.code?.recording;
+    if (recording === undefined || verdict.frame <= session.store.getState().head) return session.frame(verdict.frame);
+    return runScenario(scenario, Math.min(verdict.frame, recording.frames), { program: recordedProgram(recording), forgets: true }).last;
+  }, [session, scenario, verdict]);
+}

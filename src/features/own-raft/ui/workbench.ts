@@ -1,0 +1,198 @@
+/** The state of the panel: the user's programs, and what Run and Check have done. It outlives the panel, so a check continues behind other tabs. */
+import { create } from 'zustand';
+import type { Scenario } from '#scenario';
+import type { Session } from '#session';
+import { type ClusterSetup, DEFAULT_SETUP, finish, mixText } from '#sim';
+import type { CheckProgress, Retry, StageResult } from '../core/check/check.ts';
+import { changeDrafts, DRAFTS_KEY, type Drafts, NO_DRAFTS, readDrafts } from '../drafts.ts';
+import { exerciseSource, isExercise } from '../exercises.ts';
+import SKELETON from '../programs/skeleton-ts.txt?raw';
+import { checkInSandbox, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
+
+export const OWN = 'own';
+
+/** What a click on Run or Check has led to. */
+export interface Attempt {
+  /** The program, and its source at that click. */
+  readonly id: string;
+  readonly source: string;
+  readonly isBusy: boolean;
+  readonly stages: readonly StageResult[];
+  readonly progress?: CheckProgress | undefined;
+  readonly problem?: SandboxFailure;
+  readonly hasPassed?: boolean;
+}
+
+interface Workbench {
+  readonly drafts: Drafts;
+  /** The code that links have brought, by id. */
+  readonly linked: Readonly<Record<string, string>>;
+  readonly isSaved: boolean;
+  readonly view: 'code' | 'step';
+  readonly attempt: Attempt | undefined;
+  /** The line that the editor should move to; a new object for each request. */
+  readonly target: { readonly line: number } | undefined;
+}
+
+export const useWorkbench = create<Workbench>(() => ({
+  drafts: firstDrafts(),
+  linked: {},
+  isSaved: true,
+  view: 'code',
+  attempt: undefined,
+  target: undefined,
+}));
+
+/** The source behind each run that this page has made. */
+const sourcesOfRuns = new WeakMap<NonNullable<ClusterSetup['code']>, string>();
+const retries = new Map<string, Retry>();
+let cancelCheck: AbortController | undefined;
+
+window.addEventListener('storage', ({ key }) => {
+  const { drafts, isSaved } = useWorkbench.getState();
+  const stored = key === DRAFTS_KEY && isSaved ? storedDrafts() : undefined;
+  if (stored !== undefined) useWorkbench.setState({ drafts: { ...stored, selected: drafts.selected } });
+});
+
+function storedDrafts(): Drafts | undefined {
+  try {
+    return readDrafts(localStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+/** An address with `?exercise=ID` selects that exercise once, so that a reload returns to whatever was selected last. */
+function firstDrafts(): Drafts {
+  const drafts = storedDrafts() ?? NO_DRAFTS;
+  const address = new URL(location.href);
+  const exercise = address.searchParams.get('exercise');
+  if (isExercise(exercise)) {
+    address.searchParams.delete('exercise');
+    history.replaceState(history.state, '', address);
+    changeDrafts(
+      () => localStorage,
+      (stored) => ({ ...stored, selected: exercise }),
+    );
+    return { ...drafts, selected: exercise };
+  }
+  return isExercise(drafts.selected) || Object.hasOwn(drafts.sources, drafts.selected) ? drafts : { ...drafts, selected: OWN };
+}
+
+/** Returns false if the change could not be stored. */
+function change(update: (drafts: Drafts) => Drafts): boolean {
+  useWorkbench.setState(({ drafts }) => ({ drafts: update(drafts) }));
+  return changeDrafts(() => localStorage, update);
+}
+
+export function selectedSource({ drafts: { sources, selected }, linked }: Pick<Workbench, 'drafts' | 'linked'>): string {
+  return sources[selected] ?? linked[selected] ?? (isExercise(selected) ? exerciseSource(selected) : SKELETON);
+}
+
+export function edit(source: string): void {
+  const id = useWorkbench.getState().drafts.selected;
+  useWorkbench.setState({ isSaved: change((drafts) => ({ ...drafts, selected: id, sources: { ...drafts.sources, [id]: source } })) });
+}
+
+export function select(id: string): void {
+  cancel();
+  change((drafts) => ({ ...drafts, selected: id }));
+  useWorkbench.setState({ view: 'code', attempt: undefined, target: undefined });
+}
+
+export function showLine(line: number): void {
+  useWorkbench.setState({ view: 'code', target: { line } });
+}
+
+function digestOf(source: string): number {
+  return finish(mixText(0, source)) >>> 0;
+}
+
+/** Returns the source that made a run, if this page knows it. */
+export function sourceOfRun({ code }: ClusterSetup): string | undefined {
+  return code && (code.source ?? sourcesOfRuns.get(code));
+}
+
+const followed = new WeakSet<object>();
+
+/** Shows what a newly opened link holds. Its code becomes a program of its own, so it replaces no draft, and it does not run. */
+export function followRun({ code }: ClusterSetup): void {
+  if (code === undefined || followed.has(code)) return;
+  followed.add(code);
+  const { source, verdict } = code;
+  if (source !== undefined) {
+    const id = `link-${digestOf(source).toString(36)}`;
+    cancel();
+    useWorkbench.setState(({ linked, drafts }) => ({
+      linked: { ...linked, [id]: source },
+      drafts: { ...drafts, selected: id },
+      attempt: undefined,
+    }));
+  }
+  if (verdict !== undefined) useWorkbench.setState({ view: 'step' });
+}
+
+export function cancel(): void {
+  cancelCheck?.abort();
+}
+
+/** Runs `work` as the current attempt. `update` has no effect once another attempt has begun. */
+async function attempt(
+  work: (begun: Attempt, update: (changes: Partial<Attempt>) => void, signal: AbortSignal) => Promise<void>,
+): Promise<void> {
+  cancel();
+  const controller = new AbortController();
+  cancelCheck = controller;
+  const state = useWorkbench.getState();
+  const begun: Attempt = { id: state.drafts.selected, source: selectedSource(state), isBusy: true, stages: [] };
+  const update = (changes: Partial<Attempt>): void => {
+    if (cancelCheck === controller) useWorkbench.setState(({ attempt: now }) => ({ attempt: now && { ...now, ...changes } }));
+  };
+  useWorkbench.setState({ attempt: begun });
+  try {
+    await work(begun, update, controller.signal);
+  } catch (error) {
+    const problem: SandboxFailure = error instanceof SandboxError ? error.failure : { kind: 'unavailable', text: String(error) };
+    update({ problem });
+    if (problem.kind === 'source') showLine(problem.line ?? 1);
+  }
+  update({ isBusy: false, progress: undefined });
+}
+
+/** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. */
+export function run(session: Session, recorded?: Scenario): Promise<void> {
+  return attempt(async ({ source }, _update, signal) => {
+    const program = await sandboxedProgram(source);
+    if (signal.aborted) return;
+    const cluster: ClusterSetup = { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
+    const scenario = recorded ?? { version: 1, name: 'own-raft', seed: 1, cluster, acts: [] };
+    await session.openProgram(
+      scenario,
+      recorded === undefined ? cluster.voters : session.store.getState().cursor,
+      program,
+      digestOf(source),
+    );
+    const { code } = session.setup();
+    if (code?.digest !== digestOf(source)) return;
+    sourcesOfRuns.set(code, source);
+    if (recorded === undefined) session.play();
+  });
+}
+
+/** Runs the stages. A failure opens one step before the mistake. */
+export function check(session: Session): Promise<void> {
+  return attempt(async ({ id, source }, update, signal) => {
+    const onProgress = (progress: CheckProgress) => update({ progress, stages: progress.stages });
+    const { stages, failure } = await checkInSandbox(source, { retry: retries.get(id) }, onProgress, signal);
+    update({ stages, progress: undefined, hasPassed: failure === undefined });
+    if (failure === undefined) {
+      retries.delete(id);
+      if (isExercise(id)) change((drafts) => ({ ...drafts, solved: [...new Set([...drafts.solved, id])] }));
+      return;
+    }
+    const { scenario, retry, verdict } = failure;
+    retries.set(id, retry);
+    if (scenario.cluster.code !== undefined) sourcesOfRuns.set(scenario.cluster.code, source);
+    await session.openScenario(scenario, Math.max(0, verdict.frame - 1));
+  });
+}
