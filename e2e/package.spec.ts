@@ -67,6 +67,13 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
   });
 }
 
+test('own checks a program in the sandbox of the installed package', () => {
+  copyFileSync(join(ROOT, 'src/features/own-raft/programs/reference.txt'), join(project, 'correct.js'));
+  expect(run('npx --no -- flotilla own correct.js --runs 1')).toContain('✓ Stage 5');
+  expect(run('npx --no -- flotilla own --init typescript')).toContain('flotilla own raft.ts');
+  expect(run('npx --no -- flotilla own raft.ts || echo failed')).toMatch(/election-timer.*failed/s);
+});
+
 test('the examples of docs/cli.md succeed, and transcripts without a path does not', () => {
   writeFileSync(join(project, 'election.raft'), codeBlocks('cli.md', 'raft').join(''));
   const commands = codeBlocks('cli.md', 'sh').flatMap((block) => block.trim().split('\n'));

@@ -50,7 +50,7 @@ test('edit, Check, step to the mistake, share, fix and pass', async ({ page, bro
   const mistake = Number(/in step (\d+)/.exec(await verdict(page).innerText())?.[1]);
   expect(await cluster.frame()).toBe(mistake - 1);
   await expect(page.getByRole('region', { name: 'Handler', exact: true })).toContainText(
-    /onRequestVote.*candidateId.*voteGranted: true.*votedFor/,
+    /onRequestVote.*candidateId.*voteGranted: true.*votedFor/s,
   );
   const link = await cluster.share();
   await button(page, 'Go to the mistake').click();

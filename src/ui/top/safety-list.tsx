@@ -3,15 +3,16 @@ import type { PropertyName, Violation } from '#sim';
 import { expectedText } from '#view/narrate';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFrame, useSession, useText } from '../session-context.tsx';
+import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
+import { checkedProperties } from './checked-properties.ts';
 import styles from './top-bar.module.css';
 
 export function SafetyList({ onShown }: { readonly onShown: () => void }) {
-  const { screen, top } = useText();
+  const text = useText();
+  const { top } = text;
   const { violations } = useFrame();
   const broken = new Set(violations.map((violation) => violation.property));
-  // Every property has its words, so the words name every property.
-  const properties = Object.keys(screen.property) as readonly PropertyName[];
+  const properties = checkedProperties(text, useSetup());
   return (
     <>
       <p className={styles.muted}>{top.safety.note}</p>

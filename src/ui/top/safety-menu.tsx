@@ -5,6 +5,7 @@ import { later } from '../later.ts';
 import { useLayout } from '../layout/layout.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
+import { checkedProperties } from './checked-properties.ts';
 import styles from './top-bar.module.css';
 
 const SafetyList = later(async () => (await import('./safety-list.tsx')).SafetyList);
@@ -13,11 +14,11 @@ export function SafetyMenu() {
   const text = useFirstPageText();
   const { screen } = text;
   const { violations } = useTold()[0];
-  // Every property has its words, so the words name every property.
+  const setup = useSetup();
   const first = violations[0];
-  const all = Object.keys(screen.property).length;
+  const all = checkedProperties(text, setup).length;
   const safe = all - new Set(violations.map((violation) => violation.property)).size;
-  const { brokenRules } = useSetup();
+  const { brokenRules } = setup;
   // As long as all is well it says nothing to those who have come to learn.
   const quiet = useLayout((layout) => layout.name === 'learn') && first === undefined;
   const state =

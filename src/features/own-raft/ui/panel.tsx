@@ -38,7 +38,7 @@ export function Panel() {
   // After a pass, the recorded failure is that of older code.
   const isOutdated = attempt?.hasPassed === true && setup.code?.recording !== undefined && sourceOfRun(setup) !== undefined;
   return (
-    <div className={styles.panel} data-wide-panel="">
+    <div className={styles.panel} data-wide-panel={view === 'code' ? 'tall' : ''}>
       <Toolbar />
       <Task />
       {!isSaved && (
