@@ -5,6 +5,9 @@
 import { check, finish } from '#features/own-raft/core/check/check.ts';
 import { CORRECT_PROGRAMS, native, REFERENCE } from '#features/own-raft/programs.testkit.ts';
 
+/** An empty statement that may also stand before `else`. */
+const REMOVED = 'if (false);';
+
 /** Each match of a pattern gives one mutant. */
 const OPERATORS: readonly (readonly [RegExp, string])[] = [
   [/ === /g, ' !== '],
@@ -22,7 +25,7 @@ const OPERATORS: readonly (readonly [RegExp, string])[] = [
   [/Math\.min/g, 'Math.max'],
   [/Math\.max/g, 'Math.min'],
   [/(?<=\bif \()/g, 'true || '],
-  [/(?<=^ +)(?:this\.|if \().*;$/gm, ';'],
+  [/(?<=^ +)(?:this\.|if \().*;$/gm, REMOVED],
 ];
 
 function* mutants(): Generator<{ readonly name: string; readonly source: string }> {
@@ -30,7 +33,7 @@ function* mutants(): Generator<{ readonly name: string; readonly source: string 
     for (const { 0: found, index } of REFERENCE.matchAll(pattern)) {
       const source = REFERENCE.slice(0, index) + replacement + REFERENCE.slice(index + found.length);
       const line = REFERENCE.slice(0, index).split('\n').length;
-      yield { name: `${line}: ${replacement === ';' ? `without ${found}` : source.split('\n')[line - 1]?.trim()}`, source };
+      yield { name: `${line}: ${replacement === REMOVED ? `without ${found}` : source.split('\n')[line - 1]?.trim()}`, source };
     }
   }
 }
