@@ -112,6 +112,7 @@ test('a syntax error and an exception mark their line, an endless loop ends, and
   await withStatement("fetch('/');");
   await button(page, 'Run').click();
   await expect(verdict(page)).toContainText("line 10: ReferenceError: 'fetch' is not defined", SLOW);
+  await button(page, 'Show in the code').click();
   await expect(page.locator('.cm-faulty')).toHaveText(/fetch/);
   await withStatement('const large = new Array(2e6).fill(1); for (;;) large.slice();');
   await button(page, 'Check').click();

@@ -38,7 +38,17 @@ const fromProps = Annotation.define<true>();
 const configurable = new Compartment();
 const NO_EXTENSIONS: Extension = [];
 
+/** Replaces a selection itself. Chromium would copy the highlighting into inline styles, which the page's policy blocks and reports. */
+const typeOverSelection = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || data === null || view.state.readOnly || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { scrollIntoView: true, userEvent: 'input.type' });
+    return true;
+  },
+});
+
 const BASE: Extension = [
+  typeOverSelection,
   lineNumbers(),
   history(),
   highlightSpecialChars(),
