@@ -124,7 +124,7 @@ async function fromAnyCopy(url: string): Promise<Response | undefined> {
 }
 
 /** Unlike `caches.open`, this creates nothing. A file is the same for every request, even if the host sends `Vary`. */
-function read(cacheName: string, url: string): Promise<Response | undefined> {
+async function read(cacheName: string, url: string): Promise<Response | undefined> {
   return caches.match(url, { cacheName, ignoreVary: true });
 }
 

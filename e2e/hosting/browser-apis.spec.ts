@@ -83,7 +83,12 @@ const GROUPS: readonly (readonly Api[])[] = [
       path: 'Element.prototype.requestFullscreen',
       check: async (cluster) => {
         await cluster.page.keyboard.press('p');
-        await says('The browser did not allow full screen.')(cluster);
+        // The message is among the controls, which show only while the pointer moves.
+        await expect(async () => {
+          await cluster.page.mouse.move(10, 10);
+          await cluster.page.mouse.move(20, 20);
+          await expect(cluster.page.getByText('The browser did not allow full screen.')).toBeVisible({ timeout: 1_000 });
+        }).toPass({ timeout: 30_000 });
         await cluster.page.keyboard.press('Escape');
       },
     },
@@ -152,7 +157,7 @@ test('with the browser’s setting that blocks all site data, the lab runs in me
 test('where the script cannot run, the HTML says what to do; a sandbox with CORS runs the lab', async ({ page }) => {
   const advice = 'It needs a web server and cannot be opened as a file';
   await page.goto(pathToFileURL(join(DIST, 'index.html')).href);
-  await expect(page.getByText(advice)).toBeVisible({ timeout: 5_000 });
+  await expect(page.getByText(advice)).toBeInViewport({ timeout: 5_000 });
 
   const frame = page.frameLocator('iframe');
   const embed = async (sandbox: string) => {
@@ -162,7 +167,7 @@ test('where the script cannot run, the HTML says what to do; a sandbox with CORS
   };
   for (const sandbox of ['', 'allow-scripts']) {
     await embed(sandbox);
-    await expect(frame.getByText(advice)).toBeVisible({ timeout: 5_000 });
+    await expect(frame.getByText(advice)).toBeInViewport({ timeout: 5_000 });
   }
   site.allowsAnyOrigin = true;
   await embed('allow-scripts');

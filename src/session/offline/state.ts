@@ -1,4 +1,4 @@
-/** What the page knows about its offline copy and about newer versions. */
+/** The state of the page's offline copy, and the offer of a newer version. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { CopyProblem } from './protocol.ts';
 

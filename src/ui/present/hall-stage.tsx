@@ -18,7 +18,7 @@ export function HallStage() {
     <div ref={box} className={styles.frame}>
       {width > 0 && (
         <div className={styles.scaled} style={{ width: size, height: size, transform: `scale(${scale})` }}>
-          <Stage withLogs={true} />
+          <Stage withLogs={true} isPresented={true} />
         </div>
       )}
     </div>

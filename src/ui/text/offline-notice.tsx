@@ -9,7 +9,7 @@ const FailureBar = later(async () => (await import('./offline-status.tsx')).Fail
 
 export function OfflineNotice() {
   const { status, loadUpdate } = useStore(offlineStore);
-  // An interrupted download continues by itself; the other causes need a person.
+  // An interrupted download continues by itself. The other causes need a person.
   const needsAttention = status?.type === 'failed' && status.problem.cause !== 'network';
   return (
     <Suspense>{loadUpdate === undefined ? needsAttention && <FailureBar status={status} /> : <UpdateBar onLoad={loadUpdate} />}</Suspense>

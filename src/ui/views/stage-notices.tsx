@@ -7,13 +7,14 @@ import { StorageNotice } from '../text/storage-notice.tsx';
 import { useRejectedViewParameter } from './follow-scenes.ts';
 import { availableViews } from './view-list.ts';
 
-export function StageNotices() {
+/** Notices about the browser are not for an audience. */
+export function StageNotices({ isPresented }: { readonly isPresented: boolean }) {
   return (
     <>
       <NoticeBar />
       <RejectedView />
-      <StorageNotice />
-      <OfflineNotice />
+      {!isPresented && <StorageNotice />}
+      {!isPresented && <OfflineNotice />}
     </>
   );
 }

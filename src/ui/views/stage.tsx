@@ -24,9 +24,11 @@ interface StageProps {
   readonly bar?: ReactNode;
   /** Shows the logs beside the main view. False where a panel next to the stage shows them. */
   readonly withLogs: boolean;
+  /** An audience sees this stage. */
+  readonly isPresented?: boolean;
 }
 
-export function Stage({ bar, withLogs }: StageProps) {
+export function Stage({ bar, withLogs, isPresented = false }: StageProps) {
   const view = mainView(useView().name);
   const { brokenRules } = useSetup();
   const paper = usePaper();
@@ -36,7 +38,7 @@ export function Stage({ bar, withLogs }: StageProps) {
     <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name}>
       {bar}
       {brokenRules.length > 0 && <RulesBanner />}
-      <StageNotices />
+      <StageNotices isPresented={isPresented} />
       <div className={styles.picture} data-part="picture">
         {view.name !== 'regions' && <RegionBar />}
         <div className={styles.body}>
