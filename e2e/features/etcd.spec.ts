@@ -64,7 +64,7 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
   await expect(workbenchOf(page)).toContainText('Alarm NOSPACE: all members reject writes');
   await terminals.at(2);
   await terminals.type('etcdctl put other 1', 'database space exceeded');
-  await terminals.type('etcdctl compact 5', 'compacted revision 5');
+  await terminals.type('etcdctl compact 4', 'compacted revision 4');
   await terminals.type('etcdctl defrag --cluster', 'Finished defragmenting');
   await terminals.type('etcdctl alarm disarm', 'alarm:NOSPACE');
   await terminals.type('etcdctl put other 1', 'OK');

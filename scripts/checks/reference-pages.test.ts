@@ -34,7 +34,7 @@ test('etcd.md lists every etcdctl command with its subcommands, and marks those 
   );
   const implemented = Object.entries(COMMANDS).map(([name, { commands = {}, summary }]) => [
     name,
-    { subcommands: Object.keys(commands), isRefused: summary.includes('left out') },
+    { subcommands: Object.keys(commands), isRefused: summary.includes('not simulated') },
   ]);
   expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(implemented));
 });

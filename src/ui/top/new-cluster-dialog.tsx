@@ -34,7 +34,6 @@ const ASKED = [
   'quotaBytes',
   'compactionRetention',
   'compactionRevisions',
-  'manualStart',
 ] as const satisfies readonly (keyof ClusterSetup)[];
 
 /** Of its server, version 3.6: one tick a heartbeat. */

@@ -55,9 +55,8 @@ function narrateEtcdProcess(scene: Scene): Narration | undefined {
   if (stopped !== undefined || (event.type !== 'timer' && event.type !== 'deliver')) return undefined;
   const words = text.faults.told;
   if (before?.health === 'up') return say(words.etcdExits(id), words.etcdExitsBecause());
-  const printed = factOf(scene, 'Printed');
-  if (printed !== undefined) return say(text.story.headline.printed(id, printed.text.trim()));
-  return event.type === 'timer' ? say(words.terminalGoesOn(id), words.terminalGoesOnBecause()) : undefined;
+  const isSilent = event.type === 'timer' && !frame.facts.some(({ type }) => type === 'Printed' || type === 'EndpointTried');
+  return isSilent ? say(words.terminalGoesOn(id), words.terminalGoesOnBecause()) : undefined;
 }
 
 /** A client that goes on, or has its answer, has more to tell than the clock that let it. `way`: the endpoints that it tried. */

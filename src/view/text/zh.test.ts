@@ -192,7 +192,7 @@ const FACT = {
   term: 4, commit: 7, lead: 2, node: 2, to: 3, from: 1, candidate: 2, remaining: 5, index: 9, logTerm: 3, ownTerm: 0, call: 6, id: 8, bytes: 512,
   granted: 2, rejected: 1, messageTerm: 5, transferee: 3, existingTerm: 2, conflictingTerm: 4, firstIndex: 12, compactedTo: 6, keptOps: 1,
   lostOps: 2, lostBytes: 99, file: 'snap/1.snap', offset: 100, bit: 3, records: 4, files: 2, count: 3,
-  line: 'put 7', text: 'true', exit: 1, key: 'k', region: 2, asked: 1, now: 2, keys: 5, most: 4,
+  line: 'put 7', by: 'restore', revision: 6, text: 'true', exit: 1, key: 'k', region: 2, asked: 1, now: 2, keys: 5, most: 4,
   messageType: 'MsgApp', last: LAST, candidateLast: NONE, hint: LAST, snapshot: LAST, reported: LAST, found: LAST,
   config: CONF, conf: CONF, progress: { id: 3, next: 5 },
 }; // biome-ignore format: a table.

@@ -14,7 +14,9 @@ export function LostWrites({ recovery: { by, revision, lost } }: { readonly reco
   return (
     <div className={`${styles.alarm} ${styles.lost}`} role="note" aria-label={words.recovery}>
       <p>
-        {words.recovered[by](revision)} <b>{words.lost(lost.length)}</b>
+        {words.recovered[by](revision)}
+        <br />
+        <b>{words.lost(lost.length)}</b>
       </p>
       {changes.length > 0 && (
         <>

@@ -15,7 +15,7 @@ import { clusterRecovered, endpointTried } from '#node';
 import type { Message, NodeId, RawNode } from '#raft';
 import { loadSnapshot } from '#wal';
 import type { Client } from '../client/client.ts';
-import { listenerAt, nodeAt, type Port, portOf } from '../member/addresses.ts';
+import { hostOf, isLoopback, listenerAt, nodeAt, type Port, portOf } from '../member/addresses.ts';
 import { Calls } from '../member/calls.ts';
 import { EtcdMember } from '../member/member.ts';
 import { Terminal } from '../member/terminal.ts';
@@ -289,11 +289,15 @@ export class EtcdHost implements Host, World {
   }
 }
 
+/** A process is reached at the URLs that it advertises, and at those that it listens on, unless they are local to its machine. */
 function addressesOf(node: NodeId, settings: Settings): Pick<Listener, 'node' | 'urls' | 'ports'> {
   const { clientUrls, peerUrls, listenClientUrls, listenPeerUrls } = settings;
+  const reachable = (advertised: readonly string[], listened: readonly string[]) => [
+    ...new Set([...advertised, ...listened.filter((url) => !isLoopback(hostOf(url)))]),
+  ];
   return {
     node,
-    urls: { client: clientUrls, peer: peerUrls },
+    urls: { client: reachable(clientUrls, listenClientUrls), peer: reachable(peerUrls, listenPeerUrls) },
     ports: { client: listenClientUrls.map(portOf), peer: listenPeerUrls.map(portOf) },
   };
 }

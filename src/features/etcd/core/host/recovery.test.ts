@@ -52,6 +52,21 @@ test('after the quorum is lost for good, all three machines restore one backup a
   expect(lab.run.head.violations).toEqual([]);
 });
 
+test('a restore may give the members new names and addresses', () => {
+  const lab = backedUp();
+  const cluster = '--initial-cluster m1=http://host1:2380,m2=http://host2:2380,m3=http://host3:2380';
+  for (const node of [1, 2, 3]) {
+    const [peer, client] = [`http://host${node}:2380`, `http://host${node}:2379`];
+    lab.ok(
+      node,
+      `scp n1:backup.db . && etcdutl snapshot restore backup.db --name m${node} ${cluster} --initial-advertise-peer-urls ${peer}`,
+    );
+    lab.ok(node, `etcd --name m${node} --listen-client-urls ${client} --advertise-client-urls ${client} --listen-peer-urls ${peer}`);
+  }
+  expect(lab.ok(1, `${VALUES} --endpoints host3:2379`)).toBe('kept\n');
+  expect(lab.ok(1, 'curl -s host2:2380/members')).toContain('"name":"m3"');
+});
+
 test('one backup can be restored twice, and the old data directories still start', () => {
   const lab = backedUp();
   for (const directory of ['first', 'second']) {

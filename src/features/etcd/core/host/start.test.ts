@@ -8,7 +8,7 @@ test('a line restarts the member with its flags, and a later restart keeps them'
   const lab = startedLab();
   lab.ok(1, 'etcdctl put a 1');
   expect(lab.ok(2, 'etcd --quota-backend-bytes=$((16*1024*1024))')).toBe(
-    'etcd: started n2, member 5aa594b5d9b66c42 of cluster 1242b29c6b6a43aa, in n2.etcd\n',
+    'etcd: started n2, member 5aa594b5d9b66c42 of cluster 1242b29c6b6a43aa, data directory n2.etcd\n',
   );
   expect(lab.ok(2, 'etcdctl get a; etcdctl endpoint status')).toMatch(/^a\n1\n.*17 MB/);
   expect(lab.run.head.nodes.map(({ incarnation }) => incarnation)).toEqual([1, 2, 1]);

@@ -49,7 +49,7 @@ export function machineNamedBy(urls: readonly string[], name = ''): NodeId | und
   return [...urls.map(hostOf), name].map(machineNamed).find((node) => node !== undefined);
 }
 
-function isLoopback(host: string): boolean {
+export function isLoopback(host: string): boolean {
   return ['localhost', '127.0.0.1', '0.0.0.0', '[::1]'].includes(host);
 }
 

@@ -61,7 +61,7 @@ function* start(host: EtcdHost, settings: Settings): Task<string> {
   member.checkRemoval();
   if (member.isRemoved) throw new StartError(REMOVED);
   const { id, clusterId } = member.server.config;
-  return `started ${settings.name}, member ${id.toString(16)} of cluster ${clusterId.toString(16)}, in ${settings.dataDir}`;
+  return `started ${settings.name}, member ${id.toString(16)} of cluster ${clusterId.toString(16)}, data directory ${settings.dataDir}`;
 }
 
 /** Advertised addresses are how machines find each other here, so two must not share one. */

@@ -102,5 +102,5 @@ function restore(cli: Cli, host: EtcdHost, file: string): void {
   const { replica } = open(host, file);
   const unique = `${config.id}-${time}-${dataDir}`;
   files.createDataDirectory(dataDir, restoredDirectory(config, { replica, membership, bump, unique }));
-  cli.complain(`restored snapshot ${file} to ${dataDir}: revision ${replica.store.revision}, cluster ${membership.clusterId}`);
+  cli.line(bytesOfText(`etcdutl: restored ${file} at revision ${replica.store.revision} into the data directory ${dataDir}`));
 }
