@@ -263,7 +263,8 @@ test('the quorum is lost for good, a backup is restored, and its keys are read b
   const note = workbenchOf(page).getByRole('note', { name: 'Recovery' });
   await expect(note).toContainText('1 acknowledged write was lost:Revision 3: put city = BernThis does not violate Raft.');
   await test.step('after a reload, the restored cluster takes an interactive transaction', async () => {
-    await cluster.pause();
+    await cluster.button('Pause').click();
+    await cluster.settled();
     await page.reload();
     await cluster.settled();
     await cluster.faster();
