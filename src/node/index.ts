@@ -66,6 +66,7 @@ export type {
   AppendReply,
   CompletedCall,
   Effect,
+  GivenVolatileState,
   HandlerCall,
   LogChange,
   LogEntry,

@@ -24,13 +24,15 @@ import type {
 } from '#raft';
 import type { PortableFile, WalFailureKind } from '#wal';
 import type { EtcdOptions, HostInput, HostOutput, ServerView, TerminalFact, TerminalOp } from './etcd-protocol.ts';
-import type { Algorithm, HandlerCall, ProgramProblem } from './raft-program.ts';
+import type { Algorithm, GivenVolatileState, HandlerCall, ProgramProblem } from './raft-program.ts';
 import type { MemberView, MultiRaftConfig, Refusal, RegionFact, SplitOp } from './region-protocol.ts';
 
 /** Everything that is constant in the life of a machine. Sizes in bytes, times in ticks. */
 export interface GivenDisk {
   readonly hardState: HardState;
   readonly entries: readonly Entry[];
+  /** For a Raft program; absent if the node is down, because its first start is then a restart. */
+  readonly volatile?: GivenVolatileState;
 }
 
 export interface NodeConfig extends MultiRaftConfig {

@@ -77,6 +77,13 @@ export interface SavedState {
   readonly entries: readonly LogEntry[];
 }
 
+/** The part of a given row that no disk holds. A restart loses it. */
+export interface GivenVolatileState {
+  readonly commitIndex: Index;
+  /** By peer. */
+  readonly leader?: { readonly nextIndex: Readonly<Record<NodeId, Index>>; readonly matchIndex: Readonly<Record<NodeId, Index>> };
+}
+
 export type ProgramRole = 'follower' | 'candidate' | 'leader';
 
 /** The state of a program after a call, with its whole log. */
@@ -96,7 +103,13 @@ export type Rpc =
 
 /** One input line, without its `node`. */
 export type ProgramInput =
-  | { readonly type: 'start'; readonly protocol: 1; readonly peers: readonly NodeId[]; readonly saved: SavedState }
+  | {
+      readonly type: 'start';
+      readonly protocol: 1;
+      readonly peers: readonly NodeId[];
+      readonly saved: SavedState;
+      readonly given?: GivenVolatileState;
+    }
   | { readonly type: 'timer'; readonly name: string }
   | { readonly type: 'command'; readonly command: string }
   | Rpc;

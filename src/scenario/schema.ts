@@ -16,6 +16,7 @@ import {
   LIMITS,
   loadedBytes,
   optionAgainstGiven,
+  optionAgainstPaper,
   PLACEMENT_REACHES,
   SENT_TYPES,
   TICK_PER_MILLE,
@@ -204,6 +205,7 @@ const code = v.object({
 });
 
 const givenText = (longest: number) => v.exactOptional(v.pipe(text(longest), v.regex(GIVEN_TEXT)));
+const byPeer = (least: number) => v.record(v.pipe(v.string(), v.regex(/^[1-9]$/)), whole(least, GIVEN_LIMITS.entries + least));
 const givenRow = v.pipe(
   v.object({
     label: givenText(GIVEN_LIMITS.label),
@@ -215,7 +217,9 @@ const givenRow = v.pipe(
     vote: whole(0, GIVEN_LIMITS.nodes),
     commit: whole(0, GIVEN_LIMITS.entries),
     down: flag,
+    leader: v.exactOptional(v.object({ nextIndex: byPeer(1), matchIndex: byPeer(0) })),
   }),
+  v.check(({ leader, down, term }) => leader === undefined || (!down && term > 0)),
   v.check(({ commit, entries }) => commit <= entries.length),
 );
 const given = v.pipe(
@@ -281,7 +285,7 @@ const cluster = v.pipe(
     placement: flag,
     hotMembers: flag,
     zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
-    algorithm: v.exactOptional(v.picklist(['own'])),
+    algorithm: v.exactOptional(v.picklist(['paper', 'own'])),
     code: v.exactOptional(code),
     given: v.exactOptional(given),
   }),
@@ -294,6 +298,8 @@ const cluster = v.pipe(
   v.check((setup) => !setup.liveness || (setup.hibernate && setup.epochs && setup.regions.length > 0), 'liveness'),
   v.check(({ algorithm, code }) => (code === undefined ? algorithm !== 'own' : algorithm !== undefined), 'code'),
   v.check((setup) => setup.algorithm === undefined || (!setup.etcd && setup.regions.length === 0 && setup.learners === 0), 'algorithm'),
+  v.check((setup) => setup.algorithm !== 'paper' || optionAgainstPaper(setup) === undefined, 'algorithm'),
+  v.check(({ algorithm, given = [] }) => algorithm === 'paper' || given.every(({ leader }) => leader === undefined), 'given'),
   v.check((setup) => setup.electionTick > setup.heartbeatTick, 'electionTick'),
   // Where the rule against it is broken, a lease without the quorum check is what there is to see.
   v.check((setup) => !setup.leaseReads || setup.checkQuorum || setup.brokenRules.includes('M23'), 'leaseReads'),

@@ -1,18 +1,32 @@
 /** How a run starts from given logs: what is on each disk, and how the nodes look in frame 0. */
-import { encodeGivenEntry, type GivenDisk } from '#node';
+import { encodeGivenEntry, type GivenDisk, type GivenVolatileState } from '#node';
 import type { NodeId } from '#raft';
 import type { NodeView } from './frame.ts';
-import type { GivenLogs } from './given.ts';
+import type { GivenLeader, GivenLogs, GivenRow } from './given.ts';
 
 /** Undefined for a node that joins later. An entry without a command takes the command that another row gives it. */
-export function givenDiskOf(logs: GivenLogs | undefined, node: NodeId): GivenDisk | undefined {
+export function givenDiskOf(logs: GivenLogs | undefined, node: NodeId, runsProgram = false): GivenDisk | undefined {
   const row = logs?.[node - 1];
   if (logs === undefined || row === undefined) return undefined;
   const entries = row.entries.map(({ term, command }, at) => {
     const copy = logs.map(({ entries }) => entries[at]).find((entry) => entry?.term === term && entry.command !== undefined);
     return { term, index: at + 1, type: 'EntryNormal', data: encodeGivenEntry(at + 1, command ?? copy?.command), typeSet: false } as const;
   });
-  return { hardState: { term: row.term, vote: row.vote, commit: row.commit }, entries };
+  const hardState = { term: row.term, vote: row.leader === undefined ? row.vote : node, commit: row.commit };
+  return { hardState, entries, ...(runsProgram && !row.down && { volatile: volatileStateOf(row, node, logs.length) }) };
+}
+
+/** The indexes are kept within the leader's log, which the editor may have shortened. */
+function volatileStateOf({ commit, entries, leader }: GivenRow, node: NodeId, nodes: number): GivenVolatileState {
+  if (leader === undefined) return { commitIndex: commit };
+  const peers = Array.from({ length: nodes }, (_, at) => at + 1).filter((peer) => peer !== node);
+  const byPeer = (given: GivenLeader['nextIndex'], fallback: number, most: number): GivenLeader['nextIndex'] =>
+    Object.fromEntries(peers.map((peer) => [peer, Math.min(given[peer] ?? fallback, most)]));
+  const last = entries.length;
+  return {
+    commitIndex: commit,
+    leader: { nextIndex: byPeer(leader.nextIndex, last + 1, last + 1), matchIndex: byPeer(leader.matchIndex, 0, last) },
+  };
 }
 
 /** The node before its start. One that is down looks as if it had crashed. */

@@ -18,6 +18,14 @@ export interface GivenRow {
   readonly commit: Index;
   /** The node counts as a member but does not start. */
   readonly down: boolean;
+  /** The node starts as the leader of its term. Only with `algorithm: paper`. */
+  readonly leader?: GivenLeader;
+}
+
+/** By follower. One that is left out has the value of a leader that has just been elected. */
+export interface GivenLeader {
+  readonly nextIndex: Readonly<Record<NodeId, Index>>;
+  readonly matchIndex: Readonly<Record<NodeId, Index>>;
 }
 
 /** One row per node: node i is `logs[i - 1]`. */

@@ -37,7 +37,7 @@ export type {
   Violation,
 } from './frame.ts';
 export { sentBy, stillTrue } from './frames.ts';
-export type { GivenEntry, GivenLogs, GivenRow } from './given.ts';
+export type { GivenEntry, GivenLeader, GivenLogs, GivenRow } from './given.ts';
 export { GIVEN_LIMITS, GIVEN_TEXT } from './given.ts';
 export { finish, mixText } from './hash.ts';
 export { LocalRun, type LocalRunOptions, type RunOptions } from './local-run.ts';
@@ -48,6 +48,7 @@ export { crossing, happeningIn, isSplitVote, MOMENTS, Moments, nodeIn, paceOf, s
 export { Monitors } from './monitors/monitors.ts';
 export { lastAtMost } from './ordered.ts';
 export { pairKey } from './pair-key.ts';
+export { optionAgainstPaper } from './paper-options.ts';
 export type { Half } from './quorum.ts';
 export { decides, halvesOf, hasMajority, quorumIndex, storedOn } from './quorum.ts';
 export type { Ended, Operator, Reason, Refusal } from './regions/placement/operator.ts';

@@ -257,7 +257,7 @@ export function optionAgainstGiven(setup: Pick<ClusterSetup, 'learners' | 'etcd'
     learners: setup.learners > 0,
     etcd: setup.etcd,
     regions: setup.regions.length > 0,
-    algorithm: setup.algorithm !== undefined,
+    algorithm: setup.algorithm === 'own',
   };
   return Object.entries(isSet).find(([, value]) => value)?.[0];
 }
@@ -284,7 +284,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     const initial = foundingConf(regionSetup(setup, at + 1));
     return on.includes(id) ? [{ region: at + 1, initial, keys: [from, setup.regions[at + 1]?.from ?? ''] as const }] : [];
   });
-  const given = givenDiskOf(setup.given, id);
+  const given = givenDiskOf(setup.given, id, setup.algorithm !== undefined);
   return {
     id,
     initial: foundingConf(setup),

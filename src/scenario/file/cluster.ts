@@ -1,6 +1,15 @@
 /** The head of a scenario file: its name, its seed, and the options of its cluster by their names. */
 import { BREAK_IDS } from '#raft';
-import { type ClusterSetup, DEFAULT_SETUP, type FrameNumber, LIMITS, NEW_CLUSTER, NEW_REGIONS, type RegionSetup } from '#sim';
+import {
+  type ClusterSetup,
+  DEFAULT_SETUP,
+  type FrameNumber,
+  LIMITS,
+  NEW_CLUSTER,
+  NEW_REGIONS,
+  optionAgainstPaper,
+  type RegionSetup,
+} from '#sim';
 import { NOTE_LENGTH } from '../bookmark.ts';
 import { isPlain } from '../plain-text.ts';
 import { fromCompact } from '../schema.ts';
@@ -139,12 +148,22 @@ function standardOf(recorded: boolean): ClusterSetup {
 export function readOptions(written: ReadonlyMap<string, Written>, recorded: boolean): ClusterSetup {
   const given: Record<string, unknown> = { ticksWaitForDisk: standardOf(recorded).ticksWaitForDisk };
   for (const [key, { number, at, value }] of written) {
+    if (key === 'algorithm') {
+      if (!/^(?:etcd|paper)$/i.test(value)) throw new FileTrouble('expected', at, 'etcd / paper', { onLine: number });
+      if (value.toLowerCase() === 'paper') given.algorithm = 'paper';
+      continue;
+    }
     if (!Object.hasOwn(DEFAULT_SETUP, key))
-      throw new FileTrouble('unknown-option', 1, key, { onLine: number, meant: meantBy(key, Object.keys(DEFAULT_SETUP)) });
+      throw new FileTrouble('unknown-option', 1, key, {
+        onLine: number,
+        meant: meantBy(key, [...Object.keys(DEFAULT_SETUP), 'algorithm']),
+      });
     const read = optionOf(key as keyof ClusterSetup, value);
     if (read === undefined) throw notOfItsKind(key as keyof ClusterSetup, at, number);
     given[key] = read;
   }
+  const lacking = given.algorithm === 'paper' ? optionAgainstPaper({ ...DEFAULT_SETUP, ...given }) : undefined;
+  if (lacking !== undefined) throw new FileTrouble('not-in-paper', 1, lacking, { onLine: written.get(lacking)?.number });
   if (given.regions !== undefined && !recorded) for (const [key, value] of Object.entries(NEW_REGIONS)) given[key] ??= value;
   const checked = fromCompact({ n: '', s: 0, c: given, a: [] });
   if (checked.ok) return checked.value.cluster;

@@ -30,6 +30,8 @@ export class LogsBlock {
     const place = { line: this.#line, column: 1 };
     const conflict = optionAgainstGiven(cluster);
     if (conflict !== undefined) return [{ ...place, code: 'logs-option', found: conflict }];
+    const leader = given.findIndex((row) => row.leader !== undefined) + 1;
+    if (leader > 0 && cluster.algorithm !== 'paper') return [{ ...place, code: 'leader-needs-paper', found: `${leader}` }];
     if (namesVoters && cluster.voters > given.length) return [{ ...place, code: 'missing-row', found: `${given.length + 1}` }];
     if (namesVoters && cluster.voters < given.length) return [{ ...place, code: 'extra-row', found: `${cluster.voters}` }];
     return { ...cluster, voters: given.length, given };

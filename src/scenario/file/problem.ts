@@ -39,10 +39,13 @@ export type FileProblemCode =
   | 'not-in-challenge'
   /** No command follows a `you` step. */
   | 'no-command'
+  /** `found` is an option that `algorithm: paper` lacks. */
+  | 'not-in-paper'
   /** In the `logs:` block. `found` is the node, the number of voters, the option, the word, or the limit. */
   | 'missing-row'
   | 'extra-row'
   | 'logs-option'
+  | 'leader-needs-paper'
   | 'bad-entry'
   | 'log-hole'
   | 'bad-row-text'

@@ -31,6 +31,8 @@ export type RunTroubleCode =
   | 'right-reply'
   /** The file is opened as a lesson, but has no scene. */
   | 'no-scene'
+  /** `found` is a command that `algorithm: paper` lacks. */
+  | 'not-in-paper'
   /** The solution of a challenge does not reach its goal, or needs another number of commands than it says. */
   | 'not-reached'
   | 'other-best';

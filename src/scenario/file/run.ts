@@ -2,6 +2,7 @@
  * Plays a scenario file on machines in this process: what it does becomes acts (so links, undo and replay know nothing of files), what
  * it expects is answered, its beats get their frames.
  */
+
 import type { NodeId } from '#raft';
 import { NONE } from '#raft';
 import type { Command, Frame, FrameNumber, MessageId, VirtualTime } from '#sim';
@@ -17,6 +18,7 @@ import { labelName } from './logs-block.ts';
 import type { Action, FileStep, Moment, PointRef, ScenarioFile } from './read.ts';
 import type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode, RunWarning } from './run-result.ts';
 import type { ViewStep } from './view.ts';
+import { writeCommand } from './write.ts';
 
 export type * from './run-result.ts';
 
@@ -326,6 +328,8 @@ class FilePlayer implements Cast {
         this.#acts.push({ after, command, ...(at === undefined ? {} : { at }) });
         const first = this.#head.number === this.#row.last ? this.#row.first : this.#head.number;
         const { event, number } = regionFrame(this.#run.act(command, at), region);
+        if (event.type === 'command' && event.note === 'not-in-figure-2')
+          throw new Trouble('not-in-paper', writeCommand(command).split(' ')[0]);
         if (event.type === 'command' && event.note !== undefined) this.#warnings.push({ line, frame: number, reason: event.note });
         else if (exceedsLegacyChange(command)) this.#warnings.push({ line, frame: number, reason: 'legacy-change' });
         this.#row = { first, last: this.#head.number };

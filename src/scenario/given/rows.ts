@@ -4,9 +4,10 @@
  *   1: 1 1 1 4 4
  *   2 (a): 1 1 1(x=3) 4; term 5; vote 3; commit 2
  *   3: -; down
+ *   4: 1 1 1 4 4 5; leader; nextIndex 1=6 2=5; matchIndex 1=5
  */
 import type { NodeId, Term } from '#raft';
-import { GIVEN_LIMITS, GIVEN_TEXT, type GivenEntry, type GivenLogs, type GivenRow } from '#sim';
+import { GIVEN_LIMITS, GIVEN_TEXT, type GivenEntry, type GivenLeader, type GivenLogs, type GivenRow } from '#sim';
 import type { FileProblem, FileProblemCode } from '../file/problem.ts';
 import { isPlain } from '../plain-text.ts';
 import { highestTermOf } from './model.ts';
@@ -50,7 +51,7 @@ export function readRows(texts: readonly RowText[], line = 1): ReadLogs {
   const rows: WrittenRow[] = [];
   for (const [at, source] of texts.slice(0, GIVEN_LIMITS.nodes + 1).entries()) {
     try {
-      const row = readRow(source, at + 1);
+      const row = readRow(source, at + 1, texts.length);
       if (rows.some(({ node }) => node === row.node)) throw new RowError('twice', source.at, `${row.node}`);
       if (row.label !== undefined && rows.some(({ label }) => label === row.label))
         throw new RowError('twice', source.at, `(${row.label})`);
@@ -67,6 +68,9 @@ export function readRows(texts: readonly RowText[], line = 1): ReadLogs {
   const missing = rows.length === 0 ? 1 : rows.findIndex(({ node }, at) => node !== at + 1) + 1;
   if (missing > 0) return { ok: false, problems: [{ line, column: 1, code: 'missing-row', found: `${missing}` }] };
   const highest = highestTermOf(rows.map((row) => ({ ...row, term: row.term ?? 0 })));
+  const leaderOfNoTerm = rows.find((row) => row.leader !== undefined && (row.term ?? highest) === 0)?.source;
+  if (leaderOfNoTerm)
+    return { ok: false, problems: [{ line: leaderOfNoTerm.line, column: leaderOfNoTerm.at, code: 'expected', found: 'term 1' }] };
   return { ok: true, logs: rows.map((row) => rowOf({ ...row, term: row.term ?? highest })) };
 }
 
@@ -78,8 +82,9 @@ export function rowOf({
   vote = 0,
   commit = 0,
   down = false,
+  leader,
 }: Partial<GivenRow> & Pick<GivenRow, 'entries'>): GivenRow {
-  return { ...(label !== undefined && { label }), entries, term, vote, commit, down };
+  return { ...(label !== undefined && { label }), entries, term, vote, commit, down, ...(leader && { leader }) };
 }
 
 /** Rows of bare terms with the defaults of the `logs:` block. */
@@ -94,7 +99,7 @@ const HEAD = /^\s*(?:(\d+)\s*)?(?:\(([^()]*)\)\s*)?(?:(\d+)\s*)?:\s*(?:\(([^()]*
 const ENTRY = /[\s,]*(?:(\d+)(?:\s*\(([^()]*)\)|\[([^[\]]*)\]|:([^\s,]+))?(?![^\s,])|([^\s,]+))/gy;
 const EMPTY = /^[-–—−_]$/;
 
-function readRow(source: RowText, position: number): WrittenRow {
+function readRow(source: RowText, position: number, nodes: number): WrittenRow {
   const text = source.text.replace(/[\uff01-\uff5e]/g, (sign) => String.fromCharCode(sign.charCodeAt(0) - 0xfee0));
   const [head, before, first, after, second] = HEAD.exec(text) ?? [];
   const [number, label] = [before ?? after, first ?? second];
@@ -104,7 +109,7 @@ function readRow(source: RowText, position: number): WrittenRow {
   if (node < 1 || Math.max(node, position) > GIVEN_LIMITS.nodes) throw new RowError('too-many-rows', source.at, `${GIVEN_LIMITS.nodes}`);
   const [log = '', ...fields] = text.slice(head.length).split(';');
   const entries = readEntries(log, source.at + head.length);
-  const row = { node, entries, source, ...readFields(fields, source.at + head.length + log.length + 1, entries.length) };
+  const row = { node, entries, source, ...readFields(fields, source.at + head.length + log.length + 1, entries.length, node, nodes) };
   return label === undefined ? row : { ...row, label: textOf(label, GIVEN_LIMITS.label, source.at + head.indexOf('(')) };
 }
 
@@ -122,20 +127,61 @@ function readEntries(text: string, at: number): readonly GivenEntry[] {
   return entries;
 }
 
-function readFields(fields: readonly string[], start: number, length: number): Pick<WrittenRow, 'term' | 'vote' | 'commit' | 'down'> {
+function readFields(
+  fields: readonly string[],
+  start: number,
+  length: number,
+  node: NodeId,
+  nodes: number,
+): Pick<WrittenRow, 'term' | 'vote' | 'commit' | 'down' | 'leader'> {
   const ranges: Record<string, number> = { term: GIVEN_LIMITS.term, vote: GIVEN_LIMITS.nodes, commit: length };
   const values = new Map<string, number>();
+  const leader = { nextIndex: {}, matchIndex: {} };
   let at = start;
   for (const field of fields) {
     const column = at + field.length - field.trimStart().length;
     at += field.length + 1;
     if (field.trim() === '') continue;
-    const [, name, value] = /^(down$|term|vote|commit)(?![a-z])\s*(.*)$/.exec(field.trim().toLowerCase()) ?? [];
-    if (name === undefined) throw new RowError('expected', column, 'term N / vote N / commit N / down');
+    const [, name, value] =
+      /^(down$|leader$|term|vote|commit|nextindex|matchindex)(?![a-z])\s*(.*)$/.exec(field.trim().toLowerCase()) ?? [];
+    if (name === undefined) throw new RowError('expected', column, 'term N / vote N / commit N / down / leader');
     if (values.has(name)) throw new RowError('twice', column, name);
-    values.set(name, name === 'down' ? 1 : numberOf(value, 0, ranges[name] ?? 0, column));
+    values.set(name, name in ranges ? numberOf(value, 0, ranges[name] ?? 0, column) : 1);
+    if (name === 'nextindex') leader.nextIndex = readIndexes(value, 1, length + 1, column, node, nodes);
+    if (name === 'matchindex') leader.matchIndex = readIndexes(value, 0, length, column, node, nodes);
   }
-  return { term: values.get('term'), vote: values.get('vote') ?? 0, commit: values.get('commit') ?? 0, down: values.has('down') };
+  const isLeader = values.has('leader');
+  if (!isLeader && (values.has('nextindex') || values.has('matchindex'))) throw new RowError('expected', start, 'leader; nextIndex 2=4');
+  if (isLeader && values.has('down')) throw new RowError('unexpected', start, 'down');
+  if (isLeader && (values.get('vote') ?? node) !== node) throw new RowError('expected', start, `vote ${node}`);
+  return {
+    term: values.get('term'),
+    vote: values.get('vote') ?? 0,
+    commit: values.get('commit') ?? 0,
+    down: values.has('down'),
+    ...(isLeader && { leader }),
+  };
+}
+
+/** Reads `2=4 3=1`, one number for each follower in order, or one number for all. */
+function readIndexes(
+  text: string | undefined,
+  low: number,
+  high: number,
+  column: number,
+  node: NodeId,
+  nodes: number,
+): GivenLeader['nextIndex'] {
+  const followers = Array.from({ length: nodes }, (_, at) => at + 1).filter((other) => other !== node);
+  const words = (text ?? '').replace(/\s*[=:]\s*/g, '=').match(/[^\s,[\]]+/g) ?? [];
+  const isNamed = words.length > 0 && words.every((word) => /^\d+=/.test(word));
+  const pairs = isNamed ? words.map((word) => word.split('=')) : followers.map((follower, at) => [`${follower}`, words[at] ?? words[0]]);
+  const named = new Set(pairs.map(([follower]) => Number(follower)));
+  const isComplete = isNamed || words.length === 1 || words.length === followers.length;
+  if (!isComplete || named.size < pairs.length || [...named].some((follower) => !followers.includes(follower))) {
+    throw new RowError('expected', column, followers.map((follower) => `${follower}=N`).join(' '));
+  }
+  return Object.fromEntries(pairs.map(([follower, index]) => [Number(follower), numberOf(index, low, high, column)]));
 }
 
 function numberOf(digits: string | undefined, low: number, high: number, column: number): number {
@@ -157,16 +203,22 @@ export const isGivenText = (text: string, most: number): boolean => text.length 
 export function printLogs(logs: GivenLogs): readonly string[] {
   const highest = highestTermOf(logs);
   const isImplied = logs.some(({ entries }) => entries.some(({ term }) => term === highest)) || highest === 0;
-  return logs.map(({ label, entries, term, vote, commit, down }, at) => {
+  return logs.map(({ label, entries, term, vote, commit, down, leader }, at) => {
     const fields = [
       printEntries(entries),
       ...(isImplied && term === highest ? [] : [`term ${term}`]),
       ...(vote === 0 ? [] : [`vote ${vote}`]),
       ...(commit === 0 ? [] : [`commit ${commit}`]),
       ...(down ? ['down'] : []),
+      ...(leader === undefined ? [] : ['leader', ...printIndexes('nextIndex', leader), ...printIndexes('matchIndex', leader)]),
     ];
     return `${at + 1}${label === undefined ? '' : ` (${label})`}: ${fields.join('; ')}`;
   });
+}
+
+function printIndexes(name: keyof GivenLeader, leader: GivenLeader): readonly string[] {
+  const pairs = Object.entries(leader[name]).map((pair) => pair.join('='));
+  return pairs.length === 0 ? [] : [`${name} ${pairs.join(' ')}`];
 }
 
 function printEntries(entries: readonly GivenEntry[]): string {

@@ -10,7 +10,7 @@ import { Icon } from '../controls/icon.tsx';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import { ONE_GROUP, setupOf } from './even-regions.ts';
 import styles from './new-cluster-dialog.module.css';
-import { ClusterFields, Count } from './new-cluster-fields.tsx';
+import { AlgorithmField, ClusterFields, Count, PaperFields } from './new-cluster-fields.tsx';
 import { GroupFields } from './new-cluster-regions.tsx';
 
 const MOST_SEED = 0xffff_ffff;
@@ -60,26 +60,35 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     ...NEW_CLUSTER,
     ...Object.fromEntries(ASKED.map((option) => [option, now[option]])),
   }));
+  const [isPaper, setPaper] = useState(now.algorithm === 'paper');
   const [groups, setGroups] = useState(ONE_GROUP);
   const choose = (change: Partial<ClusterSetup>) => setChosen((before) => ({ ...before, ...change }));
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     onClose();
-    const cluster = { ...chosen, ...setupOf(groups, chosen.voters) };
+    const cluster = isPaper ? paperCluster(chosen) : { ...chosen, ...setupOf(groups, chosen.voters) };
     const scenario = { version: 1, name: words.name(cluster.voters, cluster.learners), seed, cluster, acts: [] } as const;
     await session.openLink(await encodeLink({ scenario, step: undefined }, presetScenario));
   };
   return (
     <Dialog title={words.title} onClose={onClose}>
       <form onSubmit={(event) => void submit(event)}>
-        <p className={styles.algorithm}>{words.algorithm}</p>
-        <div className={styles.etcd}>
-          <Button onClick={() => choose(AS_ETCD)}>{words.asEtcd}</Button>
-          <small>{words.asEtcdMeans}</small>
-        </div>
+        <AlgorithmField isPaper={isPaper} onChange={setPaper} />
+        {!isPaper && (
+          <div className={styles.etcd}>
+            <Button onClick={() => choose(AS_ETCD)}>{words.asEtcd}</Button>
+            <small>{words.asEtcdMeans}</small>
+          </div>
+        )}
         <div className={styles.fields}>
-          <ClusterFields chosen={chosen} choose={choose} />
-          <GroupFields groups={groups} voters={chosen.voters} choose={(change) => setGroups((before) => ({ ...before, ...change }))} />
+          {isPaper ? (
+            <PaperFields chosen={chosen} choose={choose} />
+          ) : (
+            <>
+              <ClusterFields chosen={chosen} choose={choose} />
+              <GroupFields groups={groups} voters={chosen.voters} choose={(change) => setGroups((before) => ({ ...before, ...change }))} />
+            </>
+          )}
           <div className={styles.seed}>
             <Count label={words.seed} value={seed} high={MOST_SEED} onChange={setSeed} />
             <Button kind="icon" label={words.another} onClick={() => setSeed(anySeed())}>
@@ -96,6 +105,11 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
       </form>
     </Dialog>
   );
+}
+
+/** Takes only what `PaperFields` shows. The other options keep their values in the dialog, in case the user switches back. */
+function paperCluster({ voters, tick, electionTick, heartbeatTick, latency, clientRetries }: ClusterSetup): ClusterSetup {
+  return { ...NEW_CLUSTER, voters, tick, electionTick, heartbeatTick, latency, clientRetries, algorithm: 'paper' };
 }
 
 function anySeed(): number {

@@ -30,8 +30,7 @@ interface FieldsProps {
 
 export function ClusterFields({ chosen, choose }: FieldsProps) {
   const { newCluster: words } = useText();
-  const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, clientRetries, etcd } =
-    chosen;
+  const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, etcd } = chosen;
   return (
     <>
       <Count label={words.voters} value={voters} low={1} high={MOST_VOTERS} onChange={(count) => choose({ voters: count })} />
@@ -72,14 +71,53 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
       <Option label={words.etcd} hint={words.etcdMeans} value={etcd} onChange={(on) => choose({ etcd: on, ...ETCD_DEFAULTS })} />
       {etcd && <EtcdFields chosen={chosen} choose={choose} />}
       <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
-      <Count
-        label={words.clientRetries}
-        hint={words.clientRetriesMean}
-        value={clientRetries}
-        high={MOST_RETRIES}
-        onChange={(times) => choose({ clientRetries: times })}
-      />
+      <Retries chosen={chosen} choose={choose} />
     </>
+  );
+}
+
+/** The options that the paper's algorithm has. */
+export function PaperFields({ chosen, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  return (
+    <>
+      <Count label={words.voters} value={chosen.voters} low={1} high={MOST_VOTERS} onChange={(voters) => choose({ voters })} />
+      <Times chosen={chosen} choose={choose} />
+      <Retries chosen={chosen} choose={choose} />
+    </>
+  );
+}
+
+export function AlgorithmField({ isPaper, onChange }: { readonly isPaper: boolean; readonly onChange: (isPaper: boolean) => void }) {
+  const { newCluster: words, screen } = useText();
+  const id = useId();
+  return (
+    <div className={`${styles.field} ${styles.algorithm}`}>
+      <label htmlFor={id}>{screen.cluster.algorithm}</label>
+      <select
+        id={id}
+        aria-describedby={`${id}-hint`}
+        value={isPaper ? 'paper' : 'etcd'}
+        onChange={({ target }) => onChange(target.value === 'paper')}
+      >
+        <option value="etcd">{screen.cluster.algorithmName}</option>
+        <option value="paper">{screen.cluster.paperName}</option>
+      </select>
+      <small id={`${id}-hint`}>{isPaper ? words.paperMeans : words.algorithm}</small>
+    </div>
+  );
+}
+
+function Retries({ chosen: { clientRetries }, choose }: FieldsProps) {
+  const { newCluster: words } = useText();
+  return (
+    <Count
+      label={words.clientRetries}
+      hint={words.clientRetriesMean}
+      value={clientRetries}
+      high={MOST_RETRIES}
+      onChange={(times) => choose({ clientRetries: times })}
+    />
   );
 }
 

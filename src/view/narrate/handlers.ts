@@ -13,9 +13,10 @@ export function narrateHandlers(scene: Scene): Narration | undefined {
   const { frame, text, t, id } = scene;
   if (frame.handled === undefined) return undefined;
   const command = frame.event.type === 'command' ? frame.event.command : undefined;
-  const call = frame.handled.at(-1);
+  const handled = joinHeartbeats(frame.handled);
+  const call = handled.at(-1);
   const isIgnored = command?.type === 'campaign' && call?.isForced !== true;
-  const earlier = (isIgnored ? frame.handled : frame.handled.slice(0, -1)).flatMap((each) => timerSentences(scene, each));
+  const earlier = (isIgnored ? handled : handled.slice(0, -1)).flatMap((each) => timerSentences(scene, each));
   if (call === undefined || isIgnored) {
     const what = command === undefined ? t.timer(id) : commandText(scene, command);
     return say(what, sentences(scene, ...earlier), isIgnored ? text.handlers.noElectionTimer() : undefined);
@@ -24,6 +25,19 @@ export function narrateHandlers(scene: Scene): Narration | undefined {
   const told = narrateCall(scene, call);
   const what = command === undefined ? told.what : commandText(scene, command);
   return say(what, sentences(scene, ...earlier, told.because), sentences(scene, ...changes(scene, call)) ?? text.reasons.nothingChanges());
+}
+
+/** A leader with a heartbeat timer for each follower (`heartbeat 2`) is described as sending one round of heartbeats. */
+function joinHeartbeats(calls: readonly HandlerCall[]): readonly HandlerCall[] {
+  const isHeartbeat = (call: HandlerCall | undefined): call is CompletedCall =>
+    call?.problem === undefined && call?.input.type === 'timer' && /^heartbeat(?: \d+)?$/.test(call.input.name);
+  return calls.reduce<readonly HandlerCall[]>((joined, call) => {
+    if (!isHeartbeat(call)) return [...joined, call];
+    const last = joined.at(-1);
+    const round: CompletedCall = { ...call, input: { type: 'timer', name: 'heartbeat' } };
+    if (!isHeartbeat(last)) return [...joined, round];
+    return [...joined.slice(0, -1), { ...round, before: last.before, effects: [...last.effects, ...call.effects] }];
+  }, []);
 }
 
 /** Returns the name of the method that a call runs. */

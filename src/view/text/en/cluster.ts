@@ -4,6 +4,7 @@ export const NEW_CLUSTER_EN = {
   open: 'New cluster …',
   openMeans: 'Choose its size, options and storage.',
   title: 'New cluster',
+  paperMeans: 'Exactly the rules that courses examine. There are no snapshots, membership changes, PreVote or disk faults.',
   algorithm: 'The algorithm is etcd’s Raft, with or without the optional extensions below. It differs from the paper in some details.',
   voters: 'Voters',
   learners: 'Learners',

@@ -33,6 +33,11 @@ const PROBLEMS = {
   'no-command': () => 'No command follows this instruction. Write the command that the student should give after it.',
   'missing-row': (node: string) => `Node ${node} has no row. Every node needs one; write “${node}: -” for an empty log.`,
   'extra-row': (voters: string) => `There are more rows than the ${voters} voters. Remove the option “voters”, or a row.`,
+  'not-in-paper': (option: string) =>
+    option === 'tick'
+      ? 'With “algorithm: paper”, the election timeout and the heartbeat interval must be whole milliseconds. Change “tick”.'
+      : `Figure 2 of the paper has no “${option}”. Remove that option, or “algorithm: paper”.`,
+  'leader-needs-paper': (node: string) => `Node ${node} can start as the leader only with the cluster option “algorithm: paper”.`,
   'logs-option': (option: string) => `Given logs need a plain cluster. Remove the option “${option}”.`,
   'bad-entry': (found: string) => `“${found}” is not an entry. Write its term, such as 4, or term and command, such as 4(x=1).`,
   'log-hole': (_found: string) => 'A Raft log cannot have a hole: a follower accepts an entry only if it has the one before it.',
@@ -57,6 +62,7 @@ const TROUBLES = {
   answers: (count: string) =>
     `At the next scene, ${count} answers to this question are true. Exactly one choice must be true, or some nodes but not all.`,
   'right-reply': () => 'One of the wrong-answer replies is for a node that is a correct answer.',
+  'not-in-paper': (command: string) => `Figure 2 of the paper has no “${command}”. Remove that command, or “algorithm: paper”.`,
   'no-scene': () => 'A lesson needs at least one scene or question.',
   'not-reached': () => 'The solution does not reach this goal.',
   'other-best': (count: string) => `The solution’s number of commands (${count}) differs from “best”.`,

@@ -200,6 +200,7 @@ export const SCREEN_EN = {
     flush: 'Disk fsync',
     algorithm: 'Algorithm',
     algorithmName: 'etcd’s Raft',
+    paperName: 'The paper’s Raft (Figure 2)',
     options: 'Extensions',
     preVote: 'PreVote',
     checkQuorum: 'CheckQuorum',

@@ -7,6 +7,7 @@ export const NEW_CLUSTER_ZH: Words<typeof NEW_CLUSTER_EN> = {
   open: '新建集群……',
   openMeans: '选择规模、选项和存储。',
   title: '新建集群',
+  paperMeans: '与课程考查的规则完全一致。没有快照、成员变更、PreVote 和磁盘故障。',
   algorithm: '算法为 etcd 的 Raft，可选择启用以下扩展。它与论文在一些细节上有所不同。',
   voters: '投票成员',
   learners: '学习者',

@@ -37,6 +37,11 @@ const PROBLEMS: Exports['problem'] = {
   'no-command': () => '这条操作指引之后没有命令。请在其后写出学生应执行的命令。',
   'missing-row': (node) => `节点 ${node} 缺少对应的行。每个节点都需要一行；空日志写作“${node}: -”。`,
   'extra-row': (voters) => `行数多于 ${voters} 个投票者。请删除选项“voters”或多余的行。`,
+  'not-in-paper': (option) =>
+    option === 'tick'
+      ? '使用“algorithm: paper”时，选举超时和心跳间隔必须是整数毫秒。请修改“tick”。'
+      : `论文的图 2 中没有“${option}”。请删除该选项，或删除“algorithm: paper”。`,
+  'leader-needs-paper': (node) => `只有使用集群选项“algorithm: paper”，节点 ${node} 才能以领导者身份启动。`,
   'logs-option': (option) => `给定日志只适用于普通集群。请删除选项“${option}”。`,
   'bad-entry': (found) => `“${found}”不是条目。请写任期（如 4），或任期和命令（如 4(x=1)）。`,
   'log-hole': () => 'Raft 日志不可能有空洞：跟随者只有在已有前一个条目时才接受新条目。',
@@ -61,6 +66,7 @@ const TROUBLES: Exports['trouble'] = {
   answers: (count) =>
     `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
+  'not-in-paper': (command) => `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。`,
   'no-scene': () => '课程至少需要一个场景或问题。',
   'not-reached': () => '该解法未达成目标。',
   'other-best': (count) => `解法使用的命令数（${count}）与“best”不符。`,

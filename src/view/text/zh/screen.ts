@@ -259,6 +259,7 @@ export const SCREEN_ZH: Screen = {
     flush: '磁盘 fsync',
     algorithm: '算法',
     algorithmName: 'etcd 的 Raft',
+    paperName: '论文的 Raft（图 2）',
     options: '扩展',
     preVote: 'PreVote',
     checkQuorum: 'CheckQuorum',

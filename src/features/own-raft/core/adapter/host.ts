@@ -3,13 +3,26 @@
  *
  * The same code runs natively and inside the sandbox, which loads this file as text. It must therefore import types only.
  */
-import type { AppendArgs, AppendReply, Effect, LogChange, LogEntry, ProgramInput, ProgramRole, VoteArgs, VoteReply } from '#node';
+import type {
+  AppendArgs,
+  AppendReply,
+  Effect,
+  GivenVolatileState,
+  LogChange,
+  LogEntry,
+  ProgramInput,
+  ProgramRole,
+  VoteArgs,
+  VoteReply,
+} from '#node';
 
 export interface Saved {
   currentTerm: number;
   votedFor: number | null;
   /** `log[0]` is a placeholder. */
   log: LogEntry[];
+  /** Only for the built-in program, at its first start from given logs. */
+  given?: GivenVolatileState;
 }
 
 export interface Raft extends Saved {
@@ -98,7 +111,7 @@ export class Host {
     }
   }
 
-  #start({ node, peers, saved }: Input & { type: 'start' }): undefined {
+  #start({ node, peers, saved, given }: Input & { type: 'start' }): undefined {
     const log = [{ term: 0, command: null }, ...saved.entries].map((entry) => Object.freeze(entry));
     this.#peers = peers;
     this.#reported = log.slice();
@@ -115,7 +128,7 @@ export class Host {
       apply: (index, command) => this.#emit({ type: 'apply', index, command }),
       print: (text) => this.print(text),
     };
-    const raft = new this.#class(env, { currentTerm: saved.currentTerm, votedFor: saved.votedFor, log });
+    const raft = new this.#class(env, { currentTerm: saved.currentTerm, votedFor: saved.votedFor, log, ...(given && { given }) });
     for (const name of HANDLERS) if (typeof raft[name] !== 'function') throw new TypeError(`the class has no method ${name}`);
     this.#raft = raft;
   }

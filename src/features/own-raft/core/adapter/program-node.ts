@@ -10,7 +10,17 @@
  * The session, the node workers and the commands get their program from `loadAlgorithm` in ../algorithm.ts. A node starts from the state
  * on its disk (saved-file.ts). Each frame lists its calls in `frame.handled`, with their arguments, effects and states.
  */
-import { type AnyNode, lifeless, type NodeConfig, type NodeFailure, type NodeInput, type NodeOutput, Outbox, type Program } from '#node';
+import {
+  type AnyNode,
+  type GivenVolatileState,
+  lifeless,
+  type NodeConfig,
+  type NodeFailure,
+  type NodeInput,
+  type NodeOutput,
+  Outbox,
+  type Program,
+} from '#node';
 import type { Disk } from '#wal';
 import { Host, type RaftClass } from './host.ts';
 import { EntryEncoder } from './messages.ts';
@@ -69,14 +79,24 @@ export class ProgramNode {
   readonly #disk: Disk;
   readonly #out = new Outbox();
   #process: ProgramProcess | undefined;
+  /** Used up by the first start. */
+  #given: GivenVolatileState | undefined;
 
   constructor(config: NodeConfig, disk: Disk) {
     this.#config = config;
     this.#disk = disk;
+    const { given } = config;
+    if (given === undefined || disk.image().files.length > 0) return;
+    const entries = given.entries.map(({ term, data }) => ({ term, command: new TextDecoder().decode(data) }));
+    writeSaved(disk, readSaved(disk), { currentTerm: given.hardState.term, votedFor: given.hardState.vote || null, entries });
+    this.#given = given.volatile;
   }
 
   *handle(input: NodeInput): Dialogue<NodeOutput> {
-    if (input.type === 'start') this.#process = new ProgramProcess(this.#config, input, readSaved(this.#disk), this.#out);
+    if (input.type === 'start') {
+      this.#process = new ProgramProcess(this.#config, input, readSaved(this.#disk), this.#out, this.#given);
+      this.#given = undefined;
+    }
     const process = this.#process;
     if (input.type === 'crash') this.#out.facts.push({ type: 'Crashed', lostOps: 0, lostBytes: 0, keptOps: 0 });
     if (process === undefined || input.type === 'crash') return this.#end(undefined);

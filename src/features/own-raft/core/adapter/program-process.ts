@@ -1,6 +1,15 @@
 /** One process of a program, from a start to the next crash: it turns node inputs into calls, and carries out their effects. */
 import type { AppendReply, ClientRequest, CompletedCall, Effect, HandlerCall, NodeConfig, NodeDelta, NodeInput, Outbox } from '#node';
-import { KeyValue, type ProgramInput, type ProgramState, type ProgressView, type Rpc, type SavedState, type VoteReply } from '#node';
+import {
+  type GivenVolatileState,
+  KeyValue,
+  type ProgramInput,
+  type ProgramState,
+  type ProgressView,
+  type Rpc,
+  type SavedState,
+  type VoteReply,
+} from '#node';
 import type { Index, NodeId } from '#raft';
 import { EntryEncoder, messageOf, type RpcMessage } from './messages.ts';
 import { lastId, Observer } from './observer.ts';
@@ -24,6 +33,7 @@ export class ProgramProcess {
   readonly #config: NodeConfig;
   readonly #peers: readonly NodeId[];
   readonly #out: Outbox;
+  readonly #given: GivenVolatileState | undefined;
   readonly #observer: Observer;
   readonly #entryEncoder = new EntryEncoder();
   readonly #table = new KeyValue();
@@ -34,7 +44,8 @@ export class ProgramProcess {
   /** What the last delta described; undefined before the first. */
   #shown: { readonly state: ProgramState; readonly saved: SavedState; readonly votes: NodeDelta['votes'] } | undefined;
 
-  constructor(config: NodeConfig, start: NodeInput & { type: 'start' }, saved: SavedState, out: Outbox) {
+  constructor(config: NodeConfig, start: NodeInput & { type: 'start' }, saved: SavedState, out: Outbox, given?: GivenVolatileState) {
+    this.#given = given;
     this.saved = saved;
     this.timers = new Timers(start.seed, config.algorithm?.tick ?? 1_000, start.electionTimeout);
     this.#config = config;
@@ -62,7 +73,8 @@ export class ProgramProcess {
   }
 
   #programInput(input: NodeInput): ProgramInput | undefined {
-    if (input.type === 'start') return { type: 'start', protocol: 1, peers: this.#peers, saved: this.saved };
+    if (input.type === 'start')
+      return { type: 'start', protocol: 1, peers: this.#peers, saved: this.saved, ...(this.#given && { given: this.#given }) };
     if (input.type === 'message') return (input.message as RpcMessage).rpc;
     if (input.type === 'request') return { type: 'command', command: decoder.decode(this.#table.entryOf(input.request)) };
     const isCampaign = input.type === 'admin' && input.op.type === 'campaign';
@@ -131,6 +143,7 @@ export class ProgramProcess {
     const [state, saved, shown] = [this.#state, this.saved, this.#shown];
     const { votes, lead } = this.#observer;
     const election = this.timers.progress(ELECTION_TIMER);
+    const heartbeats = this.timers.names().filter((name) => name.startsWith('heartbeat'));
     const pairs = this.#table.takeChanges();
     const common = shown === undefined ? 0 : commonLength(shown.state.entries, state.entries);
     const isLogChanged = shown === undefined || common < Math.max(shown.state.entries.length, state.entries.length);
@@ -146,7 +159,7 @@ export class ProgramProcess {
       applied: this.#applied,
       stable: commonLength(saved.entries, state.entries),
       electionElapsed: election.elapsed,
-      heartbeatElapsed: this.timers.progress('heartbeat').elapsed,
+      heartbeatElapsed: Math.max(0, ...heartbeats.map((name) => this.timers.progress(name).elapsed)),
       electionTimeout: election.length,
       promotable: election.length > 0 || state.role === 'leader',
       leadTransferee: 0,
