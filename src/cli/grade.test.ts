@@ -176,3 +176,13 @@ test('exits with 1 if nothing was graded, and with 2 if the assignment cannot be
     expect(await flotilla(['grade', join(other, first), folder])).toMatchObject({ code: 2, errors: expect.stringContaining(message) });
   }
 });
+
+test('a question about a changed rule is marked against its outcome', async () => {
+  const change = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe', link: '?tab=own-raft&exercise=vote-in-memory' };
+  const assignment = { ...SAMPLE, items: [change, change] };
+  const result = { ...perfectResult(await sheetOf(assignment), 's1'), answers: { '1.1': 'unsafe', '2.1': 'harmless' } };
+  const { out } = await flotilla(['grade', '--json', await linkTo(assignment), await linkTo(result)]);
+  expect(JSON.parse(out).results[0].marks.map(({ verdict }) => verdict)).toEqual(['right', 'wrong']);
+  const script = { ...SAMPLE, items: [{ ...change, link: 'javascript:alert(1)' }] };
+  expect((await flotilla(['grade', await linkTo(script), await linkTo(result)])).errors).toContain('items.0.link');
+});

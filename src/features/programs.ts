@@ -5,8 +5,9 @@ const PROGRAMS = import.meta.glob<{ readonly PROGRAM: Program }>('./*/core/progr
 
 const ALGORITHMS = import.meta.glob<{ loadAlgorithm(need: ProgramNeed): Promise<Program> }>('./*/core/algorithm.ts');
 
-/** Fetches the Raft program that `need` names, or else the etcd server. */
-export async function fetchProgram(need: ProgramNeed = {}): Promise<Program> {
+/** Fetches the Raft program that `need` names, or else the etcd server. Without `need`, the result serves every built-in scenario. */
+export async function fetchProgram(need?: ProgramNeed): Promise<Program> {
+  if (need === undefined) return { ...(await fetchProgram({})), ...(await fetchProgram({ algorithm: 'paper' })) };
   if (need.algorithm !== undefined) {
     const [fetchAlgorithms] = Object.values(ALGORITHMS);
     if (fetchAlgorithms === undefined) throw new Error('this lab runs no Raft programs');

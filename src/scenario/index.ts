@@ -34,6 +34,8 @@ export { COURSE, COURSE_KINDS, courseFile } from './course/library.ts';
 export type { PlayedLesson } from './course/own-lesson.ts';
 export { loadLessonOptions, ownLessonId, playLesson, questionsOf, runLesson } from './course/own-lesson.ts';
 export { playPractice } from './course/practice.ts';
+export type { RuleChange, RuleChangeOutcome } from './course/rule-changes.ts';
+export { RULE_CHANGE_OUTCOMES, RULE_CHANGES } from './course/rule-changes.ts';
 export type { SolutionVerdict } from './course/solution.ts';
 export { attemptOf, judgeSolution, setupOf, verdictOn } from './course/solution.ts';
 export type { CourseRun, Place } from './course/taking.ts';

@@ -5,8 +5,8 @@ import type { ClusterSetup } from './setup.ts';
 import { Simulation, type SimulationOptions, type World } from './simulation.ts';
 
 /** @deprecated Regions need no preparation. For etcd, pass `{ program }` to the run; this loads the program given to `offerProgram`. */
-export async function prepareWorld({ etcd }: Pick<ClusterSetup, 'regions' | 'etcd'>): Promise<void> {
-  if (etcd) await prepareProgram();
+export async function prepareWorld({ etcd, algorithm }: Pick<ClusterSetup, 'regions' | 'etcd' | 'algorithm'>): Promise<void> {
+  if (etcd || algorithm === 'paper') await prepareProgram();
 }
 
 export function worldOf(setup: ClusterSetup, seed: number, options?: SimulationOptions): World {

@@ -8,7 +8,7 @@ import type { Frame, NodeView, PropertyName, Role } from '#sim';
 import { GIVEN_LIMITS, LIMITS, leaderOf, nodeOf, ROLES, roleOf } from '#sim';
 import { readExpression } from '../condition/expression.ts';
 import { ClaimChecker, type ClaimResult, type LogsClaim } from '../given/claims.ts';
-import { allAgree, establishedLeader } from './leaders.ts';
+import { allAgree, establishedLeader, isFollowedWithoutEntry } from './leaders.ts';
 import { LineReader, type NodeRef } from './line.ts';
 import { FileTrouble } from './problem.ts';
 
@@ -115,7 +115,7 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
     return (frame) => frame.violations.some(({ property }) => property === word.text);
   },
   /** Everybody who runs has applied the same, which is something, and nothing more is to come. */
-  agreed: () => (frame) => allAgree(frame) && some(frame, (node) => node.applied > 0),
+  agreed: () => (frame) => allAgree(frame) && some(frame, (node) => node.applied > 0 || isFollowedWithoutEntry(node, frame.nodes)),
   /** `answered`: every call; `answered 2`: the second. */
   answered: (line) => {
     const call = line.isDone() ? 0 : line.whole(1, LIMITS.acts);

@@ -16,6 +16,7 @@ import { StageNotices } from './stage-notices.tsx';
 import { mainView } from './view-list.ts';
 
 const RulesBanner = later(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
+const PaperBanner = later(async () => (await import('../rulebook/paper-banner.tsx')).PaperBanner);
 const SceneLoader = later(async () => (await import('../soon.ts')).SceneLoader, 'nowhere');
 const InsideGestures = later(async () => (await import('../soon.ts')).InsideGestures, 'nowhere');
 
@@ -30,7 +31,7 @@ interface StageProps {
 
 export function Stage({ bar, withLogs, isPresented = false }: StageProps) {
   const view = mainView(useView().name);
-  const { brokenRules } = useSetup();
+  const { brokenRules, algorithm } = useSetup();
   const paper = usePaper();
   useFollowScenes();
   const hasLogs = withLogs && view.withLogs;
@@ -38,6 +39,7 @@ export function Stage({ bar, withLogs, isPresented = false }: StageProps) {
     <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name}>
       {bar}
       {brokenRules.length > 0 && <RulesBanner />}
+      {algorithm === 'paper' && <PaperBanner />}
       <StageNotices isPresented={isPresented} />
       <div className={styles.picture} data-part="picture">
         {view.name !== 'regions' && <RegionBar />}

@@ -31,13 +31,14 @@ export function narrateHandlers(scene: Scene): Narration | undefined {
 function joinHeartbeats(calls: readonly HandlerCall[]): readonly HandlerCall[] {
   const isHeartbeat = (call: HandlerCall | undefined): call is CompletedCall =>
     call?.problem === undefined && call?.input.type === 'timer' && /^heartbeat(?: \d+)?$/.test(call.input.name);
-  return calls.reduce<readonly HandlerCall[]>((joined, call) => {
-    if (!isHeartbeat(call)) return [...joined, call];
+  const joined: HandlerCall[] = [];
+  for (const call of calls) {
     const last = joined.at(-1);
-    const round: CompletedCall = { ...call, input: { type: 'timer', name: 'heartbeat' } };
-    if (!isHeartbeat(last)) return [...joined, round];
-    return [...joined.slice(0, -1), { ...round, before: last.before, effects: [...last.effects, ...call.effects] }];
-  }, []);
+    if (!isHeartbeat(call)) joined.push(call);
+    else if (!isHeartbeat(last)) joined.push({ ...call, input: { type: 'timer', name: 'heartbeat' } });
+    else joined.splice(-1, 1, { ...call, input: last.input, before: last.before, effects: [...last.effects, ...call.effects] });
+  }
+  return joined;
 }
 
 /** Returns the name of the method that a call runs. */

@@ -1,6 +1,6 @@
 /** The two stored formats of homework, version 1: an assignment and a student's result. Both are JSON, in a file or packed into a link. */
 import * as v from 'valibot';
-import { FILE_LIMIT } from '#scenario';
+import { FILE_LIMIT, RULE_CHANGE_OUTCOMES } from '#scenario';
 
 export const HOMEWORK_LIMITS = {
   items: 30,
@@ -8,19 +8,22 @@ export const HOMEWORK_LIMITS = {
   count: 10,
   /** UTF-16 units of a title, a student id or a name. */
   text: 80,
+  /** UTF-16 units of the description of a changed rule. */
+  description: 400,
   /** UTF-16 units of an assignment or a result. */
   document: 1_000_000,
   results: 5_000,
   printedVariants: 100,
 } as const;
 
-export const QUESTION_KINDS = ['electable', 'entry', 'possible'] as const;
+export const QUESTION_KINDS = ['electable', 'entry', 'possible', 'repair'] as const;
 export type QuestionKind = (typeof QUESTION_KINDS)[number];
 
 export const QUESTION_SIZES = [3, 5] as const;
 
 const wholeNumber = (least: number, most: number) => v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
 const SHORT_TEXT = v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.text));
+const DESCRIPTION = v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.description));
 const KEY = v.pipe(v.string(), v.regex(/^\d+\.\d+$/));
 
 const ITEM = v.variant('type', [
@@ -31,6 +34,14 @@ const ITEM = v.variant('type', [
     question: v.picklist(QUESTION_KINDS),
     nodes: v.picklist(QUESTION_SIZES),
     count: wholeNumber(1, HOMEWORK_LIMITS.count),
+  }),
+  // "Is Raft still correct with this change?" `link` opens the changed program, relative to the page.
+  v.strictObject({
+    type: v.literal('change'),
+    text: DESCRIPTION,
+    zh: v.optional(DESCRIPTION),
+    outcome: v.picklist(RULE_CHANGE_OUTCOMES),
+    link: v.pipe(v.string(), v.regex(/^[?#]\S+$/)),
   }),
 ]);
 
@@ -63,4 +74,5 @@ export const RESULT = v.strictObject({
 export type Assignment = v.InferOutput<typeof ASSIGNMENT>;
 export type Item = Assignment['items'][number];
 export type LogsItem = Extract<Item, { type: 'logs' }>;
+export type ChangeItem = Extract<Item, { type: 'change' }>;
 export type Result = v.InferOutput<typeof RESULT>;

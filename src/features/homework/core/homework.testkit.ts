@@ -28,6 +28,7 @@ export function perfectResult(sheet: Worksheet, student: string, name = ''): Res
   for (const task of sheet.tasks) {
     if (task.type === 'choice') result.answers[task.key] = `${task.question.choices.findIndex(({ isRight }) => isRight) + 1}`;
     if (task.type === 'logs') result.answers[task.key] = variantOf(sheet, task, student).answer;
+    if (task.type === 'change') result.answers[task.key] = task.item.outcome;
     if (task.type !== 'challenge') continue;
     const verdict = judgeSolution(task.run, task.run.scenario);
     if (verdict.type === 'solved') result.solutions[task.key] = { frame: verdict.frame, scenario: toCompact(task.run.scenario) };

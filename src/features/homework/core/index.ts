@@ -1,7 +1,7 @@
 /** Homework without a screen: its formats, generated questions and grading. */
 export type { DocumentProblem, HomeworkDocument } from './documents.ts';
 export { documentFragment, fingerprintOf, isResult, readDocuments, studentKey, writeDocument } from './documents.ts';
-export type { Assignment, Item, LogsItem, QuestionKind, Result } from './format.ts';
+export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
 export { HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES } from './format.ts';
 export type { AnswerCount, GradedResult, Rejection } from './gradebook.ts';
 export { Gradebook } from './gradebook.ts';
@@ -12,5 +12,6 @@ export { FATES, generateQuestion, nodesAnswer, POSSIBILITIES, seriesOf } from '.
 export type { Mark } from './marks.ts';
 export { markOf, marksOf, scoreOf } from './marks.ts';
 export { reasonsOf } from './reasons.ts';
+export { repairSteps } from './repair.ts';
 export type { Section, Task, Worksheet } from './worksheet.ts';
 export { BrokenLessonError, emptyResult, sectionOf, variantOf, worksheetOf } from './worksheet.ts';

@@ -2,14 +2,20 @@ import { describe, expect, test } from 'vitest';
 import { Random } from '#raft';
 import { electableOf, fateOf, logsOfTerms, possibilityOf, runScenario } from '#scenario';
 import { entriesOf } from '#sim';
+import { explanationOf } from '../view/index.ts';
 import { QUESTION_KINDS, QUESTION_SIZES } from './format.ts';
 import { generateQuestion, seriesOf } from './log-question.ts';
 import { scenarioOf } from './marks.ts';
 import { logsOfRun } from './real-logs.ts';
-import { reasonsOf } from './reasons.ts';
 
 const SEEDS = Array.from({ length: 14 }, (_, seed) => seed);
 const termsOf = (logs) => logs.map(({ entries }) => entries.map(({ term }) => term));
+
+/** Counts what the follower rejects when the paper's algorithm really runs. */
+function rejectionsInRun(question): string {
+  const delivered = runScenario(scenarioOf(question, 'x'), 200).frames.flatMap(({ event }) => event.flight?.message ?? []);
+  return `${delivered.filter(({ from, reject }) => from === question.node && reject).length}`;
+}
 
 test.each(QUESTION_SIZES)('no state of a scripted run of %i nodes is called impossible', (nodes) => {
   const states = SEEDS.flatMap((seed) => [...logsOfRun(nodes, new Random(seed))]);
@@ -29,17 +35,18 @@ describe.each(QUESTION_SIZES.flatMap((nodes) => QUESTION_KINDS.map((question) =>
         const analyse = {
           electable: () => electableOf(logs).join(' '),
           entry: () => fateOf(logs, node, index).verdict,
+          repair: () => rejectionsInRun(question),
           possible: () => possibilityOf(logs).verdict,
         };
         expect([kind, logs.length, answer]).toEqual([spec.question, spec.nodes, analyse[kind]()]);
         expect(Math.max(...logs.map(({ entries }) => entries.length))).toBeLessThanOrEqual(8);
-        expect(reasonsOf(question, 'zh').join('')).toMatch(/[\u4e00-\u9fff]/);
+        expect(explanationOf('zh', question).join('')).toMatch(/[\u4e00-\u9fff]/);
       }
     });
   },
 );
 
-test('the link of a variant starts the real core from its logs', () => {
+test('the link of a variant starts a run from its logs', () => {
   const question = generateQuestion({ question: 'entry', nodes: 5 }, 3);
   const { nodes } = runScenario(scenarioOf(question, 'x'), 5).frames.at(-1);
   expect(nodes.map(({ log }) => entriesOf(log).map(({ term }) => term))).toEqual(termsOf(question.logs));

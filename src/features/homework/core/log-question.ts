@@ -4,6 +4,7 @@ import { electableOf, fateOf, logsOfTerms, possibilityOf } from '#scenario';
 import type { GivenLogs } from '#sim';
 import type { LogsItem } from './format.ts';
 import { logsOfRun, shuffled, type TermLogs } from './real-logs.ts';
+import { repairSteps } from './repair.ts';
 
 export const FATES = ['safe', 'open', 'lost'] as const;
 export const POSSIBILITIES = ['possible', 'impossible'] as const;
@@ -11,6 +12,8 @@ export const POSSIBILITIES = ['possible', 'impossible'] as const;
 export type LogQuestion = { readonly logs: GivenLogs } & (
   | { readonly kind: 'electable'; readonly answer: string }
   | { readonly kind: 'entry'; readonly answer: (typeof FATES)[number]; readonly node: NodeId; readonly index: Index }
+  /** `answer`: the number of rejections until the log of the follower `node` matches. One row is the leader. */
+  | { readonly kind: 'repair'; readonly answer: string; readonly node: NodeId; readonly leader: NodeId }
   | { readonly kind: 'possible'; readonly answer: (typeof POSSIBILITIES)[number] }
 );
 
@@ -30,6 +33,7 @@ export function generateQuestion({ question: kind, nodes }: QuestionSpec, seed: 
   const fate = FATES[random.below(FATES.length)] ?? 'open';
   const isPossible = random.below(2) === 0;
   const ask = (terms: TermLogs): LogQuestion | undefined => {
+    if (kind === 'repair') return repairQuestion(rowsOf(terms), random);
     if (kind === 'possible') return isPossible ? possibleQuestion(terms) : impossibleQuestion(terms, random);
     const down = nodes > 3 && random.below(3) === 0 ? 1 + random.below(nodes) : 0;
     return kind === 'electable' ? electableQuestion(rowsOf(terms, down)) : entryQuestion(rowsOf(terms, down), fate, random);
@@ -70,6 +74,25 @@ function entryQuestion(logs: GivenLogs, answer: (typeof FATES)[number], random: 
   );
   const cell = fitting.length === 0 ? undefined : fitting[random.below(fitting.length)];
   return cell && { kind: 'entry', logs, answer, node: cell.node, index: cell.index };
+}
+
+/** A node that can win has just won. The follower has entries that conflict, so counting the missing ones gives a wrong answer. */
+function repairQuestion(rows: GivenLogs, random: Random): LogQuestion | undefined {
+  const pairs = electableOf(rows).flatMap((leader) =>
+    rows.map((_, at) => ({ leader, node: at + 1, steps: repairSteps(rows, leader, at + 1) })),
+  );
+  const fitting = pairs.filter(
+    ({ steps }) => steps.length > 2 && steps.some(({ ownTerm, isAccepted }) => !isAccepted && ownTerm !== undefined),
+  );
+  const pair = fitting.length === 0 ? undefined : fitting[random.below(fitting.length)];
+  if (pair === undefined) return undefined;
+  const { leader, node, steps } = pair;
+  const logs = rows.map((row, at) => ({
+    ...row,
+    term: row.term + 1,
+    ...(at + 1 === leader && { leader: { nextIndex: {}, matchIndex: {} } }),
+  }));
+  return { kind: 'repair', logs, leader, node, answer: `${steps.length - 1}` };
 }
 
 function possibleQuestion(terms: TermLogs): LogQuestion | undefined {

@@ -23,9 +23,9 @@ export function choiceLabel({ text, node }: Choice): string {
   return text === '' ? `n${node}` : text;
 }
 
-/** A scenario that starts from the logs of a question. */
+/** A scenario that starts the paper's algorithm from the logs of a question. */
 export function scenarioOf({ logs }: LogQuestion, name: string): Scenario {
-  return { version: 1, name, seed: 1, cluster: { ...DEFAULT_SETUP, voters: logs.length, maxSizePerMsg: 0, given: logs }, acts: [] };
+  return { version: 1, name, seed: 1, cluster: { ...DEFAULT_SETUP, voters: logs.length, algorithm: 'paper', given: logs }, acts: [] };
 }
 
 export async function markOf(sheet: Worksheet, task: Task, { student, answers, solutions }: Result): Promise<Mark> {
@@ -36,6 +36,7 @@ export async function markOf(sheet: Worksheet, task: Task, { student, answers, s
     const choice = task.question.choices.find((_, index) => `${index + 1}` === answer);
     return { verdict: verdictOf(choice?.isRight === true), answer: choice === undefined ? answer : choiceLabel(choice) };
   }
+  if (task.type === 'change') return { verdict: verdictOf(answer === task.item.outcome), answer };
   const question = variantOf(sheet, task, student);
   // The first frames start the nodes.
   const running = question.logs.filter(({ down }) => !down).length;

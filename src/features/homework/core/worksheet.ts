@@ -12,7 +12,7 @@ import {
 } from '#scenario';
 import { finish, mixText } from '#sim';
 import { fingerprintOf, studentKey } from './documents.ts';
-import type { Assignment, Item, LogsItem, Result } from './format.ts';
+import type { Assignment, ChangeItem, Item, LogsItem, Result } from './format.ts';
 import { generateQuestion, type LogQuestion } from './log-question.ts';
 
 /** One point of the score. `key` is `ITEM.QUESTION`, both counted from 1. */
@@ -20,11 +20,12 @@ export type Task = { readonly key: string } & (
   | { readonly type: 'choice'; readonly question: Question }
   | { readonly type: 'challenge'; readonly source: string; readonly run: CourseRun; readonly options: RunOptions }
   | { readonly type: 'logs'; readonly item: LogsItem }
+  | { readonly type: 'change'; readonly item: ChangeItem; readonly text: string }
 );
 
 export interface Section {
   readonly item: Item;
-  /** The title of a lesson or challenge; empty for generated questions. */
+  /** The title of a lesson or challenge; empty for other items. */
   readonly title: string;
   readonly tasks: readonly Task[];
 }
@@ -61,6 +62,9 @@ export async function sectionOf(item: Item, number: number, language: string, lo
   const key = (index: number): string => `${number}.${index + 1}`;
   if (item.type === 'logs') {
     return { item, title: '', tasks: Array.from({ length: item.count }, (_, i) => ({ type: 'logs', key: key(i), item })) };
+  }
+  if (item.type === 'change') {
+    return { item, title: '', tasks: [{ type: 'change', key: key(0), item, text: (language === 'zh' && item.zh) || item.text }] };
   }
   const { source } = item;
   const options = await loadLessonOptions(source, loadProgram);

@@ -23,10 +23,15 @@ export const HOMEWORK_EN = {
   cannotOpen: (source: string, cause: string) => `${source} cannot be opened. ${cause}`,
   theLink: 'The link',
   pasted: 'Pasted link',
-  kinds: { electable: 'Who can win?', entry: 'What becomes of this entry?', possible: 'Can these logs occur?' },
+  kinds: {
+    electable: 'Who can win?',
+    entry: 'What becomes of this entry?',
+    possible: 'Can these logs occur?',
+    repair: 'Trace the repair of a follower’s log',
+  },
   generated: (kind: string, nodes: number) => `${kind} (${nodes} nodes)`,
   points: (count: number) => plural(count, 'point'),
-  itemTypes: { lesson: 'Lesson', challenge: 'Challenge', logs: 'Generated for each student' },
+  itemTypes: { lesson: 'Lesson', challenge: 'Challenge', logs: 'Generated for each student', change: 'Changed rule' },
   spec: { question: 'Question', nodes: 'Nodes', count: 'Number of questions' },
   compose: {
     about: 'Collect lessons, challenges and generated questions. Students open the link, answer, and hand in a result file or link.',
@@ -90,6 +95,13 @@ export const HOMEWORK_EN = {
     entry: (index: number, node: number) =>
       `Which future leaders have the entry at index ${index} on node ${node}, over any number of elections?`,
     possible: 'Can some history of elections and appends lead to these logs?',
+    repair: (leader: number, node: number) =>
+      `Node ${leader} has just become the leader and follows Figure 2. How many of its AppendEntries requests does node ${node} reject before it accepts one?`,
+    repairStep: (index: number, term: number, outcome: string) => `prevLogIndex ${index}, prevLogTerm ${term}: ${outcome}.`,
+    lacks: 'rejected, because the follower has no such entry',
+    differs: (term: number) => `rejected, because the follower’s entry has term ${term}`,
+    matches: 'accepted; the follower replaces everything after that index',
+    leader: 'leader',
     node: (node: number) => `Node ${node}`,
     answers: {
       safe: 'All (it is safe)',
@@ -99,6 +111,23 @@ export const HOMEWORK_EN = {
       impossible: 'No',
     },
     separator: ', ',
+  },
+  change: {
+    title: 'Is Raft still correct?',
+    question: 'Is Raft still correct with this change to Figure 2?',
+    outcomes: {
+      unsafe: 'No, safety can be violated',
+      stalls: 'It is safe, but can fail to make progress',
+      harmless: 'Yes, it is harmless',
+    },
+    open: 'Open the changed program',
+    pick: 'A changed rule',
+    own: 'Your own change…',
+    description: 'Describe the change',
+    link: 'Its link, from “Copy link with my code”',
+    outcome: 'Correct answer',
+    add: 'Add changed rule',
+    badLink: 'This link does not contain a changed program. In the editor, choose Run and then “Copy link with my code”.',
   },
   grade: {
     about: 'Drop result files, a folder or a zip file on this page. Each result is replayed; no stored score is trusted.',

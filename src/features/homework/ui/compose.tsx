@@ -6,6 +6,7 @@ import { Icon } from '#ui/controls/icon.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { HOMEWORK_LIMITS, type Item, type Section } from '../core/index.ts';
 import { sectionTitle } from '../view/index.ts';
+import { AddChange } from './add-change.tsx';
 import styles from './homework.module.css';
 import { addItem, addLesson } from './opening.ts';
 import { ShareDocument } from './share-document.tsx';
@@ -77,7 +78,7 @@ function ItemRow({ at, section }: { readonly at: number; readonly section: Secti
     <li>
       <div className={styles.grow}>
         <strong>
-          {at + 1}. {section && sectionTitle(words, section)}
+          {at + 1}. {section?.tasks[0]?.type === 'change' ? section.tasks[0].text : section && sectionTitle(words, section)}
         </strong>
         <small>{section && type ? `${words.itemTypes[type]} · ${words.points(section.tasks.length)}` : words.loading}</small>
       </div>
@@ -120,6 +121,7 @@ function AddItem(): ReactNode {
         </label>
         <Button onClick={() => addItem({ type: 'logs', ...spec, count })}>{words.addQuestions}</Button>
       </div>
+      <AddChange />
       <div className={styles.row}>
         <label className={`${styles.field} ${styles.grow}`}>
           {words.builtIn}

@@ -2,8 +2,8 @@
 import { type ReactNode, useId, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useText } from '#ui/session-context.tsx';
-import { type Mark, nodesAnswer, reasonsOf, type Task, variantOf, type Worksheet } from '../core/index.ts';
-import { answerText, optionsOf, promptOf } from '../view/index.ts';
+import { type Mark, nodesAnswer, type Task, variantOf, type Worksheet } from '../core/index.ts';
+import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
 import { pageAddress } from './address.ts';
 import { LogsTable } from './logs-table.tsx';
 import styles from './question.module.css';
@@ -29,7 +29,7 @@ export function LogTask({ sheet, task, student, answer, mark, onAnswer }: LogTas
   const chosen = answer?.split(' ') ?? picked;
   const pick = (value: string, isOn: boolean): void =>
     setPicked([...picked.filter((other) => isMultiple && other !== value), ...(isOn ? [value] : [])]);
-  const reasons = useMemo(() => (answer === undefined ? [] : reasonsOf(question, language)), [answer, language, question]);
+  const reasons = useMemo(() => (answer === undefined ? [] : explanationOf(language, question)), [answer, language, question]);
   return (
     <section className={styles.question} aria-labelledby={id}>
       <h3 id={id}>{words.question.number(task.key)}</h3>

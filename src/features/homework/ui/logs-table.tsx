@@ -24,10 +24,11 @@ export function LogsTable({ question }: { readonly question: LogQuestion }): Rea
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ node, entries, down }) => (
+        {rows.map(({ node, entries, down, leader }) => (
           <tr key={node}>
             <th scope="row">
               {words.node(node)} {down && <small>{words.down}</small>}
+              {leader && <small>{words.leader}</small>}
             </th>
             {indexes.map((index) => {
               const term = entries[index - 1]?.term;

@@ -2,8 +2,8 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useText } from '#ui/session-context.tsx';
-import { HOMEWORK_LIMITS, type LogQuestion, type QuestionSpec, reasonsOf, seriesOf } from '../core/index.ts';
-import { answerText, optionsOf, promptOf } from '../view/index.ts';
+import { HOMEWORK_LIMITS, type LogQuestion, type QuestionSpec, seriesOf } from '../core/index.ts';
+import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
 import shared from './homework.module.css';
 import { LogsTable } from './logs-table.tsx';
 import styles from './question.module.css';
@@ -121,7 +121,7 @@ function KeyEntry({ question, name }: VariantProps): ReactNode {
   const words = useHomeworkWords();
   const text = useText();
   const language = useLanguage();
-  const reasons = useMemo(() => reasonsOf(question, language), [language, question]);
+  const reasons = useMemo(() => explanationOf(language, question), [language, question]);
   return (
     <div>
       <h3>

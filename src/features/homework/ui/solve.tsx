@@ -7,6 +7,7 @@ import { leaveLesson } from '#ui/open-lesson.ts';
 import type { Assignment, Mark, Result, Section, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts';
 import { sectionTitle } from '../view/index.ts';
+import { ChangeTask } from './change-task.tsx';
 import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
 import { ShareDocument } from './share-document.tsx';
@@ -84,6 +85,17 @@ function Work({ sheet, onReturn }: { readonly sheet: Worksheet; readonly onRetur
             {at + 1}. {sectionTitle(all, section)}
           </h2>
           <LessonRow sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} onReturn={onReturn} />
+          {section.tasks.map(
+            (task) =>
+              task.type === 'change' && (
+                <ChangeTask
+                  key={`${work.student} ${task.key}`}
+                  task={task}
+                  answer={work.answers[task.key]}
+                  onAnswer={(answer) => recordAnswer(sheet, task.key, answer)}
+                />
+              ),
+          )}
           {section.tasks.map(
             (task) =>
               task.type === 'logs' && (

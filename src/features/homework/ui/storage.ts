@@ -12,7 +12,7 @@ import { attemptNow } from '#session';
 import { HOMEWORK_TAB_KEY } from '#ui/homework-entry.tsx';
 import { type Assignment, fingerprintOf, type HomeworkDocument, isResult, type Result, readDocuments, studentKey } from '../core/index.ts';
 
-const PREFIX = 'flotilla/homework';
+const PREFIX = 'flotilla/homework/';
 
 export const VIEWS = ['compose', 'grade', 'print', 'solve'] as const;
 export type View = (typeof VIEWS)[number];
@@ -27,12 +27,12 @@ function assignmentIn(text: string | null | undefined): Assignment | undefined {
   return document === undefined || isResult(document) ? undefined : document;
 }
 
-const read = (key: string): string | null | undefined => attemptNow(() => localStorage.getItem(`${PREFIX}/${key}`));
+const read = (key: string): string | null | undefined => attemptNow(() => localStorage.getItem(PREFIX + key));
 
 /** Returns false if the browser refuses. */
 function write(key: string, text: string): boolean {
   const store = (): boolean => {
-    localStorage.setItem(`${PREFIX}/${key}`, text);
+    localStorage.setItem(PREFIX + key, text);
     return true;
   };
   return attemptNow(store) ?? false;

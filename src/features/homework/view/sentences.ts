@@ -2,7 +2,7 @@
 import { INPUT_WORDS } from '#input';
 import type { Language } from '#view/text';
 import type { DocumentProblem, LogQuestion, Rejection, Section, Task } from '../core/index.ts';
-import { FATES, HOMEWORK_LIMITS, POSSIBILITIES } from '../core/index.ts';
+import { FATES, HOMEWORK_LIMITS, POSSIBILITIES, reasonsOf, repairSteps } from '../core/index.ts';
 import { HOMEWORK_WORDS, type HomeworkWords } from '../text/index.ts';
 
 export function problemText(words: HomeworkWords, problem: DocumentProblem): string {
@@ -30,15 +30,18 @@ export function rejectionText(language: Language, rejection: Rejection): string 
 }
 
 export function sectionTitle(words: HomeworkWords, { item, title }: Section): string {
+  if (item.type === 'change') return words.change.title;
   return item.type === 'logs' ? words.generated(words.kinds[item.question], item.nodes) : title;
 }
 
 export function taskTitle(words: HomeworkWords, task: Task): string {
   if (task.type === 'logs') return words.generated(words.kinds[task.item.question], task.item.nodes);
+  if (task.type === 'change') return task.text;
   return task.type === 'choice' ? task.question.text : task.run.scenario.name;
 }
 
 export function promptOf({ question: words }: HomeworkWords, question: LogQuestion): readonly string[] {
+  if (question.kind === 'repair') return [words.repair(question.leader, question.node)];
   const down = question.logs.flatMap((row, at) => (row.down ? [words.staysDown(at + 1)] : []));
   return [...down, question.kind === 'entry' ? words.entry(question.index, question.node) : words[question.kind]];
 }
@@ -52,10 +55,23 @@ export interface AnswerOption {
 /** For "Who can win?" several options can be chosen, and the answer is their values with spaces between them. */
 export function optionsOf({ question: words }: HomeworkWords, { kind, logs }: LogQuestion): readonly AnswerOption[] {
   if (kind === 'electable') return logs.map((_, at) => ({ value: `${at + 1}`, label: words.node(at + 1) }));
+  if (kind === 'repair') {
+    const longest = Math.max(...logs.map(({ entries }) => entries.length));
+    return Array.from({ length: longest + 1 }, (_, count) => ({ value: `${count}`, label: `${count}` }));
+  }
   return (kind === 'entry' ? FATES : POSSIBILITIES).map((value) => ({ value, label: words.answers[value] }));
 }
 
 export function answerText(words: HomeworkWords, question: LogQuestion): string {
   const correct = optionsOf(words, question).filter(({ value }) => question.answer.split(' ').includes(value));
   return correct.map(({ label }) => label).join(words.question.separator);
+}
+
+/** Explains the answer. For a repair, that is the trace of the leader's requests. */
+export function explanationOf(language: Language, question: LogQuestion): readonly string[] {
+  if (question.kind !== 'repair') return reasonsOf(question, language);
+  const { question: words } = HOMEWORK_WORDS[language].homework;
+  return repairSteps(question.logs, question.leader, question.node).map(({ prevLogIndex, prevLogTerm, ownTerm, isAccepted }) =>
+    words.repairStep(prevLogIndex, prevLogTerm, isAccepted ? words.matches : ownTerm === undefined ? words.lacks : words.differs(ownTerm)),
+  );
 }

@@ -201,6 +201,7 @@ export const SCREEN_EN = {
     algorithm: 'Algorithm',
     algorithmName: 'etcd’s Raft',
     paperName: 'The paper’s Raft (Figure 2)',
+    changedPaperName: 'The paper’s Raft, with changed rules',
     options: 'Extensions',
     preVote: 'PreVote',
     checkQuorum: 'CheckQuorum',

@@ -260,6 +260,7 @@ export const SCREEN_ZH: Screen = {
     algorithm: '算法',
     algorithmName: 'etcd 的 Raft',
     paperName: '论文的 Raft（图 2）',
+    changedPaperName: '论文的 Raft（规则已修改）',
     options: '扩展',
     preVote: 'PreVote',
     checkQuorum: 'CheckQuorum',

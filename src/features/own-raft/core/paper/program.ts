@@ -5,7 +5,8 @@ import { nativeProgram } from '../adapter/program-node.ts';
 import { Raft } from './raft.ts';
 
 export const PAPER_PROGRAM: Program = nativeProgram(({ electionTick, heartbeatTick, algorithm }) => {
-  const millis = (ticks: number): number => (ticks * (algorithm?.tick ?? 1_000)) / 1_000;
+  if (algorithm?.name !== 'paper') throw new Error(`A cluster with algorithm "${algorithm?.name}" needs its own program.`);
+  const millis = (ticks: number): number => (ticks * algorithm.tick) / 1_000;
   return class extends Raft {
     constructor(env: Env, saved: Saved) {
       super(env, saved, { election: millis(electionTick), heartbeat: millis(heartbeatTick) });

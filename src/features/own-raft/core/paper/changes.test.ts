@@ -1,0 +1,58 @@
+/** The built-in program under the checker, and the ten changed rules. `FLOTILLA_OWN_RUNS=500` gives the full evidence. */
+import { expect, test } from 'vitest';
+import { RULE_CHANGES } from '#scenario';
+import { edited, native } from '../../programs.testkit.ts';
+import { check, finish } from '../check/check.ts';
+import { changeCheckOptions, changedSource, PAPER_CLUSTER } from './changes.ts';
+import { PAPER_PROGRAM } from './program.ts';
+import { PAPER_SOURCE } from './source.ts';
+
+/** Runs of each of the five stages. */
+const RUNS = Number(process.env.FLOTILLA_OWN_RUNS ?? 30) / 5;
+const PATIENCE = 3_000_000;
+
+test(
+  'the built-in program passes all five stages, with the referee',
+  () => {
+    const { stages, failure } = finish(check(PAPER_PROGRAM, { cluster: PAPER_CLUSTER, runs: RUNS }));
+    expect([failure?.verdict, stages.map(({ runs }) => runs)]).toEqual([undefined, Array(5).fill(RUNS)]);
+  },
+  PATIENCE,
+);
+
+test('its source is a valid program of its own, short enough to read', () => {
+  expect(finish(check(native(PAPER_SOURCE), { runs: 1 })).failure).toBeUndefined();
+  expect(PAPER_SOURCE).not.toMatch(/^import/m);
+  expect(PAPER_SOURCE.split('\n').length).toBeLessThan(220);
+});
+
+test.each(RULE_CHANGES)('$id applies to the source', (change) => {
+  expect(changedSource(change)).toBe(edited(PAPER_SOURCE, ...change.edits));
+});
+
+test.each([
+  ['commit-any-term', 'violation', 'leader-completeness'],
+  ['longer-log-wins', 'violation', 'leader-completeness'],
+  ['check-index-only', 'violation', 'log-matching'],
+  ['vote-in-memory', 'violation', 'election-safety'],
+  ['always-truncate', 'violation', 'leader-completeness'],
+  ['unanimous-election', 'no-leader', ''],
+  ['ignore-heartbeats', 'unsteady', ''],
+])('%s is shown by a short first run: %s %s', (id, rule, field) => {
+  const change = RULE_CHANGES.find((each) => each.id === id);
+  const { stages, failure } = finish(check(native(changedSource(change)), changeCheckOptions(id)));
+  expect(change.outcome).toBe(rule === 'violation' ? 'unsafe' : 'stalls');
+  expect([stages.map(({ runs }) => runs), failure?.verdict]).toMatchObject([[1], { rule, field }]);
+  expect(failure?.verdict.frame).toBeLessThan(160);
+  // The unchanged program survives the same run.
+  expect(finish(check(PAPER_PROGRAM, { ...changeCheckOptions(id), stages: [1], runs: 1 })).failure).toBeUndefined();
+});
+
+test.each(RULE_CHANGES.filter(({ outcome }) => outcome === 'harmless'))(
+  '$id survives',
+  (change) => {
+    const { stages, failure } = finish(check(native(changedSource(change)), { ...changeCheckOptions(change.id), runs: RUNS }));
+    expect([failure?.verdict, stages.length]).toEqual([undefined, 5]);
+  },
+  PATIENCE,
+);

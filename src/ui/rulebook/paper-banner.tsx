@@ -1,0 +1,21 @@
+/** Names the algorithm above the stage while the cluster runs the paper's. */
+import type { ReactNode } from 'react';
+import { Button } from '../controls/button.tsx';
+import { useSetup, useText } from '../session-context.tsx';
+import { openTab } from '../tabs.ts';
+import styles from './rules-banner.module.css';
+
+export function PaperBanner(): ReactNode {
+  const { screen, rulebook } = useText();
+  const isChanged = useSetup().code !== undefined;
+  return (
+    <section className={styles.banner} data-calm={isChanged ? undefined : ''} aria-label={screen.cluster.algorithm}>
+      <p className={styles.words}>
+        <strong>{isChanged ? screen.cluster.changedPaperName : screen.cluster.paperName}</strong>
+      </p>
+      <Button kind="plain" className={styles.show} data-needs-page="" onClick={() => openTab(isChanged ? 'own-raft' : 'rules')}>
+        {rulebook.banner.show}
+      </Button>
+    </section>
+  );
+}
