@@ -1,5 +1,6 @@
 /** A lecturer's own lessons: written in Create, and opened from links and files. */
 import { GOLDEN_LESSON, GOLDEN_SOLUTION } from '../src/scenario/link/golden-lesson-links.testkit.ts';
+import { encodeLessonLink } from '../src/scenario/link/lesson-link.ts';
 import {
   addScene,
   answerQuestion,
@@ -160,4 +161,13 @@ test('a solution link is judged again, and without the commands it is the challe
   await expect(link).not.toHaveValue(/run=/);
   await page.goto(await sharedLink(page));
   await expect(lessonArea(page)).toContainText('Commands: 0 (best known: 1)');
+});
+
+test('a long question and long choices wrap on a phone', async ({ browser, baseURL }) => {
+  const question = 'Which of these holds? '.repeat(9).trim();
+  const choices = ['correct', 'wrong'].map((mark) => `  choice "${`A ${mark} one. `.repeat(5)}" ${mark}\n`).join('');
+  const link = await encodeLessonLink(`scenario: Long\nsteps:\n  ask "${question}"\n${choices}  scene "End"\n`);
+  const phone = await openOnPhone(browser, `${baseURL}${link}`);
+  await answerQuestion(phone, question, /^A correct one/);
+  await expect(lessonArea(phone)).toContainText('Correct.');
 });
