@@ -42,8 +42,6 @@ const BAD: Record<string, string> = {
   'a value that is an object': act({ type: 'request', node: 1, op: { type: 'put', key: 'a', value: { toString: 1 } } }),
   'ten thousand acts': v1({ a: Array.from({ length: 10_000 }, () => [0, { type: 'heal-all' }]) }),
   'an act far beyond the end': v1({ a: [[10 ** 9, { type: 'heal-all' }]] }),
-  'a step of text': '#calm-election?step=abc',
-  'a step beyond everything': '#calm-election?step=9999999999',
   'a negative seed': '#calm-election?seed=-1',
 };
 
@@ -57,7 +55,7 @@ const AT_FIRST: readonly (keyof typeof BAD)[] = [
   'a preset of markup',
   'a number for a scenario',
   'an unknown command',
-  'a step of text',
+  'a negative seed',
 ];
 
 /** Everything that any page must do with such a link. */

@@ -113,7 +113,7 @@ test('a step that waits in vain, a file that is none and one that is too large a
   const noise = join(folder, 'noise.png');
   writeFileSync(noise, Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1, 2, 3, 10, 60, 62]));
   await pick(cluster, noise);
-  await expect(part(page).getByText(/^\d lines have errors\.$/)).toBeVisible();
+  await expect(part(page).getByText('noise.png is not a text file.')).toBeVisible();
   const large = join(folder, 'large.raft');
   writeFileSync(large, 'x'.repeat(800_000));
   await pick(cluster, large);

@@ -43,7 +43,9 @@ export function FileSection() {
   };
   const pick = (picked: File) =>
     withOneFile(text, picked, say, async (each) => {
-      show(await each.readText(SCENARIO_BYTES));
+      const source = await each.readText(SCENARIO_BYTES);
+      if (source.length > FILE_LIMIT) return say(text.exports.problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
+      show(source);
       say('');
     });
   const play = (file: ScenarioFile) =>
@@ -172,7 +174,8 @@ function Outcome({ run: { expectations, beats } }: { readonly run: FileRun }) {
           <ol className={styles.outcome}>
             {expectations.map(({ line, text, ok, frame, reason }) => (
               <li key={line} data-ok={ok}>
-                {words.expectation(ok, text, frame)} {language === 'zh' ? reason?.zh : reason?.en}
+                {words.expectation(ok, text, frame)}
+                {reason !== undefined && ` ${language === 'zh' ? reason.zh : reason.en}`}
               </li>
             ))}
           </ol>

@@ -31,6 +31,7 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   can: [[1, 2], [3]],
   causes: [['甲'], ['甲', '乙']],
   canCommit: BOTH,
+  paths: [['甲'], Array(11).fill('乙')],
   complete: BOTH,
   complaint: WORDS,
   does: WORDS,
