@@ -56,6 +56,8 @@ export interface Screen {
   readonly Picture?: ComponentType<TakeProps>;
   /** Its exercises, as a section of the course's list. */
   readonly CourseSection?: ComponentType<{ readonly onClose: () => void }>;
+  /** The rules of the paper's algorithm, shown in place of the rulebook. */
+  readonly Rules?: ComponentType;
   /** The feature's main view. It fills the stage. */
   readonly View?: ComponentType;
   /** The inside of a node in words, for the text view. */

@@ -143,7 +143,9 @@ const SetupList = memo(function SetupList() {
         <EtcdOnly>
           <Fact name={words.flush}>{between(setup.flushLatency, setup.flushJitter)}</Fact>
         </EtcdOnly>
-        <Fact name={words.algorithm}>{setup.algorithm === 'own' ? handlers.ownProgram : words.algorithmName}</Fact>
+        <Fact name={words.algorithm}>
+          {setup.algorithm === 'own' ? handlers.ownProgram : setup.algorithm === 'paper' ? words.paperName : words.algorithmName}
+        </Fact>
         <Fact name={words.options}>{options.length === 0 ? words.plain : options.join(', ')}</Fact>
       </dl>
       <p className={styles.wide}>{words.storage[storage]}</p>

@@ -4,7 +4,7 @@ import { EtcdOnly } from '../etcd-only.tsx';
 import { features } from '../installed-features.ts';
 import { later } from '../later.ts';
 import { LogPanel } from '../log/log-panel.tsx';
-import { Throttled, useFirstPageText } from '../session-context.tsx';
+import { Throttled, useFirstPageText, useSetup } from '../session-context.tsx';
 import { type TabName, tabTitle } from '../tabs.ts';
 import { LegendPanel } from './legend-panel.tsx';
 import styles from './place.module.css';
@@ -31,6 +31,15 @@ function etcdOnly(Body: ComponentType): ComponentType {
   );
 }
 
+const Rulebook = etcdOnly(later(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel));
+const PaperRules = later(async () => (await features().fetchScreen('own-raft')).Rules ?? Rulebook);
+
+/** A changed program has other rules than those listed, so it gets none. */
+function RulesPanel() {
+  const { algorithm, code } = useSetup();
+  return algorithm === 'paper' && code === undefined ? <PaperRules /> : <Rulebook />;
+}
+
 export const PANELS: Partial<Record<TabName, Panel>> = {
   events: { Body: throttled(later(async () => (await import('../inspector/events-panel.tsx')).EventsPanel)), bare: true },
   why: { Body: later(async () => (await import('../why/why-panel.tsx')).WhyPanel) },
@@ -46,7 +55,7 @@ export const PANELS: Partial<Record<TabName, Panel>> = {
   disk: { Body: etcdOnly(later(async () => (await import('../inspector/disk-panel.tsx')).DiskPanel)) },
   text: { Body: later(async () => (await import('../text-view/text-panel.tsx')).TextPanel) },
   legend: { Body: LegendPanel, bare: true },
-  rules: { Body: etcdOnly(later(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel)) },
+  rules: { Body: RulesPanel },
   ...Object.fromEntries(features().list.map(({ id }) => [id, { Body: later(async () => (await features().fetchScreen(id)).Panel) }])),
 };
 

@@ -1,6 +1,8 @@
+import { PAPER_EN } from './paper-en.ts';
 import { OUTCOMES_EN, RULES_EN } from './rules-en.ts';
 
 export const OWN_EN = {
+  paper: PAPER_EN,
   rules: RULES_EN,
   outcomes: OUTCOMES_EN,
   stages: { 1: 'Election', 2: 'Replication', 3: 'Bad network', 4: 'Crashes', 5: 'Everything' },

@@ -1,8 +1,10 @@
 import type { Words } from '#view/text';
 import type { OWN_EN } from './en.ts';
+import { PAPER_ZH } from './paper-zh.ts';
 import { OUTCOMES_ZH, RULES_ZH } from './rules-zh.ts';
 
 export const OWN_ZH: Words<typeof OWN_EN> = {
+  paper: PAPER_ZH,
   rules: RULES_ZH,
   outcomes: OUTCOMES_ZH,
   stages: { 1: '选举', 2: '复制', 3: '不可靠的网络', 4: '崩溃', 5: '全部故障' },

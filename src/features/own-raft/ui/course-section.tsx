@@ -6,14 +6,15 @@ import { leaveLesson } from '#ui/open-lesson.ts';
 import { openTab } from '#ui/tabs.ts';
 import { EXERCISE_IDS } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
-import { OWN, select, useWorkbench } from './workbench.ts';
+import { OWN, PAPER, select, useWorkbench } from './workbench.ts';
 
 export function CourseSection({ onClose }: { readonly onClose: () => void }) {
-  const { course, exercises } = useWords(OWN_WORDS).own;
+  const { course, exercises, paper } = useWords(OWN_WORDS).own;
   const solved = useWorkbench(({ drafts }) => drafts.solved);
   const cards = [
     ...EXERCISE_IDS.map((id, position) => ({ id, number: position + 1, query: `&exercise=${id}`, ...exercises[id] })),
     { id: OWN, number: undefined, query: '', ...course.own },
+    { id: PAPER, number: undefined, query: `&exercise=${PAPER}`, title: paper.course.title, about: paper.course.own },
   ];
   return (
     <section aria-label={course.title}>

@@ -1,2 +1,3 @@
 export { CourseSection } from './course-section.tsx';
 export { Panel } from './panel.tsx';
+export { Rules } from './rules.tsx';

@@ -1,5 +1,6 @@
 /** The panel: Run and Check, their result, and either the editor or the calls of the step. */
 import { Suspense, useEffect } from 'react';
+import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -7,7 +8,9 @@ import { later } from '#ui/later.ts';
 import { leaveLesson } from '#ui/open-lesson.ts';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
 import { handlerName } from '#view/narrate';
-import { EXERCISE_IDS, exerciseSource, isExercise } from '../exercises.ts';
+import type { Language } from '#view/text';
+import { ruleChangeOf } from '../core/paper/changes.ts';
+import { EXERCISE_IDS, isExercise } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import { isStall } from '../view/verdict-text.ts';
 import { CallView } from './call-view.tsx';
@@ -16,7 +19,22 @@ import { AttemptStatus, VerdictCard } from './report.tsx';
 import { Share } from './share.tsx';
 import { useMistake } from './use-mistake.ts';
 import { useVerdict } from './use-verdict.ts';
-import { cancel, check, edit, followRun, OWN, run, select, selectedSource, showLine, sourceOfRun, useWorkbench } from './workbench.ts';
+import {
+  builtInSource,
+  cancel,
+  check,
+  edit,
+  followRun,
+  isPaperVariant,
+  OWN,
+  PAPER,
+  run,
+  select,
+  selectedSource,
+  showLine,
+  sourceOfRun,
+  useWorkbench,
+} from './workbench.ts';
 
 const Editor = later(async () => (await import('./editor.tsx')).Editor);
 
@@ -75,7 +93,8 @@ function handlerLine(source: string, frame: Frame | undefined): number | undefin
 
 function Toolbar() {
   const session = useSession();
-  const { panel: words, exercises } = useWords(OWN_WORDS).own;
+  const { own, language } = useWords(OWN_WORDS);
+  const { panel: words, exercises, paper } = own;
   const { drafts, linked, view, attempt } = useWorkbench();
   const links = Object.keys({ ...drafts.sources, ...linked }).filter((id) => id.startsWith('link-'));
   const start = (action: typeof check) => {
@@ -91,6 +110,14 @@ function Toolbar() {
             {exercises[id].title}
           </option>
         ))}
+        <optgroup label={paper.questions}>
+          <option value={PAPER}>{paper.program}</option>
+          {RULE_CHANGES.map((change) => (
+            <option key={change.id} value={change.id}>
+              {change[language as Language][0]}
+            </option>
+          ))}
+        </optgroup>
         {links.map((id) => (
           <option key={id} value={id}>
             {words.linkedCode(id.slice('link-'.length))}
@@ -99,7 +126,7 @@ function Toolbar() {
       </select>
       <Button onClick={() => start(run)}>{words.run}</Button>
       <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : start(check))}>
-        {attempt?.isBusy ? words.cancel : words.check}
+        {attempt?.isBusy ? words.cancel : isPaperVariant(drafts.selected) ? paper.ask : words.check}
       </Button>
       <span className={styles.views}>
         {(['code', 'step'] as const).map((each) => (
@@ -112,20 +139,24 @@ function Toolbar() {
   );
 }
 
-/** Says what the selected program is, until Run or Check has something to say. */
+/** Says what the selected program is. A changed rule stays in view, and its reason appears once the check has answered. */
 function Task() {
-  const { panel: words, exercises } = useWords(OWN_WORDS).own;
+  const { own, language } = useWords(OWN_WORDS);
+  const { panel: words, exercises, paper } = own;
   const { drafts, attempt } = useWorkbench();
   const id = drafts.selected;
-  if (attempt !== undefined || id === OWN) return null;
-  if (!isExercise(id)) return <p className={styles.status}>{words.linkedHint}</p>;
-  const isChanged = (drafts.sources[id] ?? exerciseSource(id)) !== exerciseSource(id);
+  const [original, change] = [builtInSource(id), ruleChangeOf(id)?.[language as Language]];
+  if (id === OWN || (attempt !== undefined && change === undefined)) return null;
+  if (original === undefined) return <p className={styles.status}>{words.linkedHint}</p>;
+  const isChanged = (drafts.sources[id] ?? original) !== original;
+  const isAnswered = attempt?.hasPassed !== undefined && attempt.source === original;
+  const about = isExercise(id) ? `${exercises[id].about} ${words.exerciseHint}` : (change?.[1] ?? paper.programHint);
   return (
     <p className={styles.status}>
-      {exercises[id].about} {words.exerciseHint}{' '}
+      {about} {isAnswered && change?.[2]}{' '}
       {isChanged && (
-        <Button kind="plain" onClick={() => edit(exerciseSource(id))}>
-          {words.startOver}
+        <Button kind="plain" onClick={() => edit(original)}>
+          {isExercise(id) ? words.startOver : paper.restore}
         </Button>
       )}
     </p>

@@ -6,7 +6,7 @@ import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { OWN_WORDS } from '../text/index.ts';
 import { isStall, type OwnCatalogue, type Verdict, verdictText } from '../view/verdict-text.ts';
 import styles from './panel.module.css';
-import { type Attempt, useWorkbench } from './workbench.ts';
+import { type Attempt, isPaperVariant, useWorkbench } from './workbench.ts';
 
 export function AttemptStatus({ isEdited }: { readonly isEdited: boolean }) {
   const text = useWords(OWN_WORDS);
@@ -32,16 +32,18 @@ export function AttemptStatus({ isEdited }: { readonly isEdited: boolean }) {
   );
 }
 
-function statusText({ own, handlers }: OwnCatalogue, { isBusy, problem, stages, hasPassed }: Attempt, isEdited: boolean): string {
+function statusText({ own, handlers }: OwnCatalogue, { id, isBusy, problem, stages, hasPassed }: Attempt, isEdited: boolean): string {
   if (problem?.kind === 'source') return own.sourceProblem(problem.line, problem.text);
   if (problem?.kind === 'unavailable') return own.panel.unavailable(problem.text);
   if (problem !== undefined) return problem.kind === 'stuck' ? handlers.problem.time : own.panel.cancelled;
   const last = stages.at(-1);
   if (last === undefined) return isBusy ? own.panel.starting : '';
   const runs = stages.reduce((sum, stage) => sum + stage.runs, 0);
-  const result = hasPassed
+  const ofChange = hasPassed ? own.paper.noViolation(runs) : own.paper.failed;
+  const ofProgram = hasPassed
     ? own.panel.allPassed(runs)
     : own.panel.stageFailed(own.stage(last.stage, own.stages[last.stage]), stages.length - 1);
+  const result = isPaperVariant(id) ? ofChange : ofProgram;
   return isEdited ? own.panel.beforeEdit(result) : result;
 }
 

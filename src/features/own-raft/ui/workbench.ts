@@ -4,12 +4,28 @@ import type { Scenario } from '#scenario';
 import type { Session } from '#session';
 import { type ClusterSetup, DEFAULT_SETUP, finish, mixText } from '#sim';
 import type { CheckProgress, Retry, StageResult } from '../core/check/check.ts';
+import { changeCheckOptions, changedSource, PAPER_CLUSTER, ruleChangeOf } from '../core/paper/changes.ts';
+import { PAPER_SOURCE } from '../core/paper/source.ts';
 import { changeDrafts, DRAFTS_KEY, type Drafts, NO_DRAFTS, readDrafts } from '../drafts.ts';
 import { exerciseSource, isExercise } from '../exercises.ts';
 import SKELETON from '../programs/skeleton-ts.txt?raw';
 import { checkInSandbox, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
 
 export const OWN = 'own';
+/** The built-in program of `algorithm: paper`, as a draft to change. */
+export const PAPER = 'paper';
+
+/** Returns the source with which a built-in program starts; undefined for the user's own and for code from a link. */
+export function builtInSource(id: string | null): string | undefined {
+  const change = ruleChangeOf(id);
+  if (change !== undefined) return changedSource(change);
+  return id === PAPER ? PAPER_SOURCE : isExercise(id) ? exerciseSource(id) : undefined;
+}
+
+/** Returns true for the paper's program and its variants, which are checked without the referee. */
+export function isPaperVariant(id: string): boolean {
+  return id === PAPER || id.endsWith(`-${PAPER}`) || ruleChangeOf(id) !== undefined;
+}
 
 /** What a click on Run or Check has led to. */
 export interface Attempt {
@@ -67,7 +83,7 @@ function firstDrafts(): Drafts {
   const drafts = storedDrafts() ?? NO_DRAFTS;
   const address = new URL(location.href);
   const exercise = address.searchParams.get('exercise');
-  if (isExercise(exercise)) {
+  if (exercise !== null && builtInSource(exercise) !== undefined) {
     address.searchParams.delete('exercise');
     history.replaceState(history.state, '', address);
     changeDrafts(
@@ -76,7 +92,9 @@ function firstDrafts(): Drafts {
     );
     return { ...drafts, selected: exercise };
   }
-  return isExercise(drafts.selected) || Object.hasOwn(drafts.sources, drafts.selected) ? drafts : { ...drafts, selected: OWN };
+  return builtInSource(drafts.selected) !== undefined || Object.hasOwn(drafts.sources, drafts.selected)
+    ? drafts
+    : { ...drafts, selected: OWN };
 }
 
 /** Returns false if the change could not be stored. */
@@ -86,7 +104,7 @@ function change(update: (drafts: Drafts) => Drafts): boolean {
 }
 
 export function selectedSource({ drafts: { sources, selected }, linked }: Pick<Workbench, 'drafts' | 'linked'>): string {
-  return sources[selected] ?? linked[selected] ?? (isExercise(selected) ? exerciseSource(selected) : SKELETON);
+  return sources[selected] ?? linked[selected] ?? builtInSource(selected) ?? SKELETON;
 }
 
 export function edit(source: string): void {
@@ -116,12 +134,12 @@ export function sourceOfRun({ code }: ClusterSetup): string | undefined {
 const followed = new WeakSet<object>();
 
 /** Shows what a newly opened link holds. Its code becomes a program of its own, so it replaces no draft, and it does not run. */
-export function followRun({ code }: ClusterSetup): void {
+export function followRun({ algorithm, code }: ClusterSetup): void {
   if (code === undefined || followed.has(code)) return;
   followed.add(code);
   const { source, verdict } = code;
   if (source !== undefined) {
-    const id = `link-${digestOf(source).toString(36)}`;
+    const id = `link-${digestOf(source).toString(36)}${algorithm === 'paper' ? `-${PAPER}` : ''}`;
     cancel();
     useWorkbench.setState(({ linked, drafts }) => ({
       linked: { ...linked, [id]: source },
@@ -161,10 +179,10 @@ async function attempt(
 
 /** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. */
 export function run(session: Session, recorded?: Scenario): Promise<void> {
-  return attempt(async ({ source }, _update, signal) => {
+  return attempt(async ({ id, source }, _update, signal) => {
     const program = await sandboxedProgram(source);
     if (signal.aborted) return;
-    const cluster: ClusterSetup = { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
+    const cluster: ClusterSetup = isPaperVariant(id) ? PAPER_CLUSTER : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
     const scenario = recorded ?? { version: 1, name: 'own-raft', seed: 1, cluster, acts: [] };
     await session.openProgram(
       scenario,
@@ -183,7 +201,8 @@ export function run(session: Session, recorded?: Scenario): Promise<void> {
 export function check(session: Session): Promise<void> {
   return attempt(async ({ id, source }, update, signal) => {
     const onProgress = (progress: CheckProgress) => update({ progress, stages: progress.stages });
-    const { stages, failure } = await checkInSandbox(source, { retry: retries.get(id) }, onProgress, signal);
+    const options = isPaperVariant(id) ? changeCheckOptions(id) : {};
+    const { stages, failure } = await checkInSandbox(source, { ...options, retry: retries.get(id) ?? options.retry }, onProgress, signal);
     update({ stages, progress: undefined, hasPassed: failure === undefined });
     if (failure === undefined) {
       retries.delete(id);

@@ -1,0 +1,77 @@
+/** The paper's algorithm in the page: a new cluster, its rules beside the stage, and changing one. */
+import { expectNoViolation } from '../support/axe.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+const SLOW = { timeout: 300_000 };
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: typeof name === 'string' });
+const rules = (page: Page) => page.getByRole('region', { name: 'The rules of Figure 2' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'What went wrong' });
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test("a new cluster runs the paper's algorithm in its workers, and keeps its log over a crash and a reload", async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.keyboard.type('New cluster');
+  await page.keyboard.press('Enter');
+  await page.getByRole('combobox', { name: 'Algorithm' }).selectOption('paper');
+  await expect(page.getByRole('checkbox', { name: /PreVote/i })).toHaveCount(0);
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Create/ })
+    .click();
+  await expect(page.getByRole('region', { name: 'Algorithm' })).toContainText('The paper’s Raft (Figure 2)');
+  await button(page, 'Play').click();
+  await expect(cluster.leader()).toHaveCount(1, SLOW);
+  await cluster.pause();
+  await page.locator('[data-act="write"]').first().click();
+  await button(page, /^Crash the leader/).click();
+  await cluster.pause();
+  await page.locator('[data-act="restart"]').first().click();
+  await cluster.pause();
+  await cluster.settled();
+  expect(page.workers().length).toBeGreaterThan(0);
+  const hash = await cluster.hash();
+  await page.reload();
+  await cluster.settled();
+  expect(await cluster.hash()).toBe(hash);
+});
+
+test('the commit rule is changed, and the violation is stepped through in a fresh profile', async ({ page, browser }) => {
+  test.setTimeout(600_000);
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const cluster = new ClusterPage(page);
+  await page.goto('./#paper-figure-7?step=15');
+  await cluster.settled();
+  await page.getByRole('region', { name: 'Algorithm' }).getByRole('button').click();
+  await expect(rules(page).locator('[aria-current="true"]')).toHaveText(
+    [/nextIndex\[2\] 11 → 10/, /n2: nextIndex 10, log\[10\]/].reverse(),
+  );
+  await button(page, /^Commit an entry once/).click();
+  await expect(rules(page).locator('pre')).toContainText('this.termAt(index) === this.currentTerm');
+  await expectNoViolation(page, ['light', 'dark'], 'the rules', '[role="tabpanel"]');
+
+  await button(page, 'Change this rule').click();
+  await expect(page.locator('.cm-activeLine')).toContainText('advanceCommitIndex()');
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'End', 'Shift+Home']) await page.keyboard.press(key);
+  await page.keyboard.insertText('if (this.isMajority(copies)) this.commitIndex = index;');
+  await button(page, 'Is it still correct?').click();
+  await expect(verdict(page)).toContainText(/Leader Completeness is violated in step \d+/i, SLOW);
+  const step = Number(/in step (\d+)/.exec(await verdict(page).innerText())?.[1]);
+  await button(page, 'Copy link with my code').click();
+  await expect(page.getByText('Anyone with this link can read the code.')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+
+  const fresh = new ClusterPage(await (await browser.newContext()).newPage());
+  await fresh.page.goto(link);
+  await expect(verdict(fresh.page)).toContainText(`violated in step ${step}`, SLOW);
+  await expect(fresh.page.getByRole('region', { name: 'Algorithm' })).toContainText('with changed rules');
+  await expect(button(fresh.page, 'Is it still correct?')).toBeVisible();
+  expect(await fresh.frame()).toBe(step - 1);
+  await expect(fresh.page.getByRole('button', { name: /^Violated/ })).toHaveCount(0);
+  await button(fresh.page, 'Go to the mistake').click();
+  await expect.poll(() => fresh.frame()).toBe(step);
+  await expect(fresh.page.getByText(/Violated: Leader Completeness/i).first()).toBeVisible();
+});

@@ -1,0 +1,82 @@
+/** The rules of Figure 2 beside the stage. Those that ran in the current step are marked, with the values that they compared. */
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Button } from '#ui/controls/button.tsx';
+import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
+import { openTab } from '#ui/tabs.ts';
+import { PAPER_SOURCE } from '../core/paper/source.ts';
+import { OWN_WORDS } from '../text/index.ts';
+import { linesOfRule, RULE_GROUPS, type RuleId, rulesRunIn } from '../view/figure-2.ts';
+import styles from './rules.module.css';
+import { PAPER, select, selectedSource, showLine, useWorkbench } from './workbench.ts';
+
+/** Opens the built-in program in the editor, with the user's earlier edits. */
+function changeRule(rule?: RuleId): void {
+  select(PAPER);
+  const lines = rule && linesOfRule(selectedSource(useWorkbench.getState()), rule);
+  if (lines !== undefined) showLine(lines.first);
+  openTab('own-raft');
+}
+
+export function Rules(): ReactNode {
+  const { paper: words, panel } = useWords(OWN_WORDS).own;
+  const session = useSession();
+  const frame = useFrame();
+  const isPlaying = useSessionState(({ playing }) => playing);
+  const [opened, setOpened] = useState<RuleId>();
+  const list = useRef<HTMLElement>(null);
+  const node = frame.event.type === 'origin' ? 0 : frame.event.node;
+  const votes = session.frame(Math.max(0, frame.number - 1)).nodes[node - 1]?.votes ?? [];
+  const ran = rulesRunIn(
+    frame,
+    votes.flatMap(({ id, granted }) => (granted ? [id] : [])),
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each step brings its own rules into view.
+  useEffect(() => {
+    const marked = isPlaying ? [] : [...(list.current?.querySelectorAll('[aria-current="true"]') ?? [])];
+    for (const rule of marked) rule.scrollIntoView({ block: 'nearest' });
+  }, [frame, isPlaying]);
+  return (
+    <section ref={list} className={styles.rules} aria-label={words.title}>
+      <header>
+        <p>{ran.size === 0 ? words.none(frame.number) : words.ran(node, frame.number)}</p>
+        <Button onClick={() => changeRule()}>{words.change}</Button>
+      </header>
+      {Object.entries(RULE_GROUPS).map(([group, rules]) => (
+        <div key={group}>
+          <h3>{words.groups[group as keyof typeof RULE_GROUPS]}</h3>
+          <ul>
+            {rules.map((rule) => (
+              <li key={rule} aria-current={ran.has(rule)}>
+                <button type="button" aria-expanded={opened === rule} onClick={() => setOpened(opened === rule ? undefined : rule)}>
+                  {words.rules[rule]}
+                  {ran.has(rule) && <code translate="no">{shortList(ran.get(rule) ?? [])}</code>}
+                </button>
+                {opened === rule && <Lines rule={rule} />}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+      <ManualLink page="paper">{panel.manual}</ManualLink>
+    </section>
+  );
+}
+
+/** A leader of a large cluster runs a rule once for each follower. */
+function shortList(values: readonly string[]): string {
+  return [...values.slice(0, 4), ...(values.length > 4 ? ['…'] : [])].join('; ');
+}
+
+function Lines({ rule }: { readonly rule: RuleId }): ReactNode {
+  const { paper: words } = useWords(OWN_WORDS).own;
+  const { first = 0, text = '' } = linesOfRule(PAPER_SOURCE, rule) ?? {};
+  return (
+    <div className={styles.lines}>
+      <small>{words.line(first)}</small>
+      <pre translate="no">{text}</pre>
+      <Button onClick={() => changeRule(rule)}>{words.changeThis}</Button>
+    </div>
+  );
+}
