@@ -39,6 +39,7 @@ export async function measureOpening(
   label: string,
 ): Promise<readonly Figure[]> {
   const page = await browser.newPage({ reducedMotion: 'reduce' });
+  page.setDefaultTimeout(600_000);
   await page.goto(`${address}?layout=lab#etcd-put`);
   await page.locator('[data-settled="true"]').waitFor();
   await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
@@ -52,9 +53,9 @@ export async function measureOpening(
   }, 20);
   try {
     await input.setInputFiles([...paths]);
-    await page.getByRole('heading', { name: /^Keys at revision/ }).waitFor({ timeout: 600_000 });
+    await page.getByRole('heading', { name: /^Keys at revision/ }).waitFor();
     const opened = workOf(pid);
-    await page.getByRole('columnheader', { name: 'Modified' }).waitFor({ timeout: 600_000 });
+    await page.getByRole('columnheader', { name: 'Modified' }).waitFor();
     return [
       figure(`${label}: CPU time to open`, opened - began, 's'),
       figure(`${label}: CPU time of a listing`, workOf(pid) - opened, 's'),

@@ -4,7 +4,7 @@ import type { Change } from '../store/change.ts';
 import { KEY_VALUE } from '../wire/key-value.ts';
 import { encode, make } from '../wire/schema.ts';
 import { fnv1a, viewOf } from './bbolt.ts';
-import { free, type ReadableFile } from './files.ts';
+import type { ReadableFile } from './files.ts';
 
 type Pair = readonly [key: Uint8Array, value: Uint8Array];
 type Write = (bytes: Uint8Array, offset: number) => void;
@@ -89,11 +89,11 @@ export function boltBytes(buckets: Readonly<Record<string, Iterable<Pair>>>, pag
   return file;
 }
 
-/** A file in memory that fails on a read beyond its end, and on the use of released bytes. */
+/** A file in memory that fails on a read beyond its end. */
 export function memoryFile(name: string, bytes: Uint8Array): ReadableFile {
   const read = async (offset: number, length: number) => {
     if (!(offset >= 0 && length >= 0 && offset + length <= bytes.length)) throw new RangeError(`read of ${length} bytes at ${offset}`);
-    return new Uint8Array(bytes.subarray(offset, offset + length));
+    return bytes.subarray(offset, offset + length);
   };
-  return { name, size: bytes.length, read, release: free };
+  return { name, size: bytes.length, read };
 }

@@ -21,7 +21,8 @@ const PAGE_SIZES = [4_096, 8_192, 16_384, 32_768, 65_536, 1_024, 2_048];
 const MAX_DEPTH = 32;
 /** A page with its overflow pages. It holds a few of etcd's values, which have at most 1.5 MiB by default. */
 const MAX_NODE_BYTES = 128 * 1_048_576;
-const WINDOW_BYTES = 2 * 1_048_576;
+/** A larger window would outlive the young generation of the heap, and wait for a full garbage collection. */
+const WINDOW_BYTES = 524_288;
 
 /** A key and its value in a leaf page. Both are views of the current window, and must not be kept. */
 export interface Item {
@@ -141,7 +142,6 @@ export class BoltFile {
     let end = 0;
     const move = async (offset: number, length: number) => {
       await options.progress?.(offset, fileEnd);
-      this.file.release?.(window.bytes);
       window = { bytes: await this.file.read(offset, length), offset };
     };
     for (const [i, position] of order.entries()) {
@@ -160,7 +160,6 @@ export class BoltFile {
       if (end > window.offset + window.bytes.length) await move(offset, length);
       visit({ bytes: window.bytes.subarray(offset - window.offset, end - window.offset), offset }, position);
     }
-    this.file.release?.(window.bytes);
   }
 
   private childrenOf(page: Page): number[] {

@@ -39,7 +39,7 @@ export interface Database {
 const CHECKSUM_BYTES = 32;
 /** etcd recognises the checksum by the remainder of the file size. */
 const SECTOR = 512;
-const PIECE = 2 * 1_048_576;
+const PIECE = 524_288;
 
 /** Items of the `meta` bucket that start with a big-endian number. */
 const META_NUMBERS = ['consistent_index', 'term', 'finishedCompactRev', 'scheduledCompactRev'];
@@ -109,9 +109,7 @@ async function verifyChecksum(file: ReadableFile, progress: Progress): Promise<v
   const hash = sha256.create();
   for (let offset = 0; offset < end; offset += PIECE) {
     await progress(offset, end);
-    const piece = await file.read(offset, Math.min(PIECE, end - offset));
-    hash.update(piece);
-    file.release?.(piece);
+    hash.update(await file.read(offset, Math.min(PIECE, end - offset)));
   }
   if (bytesOf(hash.digest()) !== bytesOf(await file.read(end, CHECKSUM_BYTES))) throw new FileError('bad-checksum', file.name);
 }

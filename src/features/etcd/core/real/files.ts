@@ -6,13 +6,6 @@ export interface ReadableFile {
   readonly size: number;
   /** Returns exactly these bytes, which must lie within the file. */
   read(offset: number, length: number): Promise<Uint8Array>;
-  /** Takes back the result of a read that is no longer needed. */
-  release?(bytes: Uint8Array): void;
-}
-
-/** Frees a buffer at once where the engine can. Otherwise a scan leaves about 100 MB of buffers for the garbage collector. */
-export function free({ buffer }: Uint8Array): void {
-  if (buffer.byteLength > 0) (buffer as { transfer?(length: number): unknown }).transfer?.(0);
 }
 
 /** Called between pieces of work, and awaited. Throwing cancels the work. */

@@ -4,7 +4,7 @@
  */
 import { crc32c } from '#wal';
 import { Reader } from '../wire/protobuf.ts';
-import { type FileProblem, free, type Progress, type ReadableFile } from './files.ts';
+import type { FileProblem, Progress, ReadableFile } from './files.ts';
 
 export interface RealEntry {
   readonly index: number;
@@ -169,7 +169,6 @@ class Pieces {
       if (end - at > this.buffer.length) this.buffer = new Uint8Array(2 * (end - at));
       this.buffer.set(kept);
       this.buffer.set(added, kept.length);
-      this.file.release?.(added);
       this.piece = this.buffer.subarray(0, end - at);
       this.from = at;
       this.fresh = true;
@@ -215,7 +214,7 @@ class Gathered implements RealLog {
     };
     if (!exceeds(slack)) return;
     while (dropped < entries.length - 1 && exceeds(1)) this.keptBytes -= entries[dropped++]?.data.length ?? 0;
-    for (const { data } of entries.splice(0, dropped)) free(data);
+    entries.splice(0, dropped);
     this.states.splice(0, dropped);
     this.isShortened ||= dropped > 0;
   }

@@ -1,6 +1,6 @@
 /** Opens a member's files as users bring them: single files, a folder or an archive. */
 import { InputError, type InputFile, type InputOptions, type InputProblem, openInput, type Source } from '#input';
-import { FileError, free, type ReadableFile } from './files.ts';
+import { FileError, type ReadableFile } from './files.ts';
 import { isSegment } from './log.ts';
 import { type MemberFiles, openMemberFiles, type Stage } from './member-files.ts';
 
@@ -86,6 +86,5 @@ function exactly({ name }: InputFile, access: Omit<ReadableFile, 'name'>): Reada
     if (bytes.length < length) throw new FileError('truncated', name, offset + bytes.length);
     return bytes;
   };
-  // Files that are not compressed, and the readers above, return a new buffer for each read.
-  return { name, size: access.size, read, release: free };
+  return { name, size: access.size, read };
 }
