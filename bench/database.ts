@@ -12,7 +12,7 @@ import { memoryOf, processOf, workOf } from './logs-in-page.ts';
 const MAX_MEMORY = 300;
 /** Small values make many records, and the index grows with their number. */
 const VALUE = 'v'.repeat(256);
-const RECORDS_PER_MB = 2_670;
+const RECORDS_PER_MB = 2_840;
 
 /** Writes a snapshot of about that size in which every key is distinct. */
 export async function writeSnapshot(path: string, megabytes: number): Promise<void> {
