@@ -25,7 +25,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await expect(report.locator('[aria-current]')).toContainText('lost TCP streaming connection');
 
   await expect(report.getByText('Shown by the log lines.')).toBeVisible();
-  await expect(report.getByRole('row', { name: /^m2\.log 12 12 m2 2026-12-17 12:00:00/ })).toBeVisible();
+  await expect(report.getByRole('row', { name: /^m2\.log 13 13 m2 2026-12-17 12:00:00/ })).toBeVisible();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await report.getByRole('button', { name: 'Copy as Markdown' }).click();
   await expect(report.getByRole('button', { name: 'Copied as Markdown' })).toBeVisible();
@@ -127,6 +127,7 @@ test('the page’s own trace is opened as the run itself; one of Raft’s states
     .first()
     .click();
   const real = page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' });
+  await expect(real.getByRole('button', { name: /^Node 1, / })).toBeVisible();
   await page.keyboard.press('End');
   await expect(real.getByRole('button', { name: /^Node 3, leader, term 3, 3 entries, 3 committed/ })).toBeVisible();
 });

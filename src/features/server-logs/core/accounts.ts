@@ -1,4 +1,4 @@
-/** What was read from each file. */
+/** The lines, members and time span of each file. */
 import { groupsBy } from './lists.ts';
 import type { FileCounts, ReadLogs } from './reader.ts';
 import type { ObservedRun } from './run.ts';

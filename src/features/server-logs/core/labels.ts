@@ -1,8 +1,8 @@
-/** What the report calls each member. */
+/** Chooses the label of each member. */
 import { fileLabel, pathWords } from './paths.ts';
 import { hostOf } from './read/values.ts';
 
-/** What is known about one member. */
+/** The names and sources of one member. */
 export interface Clues {
   /** Its name, address or id; no other member has the same. */
   readonly key: string;
@@ -10,7 +10,7 @@ export interface Clues {
   readonly address: string | undefined;
   /** The paths of the files that it alone wrote. */
   readonly paths: readonly string[];
-  /** What the wrappers call it. */
+  /** Its names in the wrappers. */
   readonly writers: readonly string[];
 }
 

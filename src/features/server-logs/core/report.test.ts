@@ -61,3 +61,21 @@ test('packed files give their members the same names, and pasted text the name t
   const { members } = reportOf(logsOf({ 'logs/a.log.gz': one, '': other }));
   expect(members.map(({ label }) => label)).toEqual(['a', 'm2', 'm3']);
 });
+
+test.each([
+  [
+    ['etcd-1.log', 'etcd-2.log', 'etcd-3.log'],
+    ['etcd-1', 'etcd-2', 'etcd-3'],
+  ],
+  [
+    ['log-1', 'log-2', 'log-3'],
+    ['log-1', 'log-2', 'log-3'],
+  ],
+  [
+    ['a/etcd.log', 'b/etcd.log.1', 'c/0.log'],
+    ['m1', 'm2', 'm3'],
+  ],
+])('files %j name their members, unless any member’s log could have that name', (paths, labels) => {
+  const files = Object.values(LEADER_KILLED).map((lines, i) => [paths[i], lines]);
+  expect(reportOf(logsOf(Object.fromEntries(files))).members.map(({ label }) => label)).toEqual(labels);
+});
