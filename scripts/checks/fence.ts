@@ -40,6 +40,8 @@ const RIGHTS: readonly Rights[] = [
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
   { of: /^ui\/export\/film\.ts$/, may: ['#session', '#sim', 'mediabunny'] },
   { of: /^ui\/(?:editor|create)\//, may: [...UI, ...EDITOR] },
+  // Through the layer's index, the worker would carry the simulator and every preset.
+  { of: /^ui\/given\/history-worker\.ts$/, may: ['#scenario/possible', '#sim'] },
   { of: /^ui\//, may: UI },
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
   { of: /^features\/etcd\/core\/real\/database\.ts$/, may: ['@noble/hashes/sha2.js'] },

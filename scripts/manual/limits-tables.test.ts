@@ -8,10 +8,11 @@ import {
   EXPRESSION_LENGTH,
   FILE_LIMIT,
   FRAGMENT_LIMIT,
+  HISTORY_BUDGET,
   NOTE_LENGTH,
   TRACE_LIMIT,
 } from '#scenario';
-import { DEFAULT_SETUP, LIMITS } from '#sim';
+import { DEFAULT_SETUP, GIVEN_LIMITS, LIMITS } from '#sim';
 import { INFLATED_LIMIT } from '../../src/scenario/link/deflate.ts';
 import { codeIn, matchesIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
 
@@ -76,6 +77,11 @@ test('the tables give every limit of a run, a text and a file', () => {
     'Steps in a video': constantIn('src/ui/export/film.ts', 'FILM_STEPS'),
     'Steps in an exported space-time diagram': constantIn('src/ui/export/view-picture.tsx', 'DIAGRAM_STEPS'),
   });
+});
+
+test('the table of given logs gives their limits and the budget of the search', () => {
+  const documented = rowsOf(PAGE, 'Limit of given logs').map(([, value]) => parseQuantity(value?.text ?? ''));
+  expect(documented).toEqual([...Object.values(GIVEN_LIMITS), HISTORY_BUDGET]);
 });
 
 test('the table of folders and archives gives every limit of the input module', () => {

@@ -5,16 +5,13 @@ import type { Store } from './journal.ts';
 import { encodeNamedEntry, encodeRequest } from './key-value.ts';
 import type { GivenDisk } from './protocol.ts';
 
-/** Requests in given entries have call numbers above this one, which no client of a run reaches. */
-const GIVEN_CALLS = 1_000_000;
-
 const WRITE = /^([^\s=←<:]+)\s*(?:=|←|<-|:=)\s*(.+)$/;
 
 /** A command such as `x=1` becomes a write. Any other entry only has a name, which may be empty; unlike a leader's no-op, it has data. */
-export function encodeGivenEntry(index: Index, command = ''): Uint8Array {
+export function encodeGivenEntry(index: Index, call: number, command = ''): Uint8Array {
   const [, key, value] = WRITE.exec(command) ?? [];
   if (key === undefined || value === undefined) return encodeNamedEntry(command);
-  return encodeRequest({ client: 0, seq: index, call: GIVEN_CALLS + index, op: { type: 'put', key, value } });
+  return encodeRequest({ client: 0, seq: index, call, op: { type: 'put', key, value } });
 }
 
 /** Creates the node's WAL and makes the state durable in it. */

@@ -38,5 +38,5 @@ export function isViewAvailable(name: ViewName, { etcd, regions }: ClusterSetup)
 
 /** The view of a run whose file names none. */
 export function defaultView(cluster: ClusterSetup): StageView {
-  return { name: (['etcd', 'regions'] as const).find((name) => isViewAvailable(name, cluster)) ?? 'cluster' };
+  return { name: (['etcd', 'regions'] as const).find((name) => isViewAvailable(name, cluster)) ?? (cluster.given ? 'logs' : 'cluster') };
 }

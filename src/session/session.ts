@@ -238,9 +238,9 @@ export class Session {
     return this.#opener.openLink(fragment);
   }
 
-  /** Opens a scenario that somebody has made, at a step. Undo goes back. */
-  openScenario(scenario: Scenario, step: FrameNumber): Promise<void> {
-    return this.#opener.openScenario(scenario, step);
+  /** Opens a scenario that somebody has made, at a step. Undo goes back, and so does the browser's Back button unless that is switched off. */
+  openScenario(scenario: Scenario, step: FrameNumber, { addsBrowserEntry = true } = {}): Promise<void> {
+    return this.#opener.openScenario(scenario, step, addsBrowserEntry);
   }
 
   /** Opens a scenario whose nodes run a user's program. `digest` tells versions of the program apart. Undo goes back. */

@@ -6,6 +6,7 @@
 import type { Index, NodeId } from '#raft';
 import type { FrameNumber } from './command.ts';
 import type { ClientCall, Frame } from './frame.ts';
+import { GIVEN_CALLS } from './given.ts';
 import { nodeOf } from './role.ts';
 
 export interface CallRecord {
@@ -31,6 +32,7 @@ export class CallRecords {
     if (frame.calls !== this.#shown) this.#noteCalls(frame);
     for (const fact of frame.facts) {
       if (fact.type === 'Applied') {
+        if (fact.call > GIVEN_CALLS && !this.#records.has(fact.call)) this.#put(givenRecord(fact.call, fact.op, frame));
         if (this.#records.get(fact.call)?.appliedIn === undefined) this.#change(fact.call, { appliedIn: frame.number, index: fact.index });
       } else if (fact.type === 'ReadServed') this.#change(fact.call, { index: appliedIn(frame) ?? fact.index });
     }
@@ -60,6 +62,14 @@ export class CallRecords {
     this.#records.set(record.call.call, record);
     this.#all = undefined;
   }
+}
+
+/** A write in a given log was requested before the run, and its client is gone. Later reads cannot be explained without it. */
+function givenRecord(number: number, op: ClientCall['op'], { event }: Frame): CallRecord {
+  const node = event.type === 'origin' ? 0 : event.node;
+  const asked = { call: number, node, op, askedAt: 0, askedIn: 0, attempts: 1 };
+  const call = { ...asked, status: 'unknown', result: undefined, repeated: false, endedAt: 0 } as const;
+  return { call, client: node, endedIn: 0, appliedIn: undefined, index: undefined };
 }
 
 function endOf({ status }: ClientCall, { number }: Frame): FrameNumber | undefined {

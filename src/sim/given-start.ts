@@ -2,7 +2,7 @@
 import { encodeGivenEntry, type GivenDisk, type GivenVolatileState } from '#node';
 import type { NodeId } from '#raft';
 import type { NodeView } from './frame.ts';
-import type { GivenLeader, GivenLogs, GivenRow } from './given.ts';
+import { GIVEN_CALLS, type GivenLeader, type GivenLogs, type GivenRow } from './given.ts';
 
 /** Undefined for a node that joins later. An entry without a command takes the command that another row gives it. */
 export function givenDiskOf(logs: GivenLogs | undefined, node: NodeId, runsProgram = false): GivenDisk | undefined {
@@ -10,7 +10,13 @@ export function givenDiskOf(logs: GivenLogs | undefined, node: NodeId, runsProgr
   if (logs === undefined || row === undefined) return undefined;
   const entries = row.entries.map(({ term, command }, at) => {
     const copy = logs.map(({ entries }) => entries[at]).find((entry) => entry?.term === term && entry.command !== undefined);
-    return { term, index: at + 1, type: 'EntryNormal', data: encodeGivenEntry(at + 1, command ?? copy?.command), typeSet: false } as const;
+    return {
+      term,
+      index: at + 1,
+      type: 'EntryNormal',
+      data: encodeGivenEntry(at + 1, GIVEN_CALLS + at + 1, command ?? copy?.command),
+      typeSet: false,
+    } as const;
   });
   const hardState = { term: row.term, vote: row.leader === undefined ? row.vote : node, commit: row.commit };
   return { hardState, entries, ...(runsProgram && !row.down && { volatile: volatileStateOf(row, node, logs.length) }) };

@@ -34,5 +34,8 @@ export type GivenLogs = readonly GivenRow[];
 /** `label` and `command` are lengths in UTF-16 code units. */
 export const GIVEN_LIMITS = { nodes: 9, entries: 64, term: 9_999, label: 12, command: 24 } as const;
 
+/** The write in the given entry at index i has the call number `GIVEN_CALLS + i`, which no client of a run reaches. */
+export const GIVEN_CALLS = 1_000_000;
+
 /** The texts that a row can hold and still be printed and read back. */
 export const GIVEN_TEXT = /^(?!\s)[^()[\];#"\uff01-\uff5e]+(?<!\s)$/;

@@ -9,7 +9,7 @@ import { setLayout, useLayout } from './layout/layout.ts';
 import { Workspace } from './layout/workspace.tsx';
 import { useLesson } from './open-lesson.ts';
 import { openDialog, usePageDialog } from './page-dialogs.ts';
-import { usePresenting } from './present/presenting.ts';
+import { usePresenting } from './presenting.ts';
 import { Shell } from './shell.tsx';
 import { TopBar } from './top/top-bar.tsx';
 import './styles/print.css';

@@ -87,7 +87,8 @@ describe('possible logs', () => {
     ['1; vote 2 / 1; vote 3 / 1', 'vote-without-candidate', '1:vote'],
     ['1 2 4; commit 2 / 1 2 / 1 2 / 1 / 1 3', 'winner-lacks-committed', '1:commit 1:2 5:2'],
     ['1 2 2 4; commit 2 / 1 2 5 / 1 2 5 / 1 3 / 1', 'never-committed', '1:commit 1:2'],
-    ['1 1 4 / 1 2 / 1 3', 'leader-not-electable', '1:3'],
+    ['1 1 4 / 1 2 / 1 3', 'too-few-voters', '1:3'],
+    ['1 1 4; term 9 / 1 2 / 1 3', 'leader-not-electable', '1:3'],
     ['1 2 / 1; term 1 / 1; term 1', 'no-history', '1:2'],
     ['1; vote 2; term 2 / -; term 2 / 1; term 1', 'no-history', '1:vote'],
   ])('%s cannot occur: %s at %s', (text, rule, cells) => {

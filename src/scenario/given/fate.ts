@@ -70,8 +70,21 @@ export function fateOf(logs: GivenLogs, node: NodeId, index: Index): Fate {
   };
 }
 
+/** The verdict of each entry, by row. Undefined where `fateOf` has none. */
+export function verdictsOf(logs: GivenLogs): readonly (readonly ('safe' | 'open' | 'lost' | undefined)[])[] {
+  const termLogs = termLogsOf(logs);
+  const winners = shapeFlawsOf(logs).length > 0 ? [] : eventualWinnersOf(logs).map((winner) => logOf(termLogs, winner));
+  return termLogs.map((log) =>
+    log.map((term, at) => {
+      const holders = winners.filter((winner) => winner[at] === term).length;
+      if (winners.length === 0) return undefined;
+      return holders === winners.length ? 'safe' : holders === 0 ? 'lost' : 'open';
+    }),
+  );
+}
+
 /** The nodes that can win some election with the log that they have now, the most up-to-date first. Needs logs without shape flaws. */
-export function eventualWinnersOf(logs: GivenLogs): readonly NodeId[] {
+function eventualWinnersOf(logs: GivenLogs): readonly NodeId[] {
   const planner = new Planner(logs);
   const ranked = planner.ranked();
   const blocked = ranked.findIndex((node) => !planner.canWin(node) && !planner.canLowerLogsAheadOf(node));

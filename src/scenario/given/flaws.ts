@@ -26,6 +26,14 @@ type Rule =
   | { readonly rule: 'winner-lacks-committed'; readonly node: NodeId; readonly entry: EntryId; readonly winner: NodeId }
   /** No leader up to the node's term can have committed the entry (paper 5.4.2). */
   | { readonly rule: 'never-committed'; readonly node: NodeId; readonly entry: EntryId }
+  /** The leader's log ended with `last` at its election. The `refusers` are ahead of that, and no leader since can have sent them their logs. */
+  | {
+      readonly rule: 'too-few-voters';
+      readonly term: Term;
+      readonly last: EntryId;
+      readonly refusers: readonly NodeId[];
+      readonly nodes: number;
+    }
   /** The leader's log ended with `last` at its election, when each of `newer` was already on a different node. */
   | {
       readonly rule: 'leader-not-electable';
@@ -49,7 +57,7 @@ export interface Leadership {
 
 /** The flaws of the first kind that has any. Each kind relies on the rules before it. */
 export function flawsOf(logs: GivenLogs): readonly Flaw[] {
-  for (const find of [shapeFlawsOf, termFlawsOf, commitFlawsOf, electionFlawsOf]) {
+  for (const find of [shapeFlawsOf, termFlawsOf, commitFlawsOf, refusalFlawsOf, electionFlawsOf]) {
     const flaws = find(logs);
     if (flaws.length > 0) return flaws;
   }
@@ -169,6 +177,23 @@ function commitFlawsOf(logs: GivenLogs): readonly Flaw[] {
     if (winner !== undefined)
       return [{ rule: 'winner-lacks-committed', node, entry, winner, cells: [...cells, { node: winner, at: commit }] }];
     return commitOptionsOf(logs, node).length === 0 ? [{ rule: 'never-committed', node, entry, cells }] : [];
+  });
+}
+
+function refusalFlawsOf(logs: GivenLogs): readonly Flaw[] {
+  const termLogs = termLogsOf(logs);
+  const leaderships = leadershipsOf(termLogs);
+  return leaderships.toReversed().flatMap(({ term, base, log }): readonly Flaw[] => {
+    const last = entryIdAt(log, base);
+    const refusers = nodeIdsOf(logs).filter((node) => {
+      const [end, nodeTerm] = [lastEntryOf(logOf(termLogs, node)), logs[node - 1]?.term ?? 0];
+      const since = leaderships.filter((later) => later.term > term && later.term <= nodeTerm);
+      // A term without surviving entries may have had a leader with any log.
+      const wasSentLater = since.length < nodeTerm - term || since.some((later) => hasEntry(later.log, end));
+      return end.term < term && compareEntries(end, last) > 0 && !wasSentLater;
+    });
+    if (logs.length - refusers.length >= quorumOf(logs.length)) return [];
+    return [{ rule: 'too-few-voters', term, last, refusers, nodes: logs.length, cells: firstCellsOf(logs, term) }];
   });
 }
 

@@ -69,10 +69,12 @@ export const GIVEN_EN = {
       `Leader Completeness is broken: ${node} has committed ${entry(id)}, but ${winner} lacks it and a majority would vote for its log.`,
     neverCommitted: (node: string, id: EntryId): string =>
       `${node} cannot know that ${entry(id)} is committed. A leader, in that node’s term at the latest, must have stored it and an entry of its own term on a majority, and every later leader must have both.`,
+    tooFewVoters: (term: Term, last: EntryId, refusers: string, most: number, quorum: number): string =>
+      `The leader of term ${term} cannot have been elected. Its log ${last.index === 0 ? 'was empty' : `ended with ${entry(last)}`}, which ${refusers} had to refuse as less up-to-date. That leaves ${votes(most)}, and it needs ${quorum}.`,
     leaderNotElectable: (term: Term, last: EntryId, newer: readonly EntryId[], most: number, quorum: number): string =>
       `The leader of term ${term} cannot have been elected. Its log ${last.index === 0 ? 'was empty' : `ended with ${entry(last)}`}, and ${list(newer.map(entry))} ${newer.length === 1 ? 'was already on another node, which refuses' : 'were already on different nodes, which refuse'}. That leaves ${votes(most)}, and it needs ${quorum}.`,
     noHistory: (term: Term): string =>
-      `The election of term ${term} cannot have happened: every choice of leaders and voters that leads to this state fails in that term or a later one.`,
+      `The elections from term ${term} on cannot all have happened: no choice of leaders and voters for them leads to these rows.`,
   },
 
   noLogs: {

@@ -55,9 +55,11 @@ export const GIVEN_ZH: GivenWords = {
       `违反领导者完整性：${node} 已提交${entry(id)}，但${winner} 没有该条目，其日志却能获得多数派的选票。`,
     neverCommitted: (node, id) =>
       `${node} 不可能得知${entry(id)}已提交。必须有一个任期不高于该节点的领导者，把它和本任期的一个条目都复制到多数派，且此后的每个领导者都有这两个条目。`,
+    tooFewVoters: (term, last, refusers, most, quorum) =>
+      `任期 ${term} 的领导者不可能当选。它当时的日志${last.index === 0 ? '为空' : `止于${entry(last)}`}，不如${refusers} 的日志新，因此会被拒绝。它最多得 ${most} 票，但需要 ${quorum} 票。`,
     leaderNotElectable: (term, last, newer, most, quorum) =>
       `任期 ${term} 的领导者不可能当选。它当时的日志${last.index === 0 ? '为空' : `止于${entry(last)}`}，而${list(newer.map(entry))}已分别位于其他节点上，这些节点会拒绝投票。它最多得 ${most} 票，但需要 ${quorum} 票。`,
-    noHistory: (term) => `任期 ${term} 的选举不可能发生：要得到此状态，无论如何选择领导者和投票者，都会在该任期或之后的任期出现矛盾。`,
+    noHistory: (term) => `从任期 ${term} 起的选举不可能都发生：无论如何选择领导者和投票者，都得不到这些日志。`,
   },
 
   noLogs: {

@@ -6,6 +6,7 @@ import { type Candidacy, candidaciesOf, type VoteAnswer } from './elections.ts';
 import type { Fate } from './fate.ts';
 import type { Flaw } from './flaws.ts';
 import { entryIdAt, hasEntry, logOf, nodeIdsOf, quorumOf, type Round, termLogsOf } from './model.ts';
+import type { NoLogsReason } from './of-frame.ts';
 import type { Possibility } from './possible.ts';
 import { GIVEN_EN, type GivenWords } from './words-en.ts';
 import { GIVEN_ZH } from './words-zh.ts';
@@ -73,6 +74,11 @@ export class Explainer {
     return this.#join(this.#brokenRule(flaw));
   }
 
+  /** Why the state of a run cannot be given logs. */
+  noLogs(reason: NoLogsReason): string {
+    return this.#words.noLogs[reason];
+  }
+
   /** One term of a history, or of the elections that keep or overwrite an entry. */
   round({ term, leader, voters, appended, appends, keeps, commits }: Round): string {
     const words = this.#words;
@@ -103,6 +109,8 @@ export class Explainer {
         return flaws.winnerLacksCommitted(this.names([flaw.node]), flaw.entry, this.names([flaw.winner]));
       case 'never-committed':
         return flaws.neverCommitted(this.names([flaw.node]), flaw.entry);
+      case 'too-few-voters':
+        return flaws.tooFewVoters(flaw.term, flaw.last, this.names(flaw.refusers), flaw.nodes - flaw.refusers.length, quorumOf(flaw.nodes));
       case 'leader-not-electable':
         return flaws.leaderNotElectable(flaw.term, flaw.last, flaw.newer, flaw.nodes - flaw.newer.length, quorumOf(flaw.nodes));
       case 'no-history':

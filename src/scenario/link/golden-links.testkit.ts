@@ -69,4 +69,10 @@ export const GOLDEN_LINKS: readonly GoldenLink[] = [
     frame: 90,
     hash: '40c947f6',
   },
+  // Given logs, with commands, a label, a vote, a commit index and a node that is down.
+  {
+    link: '#v1/nZDNCsIwEIRfReacg6l6CXgTfQQPpYe0WSXYJpLEP0rf3W0VFCwi3ibsznw7aeGgsLFncpPa7yMEIpQUqKBanH2iwO-ZQLLVIW61TWsfVjYeoFI4kcC-t0LlLcilYCkOmm3NI8Y3jXaGGdelRCdGR9qY99FLzt9lIZ5yIYbDoKaPEJsGafyFD9npOlJvq3VJNYeXXGnktFGe_M7LXjz5wfuDkY3K2Y9N-__vik5AMzPPZB9wO_IyAsWkQ-LizhsaEovuDg?step=37',
+    frame: 37,
+    hash: 'dd2cfe45',
+  },
 ];

@@ -105,9 +105,9 @@ export class Opener {
     return this.#request(async () => void (await this.#openLink(fragment, true)));
   }
 
-  openScenario(scenario: Scenario, step: FrameNumber): Promise<void> {
+  openScenario(scenario: Scenario, step: FrameNumber, addsBrowserEntry: boolean): Promise<void> {
     // Within a user's lesson the previous address would reopen the lesson, so an entry for it would trap the Back button.
-    return this.#request(() => this.#replace(scenario, step, this.#context.session.store.getState().lesson === null));
+    return this.#request(() => this.#replace(scenario, step, addsBrowserEntry && this.#context.session.store.getState().lesson === null));
   }
 
   /** Opens the link that the address bar now shows, after an edit or the browser's Back button. */

@@ -35,5 +35,6 @@ function same(a: unknown, b: unknown): boolean {
 /** The frame after which every founder has been started: each has a boot, and acts may come before them, one frame each. */
 export function lastBoot({ cluster, acts }: Scenario): FrameNumber {
   const later = acts.findIndex((act, i) => act.after !== i);
-  return cluster.voters + cluster.learners + (later < 0 ? acts.length : later);
+  const down = cluster.given?.filter((row) => row.down).length ?? 0;
+  return cluster.voters - down + cluster.learners + (later < 0 ? acts.length : later);
 }

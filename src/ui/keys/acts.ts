@@ -8,7 +8,7 @@ import type { StepKind } from '#view/time';
 import { toggleHeartbeats } from '../heartbeats.ts';
 import { togglePart, turnLayout } from '../layout/layout.ts';
 import { openDialog } from '../page-dialogs.ts';
-import { present } from '../present/presenting.ts';
+import { present } from '../presenting.ts';
 import { toggleDrawingTool } from '../stage/network/drawing-tool.ts';
 import { leaveInside, lookInside, nodeInside, nodeToLookInto, walkInside } from '../stage/zoom/inside.ts';
 import { fit } from '../stage/zoom/zoom.ts';

@@ -2,12 +2,13 @@
 import { type CSSProperties, type RefObject, useEffect, useId, useMemo } from 'react';
 import type { Index } from '#raft';
 import { type Frame, leaderOf } from '#sim';
+import { lettersOf } from '#view/drawing';
 import { successorOf } from '#view/frame';
 import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#view/log';
 import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
 import { useView } from '../current-view.ts';
 import { useLit } from '../lit.ts';
-import { useFirstPageText } from '../session-context.tsx';
+import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { usePlainWords } from '../wording.ts';
 import { FOLD_FROM } from './columns.ts';
 import styles from './log-grid.module.css';
@@ -43,6 +44,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
     highestTerm: Math.max(...frame.nodes.map(({ term }) => term)),
     lastIndex: axis.last,
     commandLetters: recentCommandLetters(text, frame),
+    labelLetters: Math.max(0, ...(useSetup().given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2))),
     wantsFlags: !usePlainWords(),
   });
   const { column, names, snapshots, stats, width } = geometry;

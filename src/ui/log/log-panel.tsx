@@ -8,23 +8,27 @@ import { useIsAsking } from '../open-lesson.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { useTold } from '../told-frame.ts';
 import { HISTOGRAM_FROM } from './columns.ts';
+import { useIsEditingLogs, useMayEditLogs } from './editing.ts';
 import { LogGrid } from './log-grid.tsx';
 import { LogLegend } from './log-legend.tsx';
 import styles from './log-panel.module.css';
 import { useFollow } from './use-follow.ts';
 
 const MatchHistogram = later(async () => (await import('./match-histogram.tsx')).MatchHistogram);
+const LogsEditor = later(async () => (await import('../given/editor.tsx')).LogsEditor);
+const EditLogsButton = later(async () => (await import('../given/edit-button.tsx')).EditLogsButton, 'nowhere');
 
 const NO_CHECKS: readonly AppendCheck[] = [];
 
 export const LogPanel = () => <Logs place="panel" />;
 export const SideLogs = () => <Logs place="side" />;
-export const LogsView = () => <Logs place="main" />;
+export const LogsView = () => (useIsEditingLogs() ? <LogsEditor /> : <Logs place="main" />);
 
 function Logs({ place }: { readonly place: LogPlace }) {
   const { screen } = useFirstPageText();
   const [frame, previous] = useTold();
   const follow = useFollow();
+  const mayEdit = useMayEditLogs() && place === 'main';
   const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';
   const checks = place === 'main' ? appendChecks(frame, previous) : NO_CHECKS;
   return (
@@ -37,6 +41,7 @@ function Logs({ place }: { readonly place: LogPlace }) {
             {screen.log.followEnd}
           </Button>
         )}
+        {mayEdit && <EditLogsButton />}
       </header>
       {hasHistogram && (
         <Suspense>

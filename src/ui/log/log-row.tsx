@@ -8,7 +8,7 @@ import { isLit, roleOf } from '#view/frame';
 import type { AppendCheck, LogAxis, LogGeometry, LogRow } from '#view/log';
 import { columnOf } from '#view/log';
 import { useIsAsking } from '../open-lesson.ts';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { LogCellView } from './log-cell.tsx';
 import styles from './log-grid.module.css';
@@ -91,6 +91,7 @@ function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean })
   const isAsking = useIsAsking();
   const { node, members } = row;
   const role = roleOf(node);
+  const label = useSetup().given?.[node.id - 1]?.label;
   const word = node.paused ? `${screen.role[role]}, ${screen.frozen}` : screen.role[role];
   const known = stale && !isAsking ? `${word}, ${stage.leader.stale}` : word;
   const name = members.length === 1 ? stage.log.row(node.id, known) : stage.log.rows(members, known);
@@ -111,6 +112,7 @@ function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean })
         <NodeShape role={role} radius={8.5} stale={stale} />
       </svg>
       {members.length === 1 ? node.id : stage.log.times(members.length)}
+      {label !== undefined && <span className={styles.label}>({label})</span>}
     </span>
   );
 }

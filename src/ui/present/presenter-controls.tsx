@@ -2,10 +2,10 @@
 import { Button } from '../controls/button.tsx';
 import type { IconName } from '../controls/icon.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { toggleFullScreen, useFullScreenRefused } from '../presenting.ts';
 import { useSessionState, useText } from '../session-context.tsx';
 import { ViewSwitch } from '../views/view-switch.tsx';
 import styles from './present.module.css';
-import { toggleFullScreen, useFullScreenRefused } from './presenting.ts';
 import type { Show } from './use-show.ts';
 
 interface PresenterControlsProps {

@@ -2,9 +2,9 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Session } from '#session';
 import { currentRun } from '../export/current.ts';
+import { stopPresenting } from '../presenting.ts';
 import { useSession } from '../session-context.tsx';
 import { walkInside } from '../stage/zoom/inside.ts';
-import { stopPresenting } from './presenting.ts';
 import type { Road } from './show.ts';
 
 /** Milliseconds between two changes of the whole screen, at least: fewer than three a second. What is wished sooner waits, and is not lost. */

@@ -7,6 +7,8 @@ import type { Catalogue } from '#view/text';
 import { MESSAGE_NAMINGS } from '#view/text';
 import { setTheme, THEMES } from '../controls/theme.ts';
 import { openCreate } from '../creating.ts';
+import { openExampleLogs } from '../given/open-logs.ts';
+import { editorWords } from '../given/words.ts';
 import { ACTS } from '../keys/acts.ts';
 import { useWrittenKey } from '../keys/bindings.ts';
 import { KEY_ACTS } from '../keys/default-keys.ts';
@@ -62,6 +64,7 @@ function ofThePage(text: Catalogue, session: Session): readonly Command[] {
     free(text.course.create, openCreate),
     free(top.command.panels, () => openDialog('panels')),
     free(newCluster.open, () => openDialog('cluster'), newCluster.openMeans),
+    free(editorWords(text.language).name, () => void openExampleLogs(session, editorWords(text.language))),
     free(screen.top.anotherSeed, () => void session.reseed(crypto.getRandomValues(new Uint32Array(1))[0] as number)),
     ...TAB_NAMES.map((tab) => {
       const { title, about } = panelWords(text, tab);

@@ -6,10 +6,12 @@ import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
 import type { Feature } from '../feature.ts';
+import { openExampleLogs } from '../given/open-logs.ts';
+import { editorWords } from '../given/words.ts';
 import { type FeatureId, features } from '../installed-features.ts';
 import { type Listed, listedScenarios, scenarioWords } from '../library.ts';
 import { openDialog } from '../page-dialogs.ts';
-import { present } from '../present/presenting.ts';
+import { present } from '../presenting.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
 import { EntryPoints } from './entry-points.tsx';
@@ -60,6 +62,14 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
           <Button title={newCluster.openMeans} onClick={() => openDialog('cluster')}>
             <Icon name="plus" size={16} />
             {newCluster.open}
+          </Button>
+          <Button
+            onClick={() => {
+              onClose();
+              void openExampleLogs(session, editorWords(text.language));
+            }}
+          >
+            {editorWords(text.language).name}
           </Button>
         </div>
       }

@@ -6,7 +6,7 @@ import { openCreate } from '../creating.ts';
 import { useLayout } from '../layout/layout.ts';
 import { openLesson, useLesson } from '../open-lesson.ts';
 import { openDialog } from '../page-dialogs.ts';
-import { present } from '../present/presenting.ts';
+import { present } from '../presenting.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { EntryPoints } from './entry-points.tsx';
 import { SafetyMenu } from './safety-menu.tsx';

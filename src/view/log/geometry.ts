@@ -13,6 +13,8 @@ export interface LogContent {
   readonly commandLetters: number;
   /** The letters S, C and A are wanted under the cells. */
   readonly wantsFlags: boolean;
+  /** The length of the longest label of a row, with its parentheses. Absent: no row has one. */
+  readonly labelLetters?: number;
 }
 
 export interface LogGeometry {
@@ -60,7 +62,7 @@ const clamp = (value: number, min: number, max: number): number => Math.max(min,
 export function logGeometry(place: LogPlace, box: { readonly width: number; readonly height: number }, content: LogContent): LogGeometry {
   const isMain = place === 'main';
   const fixedWidths = ({ names, snapshots, stats }: typeof WIDE) => ({
-    names,
+    names: names + (content.labelLetters ? content.labelLetters * LETTER + 4 : 0),
     snapshots: content.hasSnapshots ? snapshots : 0,
     stats: isMain ? stats : 0,
   });

@@ -69,6 +69,8 @@ export function stateText({ story: { state } }: FirstPageCatalogue, frame: Frame
   const leader = leaderOf(frame);
   if (leader !== undefined)
     return leaderForecast(frame, setup, leader) === 'cannot-commit' ? state.leadsAlone(leader.id) : state.leads(leader.id);
+  // Given logs can have nodes that are down before the others start.
+  if (frame.event.type === 'origin') return state.start;
   if (nodes.every(({ health }) => health !== 'up') && nodes.some(({ incarnation }) => incarnation > 0)) return state.down;
   if (nodes.every(({ vote }) => vote === 0)) return state.start;
   if (!mayElect(frame, setup)) return state.noLeader;

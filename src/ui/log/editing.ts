@@ -1,0 +1,27 @@
+/** When the Logs view is the editor of given logs. */
+import { useLesson } from '../open-lesson.ts';
+import { pageOf } from '../page.ts';
+import { usePresenting } from '../presenting.ts';
+import { useSession, useSessionState } from '../session-context.tsx';
+
+/** Lessons, presentations and embeds show logs as their author set them, and without answers. */
+export function useMayEditLogs(): boolean {
+  const isInLesson = useLesson().open !== null;
+  const isPresenting = usePresenting();
+  const session = useSession();
+  const isPlain = useSessionState(({ access }) => {
+    const { etcd, regions, logs } = session.setup();
+    return access === 'write' && !etcd && regions.length === 0 && logs === undefined;
+  });
+  return isPlain && !isInLesson && !isPresenting && pageOf(location.search) === 'lab';
+}
+
+/** A run from given logs is edited while it is paused at its start. One with commands or scenes is not, because an edit drops them. */
+export function useIsEditingLogs(): boolean {
+  const session = useSession();
+  const isAtStart = useSessionState(({ cursor, playing, acts, bookmarks }) => {
+    const isStart = ['origin', 'boot'].includes(session.frame(cursor).event.type);
+    return session.setup().given !== undefined && isStart && !playing && acts === 0 && bookmarks.length === 0;
+  });
+  return useMayEditLogs() && isAtStart;
+}
