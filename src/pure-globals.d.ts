@@ -50,7 +50,7 @@ declare class CompressionStream {
 }
 
 /** A scenario file as its text: the bundler's way, and e2e/support/scenario-text.mjs in the journeys' own process. */
-declare module '*.raft?raw' {
+declare module '*?raw' {
   const text: string;
   // biome-ignore lint/style/noDefaultExport: what the bundler makes of a file.
   export default text;
