@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { allAgree, type Cluster, cluster, hasLeader } from '../cluster.testkit.ts';
 import type { Frame } from '../frame.ts';
-import type { ClusterSetup } from '../setup.ts';
+import { LocalRun } from '../local-run.ts';
+import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
 
 /** Three idle nodes. Without jitter, a message takes exactly 8 ms. */
 function idle(setup: Partial<ClusterSetup> = {}) {
@@ -186,6 +187,17 @@ describe('crashing', () => {
     c.act({ type: 'restart', node: follower });
     for (let i = 0; i < 80 && c.node(follower).health === 'up'; i++) c.pass(20_000).put(c.leader(), 'k', 'v'.repeat(60));
     expect(c.node(follower).health).toBe('stopped');
+  });
+
+  test('a run without monitors makes the same frames across a crash', () => {
+    const hashes = [true, false].map((watched) => {
+      const run = new LocalRun(DEFAULT_SETUP, 1, { watched });
+      run.runTo(40);
+      run.act({ type: 'crash', node: 1 });
+      run.runTo(80);
+      return run.head.hash;
+    });
+    expect(hashes[1]).toBe(hashes[0]);
   });
 
   test('messages to a member without a machine are lost', () => {
