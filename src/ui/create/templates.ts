@@ -13,6 +13,8 @@ steps:
 export function logsTemplate({ templates: { logs } }: CreateWords): string {
   return `scenario: ${logs.title}
 view: logs
+cluster:
+  algorithm: paper
 # ${logs.rows}
 logs:
   1: 1 1 3
