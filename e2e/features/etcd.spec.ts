@@ -267,7 +267,6 @@ test('the quorum is lost for good, a backup is restored, and its keys are read b
     await cluster.settled();
     await page.reload();
     await cluster.settled();
-    await cluster.faster();
     await terminals.type('etcdctl txn -i', 'compares:');
     for (const line of ['value("city") = "Berlin"', '', 'put city Bern', '', '']) {
       await expect(page.getByRole('button', { name: 'Send' })).toBeVisible();
