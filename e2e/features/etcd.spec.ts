@@ -275,5 +275,5 @@ test('the quorum is lost for good, a backup is restored, and its keys are read b
     }
     await terminals.prints('etcdctl txn -i', 'SUCCESS');
   });
-  await expectNoViolation(page);
+  await expectNoViolation(page, ['light', 'dark'], 'restored etcd');
 });
