@@ -61,16 +61,23 @@ const Transcript = memo(function Transcript({ node, parts, isWhole }: Transcript
       <div>
         {commandBlocks(parts)
           .slice(isWhole ? 0 : -1)
-          .map((block) => (
-            <Block key={block.frame} node={node} block={block} />
+          .map((block, i, shown) => (
+            <Block key={block.frame} node={node} block={block} isNewest={i === shown.length - 1} />
           ))}
       </div>
     </div>
   );
 });
 
+interface BlockProps {
+  readonly node: NodeId;
+  readonly block: CommandBlock;
+  /** Only the newest output scrolls by itself, so only it needs the keyboard's focus. */
+  readonly isNewest: boolean;
+}
+
 /** Output that is taller than the terminal scrolls under its command, which stays visible. */
-function Block({ node, block: { command, output } }: { readonly node: NodeId; readonly block: CommandBlock }) {
+function Block({ node, block: { command, output }, isNewest }: BlockProps) {
   return (
     <div className={styles.block}>
       {command !== undefined && (
@@ -91,7 +98,7 @@ function Block({ node, block: { command, output } }: { readonly node: NodeId; re
         </pre>
       )}
       {output.length > 0 && (
-        <div className={styles.output}>
+        <div className={styles.output} tabIndex={isNewest ? 0 : undefined}>
           <div>
             {output.map((part, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: parts are only appended.
