@@ -47,6 +47,8 @@ await build({
       platform: 'neutral',
       treeshake: { moduleSideEffects: [{ test: /\/src\/(raft|wal|node|sim|scenario|proof|view)\//, sideEffects: false }] },
       output: {
+        // The type declarations carry the documentation.
+        comments: { jsdoc: false },
         entryFileNames: '[name].js',
         chunkFileNames: 'chunks/[name]-[hash].js',
         postBanner: ({ name, isEntry }) => (isEntry && name === 'cli' ? '#!/usr/bin/env node' : ''),

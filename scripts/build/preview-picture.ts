@@ -9,6 +9,9 @@ const RADIUS = 180;
 /** Links between more nodes than this are a grey disc. */
 const MOST_LINKED = 9;
 
+/** The steps in which an edge covers a pixel. Few steps give few colours. */
+const EDGE_LEVELS = 4;
+
 /** The light colours of the stage (ui/styles/tokens.css). */
 const INK = {
   ground: 0xf5f6f9,
@@ -69,15 +72,30 @@ class Picture {
     this.#paint(Math.min(x1, x2) - width, Math.min(y1, y2) - width, Math.max(x1, x2) + width, Math.max(y1, y2) + width, colour, distance);
   }
 
+  /** Uses a palette if the colours fit into one, which makes the file about half as large. */
   png(): Buffer {
-    return Buffer.from(encode({ ...PREVIEW, channels: 3, data: this.#pixels }));
+    const options = { zlib: { level: 9 } } as const;
+    const indexes = new Map<number, number>();
+    const data = new Uint8Array(PREVIEW.width * PREVIEW.height);
+    for (let pixel = 0, previous = -1, index = 0; pixel < data.length; pixel++) {
+      const colour = this.#pixels.readUIntBE(3 * pixel, 3);
+      if (colour !== previous) {
+        index = indexes.get(colour) ?? indexes.size;
+        indexes.set(colour, index);
+        previous = colour;
+      }
+      data[pixel] = index;
+    }
+    if (indexes.size > 256) return Buffer.from(encode({ ...PREVIEW, channels: 3, data: this.#pixels }, options));
+    const palette = [...indexes.keys()].map((colour) => [colour >> 16, (colour >> 8) & 0xff, colour & 0xff]);
+    return Buffer.from(encode({ ...PREVIEW, channels: 1, data, palette }, options));
   }
 
   /** Pixels at the edge are mixed with what is there. */
   #paint(left: number, top: number, right: number, bottom: number, colour: number, distance: Distance): void {
     for (let y = Math.max(0, Math.floor(top)); y < Math.min(PREVIEW.height, bottom); y++) {
       for (let x = Math.max(0, Math.floor(left)); x < Math.min(PREVIEW.width, right); x++) {
-        const covered = Math.max(0, Math.min(1, 0.5 - distance(x, y)));
+        const covered = Math.round(EDGE_LEVELS * Math.max(0, Math.min(1, 0.5 - distance(x, y)))) / EDGE_LEVELS;
         if (covered === 0) continue;
         const at = (y * PREVIEW.width + x) * 3;
         for (let channel = 0; channel < 3; channel++) {
