@@ -46,8 +46,11 @@ export type Fate =
     }
   | {
       readonly verdict: 'unknown';
-      /** `no-quorum`: there is no future leader. `malformed`: terms fall or Log Matching is broken, so index and term name no entry. */
-      readonly because: 'no-entry' | 'no-quorum' | 'malformed';
+      /**
+       * `no-quorum`: there is no future leader. `malformed`: terms fall or Log Matching is broken, so index and term name no entry.
+       * `stale-leader`: a row acts as the leader but could not win again, so it can change logs in ways that no election can.
+       */
+      readonly because: 'no-entry' | 'no-quorum' | 'malformed' | 'stale-leader';
     };
 
 export function fateOf(logs: GivenLogs, node: NodeId, index: Index): Fate {
@@ -56,6 +59,8 @@ export function fateOf(logs: GivenLogs, node: NodeId, index: Index): Fate {
   if (shapeFlawsOf(logs).length > 0) return { verdict: 'unknown', because: 'malformed' };
   const electable = electableOf(logs);
   if (electable.length === 0) return { verdict: 'unknown', because: 'no-quorum' };
+  if (logs.some(({ leader }, at) => leader !== undefined && !electable.includes(at + 1)))
+    return { verdict: 'unknown', because: 'stale-leader' };
   const entry = entryIdAt(logOf(termLogs, node), index);
   const winners = eventualWinnersOf(logs);
   const holds = (winner: NodeId): boolean => hasEntry(logOf(termLogs, winner), entry);

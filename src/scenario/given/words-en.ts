@@ -41,6 +41,7 @@ export const GIVEN_EN = {
     `${nodes} ${hasIt(holds, count)} and can win a later election, after a leader has replaced the end of other logs by older entries.`,
   noFate: {
     'no-entry': 'The log has no entry at that index.',
+    'stale-leader': 'Cannot tell: a node acts as the leader, but could not win an election with its log.',
     malformed: 'Cannot tell: terms fall or Log Matching is broken, so an index and a term do not identify an entry.',
   },
 

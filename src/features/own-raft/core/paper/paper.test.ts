@@ -167,6 +167,12 @@ describe('algorithm: paper', () => {
     expect([rejections(run), run.terms, run.nodes[1].commit, run.violations]).toEqual([4, Array(3).fill('1 3 3 5 5'), 5, []]);
   });
 
+  test('no entry is called safe while a leader that could not win again can overwrite it', async () => {
+    const logs = ['1: 1; term 3; leader', '2: 1 2', '3: 1 2'];
+    const { expectations, terms } = await play('paper', [], logs, ['expect entry 2 on 2 is safe', 'put x = 1 at 1', 'past 100ms: wait']);
+    expect([expectations[0].ok, terms[1]]).toEqual([false, '1 3']);
+  });
+
   test('a restart forgets the given role and commit index, and keeps the log', async () => {
     const logs = ['1: 1(x=7) 2; leader; commit 1', '2: 1; commit 1; down', '3: 1'];
     const { nodes, terms } = await play('paper', [], logs, [
