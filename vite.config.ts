@@ -72,6 +72,8 @@ export default defineConfig({
       treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] },
       // One file for all that the first page needs, and one each for links and for what it fetches then: twenty small ones compress worse, and each costs time of the page.
       output: {
+        // The first page lists the names of all later files, and hexadecimal hashes compress better.
+        hashCharacters: 'hex',
         codeSplitting: {
           groups: [
             { name: 'first', tags: ['$initial'], priority: 2 },

@@ -4,6 +4,7 @@
  */
 import { offerProgram } from '#node';
 import { decodeLink, encodeLink, PRESETS, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { loadPrograms } from '../support/programs.ts';
 import { expect, test } from '../support/test.ts';
 import { ENGINES, type Engine, MISSING, type Place, type Role, type Screen } from './engines.ts';
 
@@ -21,7 +22,7 @@ function inNode(scenario: Scenario, upTo: number): Omit<Place, 'link'> {
 
 /** Links to a frame of each, and that frame's hash in Node. */
 async function known(): Promise<readonly Place[]> {
-  offerProgram(async () => (await import('../../src/features/etcd/core/program.ts')).PROGRAM);
+  offerProgram(loadPrograms);
   const places: Place[] = [];
   for (const { id } of PRESETS.slice(0, COMPARED)) {
     await preparePresets(id);

@@ -21,6 +21,7 @@ import {
   wantedAct,
 } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
 import { layoutFaults } from './layout-faults.ts';
 import { hiddenSubjects, type Subject, subjectsOf } from './subjects.ts';
@@ -59,7 +60,7 @@ async function open(page: Page, place: string, parameters: Record<string, string
 
 async function walkPreset(page: Page, { id, text }, place: string, inspect: Inspect): Promise<void> {
   const { file } = readScenarioFile(text);
-  offerProgram(async () => (await import('../../src/features/etcd/core/program.ts')).PROGRAM);
+  offerProgram(loadPrograms);
   await Promise.all([prepareProgram(), preparePlay(file)]);
   const run = runScenarioFile(file);
   const cluster = await open(page, place, {}, `#${id}`);

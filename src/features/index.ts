@@ -3,10 +3,11 @@ import type { Feature } from '#ui/feature.ts';
 import * as LIST from './list.ts';
 
 export type { Feature, Label, Screen } from '#ui/feature.ts';
-export { fetchHomework, fetchScreen } from './screens.ts';
+export { fetchPage, fetchScreen } from './screens.ts';
 
 /** `never` if the list is empty. */
 type Listed = Extract<(typeof LIST)[keyof typeof LIST], Feature>;
 
 export type FeatureId = Listed['id'];
-export const FEATURES: readonly Feature<FeatureId>[] = Object.values<Listed>(LIST);
+/** The features that have a panel. */
+export const FEATURES: readonly Feature<FeatureId>[] = Object.values<object>(LIST).filter((each): each is Listed => !('isPage' in each));

@@ -1,6 +1,7 @@
 /** The features of the page, a line each. One that is taken away here is gone, and so may be its folder. */
 export { CALLS } from './calls/about.ts';
 export { ETCD } from './etcd/about.ts';
+export { HOMEWORK } from './homework/about.ts';
 export { INSIDE_NODE } from './inside-node/about.ts';
 export { OWN_RAFT } from './own-raft/about.ts';
 export { REGIONS } from './regions/about.ts';

@@ -1,7 +1,8 @@
 /** The screens of the features, found by their folders: each a part of its own, fetched when it is opened. */
-import type { Screen } from '#ui/feature.ts';
+import type { FeaturePage, Screen } from '#ui/feature.ts';
 
 const SCREENS = import.meta.glob<Screen>('./*/ui/index.tsx');
+const PAGES = import.meta.glob<{ readonly Page: FeaturePage }>('./*/ui/page.ts');
 
 export async function fetchScreen(id: string): Promise<Screen> {
   const fetch = SCREENS[`./${id}/ui/index.tsx`];
@@ -9,6 +10,8 @@ export async function fetchScreen(id: string): Promise<Screen> {
   return fetch();
 }
 
-export async function fetchHomework(): Promise<typeof import('./homework/ui/open.ts').Opening> {
-  return (await import('./homework/ui/open.ts')).Opening;
+export async function fetchPage(id: string): Promise<FeaturePage> {
+  const fetch = PAGES[`./${id}/ui/page.ts`];
+  if (fetch === undefined) throw new Error(`The feature ${id} has no page.`);
+  return (await fetch()).Page;
 }

@@ -284,7 +284,7 @@ function requireProgram(program: Program | undefined = offeredProgram()): Progra
 /** Creates a member of a single Raft group. Throws if `config` has `etcd` or `algorithm`, and `program` does not provide it. */
 export function singleGroupNode(config: NodeConfig, disk: Disk, watch?: WatchRules, program?: Program): AnyNode {
   if (config.algorithm === undefined) return new Node(config, disk, watch, undefined, program);
-  const { createNode } = program ?? offeredProgram() ?? {};
+  const { createNode } = program ?? (config.algorithm.name === 'paper' ? offeredProgram() : undefined) ?? {};
   if (createNode !== undefined) return createNode(config, disk);
   throw new Error(`This cluster has algorithm "${config.algorithm.name}", but no program for it was given. Pass the option \`program\`.`);
 }

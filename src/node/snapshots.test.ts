@@ -89,10 +89,10 @@ describe('taking', () => {
   test('segments with entries after the snapshot are kept, however many they are', () => {
     const { commit, handle } = leader({ segmentBytes: 512 });
     commit();
-    for (let call = 10; call < 70; call++) handle(put(call));
+    for (let call = 10; call < 210; call++) handle(put(call));
     handle(TAKE);
     handle(POWER_CUT);
-    expect(ofType(handle(START), 'Recovered')).toMatchObject([{ snapshot: { index: 2 }, last: { index: 62 } }]);
+    expect(ofType(handle(START), 'Recovered')).toMatchObject([{ snapshot: { index: 2 }, last: { index: 202 } }]);
   });
 
   test('the broken rule M32 takes a snapshot at the commit index, not at the end of the log', () => {

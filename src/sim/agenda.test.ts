@@ -19,3 +19,12 @@ test('a machine without a process takes only a message that starts one, such as 
   expect(agenda.take()?.due).toEqual({ type: 'deliver', message: 2 });
   expect(network.find(1)).toMatchObject({ status: 'lost', lostBy: 'down' });
 });
+
+test.each([true, false])('a requested start happens only if it is still wanted (%s)', (isWanted) => {
+  const queue = new EventQueue();
+  const machine = new Machine(DEFAULT_SETUP, 1, nodeConfig(DEFAULT_SETUP, 1));
+  const agenda = new Agenda(queue, new Network(DEFAULT_SETUP, 1, queue), new Calls(0), [machine]);
+  queue.push(0, 1, { type: 'boot', isRequested: true });
+  machine.isStartRequested = isWanted;
+  expect(agenda.take()?.due.type).toBe(isWanted ? 'boot' : undefined);
+});

@@ -72,3 +72,6 @@ export interface Screen {
    */
   readonly takeFiles?: (sources: readonly Source[], input: Input) => Promise<boolean>;
 }
+
+/** What `ui/page.ts` of a feature without a panel gives. The caller and the feature agree on the type of `request`. */
+export type FeaturePage = ComponentType<{ readonly request: never }>;

@@ -1,4 +1,5 @@
 /** All that the first page knows of homework: when to load it. The feature itself is in src/features/homework. */
+import type { ComponentType } from 'react';
 import type { Source } from '#input';
 import { repairFragment } from '#scenario';
 import { features } from './installed-features.ts';
@@ -19,7 +20,7 @@ export const HOMEWORK_TAB_KEY = 'flotilla/homework';
 
 const LINK = /(?:[?&;]|%3F|%26)homework(?:=|%3D)/i;
 
-const Opening = later(() => features().fetchHomework(), 'page');
+const Opening = later(() => features().fetchPage('homework') as Promise<ComponentType<{ readonly request: HomeworkRequest }>>, 'page');
 
 /** True if the text starts an assignment or a result, or contains a link to one. */
 export function looksLikeHomework(text: string): boolean {

@@ -2,10 +2,8 @@
  * The features of this page. The entry point installs them before the rest of `ui` is evaluated, because the tables of tabs, panels and
  * views are built when their modules load.
  */
-import type { ComponentType } from 'react';
 import type { ProgramLoader } from '#scenario';
-import type { Feature, Screen } from './feature.ts';
-import type { HomeworkRequest } from './homework-entry.tsx';
+import type { Feature, FeaturePage, Screen } from './feature.ts';
 
 /** The entry point adds one key for each feature by module augmentation, so that the compiler checks the names of tabs. */
 // biome-ignore lint/suspicious/noEmptyInterface: only an interface can be augmented.
@@ -17,8 +15,8 @@ export interface InstalledFeatures {
   readonly list: readonly Feature<FeatureId>[];
   /** Fetches the components of a feature. Rejects if the id is unknown or the code cannot be fetched. */
   readonly fetchScreen: (id: string) => Promise<Screen>;
-  /** Fetches the homework screen, which has no panel. */
-  readonly fetchHomework: () => Promise<ComponentType<{ readonly request: HomeworkRequest }>>;
+  /** Fetches the screen of a feature that has no panel. Rejects like `fetchScreen`. */
+  readonly fetchPage: (id: string) => Promise<FeaturePage>;
   readonly loadProgram: ProgramLoader;
 }
 

@@ -27,9 +27,10 @@ export class ClaimChecker {
   check(claim: LogsClaim, frame: Frame): ClaimResult {
     const state = logsOfFrame(frame);
     if (!state.ok) return { holds: false, reason: { en: GIVEN_EN.noLogs[state.reason], zh: GIVEN_ZH.noLogs[state.reason] } };
-    const key = JSON.stringify([claim, state.logs]);
+    const logs = claim.type === 'entry' ? withLeader(state.logs, frame) : state.logs;
+    const key = JSON.stringify([claim, logs]);
     if (this.#last?.key !== key) {
-      const [holds, explain] = answerOf(claim, state.logs);
+      const [holds, explain] = answerOf(claim, logs);
       this.#last = {
         key,
         result: { holds, reason: { en: explain(new Explainer(state.logs, 'en')), zh: explain(new Explainer(state.logs, 'zh')) } },
@@ -37,6 +38,13 @@ export class ClaimChecker {
     }
     return this.#last.result;
   }
+}
+
+/** Marks a running leader of the highest term. It can replace entries without winning an election. */
+function withLeader(logs: GivenLogs, { nodes }: Frame): GivenLogs {
+  const highest = Math.max(...logs.map(({ term }) => term));
+  const leads = (at: number): boolean => nodes[at]?.health === 'up' && nodes[at].state === 'StateLeader' && nodes[at].term === highest;
+  return logs.map((row, at) => (leads(at) ? { ...row, leader: { nextIndex: {}, matchIndex: {} } } : row));
 }
 
 function answerOf(claim: LogsClaim, logs: GivenLogs): readonly [holds: boolean, explain: (explainer: Explainer) => string] {

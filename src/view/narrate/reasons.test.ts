@@ -56,7 +56,8 @@ function holesOf(scenario: Scenario, frames: number, seen: Set<string>): readonl
 
 test('all presets and 100 runs by chance: every choice of the core has its because', () => {
   const seen = new Set<string>();
-  const holes = PRESETS.flatMap(({ id }) => {
+  // The paper's algorithm is not the core: its narration reports calls, and the rules panel gives the reasons.
+  const holes = PRESETS.filter(({ text }) => !text.includes('algorithm: paper')).flatMap(({ id }) => {
     const scenario = presetScenario(id, undefined) as Scenario;
     return holesOf(scenario, framesOfActs(scenario) + 300, seen);
   });

@@ -28,7 +28,7 @@ export const ETCD_EN = {
   interrupt: 'Ctrl-C',
   interruptMeans: 'Interrupt the running command',
   exit: (code: string) => `exit code ${code}`,
-  restart: 'The machine crashed, and its commands ended.',
+  restart: 'The node crashed, and its commands ended.',
 
   store: (id: number, revision: number) => `Store of n${id} at revision ${revision}`,
   noStore: (id: number) => `No etcd runs on n${id}, so it has no store to show. Its terminal still works.`,

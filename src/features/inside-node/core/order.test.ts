@@ -20,7 +20,9 @@ function play({ cluster, seed, acts }: Scenario): void {
 
 /** Of etcd clusters those that differ most in what a server does above the core. */
 const OF_ETCD = ['etcd-put', 'etcd-lock', 'etcd-watch', 'etcd-grow'];
-const SCENARIOS = PRESETS.filter(({ id }) => !id.startsWith('etcd-') || OF_ETCD.includes(id))
+// The Inside view exists only for etcd's core.
+const SCENARIOS = PRESETS.filter(({ text }) => !text.includes('algorithm: paper'))
+  .filter(({ id }) => !id.startsWith('etcd-') || OF_ETCD.includes(id))
   .map(({ id }) => presetScenario(id, undefined) as Scenario)
   // Groups on the same machine write down one order together.
   .filter(({ cluster }) => cluster.regions.length === 0);

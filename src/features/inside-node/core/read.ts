@@ -233,7 +233,7 @@ class Reader {
       this.add('core', { facts: dropped });
     }
     const next = this.flights[this.nextFlight];
-    if (!this.hasAsked && next !== undefined && asksTheLeader(next.message, this.frame.event, this.flights)) {
+    if (!this.hasAsked && next !== undefined && asksTheLeader(next.message, this.frame, this.flights)) {
       this.hasAsked = true;
       this.add('propose');
     } else if (this.above > 0) {
@@ -320,7 +320,7 @@ class Reader {
   /** It carries what the server above the core asks for later in this event. */
   private isForLater({ message }: Flight): boolean {
     if (this.above > 0 && (message.entries.at(-1)?.index ?? 0) > this.end) return true;
-    return this.hasServer && !this.hasAsked && asksTheLeader(message, this.frame.event, this.flights);
+    return this.hasServer && !this.hasAsked && asksTheLeader(message, this.frame, this.flights);
   }
 
   /** False: the next flush is for what the server above the core proposes later in this event. */

@@ -28,7 +28,7 @@ function broughtBy(event: Frame['event']): number {
 }
 
 /** The server has proposed something at a follower, or wants to read: the event itself has not. `flights`: all that leave in the event. */
-export function asksTheLeader(message: Message, event: Frame['event'], flights: readonly Flight[]): boolean {
+export function asksTheLeader(message: Message, { event, facts }: Frame, flights: readonly Flight[]): boolean {
   const { type } = message;
   const asked = event.type === 'deliver' ? event.flight.message.type : event.type === 'command' ? event.command.type : event.type;
   if (type === 'MsgHeartbeat') {
@@ -43,6 +43,8 @@ export function asksTheLeader(message: Message, event: Frame['event'], flights: 
     return asked === 'run' || asked === 'gRPC' || (asked === 'MsgAppResp' && before.some((each) => each.message.type === 'MsgApp'));
   }
   if (type !== 'MsgProp' && type !== 'MsgReadIndex') return false;
+  // The entries that a flush lets the server apply can end its waiting reads. It prints their results, and then starts the next read.
+  if (asked === 'stored' && type === 'MsgReadIndex' && facts.some((fact) => fact.type === 'Printed')) return true;
   // What was asked while the disk was busy leaves with the next Ready.
   return !['stored', 'retry', 'request', 'conf-change', type].includes(asked);
 }

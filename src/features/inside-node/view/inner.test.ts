@@ -41,7 +41,8 @@ function wrongIn(id: string, frames: readonly Frame[], { cluster }: Scenario): r
 }
 
 test('after its last small step a node holds what the frame says, in each region', () => {
-  const wrong = PRESETS.flatMap(({ id }) => {
+  // The Inside view exists only for etcd's core.
+  const wrong = PRESETS.filter(({ text }) => !text.includes('algorithm: paper')).flatMap(({ id }) => {
     const scenario = presetScenario(id, undefined) as Scenario;
     if (scenario.cluster.regions.length > 0 && !OF_REGIONS.includes(id)) return [];
     const { frames, last } = playedOnce(scenario);

@@ -169,7 +169,11 @@ describe('algorithm: paper', () => {
 
   test('no entry is called safe while a leader that could not win again can overwrite it', async () => {
     const logs = ['1: 1; term 3; leader', '2: 1 2', '3: 1 2'];
-    const { expectations, terms } = await play('paper', [], logs, ['expect entry 2 on 2 is safe', 'put x = 1 at 1', 'past 100ms: wait']);
+    const { expectations, terms } = await play('paper', [], logs, [
+      'when leader: expect entry 2 on 2 is safe',
+      'put x = 1 at 1',
+      'past 100ms: wait',
+    ]);
     expect([expectations[0].ok, terms[1]]).toEqual([false, '1 3']);
   });
 

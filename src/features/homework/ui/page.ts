@@ -13,7 +13,7 @@ import { storedView } from './storage.ts';
 import { useHomeworkWords } from './words.ts';
 
 /** Carries out the request, then gives way to the screen. */
-export function Opening({ request }: { readonly request: HomeworkRequest }): null {
+export function Page({ request }: { readonly request: HomeworkRequest }): null {
   const { theLink } = useHomeworkWords();
   useEffect(() => void open(request, theLink), [request, theLink]);
   return null;
