@@ -84,11 +84,9 @@ test('the text has completion, help and inline errors, and the scenes follow it'
   await lessonText(page).click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('  when leader: cras');
-  await expect(page.getByRole('option', { name: /^crash/ })).toBeVisible();
-  await expect(async () => {
-    await page.keyboard.press('Enter');
-    await expect(lessonText(page)).toContainText(/leader: crash$/, { timeout: 500 });
-  }).toPass();
+  // CodeMirror ignores Enter for a moment after the list opens, so the option is clicked.
+  await page.getByRole('option', { name: /^crash/ }).click();
+  await expect(lessonText(page)).toContainText(/leader: crash$/);
   await expect(createPanel(page)).toContainText('Crashes a node; unsynced writes are lost.');
   await page.keyboard.type(' odl');
   await expect(page.locator('.cm-lintRange-error')).toHaveText('odl');
