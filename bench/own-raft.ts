@@ -1,4 +1,4 @@
-/** What checking a user's Raft costs: passing, finding and shrinking each planted bug, and the sandbox against native code. */
+/** Measures checking a user's Raft: passing, finding and shrinking each planted bug, and the sandbox against native code. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

@@ -9,7 +9,7 @@ interface Fault {
   /** The time of day from the fault to its repair, by the table in the recording's `truth.md`. */
   readonly from: string;
   readonly to: string;
-  /** What also happened according to that table, besides the diagnoses that `truth.md` lists. */
+  /** Further diagnoses that this table supports, besides those that `truth.md` lists. */
   readonly also?: readonly Code[];
 }
 

@@ -47,7 +47,7 @@ const iso = (at: Date): string => at.toISOString();
 const syslog = (month: string, at: Date): string => `${month} ${at.getUTCDate()} ${iso(at).slice(11, 19)}`;
 const color = (text: string): string => `\x1b[0;1;38;5;185m${text}\x1b[0m`;
 
-/** What precedes or encloses each line. All of these name the writer. The recordings are from December. */
+/** The prefixes and wrappers of log lines. All of these name the writer. The recordings are from December. */
 export const PREFIXES: Readonly<Record<string, (entry: Entry, i: number) => string>> = {
   journal: ({ line, at, name }) => `${syslog('Dec', at)} host-${name} etcd[812]: ${line}`,
   'journal with colors': ({ line, at, name }) => `${syslog('Dec', at)} host-${name} etcd[812]: ${color(line)}`,

@@ -17,7 +17,7 @@ import { INPUT_LIMITS, InputError, type InputLimits, unreadable } from './proble
 import { byPath, isSystemName, type Sliceable, type Source } from './source.ts';
 
 export interface PathOptions {
-  /** What `-` stands for. The default is the standard input of the process. */
+  /** The stream that the path `-` reads. The default is the standard input of the process. */
   readonly stdin?: AsyncIterable<Uint8Array>;
   readonly limits?: Partial<InputLimits>;
 }

@@ -12,7 +12,7 @@ export interface EtcdOptions {
   readonly revisions?: number;
 }
 
-/** What the simulation tells an etcd machine with every input. */
+/** The data that the simulation passes to an etcd machine with every input. */
 export interface HostInput {
   /** Ticks since the last input. Unlike the Raft core's, they also pass while the process waits for its disk. */
   readonly ticks: number;
@@ -24,7 +24,7 @@ export interface HostInput {
   readonly listeners: readonly Listener[] | undefined;
 }
 
-/** What an etcd machine reports after every input. Its terminal runs until the machine crashes, with or without an etcd process. */
+/** An etcd machine's report after every input. Its terminal runs until the machine crashes, with or without an etcd process. */
 export interface HostOutput {
   /** Ticks until the terminal or the server needs to run again; 0 if neither does. */
   readonly wakeIn: number;
@@ -125,7 +125,7 @@ export type EndpointOutcome =
   /** No response came. The call may have taken effect, so the client does not repeat it. */
   | 'given-up';
 
-/** What a member's terminal reports. Jobs are numbered from 1 after each crash of the machine. */
+/** The facts that a member's terminal reports. Jobs are numbered from 1 after each crash of the machine. */
 export type TerminalFact =
   | { readonly type: 'JobStarted'; readonly job: number; readonly line: string }
   | { readonly type: 'Printed'; readonly job: number; readonly text: string; readonly isError: boolean }

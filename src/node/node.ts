@@ -34,7 +34,7 @@ export class Node {
   private viewer = new Viewer();
   /** Why there is no process, if it was not a crash. */
   private failure: NodeFailure | undefined;
-  /** What was last read from the disk of a host without a process, and for which data directory. */
+  /** The state last read from the disk of a host without a process, and the data directory that it belongs to. */
   private idle: { readonly directory: string | undefined; readonly delta: NodeDelta } | undefined;
 
   /**

@@ -61,7 +61,7 @@ export interface NodeConfig extends MultiRaftConfig {
   readonly brokenRules: readonly BreakId[];
   /** Runs an etcd server on the core, in place of the key-value table. */
   readonly etcd?: EtcdOptions;
-  /** What the disk holds before the node's first input; absent: nothing. */
+  /** The contents of the disk before the node's first input. If absent, the disk is empty. */
   readonly given?: GivenDisk;
   /** Runs a Raft program in place of the core. `tick`: the length of a tick in microseconds. */
   readonly algorithm?: { readonly name: Algorithm; readonly tick: number };

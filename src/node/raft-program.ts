@@ -155,7 +155,7 @@ export interface CompletedCall extends CallBase {
   readonly result: VoteReply | AppendReply | boolean | null;
   readonly effects: readonly Effect[];
   readonly after: ProgramState;
-  /** What a restart would find after this call. */
+  /** The persistent state that a restart would load after this call. */
   readonly saved: SavedState;
   /** The names of the timers that are running after this call. */
   readonly timers: readonly string[];

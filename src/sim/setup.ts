@@ -311,7 +311,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
   };
 }
 
-/** What etcd's server sets for `MaxUncommittedEntriesSize`. */
+/** The value that etcd's server sets for `MaxUncommittedEntriesSize`. */
 const ETCD_MAX_UNCOMMITTED = 1 << 30;
 
 /** The default limit on uncommitted entries is meant for the key-value table. An etcd cluster has etcd's, unless the scenario sets another. */

@@ -73,5 +73,5 @@ export interface Screen {
   readonly takeFiles?: (sources: readonly Source[], input: Input) => Promise<boolean>;
 }
 
-/** What `ui/page.ts` of a feature without a panel gives. The caller and the feature agree on the type of `request`. */
+/** The component in `ui/page.ts` of a feature without a panel. The caller and the feature agree on the type of `request`. */
 export type FeaturePage = ComponentType<{ readonly request: never }>;

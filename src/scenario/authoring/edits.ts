@@ -6,7 +6,7 @@ import type { StageView } from '../stage-view.ts';
 import { type Card, type CardText, groupsOf, movesRun, type Outline, type Row, type Scene, scenesIn } from './outline.ts';
 import { partsOf, questionLines, sceneWords, withStepsSection } from './write-outline.ts';
 
-/** What the stage shows when a card is added. */
+/** The frame, view and region that the stage shows when a card is added. */
 export interface Position {
   readonly frame: FrameNumber;
   readonly view: StageView;
@@ -19,7 +19,7 @@ export interface Edited {
   readonly scene: number;
 }
 
-/** What remains of a row that is taken out: its moment, which later steps may count from. */
+/** Returns the rows that replace a removed row: a `wait` if its step moves the run, because later steps may count from it. */
 function remainderOf(row: Row): readonly Row[] {
   const { step, frame } = row;
   if (step === undefined || !movesRun(step)) return [];

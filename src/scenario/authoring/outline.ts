@@ -24,7 +24,7 @@ export interface QuestionText {
   readonly choices: readonly ChoiceText[];
 }
 
-/** What an author can change in a card's form. */
+/** The fields that an author can change in a card's form. */
 export interface CardText {
   readonly name: string;
   readonly note: string;

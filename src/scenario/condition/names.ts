@@ -116,7 +116,7 @@ export const FIELDS: Record<string, Field> = {
   /** In the configuration that it follows. */
   voters: count((node) => node.conf.voters.length),
   starts: count((node) => node.incarnation),
-  /** Of its etcd server; 0 without one. */
+  /** The revision of the node's etcd server; 0 without one. */
   revision: count((node) => node.server?.revision ?? 0),
   /** The etcd cluster whose data it has: 1 for the first, and one more for each restore or new bootstrap. */
   cluster: count((node) => node.cluster ?? 0),

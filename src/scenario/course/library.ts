@@ -5,7 +5,7 @@ import { TEXTS } from './texts.ts';
 export const COURSE_KINDS = ['lessons', 'challenges', 'misconceptions'] as const;
 export type CourseKind = (typeof COURSE_KINDS)[number];
 
-/** What can be opened: a file of the course, or an exercise by its number, or a user's own lesson. */
+/** Identifies an item to open: a file of the course, an exercise by its number, or a user's own lesson. */
 export interface CourseId {
   readonly id: string;
   readonly kind: CourseKind | 'practice';

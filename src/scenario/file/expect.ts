@@ -16,7 +16,7 @@ import { FileTrouble } from './problem.ts';
 export type WhoIs = (ref: NodeRef) => NodeId;
 export interface Claim {
   (frame: Frame, who: WhoIs): boolean;
-  /** Of a claim about logs: the true answer, with its reason. */
+  /** Returns the true answer and its reason. Only claims about logs have it. */
   readonly explain?: (frame: Frame, who: WhoIs) => ClaimResult['reason'];
 }
 

@@ -60,7 +60,7 @@ export interface Expectation {
   /** Where it came true; where it was given up, if it did not. */
   readonly frame: FrameNumber;
   readonly time: VirtualTime;
-  /** Of a claim about logs that failed: the true answer. */
+  /** The true answer, if a claim about logs failed. */
   readonly reason?: { readonly en: string; readonly zh: string };
 }
 

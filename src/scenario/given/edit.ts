@@ -35,7 +35,7 @@ export function editLogs(logs: GivenLogs, edit: LogsEdit): GivenLogs | undefined
     : undefined;
 }
 
-/** A leader runs in a term and has voted for itself. Its indexes start anew if they no longer fit its log or the nodes' numbers. */
+/** A leader runs in a term and has voted for itself. Its indexes are reset if they no longer fit its log or the nodes' numbers. */
 function withValidLeader({ leader, ...row }: GivenRow, node: NodeId, isRenumbered: boolean): GivenRow {
   if (leader === undefined || row.down || row.term === 0 || ![0, node].includes(row.vote)) return row;
   const { length } = row.entries;

@@ -1,4 +1,4 @@
-/** Who can win the next election, and with whose votes. */
+/** Determines which nodes can win the next election, and with whose votes. */
 import type { EntryId, NodeId } from '#raft';
 import type { GivenLogs } from '#sim';
 import { compareEntries, lastEntryOf, logOf, nodeIdsOf, quorumOf, termLogsOf } from './model.ts';
@@ -14,7 +14,7 @@ export interface Candidacy {
   readonly quorum: number;
   /** The nodes that would vote for it, including itself. Empty if it is down. */
   readonly voters: readonly NodeId[];
-  /** What each node would answer, in the order of the rows. */
+  /** The answer that each node would give, in the order of the rows. */
   readonly answers: readonly VoteAnswer[];
 }
 

@@ -1,5 +1,5 @@
 /**
- * What becomes of an entry, over any number of later elections. The answer is exact and needs no search.
+ * Determines the fate of an entry over any number of later elections. The answer is exact and needs no search.
  *
  * The first leader that has an entry, and the first that lacks it, can be taken to win with the log that it has now. So it is enough to
  * know which nodes can ever do that. A node that cannot win now needs the logs that are ahead of its own to fall back, which happens when

@@ -136,7 +136,7 @@ function termFlawsOf(logs: GivenLogs): readonly Flaw[] {
   return [...pairFlawsOf(logs, twoLeadersOf), ...own];
 }
 
-/** What the logs show of each term that has entries, in ascending order. */
+/** Returns the leader's log, as far as the logs show it, for each term that has entries, in ascending order of term. */
 export function leadershipsOf(logs: readonly TermLog[]): readonly Leadership[] {
   const terms = [...new Set(logs.flat())].sort((a, b) => a - b);
   return terms.map((term) => {

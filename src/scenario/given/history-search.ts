@@ -206,7 +206,7 @@ export class HistorySearch {
             const widened = narrowed.map((set, at) => (voters[at] && end !== undefined ? this.#beforeAppends(set, end) : set));
             return widened.with(candidate - 1, own & ~this.#behind(log));
           });
-        // Of two ways that allow the voters the same logs, the first allows the candidate more.
+        // If two ways allow the voters the same logs, keep the first: it allows the candidate more logs.
         const differs = (next: readonly PositionSet[], at: number): boolean =>
           next.some((set, node) => voters[node] && set !== granted[at - 1]?.[node]);
         return granted.filter((next, at) => differs(next, at) && !next.includes(0n)).toReversed();

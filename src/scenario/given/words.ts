@@ -28,13 +28,13 @@ export class Explainer {
     return this.#words.list(nodes.map((node, at) => (labels[at] === undefined ? this.#words.nodes([node]) : `(${labels[at]})`)));
   }
 
-  /** Who can win the next election. */
+  /** Returns the text that says which nodes can win the next election. */
   electable(): string {
     const winners = candidaciesOf(this.#logs).flatMap(({ node, canWin }) => (canWin ? [node] : []));
     return winners.length === 0 ? this.#noQuorum() : this.#join(this.#words.electable(this.names(winners)));
   }
 
-  /** Who votes for a node, and why the others do not. */
+  /** Returns the text that says which nodes vote for a candidate, and why the others do not. */
   candidacy({ down, canWin, voters, quorum, answers, node }: Candidacy): string {
     const words = this.#words;
     if (down) return this.#join(words.isDown(this.names([node])));

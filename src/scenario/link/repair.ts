@@ -12,7 +12,7 @@ const SEGMENT = /(?:mark|bp)=(?:[^&?]|\?(?![\w-]+=))*|[^&?]+/g;
 const BREAKS = /[\s+\u00ad\u200b-\u200f\u2060][\s>]*/g;
 const LINE_BREAKS = /(?:%0D%0A|%0A|\r?\n)(?:(?:%3E|>)(?:%20| )?)*/gi;
 const BREAK_IN_ESCAPE = /(%[\dA-F]?)(?:%20|%0D|%0A|%3E|[\s>])+/gi;
-/** What remains of `&amp;` or `&#38;` after splitting at `&`. */
+/** Matches the remainder of `&amp;` or `&#38;` after splitting at `&`. */
 const ENTITY = /^(?:amp;|#0*38;|#x26;)+/i;
 const MAX_ENCODINGS = 4;
 

@@ -1,4 +1,4 @@
-/** What commands do to links, and to the messages that are on them. */
+/** Tests the effects of commands on links and on the messages in flight. */
 import { describe, expect, test } from 'vitest';
 import { type MessageType, message } from '#raft';
 import type { Command } from '../command.ts';

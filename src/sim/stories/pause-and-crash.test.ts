@@ -1,4 +1,4 @@
-/** What happens to timers, messages and disk work while a node is paused or down. */
+/** Tests the handling of timers, messages and disk work while a node is paused or down. */
 import { describe, expect, test } from 'vitest';
 import { allAgree, type Cluster, cluster, hasLeader } from '../cluster.testkit.ts';
 import type { Frame } from '../frame.ts';

@@ -8,7 +8,7 @@ import { useSession, useSessionState } from '../session-context.tsx';
 import { analyse } from './analysis.ts';
 import { runRequest } from './open-draft.ts';
 
-/** What `lastCommonFrame` returns for the same run, and for runs with different clusters or seeds. */
+/** The values that `lastCommonFrame` returns for the same run, and for runs with different clusters or seeds. */
 export const SAME_RUN = Number.MAX_SAFE_INTEGER;
 export const OTHER_RUN = -1;
 

@@ -1,4 +1,4 @@
-/** What the buttons of the scene list do to a draft. Each tool works on the current text, even if its analysis is not shown yet. */
+/** The draft edits behind the scene list's buttons. Each tool works on the current text, even if its analysis is not shown yet. */
 import { useRef, useState } from 'react';
 import {
   addCard,

@@ -1,4 +1,4 @@
-/** What a key does in the editor's grid. Typing a row works as in a file: digits are a term, and a space ends it. */
+/** Maps keys to their effects in the editor's grid. Typing a row works as in a file: digits are a term, and a space ends it. */
 import type { LogsEdit } from '#scenario';
 import type { GivenLogs } from '#sim';
 import type { Place } from './use-editor.ts';

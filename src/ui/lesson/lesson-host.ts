@@ -1,4 +1,4 @@
-/** What a feature that opens a lesson, such as homework or a preview, is told about it and may change. */
+/** The callbacks and options for a feature that opens a lesson, such as homework or a preview. */
 import type { Question, Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
 

@@ -15,7 +15,7 @@ import { looksLikeHomework, openHomework } from '../homework-entry.tsx';
 import { features } from '../installed-features.ts';
 import { linkInText } from './link-file.ts';
 
-/** What the user opened, with folders and archives expanded. */
+/** The files that the user opened, with folders and archives expanded. */
 export interface Opening extends Input {
   /** For reading the files again in a worker, or with another signal. */
   readonly sources: readonly Source[];

@@ -1,7 +1,7 @@
 import type { ClusterSetup, PropertyName } from '#sim';
 import type { FirstPageCatalogue } from '#view/text';
 
-/** What `Monitors` checks of a Raft program: Figure 3, and the promises to clients whose reads go through the log. */
+/** The properties that `Monitors` checks for a Raft program: Figure 3, and the guarantees for clients that read through the log. */
 const OF_PROGRAMS: readonly PropertyName[] = [
   'election-safety',
   'leader-append-only',

@@ -1,4 +1,4 @@
-/** What each cluster's log did to its store, and what was typed and printed. It is gathered from the frames as the run grows. */
+/** Collects the effects of each cluster's log on its store, and terminal input and output, from the frames as the run grows. */
 import type { NodeId } from '#raft';
 import { type Frame, type FrameNumber, nodeOf, stillTrue } from '#sim';
 import { ClusterHistory } from './cluster-history.ts';

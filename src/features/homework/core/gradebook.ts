@@ -52,7 +52,7 @@ export class Gradebook {
     return keyed.sort((a, b) => (a.order < b.order ? -1 : 1)).map(({ result }) => result);
   }
 
-  /** Of several results with one student id, the first that is added counts. The assignment's own file is passed over. */
+  /** Grades a result. Only the first result added for each student id counts. The assignment's own file is skipped. */
   async add(received: Received): Promise<void> {
     const rejection = await this.#grade(received);
     if (rejection !== undefined) this.rejected.push(rejection);

@@ -1,5 +1,5 @@
 /**
- * What homework stores in the browser. Every value is an assignment or a result in its versioned file format.
+ * Browser storage for homework. Every value is an assignment or a result in its versioned file format.
  *
  *   localStorage    flotilla/homework/draft                      the lecturer's assignment in progress, which may have no items
  *                   flotilla/homework/previous-draft             the draft that it replaced

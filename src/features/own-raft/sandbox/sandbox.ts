@@ -28,7 +28,7 @@ export interface SourceProblem {
 export type OpenedSandbox = { readonly answer: Connection; readonly problem?: undefined } | { readonly problem: SourceProblem };
 
 /**
- * Runs inside the sandbox, and returns the function that answers a line. The program's module is evaluated anew at each start, and the
+ * Runs inside the sandbox, and returns the function that answers a line. The program's module is evaluated again at each start, and the
  * global object is frozen, so that no variable survives a crash or is shared between nodes.
  */
 const GUEST = `(function (hostModule, programModule) {

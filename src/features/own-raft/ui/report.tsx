@@ -1,4 +1,4 @@
-/** What Run and Check have found: the stages, a problem with the source, and the verdict on the open run. */
+/** Shows the results of Run and Check: the stages, a problem with the source, and the verdict on the open run. */
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';

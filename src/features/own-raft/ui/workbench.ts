@@ -27,7 +27,7 @@ export function isPaperVariant(id: string): boolean {
   return id === PAPER || id.endsWith(`-${PAPER}`) || ruleChangeOf(id) !== undefined;
 }
 
-/** What a click on Run or Check has led to. */
+/** The progress and outcome of one click on Run or Check. */
 export interface Attempt {
   /** The program, and its source at that click. */
   readonly id: string;

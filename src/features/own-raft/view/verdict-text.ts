@@ -13,7 +13,7 @@ export interface VerdictText {
   readonly rule: string;
   /** The place of the rule in the paper. */
   readonly source?: string;
-  /** What was found and what was expected. */
+  /** The actual and the expected values. */
   readonly values?: string;
 }
 

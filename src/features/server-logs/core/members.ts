@@ -224,7 +224,7 @@ function idsIn(streams: readonly Stream[], names: Names): ReadonlySet<MemberId> 
 /** What one member wrote of a stream. */
 interface Share extends Pick<Stream, 'file' | 'facts' | 'moments' | 'hasZone'> {
   readonly writer: string;
-  /** What the wrappers call the writer. */
+  /** The writer's name according to the wrappers. */
   readonly wrapper: string;
   /** No line says who wrote it. */
   readonly isNameless?: boolean;

@@ -10,7 +10,7 @@ import { readPairs, readText, readZap } from './read/record.ts';
 export interface Quote {
   readonly first: number;
   readonly lines: readonly string[];
-  /** What the requested line says, without its wrappers, time and source location. */
+  /** The content of the requested line, without its wrappers, time and source location. */
   readonly record: string;
 }
 

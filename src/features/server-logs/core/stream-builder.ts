@@ -3,10 +3,10 @@ import { countOf, type Fact, type Statement, untilOf } from './facts.ts';
 import type { OpenLine } from './read/open-line.ts';
 import { MILLISECOND, type Micros, SECOND } from './time.ts';
 
-/** What one writer wrote in one file, oldest first. */
+/** The output of one writer in one file, oldest first. */
 export interface Stream {
   readonly file: number;
-  /** What the wrappers call the writer, as words; '' where they name none. */
+  /** The writer's name according to the wrappers, as words; '' where they name none. */
   readonly writer: string;
   readonly facts: readonly Fact[];
   /** When it wrote anything at all, to 50 ms. */

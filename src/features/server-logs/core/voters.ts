@@ -1,4 +1,4 @@
-/** Who votes, and since when. Every start logs the whole history of the membership again; only what comes after that is news. */
+/** Tracks the set of voters over time. Every start logs the whole membership history again; only later changes are new. */
 import type { Fact, FactOf } from './facts.ts';
 import type { Member, Members } from './members.ts';
 import { MILLISECOND, type Micros } from './time.ts';

@@ -1,4 +1,4 @@
-/** What was read from each file, and which files were skipped. */
+/** Shows a summary of each file that was read, and lists the skipped files. */
 import { useWords } from '#ui/feature-text.ts';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';

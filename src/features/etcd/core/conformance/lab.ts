@@ -31,7 +31,7 @@ export const RECORDED_CLUSTER: ClusterSetup = {
 /** Milliseconds after which a wait is taken to be endless. */
 const PATIENCE = 600_000;
 
-/** What a command line has printed so far. */
+/** A typed command line and its output so far. */
 export interface Typed {
   readonly node: NodeId;
   readonly job: number;

@@ -17,7 +17,7 @@ export interface Founder {
   readonly peerUrls: readonly string[];
 }
 
-/** What a data directory records about its member. */
+/** The member's identity and initial membership, as recorded in its data directory. */
 export interface Membership extends Omit<DataIdentity, 'directory'> {
   readonly clusterId: string;
   /** The configuration at index 0. */

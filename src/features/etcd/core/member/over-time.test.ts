@@ -93,7 +93,7 @@ test('a lease outlives its leader, and is then gone everywhere with its keys', (
   lab.elapse(8_000);
   lab.crash(1);
   lab.elapse(6_000);
-  // Ten seconds after its grant nobody has ended it: the new leader began to count anew.
+  // Ten seconds after its grant nobody has ended it: the new leader restarted the lease's countdown.
   expect(call(lab, 2, get('a')).count).toBe(1);
   lab.elapse(10_000);
   lab.act({ type: 'restart', node: 1 });

@@ -1,4 +1,4 @@
-/** What the readers of a real etcd's files share: random access, progress and errors. */
+/** Shared definitions for the readers of a real etcd's files: random access, progress and errors. */
 
 export interface ReadableFile {
   /** Without folders. */

@@ -32,7 +32,7 @@ export interface KeyQuery {
 }
 
 export interface ListedKey extends KeyValue {
-  /** Of the whole value. */
+  /** The size of the whole value. */
   readonly valueSize: number;
 }
 

@@ -195,7 +195,7 @@ class Gathered implements RealLog {
   isShortened = false;
   bytes = 0;
   private readonly applied: number;
-  /** Of the data of `entries`. */
+  /** The total size of the data in `entries`. */
   private keptBytes = 0;
   private crc = 0;
   private state: RealState = { term: 0, vote: 0n, commit: 0 };

@@ -13,7 +13,7 @@ import { SHORTEST_TTL } from './replay.ts';
 /** The most keys, and the most bytes of keys and values, that are loaded. */
 export const MAX_LOADED = { keys: 100_000, bytes: 64 * 1_048_576 } as const;
 
-/** What entries can read or change. */
+/** The keys and leases that entries can read or change. */
 interface Footprint {
   readonly keys: Span[];
   /** Keys whose values matter: they are compared, or kept by a put. */

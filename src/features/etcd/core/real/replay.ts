@@ -39,7 +39,7 @@ export interface Step extends EntryId {
   /** Empty unless the entry comes after the run's `base`. */
   readonly changes: readonly Change[];
   readonly refused: EtcdError | undefined;
-  /** Of the store after this entry; valid from the run's `base` on. */
+  /** The revision of the store after this entry; valid from the run's `base` on. */
   readonly revision: number;
   readonly compacted: number;
 }

@@ -26,7 +26,7 @@ export function shortLine(line: string, problem: ProgramProblem): string {
   return problem.kind === 'not-json' ? problem.text : line;
 }
 
-/** What an output line is checked against. */
+/** The context against which an output line is checked. */
 export interface OutputContext {
   readonly input: ProgramInput;
   readonly peers: readonly NodeId[];

@@ -27,7 +27,7 @@ const TIMERS_AT_ONCE = 100;
 const decoder = new TextDecoder();
 
 export class ProgramProcess {
-  /** What a restart would find. */
+  /** The persistent state that a restart would load. */
   saved: SavedState;
   readonly timers: Timers;
   readonly #config: NodeConfig;
@@ -41,7 +41,7 @@ export class ProgramProcess {
   readonly #pending = new Set<number>();
   #state: ProgramState;
   #applied: Index = 0;
-  /** What the last delta described; undefined before the first. */
+  /** The state that the last delta described; undefined before the first. */
   #shown: { readonly state: ProgramState; readonly saved: SavedState; readonly votes: NodeDelta['votes'] } | undefined;
 
   constructor(config: NodeConfig, start: NodeInput & { type: 'start' }, saved: SavedState, out: Outbox, given?: GivenVolatileState) {

@@ -11,10 +11,10 @@ export const FIRST_STAGE_WITH_CRASHES = 4;
 /** The most events of one run. */
 export const EVENT_LIMIT = 60_000;
 
-/** What the checker of histories may visit for one key. */
+/** The maximum number of configurations that the linearizability checker visits for one key. */
 const CONFIGURATIONS = 200_000;
 
-/** What is being checked. */
+/** The program to check, with its cluster and options. */
 export interface Subject {
   readonly program: Program;
   /** The cluster that each run varies. It must have `algorithm`. */

@@ -66,7 +66,7 @@ export function departure(rule: RuleId, field: string, found: unknown, expected:
   return { rule, field, found: String(found), expected: String(expected) };
 }
 
-/** What the referee remembers of one node in its current term and role. */
+/** The referee's record of one node in its current term and role. */
 export interface TermRecord {
   /** The peers that granted their vote. True if the reply also carried the current term. */
   readonly votes: Map<NodeId, boolean>;
@@ -77,7 +77,7 @@ export interface TermRecord {
   readonly since: { readonly clock: number; readonly frame: number };
 }
 
-/** What the referee remembers of one process. */
+/** The referee's record of one process. */
 export interface ProcessRecord {
   readonly peers: readonly NodeId[];
   term: TermRecord;

@@ -1,4 +1,4 @@
-/** What is known about the line that is being read: who wrote it, when, and whether it is etcd's. */
+/** The state of the line that is being read: its writer, its time, and whether it is etcd's. */
 import { MINUTE, type Micros, SECOND, Stamp, withYear } from '../time.ts';
 
 const QUARTER = 15 * MINUTE;
@@ -6,7 +6,7 @@ const MAX_WRITER = 200;
 
 const quarters = (span: Micros): Micros => QUARTER * Math.round(span / QUARTER);
 
-/** What a prefix says besides its times. */
+/** The information in a prefix other than its times. */
 export interface Origin {
   readonly writer: string;
   readonly program: string | undefined;
@@ -16,7 +16,7 @@ export interface Origin {
 /** One object serves all lines of a file. */
 export class OpenLine {
   text = '';
-  /** What the wrappers call the writer, as words: a host, a pod, a member of a test. */
+  /** The writer's name according to the wrappers, as words: a host, a pod, a member of a test. */
   writer = '';
   /** The program that syslog or the journal names. */
   program = '';

@@ -8,7 +8,7 @@ import type { Fields } from './zap.ts';
 /** The key of a nested value is a dotted path. */
 export type Pair = readonly [key: string, value: string];
 
-/** What a key may stand for. Where several keys have the same role, the earlier pattern wins. */
+/** The roles that a key can have. Where several keys have the same role, the earlier pattern wins. */
 const ROLES = [
   ['message', /(?:^|\.)msg$/],
   ['message', /^@?message$/i],

@@ -79,7 +79,7 @@ const NOISE =
   /^(?:[\d.]{0,30}(?<!\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|[\da-f-]{20,}|\W{1,9}|std(?:out|err)|[A-Z]{1,4}|Mon|Tue|Wed|Thu|Fri|Sat|Sun|pod|raft|rafthttp|etcdserver|etcdmain|embed|wal)$/;
 
 const MAX_CACHED = 1_000;
-/** What may stand between the level and the source location in a record's own header: the name of the logger. */
+/** Matches the text allowed between the level and the source location in a record's own header: the name of the logger. */
 const LOGGER = /^\W{0,9}(?:raft|etcd[\w-]{0,20})?\W{0,9}$/;
 
 /** Notes the time, the writer, the program and the level that the prefix gives. */

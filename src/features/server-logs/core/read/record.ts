@@ -224,7 +224,7 @@ function noteFields(line: OpenLine, fields: Fields): void {
   }
 }
 
-/** What a structured record states. Compact JSON is passed as text, because the fields of most lines are never needed. */
+/** Returns a structured record's statements. Compact JSON is passed as text, because the fields of most lines are never needed. */
 function recordStatements(line: OpenLine, message: string, source: Fields | string): readonly Spoken[] {
   const raft = raftStatement(message);
   if (raft === undefined && !line.isFatal && !ZAP_MESSAGES.has(message)) return NOTHING;

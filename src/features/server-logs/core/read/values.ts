@@ -108,15 +108,15 @@ export function hostOf(address: string): string {
 
 export const settings = (some: Partial<Settings>): Statement => ({ type: 'settings', settings: { cluster: new Map(), ...some } });
 
-/** What etcd writes when it stops because its write-ahead log is damaged. */
+/** Matches the messages that etcd writes when it stops because its write-ahead log is damaged. */
 export const WAL_DAMAGE =
   /(?<!snap: )crc mismatch|wal: (?:max entry size limit exceeded|file not found|slice bounds out of range|snapshot not found)/;
 
-/** What etcd and bbolt write when they stop because the database is damaged or missing. */
+/** Matches the messages that etcd and bbolt write when they stop because the database is damaged or missing. */
 export const DATABASE_DAMAGE =
   /failed to recover v3 backend|recovering backend from snapshot error|failed to find database snapshot file|does not match with snapshot|of the backend is missing|invalid database|checksum error|file size too small|freepages: failed|already freed|invalid page type|invalid freelist page|[Pp]age expected to be|cannot find rev|failed to find revision pair/;
 
-/** What the operating system reports when a disk fails or is full. */
+/** Matches the errors that the operating system reports when a disk fails or is full. */
 export const DISK_FAILURE = /input\/output error|read-only file system|no space left on device/;
 
 /** Whether a message without a level, as in the journal of etcd 3.3, is one with which etcd stops. */
