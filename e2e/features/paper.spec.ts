@@ -1,6 +1,8 @@
 /** The paper's algorithm in the page: a new cluster, its rules beside the stage, and changing one. */
+import { decodeLink, runScenario } from '#scenario';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
 const SLOW = { timeout: 300_000 };
@@ -26,17 +28,20 @@ test("a new cluster runs the paper's algorithm in its workers, and keeps its log
   await button(page, 'Play').click();
   await expect(cluster.leader()).toHaveCount(1, SLOW);
   await cluster.pause();
-  await page.locator('[data-act="write"]').first().click();
-  await button(page, /^Crash the leader/).click();
-  await cluster.pause();
-  await page.locator('[data-act="restart"]').first().click();
-  await cluster.pause();
-  await cluster.settled();
+  for (const act of ['write', 'crash', 'restart']) {
+    const before = await cluster.frame();
+    await page.locator(`[data-act="${act}"]`).first().click();
+    await expect.poll(() => cluster.frame()).toBeGreaterThan(before);
+    await cluster.settled();
+  }
   expect(page.workers().length).toBeGreaterThan(0);
-  const hash = await cluster.hash();
+  const [frame, hash] = [await cluster.frame(), await cluster.hash()];
+  const { scenario } = decodeLink(await cluster.share(), () => undefined).value;
+  expect(scenario.acts.map(({ command }) => command.type)).toEqual(['request', 'crash', 'restart']);
+  expect(runScenario(scenario, frame, { program: await loadPrograms() }).last.hash.toString(16)).toBe(hash);
   await page.reload();
   await cluster.settled();
-  expect(await cluster.hash()).toBe(hash);
+  expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, hash]);
 });
 
 test('the commit rule is changed, and the violation is stepped through in a fresh profile', async ({ page, browser }) => {
@@ -55,8 +60,8 @@ test('the commit rule is changed, and the violation is stepped through in a fres
 
   await button(page, 'Change this rule').click();
   await expect(page.locator('.cm-activeLine')).toContainText('advanceCommitIndex()');
-  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'End', 'Shift+Home']) await page.keyboard.press(key);
-  await page.keyboard.insertText('if (this.isMajority(copies)) this.commitIndex = index;');
+  await page.locator('.cm-line', { hasText: 'this.termAt(index) === this.currentTerm' }).click({ clickCount: 3 });
+  await page.keyboard.insertText('if (this.isMajority(copies)) this.commitIndex = index;\n');
   await button(page, 'Is it still correct?').click();
   await expect(verdict(page)).toContainText(/Leader Completeness is violated in step \d+/i, SLOW);
   const step = Number(/in step (\d+)/.exec(await verdict(page).innerText())?.[1]);

@@ -10,14 +10,16 @@ const ASSETS = join(resolve(import.meta.dirname, '../..', process.env.E2E_DIST ?
 
 /**
  * Every file that the build has made for later: all but what the page names itself, workers, the languages not read here, what writes films, and
- * what only clusters of another kind need (many Raft groups, etcd servers and their logs).
+ * what only clusters of another kind need (many Raft groups, etcd servers and their logs, Raft programs and their sandbox).
  */
 async function laterParts(page: Page): Promise<readonly string[]> {
   const html = await (await page.request.get('./')).text();
   return readdirSync(ASSETS).filter(
     (file) =>
       /\.(js|css)$/.test(file) &&
-      !/^(worker|search-worker|history-worker|zh|worker-room|src|multi-raft-engine|machine|program|raft|log-link)-|-worker-/.test(file) &&
+      !/^(worker|search-worker|history-worker|zh|worker-room|src|multi-raft-engine|machine|program|raft|log-link|algorithm|emscripten|ffi|module)-|-worker-/.test(
+        file,
+      ) &&
       !html.includes(file),
   );
 }

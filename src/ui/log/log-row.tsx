@@ -16,7 +16,7 @@ import styles from './log-grid.module.css';
 import { cellId } from './use-walk.ts';
 
 /** Only the Logs view draws it, so it is no part of the first page. */
-const LogProgress = later(async () => (await import('./log-progress.tsx')).LogProgress, 'nowhere');
+const LogProgress = later(async () => (await import('./log-marks.ts')).LogProgress, 'nowhere');
 
 interface LogRowViewProps {
   readonly gridId: string;

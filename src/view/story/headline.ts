@@ -23,6 +23,8 @@ export function headline(text: FirstPageCatalogue, moment: Moment, frameAt: (num
     case 'violation':
       return first.property === undefined ? '' : words.violation(first.property, text.screen.property[first.property]);
     case 'win':
+      // A row of given logs can start as the leader, without an election.
+      if (frameAt(first.frame).event.type === 'boot') return words.startsAsLeader(node);
       return other > 0 ? words.twoLeaders(node) : words.win(node, first.have, first.of);
     case 'vote':
       return votes(text, shown, ids, frameAt(cursor));

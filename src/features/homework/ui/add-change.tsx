@@ -24,7 +24,13 @@ export function AddChange(): ReactNode {
   const add = (): void => {
     if (builtIn === undefined) addOwn(own.text.trim(), own.link, own.outcome);
     else
-      addItem({ type: 'change', text: builtIn.en[1], zh: builtIn.zh[1], outcome: builtIn.outcome, link: `?tab=own-raft&exercise=${id}` });
+      addItem({
+        type: 'change',
+        text: builtIn.en[1],
+        zh: builtIn.zh[1],
+        outcome: builtIn.outcome,
+        link: `?layout=lab&tab=own-raft&exercise=${id}`,
+      });
   };
   return (
     <div className={styles.row}>

@@ -24,7 +24,7 @@ export function CourseSection({ onClose }: { readonly onClose: () => void }) {
           <li key={id}>
             <a
               className={styles.line}
-              href={`?tab=own-raft${query}`}
+              href={`?layout=lab&tab=own-raft${query}`}
               onClick={(event) => {
                 if (event.ctrlKey || event.metaKey || event.shiftKey) return;
                 event.preventDefault();

@@ -26,6 +26,7 @@ export const STORY_EN = {
     violation: (name: PropertyName, called: string) => BROKEN[name] ?? `Violated: ${called}`,
     win: (node: NodeId, have: number, of: number) =>
       of === 1 ? `Node ${node}, the only voter, becomes leader` : `Node ${node} wins after counting ${have} of ${of} votes`,
+    startsAsLeader: (node: NodeId) => `Node ${node} starts as the leader`,
     twoLeaders: (node: NodeId) => `Two leaders: node ${node} has the higher term`,
     crash: (ids: readonly NodeId[]) => nodes(ids, 'crashes', 'crash'),
     leaderCrash: (node: NodeId) => `The leader, node ${node}, crashes`,

@@ -22,6 +22,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
   headline: {
     violation: (name, called) => BROKEN[name] ?? `违反：${called}`,
     win: (node, have, of) => (of === 1 ? `节点 ${node} 成为领导者：它是唯一的投票成员` : `节点 ${node} 收到 ${of} 票中的 ${have} 票后当选`),
+    startsAsLeader: (node) => `节点 ${node} 以领导者身份启动`,
     twoLeaders: (node) => `两个领导者：节点 ${node} 的任期更高`,
     crash: (ids) => `${nodes(ids)}宕机`,
     leaderCrash: (node) => `领导者节点 ${node} 宕机`,
