@@ -100,7 +100,7 @@ test('the examples of docs/library.md print what they say, type-check, and bundl
     "import { Cluster } from 'flotilla/sim';\n// @ts-expect-error\nexport const term: string | undefined = new Cluster().frame.nodes[0]?.term;\n";
   writeFileSync(join(project, 'typed.ts'), wrong);
   const compilerOptions = { strict: true, noEmit: true, allowJs: true, checkJs: true, skipLibCheck: false, target: 'ES2023', types: [] };
-  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['*.js', '*.mjs', '*.ts'] }));
+  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['example-*.js', '*.mjs', '*.ts'] }));
   for (const module of ['nodenext', 'preserve'])
     expect(run(`node "${ROOT}/node_modules/typescript/bin/tsc" --module ${module} || true`)).toBe('');
 

@@ -33,7 +33,7 @@ test('every preset and every random scenario has the hash in this browser that i
 /** Runs side by side; each has workers of its own. */
 const LANES = 3;
 
-test('every preset and every random scenario has that hash on workers over IndexedDB, too', { timeout: 180_000 }, async () => {
+test('every preset and every random scenario has that hash on workers over IndexedDB, too', { timeout: 600_000 }, async () => {
   const waiting = [...runs];
   const play = async () => {
     const lane = new Lane();

@@ -22,6 +22,10 @@ test('every drawn cell shows what its own node knows, in rows that keep the node
     const host = document.body.appendChild(document.createElement('div'));
     const root = createRoot(host);
     flushSync(() => root.render(createElement(SessionContext, { value: session }, createElement(LogsView))));
+    // The columns with the commit index and the progress load on demand.
+    await expect
+      .poll(() => host.querySelector('[role="row"][data-of]')?.lastElementChild?.children.length, { timeout: 30_000 })
+      .toBeGreaterThan(2);
     for (const frame of frames) {
       flushSync(() => session.seek(frame.number));
       const rows = [...host.querySelectorAll('[role="row"][data-of]')];

@@ -16,7 +16,7 @@ export function PaperBanner(): ReactNode {
       <p className={styles.words}>
         <strong>{isChanged ? screen.cluster.changedPaperName : screen.cluster.paperName}</strong>
       </p>
-      <Button kind="plain" className={styles.show} data-needs-page="" onClick={() => openTab(editor?.id ?? 'rules')}>
+      <Button kind="plain" className={styles.show} data-needs-page="" data-low="" onClick={() => openTab(editor?.id ?? 'rules')}>
         {rulebook.banner.show}
       </Button>
     </section>
