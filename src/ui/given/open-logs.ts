@@ -47,7 +47,11 @@ export function openExampleLogs(session: Session, words: EditorWords): Promise<v
   leaveLesson();
   return openEditor(
     session,
-    scenarioWithLogs({ version: 1, name: '', seed: 1, cluster: { ...NEW_CLUSTER, algorithm: 'paper' }, acts: [] }, logsOfTerms(EXAMPLE), words),
+    scenarioWithLogs(
+      { version: 1, name: '', seed: 1, cluster: { ...NEW_CLUSTER, algorithm: 'paper' }, acts: [] },
+      logsOfTerms(EXAMPLE),
+      words,
+    ),
   );
 }
 
