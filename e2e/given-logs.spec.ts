@@ -11,6 +11,7 @@ async function editFromRun(page: Page): Promise<ClusterPage> {
   await cluster.open('#leader-crash?step=60&view=logs', 'learn');
   await cluster.button('Edit these logs').click();
   await expect(editor(page)).toBeVisible();
+  await expect(page.locator('[data-part="sentence"]')).toBeHidden();
   return cluster;
 }
 
@@ -62,6 +63,7 @@ test('pasted rows get their answers, survive a reload, and "Show me" overwrites 
   await expect(cluster.button('Node 1, index 2, term 2, safe')).toBeVisible();
   await cluster.button('Run').click();
   await expect(editor(page)).toBeHidden();
+  await expect(page.locator('[data-part="sentence"]')).toBeVisible();
   await cluster.elect();
   expect([1, 2, 3]).toContain(await cluster.leaderId());
 });
