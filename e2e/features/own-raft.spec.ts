@@ -79,7 +79,11 @@ test('typed keys go to the editor, the draft survives a reload, and a link with 
 }) => {
   const author = await (await browser.newContext()).newPage();
   await open(author);
-  await author.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  // The browser refuses both ways to copy, so the panel shows the link.
+  await author.evaluate(() => {
+    Object.defineProperty(navigator, 'clipboard', { value: undefined });
+    document.execCommand = () => false;
+  });
   await write(author, VOTES_TWICE);
   await button(author, 'Check').click();
   await expect(verdict(author)).toBeVisible(SLOW);

@@ -6,6 +6,8 @@ import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
+import { copyText } from '#ui/share/copy.ts';
+import { addressOf } from '#ui/share/moment.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import styles from './panel.module.css';
 import { selectedSource, sourceOfRun, useWorkbench } from './workbench.ts';
@@ -27,13 +29,9 @@ export function Share() {
     const scenario = withSource(session.portableScenario(), included);
     const fragment = await encodeLink({ scenario, step: session.store.getState().cursor }, () => undefined);
     if (fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT) return setResult({ of: setup, text: words.tooLong });
-    const link = new URL(fragment, new URL('.', location.href)).href;
-    try {
-      await navigator.clipboard.writeText(link);
-      setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode });
-    } catch {
-      setResult({ of: setup, text: words.copyByHand, link });
-    }
+    const link = addressOf(fragment, {});
+    if (await copyText(link)) setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode });
+    else setResult({ of: setup, text: words.copyByHand, link });
   };
   const shown = result?.of === setup ? result : undefined;
   return (
