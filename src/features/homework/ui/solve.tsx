@@ -1,10 +1,10 @@
 /** The student's view of an assignment: the id, the items, and the result to hand in. */
-import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { showInstead } from '#ui/instead.ts';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
 import { leaveLesson } from '#ui/open-lesson.ts';
-import type { Assignment, Mark, Result, Section, Worksheet } from '../core/index.ts';
+import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
@@ -85,31 +85,9 @@ function Work({ sheet, onReturn }: { readonly sheet: Worksheet; readonly onRetur
             {at + 1}. {sectionTitle(all, section)}
           </h2>
           <LessonRow sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} onReturn={onReturn} />
-          {section.tasks.map(
-            (task) =>
-              task.type === 'change' && (
-                <ChangeTask
-                  key={`${work.student} ${task.key}`}
-                  task={task}
-                  answer={work.answers[task.key]}
-                  onAnswer={(answer) => recordAnswer(sheet, task.key, answer)}
-                />
-              ),
-          )}
-          {section.tasks.map(
-            (task) =>
-              task.type === 'logs' && (
-                <LogTask
-                  key={`${work.student} ${task.key}`}
-                  sheet={sheet}
-                  task={task}
-                  student={work.student}
-                  answer={work.answers[task.key]}
-                  mark={markOf(task.key)}
-                  onAnswer={(answer) => recordAnswer(sheet, task.key, answer)}
-                />
-              ),
-          )}
+          {section.tasks.map((task) => (
+            <TaskForm key={`${work.student} ${task.key}`} sheet={sheet} task={task} work={work} mark={markOf(task.key)} />
+          ))}
         </section>
       ))}
       {marked !== undefined && (
@@ -124,6 +102,29 @@ function Work({ sheet, onReturn }: { readonly sheet: Worksheet; readonly onRetur
       )}
     </>
   );
+}
+
+interface TaskFormProps {
+  readonly sheet: Worksheet;
+  readonly task: Task;
+  readonly work: Result;
+  readonly mark: Mark | undefined;
+}
+
+/** Every task counts towards the score, so a new type of task does not compile until it has a case here. */
+function TaskForm({ sheet, task, work, mark }: TaskFormProps): ReactElement | null {
+  const answer = work.answers[task.key];
+  const onAnswer = (given: string): void => recordAnswer(sheet, task.key, given);
+  switch (task.type) {
+    case 'change':
+      return <ChangeTask task={task} answer={answer} onAnswer={onAnswer} />;
+    case 'logs':
+      return <LogTask sheet={sheet} task={task} student={work.student} answer={answer} mark={mark} onAnswer={onAnswer} />;
+    case 'choice':
+    case 'challenge':
+      // These are answered inside the lesson that `LessonRow` opens.
+      return null;
+  }
 }
 
 function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
