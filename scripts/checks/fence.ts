@@ -14,7 +14,20 @@ interface Rights {
   readonly may: readonly string[];
 }
 
-const UI = ['#input', '#view/', '#session', '#scenario', '#sim', '#raft', 'react', 'react-dom', 'zustand', 'zustand/react/shallow', 'd3'];
+const UI = [
+  '#input',
+  '#page/',
+  '#view/',
+  '#session',
+  '#scenario',
+  '#sim',
+  '#raft',
+  'react',
+  'react-dom',
+  'zustand',
+  'zustand/react/shallow',
+  'd3',
+];
 
 /** CodeMirror, for the editor and for the languages that its users define. */
 const EDITOR = ['@codemirror/', '@lezer/highlight'];
@@ -35,11 +48,12 @@ const RIGHTS: readonly Rights[] = [
   { of: /^session\/beside\/search-server\.ts$/, may: ['#node', '#proof', '#scenario', 'comlink'] },
   { of: /^session\/beside\//, may: ['#raft', '#sim', '#scenario', '#proof'] },
   { of: /^session\/machines\/worker-host\.ts$/, may: ['#raft', '#node', '#sim', '#scenario', 'comlink'] },
-  { of: /^session\//, may: ['#input', '#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
+  { of: /^session\//, may: ['#input', '#page/', '#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
+  { of: /^page\//, may: ['#scenario', 'react', 'valibot', 'zustand', 'zustand/vanilla'] },
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
-  { of: /^ui\/export\/film\.ts$/, may: ['#session', '#sim', 'mediabunny'] },
-  { of: /^ui\/(?:editor|create)\//, may: [...UI, ...EDITOR] },
+  { of: /^features\/export\/ui\/film\.ts$/, may: ['#session', '#sim', '#ui/', 'mediabunny'] },
+  { of: /^ui\/editor\//, may: [...UI, ...EDITOR] },
   // Through the layer's index, the worker would carry the simulator and every preset.
   { of: /^ui\/given\/history-worker\.ts$/, may: ['#scenario/possible', '#sim'] },
   { of: /^ui\//, may: UI },
@@ -74,7 +88,7 @@ const RIGHTS: readonly Rights[] = [
     ],
   },
   { of: /^library\//, may: [...PURE, '#view/'] },
-  { of: /^main\.tsx$/, may: ['#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
+  { of: /^main\.tsx$/, may: ['#page/', '#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
   { of: /^page-features\.ts$/, may: ['#features', '#programs'] },
   { of: /^worker\.ts$/, may: ['#wal', '#programs', 'comlink'] },
   { of: /^search-worker\.ts$/, may: ['#programs'] },

@@ -32,7 +32,7 @@ test('the tables list every shortcut with its action', () => {
 test('the table lists every key of Present', () => {
   const names: Readonly<Record<string, string>> = { ' ': 'Space', ArrowDown: '↓', ArrowUp: '↑' };
   // P is only kept from reaching the page.
-  const handled = matchesIn('src/ui/present/use-presenter-keys.ts', /case '(.+)':/g).filter((key) => key !== 'p');
+  const handled = matchesIn('src/features/present/ui/use-presenter-keys.ts', /case '(.+)':/g).filter((key) => key !== 'p');
   expect(codeIn(INTERFACE, 'Presenter key').toSorted()).toEqual(sortedSet(handled.map((key) => names[key] ?? written(key))));
 });
 
@@ -78,7 +78,7 @@ test('the examples of run parameters open whole', async () => {
 });
 
 test('the tables list every embed message', () => {
-  const [requests = '', events = ''] = readFileSync('src/ui/embed/wire.ts', 'utf8').split('export type EmbedEvent');
+  const [requests = '', events = ''] = readFileSync('src/features/embed/ui/wire.ts', 'utf8').split('export type EmbedEvent');
   const typesIn = (source: string): readonly string[] => [...source.matchAll(/readonly type: '(\w+)'/g)].map(([, type = '']) => type);
   expect(codeIn(EMBEDDING, 'Request')).toEqual(typesIn(requests));
   expect(codeIn(EMBEDDING, 'Event')).toEqual(typesIn(events));

@@ -1,5 +1,5 @@
 /** The features of the page. Each is a folder here and one line in list.ts. Only entry points import this module. */
-import type { Feature } from '#ui/feature.ts';
+import type { Feature, ScreenFeature } from '#ui/feature.ts';
 import * as LIST from './list.ts';
 
 export type { Feature, Label, Screen } from '#ui/feature.ts';
@@ -9,5 +9,6 @@ export { fetchPage, fetchScreen } from './screens.ts';
 type Listed = Extract<(typeof LIST)[keyof typeof LIST], Feature>;
 
 export type FeatureId = Listed['id'];
+export const ALL_FEATURES: readonly ScreenFeature[] = Object.values(LIST);
 /** The features that have a panel. */
-export const FEATURES: readonly Feature<FeatureId>[] = Object.values<object>(LIST).filter((each): each is Listed => !('isPage' in each));
+export const FEATURES: readonly Feature<FeatureId>[] = Object.values<object>(LIST).filter((each): each is Listed => 'dock' in each);

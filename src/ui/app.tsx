@@ -1,26 +1,32 @@
 /** The laboratory page: the workspace with its top bar and transport, the dialogs, and Present. */
+
 import { Suspense, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Session } from '#session';
-import { setCreating, useCreating } from './creating.ts';
-import { useInstead } from './instead.ts';
-import { later, loadRestSoon } from './later.ts';
+import { features } from './installed-features.ts';
 import { setLayout, useLayout } from './layout/layout.ts';
 import { Workspace } from './layout/workspace.tsx';
-import { useLesson } from './open-lesson.ts';
-import { openDialog, usePageDialog } from './page-dialogs.ts';
-import { usePresenting } from './presenting.ts';
+import { lazy, loadRestSoon } from './loading/lazy.ts';
 import { Shell } from './shell.tsx';
+import { setCreating, useCreating } from './state/creating.ts';
+import { useInstead } from './state/instead.ts';
+import { useLesson } from './state/open-lesson.ts';
+import { openDialog, usePageDialog } from './state/page-dialogs.ts';
+import { usePresenting } from './state/presenting.ts';
 import { TopBar } from './top/top-bar.tsx';
 import './styles/print.css';
 import { Transport } from './timeline/transport.tsx';
 
-const Aids = later(
+const Aids = lazy(
   async () => (await import('./soon.ts')).Aids,
   () => (usePageDialog() === null ? 'nowhere' : 'page'),
 );
-const Present = later(async () => (await import('./present/present.tsx')).Present, 'page');
-const CreatePanel = later(async () => (await import('./create/create-panel.tsx')).CreatePanel, 'page');
+const screenOf = (name: string) =>
+  features()
+    .all.flatMap(({ screens = [] }) => screens)
+    .find((screen) => screen.name === name)?.load ?? (async () => () => null);
+const Present = lazy(screenOf('present'), 'page');
+const CreatePanel = lazy(screenOf('teach'), 'page');
 
 export function App({ session }: { readonly session: Session }) {
   const Instead = useInstead();
@@ -41,7 +47,7 @@ function Screen({ session }: { readonly session: Session }) {
       mode={presenting ? 'hidden' : 'panels'}
       header={<TopBar onHelp={() => openDialog('help')} />}
       footer={!isLessonPaced && <Transport />}
-      aside={draft === null ? undefined : <CreatePanel draft={draft} />}
+      aside={draft === null ? undefined : <CreatePanel />}
     >
       <Suspense>{presenting && <Present />}</Suspense>
       <Suspense>

@@ -4,8 +4,8 @@ import { create } from 'zustand';
 import { defaultView, formatView, isViewAvailable, parseView, type StageView } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { sceneViewAt, useScenes } from './scene.ts';
 import { useSession, useSessionState } from './session-context.tsx';
+import { sceneViewAt, useScenes } from './state/scene.ts';
 
 const useLessonView = create<{ readonly view: StageView | undefined }>(() => ({ view: undefined }));
 

@@ -4,7 +4,7 @@ import type { ComponentType } from 'react';
 import type { Input, Source } from '#input';
 import type { ViewName } from '#scenario';
 import type { StageLayout } from '#view/stage';
-import type { TakeProps } from './export/take.tsx';
+import type { TakeProps } from './files/take.tsx';
 
 /** By language. */
 export interface Label {
@@ -21,7 +21,30 @@ export interface FeatureView {
   readonly withLogs: boolean;
 }
 
-export interface Feature<Id extends string = string> {
+export interface FeatureScreen {
+  readonly name: string;
+  readonly load: () => Promise<ComponentType>;
+}
+
+export interface DialogProps {
+  readonly onClose: () => void;
+  /** The section of the dialog that was asked for. */
+  readonly part: string | undefined;
+}
+
+/** A feature that needs no panel. */
+export interface ScreenFeature {
+  /** The name of its folder. */
+  readonly id: string;
+  readonly screens?: readonly FeatureScreen[];
+  /** A dialog that `openDialog` opens by this name. */
+  readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
+  /** Replaces the whole page if the address has one of these page parameters. */
+  readonly app?: { readonly parameters: readonly string[]; readonly load: () => Promise<ComponentType> };
+}
+
+/** A feature with a panel. */
+export interface Feature<Id extends string = string> extends ScreenFeature {
   /** The name of its folder, and of its panel in addresses (`?tab=`). */
   readonly id: Id;
   readonly title: Label;

@@ -3,8 +3,8 @@ import type { ComponentType } from 'react';
 import type { Source } from '#input';
 import { repairFragment } from '#scenario';
 import { features } from './installed-features.ts';
-import { showInstead } from './instead.ts';
-import { later } from './later.ts';
+import { lazy } from './loading/lazy.ts';
+import { showInstead } from './state/instead.ts';
 
 export type HomeworkRequest =
   /** The lecturer's screen. `lesson`: the source of a lesson to add to the assignment. */
@@ -20,7 +20,7 @@ export const HOMEWORK_TAB_KEY = 'flotilla/homework';
 
 const LINK = /(?:[?&;]|%3F|%26)homework(?:=|%3D)/i;
 
-const Opening = later(() => features().fetchPage('homework') as Promise<ComponentType<{ readonly request: HomeworkRequest }>>, 'page');
+const Opening = lazy(() => features().fetchPage('homework') as Promise<ComponentType<{ readonly request: HomeworkRequest }>>, 'page');
 
 /** True if the text starts an assignment or a result, or contains a link to one. */
 export function looksLikeHomework(text: string): boolean {

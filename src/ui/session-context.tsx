@@ -6,9 +6,9 @@ import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
 import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type Language, type MessageNaming, withMessageNames } from '#view/text';
-import { CATALOGUES, cataloguePromise } from './catalogue.ts';
-import { useCatalogue } from './language.ts';
-import { useMessageNaming } from './message-naming.ts';
+import { CATALOGUES, cataloguePromise } from './language/catalogue.ts';
+import { useCatalogue } from './language/language.ts';
+import { useMessageNaming } from './language/message-naming.ts';
 import { throttlePlayback } from './throttled-store.ts';
 
 export const SessionContext = createContext<Session | null>(null);

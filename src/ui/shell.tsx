@@ -1,7 +1,7 @@
 /** What every page with a run has around its screen: a last word when it fails, its words, its session, its colours. */
 import { type ReactNode, Suspense } from 'react';
 import type { Session } from '#session';
-import { LanguageMissing } from './not-loaded.tsx';
+import { LanguageMissing } from './loading/not-loaded.tsx';
 import { SessionContext, WithWords } from './session-context.tsx';
 import './styles/base.css';
 import './styles/tokens.css';

@@ -1,2 +1,2 @@
 /** Assignments, grading and printed variants. The feature has no panel: its screen stands in place of the laboratory. */
-export const HOMEWORK = { id: 'homework', isPage: true } as const;
+export const HOMEWORK = { id: 'homework' } as const;

@@ -1,6 +1,6 @@
 /**
  * A CodeMirror 6 editor as a controlled React component. This module imports CodeMirror, so import it only from code that is itself
- * loaded on demand (`later` in ../later.ts).
+ * loaded on demand (`lazy` in ../loading/lazy.ts).
  *
  * The editor lives in a shadow root. There CodeMirror uses constructed style sheets, which `style-src 'self'` allows; in the document it
  * would insert a `<style>` element, which the policy blocks. Style extensions with `EditorView.theme`: the page's classes do not reach

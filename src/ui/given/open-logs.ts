@@ -13,7 +13,7 @@ import {
 import type { Session } from '#session';
 import { type ClusterSetup, type GivenLogs, NEW_CLUSTER } from '#sim';
 import { chooseView } from '../current-view.ts';
-import { leaveLesson } from '../open-lesson.ts';
+import { leaveLesson } from '../state/open-lesson.ts';
 import type { EditorWords } from './words.ts';
 
 /** The last demonstration's cluster, and the scenario that was in the editor before it. */

@@ -5,7 +5,7 @@ import { type DiskProblem, diskArchive, readDisk } from '#session';
 import { LIMITS, nodeOf } from '#sim';
 import type { Catalogue, Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
-import { DownloadHint } from '../export/download-hint.tsx';
+import { DownloadHint } from '../files/download-hint.tsx';
 import { save } from '../picture/save.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
 import styles from './disk-files.module.css';

@@ -5,13 +5,13 @@ import type { Frame } from '#sim';
 import { concerns } from '#view/frame';
 import { narrate } from '#view/narrate';
 import { placeAtMost } from '#view/timeline';
-import { useHeartbeats } from '../heartbeats.ts';
-import { NotYet } from '../not-yet.tsx';
-import { useIsAsking } from '../open-lesson.ts';
-import { useRunIndex } from '../run-index.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useCauses } from '../stage/flight/causes.ts';
 import type { Cause } from '../stage/flight/flight-mark.tsx';
+import { useHeartbeats } from '../state/heartbeats.ts';
+import { useIsAsking } from '../state/open-lesson.ts';
+import { useRunIndex } from '../state/run-index.ts';
+import { NotYet } from '../why/not-yet.tsx';
 import styles from './events-panel.module.css';
 
 /** Pixels of a row: two lines. */

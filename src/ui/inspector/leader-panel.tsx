@@ -1,9 +1,9 @@
 /** What each leader believes of its followers: Probe, Replicate or Snapshot, match, next, what is in flight, and how states change. */
 import type { ProgressRow, ProgressTable } from '#view/inspector';
 import { leadersOf, progressTable } from '#view/inspector';
-import { EtcdOnly } from '../etcd-only.tsx';
+import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import styles from './panels.module.css';
 import { ProgressMachine } from './progress-machine.tsx';
@@ -12,7 +12,7 @@ import { ProgressRail } from './progress-rail.tsx';
 export function LeaderPanel() {
   const { followerProgress } = useText();
   const setup = useSetup();
-  const [frame, previous] = useTold();
+  const [frame, previous] = useShownFrame();
   const tables = leadersOf(frame)
     .map((node) => progressTable(frame, node, previous, setup))
     .filter((table) => table !== undefined);

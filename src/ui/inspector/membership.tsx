@@ -4,8 +4,8 @@ import { useState } from 'react';
 import type { ConfChangeTransition, ConfChangeType, ConfState } from '#raft';
 import { leaderOf } from '#sim';
 import { Button } from '../controls/button.tsx';
-import { usePicks } from '../picks.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
+import { usePicks } from '../state/picks.ts';
 import styles from './panels.module.css';
 
 const TRANSITIONS: readonly ConfChangeTransition[] = [

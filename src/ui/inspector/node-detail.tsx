@@ -6,9 +6,9 @@ import { roleOf, timeoutMillis, timerMillis } from '#view/frame';
 import { machineIn } from '#view/network';
 import { linkPairs } from '#view/stage';
 import { Button } from '../controls/button.tsx';
+import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { EtcdOnly } from '../etcd-only.tsx';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useSession, useSetup, useShownTime, useText } from '../session-context.tsx';
 import { TermChip } from '../text/term-chip.tsx';
 import { WhyNotButton } from '../why/why-not-button.tsx';
@@ -18,8 +18,8 @@ import { InForce, LastStart, NoticedHere, Stopped } from './node-faults-state.ts
 import styles from './panels.module.css';
 import { StorageThreads } from './storage-threads.tsx';
 
-const CrashMenu = later(async () => (await import('./crash-menu.tsx')).CrashMenu);
-const NodeFaults = later(async () => (await import('./node-faults.tsx')).NodeFaults);
+const CrashMenu = lazy(async () => (await import('./crash-menu.tsx')).CrashMenu);
+const NodeFaults = lazy(async () => (await import('./node-faults.tsx')).NodeFaults);
 
 interface NodeDetailProps {
   readonly node: NodeView;

@@ -4,11 +4,11 @@ import type { Frame, NodeView } from '#sim';
 import { faultBadges, healOf, replacementOf } from '#view/inspector';
 import { failureText, recoverySteps } from '#view/narrate';
 import { Button } from '../controls/button.tsx';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import styles from './node-faults.module.css';
 
-const Noticed = later(async () => (await import('./node-faults-noticed.tsx')).Noticed);
+const Noticed = lazy(async () => (await import('./node-faults-noticed.tsx')).Noticed);
 
 interface StateProps {
   readonly node: NodeView;

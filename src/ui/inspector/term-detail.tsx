@@ -2,8 +2,8 @@
 import type { Frame } from '#sim';
 import { termSummary } from '#view/time';
 import { Button } from '../controls/button.tsx';
-import { useRunIndex } from '../run-index.ts';
 import { useSession, useText } from '../session-context.tsx';
+import { useRunIndex } from '../state/run-index.ts';
 import { TermChip } from '../text/term-chip.tsx';
 import { Fact } from './cluster-panel.tsx';
 import styles from './panels.module.css';

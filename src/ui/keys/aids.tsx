@@ -1,16 +1,13 @@
 /** The page's dialogs, and the drop zone for files. */
+
 import { type ComponentType, Suspense, useEffect, useState } from 'react';
-import { later } from '../later.ts';
-import { closeDialog, type PageDialog, usePageDialog } from '../page-dialogs.ts';
+import type { DialogProps } from '../feature.ts';
+import { features } from '../installed-features.ts';
+import { lazy } from '../loading/lazy.ts';
 import { keepDrops } from '../share/early-drop.ts';
+import { closeDialog, type PageDialog, usePageDialog } from '../state/page-dialogs.ts';
 
-interface DialogProps {
-  readonly onClose: () => void;
-  /** Which part of it was asked for. */
-  readonly part: string | undefined;
-}
-
-const dialog = (load: () => Promise<ComponentType<DialogProps>>) => later(load, 'page');
+const dialog = (load: () => Promise<ComponentType<DialogProps>>) => lazy(load, 'page');
 
 const DIALOGS = {
   help: dialog(async () => (await import('../top/help-dialog.tsx')).HelpDialog),
@@ -22,14 +19,18 @@ const DIALOGS = {
   cluster: dialog(async () => (await import('../top/new-cluster-dialog.tsx')).NewClusterDialog),
   panels: dialog(async () => (await import('../top/panels-dialog.tsx')).PanelsDialog),
   share: dialog(async () => (await import('../share/share-dialog.tsx')).ShareDialog),
-  export: dialog(async () => (await import('../export/export-dialog.tsx')).ExportDialog),
-} satisfies Record<PageDialog, unknown>;
+} satisfies Record<Exclude<PageDialog, 'export'>, unknown>;
 
-const DropZone = later(async () => (await import('../share/drop-zone.tsx')).DropZone, 'page');
+const ALL_DIALOGS: Partial<Record<string, ComponentType<DialogProps>>> = {
+  ...DIALOGS,
+  ...Object.fromEntries(features().all.flatMap((feature) => (feature.dialog ? [[feature.dialog.name, dialog(feature.dialog.load)]] : []))),
+};
+
+const DropZone = lazy(async () => (await import('../share/drop-zone.tsx')).DropZone, 'page');
 
 export function Aids() {
   const { open, part } = usePageDialog();
-  const Dialog = open === null ? null : DIALOGS[open];
+  const Dialog = open === null ? null : (ALL_DIALOGS[open] ?? null);
   return (
     <>
       <Suspense>{Dialog !== null && <Dialog part={part} onClose={() => closeDialog(open)} />}</Suspense>

@@ -1,4 +1,4 @@
-import { latinKey } from '../latin-key.ts';
+import { latinKey } from '../controls/latin-key.ts';
 
 /**
  * A key with what is held beside it, as one text: `k`, `Shift k`, `[`, `ArrowRight`, `Ctrl z`, `Alt KeyL`. Shift counts for letters and

@@ -2,11 +2,13 @@
  * How the screen is divided: one of three layouts, which of its parts are open, how large they are, and which panel is pinned over
  * the others. Of this viewer alone, and remembered in this browser; a page address with `?layout=lab` starts in that layout.
  */
+
 import { create } from 'zustand';
+import { pageParameter } from '#page/address.ts';
 import { features } from '../installed-features.ts';
+import { speakPlainly } from '../state/wording.ts';
 import type { TabName } from '../tabs.ts';
 import { broughtFor, onOpenTab, openTab, TABS } from '../tabs.ts';
-import { speakPlainly } from '../wording.ts';
 
 /** Learn: the stage, the sentence, the logs. Lab: everything. Debug: messages over time, the table of events, state. */
 export const LAYOUTS = ['learn', 'lab', 'debug'] as const;
@@ -158,7 +160,7 @@ function change(changed: Partial<Kept>): void {
 }
 
 function remembered(): Kept {
-  const asked = LAYOUTS.find((name) => name === new URLSearchParams(location.search).get('layout'));
+  const asked = LAYOUTS.find((name) => name === pageParameter('layout'));
   return { ...kept(), ...(asked === undefined ? {} : { name: asked }) };
 }
 

@@ -2,10 +2,10 @@
 import type { ReactNode } from 'react';
 import type { Role } from '#view/frame';
 import { arcPath } from '#view/stage';
-import { useHeartbeats } from '../heartbeats.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { MessageSample, Pill, Sign } from '../stage/flight/message-body.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
+import { useHeartbeats } from '../state/heartbeats.ts';
 import styles from './legend-panel.module.css';
 
 const ROLES = ['follower', 'candidate', 'leader', 'down'] as const satisfies readonly Role[];

@@ -1,8 +1,8 @@
 /** Every panel of the screen, in the order of their tabs. A new one: a line here, its name in tabs.ts, its word in the catalogue; those of features come by themselves. */
 import { type ComponentType, Suspense } from 'react';
-import { EtcdOnly } from '../etcd-only.tsx';
+import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { features } from '../installed-features.ts';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { LogPanel } from '../log/log-panel.tsx';
 import { Throttled, useFirstPageText, useSetup } from '../session-context.tsx';
 import { type TabName, tabTitle } from '../tabs.ts';
@@ -31,8 +31,8 @@ function etcdOnly(Body: ComponentType): ComponentType {
   );
 }
 
-const Rulebook = etcdOnly(later(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel));
-const PaperRules = later(async () => (await features().fetchScreen('own-raft')).Rules ?? Rulebook);
+const Rulebook = etcdOnly(lazy(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel));
+const PaperRules = lazy(async () => (await features().fetchScreen('own-raft')).Rules ?? Rulebook);
 
 /** A changed program has other rules than those listed, so it gets none. */
 function RulesPanel() {
@@ -41,22 +41,22 @@ function RulesPanel() {
 }
 
 export const PANELS: Partial<Record<TabName, Panel>> = {
-  events: { Body: throttled(later(async () => (await import('../inspector/events-panel.tsx')).EventsPanel)), bare: true },
-  why: { Body: later(async () => (await import('../why/why-panel.tsx')).WhyPanel) },
-  client: { Body: later(async () => (await import('../inspector/client-panel.tsx')).ClientPanel) },
-  groups: { Body: later(async () => (await import('../network/groups-panel.tsx')).GroupsPanel) },
-  network: { Body: later(async () => (await import('../network/inbox-panel.tsx')).InboxPanel) },
-  time: { Body: later(async () => (await import('../time/time-panel.tsx')).TimePanel) },
+  events: { Body: throttled(lazy(async () => (await import('../inspector/events-panel.tsx')).EventsPanel)), bare: true },
+  why: { Body: lazy(async () => (await import('../why/why-panel.tsx')).WhyPanel) },
+  client: { Body: lazy(async () => (await import('../inspector/client-panel.tsx')).ClientPanel) },
+  groups: { Body: lazy(async () => (await import('../network/groups-panel.tsx')).GroupsPanel) },
+  network: { Body: lazy(async () => (await import('../network/inbox-panel.tsx')).InboxPanel) },
+  time: { Body: lazy(async () => (await import('../time/time-panel.tsx')).TimePanel) },
   logs: { Body: throttled(LogPanel), bare: true },
-  cluster: { Body: throttled(later(async () => (await import('../inspector/cluster-panel.tsx')).ClusterPanel)) },
-  details: { Body: throttled(later(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel)) },
-  leader: { Body: throttled(later(async () => (await import('../inspector/leader-panel.tsx')).LeaderPanel)) },
-  'space-time': { Body: later(async () => (await import('../space-time/space-time.tsx')).SpaceTime), bare: true },
-  disk: { Body: etcdOnly(later(async () => (await import('../inspector/disk-panel.tsx')).DiskPanel)) },
-  text: { Body: later(async () => (await import('../text-view/text-panel.tsx')).TextPanel) },
+  cluster: { Body: throttled(lazy(async () => (await import('../inspector/cluster-panel.tsx')).ClusterPanel)) },
+  details: { Body: throttled(lazy(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel)) },
+  leader: { Body: throttled(lazy(async () => (await import('../inspector/leader-panel.tsx')).LeaderPanel)) },
+  'space-time': { Body: lazy(async () => (await import('../space-time/space-time.tsx')).SpaceTime), bare: true },
+  disk: { Body: etcdOnly(lazy(async () => (await import('../inspector/disk-panel.tsx')).DiskPanel)) },
+  text: { Body: lazy(async () => (await import('../text-view/text-panel.tsx')).TextPanel) },
   legend: { Body: LegendPanel, bare: true },
   rules: { Body: RulesPanel },
-  ...Object.fromEntries(features().list.map(({ id }) => [id, { Body: later(async () => (await features().fetchScreen(id)).Panel) }])),
+  ...Object.fromEntries(features().list.map(({ id }) => [id, { Body: lazy(async () => (await features().fetchScreen(id)).Panel) }])),
 };
 
 export const PANEL_NAMES = Object.keys(PANELS) as readonly TabName[];

@@ -5,14 +5,14 @@ import type { Session } from '#session';
 import { currentView } from '../current-view.ts';
 import type { Feature } from '../feature.ts';
 import { features } from '../installed-features.ts';
-import { useKeyboard } from '../keyboard.ts';
-import { MayWait } from '../not-loaded.tsx';
-import { useLesson, useLessonInAddress } from '../open-lesson.ts';
-import { useMarks } from '../page-marks.ts';
+import { MayWait } from '../loading/not-loaded.tsx';
 import { useSession, useSetup } from '../session-context.tsx';
+import { useLesson, useLessonInAddress } from '../state/open-lesson.ts';
 import { chooseTab, isSelectedIn, lastTab, openTab } from '../tabs.ts';
 import { Columns, Middle, Sheet } from './columns.tsx';
+import { useKeyboard } from './keyboard.ts';
 import { isOpen, openInLearn, setLayout, sizeStyle, useLayout } from './layout.ts';
+import { useMarks } from './page-marks.ts';
 import styles from './workspace.module.css';
 
 interface WorkspaceProps {

@@ -4,9 +4,9 @@ import { allowsCommand, attemptOf, type SolutionVerdict, saidIn } from '#scenari
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { leaveLesson, setChallengeRule } from '../open-lesson.ts';
-import { openDialog } from '../page-dialogs.ts';
 import { useText } from '../session-context.tsx';
+import { leaveLesson, setChallengeRule } from '../state/open-lesson.ts';
+import { openDialog } from '../state/page-dialogs.ts';
 import { Announcer } from '../text/announcer.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';

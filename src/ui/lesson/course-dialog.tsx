@@ -4,19 +4,19 @@ import { COURSE, COURSE_KINDS, type CourseId, type CourseText, courseFile, saidI
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { openCreate } from '../creating.ts';
 import type { Feature } from '../feature.ts';
 import { features } from '../installed-features.ts';
-import { later } from '../later.ts';
-import { openLesson } from '../open-lesson.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useText } from '../session-context.tsx';
+import { openCreate } from '../state/creating.ts';
+import { openLesson } from '../state/open-lesson.ts';
 import styles from './course-dialog.module.css';
 import { forgetProgress, isDone, nextExercise, type Progress, progress } from './progress.ts';
 import { lessonLink } from './titles.ts';
 
 const FEATURE_SECTIONS = features()
   .list.filter(({ inCourse }: Feature) => inCourse)
-  .map(({ id }) => ({ id, Section: later(async () => (await features().fetchScreen(id)).CourseSection ?? (() => null)) }));
+  .map(({ id }) => ({ id, Section: lazy(async () => (await features().fetchScreen(id)).CourseSection ?? (() => null)) }));
 
 interface CourseDialogProps {
   readonly onClose: () => void;

@@ -14,10 +14,10 @@ import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import type { Catalogue } from '#view/text';
-import { inPieces } from '../export/in-pieces.ts';
+import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
-import { leaveLesson, type OpenLesson } from '../open-lesson.ts';
 import { useSession, useText } from '../session-context.tsx';
+import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
 
 /** The run of the open lesson. Its `of` is the object that was opened. */
 export interface OpenRun extends CourseRun {

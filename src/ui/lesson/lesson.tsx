@@ -1,7 +1,7 @@
 /** The area under the stage while a lesson or a challenge is open. */
 import { Button } from '../controls/button.tsx';
-import { leaveLesson, type OpenLesson } from '../open-lesson.ts';
 import { useText } from '../session-context.tsx';
+import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
 import { Challenge } from './challenge.tsx';
 import { useCourseRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';

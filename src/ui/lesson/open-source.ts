@@ -1,6 +1,6 @@
 /** Opens a user's own lesson or challenge. */
 import { isChallenge, ownLessonId, readScenarioFile } from '#scenario';
-import { openLesson } from '../open-lesson.ts';
+import { openLesson } from '../state/open-lesson.ts';
 import type { LessonHost } from './lesson-host.ts';
 
 export type { FirstAnswer, LessonHost } from './lesson-host.ts';

@@ -1,5 +1,5 @@
 /** Progress in a user's own lesson. It belongs to one opening of the lesson; the tab stores the latest, so that it survives a reload. */
-import type { OpenLesson } from '../open-lesson.ts';
+import type { OpenLesson } from '../state/open-lesson.ts';
 
 const KEY = 'flotilla/own-lesson';
 

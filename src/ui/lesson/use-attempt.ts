@@ -2,8 +2,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { attemptOf, type GoalProgress, GoalWatch, type Scenario, type SolutionVerdict, setupOf, verdictOn } from '#scenario';
 import type { Session } from '#session';
-import type { OpenLesson } from '../open-lesson.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
+import type { OpenLesson } from '../state/open-lesson.ts';
 import type { OpenRun } from './course-run.ts';
 import { reach } from './progress.ts';
 

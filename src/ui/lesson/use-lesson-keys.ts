@@ -1,8 +1,8 @@
 /** Keys while a lesson is open; they come before those of the page, whose arrows would go past the step, and show the answer. */
 import { useEffect, useRef } from 'react';
-import { leaveLesson } from '../open-lesson.ts';
 import { useSession } from '../session-context.tsx';
 import { nodeInside } from '../stage/zoom/inside.ts';
+import { leaveLesson } from '../state/open-lesson.ts';
 
 interface Ways {
   /** Undefined: something is asked first. */

@@ -3,8 +3,8 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { type Choice, type Place, placeAfter, placeAt, questionsOf, restOf, wantedAct } from '#scenario';
 import { lastCommonFrame } from '#session';
 import type { FrameNumber } from '#sim';
-import { leaveLesson } from '../open-lesson.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
+import { leaveLesson } from '../state/open-lesson.ts';
 import { type OpenRun, playTo, useLessonPace } from './course-run.ts';
 import { answerKept, keepAnswer, reach, stepReached } from './progress.ts';
 

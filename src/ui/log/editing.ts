@@ -1,8 +1,8 @@
 /** When the Logs view is the editor of given logs. */
-import { useLesson } from '../open-lesson.ts';
-import { pageOf } from '../page.ts';
-import { usePresenting } from '../presenting.ts';
+import { isEmbedded } from '#page/address.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
+import { useLesson } from '../state/open-lesson.ts';
+import { usePresenting } from '../state/presenting.ts';
 
 /** Lessons, presentations and embeds show logs as their author set them, and without answers. */
 export function useMayEditLogs(): boolean {
@@ -13,7 +13,7 @@ export function useMayEditLogs(): boolean {
     const { etcd, regions, logs } = session.setup();
     return access === 'write' && !etcd && regions.length === 0 && logs === undefined;
   });
-  return isPlain && !isInLesson && !isPresenting && pageOf(location.search) === 'lab';
+  return isPlain && !isInLesson && !isPresenting && !isEmbedded();
 }
 
 /** A run from given logs is edited while it is paused at its start. One with commands or scenes is not, because an edit drops them. */

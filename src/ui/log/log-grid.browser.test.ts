@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { randomScenario, runScenario } from '#scenario';
 import { RecordedSession } from '#session';
 import { entryAt, leaderOf } from '#sim';
-import { CATALOGUES } from '../catalogue.ts';
+import { CATALOGUES } from '../language/catalogue.ts';
 import { SessionContext } from '../session-context.tsx';
 import '../styles/tokens.css';
 import { LogsView } from './log-panel.tsx';

@@ -7,16 +7,16 @@ import { successorOf } from '#view/frame';
 import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#view/log';
 import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
 import { useView } from '../current-view.ts';
-import { later } from '../later.ts';
-import { useLit } from '../lit.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
-import { usePlainWords } from '../wording.ts';
+import { useHighlight } from '../state/highlight.ts';
+import { usePlainWords } from '../state/wording.ts';
 import { FOLD_FROM } from './columns.ts';
 import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
 import { revealColumn, useWalk } from './use-walk.ts';
 
-const QuorumLine = later(async () => (await import('./log-marks.ts')).QuorumLine, 'nowhere');
+const QuorumLine = lazy(async () => (await import('./log-marks.ts')).QuorumLine, 'nowhere');
 
 /** Columns rendered beyond each edge of the viewport. */
 const SPARE = 6;
@@ -35,7 +35,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
   const text = useFirstPageText();
   const { screen } = text;
   const id = useId();
-  const lit = useLit();
+  const lit = useHighlight();
   const isBroken = useMemo(() => brokenAt(frame), [frame]);
   const axis = useMemo(() => logAxis(frame), [frame]);
   const isFolded = frame.nodes.length >= FOLD_FROM;

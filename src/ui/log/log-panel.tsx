@@ -3,10 +3,10 @@ import { Suspense } from 'react';
 import type { AppendCheck, LogPlace } from '#view/log';
 import { appendChecks } from '#view/log';
 import { Button } from '../controls/button.tsx';
-import { later } from '../later.ts';
-import { useIsAsking } from '../open-lesson.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useIsAsking } from '../state/open-lesson.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import { HISTOGRAM_FROM } from './columns.ts';
 import { useIsEditingLogs, useMayEditLogs } from './editing.ts';
 import { LogGrid } from './log-grid.tsx';
@@ -14,9 +14,9 @@ import { LogLegend } from './log-legend.tsx';
 import styles from './log-panel.module.css';
 import { useFollow } from './use-follow.ts';
 
-const MatchHistogram = later(async () => (await import('./match-histogram.tsx')).MatchHistogram);
-const LogsEditor = later(async () => (await import('../given/editor.tsx')).LogsEditor);
-const EditLogsButton = later(async () => (await import('../given/edit-button.tsx')).EditLogsButton, 'nowhere');
+const MatchHistogram = lazy(async () => (await import('./match-histogram.tsx')).MatchHistogram);
+const LogsEditor = lazy(async () => (await import('../given/editor.tsx')).LogsEditor);
+const EditLogsButton = lazy(async () => (await import('../given/edit-button.tsx')).EditLogsButton, 'nowhere');
 
 const NO_CHECKS: readonly AppendCheck[] = [];
 
@@ -26,7 +26,7 @@ export const LogsView = () => (useIsEditingLogs() ? <LogsEditor /> : <Logs place
 
 function Logs({ place }: { readonly place: LogPlace }) {
   const { screen } = useFirstPageText();
-  const [frame, previous] = useTold();
+  const [frame, previous] = useShownFrame();
   const follow = useFollow();
   const mayEdit = useMayEditLogs() && place === 'main';
   const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';

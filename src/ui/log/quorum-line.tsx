@@ -5,8 +5,8 @@
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { columnOf, type LogAxis, type LogGeometry, majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
-import { useIsAsking } from '../open-lesson.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useIsAsking } from '../state/open-lesson.ts';
 import { askWhyNot } from '../why/asking.ts';
 import styles from './log-grid.module.css';
 

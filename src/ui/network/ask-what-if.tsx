@@ -2,10 +2,10 @@
 import { Suspense, useState } from 'react';
 import type { Flight } from '#sim';
 import { Button } from '../controls/button.tsx';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useText } from '../session-context.tsx';
 
-const WhatIf = later(async () => (await import('./what-if.tsx')).WhatIf);
+const WhatIf = lazy(async () => (await import('./what-if.tsx')).WhatIf);
 
 export function AskWhatIf({ flight }: { readonly flight: Flight }) {
   const { whatIf } = useText().network;

@@ -3,8 +3,8 @@ import type { Frame } from '#sim';
 import type { TopologyName } from '#view/network';
 import { badgeText, partitionGroups, sideReason, TOPOLOGIES, topologyCommand } from '#view/network';
 import { Button } from '../controls/button.tsx';
-import { useIsAsking } from '../open-lesson.ts';
 import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
+import { useIsAsking } from '../state/open-lesson.ts';
 import styles from './groups-panel.module.css';
 import { GroupsTable } from './groups-table.tsx';
 

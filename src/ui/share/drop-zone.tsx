@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { type Source, sourcesOfDrop } from '#input';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useWork } from '../export/work.ts';
+import { useWork } from '../files/work.ts';
 import { useSession, useText } from '../session-context.tsx';
 import styles from './drop-zone.module.css';
 import { takeDrop } from './early-drop.ts';

@@ -1,8 +1,8 @@
 /** HTML that shows this moment in somebody else's page, or the oEmbed answer that holds it. */
 import { useState } from 'react';
 import { Button } from '../controls/button.tsx';
-import { scenarioWords } from '../library.ts';
 import { useSessionState, useText } from '../session-context.tsx';
+import { scenarioWords } from '../state/library.ts';
 import { copyText } from './copy.ts';
 import { embedHtml, oembedJson } from './embed-html.ts';
 import { withoutPreview } from './moment.ts';

@@ -2,8 +2,8 @@
 import { INPUT_WORDS, type InputProgress, openInput, type Source, sourcesOfFiles } from '#input';
 import type { Session } from '#session';
 import type { Catalogue, Language } from '#view/text';
-import { reportingProblems } from '../export/read-file.ts';
-import type { Work } from '../export/work.ts';
+import { reportingProblems } from '../files/read-file.ts';
+import type { Work } from '../files/work.ts';
 import { FILE_ROUTES } from './file-routes.ts';
 
 /** Smaller inputs are read too quickly for a progress message. */

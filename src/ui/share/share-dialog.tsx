@@ -4,12 +4,12 @@ import { sourcesOfFiles } from '#input';
 import { FRAGMENT_LIMIT } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
-import { DownloadHint } from '../export/download-hint.tsx';
-import { useWork, type Work } from '../export/work.ts';
-import { later } from '../later.ts';
-import { openDialog } from '../page-dialogs.ts';
+import { DownloadHint } from '../files/download-hint.tsx';
+import { useWork, type Work } from '../files/work.ts';
+import { lazy } from '../loading/lazy.ts';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { openDialog } from '../state/page-dialogs.ts';
 import { copyText } from './copy.ts';
 import { EmbedCode } from './embed-code.tsx';
 import { isTooLong, LONG_LINK } from './moment.ts';
@@ -17,7 +17,7 @@ import { openSources } from './open-file.ts';
 import styles from './share.module.css';
 import { useMoment } from './use-moment.tsx';
 
-const QrCode = later(async () => (await import('./qr.tsx')).QrCode);
+const QrCode = lazy(async () => (await import('./qr.tsx')).QrCode);
 
 interface ShareProps {
   readonly onClose: () => void;

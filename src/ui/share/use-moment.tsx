@@ -2,11 +2,11 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { type CourseId, PRESETS } from '#scenario';
 import { type Language, languageFor } from '#view/text';
-import { useCreating } from '../creating.ts';
-import { useLanguageChoice } from '../language.ts';
+import { useLanguageChoice } from '../language/language.ts';
 import { useLayout } from '../layout/layout.ts';
-import { useLesson } from '../open-lesson.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useCreating } from '../state/creating.ts';
+import { useLesson } from '../state/open-lesson.ts';
 import { lastTab, tabTitle } from '../tabs.ts';
 import { copyText } from './copy.ts';
 import { lessonAddress } from './lesson-address.ts';
@@ -15,7 +15,7 @@ import styles from './share.module.css';
 
 export type Said = 'copied' | 'by-hand';
 
-import { useMessageNaming } from '../message-naming.ts';
+import { useMessageNaming } from '../language/message-naming.ts';
 
 interface Moment {
   readonly link: string;

@@ -7,10 +7,10 @@ import type { AxisIndex, LaneChoice, SpaceTimePlan } from '#view/space-time';
 import { chooseLanes, EMPTY_AXIS, extendAxis, extendSpaceTime, leastAcross, nothingDrawn } from '#view/space-time';
 import { extendRunIndex } from '#view/timeline';
 import { alongRun } from '../along-run.ts';
-import { useHeartbeats } from '../heartbeats.ts';
-import { useIsAsking } from '../open-lesson.ts';
-import { useRunIndex } from '../run-index.ts';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
+import { useHeartbeats } from '../state/heartbeats.ts';
+import { useIsAsking } from '../state/open-lesson.ts';
+import { useRunIndex } from '../state/run-index.ts';
 import { useOptions } from './options.ts';
 
 const useSpaceTimeIndex = alongRun(extendSpaceTime);

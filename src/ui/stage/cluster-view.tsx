@@ -8,9 +8,9 @@ import type { StageLayout } from '#view/stage';
 import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, partitionWalls } from '#view/stage';
 import { magnified } from '../controls/magnified.ts';
 import { useBox } from '../controls/use-box.ts';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
 import type { Partition } from './labels/use-annotations.ts';
 import { useAnnotations } from './labels/use-annotations.ts';
@@ -25,22 +25,22 @@ import { useStageLayout } from './zoom/use-layout.ts';
 import { useLook } from './zoom/zoom.ts';
 
 // The first picture has none; they are fetched as soon as it is drawn.
-const Flights = later(async () => (await import('../soon.ts')).Flights);
-const ClientLines = later(async () => (await import('../soon.ts')).ClientLines, 'nowhere');
-const ClientPlate = later(async () => (await import('../soon.ts')).ClientPlate, 'nowhere');
-const ZoomButtons = later(async () => (await import('../soon.ts')).ZoomButtons, 'nowhere');
+const Flights = lazy(async () => (await import('../soon.ts')).Flights);
+const ClientLines = lazy(async () => (await import('../soon.ts')).ClientLines, 'nowhere');
+const ClientPlate = lazy(async () => (await import('../soon.ts')).ClientPlate, 'nowhere');
+const ZoomButtons = lazy(async () => (await import('../soon.ts')).ZoomButtons, 'nowhere');
 // Only large clusters, and those with a partition or a joint configuration, need them.
-const FlightCanvas = later(async () => (await import('./flight/flight-canvas.tsx')).FlightCanvas);
-const GroupLayer = later(async () => (await import('./network/group-layer.tsx')).GroupLayer, 'nowhere');
-const GroupBadges = later(async () => (await import('./network/group-layer.tsx')).GroupBadges, 'nowhere');
-const FocusBar = later(async () => (await import('./zoom/focus-bar.tsx')).FocusBar);
-const ManyLayer = later(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');
-const DrawingMark = later(async () => (await import('../soon.ts')).DrawingMark, 'nowhere');
-const StageMenus = later(async () => (await import('../soon.ts')).StageMenus, 'nowhere');
-const Above = later(async () => (await import('../soon.ts')).Above, 'nowhere');
-const ManyLabels = later(async () => (await import('./many-layer.tsx')).ManyLabels, 'nowhere');
-const JointOutlines = later(async () => (await import('./labels/joint-layer.tsx')).JointOutlines, 'nowhere');
-const JointLabels = later(async () => (await import('./labels/joint-layer.tsx')).JointLabels, 'nowhere');
+const FlightCanvas = lazy(async () => (await import('./flight/flight-canvas.tsx')).FlightCanvas);
+const GroupLayer = lazy(async () => (await import('./network/group-layer.tsx')).GroupLayer, 'nowhere');
+const GroupBadges = lazy(async () => (await import('./network/group-layer.tsx')).GroupBadges, 'nowhere');
+const FocusBar = lazy(async () => (await import('./zoom/focus-bar.tsx')).FocusBar);
+const ManyLayer = lazy(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');
+const DrawingMark = lazy(async () => (await import('../soon.ts')).DrawingMark, 'nowhere');
+const StageMenus = lazy(async () => (await import('../soon.ts')).StageMenus, 'nowhere');
+const Above = lazy(async () => (await import('../soon.ts')).Above, 'nowhere');
+const ManyLabels = lazy(async () => (await import('./many-layer.tsx')).ManyLabels, 'nowhere');
+const JointOutlines = lazy(async () => (await import('./labels/joint-layer.tsx')).JointOutlines, 'nowhere');
+const JointLabels = lazy(async () => (await import('./labels/joint-layer.tsx')).JointLabels, 'nowhere');
 
 /** Larger clusters, and zoomed ones, have a row under the picture for the zoom buttons and the focus bar. */
 const TOOLS = { above: 7, height: 36, touchHeight: 48 };
@@ -55,7 +55,7 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
   const [box, size] = useBox<HTMLElement>(document.getElementById('first-picture'));
   const motion = useMemo(() => new Motion(session), [session]);
   useEffect(() => motion.start(), [motion]);
-  const [frame] = useTold();
+  const [frame] = useShownFrame();
   const isZoomed = useLook().zoom !== 1;
   const hasTools = !isInset && (frame.nodes.length > TOOLS.above || isZoomed);
   const toolsHeight = !hasTools ? 0 : TOUCH.matches ? TOOLS.touchHeight : TOOLS.height;
@@ -80,7 +80,7 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
 function Picture({ layout }: { readonly layout: StageLayout }) {
   const session = useSession();
   const { screen } = useFirstPageText();
-  const [frame] = useTold();
+  const [frame] = useShownFrame();
   const dots = useRef<ReadonlyMap<number, { readonly x: number; readonly y: number }>>(new Map());
   const selectMessage = useCallback(
     (message: number) => {
@@ -137,7 +137,7 @@ interface LayersProps {
 /** From back to front: areas and lines, nodes, labels, messages. Each label is placed in the space that the earlier ones leave. */
 function Layers({ layout, partition, inside, withMessages, onSelectMessage }: LayersProps) {
   const session = useSession();
-  const [frame, previous] = useTold();
+  const [frame, previous] = useShownFrame();
   const link = useSessionState(({ selection }) => (selection?.type === 'link' ? selection : undefined));
   const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
   const models = useNodeModels(frame, previous);

@@ -4,10 +4,10 @@
  */
 
 import { Suspense, useEffect, useRef, useState } from 'react';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import type { MenuPlace } from '../network/stage-menu.tsx';
 
-const StageMenu = later(async () => (await import('../network/stage-menu.tsx')).StageMenu);
+const StageMenu = lazy(async () => (await import('../network/stage-menu.tsx')).StageMenu);
 
 /** How long a finger rests (milliseconds), and how far it may stray (pixels). */
 const LONG_PRESS = 500;

@@ -3,8 +3,8 @@ import type { Session } from '#session';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { isolateCommand } from '#view/network';
 import { isDown, type StageAct } from '#view/story';
-import type { ChallengeRule } from '../open-lesson.ts';
 import { dropDrawingTool, toggleDrawingTool } from '../stage/network/drawing-tool.ts';
+import type { ChallengeRule } from '../state/open-lesson.ts';
 
 /** Values that nobody takes for a term or an index. */
 const FIRST_VALUE = 7;

@@ -3,7 +3,7 @@ import type { Moment } from '#sim';
 import { narrate } from '#view/narrate';
 import { lineAsked } from '#view/story';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import { askDifference, askWhy } from '../why/asking.ts';
 import { useDifference } from '../why/use-difference.ts';
 import styles from './story.module.css';
@@ -20,7 +20,7 @@ export function EventSentence({ silent }: { readonly silent: boolean }) {
   const isTold = useSessionState(({ playing, byMeaning }) => playing && byMeaning);
   const { moment, isPrelude } = useSessionState((state) => state.telling);
   const held = isTold ? moment?.frame : undefined;
-  const [frame, previous] = useTold(held);
+  const [frame, previous] = useShownFrame(held);
   const difference = useDifference();
   // What comes before the first scene is passed over too quickly to be read.
   if (isTold && (isPrelude || silent)) return <p className={styles.event} />;

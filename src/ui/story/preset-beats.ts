@@ -4,9 +4,9 @@ import { create } from 'zustand';
 import { type Bookmark, bookmarksOf, loadPresetOptions, playPresetBeats, type Scenario } from '#scenario';
 import { lastCommonFrame, type Session, whenIdle } from '#session';
 import { type Road, roadOf } from '#view/time';
-import { inPieces } from '../export/in-pieces.ts';
+import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
-import { currentCatalogue } from '../language.ts';
+import { currentCatalogue } from '../language/language.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 
 /** Its beats one a frame, in the language of the page. */

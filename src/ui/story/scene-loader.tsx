@@ -1,8 +1,8 @@
 /** Publishes the scenes of the open scenario: its bookmarks, or the scenes of its preset, which is played in the background. */
 import { useLayoutEffect } from 'react';
 import { presetView } from '#scenario';
-import { setScenes } from '../scene.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
+import { setScenes } from '../state/scene.ts';
 import { roadNow, usePresetBeats } from './preset-beats.ts';
 
 export function SceneLoader() {

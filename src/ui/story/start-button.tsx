@@ -1,8 +1,8 @@
 /** The button that starts every scenario: it plays to the next scene, or without end if there is none. */
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useScene } from '../scene.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useScene } from '../state/scene.ts';
 
 export function StartButton() {
   const session = useSession();

@@ -3,17 +3,17 @@ import { Suspense } from 'react';
 import { actText, headline, stateText, suggestion } from '#view/story';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { later } from '../later.ts';
-import { useScene } from '../scene.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
+import { useScene } from '../state/scene.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { commandsOf, doAct } from './acts.ts';
 import { StartButton } from './start-button.tsx';
 import styles from './story.module.css';
 
 // Sentences about single events come after the first picture.
-const EventSentence = later(async () => (await import('../soon.ts')).EventSentence);
-const WaysOn = later(async () => (await import('../soon.ts')).WaysOn, 'nowhere');
+const EventSentence = lazy(async () => (await import('../soon.ts')).EventSentence);
+const WaysOn = lazy(async () => (await import('../soon.ts')).WaysOn, 'nowhere');
 
 export function Strip() {
   const session = useSession();

@@ -1,9 +1,9 @@
 /** Where the run has nothing left to show: the lessons; for who has left a lesson: the way back. */
 import { suggestion } from '#view/story';
 import { Button } from '../controls/button.tsx';
-import { openLesson, useLesson } from '../open-lesson.ts';
-import { openDialog } from '../page-dialogs.ts';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { openLesson, useLesson } from '../state/open-lesson.ts';
+import { openDialog } from '../state/page-dialogs.ts';
 import { commandsOf } from './acts.ts';
 
 export function WaysOn() {

@@ -4,16 +4,16 @@ import type { FrameNumber } from '#sim';
 import type { SectionName, TextLine } from '#view/text-view';
 import { textView } from '#view/text-view';
 import { features } from '../installed-features.ts';
-import { later } from '../later.ts';
-import { useIsAsking } from '../open-lesson.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
+import { useIsAsking } from '../state/open-lesson.ts';
 import styles from './text-panel.module.css';
 
 /** What happens inside a node. */
 const NOTHING: ComponentType<{ readonly number: FrameNumber }> = () => null;
 const INSIDES = features()
   .list.filter(({ view }) => view?.name === 'inside')
-  .map(({ id }) => later(async () => (await features().fetchScreen(id)).Told ?? NOTHING));
+  .map(({ id }) => lazy(async () => (await features().fetchScreen(id)).Told ?? NOTHING));
 
 /** Milliseconds between two texts while playing: who reads along must come to an end. */
 const PACE = 1_000;

@@ -2,7 +2,7 @@
 
 import { Component, type ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
-import { currentCatalogue } from '../language.ts';
+import { currentCatalogue } from '../language/language.ts';
 import styles from './failure.module.css';
 
 interface FailureState {

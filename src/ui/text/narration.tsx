@@ -3,7 +3,7 @@
 import { narrate } from '#view/narrate';
 import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useSessionState, useShownTime, useText } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import { askWhy } from '../why/asking.ts';
 import { useDifference } from '../why/use-difference.ts';
 import { Announcer } from './announcer.tsx';
@@ -11,7 +11,7 @@ import styles from './narration.module.css';
 
 export function Narration() {
   const text = useText();
-  const [frame, previous] = useTold();
+  const [frame, previous] = useShownFrame();
   const { what, because, so } = narrate(frame, previous, text);
   const difference = useDifference();
   const words = text.screen.narration;

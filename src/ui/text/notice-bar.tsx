@@ -4,7 +4,7 @@ import type { Notice, Opening } from '#session';
 import { noticeText } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { MayWait } from '../not-loaded.tsx';
+import { MayWait } from '../loading/not-loaded.tsx';
 import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './notice-bar.module.css';
 

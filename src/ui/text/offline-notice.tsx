@@ -2,10 +2,10 @@
 import { Suspense } from 'react';
 import { useStore } from 'zustand';
 import { offlineStore } from '#session';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 
-const UpdateBar = later(async () => (await import('./offline-status.tsx')).UpdateBar);
-const FailureBar = later(async () => (await import('./offline-status.tsx')).FailureBar);
+const UpdateBar = lazy(async () => (await import('./offline-status.tsx')).UpdateBar);
+const FailureBar = lazy(async () => (await import('./offline-status.tsx')).FailureBar);
 
 export function OfflineNotice() {
   const { status, loadUpdate } = useStore(offlineStore);

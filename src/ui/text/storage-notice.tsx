@@ -1,9 +1,10 @@
 /** Says that settings will not be kept. Unlike the session's notices, which playing clears, it stays until it is dismissed. */
+
 import { create } from 'zustand';
+import { isEmbedded } from '#page/address.ts';
 import { attemptNow } from '#session';
 import { noticeText } from '#view/text';
-import { MayWait } from '../not-loaded.tsx';
-import { pageOf } from '../page.ts';
+import { MayWait } from '../loading/not-loaded.tsx';
 import { useSessionState, useText } from '../session-context.tsx';
 import { NoticeRow } from './notice-bar.tsx';
 
@@ -19,7 +20,7 @@ function isWritable(storage: () => Storage): boolean {
 
 /** Returns the code of the notice, or null. An embed stores nothing by design. */
 function storageProblem(): string | null {
-  if (attemptNow(() => pageOf(location.search)) !== 'lab' || isWritable(() => localStorage)) return null;
+  if (attemptNow(isEmbedded) !== false || isWritable(() => localStorage)) return null;
   return isWritable(() => sessionStorage) ? 'settings-not-kept' : 'no-storage';
 }
 

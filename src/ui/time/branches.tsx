@@ -4,11 +4,11 @@ import { useStore } from 'zustand';
 import type { Branch } from '#session';
 import { actText } from '#view/time';
 import { Button } from '../controls/button.tsx';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useSession, useText } from '../session-context.tsx';
 import styles from './time.module.css';
 
-const CompareDialog = later(async () => (await import('./compare-dialog.tsx')).CompareDialog, 'page');
+const CompareDialog = lazy(async () => (await import('./compare-dialog.tsx')).CompareDialog, 'page');
 
 export function Branches() {
   const session = useSession();

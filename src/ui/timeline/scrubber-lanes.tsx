@@ -4,8 +4,8 @@ import { memo, useMemo } from 'react';
 import { termLook } from '#view/frame';
 import type { LanePath, RunIndex } from '#view/timeline';
 import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
-import { useRunIndex } from '../run-index.ts';
 import { useFirstPageText } from '../session-context.tsx';
+import { useRunIndex } from '../state/run-index.ts';
 import styles from './scrubber-lanes.module.css';
 
 interface LanesProps {

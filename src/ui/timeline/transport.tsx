@@ -1,8 +1,8 @@
 /** The bar at the bottom: where we are in time, and how to move. Always visible. */
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { openDialog } from '../page-dialogs.ts';
 import { useFirstPageText, useFrame, useSession, useSessionState, useShownTime } from '../session-context.tsx';
+import { openDialog } from '../state/page-dialogs.ts';
 import { toggleBookmark } from '../time/marking.ts';
 import { Scrubber } from './scrubber.tsx';
 import { Speed } from './speed.tsx';

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'react';
 import { type Tip, tipOf } from '#view/tips';
 import { magnified } from '../controls/magnified.ts';
 import { useSession, useSetup, useText } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import { useAsked } from './asked.ts';
 import styles from './tips.module.css';
 
@@ -51,7 +51,7 @@ const TEXTS = ['data-tip', 'title', 'data-title'] as const;
 
 function useTip(element: Element): Partial<Tip> | undefined {
   const session = useSession();
-  const [frame] = useTold();
+  const [frame] = useShownFrame();
   const setup = useSetup();
   const text = useText();
   const mark = element.getAttribute('data-mark');

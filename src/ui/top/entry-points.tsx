@@ -4,8 +4,8 @@ import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
-import { leaveLesson } from '../open-lesson.ts';
 import { useFirstPageText, useSession } from '../session-context.tsx';
+import { leaveLesson } from '../state/open-lesson.ts';
 import { openTab } from '../tabs.ts';
 
 interface EntryPointsProps {

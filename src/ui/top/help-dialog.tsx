@@ -9,8 +9,8 @@ import { ACTS } from '../keys/acts.ts';
 import { ChangeKeys, Key } from '../keys/change-keys.tsx';
 import { KEYBOARD_MAP, type MapRow } from '../keys/keyboard-map.ts';
 import { setSingleKeys, useSingleKeys } from '../keys/single-keys.ts';
-import { openDialog } from '../page-dialogs.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
+import { openDialog } from '../state/page-dialogs.ts';
 import { OfflineLine } from '../text/offline-status.tsx';
 import { EntryPoints } from './entry-points.tsx';
 

@@ -1,6 +1,6 @@
 /** The language by hand. Each is called by its own name, so that it is found by those who cannot read the page. */
 
-import { LANGUAGE_CHOICES, setLanguage, useLanguageChoice } from '../language.ts';
+import { LANGUAGE_CHOICES, setLanguage, useLanguageChoice } from '../language/language.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import styles from './language-choice.module.css';
 

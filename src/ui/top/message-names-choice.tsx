@@ -1,6 +1,6 @@
 /** Switches message names between the paper's and etcd's. */
 import { MESSAGE_NAMINGS } from '#view/text';
-import { setMessageNaming, useMessageNaming } from '../message-naming.ts';
+import { setMessageNaming, useMessageNaming } from '../language/message-naming.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import styles from './language-choice.module.css';
 

@@ -1,19 +1,19 @@
 /** The safety properties: a chip that says whether all hold, and the list of them. */
 import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
-import { later } from '../later.ts';
 import { useLayout } from '../layout/layout.ts';
+import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import { checkedProperties } from './checked-properties.ts';
 import styles from './top-bar.module.css';
 
-const SafetyList = later(async () => (await import('./safety-list.tsx')).SafetyList);
+const SafetyList = lazy(async () => (await import('./safety-list.tsx')).SafetyList);
 
 export function SafetyMenu() {
   const text = useFirstPageText();
   const { screen } = text;
-  const { violations } = useTold()[0];
+  const { violations } = useShownFrame()[0];
   const setup = useSetup();
   const first = violations[0];
   const all = checkedProperties(text, setup).length;

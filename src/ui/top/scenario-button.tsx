@@ -1,8 +1,8 @@
 /** What is open, in a word and a sentence; pressed, it gives the choice of all scenarios. */
 import { Icon } from '../controls/icon.tsx';
-import { openDialog } from '../page-dialogs.ts';
 import { useFirstPageText } from '../session-context.tsx';
-import { useScenario } from '../use-scenario.ts';
+import { openDialog } from '../state/page-dialogs.ts';
+import { useScenario } from '../state/use-scenario.ts';
 import styles from './top-bar.module.css';
 
 export function ScenarioButton() {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EN, fetchChinese } from '#view/text';
-import { listedScenarios } from '../library.ts';
+import { listedScenarios } from '../state/library.ts';
 import { everydayWords, find } from './search.ts';
 
 const things = (...names: readonly string[]) => names.map((name) => ({ name, more: '' }));

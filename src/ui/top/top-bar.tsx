@@ -2,12 +2,12 @@
 
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { openCreate } from '../creating.ts';
 import { useLayout } from '../layout/layout.ts';
-import { openLesson, useLesson } from '../open-lesson.ts';
-import { openDialog } from '../page-dialogs.ts';
-import { present } from '../presenting.ts';
 import { useFirstPageText } from '../session-context.tsx';
+import { openCreate } from '../state/creating.ts';
+import { openLesson, useLesson } from '../state/open-lesson.ts';
+import { openDialog } from '../state/page-dialogs.ts';
+import { present } from '../state/presenting.ts';
 import { EntryPoints } from './entry-points.tsx';
 import { SafetyMenu } from './safety-menu.tsx';
 import { ScenarioButton } from './scenario-button.tsx';

@@ -1,16 +1,16 @@
 /** The text under the stage: the open lesson, the story of the run, or the narration of single events. */
 import { Suspense } from 'react';
 import { useView } from '../current-view.ts';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
+import { MayWait } from '../loading/not-loaded.tsx';
 import { useIsEditingLogs } from '../log/editing.ts';
-import { MayWait } from '../not-loaded.tsx';
-import { useLesson } from '../open-lesson.ts';
 import { Throttled, useSessionState } from '../session-context.tsx';
+import { useLesson } from '../state/open-lesson.ts';
 import { Strip } from '../story/strip.tsx';
 import styles from './caption.module.css';
 
-const Narration = later(async () => (await import('../text/narration.tsx')).Narration);
-const Lesson = later(async () => (await import('../lesson/lesson.tsx')).Lesson);
+const Narration = lazy(async () => (await import('../text/narration.tsx')).Narration);
+const Lesson = lazy(async () => (await import('../lesson/lesson.tsx')).Lesson);
 
 /** The layout sets its height (`--sentence`). A scene's text may make it higher; narration, which changes with every event, scrolls instead. */
 export function Caption({ tells }: { readonly tells: 'story' | 'events' }) {

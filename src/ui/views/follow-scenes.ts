@@ -1,15 +1,16 @@
 /** Lets the scenes direct the stage: a scene with a new view ends the user's choice, and a scene selects the region that it is about. */
+
 import { useEffect, useRef } from 'react';
+import { isEmbedded, pageParameter } from '#page/address.ts';
 import { formatView, isViewAvailable, parseView } from '#scenario';
 import type { Session } from '#session';
 import { scriptedView } from '../current-view.ts';
-import { useLesson } from '../open-lesson.ts';
-import { pageOf } from '../page.ts';
-import { useScenes } from '../scene.ts';
 import { useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { useLesson } from '../state/open-lesson.ts';
+import { useScenes } from '../state/scene.ts';
 
 /** The page's `?view=` parameter. Unlike a choice in the link, it stays when the scenes change. */
-const VIEW_PARAMETER = new URLSearchParams(location.search).get('view');
+const VIEW_PARAMETER = pageParameter('view');
 const FIXED_VIEW = parseView(VIEW_PARAMETER ?? '');
 
 /** Returns the `?view=` parameter if it names no view of this cluster. */
@@ -46,7 +47,7 @@ function useViewParameter(session: Session): void {
   const name = useSessionState((state) => (state.status === 'opening' ? undefined : state.name));
   useEffect(() => {
     if (FIXED_VIEW === undefined || name === undefined || isParameterApplied) return;
-    isParameterApplied = pageOf(location.search) !== 'embed' && lesson === null;
+    isParameterApplied = !isEmbedded() && lesson === null;
     if (session.store.getState().view === null) session.chooseView(FIXED_VIEW);
   }, [session, name, lesson]);
 }

@@ -2,11 +2,11 @@
 import { useEffect } from 'react';
 import { actText, isDown, type StageAct, suggestion } from '#view/story';
 import { Icon } from '../controls/icon.tsx';
-import { MayWait } from '../not-loaded.tsx';
-import { useChallengeRule } from '../open-lesson.ts';
+import { MayWait } from '../loading/not-loaded.tsx';
 import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import { dropDrawingTool, toggleOneWay, useDrawingTool } from '../stage/network/drawing-tool.ts';
 import { networkIconPath } from '../stage/network/network-icon.tsx';
+import { useChallengeRule } from '../state/open-lesson.ts';
 import { commandsOf, doAct, isPossible } from '../story/acts.ts';
 import styles from './stage-bar.module.css';
 import { ViewSwitch } from './view-switch.tsx';

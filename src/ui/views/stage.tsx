@@ -4,7 +4,7 @@
  */
 import { type ReactNode, Suspense } from 'react';
 import { useView } from '../current-view.ts';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { SideLogs } from '../log/log-panel.tsx';
 import { useSetup } from '../session-context.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
@@ -15,10 +15,10 @@ import styles from './stage.module.css';
 import { StageNotices } from './stage-notices.tsx';
 import { mainView } from './view-list.ts';
 
-const RulesBanner = later(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
-const PaperBanner = later(async () => (await import('../rulebook/paper-banner.tsx')).PaperBanner);
-const SceneLoader = later(async () => (await import('../soon.ts')).SceneLoader, 'nowhere');
-const InsideGestures = later(async () => (await import('../soon.ts')).InsideGestures, 'nowhere');
+const RulesBanner = lazy(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
+const PaperBanner = lazy(async () => (await import('../rulebook/paper-banner.tsx')).PaperBanner);
+const SceneLoader = lazy(async () => (await import('../soon.ts')).SceneLoader, 'nowhere');
+const InsideGestures = lazy(async () => (await import('../soon.ts')).InsideGestures, 'nowhere');
 
 interface StageProps {
   /** The row of controls above the picture. */

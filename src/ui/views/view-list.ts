@@ -6,7 +6,7 @@ import type { FirstPageCatalogue, Language } from '#view/text';
 import type { IconName } from '../controls/icon.tsx';
 import type { Feature } from '../feature.ts';
 import { features } from '../installed-features.ts';
-import { later } from '../later.ts';
+import { lazy } from '../loading/lazy.ts';
 import { LogsView } from '../log/log-panel.tsx';
 
 export interface MainView {
@@ -26,14 +26,14 @@ const BUILT_IN: readonly MainView[] = [
     name: 'space-time',
     title: ({ layout }) => layout.tabs['space-time'],
     icon: { name: 'space-time' },
-    Body: later(async () => (await import('../space-time/space-time.tsx')).SpaceTime),
+    Body: lazy(async () => (await import('../space-time/space-time.tsx')).SpaceTime),
     withLogs: true,
   },
 ];
 
 function viewsOf({ id, view }: Feature): readonly MainView[] {
   if (view === undefined) return [];
-  const Body = later(async () => (await features().fetchScreen(id)).View ?? (() => null));
+  const Body = lazy(async () => (await features().fetchScreen(id)).View ?? (() => null));
   return [
     {
       name: view.name,

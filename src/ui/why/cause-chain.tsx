@@ -4,8 +4,8 @@ import type { Frame, FrameNumber } from '#sim';
 import { narrate } from '#view/narrate';
 import type { ChainLink, ChainRoot, Passage } from '#view/why';
 import { causeChain, foldChain } from '#view/why';
-import { useCausality } from '../causality.ts';
 import { useSession, useText } from '../session-context.tsx';
+import { useCausality } from '../state/causality.ts';
 import styles from './why.module.css';
 
 export function CauseChain({ frame }: { readonly frame: Frame }) {

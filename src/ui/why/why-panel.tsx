@@ -2,10 +2,10 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
 import { narrate } from '#view/narrate';
-import { EtcdOnly } from '../etcd-only.tsx';
-import { useIsAsking } from '../open-lesson.ts';
+import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useText } from '../session-context.tsx';
-import { useTold } from '../told-frame.ts';
+import { useIsAsking } from '../state/open-lesson.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
 import { type Part, useAsking } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
@@ -40,7 +40,7 @@ function useFocus(part: Part): RefObject<HTMLHeadingElement | null> {
 
 function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElement | null> }) {
   const text = useText();
-  const [frame, previous] = useTold();
+  const [frame, previous] = useShownFrame();
   const { what, because } = narrate(frame, previous, text);
   const difference = useDifference();
   const differenceHeading = useFocus('difference');

@@ -1,8 +1,9 @@
 /** The calls as a picture, with the verdict of each key. */
-import { TakeButtons, type TakeProps, useDrawn } from '#ui/export/take.tsx';
+
 import { useWords } from '#ui/feature-text.ts';
-import { useRunIndex } from '#ui/run-index.ts';
+import { TakeButtons, type TakeProps, useDrawn } from '#ui/files/take.tsx';
 import { useFrame } from '#ui/session-context.tsx';
+import { useRunIndex } from '#ui/state/run-index.ts';
 import { CALLS_WORDS } from '../text/index.ts';
 import { callsDrawing, historyScene, keyLines, xAt } from '../view/index.ts';
 import styles from './calls.module.css';

@@ -4,7 +4,7 @@ import { RecordedSession } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { press } from '#ui/keys/press.ts';
-import { useMarks } from '#ui/page-marks.ts';
+import { useMarks } from '#ui/layout/page-marks.ts';
 import { SessionContext, useFrame, useSession } from '#ui/session-context.tsx';
 import { RecordedStage } from '#ui/stage/recorded-stage.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';

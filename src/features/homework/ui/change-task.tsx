@@ -1,9 +1,9 @@
 /** A question about a changed rule. The first answer is final; the program can be opened after it. */
 import { type ReactNode, useId, useState } from 'react';
+import { pageAddress } from '#page/address.ts';
 import { RULE_CHANGE_OUTCOMES, RULE_CHANGES } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import type { Task } from '../core/index.ts';
-import { pageAddress } from './address.ts';
 import styles from './question.module.css';
 import { useHomeworkWords, useLanguage } from './words.ts';
 

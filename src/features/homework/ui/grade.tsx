@@ -1,11 +1,11 @@
 /** The lecturer's grading view: takes results, replays them with progress, and shows the outcome. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { openInput, sourcesOfFiles } from '#input';
+import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { save } from '#ui/picture/save.ts';
 import { Gradebook, type Received, receivedInText, type Worksheet } from '../core/index.ts';
 import { gradesCsv } from '../view/index.ts';
-import { pageAddress } from './address.ts';
 import { AnswerChart, Rejections, ResultsTable } from './grades.tsx';
 import styles from './homework.module.css';
 import { openInputFiles, receive, reportInputError } from './opening.ts';

@@ -1,8 +1,8 @@
 /** The outcome of grading: the table, the chart, and the files that do not count. */
 import type { ReactNode } from 'react';
+import { pageAddress } from '#page/address.ts';
 import type { Gradebook, Mark } from '../core/index.ts';
 import { rejectionText, taskTitle } from '../view/index.ts';
-import { pageAddress } from './address.ts';
 import styles from './grades.module.css';
 import shared from './homework.module.css';
 import { useHomeworkWords, useLanguage } from './words.ts';

@@ -1,10 +1,10 @@
 /** One generated question for a student. The first answer is final; the reason is shown after it. */
 import { type ReactNode, useId, useMemo, useState } from 'react';
+import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { type Mark, nodesAnswer, type Task, variantOf, type Worksheet } from '../core/index.ts';
 import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
-import { pageAddress } from './address.ts';
 import { LogsTable } from './logs-table.tsx';
 import styles from './question.module.css';
 import { useHomeworkWords, useLanguage } from './words.ts';

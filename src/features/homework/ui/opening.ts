@@ -2,7 +2,7 @@
 import { INPUT_WORDS, type Input, InputError } from '#input';
 import { decodeLink, FILE_LIMIT, presetScenario } from '#scenario';
 import { features } from '#ui/installed-features.ts';
-import { currentCatalogue } from '#ui/language.ts';
+import { currentCatalogue } from '#ui/language/language.ts';
 import type { Language } from '#view/text';
 import type { Assignment, Item, Received } from '../core/index.ts';
 import { BrokenLessonError, fingerprintOf, HOMEWORK_LIMITS, isResult, receivedIn, sectionOf, writeDocument } from '../core/index.ts';

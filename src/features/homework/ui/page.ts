@@ -1,10 +1,10 @@
 /** The entry point of the homework screen, which src/ui/homework-entry.tsx loads on demand. */
 import { useEffect } from 'react';
 import { openInput } from '#input';
-import { setCreating } from '#ui/creating.ts';
 import type { HomeworkRequest } from '#ui/homework-entry.tsx';
-import { showInstead } from '#ui/instead.ts';
-import { leaveLesson } from '#ui/open-lesson.ts';
+import { setCreating } from '#ui/state/creating.ts';
+import { showInstead } from '#ui/state/instead.ts';
+import { leaveLesson } from '#ui/state/open-lesson.ts';
 import { receivedInText } from '../core/index.ts';
 import { addLesson, openInputFiles, receive, reportInputError } from './opening.ts';
 import { HomeworkScreen } from './screen.tsx';

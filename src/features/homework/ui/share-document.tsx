@@ -1,12 +1,12 @@
 /** An assignment or a result as a link and as a file. */
 import { type ReactNode, useEffect, useState } from 'react';
+import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { DownloadHint } from '#ui/export/download-hint.tsx';
+import { DownloadHint } from '#ui/files/download-hint.tsx';
 import { save } from '#ui/picture/save.ts';
 import { copyText } from '#ui/share/copy.ts';
 import { LONG_LINK } from '#ui/share/moment.ts';
 import { documentFragment, type HomeworkDocument, isResult, writeDocument } from '../core/index.ts';
-import { pageAddress } from './address.ts';
 import styles from './homework.module.css';
 import { useHomeworkWords } from './words.ts';
 

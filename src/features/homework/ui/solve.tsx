@@ -1,9 +1,9 @@
 /** The student's view of an assignment: the id, the items, and the result to hand in. */
 import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { showInstead } from '#ui/instead.ts';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
-import { leaveLesson } from '#ui/open-lesson.ts';
+import { showInstead } from '#ui/state/instead.ts';
+import { leaveLesson } from '#ui/state/open-lesson.ts';
 import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts';
 import { sectionTitle } from '../view/index.ts';

@@ -1,6 +1,6 @@
 /** The Inside view of the stage, and the Source panel, which shows where each part is in the source. Both describe etcd's Raft. */
 import type { FrameNumber } from '#sim';
-import { EtcdOnly } from '#ui/etcd-only.tsx';
+import { EtcdOnly } from '#ui/controls/etcd-only.tsx';
 import { Inside } from './inside.tsx';
 import { SourcePanel } from './source-panel.tsx';
 import { Told as InsideInWords } from './told.tsx';

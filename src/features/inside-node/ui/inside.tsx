@@ -1,10 +1,11 @@
 /** One node as large as the stage: its parts, its three logs, and what moves between them in the small step shown. */
+
 import { useEffect, useMemo, useRef } from 'react';
+import { isEmbedded } from '#page/address.ts';
 import { leaderOf, nodeOf } from '#sim';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { pageOf } from '#ui/page.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { leaveInside, useInside, useLed } from '#ui/stage/zoom/inside.ts';
 import { openTab } from '#ui/tabs.ts';
@@ -91,7 +92,7 @@ function useWheelOut(box: React.RefObject<HTMLElement | null>): void {
   const session = useSession();
   useEffect(() => {
     const element = box.current;
-    if (element === null || pageOf(location.search) === 'embed') return;
+    if (element === null || isEmbedded()) return;
     let turned = 0;
     const wheel = (event: WheelEvent) => {
       if (session.store.getState().view === null || element.clientHeight < MIN_HEIGHT) return;

@@ -4,7 +4,7 @@ import { useSession } from '#ui/session-context.tsx';
 import { pill } from '#ui/stage/flight/flight-shape.ts';
 import { NodeShape } from '#ui/stage/node/node-shape.tsx';
 import { lookInside } from '#ui/stage/zoom/inside.ts';
-import { usePlainWords } from '#ui/wording.ts';
+import { usePlainWords } from '#ui/state/wording.ts';
 import { messageGlyph, messageKind, messageShape, roleOf } from '#view/frame';
 import { messageWords } from '#view/stage';
 import { INSIDE_WORDS } from '../text/index.ts';

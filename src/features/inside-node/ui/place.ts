@@ -4,9 +4,9 @@ import { create } from 'zustand';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import type { ClusterSetup, Frame, FrameNumber } from '#sim';
-import { useScenes } from '#ui/scene.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { lookInside, useLed, walkWith } from '#ui/stage/zoom/inside.ts';
+import { useScenes } from '#ui/state/scene.ts';
 import {
   extendInsides,
   type Insides,

@@ -2,7 +2,7 @@
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import styles from '#ui/lesson/course-dialog.module.css';
-import { leaveLesson } from '#ui/open-lesson.ts';
+import { leaveLesson } from '#ui/state/open-lesson.ts';
 import { openTab } from '#ui/tabs.ts';
 import { EXERCISE_IDS } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';

@@ -4,9 +4,9 @@ import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { later } from '#ui/later.ts';
-import { leaveLesson } from '#ui/open-lesson.ts';
+import { lazy } from '#ui/loading/lazy.ts';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
+import { leaveLesson } from '#ui/state/open-lesson.ts';
 import { handlerName } from '#view/narrate';
 import type { Language } from '#view/text';
 import { ruleChangeOf } from '../core/paper/changes.ts';
@@ -36,7 +36,7 @@ import {
   useWorkbench,
 } from './workbench.ts';
 
-const Editor = later(async () => (await import('./editor.tsx')).Editor);
+const Editor = lazy(async () => (await import('./editor.tsx')).Editor);
 
 export function Panel() {
   const words = useWords(OWN_WORDS).own.panel;

@@ -1,7 +1,7 @@
 /** Logs of a real cluster: the way in, and what they say. The report is in front of the page; the panel keeps its first sentence beside the stage. */
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { showInstead } from '#ui/instead.ts';
+import { showInstead } from '#ui/state/instead.ts';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, noFindingText } from '../view/index.ts';

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { RecordedSession, type Recording } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { useMarks } from '#ui/page-marks.ts';
+import { useMarks } from '#ui/layout/page-marks.ts';
 import { SessionContext, useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
 import { RecordedStage } from '#ui/stage/recorded-stage.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';

@@ -1,7 +1,7 @@
 /** The incident in the simulator: an ordinary run, with the faults as bookmarks. */
 import { Button } from '#ui/controls/button.tsx';
-import { openRun } from '#ui/export/current.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { openRun } from '#ui/files/current.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Replay, ReplayedFault, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';

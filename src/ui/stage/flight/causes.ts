@@ -2,8 +2,8 @@
 
 import { useCallback, useMemo } from 'react';
 import type { FrameNumber } from '#sim';
-import { useCausality, useCauseLibrary } from '../../causality.ts';
 import { useSessionState } from '../../session-context.tsx';
+import { useCausality, useCauseLibrary } from '../../state/causality.ts';
 import type { Cause } from './flight-mark.tsx';
 
 export function useCauses(selected: FrameNumber | undefined): (sentIn: FrameNumber) => Cause {

@@ -8,8 +8,8 @@ import { messageKind, messageShape } from '#view/frame';
 import type { LinkCurve, Point, StageLayout, Wall } from '#view/stage';
 import { curvePoint, flightPose, linkCurve, placeOf, wallPart } from '#view/stage';
 import { useColours } from '../../controls/theme.ts';
-import { useLit } from '../../lit.ts';
 import { useFirstPageText } from '../../session-context.tsx';
+import { useHighlight } from '../../state/highlight.ts';
 import styles from '../cluster-view.module.css';
 import { usePainter } from '../motion.ts';
 
@@ -36,7 +36,7 @@ export function FlightCanvas(props: FlightCanvasProps) {
 
 function Dots({ flights, walls, layout, found }: FlightCanvasProps) {
   const { screen } = useFirstPageText();
-  const lit = useLit().messages;
+  const lit = useHighlight().messages;
   const canvas = useRef<HTMLCanvasElement>(null);
   const colours = useRef(new Map<string, string>());
   const ways = useMemo(() => ({ layout, walls, of: new Map<number, Way>() }), [layout, walls]).of;

@@ -8,7 +8,7 @@ import type { QueuePlace, StageLayout } from '#view/stage';
 import { linkCurve, messageWords, PILL_HEIGHT, pillWidth } from '#view/stage';
 import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText } from '../../session-context.tsx';
-import { usePlainWords } from '../../wording.ts';
+import { usePlainWords } from '../../state/wording.ts';
 import styles from './flight-mark.module.css';
 import { degreesOf } from './flight-shape.ts';
 import { Pill, Sign } from './message-body.tsx';

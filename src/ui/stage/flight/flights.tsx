@@ -17,10 +17,10 @@ import {
   pillWidth,
   queuePlace,
 } from '#view/stage';
-import { useHeartbeats } from '../../heartbeats.ts';
-import { useLit } from '../../lit.ts';
 import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
-import { usePlainWords } from '../../wording.ts';
+import { useHeartbeats } from '../../state/heartbeats.ts';
+import { useHighlight } from '../../state/highlight.ts';
+import { usePlainWords } from '../../state/wording.ts';
 import { useCauses } from './causes.ts';
 import { CallMark, callWords } from './client-layer.tsx';
 import { FlightMark, flightWords, MARK_ROOM } from './flight-mark.tsx';
@@ -46,7 +46,7 @@ function labelSize(words: string | undefined, hasMarks: boolean = false): Size |
 export function Flights({ frame, withMessages, walls, layout, space, client, onSelect }: FlightsProps) {
   const text = useFirstPageText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
-  const lit = useLit();
+  const lit = useHighlight();
   const causeOf = useCauses(lit.frame);
   const delay = clientDelay(useSetup());
   const queues = useMemo(() => flightQueues(withMessages ? frame.flights : []), [withMessages, frame.flights]);

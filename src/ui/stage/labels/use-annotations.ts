@@ -17,8 +17,8 @@ import {
   upToDateCounts,
 } from '#view/stage';
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
-import { useIsAsking } from '../../open-lesson.ts';
 import { useFirstPageText, useSetup, useTextIfLoaded } from '../../session-context.tsx';
+import { useIsAsking } from '../../state/open-lesson.ts';
 import type { NodeModel } from '../node/node-lines.ts';
 import { useClientRoute } from './client-route.ts';
 

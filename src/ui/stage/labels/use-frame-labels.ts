@@ -19,7 +19,7 @@ import {
   WORDS,
 } from '#view/stage';
 import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
-import { useFewWords, usePlainWords } from '../../wording.ts';
+import { useFewWords, usePlainWords } from '../../state/wording.ts';
 import type { NodeModel, Wording } from '../node/node-lines.ts';
 import { nodeLines } from '../node/node-lines.ts';
 

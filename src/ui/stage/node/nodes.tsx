@@ -8,10 +8,10 @@ import { machineIn, rivalLeaders } from '#view/network';
 import type { StageLayout } from '#view/stage';
 import { detailOf } from '#view/stage';
 import { isQuiet } from '#view/timeline';
-import { useLit } from '../../lit.ts';
-import { useIsAsking } from '../../open-lesson.ts';
-import { usePicks } from '../../picks.ts';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
+import { useHighlight } from '../../state/highlight.ts';
+import { useIsAsking } from '../../state/open-lesson.ts';
+import { usePicks } from '../../state/picks.ts';
 import type { FrameLabels } from '../labels/use-frame-labels.ts';
 import type { NodeModel } from './node-lines.ts';
 import { NodeMark } from './node-mark.tsx';
@@ -47,7 +47,7 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
 
 export function Nodes({ frame, previous, layout, models, labels, inside }: NodesProps) {
   const selection = useSessionState((state) => state.selection);
-  const lit = useLit();
+  const lit = useHighlight();
   const picks = usePicks();
   const playing = useSessionState((state) => state.playing);
   const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);

@@ -2,7 +2,7 @@
 import { type ComponentType, type RefObject, Suspense } from 'react';
 import type { StageLayout } from '#view/stage';
 import { features } from '../../installed-features.ts';
-import { later } from '../../later.ts';
+import { lazy } from '../../loading/lazy.ts';
 import { useSetup } from '../../session-context.tsx';
 import { Tips } from '../../tips/tips.tsx';
 import { useWheel } from './zoom-buttons.tsx';
@@ -10,9 +10,7 @@ import { useWheel } from './zoom-buttons.tsx';
 const NOTHING: ComponentType = () => null;
 
 const OVERLAYS = features().list.flatMap(({ id, option }) =>
-  option === undefined
-    ? []
-    : [{ id, option, Overlay: later(async () => (await features().fetchScreen(id)).OnStage ?? NOTHING, 'nowhere') }],
+  option === undefined ? [] : [{ id, option, Overlay: lazy(async () => (await features().fetchScreen(id)).OnStage ?? NOTHING, 'nowhere') }],
 );
 
 interface AboveProps {

@@ -82,6 +82,7 @@ export const EXPORT_EN = {
   file: {
     about: 'A run as text: the cluster, the commands and the expected results. npm run scenario checks such files.',
     label: 'Scenario file',
+    editorHint: 'Ctrl+Space lists what can be written here.',
     open: 'Open a file…',
     drop: 'Or drop a file here.',
     current: 'Insert the current run',

@@ -79,6 +79,7 @@ export const EXPORT_ZH: Exports = {
   file: {
     about: '以文本描述一次运行：集群、命令和预期结果。可用 npm run scenario 检查此类文件。',
     label: '场景文件',
+    editorHint: '按 Ctrl+空格可列出此处可写的内容。',
     open: '打开文件…',
     drop: '或把文件拖放到这里。',
     current: '插入当前运行',

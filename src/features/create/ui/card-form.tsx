@@ -1,0 +1,232 @@
+/** The form of one card. Every valid change goes into the draft at once. */
+import { useEffect, useId, useRef, useState } from 'react';
+import {
+  BOOKMARK_LENGTH,
+  type CardText,
+  type ChoiceText,
+  LESSON_TEXT_LIMITS,
+  MOST_CHOICES,
+  NOTE_LENGTH,
+  plainOf,
+  type QuestionText,
+} from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/controls/icon.tsx';
+import styles from './create.module.css';
+import { ICONS } from './icons.ts';
+import { type CreateText, useCreateText } from './words.ts';
+
+interface CardFormProps {
+  readonly initial: CardText;
+  /** The rules of the choices that are correct in the run. */
+  readonly correctRules: readonly string[];
+  readonly onChange: (card: CardText) => void;
+  readonly onDone: () => void;
+}
+
+export function CardForm({ initial, correctRules, onChange, onDone }: CardFormProps) {
+  const { form: words } = useCreateText().create;
+  const [card, setCard] = useState(initial);
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    const first = form.current?.querySelector<HTMLInputElement>('input, textarea');
+    // On a phone, the focus would raise the keyboard over the form.
+    if (matchMedia('(pointer: fine)').matches) {
+      first?.focus({ preventScroll: true });
+      first?.select();
+    }
+    form.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const change = (part: Partial<CardText>) => {
+    const changed = { ...card, ...part };
+    setCard(changed);
+    if (problemOf(changed) === undefined) onChange(changed);
+  };
+  const { name, note, question, explanation } = card;
+  const problem = problemOf(card);
+  return (
+    <form
+      ref={form}
+      className={styles.form}
+      aria-label={words.label}
+      onSubmit={(event) => {
+        event.preventDefault();
+        onDone();
+      }}
+    >
+      {question && <QuestionFields question={question} correctRules={correctRules} onChange={(changed) => change({ question: changed })} />}
+      {explanation !== undefined && (
+        <Field
+          label={words.explanation}
+          value={explanation}
+          max={NOTE_LENGTH}
+          isLong
+          onChange={(value) => change({ explanation: value })}
+        />
+      )}
+      {(question === undefined || initial.name !== '') && (
+        <Field label={words.name} value={name} max={BOOKMARK_LENGTH} onChange={(value) => change({ name: value })} />
+      )}
+      <Field
+        label={question ? words.intro : words.note}
+        value={note}
+        max={NOTE_LENGTH}
+        isLong
+        onChange={(value) => change({ note: value })}
+      />
+      <div className={styles.row}>
+        <Button type="submit" disabled={problem !== undefined}>
+          {words.done}
+        </Button>
+        <span className={styles.error} role="status">
+          {problem && words.problems[problem]}
+        </span>
+      </div>
+    </form>
+  );
+}
+
+function problemOf({ name, question }: CardText): keyof CreateText['create']['form']['problems'] | undefined {
+  const clean = (text: string): string => plainOf(text, ' ').trim();
+  if (question === undefined) return clean(name) === '' ? 'name' : undefined;
+  if (clean(question.text) === '') return 'question';
+  const choices = question.condition === undefined ? question.choices.map(({ text }) => clean(text)) : [];
+  if (choices.includes('')) return 'choice';
+  return new Set(choices).size < choices.length ? 'twice' : undefined;
+}
+
+interface FieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly max: number;
+  readonly isLong?: boolean;
+  readonly onChange: (value: string) => void;
+}
+
+/** The browser would cut pasted text silently, so a full field says that it is full. */
+function Field({ label, value, max, isLong = false, onChange }: FieldProps) {
+  const { form: words } = useCreateText().create;
+  const id = useId();
+  const Input = isLong ? 'textarea' : 'input';
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{label}</label>
+      <Input id={id} value={value} maxLength={max} onChange={(event) => onChange(event.target.value)} />
+      {value.length >= max && <span className={styles.error}>{words.full(max)}</span>}
+    </div>
+  );
+}
+
+interface QuestionFieldsProps {
+  readonly question: QuestionText;
+  readonly correctRules: readonly string[];
+  readonly onChange: (question: QuestionText) => void;
+}
+
+const isMarked = ({ rule }: ChoiceText): boolean => rule === 'correct' || rule === 'wrong';
+
+function QuestionFields({ question, correctRules, onChange }: QuestionFieldsProps) {
+  const { form: words, questions } = useCreateText().create;
+  const { text, condition, choices } = question;
+  const setChoices = (changed: readonly ChoiceText[]) => onChange({ ...question, choices: changed });
+  const isFree = choices.every(isMarked);
+  const otherReply = choices.find(({ rule }) => rule === 'else')?.reply ?? '';
+  const setOtherReply = (reply: string) =>
+    setChoices([...choices.filter(({ rule }) => rule !== 'else'), ...(reply === '' ? [] : [{ text: '', rule: 'else', reply }])]);
+  const unusedText = [1, 2, 3, 4, 5]
+    .map((number) => questions.free.choice(number + choices.length))
+    .find((each) => choices.every((choice) => choice.text !== each));
+  return (
+    <>
+      <Field
+        label={words.question}
+        value={text}
+        max={LESSON_TEXT_LIMITS.ask}
+        isLong
+        onChange={(value) => onChange({ ...question, text: value })}
+      />
+      {condition !== undefined ? (
+        <Field label={words.nodeReply} value={otherReply} max={LESSON_TEXT_LIMITS.reply} onChange={setOtherReply} />
+      ) : (
+        <fieldset className={styles.choices}>
+          <legend>{isFree ? words.markCorrect : words.decidedByRun}</legend>
+          {choices.map((choice, i) => (
+            <Choice
+              // biome-ignore lint/suspicious/noArrayIndexKey: a choice has no identity but its place.
+              key={i}
+              index={i}
+              choices={choices}
+              isCorrect={choice.rule === 'correct' || (!isMarked(choice) && correctRules.includes(choice.rule))}
+              onChange={setChoices}
+            />
+          ))}
+          {choices.length < MOST_CHOICES && (
+            <Button kind="plain" onClick={() => setChoices([...choices, { text: unusedText ?? '', rule: 'wrong', reply: '' }])}>
+              <Icon name="plus" size={14} />
+              {words.addChoice}
+            </Button>
+          )}
+        </fieldset>
+      )}
+    </>
+  );
+}
+
+interface ChoiceProps {
+  readonly index: number;
+  readonly choices: readonly ChoiceText[];
+  readonly isCorrect: boolean;
+  readonly onChange: (choices: readonly ChoiceText[]) => void;
+}
+
+function Choice({ index, choices, isCorrect, onChange }: ChoiceProps) {
+  const { form: words } = useCreateText().create;
+  const [choice, above] = [choices[index] as ChoiceText, choices[index - 1]];
+  const number = index + 1;
+  const change = (part: Partial<ChoiceText>) => onChange(choices.with(index, { ...choice, ...part }));
+  return (
+    <div className={styles.choice}>
+      <input
+        type="radio"
+        name="correct"
+        aria-label={words.isCorrect(number)}
+        checked={isCorrect}
+        disabled={!isCorrect && !choices.every(isMarked)}
+        onChange={() => onChange(choices.map((each) => ({ ...each, rule: each === choice ? 'correct' : 'wrong' })))}
+      />
+      <input
+        aria-label={words.choice(number)}
+        value={choice.text}
+        maxLength={LESSON_TEXT_LIMITS.choice}
+        onChange={(event) => change({ text: event.target.value })}
+      />
+      <Button
+        kind="icon"
+        label={words.choiceUp(number)}
+        disabled={!above}
+        onClick={() => above && onChange(choices.toSpliced(index - 1, 2, choice, above))}
+      >
+        <Icon path={ICONS.up} size={14} />
+      </Button>
+      <Button
+        kind="icon"
+        label={words.removeChoice(number)}
+        disabled={isCorrect || choices.length <= 2}
+        onClick={() => onChange(choices.toSpliced(index, 1))}
+      >
+        <Icon name="close" size={14} />
+      </Button>
+      {choice.text.length >= LESSON_TEXT_LIMITS.choice && <span className={styles.error}>{words.full(LESSON_TEXT_LIMITS.choice)}</span>}
+      {!isCorrect && (
+        <input
+          className={styles.reply}
+          aria-label={words.reply(number)}
+          placeholder={words.replyHint}
+          value={choice.reply}
+          maxLength={LESSON_TEXT_LIMITS.reply}
+          onChange={(event) => change({ reply: event.target.value })}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,136 @@
+/** The lesson as a list of scenes and questions, with the tools that add to it. */
+import { useState } from 'react';
+import { cardsOf, type LessonCard, moveCard, type Outline, scenesIn } from '#scenario';
+import type { FrameNumber } from '#sim';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/controls/icon.tsx';
+import { useSession } from '#ui/session-context.tsx';
+import { CardForm } from './card-form.tsx';
+import styles from './create.module.css';
+import { ICONS } from './icons.ts';
+import { QuestionPicker } from './question-picker.tsx';
+import { OTHER_RUN, showRun } from './stage-sync.ts';
+import { type CardTools, useCardTools } from './use-card-tools.ts';
+import type { DraftState } from './use-draft.ts';
+import { useCreateText } from './words.ts';
+
+interface CardListProps {
+  readonly draft: DraftState;
+  /** The outline of the latest text that had no error. */
+  readonly outline: Outline;
+  readonly hasError: boolean;
+  /** The last frame that the lesson shares with the run on the stage. */
+  readonly common: FrameNumber;
+}
+
+export function CardList({ draft, outline, hasError, common }: CardListProps) {
+  const session = useSession();
+  const { create: words } = useCreateText();
+  const tools = useCardTools(draft);
+  const [isAsking, setAsking] = useState(false);
+  const cards = cardsOf(outline);
+  const lost = scenesIn(outline.rows).some(({ frame }) => frame > common);
+  const canAdd = !hasError && !(lost && common === OTHER_RUN);
+  const add: CardTools['add'] = (card, answerFrame) => {
+    setAsking(false);
+    return tools.add(card, answerFrame);
+  };
+  const ask = () => {
+    session.pause();
+    tools.close();
+    setAsking(!isAsking);
+  };
+  return (
+    <>
+      <div className={styles.row}>
+        <Button disabled={!canAdd} onClick={() => void add({ name: words.newScene(cards.length + 1), note: '' })}>
+          <Icon name="plus" size={14} />
+          {words.addScene}
+        </Button>
+        <Button disabled={!canAdd} aria-expanded={isAsking} aria-pressed={isAsking} onClick={ask}>
+          <Icon name="help" size={16} />
+          {words.ask}
+        </Button>
+      </div>
+      <div className={styles.scroll}>
+        {lost && !hasError && (
+          <p className={styles.notice} role="status">
+            {common === OTHER_RUN ? words.otherRun : words.diverged(common)}
+            <Button onClick={() => void showRun(session, outline)}>{words.showRun}</Button>
+          </p>
+        )}
+        {tools.refusal !== '' && (
+          <p className={styles.notice} role="alert">
+            {tools.refusal}
+          </p>
+        )}
+        {isAsking && canAdd && <QuestionPicker onPick={(card, answerFrame) => void add(card, answerFrame)} />}
+        {cards.length === 0 && !isAsking && <p className={styles.muted}>{words.empty}</p>}
+        <ol className={styles.cards} aria-label={words.panes.cards} inert={hasError}>
+          {cards.map((card, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a card has no identity but its place.
+            <CardItem key={index} card={card} index={index} outline={outline} tools={tools} />
+          ))}
+        </ol>
+      </div>
+    </>
+  );
+}
+
+interface CardItemProps {
+  readonly card: LessonCard;
+  readonly index: number;
+  readonly outline: Outline;
+  readonly tools: CardTools;
+}
+
+function CardItem({ card, index, outline, tools }: CardItemProps) {
+  const { create: words, course } = useCreateText();
+  const { name, question, scene } = card;
+  const open = tools.open?.index === index ? tools.open : undefined;
+  const correct = scene.played?.choices.filter(({ isRight }) => isRight) ?? [];
+  const answer = question?.condition === undefined ? correct[0]?.text : course.anyNode(correct.map(({ node }) => node));
+  const number = index + 1;
+  return (
+    <li className={styles.card} data-open={open !== undefined}>
+      <div className={styles.cardHead}>
+        <button type="button" aria-expanded={open !== undefined} onClick={() => (open ? tools.close() : void tools.edit(index))}>
+          <strong>{question?.text ?? (name || words.newScene(number))}</strong>
+          <small>{answer === undefined ? words.sceneAt(scene.frame) : words.questionAt(scene.frame, answer)}</small>
+        </button>
+        {([-1, 1] as const).map((direction) => (
+          <Button
+            key={direction}
+            kind="icon"
+            label={direction < 0 ? words.up(number) : words.down(number)}
+            disabled={moveCard(outline, card, direction) === undefined}
+            onClick={() => void tools.move(index, direction)}
+          >
+            {direction < 0 ? <Icon path={ICONS.up} size={14} /> : <Icon name="down" size={14} />}
+          </Button>
+        ))}
+        <Button kind="icon" label={words.remove(number)} onClick={() => void tools.remove(index)}>
+          <Icon path={ICONS.remove} size={16} />
+        </Button>
+      </div>
+      {open !== undefined && (
+        <CardForm
+          key={keyOf(open.card)}
+          initial={open.card}
+          correctRules={correctRulesOf(open.card)}
+          onChange={tools.update}
+          onDone={tools.close}
+        />
+      )}
+    </li>
+  );
+}
+
+/** Differs between two cards that take the same place one after the other. */
+function keyOf({ line, name, question }: LessonCard): string {
+  return `${line} ${name} ${question?.text}`;
+}
+
+function correctRulesOf({ question, scene }: LessonCard): readonly string[] {
+  return question?.choices.filter((_choice, i) => scene.played?.choices[i]?.isRight).map(({ rule }) => rule) ?? [];
+}

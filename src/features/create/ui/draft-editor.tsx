@@ -1,0 +1,164 @@
+/** An open draft: its scenes and questions, and beside them the same lesson as text. */
+
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { type Outline, readScenarioFile, withTitle } from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/controls/icon.tsx';
+import { ManualLink } from '#ui/controls/manual-link.tsx';
+import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
+import type { Finding } from '#ui/editor/raft-editor.tsx';
+import { openHomework } from '#ui/homework-entry.tsx';
+import { openLessonSource } from '#ui/lesson/open-source.ts';
+import { lazy } from '#ui/loading/lazy.ts';
+import { save } from '#ui/picture/save.ts';
+import { setCreating, setPlayableDraft } from '#ui/state/creating.ts';
+import { leaveLesson } from '#ui/state/open-lesson.ts';
+import { openDialog } from '#ui/state/page-dialogs.ts';
+import { fileStem } from '#view/export';
+import { type Analysis, analyse, findingsOf, useAnalysis } from './analysis.ts';
+import { CardList } from './card-list.tsx';
+import styles from './create.module.css';
+import { ICONS } from './icons.ts';
+import { runRequest } from './open-draft.ts';
+import { useStageSync } from './stage-sync.ts';
+import { type DraftState, useDraft } from './use-draft.ts';
+import { useCreateText } from './words.ts';
+
+const RaftEditor = lazy(async () => (await import('#ui/editor/raft-editor.tsx')).RaftEditor);
+
+const FINDINGS_SHOWN = 3;
+
+export function DraftEditor({ id }: { readonly id: string }) {
+  const text = useCreateText();
+  const { create: words } = text;
+  const draft = useDraft(id);
+  const analysis = useAnalysis(draft.source);
+  const findings = useMemo(() => (analysis === undefined ? [] : findingsOf(text, analysis)), [text, analysis]);
+  const lastOutline = useRef<Outline>(undefined);
+  lastOutline.current = analysis?.outline ?? lastOutline.current;
+  const outline = lastOutline.current;
+  const common = useStageSync(analysis?.outline);
+  const hasError = analysis !== undefined && analysis.outline === undefined;
+  const isChallenge = analysis?.played.run?.start !== undefined;
+  const [pane, setPane] = useState<'cards' | 'text'>('cards');
+  const editor = useRef<CodeEditorHandle>(null);
+  const goTo = ({ line, column }: Finding) => {
+    setPane('text');
+    requestAnimationFrame(() => editor.current?.goTo(line, column));
+  };
+  return (
+    <>
+      <Head draft={draft} />
+      <div className={styles.switch}>
+        {(['cards', 'text'] as const).map((name) => (
+          <Button key={name} aria-pressed={pane === name} onClick={() => setPane(name)}>
+            {words.panes[name]}
+          </Button>
+        ))}
+      </div>
+      <div className={styles.panes} data-pane={pane}>
+        <div className={styles.cardsPane}>
+          {isChallenge && <p className={styles.muted}>{words.challengeAbout}</p>}
+          {!isChallenge && outline !== undefined && <CardList draft={draft} outline={outline} hasError={hasError} common={common} />}
+        </div>
+        <div className={styles.textPane}>
+          <RaftEditor
+            label={words.editor}
+            ref={editor}
+            value={draft.source}
+            findings={analysis?.source === draft.source ? findings : undefined}
+            onChange={(value) => draft.change(value, 'typing')}
+          />
+        </div>
+      </div>
+      <ul className={styles.findings} aria-label={words.findings} aria-live="polite">
+        {findings.slice(0, FINDINGS_SHOWN).map((finding) => (
+          <li key={`${finding.line} ${finding.message}`}>
+            <button type="button" data-severity={finding.severity} onClick={() => goTo(finding)}>
+              {text.exports.file.line(finding.line, finding.message)}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <Foot draft={draft} analysis={analysis} />
+    </>
+  );
+}
+
+function Head({ draft: { source, change, undo } }: { readonly draft: DraftState }) {
+  const { create: words } = useCreateText();
+  // While the author types, the field keeps spaces and an empty text, which the file does not.
+  const [typed, setTyped] = useState<string>();
+  const last = useRef('');
+  last.current = useMemo(() => {
+    const read = readScenarioFile(source);
+    return read.ok ? read.file.title : last.current;
+  }, [source]);
+  return (
+    <header className={styles.head}>
+      <Button kind="icon" label={words.drafts.all} onClick={() => setCreating('')}>
+        <Icon path={ICONS.left} />
+      </Button>
+      <input
+        className={styles.title}
+        aria-label={words.title}
+        value={typed ?? last.current}
+        maxLength={80}
+        onBlur={() => setTyped(undefined)}
+        onChange={({ target: { value } }) => {
+          setTyped(value);
+          if (value.trim() !== '') change(withTitle(source, value), 'title');
+        }}
+      />
+      <Button kind="icon" label={words.undo} disabled={undo === undefined} onClick={undo}>
+        <Icon name="undo" />
+      </Button>
+      <Button kind="icon" label={words.close} onClick={() => setCreating(null)}>
+        <Icon name="close" />
+      </Button>
+    </header>
+  );
+}
+
+function Foot({ draft: { source, isSaved }, analysis }: { readonly draft: DraftState; readonly analysis: Analysis | undefined }) {
+  const { create: words, exports } = useCreateText();
+  const run = analysis?.played.ok ? analysis.played.run : undefined;
+  useEffect(() => {
+    setPlayableDraft(run?.of ?? null);
+    return () => setPlayableDraft(null);
+  }, [run]);
+  const preview = () => {
+    const onLeave = () => {
+      runRequest.isPending = true;
+    };
+    openLessonSource(source, { onLeave, closing: { label: words.backToEditing, onClick: leaveLesson } });
+  };
+  // The analysis that is shown may lag behind the text, and the link must not.
+  const share = async () => {
+    const played = (await analyse(source))?.played;
+    if (!played?.ok) return;
+    setPlayableDraft(played.run.of);
+    openDialog('share');
+  };
+  return (
+    <footer className={styles.foot}>
+      <Button kind="strong" disabled={run === undefined} onClick={() => void share()}>
+        <Icon name="share" size={16} />
+        {words.getLink}
+      </Button>
+      <Button disabled={run === undefined} onClick={preview}>
+        {words.preview}
+      </Button>
+      <Button disabled={run === undefined} onClick={() => openHomework({ type: 'compose', lesson: source })}>
+        {words.toAssignment}
+      </Button>
+      <Button onClick={() => save(exports.file.name(fileStem(analysis?.played.run?.file.title ?? 'lesson')), source)}>
+        {exports.file.download}
+      </Button>
+      <span className={isSaved ? styles.saved : styles.error} role="status">
+        {isSaved ? words.saved : words.notSaved}
+      </span>
+      <ManualLink page="lessons">{words.manual}</ManualLink>
+    </footer>
+  );
+}

@@ -1,0 +1,90 @@
+/** "Ask a question here": the questions that the run can answer at the step shown, and free multiple choice. */
+import { useEffect, useState } from 'react';
+import type { CardText } from '#scenario';
+import type { FrameNumber } from '#sim';
+import { useSession, useSessionState } from '#ui/session-context.tsx';
+import styles from './create.module.css';
+import { type Offer, QUESTION_KINDS, type QuestionKind } from './offer.ts';
+import { multipleChoiceCard, offersOf } from './questions.ts';
+import { useCreateText } from './words.ts';
+
+interface QuestionPickerProps {
+  readonly onPick: (card: CardText, answerFrame?: FrameNumber) => void;
+}
+
+export function QuestionPicker({ onPick }: QuestionPickerProps) {
+  const text = useCreateText();
+  const { questions: words } = text.create;
+  const offers = useOffers();
+  const pick = ({ question, explanation, answerFrame }: Offer) => onPick({ name: '', note: '', question, explanation }, answerFrame);
+  const ofKind = (kind: QuestionKind) => offers?.filter((offer) => offer.kind === kind) ?? [];
+  const kinds = QUESTION_KINDS.filter((kind) => ofKind(kind).length > 0);
+  return (
+    <section className={styles.picker} aria-label={words.label} aria-busy={offers === undefined}>
+      {kinds.map((kind) => (
+        <Kind key={`${kind} ${ofKind(kind).length}`} kind={kind} offers={ofKind(kind)} onPick={pick} />
+      ))}
+      <div className={styles.offer}>
+        <button type="button" onClick={() => onPick(multipleChoiceCard(text))}>
+          <strong>{words.free.title}</strong>
+          <small>{words.free.about}</small>
+        </button>
+      </div>
+      <p className={styles.muted}>
+        {offers === undefined
+          ? words.waiting
+          : text.screen.sentences(QUESTION_KINDS.flatMap((kind) => (kinds.includes(kind) ? [] : (words.missing[kind] ?? []))))}
+      </p>
+    </section>
+  );
+}
+
+/** Undefined while the run plays, and until the questions about the step shown are known. */
+function useOffers(): readonly Offer[] | undefined {
+  const session = useSession();
+  const text = useCreateText();
+  const scenario = useSessionState(() => session.scenario());
+  const step = useSessionState(({ playing, cursor, region }) => (playing ? undefined : `${cursor} ${region}`));
+  const [found, setFound] = useState<{ readonly step: string; readonly scenario: unknown; readonly offers: readonly Offer[] }>();
+  useEffect(() => {
+    if (step === undefined) return undefined;
+    // The delay skips the steps that the author only passes.
+    const timer = setTimeout(() => void offersOf(session, text).then((offers) => setFound({ step, scenario, offers })), 100);
+    return () => clearTimeout(timer);
+  }, [session, text, scenario, step]);
+  return found?.step === step && found?.scenario === scenario ? found.offers : undefined;
+}
+
+interface KindProps {
+  readonly kind: QuestionKind;
+  readonly offers: readonly Offer[];
+  readonly onPick: (offer: Offer) => void;
+}
+
+function Kind({ kind, offers, onPick }: KindProps) {
+  const { questions: words } = useCreateText().create;
+  const [index, setIndex] = useState(0);
+  const offer = offers[index];
+  if (offer === undefined) return null;
+  return (
+    <div className={styles.offer}>
+      <button type="button" onClick={() => onPick(offer)}>
+        <strong>{offer.question.text}</strong>
+        <small>{offer.explanation}</small>
+      </button>
+      {offers.length > 1 && (
+        <select
+          aria-label={words.another(words.subjects[kind] ?? '')}
+          value={index}
+          onChange={(event) => setIndex(Number(event.target.value))}
+        >
+          {offers.map(({ question, subject }, i) => (
+            <option key={question.text} value={i}>
+              {subject}
+            </option>
+          ))}
+        </select>
+      )}
+    </div>
+  );
+}

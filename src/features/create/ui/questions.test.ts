@@ -1,0 +1,112 @@
+/** Every question that Create offers has exactly one answer in the run, and it is the one that the explanation gives. */
+import { expect, test } from 'vitest';
+import { addCard, outlineOf, questionsOf, runLesson, type Suggestion, suggestionsAt, writeOutline } from '#scenario';
+import { CREATE_EN } from '../text/en.ts';
+import { CREATE_ZH } from '../text/zh.ts';
+import { logOffersOf } from './log-questions.ts';
+import type { Offer } from './offer.ts';
+import { offerOf } from './run-questions.ts';
+import { challengeTemplate, logsTemplate } from './templates.ts';
+
+const EN = { create: CREATE_EN, language: 'en' };
+
+function played(source: string) {
+  const { run } = runLesson(source);
+  return run ?? expect.unreachable(source);
+}
+
+/** The texts, or nodes, of the correct choices once the offer is in the lesson. */
+function answerTo(source: string, frame: number, { question, explanation, answerFrame }: Offer): readonly unknown[] {
+  const run = played(source);
+  const position = { frame, view: { name: 'cluster' }, region: 1 } as const;
+  const { outline } = addCard(outlineOf(source, run.file, run), position, { name: '', note: '', question, explanation }, answerFrame);
+  const lesson = runLesson(writeOutline(outline));
+  const [asked] = lesson.ok ? questionsOf(lesson.run) : expect.unreachable(writeOutline(outline));
+  return asked?.choices.filter(({ isRight }) => isRight).map(({ text, node }) => text || node) ?? [];
+}
+
+function expectedAnswer(suggestion: Suggestion): unknown {
+  if (suggestion.type === 'winner') return suggestion.node;
+  if (suggestion.type === 'log')
+    return CREATE_EN.questions.log.choices[['unchanged', 'appended', 'overwritten'].indexOf(suggestion.change)];
+  return (suggestion.type === 'vote' ? suggestion.outcome === 'granted' : suggestion.witness !== undefined) ? 'Yes' : 'No';
+}
+
+const STALE_LEADER = `scenario: x
+seed: 11
+cluster:
+  voters: 3
+steps:
+  when agreed: let old = leader
+  partition old | rest
+  put x = 1 at old
+  when established not old: crash leader
+  heal-all
+  past 600ms: wait
+`;
+
+const STALE_CANDIDATE = 'scenario: x\nlogs:\n  1: 1\n  2: 1 1\n  3: 1\nsteps:\n  after 1ms: campaign 1\n  past 100ms: wait\n';
+
+test('the questions about a run have the suggested answers', () => {
+  const seen = new Set<string>();
+  for (const source of [STALE_LEADER, STALE_CANDIDATE]) {
+    const { frames, scenario } = played(source);
+    const commands = scenario.acts.map(({ after }) => after);
+    for (const now of [3, 8, ...commands.map((after) => after + 1)]) {
+      const last = commands.find((after) => after >= now) ?? frames.length;
+      for (const suggestion of suggestionsAt(frames.slice(0, last + 1), now)) {
+        expect(answerTo(source, now, offerOf(EN, suggestion))).toEqual([expectedAnswer(suggestion)]);
+        seen.add(suggestion.type === 'winner' ? 'winner' : `${suggestion.type}: ${expectedAnswer(suggestion)}`);
+      }
+    }
+  }
+  expect([...seen].sort()).toEqual([
+    ...['committed: No', 'committed: Yes', 'log: It only gains entries', 'log: It stays as it is', 'log: Some entries are overwritten'],
+    ...['vote: No', 'vote: Yes', 'winner'],
+  ]);
+});
+
+test('an entry that a majority stores is not asked about until its leader knows', () => {
+  const { frames } = played('scenario: x\nseed: 11\ncluster:\n  voters: 3\nsteps:\n  when agreed: wait\n');
+  const states = frames.map(({ number, nodes }) => {
+    const [found] = suggestionsAt(frames.slice(0, number + 1), number).filter(({ type }) => type === 'committed');
+    const holders = nodes.filter(({ log }) => log.length > 0).length;
+    return `${holders > 1 ? 'majority' : holders} ${found && expectedAnswer(found)}`;
+  });
+  expect([...new Set(states)]).toEqual(['0 undefined', '1 No', 'majority undefined', 'majority Yes']);
+});
+
+test('the questions about Figure 7 have the answers of the paper', () => {
+  const source = `scenario: Figure 7
+logs:
+  1: 1 1 1 4 4 5 5 6 6 6; down
+  2: 1 1 1 4 4 5 5 6 6
+  3: 1 1 1 4
+  4: 1 1 1 4 4 5 5 6 6 6 6
+  5: 1 1 1 4 4 5 5 6 6 6 7 7
+  6: 1 1 1 4 4 4 4
+  7: 1 1 1 2 2 2 3 3 3 3 3
+`;
+  const { frames, scenario } = played(source);
+  const offers = logOffersOf(EN, frames[0] ?? expect.unreachable(), scenario.cluster.given);
+  const answer = (subject: string) => answerTo(source, 0, offers.find((offer) => offer.subject === subject) ?? expect.unreachable());
+  expect(offers[0]?.question.choices).toHaveLength(4);
+  expect(answer('')).toEqual(['Nodes 2, 4 and 5']);
+  expect(['Entry 9, term 6', 'Entry 12, term 7', 'Entry 11, term 3'].flatMap(answer)).toEqual([
+    'All of them',
+    'It depends on who is elected',
+    'None of them',
+  ]);
+});
+
+test.each([
+  ['en', CREATE_EN],
+  ['zh', CREATE_ZH],
+])('the templates work in %s', (language, create) => {
+  expect(runLesson(challengeTemplate(create)).ok).toBe(true);
+  const source = logsTemplate(create);
+  const { frames, scenario } = played(source);
+  const offers = logOffersOf({ create, language }, frames[0] ?? expect.unreachable(), scenario.cluster.given);
+  expect(offers.map((offer) => answerTo(source, 0, offer).length)).toEqual(offers.map(() => 1));
+  expect(answerTo(source, 0, offers.find(({ kind }) => kind === 'possible') ?? expect.unreachable())).toEqual([create.questions.yesNo[0]]);
+});

@@ -1,0 +1,27 @@
+/** The questions that Create offers at the step shown. */
+import { type CardText, loadRunOptions, runScenario, suggestionsAt } from '#scenario';
+import type { Session } from '#session';
+import { features } from '#ui/installed-features.ts';
+import { logOffersOf } from './log-questions.ts';
+import type { Offer } from './offer.ts';
+import { offerOf } from './run-questions.ts';
+import type { CreateText } from './words.ts';
+
+/** How far the run is played ahead: enough for a few elections and the repair of the logs. */
+const FRAMES_PER_NODE = 120;
+
+/** The questions about the step shown. The look ahead ends before the next command, which a student could not foresee. */
+export async function offersOf(session: Session, text: CreateText): Promise<readonly Offer[]> {
+  const scenario = session.scenario();
+  const { cursor, region } = session.store.getState();
+  const nextCommand = scenario.acts.find(({ after }) => after >= cursor)?.after ?? Number.POSITIVE_INFINITY;
+  const last = Math.min(nextCommand, cursor + FRAMES_PER_NODE * session.frame(cursor).nodes.length);
+  const { frames } = runScenario(scenario, last, await loadRunOptions(scenario, features().loadProgram));
+  const aboutRun = suggestionsAt(frames, cursor, region).map((suggestion) => offerOf(text, suggestion));
+  return [...aboutRun, ...logOffersOf(text, session.frame(cursor), scenario.cluster.given)];
+}
+
+export function multipleChoiceCard({ create: { questions: words } }: CreateText): CardText {
+  const choices = [1, 2].map((number) => ({ text: words.free.choice(number), rule: number === 1 ? 'correct' : 'wrong', reply: '' }));
+  return { name: '', note: '', question: { text: words.free.text, choices }, explanation: '' };
+}

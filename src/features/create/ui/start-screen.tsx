@@ -1,0 +1,121 @@
+/** The first screen of Create: the ways to begin, and the drafts in this browser. */
+import { useState } from 'react';
+import { printScenarioFile } from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import { Icon } from '#ui/controls/icon.tsx';
+import { SCENARIO_BYTES } from '#ui/files/open-run.ts';
+import { Picker } from '#ui/files/picker.tsx';
+import { withOneFile } from '#ui/files/read-file.ts';
+import { openHomework } from '#ui/homework-entry.tsx';
+import { useSession } from '#ui/session-context.tsx';
+import { setCreating } from '#ui/state/creating.ts';
+import { openDialog } from '#ui/state/page-dialogs.ts';
+import { useScenes } from '#ui/state/scene.ts';
+import { useScenario } from '#ui/state/use-scenario.ts';
+import styles from './create.module.css';
+import type { Draft } from './drafts.ts';
+import { ICONS } from './icons.ts';
+import { drafts, openDraft, startDraft } from './open-draft.ts';
+import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
+import { useCreateText } from './words.ts';
+
+export function StartScreen() {
+  const session = useSession();
+  const text = useCreateText();
+  const { create: words } = text;
+  const { title = words.templates.lesson } = useScenario();
+  const { scenes, tells } = useScenes();
+  const [problem, setProblem] = useState('');
+  const fromRun = () => {
+    const bookmarks = scenes.filter(({ frame }) => frame <= tells);
+    startDraft(printScenarioFile({ scenario: { ...session.scenario(), name: title }, bookmarks }), false);
+  };
+  const openFile = (picked: File) => withOneFile(text, picked, setProblem, async (file) => startDraft(await file.readText(SCENARIO_BYTES)));
+  return (
+    <>
+      <header className={styles.head}>
+        <h2 className={styles.heading}>{words.label}</h2>
+        <Button kind="icon" label={words.close} onClick={() => setCreating(null)}>
+          <Icon name="close" />
+        </Button>
+      </header>
+      <div className={styles.scroll}>
+        <p className={styles.muted}>{words.about}</p>
+        <ul className={styles.cards}>
+          <StartOption {...words.start.lesson} onClick={() => startDraft(lessonTemplate(words))} />
+          <StartOption {...words.start.run} onClick={fromRun} />
+          <StartOption {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
+          <StartOption {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
+          <StartOption {...words.start.copy} onClick={() => openDialog('course')} />
+          <StartOption {...words.start.assignment} onClick={() => openHomework({ type: 'compose' })} />
+        </ul>
+        <div className={styles.row}>
+          <Picker label={words.start.file} onPick={openFile} />
+          <span className={styles.error} role="status">
+            {problem}
+          </span>
+        </div>
+        <DraftList />
+      </div>
+    </>
+  );
+}
+
+interface StartOptionProps {
+  readonly title: string;
+  readonly about: string;
+  readonly onClick: () => void;
+}
+
+function StartOption({ title, about, onClick }: StartOptionProps) {
+  return (
+    <li className={styles.offer}>
+      <button type="button" onClick={onClick}>
+        <strong>{title}</strong>
+        <small>{about}</small>
+      </button>
+    </li>
+  );
+}
+
+/** Reads the title without the parser, because a draft may have errors. */
+function titleOf({ source }: Draft): string {
+  const [, title = ''] = /^\s*title: *(.*)/im.exec(source) ?? /^\s*scenario: *(.*)/im.exec(source) ?? [];
+  return title.replace(/^"(.*)"$/, '$1').replaceAll('\\"', '"');
+}
+
+function DraftList() {
+  const { create, language, screen } = useCreateText();
+  const { drafts: words } = create;
+  const [list, setList] = useState(() => drafts.list());
+  const [confirming, setConfirming] = useState<string>();
+  const remove = (id: string) => {
+    drafts.remove(id);
+    setList(drafts.list());
+  };
+  if (list.length === 0) return null;
+  return (
+    <>
+      <h3>{words.title}</h3>
+      <ul className={styles.cards} aria-label={words.title}>
+        {list.map((draft) => (
+          <li key={draft.id} className={styles.offer}>
+            <button type="button" onClick={() => openDraft(draft.id)}>
+              <strong>{titleOf(draft) || screen.untitled}</strong>
+              <small>{new Date(draft.savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</small>
+            </button>
+            {confirming === draft.id ? (
+              <Button autoFocus onClick={() => remove(draft.id)} onBlur={() => setConfirming(undefined)}>
+                {words.confirm}
+              </Button>
+            ) : (
+              <Button kind="icon" label={words.remove(titleOf(draft))} onClick={() => setConfirming(draft.id)}>
+                <Icon path={ICONS.remove} size={16} />
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,35 @@
+/** How a scenario file is written, on one folded page. */
+import { FILE_CLAIMS, FILE_VERBS, VIEW_NAMES } from '#scenario';
+import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { useText } from '#ui/session-context.tsx';
+import styles from './export.module.css';
+
+export function FileHelp() {
+  const { help } = useText().exports;
+  return (
+    <details className={styles.help}>
+      <summary>{help.title}</summary>
+      <p>{help.moments}</p>
+      <p>{help.nodes}</p>
+      <p>{help.expect}</p>
+      <p>
+        {help.views} <Words words={VIEW_NAMES} />
+      </p>
+      <p>
+        {help.commands} <Words words={FILE_VERBS} />
+      </p>
+      <p>
+        {help.claims} <Words words={FILE_CLAIMS} /> {help.conditions}
+      </p>
+      <ManualLink page="scenarios">{help.reference}</ManualLink>
+    </details>
+  );
+}
+
+function Words({ words }: { readonly words: readonly string[] }) {
+  return words.map((word) => (
+    <code key={word} className={styles.word}>
+      {word}
+    </code>
+  ));
+}

@@ -1,0 +1,212 @@
+/** A run as a scenario file: written, edited with its mistakes told line by line, played, opened. */
+
+import { type DragEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
+import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
+import { FILE_LIMIT, fileOfRun, isLesson, loadPresetOptions, readScenarioFile } from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
+import { type Finding, RaftEditor } from '#ui/editor/raft-editor.tsx';
+import { currentRun } from '#ui/files/current.ts';
+import { savedText } from '#ui/files/download-hint.tsx';
+import { openScenarioFile, SCENARIO_BYTES } from '#ui/files/open-run.ts';
+import { Picker } from '#ui/files/picker.tsx';
+import { withOneFile } from '#ui/files/read-file.ts';
+import { useWork } from '#ui/files/work.ts';
+import { features } from '#ui/installed-features.ts';
+import { save } from '#ui/picture/save.ts';
+import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
+import { editAsDraft } from '#ui/state/creating.ts';
+import { closeDialog } from '#ui/state/page-dialogs.ts';
+import { fileProblemText, fileStem } from '#view/export';
+import styles from './export.module.css';
+import { FileHelp } from './file-help.tsx';
+
+export function FileSection() {
+  const text = useText();
+  const { file: words, tabs } = text.exports;
+  const session = useSession();
+  const name = useSessionState((state) => state.name);
+  const { said, busy, say, run, stop } = useWork();
+  const [content, setContent] = useState('');
+  const [played, setPlayed] = useState<FileRun>();
+  const [over, setOver] = useState(false);
+  const editor = useRef<CodeEditorHandle>(null);
+  const lint = useLint(content);
+  const show = (next: string) => {
+    stop();
+    setPlayed(undefined);
+    setContent(next);
+  };
+  const write = async () => {
+    const { scenario, step, view, bookmarks = [] } = currentRun(session);
+    if (scenario.cluster.code !== undefined) return say(text.handlers.noFile, true);
+    const written = fileOfRun({ scenario, show: step, view, bookmarks }, await loadPresetOptions(scenario.name, features().loadProgram));
+    if (written.length > FILE_LIMIT) return say(words.tooLarge(FILE_LIMIT / 1_024), true);
+    show(written);
+  };
+  const pick = (picked: File) =>
+    withOneFile(text, picked, say, async (each) => {
+      const source = await each.readText(SCENARIO_BYTES);
+      if (source.length > FILE_LIMIT) return say(text.exports.problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
+      show(source);
+      say('');
+    });
+  const play = (file: ScenarioFile) =>
+    run(async (stopped) => {
+      setPlayed(undefined);
+      const done = await openScenarioFile(session, text, content, file, say, stopped);
+      if (done === undefined) return say('');
+      // The dialog stays open while it has something to report.
+      const isClean = done.trouble === undefined && done.warnings.length === 0 && done.expectations.every(({ ok }) => ok);
+      if (isLesson(file) && isClean) closeDialog('export');
+      else setPlayed(done);
+    });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once, when the dialog opens.
+  useEffect(() => void write(), []);
+  const drop = (event: DragEvent) => {
+    event.preventDefault();
+    setOver(false);
+    const file = event.dataTransfer.files[0];
+    if (file !== undefined) void pick(file);
+  };
+  // Errors are found a moment after typing, but the file that is played must be the text that is shown.
+  const file = lint.source === content ? lint.file : undefined;
+  return (
+    <section
+      className={styles.section}
+      aria-labelledby="export-file"
+      data-over={over}
+      onDragOver={(event) => {
+        event.preventDefault();
+        setOver(true);
+      }}
+      onDragLeave={() => setOver(false)}
+      onDropCapture={drop}
+    >
+      <h3 id="export-file">{tabs.file}</h3>
+      <p className={styles.about}>{words.about}</p>
+      <div className={styles.editor}>
+        <RaftEditor
+          ref={editor}
+          label={words.label}
+          value={content}
+          findings={lint.source === content ? lint.findings : undefined}
+          onChange={show}
+        />
+      </div>
+      <Problems problems={lint.problems} file={lint.file} onGo={({ line, column }) => editor.current?.goTo(line, column)} />
+      <div className={styles.row}>
+        <Button kind="strong" disabled={file === undefined || busy} onClick={() => file && void play(file)}>
+          {words.play}
+        </Button>
+        {busy && <Button onClick={stop}>{words.stop}</Button>}
+        <Picker label={words.open} onPick={pick} />
+        <Button
+          disabled={content === ''}
+          onClick={() => {
+            const called = words.name(fileStem(file?.name ?? name));
+            save(called, content);
+            say(savedText(words, called));
+          }}
+        >
+          {words.download}
+        </Button>
+        <Button disabled={content === ''} onClick={() => editInCreate(content)}>
+          {words.toCreate}
+        </Button>
+        <Button onClick={() => void write()}>{words.current}</Button>
+        <span className={styles.about}>{words.drop}</span>
+      </div>
+      <p className={styles.said} role="status" data-bad={said?.bad}>
+        {said?.text}
+      </p>
+      {played !== undefined && <Outcome run={played} />}
+      <FileHelp />
+    </section>
+  );
+}
+
+function editInCreate(source: string): void {
+  closeDialog('export');
+  editAsDraft(source);
+}
+
+function useLint(content: string): {
+  readonly source: string;
+  readonly file: ScenarioFile | undefined;
+  readonly problems: readonly FileProblem[];
+  readonly findings: readonly Finding[];
+} {
+  const text = useText();
+  const calm = useDeferredValue(content);
+  return useMemo(() => {
+    const read = readScenarioFile(calm);
+    const problems = read.ok ? [] : read.problems;
+    const findings = problems.map(
+      (problem): Finding => ({ line: problem.line, column: problem.column, severity: 'error', message: fileProblemText(text, problem) }),
+    );
+    return { source: calm, file: read.ok ? read.file : undefined, problems, findings };
+  }, [calm, text]);
+}
+
+interface ProblemsProps {
+  readonly problems: readonly FileProblem[];
+  readonly file: ScenarioFile | undefined;
+  readonly onGo: (problem: FileProblem) => void;
+}
+
+function Problems({ problems, file, onGo }: ProblemsProps) {
+  const text = useText();
+  const { file: words } = text.exports;
+  return (
+    <div className={styles.problems}>
+      <p id="export-lint" role="status" data-bad={problems.length > 0}>
+        {file === undefined ? words.problems(problems.length) : words.good(file.steps.length)}
+      </p>
+      {problems.length > 0 && (
+        <ul>
+          {problems.map((problem) => (
+            <li key={`${problem.line} ${problem.column} ${problem.code}`}>
+              <button type="button" className={styles.problem} onClick={() => onGo(problem)}>
+                {words.place(problem.line, problem.column, fileProblemText(text, problem))}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+function Outcome({ run: { expectations, beats } }: { readonly run: FileRun }) {
+  const { file: words } = useText().exports;
+  const { language } = useText();
+  const held = expectations.filter(({ ok }) => ok).length;
+  return (
+    <>
+      {expectations.length > 0 && (
+        <>
+          <p className={styles.held}>{words.held(held, expectations.length)}</p>
+          <ol className={styles.outcome}>
+            {expectations.map(({ line, text, ok, frame, reason }) => (
+              <li key={line} data-ok={ok}>
+                {words.expectation(ok, text, frame)}
+                {reason !== undefined && ` ${language === 'zh' ? reason.zh : reason.en}`}
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+      {beats.length > 0 && (
+        <dl className={styles.beats}>
+          {beats.map(({ frame, name, note }) => (
+            <div key={`${frame} ${name}`}>
+              <dt>{name}</dt>
+              <dd>{note}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,138 @@
+/** One view of the run as a picture: each view knows what it is drawn from, and says it when there is nothing to draw. */
+import { type ComponentType, Suspense } from 'react';
+import type { ViewName } from '#scenario';
+import type { FrameNumber } from '#sim';
+import { useView } from '#ui/current-view.ts';
+import type { Feature } from '#ui/feature.ts';
+import { TakeButtons, type TakeProps, useDrawn } from '#ui/files/take.tsx';
+import { type FeatureId, features } from '#ui/installed-features.ts';
+import { lazy } from '#ui/loading/lazy.ts';
+import { FOLD_FROM } from '#ui/log/columns.ts';
+import { stagePicture } from '#ui/picture/stage-picture.ts';
+import { useFrame, useSetup, useText } from '#ui/session-context.tsx';
+import { useOptions } from '#ui/space-time/options.ts';
+import { usePlan } from '#ui/space-time/use-plan.ts';
+import { useRunIndex } from '#ui/state/run-index.ts';
+import { useShownFrame } from '#ui/state/shown-frame.ts';
+import { useAllMarks } from '#ui/timeline/scrubber-marks.ts';
+import { logDrawing } from '#view/log';
+import { stampOf } from '#view/rulebook';
+import { framePosition, spaceTimeDrawing, spaceTimeScene } from '#view/space-time';
+import type { Catalogue, Language } from '#view/text';
+import { timelineDrawing } from '#view/timeline';
+
+const VIEWS = ['stage', 'space-time', 'logs', 'timeline'] as const;
+const OF_FEATURES = features().list.filter(hasPicture);
+
+export type PictureView = (typeof VIEWS)[number] | FeatureId;
+export const PICTURE_VIEWS: readonly PictureView[] = [...VIEWS, ...OF_FEATURES.map(({ id }) => id)];
+
+const PICTURES = new Map<string, ComponentType<TakeProps>>(OF_FEATURES.map(({ id }) => [id, lazy(() => pictureOf(id))]));
+
+function hasPicture(feature: Feature): boolean {
+  return feature.picture !== undefined;
+}
+
+async function pictureOf(id: FeatureId): Promise<ComponentType<TakeProps>> {
+  const { Picture = () => null } = await features().fetchScreen(id);
+  return Picture;
+}
+
+export function viewTitle({ layout, language }: Catalogue, name: ViewName): string {
+  if (name === 'cluster' || name === 'logs' || name === 'space-time') return layout.tabs[name];
+  return features().list.find(({ view }) => view?.name === name)?.view?.title[language as Language] ?? name;
+}
+
+/** Returns the name and the description of a picture. `current`: the title of the stage's current view. */
+export function pictureWords(
+  { exports, language }: Catalogue,
+  view: PictureView,
+  current: string,
+): { readonly name: string; readonly about: string } {
+  const feature: Feature | undefined = features().list.find(({ id }) => id === view);
+  if (feature !== undefined) return { name: feature.title[language as Language], about: feature.picture?.[language as Language] ?? '' };
+  const { views, about } = exports.picture;
+  const name = view === 'stage' ? exports.picture.current(current) : views[view as keyof typeof views];
+  return { name, about: about[view as keyof typeof about](DIAGRAM_STEPS) };
+}
+
+/** A longer diagram is wider than a wall. */
+export const DIAGRAM_STEPS = 1_000;
+/** Pixels of the diagram before its first step and behind its last, and across: for each node, or for all of them. */
+const AROUND = { before: 24, after: 70 };
+const LANE = 52;
+/** Pixels along the lanes, however few the steps. */
+const LEAST = 360;
+const LANES = { most: 8, down: 720 };
+
+interface ViewPictureProps extends TakeProps {
+  readonly view: PictureView;
+  readonly from: FrameNumber;
+  readonly to: FrameNumber;
+}
+
+export function ViewPicture({ view, from, to, ...take }: ViewPictureProps) {
+  switch (view) {
+    case 'stage':
+      return <StagePicture {...take} />;
+    case 'space-time':
+      return <SpaceTimePicture first={Math.min(from, to)} last={Math.max(from, to)} {...take} />;
+    case 'logs':
+      return <LogPicture {...take} />;
+    case 'timeline':
+      return <TimelinePicture {...take} />;
+    default: {
+      const Picture = PICTURES.get(view);
+      return Picture === undefined ? null : (
+        <Suspense>
+          <Picture {...take} />
+        </Suspense>
+      );
+    }
+  }
+}
+
+function StagePicture(take: TakeProps) {
+  const text = useText();
+  const frame = useFrame();
+  const { brokenRules } = useSetup();
+  const { name } = useView();
+  const make = () => stagePicture(text.screen.stage.label, stampOf(text, brokenRules));
+  const place = name === 'cluster' ? `${frame.number}` : `${name}-view-${frame.number}`;
+  return <TakeButtons {...take} place={place} make={make} />;
+}
+
+function SpaceTimePicture({ first, last, ...take }: TakeProps & { readonly first: FrameNumber; readonly last: FrameNumber }) {
+  const { spaceTime, exports } = useText();
+  const drawn = useDrawn();
+  const { nodes } = useFrame();
+  const { down = false } = useOptions();
+  const plan = usePlan(down, down ? LANES.down : (Math.min(nodes.length, LANES.most) + 1) * LANE);
+  const until = Math.min(last, first + DIAGRAM_STEPS - 1);
+  const make = () => {
+    const from = Math.floor(framePosition(plan.axis, plan.frameAt(first))) - AROUND.before;
+    const to = Math.max(Math.ceil(framePosition(plan.axis, plan.frameAt(until))) + AROUND.after, from + LEAST);
+    return drawn(spaceTimeDrawing(plan, spaceTimeScene(plan, from, to), exports.picture.over(spaceTime.label, first, until), from, to));
+  };
+  return <TakeButtons {...take} place={`${first}-${until}`} make={make} />;
+}
+
+function LogPicture(take: TakeProps) {
+  const text = useText();
+  const drawn = useDrawn();
+  const [frame, previous] = useShownFrame();
+  const title = text.exports.picture.at(text.screen.log.title, frame.number);
+  const make = () => drawn(logDrawing(frame, previous, text, title, frame.nodes.length >= FOLD_FROM));
+  return <TakeButtons {...take} place={`${frame.number}`} make={make} />;
+}
+
+function TimelinePicture(take: TakeProps) {
+  const text = useText();
+  const drawn = useDrawn();
+  const frame = useFrame();
+  const run = useRunIndex();
+  const marks = useAllMarks();
+  const { picture } = text.exports;
+  const title = picture.over(picture.views.timeline, 0, run.last.number);
+  return <TakeButtons {...take} place={`${frame.number}`} make={() => drawn(timelineDrawing(run, marks, frame.number, text, title))} />;
+}

@@ -1,0 +1,26 @@
+/** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
+import { useEffect } from 'react';
+import { useBox } from '#ui/controls/use-box.ts';
+import { speakToRoom } from '#ui/state/wording.ts';
+import { Stage } from '#ui/views/stage.tsx';
+import styles from './present.module.css';
+
+const MIN_SCALE = 20 / 12;
+/** The height at which the stage is laid out, and the size below which its parts would overlap. */
+const LAYOUT = { height: 340, min: { width: 400, height: 240 } };
+
+export function HallStage() {
+  useEffect(speakToRoom, []);
+  const [box, { width, height }] = useBox();
+  const scale = Math.max(1, Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height));
+  const size = `${100 / scale}%`;
+  return (
+    <div ref={box} className={styles.frame}>
+      {width > 0 && (
+        <div className={styles.scaled} style={{ width: size, height: size, transform: `scale(${scale})` }}>
+          <Stage withLogs={true} isPresented={true} />
+        </div>
+      )}
+    </div>
+  );
+}

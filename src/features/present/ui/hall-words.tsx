@@ -1,0 +1,91 @@
+/** The text of a presented lesson: a scene with its note, or a question with its choices. */
+import type { CourseRun, HallAnswer } from '#scenario';
+import { useAsking, useHidden, useOnPage, useStepView } from '#ui/lesson/mark.ts';
+import { nextTitleOf, titleOf } from '#ui/lesson/titles.ts';
+import { useText } from '#ui/session-context.tsx';
+import { Announcer } from '#ui/text/announcer.tsx';
+import cards from './card.module.css';
+import { type HallScene, useHallScene, usePresentedLesson } from './hall.ts';
+import styles from './present.module.css';
+
+export function HallWords() {
+  const { screen } = useText();
+  const lesson = usePresentedLesson();
+  const scene = useHallScene();
+  useOnPage('lesson', lesson?.kind ?? '');
+  useHidden(scene?.run.file.course.hide ?? []);
+  useAsking(scene?.step?.question !== undefined);
+  useStepView(scene?.step ?? (scene?.isEnd ? undefined : scene?.run.steps[0]), true, scene?.isAsked);
+  const stop = scene?.step && `${scene.run.steps.indexOf(scene.step)} ${scene.isAsked}`;
+  return (
+    <section className={styles.words} aria-label={screen.narration.label} data-lesson="" data-stop={stop}>
+      {scene !== undefined && (scene.isAsked ? <Asked {...scene} /> : <Told {...scene} />)}
+    </section>
+  );
+}
+
+function Asked({ question, answers }: HallScene) {
+  const { present } = useText();
+  return (
+    <>
+      <p className={styles.question}>{question?.text}</p>
+      {question?.choices.some(({ node }) => node !== 0) ? <p className={styles.sentence}>{present.fingers}</p> : <Answers of={answers} />}
+      <Announcer text={question?.text ?? ''} step={0} />
+    </>
+  );
+}
+
+function Answers({ of }: { readonly of: readonly HallAnswer[] }) {
+  const { present } = useText();
+  return (
+    <ol className={styles.choices}>
+      {of.map(({ name, text }) => (
+        <li key={name}>
+          {text !== '' && (
+            <b className={cards.card} data-card={name}>
+              {name}
+            </b>
+          )}
+          {text || present.nodes(name)}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Told({ run, step, isEnd, answers }: HallScene) {
+  const text = useText();
+  const { present } = text;
+  const { steps } = run;
+  if (isEnd) return <End run={run} />;
+  const title = step?.name || titleOf(text, run);
+  const right = answers.filter(({ isRight }) => isRight);
+  return (
+    <>
+      <p className={styles.title}>{title}</p>
+      {step !== undefined && <p className={styles.place}>{present.beat(steps.indexOf(step) + 1, steps.length)}</p>}
+      {right.length > 0 && (
+        <div className={styles.answer}>
+          {present.answer} <Answers of={right} />
+        </div>
+      )}
+      {step !== undefined && <p className={styles.sentence}>{step.note}</p>}
+      <Announcer text={title} step={0} />
+    </>
+  );
+}
+
+/** The last slide of a lesson, which names the next one. */
+function End({ run }: { readonly run: CourseRun }) {
+  const text = useText();
+  const { course, present } = text;
+  const next = nextTitleOf(text, run);
+  const line = next === undefined ? course.done : present.nextLesson(next);
+  return (
+    <>
+      <p className={styles.title}>{present.lessonEnd}</p>
+      <p className={styles.sentence}>{line}</p>
+      <Announcer text={`${present.lessonEnd}. ${line}`} step={0} />
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+/** Moving through a demonstration by its beats, and back to where it was left. */
+import type { LinkContent } from '#scenario';
+import type { Session } from '#session';
+import type { FrameNumber } from '#sim';
+import { beatsKnown, roadNow } from '#ui/story/preset-beats.ts';
+import type { Beat } from '#view/time';
+import { beatAt } from '#view/time';
+
+/** What a presentation goes through: the beats of a run, or a lesson. */
+export interface Road {
+  readonly next: (session: Session) => Promise<void>;
+  readonly previous: (session: Session) => Promise<void>;
+  readonly first: (session: Session) => Promise<void>;
+  /** `start`: the run as it was when its present scene was gone to. */
+  readonly reset: (session: Session, start: LinkContent) => Promise<void>;
+}
+
+/** The named beats: none where the run has natural ones only. */
+export function beatsOf(session: Session): readonly Beat[] {
+  return roadNow(session).beats;
+}
+
+/** The beat shown; undefined where the run has natural ones. */
+export function currentBeat(session: Session): Beat | undefined {
+  const { cursor } = session.store.getState();
+  const { beats, tells } = roadNow(session);
+  return cursor > tells ? undefined : beatAt(beats, cursor);
+}
+
+/** The beat to come, as far as it is known. */
+export function upcomingBeat(session: Session): Beat | undefined {
+  const { cursor } = session.store.getState();
+  const { beats, until } = roadNow(session);
+  const named = beats.find(({ frame }) => frame > cursor);
+  if (named !== undefined) return named;
+  const moment = session.moments().find(({ frame }) => frame > Math.max(cursor, until));
+  return moment && { frame: moment.frame, name: '' };
+}
+
+/** A run stops at a violated property, but a scene may lie beyond it. */
+async function runToScene(session: Session, frame: FrameNumber): Promise<void> {
+  const { violations } = session.frame(session.store.getState().cursor);
+  await session.runTo(frame);
+  const { cursor } = session.store.getState();
+  if (cursor < frame && session.frame(cursor).violations.length > violations.length) await runToScene(session, frame);
+}
+
+async function next(session: Session): Promise<void> {
+  await beatsKnown();
+  const beat = upcomingBeat(session);
+  if (beat !== undefined) await runToScene(session, beat.frame);
+  else if (roadNow(session).until < Number.MAX_SAFE_INTEGER) await session.nextMoment();
+}
+
+async function previous(session: Session): Promise<void> {
+  await beatsKnown();
+  const { cursor } = session.store.getState();
+  const { beats, until } = roadNow(session);
+  const before = session.moments().findLast(({ frame }) => frame < cursor && frame > until);
+  session.seek((before ?? beats.findLast(({ frame }) => frame < cursor))?.frame ?? 0);
+}
+
+async function first(session: Session): Promise<void> {
+  await beatsKnown();
+  await session.runTo(beatsOf(session)[0]?.frame ?? 0);
+}
+
+async function reset(session: Session, { scenario, step = 0, bookmarks = [] }: LinkContent): Promise<void> {
+  await session.openScenario(scenario, step);
+  session.bookmarks.replace(bookmarks);
+}
+
+export const BEATS: Road = { next, previous, first, reset };

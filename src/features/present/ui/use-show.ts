@@ -1,0 +1,107 @@
+/** The presentation's own state and what can be done in it; each act is one function, for keys, buttons and the speaker's window. */
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Session } from '#session';
+import { currentRun } from '#ui/files/current.ts';
+import { useSession } from '#ui/session-context.tsx';
+import { walkInside } from '#ui/stage/zoom/inside.ts';
+import { stopPresenting } from '#ui/state/presenting.ts';
+import type { Road } from './show.ts';
+
+/** Milliseconds between two changes of the whole screen, at least: fewer than three a second. What is wished sooner waits, and is not lost. */
+const CALM = 340;
+
+export interface Show {
+  readonly dark: boolean;
+  readonly ink: boolean;
+  readonly qr: boolean;
+  readonly contrast: boolean;
+  /** Counts the beats gone to; what is drawn over the picture goes with each. */
+  readonly page: number;
+  /** The presenter's last move was a single event. */
+  readonly isStepping: boolean;
+  readonly next: () => void;
+  readonly previous: () => void;
+  readonly first: () => void;
+  readonly event: () => void;
+  readonly back: () => void;
+  readonly reset: () => void;
+  readonly turn: (what: Overlay) => void;
+  readonly play: () => void;
+  /** Closes what is open, then leaves. */
+  readonly leave: () => void;
+}
+
+export type Overlay = 'dark' | 'ink' | 'qr' | 'contrast';
+
+const NOTHING = { dark: false, ink: false, qr: false };
+
+/** `qr`: it begins with the code. */
+export function useShow(road: Road, qr: boolean): Show {
+  const session = useSession();
+  const [over, setOver] = useState({ ...NOTHING, contrast: false, qr });
+  const [page, setPage] = useState(0);
+  const [isStepping, setStepping] = useState(false);
+  useEffect(() => {
+    // Without the keyboard lock, the browser takes Esc to end full screen and the page gets no key.
+    const closeOverlays = () => !document.fullscreenElement && setOver((now) => ({ ...now, ...NOTHING }));
+    document.addEventListener('fullscreenchange', closeOverlays);
+    return () => document.removeEventListener('fullscreenchange', closeOverlays);
+  }, []);
+  const beat = useBeatStart(session, page);
+  const acts = useMemo(() => {
+    let wishes = Promise.resolve();
+    let changed = 0;
+    const calmly = (act: () => Promise<void> | void) => () => {
+      wishes = wishes.then(async () => {
+        await new Promise((resolve) => setTimeout(resolve, changed + CALM - performance.now()));
+        changed = performance.now();
+        await act();
+      });
+    };
+    const toBeat = (move: () => Promise<void> | void) =>
+      calmly(async () => {
+        setOver((now) => ({ ...now, ...NOTHING }));
+        setStepping(false);
+        await move();
+        setPage((old) => old + 1);
+      });
+    return {
+      next: toBeat(() => road.next(session)),
+      previous: toBeat(() => road.previous(session)),
+      first: toBeat(() => road.first(session)),
+      reset: toBeat(() => road.reset(session, beat.current)),
+      event: () => {
+        setStepping(true);
+        if (!walkInside(1)) void session.next();
+      },
+      back: () => {
+        setStepping(true);
+        if (!walkInside(-1)) session.previous();
+      },
+      play: () => {
+        setStepping(false);
+        if (session.store.getState().playing) session.pause();
+        else session.play();
+      },
+      turn: (what: Overlay) => {
+        const change = () => setOver((now) => ({ ...now, [what]: !now[what] }));
+        return what === 'dark' || what === 'contrast' ? calmly(change)() : change();
+      },
+    };
+  }, [session, road, beat]);
+  const leave = () => {
+    if (over.dark || over.ink || over.qr) setOver((now) => ({ ...now, ...NOTHING }));
+    else stopPresenting();
+  };
+  return { ...over, page, isStepping, ...acts, leave };
+}
+
+/** The run as it was when the beat was gone to, whatever has been done to it since. */
+function useBeatStart(session: Session, page: number) {
+  const start = useRef(currentRun(session));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: anew at every beat.
+  useEffect(() => {
+    start.current = currentRun(session);
+  }, [session, page]);
+  return start;
+}

@@ -1,0 +1,122 @@
+/** A scenario file or a trace, opened: each tells how far it has come, and in the end how it went. */
+import type { InputFile } from '#input';
+import {
+  FILE_LIMIT,
+  isChallenge,
+  isLesson,
+  loadRunOptions,
+  ownLessonId,
+  PRESETS,
+  playScenarioFile,
+  readScenarioFile,
+  readTrace,
+  type ScenarioFile,
+  TRACE_LIMIT,
+  verifyTrace,
+} from '#scenario';
+import type { Session } from '#session';
+import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
+import type { Catalogue } from '#view/text';
+import { features } from '../installed-features.ts';
+import { leaveLesson, openLesson } from '../state/open-lesson.ts';
+import { openRun } from './current.ts';
+import { inPieces } from './in-pieces.ts';
+import type { Work } from './work.ts';
+
+/** The status line names this many commands without effect. */
+const WARNINGS_SHOWN = 5;
+
+/** The most bytes that a scenario file can have. The parser has the exact limit, in characters. */
+export const SCENARIO_BYTES = 4 * FILE_LIMIT;
+
+/** Plays the text of a scenario file, and names its first error or its first failed expectation. */
+export async function openScenarioText(
+  session: Session,
+  text: Catalogue,
+  content: string,
+  say: Work['say'],
+  stop: AbortSignal,
+): Promise<void> {
+  const { file: words, problem } = text.exports;
+  if (content.length > FILE_LIMIT) return say(problem['too-large'](`${FILE_LIMIT / 1_024}`), true);
+  const read = readScenarioFile(content);
+  if (!read.ok) {
+    const place = read.problems.slice(0, 1).map((first) => words.place(first.line, first.column, fileProblemText(text, first)));
+    return say([words.problems(read.problems.length), ...place].join(' '), true);
+  }
+  let outcome = '';
+  const remember: Work['say'] = (sentence, bad) => {
+    outcome = sentence;
+    say(sentence, bad);
+  };
+  const played = await openScenarioFile(session, text, content, read.file, remember, stop);
+  if (played === undefined || played.trouble !== undefined) return;
+  const { expectations, warnings } = played;
+  const failed = expectations.filter(({ ok }) => !ok);
+  const firstFailure = failed
+    .slice(0, 1)
+    .flatMap((each) => [
+      words.held(expectations.length - failed.length, expectations.length),
+      words.line(each.line, words.expectation(false, each.text, each.frame)),
+    ]);
+  // Marking the outcome as bad keeps the Share dialog open, so that it can be read.
+  if (failed.length + warnings.length > 0) say(text.screen.sentences([outcome, ...firstFailure]), true);
+}
+
+/** Plays `file`, which was read from `source`. Unless a step of it fails, opens it as a lesson or as a run. Undefined: it was stopped. */
+export async function openScenarioFile(
+  session: Session,
+  text: Catalogue,
+  source: string,
+  file: ScenarioFile,
+  say: Work['say'],
+  stop: AbortSignal,
+) {
+  const { file: words } = text.exports;
+  const options = await loadRunOptions(file, features().loadProgram);
+  const played = await inPieces(playScenarioFile(file, options), (frame) => say(words.playing(frame)), stop);
+  if (played === undefined) return undefined;
+  const { trouble, scenario, frames, beats, warnings } = played;
+  const shown = warnings.slice(0, WARNINGS_SHOWN).map((warning) => words.line(warning.line, fileWarningText(text, warning)));
+  const remarks = warnings.length > WARNINGS_SHOWN ? [...shown, '…'] : shown;
+  if (trouble !== undefined) say(words.line(trouble.line, fileTroubleText(text, trouble)), true);
+  else if (isLesson(file)) {
+    openLesson(ownLessonId(source, isChallenge(file)));
+    say(text.screen.sentences([words.lessonOpened, ...remarks]));
+  } else {
+    const step = file.show ?? frames.length - 1;
+    leaveLesson();
+    // A preset is known by its id, which gives it its title and a short link.
+    const name = PRESETS.some(({ id }) => id === file.name) ? file.name : file.title;
+    await openRun(session, { ...scenario, name }, step, beats);
+    // Scenes carry their own views.
+    session.chooseView(beats.length === 0 ? (file.view ?? null) : null);
+    say(text.screen.sentences([words.opened(step), ...remarks]));
+  }
+  return played;
+}
+
+/** Makes the run again, and opens it only when every step is the same. */
+export async function openTrace(session: Session, text: Catalogue, file: InputFile, say: Work['say'], stop: AbortSignal): Promise<void> {
+  const { trace: words } = text.exports;
+  // UTF-16 takes two bytes for each character.
+  const trace = readTrace(await file.readText(file.encoding === 'utf-8' ? TRACE_LIMIT : 2 * TRACE_LIMIT));
+  if (!trace.ok) return say(problemText(words.problem, trace.problem.code), true);
+  const options = await loadRunOptions(trace.value.scenario, features().loadProgram);
+  const verdict = await inPieces(verifyTrace(trace.value, options), (frame) => say(words.verifying(frame)), stop);
+  if (verdict === undefined) return;
+  const { difference, same } = verdict;
+  if (difference !== undefined) {
+    const { frame, field, found, made } = difference;
+    return say(words.differs(frame, words.difference[field](found, made)), true);
+  }
+  await openRun(session, trace.value.scenario, same - 1);
+  say(words.same(same - 1));
+}
+
+type Sentences = Catalogue['exports']['trace']['problem'];
+
+/** What is wrong with the scenario in it is damage, too. */
+function problemText(sentences: Sentences, code: string): string {
+  return Object.hasOwn(sentences, code) ? sentences[code as keyof Sentences] : sentences['wrong-shape'];
+}

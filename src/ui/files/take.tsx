@@ -1,0 +1,40 @@
+/** What views share that can be saved as pictures. */
+import { type Drawing, stamped } from '#view/drawing';
+import { stampOf } from '#view/rulebook';
+import { Button } from '../controls/button.tsx';
+import { drawingPicture } from '../picture/drawing-picture.ts';
+import type { Picture } from '../picture/picture.ts';
+import { useSetup, useText } from '../session-context.tsx';
+import styles from './files.module.css';
+
+export interface TakeProps {
+  readonly busy: boolean;
+  /** `make`: undefined when it is not on the screen. `place`: the steps, for the file's name. */
+  readonly onTake: (kind: 'svg' | 'png', make: () => Picture | undefined, place: string) => void;
+}
+
+interface TakeButtonsProps extends TakeProps {
+  readonly place: string;
+  readonly make: () => Picture | undefined;
+}
+
+export function TakeButtons({ busy, place, make, onTake }: TakeButtonsProps) {
+  const { picture: words } = useText().exports;
+  return (
+    <div className={styles.row}>
+      <Button disabled={busy} onClick={() => onTake('svg', make, place)}>
+        {words.svg}
+      </Button>
+      <Button disabled={busy} onClick={() => onTake('png', make, place)}>
+        {words.png}
+      </Button>
+    </div>
+  );
+}
+
+/** With what must be said of a run whose rules are broken. */
+export function useDrawn(): (drawing: Drawing) => Picture {
+  const text = useText();
+  const { brokenRules } = useSetup();
+  return (drawing) => drawingPicture(stamped(drawing, stampOf(text, brokenRules)));
+}

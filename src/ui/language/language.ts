@@ -1,0 +1,93 @@
+/**
+ * The language of the page: as the browser prefers, unless a person has chosen; the choice is remembered. An address that names one
+ * (`?lang=zh`) comes before both, and is not remembered. Words come before they are shown.
+ */
+
+import { create } from 'zustand';
+import { pageParameter } from '#page/address.ts';
+import type { FirstPageCatalogue, Language } from '#view/text';
+import { EN_FIRST, LANGUAGES, languageFor } from '#view/text';
+import { CATALOGUES } from './catalogue.ts';
+
+export const LANGUAGE_CHOICES = ['system', ...LANGUAGES] as const;
+export type LanguageChoice = (typeof LANGUAGE_CHOICES)[number];
+const KEY = 'flotilla/language';
+
+/** For `<html lang>`: fonts and voices go by it. */
+const TAGS: Record<Language, string> = { en: 'en', zh: 'zh-CN' };
+
+interface Spoken {
+  readonly choice: LanguageChoice;
+  /** Undefined until the first words are here: the page shows nothing rather than another language. */
+  readonly catalogue: FirstPageCatalogue | undefined;
+}
+
+const store = create<Spoken>(() => ({ choice: languageOfAddress() ?? remembered(), catalogue: undefined }));
+void speak(store.getState().choice);
+addEventListener('languagechange', () => void speak(store.getState().choice));
+
+export function useCatalogue(): FirstPageCatalogue | undefined {
+  return store((state) => state.catalogue);
+}
+
+/** What is spoken now, for those that cannot use a hook. */
+export function currentCatalogue(): FirstPageCatalogue {
+  return store.getState().catalogue ?? EN_FIRST;
+}
+
+export function useLanguageChoice(): LanguageChoice {
+  return store((state) => state.choice);
+}
+
+/** Chinese is chosen, and its words are not here yet. */
+export function useIsWaitingForChinese(): boolean {
+  return store(({ choice, catalogue }) => languageOf(choice) === 'zh' && catalogue !== CATALOGUES.zh.code());
+}
+
+/** Changes the words in place, once they are here; until then the page stays as it was. */
+export function setLanguage(choice: LanguageChoice): void {
+  store.setState({ choice });
+  void speak(choice);
+  try {
+    localStorage.setItem(KEY, choice);
+  } catch {
+    // A browser that keeps nothing shows the choice for as long as the page is open.
+  }
+}
+
+/** A later choice wins over one whose words come late. A page that has no words yet begins in English when its own are missing. */
+async function speak(choice: LanguageChoice): Promise<void> {
+  const language = languageOf(choice);
+  if (language === 'en') return show(EN_FIRST, 'en');
+  const stop = CATALOGUES.zh.subscribe(() => {
+    if (CATALOGUES.zh.state() === 'missing' && store.getState().catalogue === undefined) show(EN_FIRST, 'en');
+  });
+  const catalogue = await CATALOGUES.zh.fetch();
+  stop();
+  if (store.getState().choice === choice) show(catalogue, language);
+}
+
+function languageOf(choice: LanguageChoice): Language {
+  return choice === 'system' ? languageFor(navigator.languages) : choice;
+}
+
+function show(catalogue: FirstPageCatalogue, language: Language): void {
+  document.documentElement.lang = TAGS[language];
+  document.title = catalogue.screen.pageTitle;
+  store.setState({ catalogue });
+}
+
+/** What somebody who sent the address has chosen for its reader. */
+export function languageOfAddress(): Language | undefined {
+  const asked = pageParameter('lang');
+  return LANGUAGES.find((language) => language === asked);
+}
+
+function remembered(): LanguageChoice {
+  try {
+    const value = localStorage.getItem(KEY);
+    return LANGUAGE_CHOICES.find((choice) => choice === value) ?? 'system';
+  } catch {
+    return 'system';
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * The one way in which parts of the page come later: when they are first wanted, or when the page has nothing else to do. One that cannot
+ * be fetched says so in its own place, and all else goes on.
+ */
+import { type ComponentType, createElement, Suspense, useEffect, useSyncExternalStore } from 'react';
+import { Part, whenIdle } from '#session';
+import { LaterWords, NotLoaded } from './not-loaded.tsx';
+
+const parts: Part<unknown>[] = [];
+let isRestWanted = false;
+
+/** Milliseconds that what nobody has opened yet waits at most until the page has nothing else to do. */
+const REST_AFTER = 5_000;
+
+/** Where a part says that it could not be loaded: in its place; above the page, for what opens there; nowhere, for what only adorns. */
+export type SaidAt = 'place' | 'page' | 'nowhere';
+
+/** A component that comes later; nothing is drawn in its place until then. `saidAt` may be a hook. */
+export function lazy<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  saidAt: SaidAt | (() => SaidAt) = 'place',
+): ComponentType<Props> {
+  const part = partOf(load);
+  return function Later(props) {
+    const state = useSyncExternalStore(part.subscribe, part.state);
+    useEffect(() => void part.fetch(), []);
+    const at = typeof saidAt === 'function' ? saidAt() : saidAt;
+    const Body = part.code();
+    if (state === 'here' && Body !== undefined) {
+      return createElement(Suspense, { fallback: at === 'nowhere' ? null : createElement(LaterWords, { at }) }, createElement(Body, props));
+    }
+    return state === 'missing' && at !== 'nowhere' ? createElement(NotLoaded, { at, onAgain: part.again }) : null;
+  };
+}
+
+/** Code that comes later; undefined until it is here, and while it is not wanted. */
+export function lazyCode<Code>(load: () => Promise<Code>): (isWanted: boolean) => Code | undefined {
+  const part = partOf(load);
+  return function useCode(isWanted) {
+    const state = useSyncExternalStore(part.subscribe, part.state);
+    useEffect(() => {
+      if (isWanted) void part.fetch();
+    }, [isWanted]);
+    return state === 'here' ? part.code() : undefined;
+  };
+}
+
+/** So that nothing keeps anybody waiting at its first opening, and a network that goes away later costs nothing. Not for who saves data. */
+export function loadRestSoon(): void {
+  const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } };
+  if (connection?.saveData === true) return;
+  setTimeout(() => {
+    isRestWanted = true;
+    // Each in a moment of its own, so that none is noticed.
+    for (const part of parts) whenIdle(() => void part.fetch(), REST_AFTER);
+  }, 2_000);
+}
+
+function partOf<Code>(load: () => Promise<Code>): Part<Code> {
+  const part = new Part(load);
+  parts.push(part);
+  // It belongs to a part that came just now.
+  if (isRestWanted) whenIdle(() => void part.fetch(), REST_AFTER);
+  return part;
+}
