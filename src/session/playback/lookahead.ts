@@ -93,9 +93,11 @@ export class RunLookahead implements Lookahead {
     return this.#known().quietAfter(frame);
   }
 
+  /** Returns the frames that reach further. Stepping extends the run but not the copy, so either can be ahead. */
   #known(): Frames {
     const own = this.#run.frames();
-    return this.#current()?.frames.seenBy(own.region()) ?? own;
+    const copied = this.#current()?.frames;
+    return copied !== undefined && copied.head() > own.head() ? copied.seenBy(own.region()) : own;
   }
 
   async lookFar(now: VirtualTime): Promise<void> {

@@ -102,7 +102,7 @@ export class Pacer {
   /** Returns the narration for the frame that the playhead has reached, so that its headline appears in the same animation frame. */
   arrive(cursor: FrameNumber, { moment, leap, isPast, isPrelude, calm }: Narration): Narration {
     const here = this.#prelude(cursor) > 0 ? moment : this.#at(cursor);
-    return isSame(here, moment) ? { moment, leap, isPast, isPrelude, calm } : { ...NO_NARRATION, moment: here, leap };
+    return isSame(here, moment) ? { moment: here, leap, isPast, isPrelude, calm } : { ...NO_NARRATION, moment: here, leap };
   }
 
   /** The time from where play began to the first scene, if that is left out. */

@@ -284,8 +284,9 @@ export class Player {
 
   #publishNarration(telling: Narration): void {
     const { telling: told } = this.#store.getState();
-    if (isSame(told.moment, telling.moment) && told.leap === telling.leap && told.isPast === telling.isPast && told.calm === telling.calm)
-      return;
+    // A moment gains parts as the run grows, such as further votes, and its headline counts them.
+    const hasSameParts = isSame(told.moment, telling.moment) && told.moment?.parts.length === telling.moment?.parts.length;
+    if (hasSameParts && told.leap === telling.leap && told.isPast === telling.isPast && told.calm === telling.calm) return;
     this.#store.setState({ telling });
   }
 
