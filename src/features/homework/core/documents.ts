@@ -17,8 +17,16 @@ export type ReadDocument =
 /** The parameter of a link's fragment that carries a document. */
 export const LINK_PARAMETER = 'homework';
 
-/** Also matches a link whose `?` and `=` were percent-encoded, or whose `&` became `&amp;`. */
-const LINKED = /homework(?:=|%3D)([\w-]*)/gi;
+/** A line break that a mail program has put into a link, with the marks of quoted text after it. */
+const LINE_BREAK = /[ \t]?\r?\n[> ]*/;
+
+const breakable = (word: string): string => [...word].map((letter) => `${letter}(?:${LINE_BREAK.source})?`).join('');
+
+/** Captures a payload and the words that may continue it on the following lines. The `=` may be percent-encoded. */
+const LINKED = new RegExp(
+  `${breakable(LINK_PARAMETER)}(?:${breakable('=')}|${breakable('%3D')})(?=([\\w-]*(?:${LINE_BREAK.source}[\\w-]+)*))`,
+  'gi',
+);
 
 const failed = (problem: DocumentProblem): ReadDocument => ({ ok: false, problem });
 
@@ -39,22 +47,23 @@ export async function documentFragment(document: HomeworkDocument): Promise<stri
 /** Reads one JSON document, or every link in a text such as a mail or the export of a course system. Returns at least one item. */
 export function readDocuments(text: string): readonly ReadDocument[] {
   if (text.trimStart().startsWith('{')) return [readJson(text)];
-  // A mail's HTML has each link twice, as the address and as its text.
-  const payloads = new Map([...text.matchAll(LINKED)].map(({ 0: all, 1: payload = '', index }) => [payload, index + all.length]));
-  if (payloads.size === 0) return [failed({ code: 'not-homework' })];
-  return [...payloads].map(([payload, end]) => readWrapped(payload, text.slice(end, end + HOMEWORK_LIMITS.document)));
+  const links = [...text.matchAll(LINKED)].map(([, lines = '']) => readWrapped(lines.split(LINE_BREAK)));
+  if (links.length === 0) return [failed({ code: 'not-homework' })];
+  // A mail's HTML has each link twice, as the address and as its text. Different results begin alike, so incomplete links are all kept.
+  return [...new Map(links.map(({ payload, read }, position) => [payload ?? position, read])).values()];
 }
 
-/** Mail programs break long links into lines. The following lines are added until the payload is complete. */
-function readWrapped(payload: string, rest: string): ReadDocument {
-  const continuation = /^(?:\r?\n[> ]*[\w-]+)+/.exec(rest)?.[0].split(/\r?\n[> ]*/) ?? [];
-  const whole = readPayload(payload);
-  // Text after the link rarely looks like more than a line or two of payload.
-  for (let extra = 0; !whole.ok && extra < Math.min(4, continuation.length); extra++) {
-    const joined = readPayload(payload + continuation.slice(0, continuation.length - extra).join(''));
-    if (joined.ok) return joined;
+/** Joins as many lines as complete the payload, because the last ones may be text after the link. `payload` is absent if none do. */
+function readWrapped(lines: readonly string[]): { readonly payload?: string; readonly read: ReadDocument } {
+  // Wrapped lines have one width, so a payload usually ends in or before the first line of another width.
+  const uneven = lines.findIndex((line, at) => at > 1 && line.length !== lines[1]?.length);
+  const counts = [1, 2, uneven + 1, uneven, ...[0, 1, 2, 3].map((extra) => lines.length - extra)];
+  for (const count of new Set(counts.filter((each) => each > 0 && each <= lines.length))) {
+    const payload = lines.slice(0, count).join('');
+    const read = readPayload(payload);
+    if (read.ok || read.problem.code !== 'cut-off') return { payload, read };
   }
-  return whole;
+  return { read: failed({ code: 'cut-off' }) };
 }
 
 export function readPayload(payload: string): ReadDocument {
