@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3';
 import { zipSync } from 'fflate';
@@ -185,4 +185,36 @@ test('a question about a changed rule is marked against its outcome', async () =
   expect(JSON.parse(out).results[0].marks.map(({ verdict }) => verdict)).toEqual(['right', 'wrong']);
   const script = { ...SAMPLE, items: [{ ...change, link: 'javascript:alert(1)' }] };
   expect((await flotilla(['grade', await linkTo(script), await linkTo(result)])).errors).toContain('items.0.link');
+});
+
+test('--csv replaces no assignment, result or other input', async () => {
+  const result = writeDocument(perfectResult(sheet, 's1'));
+  const files = {
+    'assignment.json': writeDocument(SAMPLE),
+    'a.json': result,
+    'cut.json': result.slice(0, 100),
+    'links.csv': `id,link\n1,${await linkTo(perfectResult(sheet, 's2'))}\n`,
+    'class.zip': zipSync({ 'a.json': new TextEncoder().encode(result) }),
+    'notes.txt': 'Handed in on paper.',
+    'results/b.json': result,
+    'results/essay.txt': 'An essay.',
+  };
+  const folder = folderWith(files);
+  const inputs = ['assignment.json', 'results', 'notes.txt'].map((name) => join(folder, name));
+  for (const [name, content] of Object.entries(files)) {
+    const outcome = await flotilla(['grade', '--csv', `${folder}/./${name}`, ...inputs]);
+    expect(outcome, name).toMatchObject({ code: 2, out: '', errors: expect.stringContaining('is not replaced') });
+    expect(readFileSync(join(folder, name))).toEqual(Buffer.from(content));
+  }
+});
+
+test('--csv replaces an earlier table, also among the results, but only if something was graded', async () => {
+  const folder = folderWith({ 'assignment.json': writeDocument(SAMPLE), 'results/a.json': writeDocument(perfectResult(sheet, 's1')) });
+  const gradeTo = (csv, input) => flotilla(['grade', '--csv', ...[csv, 'assignment.json', input].map((name) => join(folder, name))]);
+  expect([(await gradeTo('results/grades.csv', 'results')).code, (await gradeTo('results/grades.csv', 'results')).code]).toEqual([0, 0]);
+  for (const csv of ['results/grades.csv', 'new.csv']) {
+    expect(await gradeTo(csv, 'mistyped')).toMatchObject({ code: 1, errors: expect.stringContaining('because no result was graded') });
+  }
+  expect(readFileSync(join(folder, 'results/grades.csv'), 'utf8')).toContain('\r\ns1,');
+  expect(existsSync(join(folder, 'new.csv'))).toBe(false);
 });

@@ -1,5 +1,6 @@
 /** `flotilla grade`: replays students' results against an assignment. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import type { Assignment, Received } from '#features/homework/core/index.ts';
 import { BrokenLessonError, Gradebook, isResult, receivedIn, receivedInText, worksheetOf } from '#features/homework/core/index.ts';
 import { HOMEWORK_WORDS } from '#features/homework/text/index.ts';
@@ -32,6 +33,7 @@ const GRADE = {
     program,
   ) => `Each argument is a file or a link. RESULTS can also be folders, archives, text files with links, or - for standard input.
 Damaged, duplicate and foreign results are listed and do not stop the rest.
+--csv never replaces an input, an assignment or a result, and writes no file if nothing was graded.
 Example: ${program} --csv grades.csv week-3-assignment.json submissions.zip`,
   exitCodes: { 0: 'at least one result was graded', 1: 'no result was graded, or the CSV file cannot be written' },
 } as const satisfies CommandSpec;
@@ -39,6 +41,8 @@ Example: ${program} --csv grades.csv week-3-assignment.json submissions.zip`,
 export const COMMAND: Subcommand = { spec: GRADE, run: (args, terminal) => gradeCommand(args, terminal) };
 
 const { homework: WORDS } = HOMEWORK_WORDS.en;
+/** The beginning of a file that `--csv` wrote. */
+const TABLE_START = /^\ufeff?student,name,score,maximum,/;
 const BAR_WIDTH = 20;
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '-' } as const;
 
@@ -49,6 +53,8 @@ export function gradeCommand(args: readonly string[], terminal: Terminal): Promi
     if (page !== undefined && !URL.canParse(page))
       throw new UsageError(`--page ${page}: a full address is needed, such as https://example.org/lab/.`);
     const base = (page ?? /^https?:\S+/.exec(first)?.[0] ?? LOCAL_PAGE).replace(/#.*/, '');
+    const csvFile = csv === '-' ? undefined : csv;
+    if (csvFile !== undefined) await checkReplaceable(csvFile, [first, ...results]);
     const book = new Gradebook(await worksheetFrom(await assignmentAt(first)));
     let done = 0;
     for (const [at, argument] of results.entries()) {
@@ -64,7 +70,7 @@ export function gradeCommand(args: readonly string[], terminal: Terminal): Promi
       terminal.say(gradesCsv(book, base).replace(/\n$/, ''));
       for (const line of rejectedLines(book)) terminal.complain(plainOf(line, ' '));
     }
-    if (csv !== undefined && csv !== '-') writeCsv(csv, gradesCsv(book, base));
+    if (csvFile !== undefined) writeCsv(csvFile, book, base);
     return book.results.length > 0 ? 0 : 1;
   });
 }
@@ -99,9 +105,31 @@ async function worksheetFrom(assignment: Assignment): ReturnType<typeof workshee
   }
 }
 
-function writeCsv(path: string, text: string): void {
+/** Throws if the file at `path` holds an assignment or a result, even a damaged one, or is an input other than an earlier table. */
+async function checkReplaceable(path: string, inputs: readonly string[]): Promise<void> {
+  if (!existsSync(path) || !statSync(path).isFile() || statSync(path).size === 0) return;
+  const refusal = (reason: string) =>
+    new UsageError(`--csv ${path}: this file ${reason} and is not replaced. Name another file after --csv.`);
+  for await (const received of receivedAt(path, path)) {
+    if ('unreadable' in received) throw refusal('cannot be checked for results');
+    if (received.ok) throw refusal(isResult(received.document) ? 'holds a result' : 'holds an assignment');
+    if (received.problem.code !== 'not-homework') throw refusal('may hold a damaged assignment or result');
+  }
+  if (inputs.some((input) => isWithin(path, input)) && !TABLE_START.test(readFileSync(path, 'utf8'))) throw refusal('is one of the inputs');
+}
+
+/** Returns true if `input` is the file at `path` under any name, or a folder that contains it. */
+function isWithin(path: string, input: string): boolean {
+  if (!existsSync(input)) return false;
+  const [file, other] = [statSync(path, { bigint: true }), statSync(input, { bigint: true })];
+  if (other.isDirectory()) return realpathSync(path).startsWith(join(realpathSync(input), sep));
+  return file.dev === other.dev && file.ino === other.ino;
+}
+
+function writeCsv(path: string, book: Gradebook, base: string): void {
+  if (book.results.length === 0) throw new CommandError(`${path} is not written, because no result was graded.`);
   try {
-    writeFileSync(path, text);
+    writeFileSync(path, gradesCsv(book, base));
   } catch (error) {
     throw new CommandError(`${path} cannot be written: ${messageOf(error)}`);
   }
