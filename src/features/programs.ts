@@ -3,7 +3,7 @@ import type { Program, ProgramNeed } from '#node';
 
 const PROGRAMS = import.meta.glob<{ readonly PROGRAM: Program }>('./*/core/program.ts');
 
-const ALGORITHMS = import.meta.glob<{ loadAlgorithm(need: ProgramNeed): Promise<Program> }>('./*/core/algorithm.ts');
+const ALGORITHMS = import.meta.glob<{ loadAlgorithm(need: ProgramNeed): Program }>('./*/core/algorithm.ts');
 
 /** Fetches the Raft program that `need` names, or else the etcd server. Without `need`, the result serves every built-in scenario. */
 export async function fetchProgram(need?: ProgramNeed): Promise<Program> {

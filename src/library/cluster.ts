@@ -1,7 +1,7 @@
 /** The library's simulated cluster: a run whose options and commands are validated like those of a link. */
 import { type Act, fromCompact, type Scenario } from '#scenario';
 import { type ClusterSetup, type Command, type Frame, LIMITS, LocalRun, NEW_CLUSTER, NEW_REGIONS } from '#sim';
-import { RUN_OPTIONS } from './run-options.ts';
+import { runOptionsFor } from './run-options.ts';
 
 /** The options of a scenario file's `cluster:` section, with times in microseconds, and a 32-bit seed (default: 1). */
 export type ClusterOptions = Partial<Omit<ClusterSetup, 'logs'>> & { readonly seed?: number };
@@ -15,7 +15,7 @@ export class Cluster {
 
   /** Throws a RangeError that names the option if one is unknown or invalid. */
   constructor({ seed = 1, ...options }: ClusterOptions = {}) {
-    const unknown = Object.keys(options).find((name) => !Object.hasOwn(NEW_CLUSTER, name));
+    const unknown = Object.keys(options).find((name) => name !== 'algorithm' && !Object.hasOwn(NEW_CLUSTER, name));
     if (unknown !== undefined) throw new RangeError(`Unknown cluster option "${unknown}".`);
     const setup = { ...NEW_CLUSTER, ...(options.regions?.length ? NEW_REGIONS : {}), ...options };
     const checked = fromCompact({ n: '', s: seed, c: setup, a: [] });
@@ -25,7 +25,7 @@ export class Cluster {
       throw new RangeError(`Invalid value for ${detail === 's' ? 'seed' : detail.replace('cluster.', '')}.`);
     }
     this.#initial = checked.value;
-    this.#run = new LocalRun(checked.value.cluster, seed, RUN_OPTIONS);
+    this.#run = new LocalRun(checked.value.cluster, seed, runOptionsFor(checked.value.cluster));
   }
 
   /** The newest frame. */

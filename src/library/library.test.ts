@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { decodeLink } from '#scenario';
+import { decodeLink, PRESETS } from '#scenario';
 import { describeProblem, readScenarioFile, runScenario, runScenarioFile, scenarioLink } from './scenario.ts';
 import { Cluster, type ClusterOptions, type Command, leaderOf } from './sim.ts';
 
-test.each<ClusterOptions>([{}, { etcd: true }, { regions: [{ from: 'a', on: [1, 2, 3] }] }])(
+test.each<ClusterOptions>([{}, { etcd: true }, { algorithm: 'paper' }, { regions: [{ from: 'a', on: [1, 2, 3] }] }])(
   'a cluster with %j replays from its link to the same hash',
   async (options) => {
     const cluster = new Cluster({ seed: 3, voters: 3, ...options });
@@ -26,6 +26,8 @@ test.each([
   [{ voter: 3 }, 'Unknown cluster option "voter".'],
   [{ voters: 0 }, 'Invalid value for voters.'],
   [{ seed: -1 }, 'Invalid value for seed.'],
+  [{ algorithm: 'paxos' }, 'Invalid value for algorithm.'],
+  [{ algorithm: 'paper', preVote: true }, 'These cluster options cannot be combined'],
   [{ leaseReads: true }, 'These cluster options cannot be combined: {"leaseReads":true}.'],
 ])('the options %j are rejected', (options, message) => {
   expect(() => new Cluster(options as ClusterOptions)).toThrow(message);
@@ -48,4 +50,10 @@ test('problems of reading and of running are described with their line', () => {
   const read = readScenarioFile('scenario: a\nsteps:\n  drop MsgSnap\n');
   const trouble = read.ok ? runScenarioFile(read.file).trouble : undefined;
   expect(trouble && describeProblem(trouble)).toBe('line 3: No MsgSnap is in flight at this moment.');
+});
+
+test.each(PRESETS.filter(({ text }) => /^ +algorithm: paper/m.test(text)))('the paper’s algorithm runs $id', ({ text }) => {
+  const { trouble, expectations, frames } = runScenarioFile(readScenarioFile(text).file);
+  expect([trouble, expectations.filter(({ ok }) => !ok)]).toEqual([undefined, []]);
+  expect(frames.some(({ handled }) => handled !== undefined)).toBe(true);
 });

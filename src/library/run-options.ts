@@ -1,7 +1,15 @@
 /** Composes the features for the library. They are linked statically, so that its functions are synchronous and need no set-up call. */
-import type { Program } from '#node';
+import type { Program, ProgramNeed } from '#node';
 import type { RunOptions } from '#sim';
 
 const PROGRAMS = import.meta.glob<Program>('../features/*/core/program.ts', { eager: true, import: 'PROGRAM' });
 
-export const RUN_OPTIONS: RunOptions = { program: Object.values(PROGRAMS)[0] };
+const ALGORITHMS = import.meta.glob<(need: ProgramNeed) => Program>('../features/*/core/algorithm.ts', {
+  eager: true,
+  import: 'loadAlgorithm',
+});
+
+/** Chooses the Raft program that the cluster names, or else the etcd server, as `fetchProgram` does. */
+export function runOptionsFor(cluster: ProgramNeed): RunOptions {
+  return { program: cluster.algorithm === undefined ? Object.values(PROGRAMS)[0] : Object.values(ALGORITHMS)[0]?.(cluster) };
+}

@@ -12,19 +12,19 @@ import {
 import type { Frame } from '#sim';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import { EN } from '#view/text';
-import { RUN_OPTIONS } from './run-options.ts';
+import { runOptionsFor } from './run-options.ts';
 
 export type { Expectation, FileProblem, FileRun, ReadScenarioFile, RunTrouble, Scenario, ScenarioFile } from '#scenario';
 export { readScenarioFile } from '#scenario';
 
 /** Runs a file to its last step. A failed expectation is reported in `expectations`, and a step that cannot be taken in `trouble`. */
 export function runScenarioFile(file: ScenarioFile): FileRun {
-  return runFile(file, RUN_OPTIONS);
+  return runFile(file, runOptionsFor(file.cluster));
 }
 
 /** Replays a scenario up to frame `upTo` (default: its last command). It ends earlier if no event is pending. */
 export function runScenario(scenario: Scenario, upTo?: number): { readonly frames: readonly Frame[]; readonly last: Frame } {
-  const { frames, last } = replay(scenario, upTo, RUN_OPTIONS);
+  const { frames, last } = replay(scenario, upTo, runOptionsFor(scenario.cluster));
   return { frames, last };
 }
 
