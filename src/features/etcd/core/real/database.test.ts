@@ -66,6 +66,18 @@ test('a compaction that was interrupted counts, and its leftover records do not'
   expect([store.oldestRevision, (await newest(store, { revision: 80 })).count]).toEqual([80, 10]);
 });
 
+test.each([0, 2])('the empty record of --bump-revision raises the revision and is no key, with %i later writes', async (later) => {
+  const [bumped, [first, ...others]] = [1_000_000_004, puts(3, 3)];
+  const at = (main) => ({ ...first, main, kv: { ...first.kv, modRevision: main } });
+  const bumps = [...keyBucket([at(500), at(bumped)])].map(([key]) => [key, new Uint8Array(0)]);
+  const after = Array.from({ length: later }, (_, i) => at(bumped + 1 + i));
+  const store = await storeIn(boltBytes({ key: [...keyBucket([first, ...others]), ...bumps, ...keyBucket(after)], meta: [] }));
+  expect(store.revision).toBe(bumped + later);
+  for (const revision of [bumped, store.revision]) {
+    expect(await newest(store, { revision })).toMatchObject({ count: 3, keys: [{ key: 'k0' }, { key: 'k1' }, { key: 'k2' }] });
+  }
+});
+
 test('a large file is read in small pieces, with progress, and can be cancelled', async () => {
   const file = memoryFile('db', databaseOf(puts(400, 150, 'v'.repeat(30_000))));
   let longest = 0;

@@ -98,7 +98,7 @@ export class KeyHistory {
     };
     const visitLeaf = (items: readonly Item[], number: number) => {
       for (const [i, item] of items.entries()) {
-        if (item.key.length > REVISION_BYTES || !isCurrent(leaves[number] as Leaf, i)) continue;
+        if (item.key.length > REVISION_BYTES || isRevisionBump(item) || !isCurrent(leaves[number] as Leaf, i)) continue;
         const { key, value, createRevision, modRevision, version, lease } = parseRecord(item, fileName);
         const valueOffset = value.length === 0 ? 0 : item.offset + value.byteOffset - item.value.byteOffset;
         visit({ key: bytesOf(key), createRevision, modRevision, version, lease, valueOffset, valueSize: value.length }, value);
@@ -165,6 +165,11 @@ function revisionOf({ key }: Item): Revision {
   return revision;
 }
 
+/** `etcdutl snapshot restore --bump-revision` writes an empty record at the new revision. It has no key, and compaction keeps it. */
+function isRevisionBump({ key, value }: Item): boolean {
+  return key.length === REVISION_BYTES && value.length === 0;
+}
+
 /** Parses an mvccpb.KeyValue without copying its key and value, which `decode` would do. */
 function parseRecord(item: Item, fileName: string) {
   const revision = revisionOf(item);
@@ -190,7 +195,7 @@ function parseRecord(item: Item, fileName: string) {
   }
   const isDeletion = item.key.length === REVISION_BYTES + 1 && item.key[REVISION_BYTES] === TOMBSTONE;
   const isPut = item.key.length === REVISION_BYTES && record.modRevision === revision && record.createRevision <= revision;
-  const isValid = (isDeletion || isPut) && item.key[8] === SEPARATOR && Number.isSafeInteger(revision);
+  const isValid = (isDeletion || isPut || isRevisionBump(item)) && item.key[8] === SEPARATOR && Number.isSafeInteger(revision);
   if (reader.bad || item.isBucket || !isValid) throw new FileError('damaged', fileName, item.offset);
   return record;
 }
