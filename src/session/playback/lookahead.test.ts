@@ -27,7 +27,7 @@ const EVERY_STEP = ['calm-election', 'equal-timeouts', 'old-append'];
 
 test.each(PRESETS.map(({ id }) => id))('%s has the same headlines by stepping as by links', async (id) => {
   const stepped = await stepThrough(await sessionAt(`#${id}?step=7`), 72);
-  for (const [step, text] of [...stepped].filter((_, at) => EVERY_STEP.includes(id) || at % 18 === 17)) {
+  for (const [step, text] of [...stepped].reverse().filter((_, at) => EVERY_STEP.includes(id) || at % 18 === 0)) {
     expect(text, `step ${step}`).toBe(headlineOf(await sessionAt(`#${id}?step=${step}`)));
   }
 });
