@@ -1,6 +1,6 @@
 /** The session of this page: every edge to the browser, put together. */
 import type { ProgramLoader } from '#node';
-import { attemptNow } from './attempt.ts';
+import { browserStorage } from '#page/storage.ts';
 import { browserAddress } from './keep/address.ts';
 import { saveSlot } from './keep/saved.ts';
 import { sharedSlot } from './keep/shared-slot.ts';
@@ -14,7 +14,7 @@ import { notify } from './state/store.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
 export function openBrowserSession(loadProgram?: ProgramLoader): Session {
-  const storage = attemptNow(() => window.sessionStorage) ?? undefined;
+  const storage = browserStorage('tab');
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
   const session = new Session({

@@ -1,54 +1,45 @@
-/** Light, dark or high contrast: as the system says, unless a person has chosen; the choice is remembered. A system that forces its colours has the last word. */
-import { create } from 'zustand';
+/** The colour theme: light, dark or high contrast. It follows the system unless the user has chosen one; forced colours override both. */
+import { useSyncExternalStore } from 'react';
+import { oneOf, preference } from '#page/storage.ts';
 
 export const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
 export type Theme = (typeof THEMES)[number];
 const KEY = 'flotilla/theme';
 
-const store = create<{ readonly theme: Theme; readonly colours: string }>(() => ({ theme: remembered(), colours: '' }));
+const chosen = preference(KEY, oneOf(THEMES), 'system');
 const dark = matchMedia('(prefers-color-scheme: dark)');
 const contrast = matchMedia('(prefers-contrast: more)');
 const forced = matchMedia('(forced-colors: active)');
 
-/** Puts the theme on the page and keeps it there when the system changes its mind. */
+export const useTheme: () => Theme = chosen.use;
+export const setTheme: (theme: Theme) => void = chosen.set;
+
+/** Applies the theme to the page, and again whenever the choice or the system changes. */
 export function startTheme(): void {
-  for (const query of [dark, contrast, forced]) query.addEventListener('change', show);
-  show();
+  subscribe(applyTheme);
+  applyTheme();
 }
 
-export function useTheme(): Theme {
-  return store((state) => state.theme);
-}
-
-/** Names the colours that the page is in, for what does not take them from a style sheet by itself. */
+/** Returns a name for the current colours, for drawings that do not take them from a style sheet. */
 export function useColours(): string {
-  return store((state) => state.colours);
+  const { dataset } = document.documentElement;
+  return useSyncExternalStore(subscribe, () => `${dataset.theme} ${dataset.contrast}`);
 }
 
-export function setTheme(theme: Theme): void {
-  store.setState({ theme });
-  try {
-    localStorage.setItem(KEY, theme);
-  } catch {
-    // A browser that keeps nothing shows the choice for as long as the page is open.
-  }
-  show();
+function subscribe(listener: () => void): () => void {
+  const queries = [dark, contrast, forced];
+  const unsubscribe = chosen.subscribe(listener);
+  for (const query of queries) query.addEventListener('change', listener);
+  return () => {
+    unsubscribe();
+    for (const query of queries) query.removeEventListener('change', listener);
+  };
 }
 
-/** High contrast chosen by hand is light or dark as the system is; light and dark get its lines where the system asks for more contrast. */
-function show(): void {
-  const theme = forced.matches ? 'contrast' : store.getState().theme;
+/** High contrast is light or dark as the system is. Light and dark get its lines if the system asks for more contrast. */
+function applyTheme(): void {
+  const theme = forced.matches ? 'contrast' : chosen.get();
   const { dataset } = document.documentElement;
   dataset.theme = theme === 'dark' || (theme !== 'light' && dark.matches) ? 'dark' : 'light';
   dataset.contrast = theme === 'contrast' || contrast.matches ? 'more' : 'normal';
-  store.setState({ colours: `${dataset.theme} ${dataset.contrast}` });
-}
-
-function remembered(): Theme {
-  try {
-    const value = localStorage.getItem(KEY);
-    return THEMES.find((theme) => theme === value) ?? 'system';
-  } catch {
-    return 'system';
-  }
 }

@@ -1,6 +1,6 @@
 /** Which key does what: as the page is made, with what this viewer has changed. Remembered in this browser, never shared. */
 import { useCallback } from 'react';
-import { create } from 'zustand';
+import { json, preference } from '#page/storage.ts';
 import { type Chord, chordsOf, isBindable, written } from './chord.ts';
 import { DEFAULT_KEYS, KEY_ACTS, type KeyAct, OTHER_KEYS } from './default-keys.ts';
 
@@ -8,20 +8,20 @@ type Changed = Partial<Record<KeyAct, Chord>>;
 
 const KEY = 'flotilla/keys';
 
-const store = create<{ readonly changed: Changed }>(() => ({ changed: remembered() }));
+const bindings = preference(KEY, json(sensible), {});
 
 /** Returns a command's key as it is displayed, or '' if it has none. Renders again when a binding changes. */
 export function useWrittenKey(): (act: KeyAct) => string {
-  const changed = store((state) => state.changed);
+  const changed = bindings.use();
   return useCallback((act) => written(keyOf(act, changed) ?? ''), [changed]);
 }
 
 export function useAnyChanged(): boolean {
-  return store((state) => Object.keys(state.changed).length > 0);
+  return Object.keys(bindings.use()).length > 0;
 }
 
 /** The user's binding wins: a command whose default key the user has bound to another command has no key. */
-export function keyOf(act: KeyAct, changed: Changed = store.getState().changed): Chord | undefined {
+export function keyOf(act: KeyAct, changed: Changed = bindings.get()): Chord | undefined {
   return changed[act] ?? (Object.values(changed).includes(DEFAULT_KEYS[act]) ? undefined : DEFAULT_KEYS[act]);
 }
 
@@ -46,31 +46,14 @@ export function isChangeable(act: KeyAct): boolean {
 
 /** Binds a key to a command. The command that had the key gets this command's old key, if there was one. */
 export function bind(act: KeyAct, chord: Chord): void {
-  const { changed } = store.getState();
-  const other = KEY_ACTS.find((each) => each !== act && keyOf(each) === chord && isChangeable(each));
-  keep({ ...changed, ...(other === undefined ? {} : { [other]: keyOf(act) }), [act]: chord });
+  bindings.update((changed) => {
+    const other = KEY_ACTS.find((each) => each !== act && keyOf(each, changed) === chord && isChangeable(each));
+    return sensible({ ...changed, ...(other === undefined ? {} : { [other]: keyOf(act, changed) }), [act]: chord });
+  });
 }
 
 export function unbindAll(): void {
-  keep({});
-}
-
-function keep(wanted: Changed): void {
-  const changed = sensible(wanted);
-  store.setState({ changed });
-  try {
-    localStorage.setItem(KEY, JSON.stringify(changed));
-  } catch {
-    // A browser that keeps nothing holds the keys for as long as the page is open.
-  }
-}
-
-function remembered(): Changed {
-  try {
-    return sensible(JSON.parse(localStorage.getItem(KEY) ?? 'null'));
-  } catch {
-    return {};
-  }
+  bindings.set({});
 }
 
 /** The valid bindings in stored data. If two of them name the same key, the first one is kept. */

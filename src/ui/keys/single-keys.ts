@@ -1,33 +1,15 @@
 /** Whether letters, digits and signs alone do something; arrows, Space and keys with Ctrl or Alt always do (WCAG 2.1.4). Remembered here. */
-import { create } from 'zustand';
+import { preference } from '#page/storage.ts';
 import { type Chord, isSingle } from './chord.ts';
 
 const KEY = 'flotilla/single-keys';
 
-const store = create<{ readonly on: boolean }>(() => ({ on: remembered() }));
+const singleKeys = preference(KEY, { parse: (text) => text !== 'off', format: (isOn) => (isOn ? 'on' : 'off') }, true);
 
-export function useSingleKeys(): boolean {
-  return store((state) => state.on);
-}
-
-export function setSingleKeys(on: boolean): void {
-  store.setState({ on });
-  try {
-    localStorage.setItem(KEY, on ? 'on' : 'off');
-  } catch {
-    // A browser that keeps nothing holds the choice for as long as the page is open.
-  }
-}
+export const useSingleKeys: () => boolean = singleKeys.use;
+export const setSingleKeys: (isOn: boolean) => void = singleKeys.set;
 
 /** A key that does nothing now because it is a character alone. */
 export function isSwitchedOff(chord: Chord): boolean {
-  return !store.getState().on && isSingle(chord);
-}
-
-function remembered(): boolean {
-  try {
-    return localStorage.getItem(KEY) !== 'off';
-  } catch {
-    return true;
-  }
+  return !singleKeys.get() && isSingle(chord);
 }

@@ -5,6 +5,7 @@
 
 import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
+import { oneOf, preference } from '#page/storage.ts';
 import type { FirstPageCatalogue, Language } from '#view/text';
 import { EN_FIRST, LANGUAGES, languageFor } from '#view/text';
 import { CATALOGUES } from './catalogue.ts';
@@ -17,14 +18,15 @@ const KEY = 'flotilla/language';
 const TAGS: Record<Language, string> = { en: 'en', zh: 'zh-CN' };
 
 interface Spoken {
-  readonly choice: LanguageChoice;
   /** Undefined until the first words are here: the page shows nothing rather than another language. */
   readonly catalogue: FirstPageCatalogue | undefined;
 }
 
-const store = create<Spoken>(() => ({ choice: languageOfAddress() ?? remembered(), catalogue: undefined }));
-void speak(store.getState().choice);
-addEventListener('languagechange', () => void speak(store.getState().choice));
+const chosen = preference(KEY, oneOf(LANGUAGE_CHOICES), 'system', languageOfAddress());
+const store = create<Spoken>(() => ({ catalogue: undefined }));
+void speak(chosen.get());
+chosen.subscribe(() => void speak(chosen.get()));
+addEventListener('languagechange', () => void speak(chosen.get()));
 
 export function useCatalogue(): FirstPageCatalogue | undefined {
   return store((state) => state.catalogue);
@@ -35,25 +37,16 @@ export function currentCatalogue(): FirstPageCatalogue {
   return store.getState().catalogue ?? EN_FIRST;
 }
 
-export function useLanguageChoice(): LanguageChoice {
-  return store((state) => state.choice);
-}
+export const useLanguageChoice: () => LanguageChoice = chosen.use;
 
 /** Chinese is chosen, and its words are not here yet. */
 export function useIsWaitingForChinese(): boolean {
-  return store(({ choice, catalogue }) => languageOf(choice) === 'zh' && catalogue !== CATALOGUES.zh.code());
+  const choice = chosen.use();
+  return store(({ catalogue }) => languageOf(choice) === 'zh' && catalogue !== CATALOGUES.zh.code());
 }
 
 /** Changes the words in place, once they are here; until then the page stays as it was. */
-export function setLanguage(choice: LanguageChoice): void {
-  store.setState({ choice });
-  void speak(choice);
-  try {
-    localStorage.setItem(KEY, choice);
-  } catch {
-    // A browser that keeps nothing shows the choice for as long as the page is open.
-  }
-}
+export const setLanguage: (choice: LanguageChoice) => void = chosen.set;
 
 /** A later choice wins over one whose words come late. A page that has no words yet begins in English when its own are missing. */
 async function speak(choice: LanguageChoice): Promise<void> {
@@ -64,7 +57,7 @@ async function speak(choice: LanguageChoice): Promise<void> {
   });
   const catalogue = await CATALOGUES.zh.fetch();
   stop();
-  if (store.getState().choice === choice) show(catalogue, language);
+  if (chosen.get() === choice) show(catalogue, language);
 }
 
 function languageOf(choice: LanguageChoice): Language {
@@ -81,13 +74,4 @@ function show(catalogue: FirstPageCatalogue, language: Language): void {
 export function languageOfAddress(): Language | undefined {
   const asked = pageParameter('lang');
   return LANGUAGES.find((language) => language === asked);
-}
-
-function remembered(): LanguageChoice {
-  try {
-    const value = localStorage.getItem(KEY);
-    return LANGUAGE_CHOICES.find((choice) => choice === value) ?? 'system';
-  } catch {
-    return 'system';
-  }
 }

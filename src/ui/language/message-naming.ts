@@ -3,43 +3,24 @@
  * overrides it for one visit and is not remembered.
  */
 
-import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
+import { oneOf, preference } from '#page/storage.ts';
 import { MESSAGE_NAMINGS, type MessageNaming } from '#view/text';
 
 const KEY = 'flotilla/message-names';
 
-const store = create<{ readonly naming: MessageNaming }>(() => ({ naming: namingOfAddress() ?? remembered() }));
+const messageNaming = preference(KEY, oneOf(MESSAGE_NAMINGS), 'paper', namingOfAddress());
 
-export function useMessageNaming(): MessageNaming {
-  return store((state) => state.naming);
-}
-
-export function setMessageNaming(naming: MessageNaming): void {
-  store.setState({ naming });
-  try {
-    localStorage.setItem(KEY, naming);
-  } catch {
-    // Without storage, as in embeds, the choice lasts until the page is closed.
-  }
-}
+export const useMessageNaming: () => MessageNaming = messageNaming.use;
+export const setMessageNaming: (naming: MessageNaming) => void = messageNaming.set;
 
 /** Returns the address parameter that carries the current names to another window; empty for the default. */
 export function namingParameter(): { readonly names?: MessageNaming } {
-  const { naming } = store.getState();
+  const naming = messageNaming.get();
   return naming === 'paper' ? {} : { names: naming };
 }
 
 function namingOfAddress(): MessageNaming | undefined {
   const asked = pageParameter('names');
   return MESSAGE_NAMINGS.find((naming) => naming === asked);
-}
-
-function remembered(): MessageNaming {
-  try {
-    const value = localStorage.getItem(KEY);
-    return MESSAGE_NAMINGS.find((naming) => naming === value) ?? 'paper';
-  } catch {
-    return 'paper';
-  }
 }

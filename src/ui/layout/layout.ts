@@ -5,6 +5,7 @@
 
 import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
+import { json, preference } from '#page/storage.ts';
 import { features } from '../installed-features.ts';
 import { speakPlainly } from '../state/wording.ts';
 import type { TabName } from '../tabs.ts';
@@ -51,6 +52,8 @@ const FIRST: Kept = { name: 'learn', pinned: 'logs', open: {}, sizes: {} };
 const WIDE = matchMedia('(min-width: 1200px)');
 const NARROW = matchMedia('(max-width: 899px)');
 
+/** Read once at the start, so that a change in another tab does not rearrange this one. */
+const stored = preference(KEY, json(validLayout), FIRST);
 const store = create<LayoutState>(() => ({ ...remembered(), shape: shapeNow(), isSheetOpened: false }));
 speakPlainly(store.getState().name === 'learn');
 store.subscribe(({ name }) => speakPlainly(name === 'learn'));
@@ -152,33 +155,23 @@ function shapeNow(): Shape {
 function change(changed: Partial<Kept>): void {
   store.setState(changed);
   const { name, pinned, open, sizes } = store.getState();
-  try {
-    localStorage.setItem(KEY, JSON.stringify({ name, pinned, open, sizes } satisfies Kept));
-  } catch {
-    // A browser that keeps nothing holds the layout for as long as the page is open.
-  }
+  stored.set({ name, pinned, open, sizes });
 }
 
 function remembered(): Kept {
   const asked = LAYOUTS.find((name) => name === pageParameter('layout'));
-  return { ...kept(), ...(asked === undefined ? {} : { name: asked }) };
+  return { ...stored.get(), ...(asked === undefined ? {} : { name: asked }) };
 }
 
-/** What an older or a broken page may have left is taken only as far as it makes sense. */
-function kept(): Kept {
-  try {
-    const found: unknown = JSON.parse(localStorage.getItem(KEY) ?? 'null');
-    if (typeof found !== 'object' || found === null) return FIRST;
-    const { name, pinned, open, sizes } = found as Record<keyof Kept, unknown>;
-    return {
-      name: LAYOUTS.find((each) => each === name) ?? FIRST.name,
-      pinned: pinned === null ? null : typeof pinned === 'string' && Object.hasOwn(TABS, pinned) ? (pinned as TabName) : FIRST.pinned,
-      open: only(open, 'boolean'),
-      sizes: only(sizes, 'number'),
-    };
-  } catch {
-    return FIRST;
-  }
+/** Replaces each invalid part of a stored layout by its default. */
+function validLayout(found: unknown): Kept {
+  const { name, pinned, open, sizes }: Record<keyof Kept, unknown> = Object(found);
+  return {
+    name: LAYOUTS.find((each) => each === name) ?? FIRST.name,
+    pinned: pinned === null ? null : typeof pinned === 'string' && Object.hasOwn(TABS, pinned) ? (pinned as TabName) : FIRST.pinned,
+    open: only(open, 'boolean'),
+    sizes: only(sizes, 'number'),
+  };
 }
 
 function only<T>(found: unknown, type: 'boolean' | 'number'): Record<string, T> {

@@ -1,5 +1,5 @@
 /** All lessons, challenges and misconceptions, with what has been done of them on this device. */
-import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { COURSE, COURSE_KINDS, type CourseId, type CourseText, courseFile, saidIn } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
@@ -11,7 +11,7 @@ import { useText } from '../session-context.tsx';
 import { openCreate } from '../state/creating.ts';
 import { openLesson } from '../state/open-lesson.ts';
 import styles from './course-dialog.module.css';
-import { forgetProgress, isDone, nextExercise, type Progress, progress } from './progress.ts';
+import { forgetProgress, isDone, nextExercise, type Progress, useProgress } from './progress.ts';
 import { lessonLink } from './titles.ts';
 
 const FEATURE_SECTIONS = features()
@@ -26,7 +26,7 @@ interface CourseDialogProps {
 
 export function CourseDialog({ onClose, part }: CourseDialogProps) {
   const { course: words } = useText();
-  const [done, setDone] = useState(progress);
+  const done = useProgress();
   const wanted = useRef<HTMLElement>(null);
   useEffect(() => void wanted.current?.scrollIntoView(), []);
   const create = () => {
@@ -62,16 +62,7 @@ export function CourseDialog({ onClose, part }: CourseDialogProps) {
           <Section onClose={onClose} />
         </Suspense>
       ))}
-      {Object.keys(done).length > 0 && (
-        <Button
-          onClick={() => {
-            forgetProgress();
-            setDone({});
-          }}
-        >
-          {words.forget}
-        </Button>
-      )}
+      {Object.keys(done).length > 0 && <Button onClick={forgetProgress}>{words.forget}</Button>}
     </Dialog>
   );
 }

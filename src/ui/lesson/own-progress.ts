@@ -1,10 +1,28 @@
 /** Progress in a user's own lesson. It belongs to one opening of the lesson; the tab stores the latest, so that it survives a reload. */
+import { json, tabValue } from '#page/storage.ts';
 import type { OpenLesson } from '../state/open-lesson.ts';
 
 const KEY = 'flotilla/own-lesson';
 
 type Progress = Readonly<Record<string, number>>;
 
+interface StoredProgress {
+  readonly version: 1;
+  readonly source: string | undefined;
+  readonly progress: Progress;
+}
+
+/** Drops the entries of stored progress that are not integers. */
+export function validProgress(found: unknown): Progress {
+  return Object.fromEntries(Object.entries<number>(Object(found)).filter(([, value]) => Number.isInteger(value)));
+}
+
+function validStoredProgress(found: unknown): StoredProgress | undefined {
+  const { version, source, progress } = Object(found);
+  return version === 1 ? { version, source, progress: validProgress(progress) } : undefined;
+}
+
+const latest = tabValue(KEY, json(validStoredProgress), undefined);
 const openings = new WeakMap<OpenLesson, Progress>();
 
 export function ownProgress(lesson: OpenLesson): Progress {
@@ -15,19 +33,10 @@ export function ownProgress(lesson: OpenLesson): Progress {
 
 export function writeOwnProgress(lesson: OpenLesson, progress: Progress): void {
   openings.set(lesson, progress);
-  try {
-    if (lesson.host === undefined) sessionStorage.setItem(KEY, JSON.stringify({ version: 1, source: lesson.source, progress }));
-  } catch {
-    // Without storage, a reload starts the lesson again.
-  }
+  if (lesson.host === undefined) latest.set({ version: 1, source: lesson.source, progress });
 }
 
 function stored(source: string | undefined): Progress {
-  try {
-    const found = JSON.parse(sessionStorage.getItem(KEY) ?? '{}');
-    if (found.version !== 1 || found.source !== source) return {};
-    return Object.fromEntries(Object.entries(found.progress as Progress).filter(([, value]) => Number.isInteger(value)));
-  } catch {
-    return {};
-  }
+  const found = latest.get();
+  return found !== undefined && found.source === source ? found.progress : {};
 }

@@ -2,8 +2,9 @@
  * What has been done of the course, on this device only. By the name of each lesson the step reached; once it has been taken to the end, or solved,
  * that step less than -1: -1 is the first again, -3 the third. By `name/step` how its question was answered; by `practice` the last exercise.
  */
+import { json, preference } from '#page/storage.ts';
 import type { Choice, CourseId } from '#scenario';
-import { ownProgress, writeOwnProgress } from './own-progress.ts';
+import { ownProgress, validProgress, writeOwnProgress } from './own-progress.ts';
 
 const KEY = 'flotilla/course';
 const DONE = -1;
@@ -13,25 +14,18 @@ export type Answer = (typeof ANSWERS)[number];
 
 export type Progress = Readonly<Record<string, number>>;
 
-export function progress(): Progress {
-  try {
-    const found: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
-    if (typeof found !== 'object' || found === null) return {};
-    return Object.fromEntries(Object.entries(found).filter(([, step]) => Number.isInteger(step)));
-  } catch {
-    return {};
-  }
-}
+const course = preference(KEY, json(validProgress), {});
+
+export const useProgress: () => Progress = course.use;
 
 /** A user's own lesson never reads or writes the progress of the course. */
 function progressIn(of: CourseId): Progress {
-  return of.source === undefined ? progress() : ownProgress(of);
+  return of.source === undefined ? course.get() : ownProgress(of);
 }
 
 function record(of: CourseId, key: string, value: number): void {
-  const changed = { ...progressIn(of), [key]: value };
-  if (of.source === undefined) write(changed);
-  else writeOwnProgress(of, changed);
+  if (of.source === undefined) course.update((progress) => ({ ...progress, [key]: value }));
+  else writeOwnProgress(of, { ...ownProgress(of), [key]: value });
 }
 
 /** To the end, or solved, at least once. */
@@ -64,17 +58,9 @@ export function answerKept(of: CourseId, step: number): Answer | undefined {
 }
 
 export function nextExercise(): CourseId {
-  return { kind: PRACTICE, id: `${(progress()[PRACTICE] ?? 0) + 1}` };
+  return { kind: PRACTICE, id: `${(course.get()[PRACTICE] ?? 0) + 1}` };
 }
 
 export function forgetProgress(): void {
-  write({});
-}
-
-function write(value: Progress): void {
-  try {
-    localStorage.setItem(KEY, JSON.stringify(value));
-  } catch {
-    // A browser that keeps nothing forgets at once.
-  }
+  course.set({});
 }

@@ -1,5 +1,6 @@
 /** The presenting page's side of the speaker's window: opens it, tells it where the demonstration is, does what it asks. */
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
 import { saidIn } from '#scenario';
 import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerNews } from '#session';
 import { languageOfAddress } from '#ui/language/language.ts';
@@ -61,17 +62,13 @@ export function useSpeaker(show: Show): Speaker {
 }
 
 const CHANNEL_KEY = 'flotilla/speaker';
-let channel: string | undefined;
+const channel = tabValue(CHANNEL_KEY, PLAIN_TEXT, undefined);
 
 /** Returns one id for the life of the tab, so that an open speaker window reconnects to the next presentation, even after a reload. */
 function channelId(): string {
-  try {
-    channel ??= sessionStorage.getItem(CHANNEL_KEY) ?? randomName();
-    sessionStorage.setItem(CHANNEL_KEY, channel);
-  } catch {
-    channel ??= randomName();
-  }
-  return channel;
+  const id = channel.get() ?? randomName();
+  channel.set(id);
+  return id;
 }
 
 function obey(act: SpeakerAct, show: Show, tell: () => void): void {

@@ -1,23 +1,9 @@
-/** How lines of the person's own lab are built: said once, and remembered in this browser. */
+/** The user's custom format of lab log lines. */
+import { PLAIN_TEXT, preference } from '#page/storage.ts';
+
 const KEY = 'flotilla/line-format';
 
-let format = remembered();
+const format = preference(KEY, PLAIN_TEXT, '');
 
-export const lineFormat = () => format;
-
-export function setLineFormat(written: string): void {
-  format = written;
-  try {
-    localStorage.setItem(KEY, written);
-  } catch {
-    // A browser that keeps nothing knows it for as long as the page is open.
-  }
-}
-
-function remembered(): string {
-  try {
-    return localStorage.getItem(KEY) ?? '';
-  } catch {
-    return '';
-  }
-}
+export const lineFormat: () => string = format.get;
+export const setLineFormat: (written: string) => void = format.set;

@@ -1,0 +1,25 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { FakeStorage } from '#testkit/page/storage';
+import { bind, keyOf, unbindAll } from '../keys/bindings.ts';
+import { forgetProgress, reach, stepReached } from './progress.ts';
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  forgetProgress();
+  unbindAll();
+});
+
+test('progress and key bindings that another tab has stored survive a change in this tab', () => {
+  const storage = new FakeStorage();
+  vi.stubGlobal('localStorage', storage);
+  const lesson = { kind: 'lessons', id: 'mine' } as const;
+  expect([stepReached(lesson), keyOf('crash')]).toEqual([0, 'k']);
+  storage.setItem('flotilla/course', '{"theirs":2}');
+  storage.setItem('flotilla/keys', '{"goTo":"Shift q"}');
+  reach(lesson, 3, false);
+  bind('crash', 'q');
+  expect([...storage.items.values()].map((text) => JSON.parse(text))).toEqual([
+    { theirs: 2, mine: 3 },
+    { goTo: 'Shift q', crash: 'q' },
+  ]);
+});
