@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { BREAK_IDS } from '#raft';
-import type { ClusterSetup, Command, Filter, VirtualTime } from '#sim';
+import type { ClusterSetup, Command, CommandOf, CommandType, Filter, VirtualTime } from '#sim';
 import {
   DAMAGE_PLACES,
   DEFAULT_SETUP,
@@ -78,67 +78,62 @@ const types = v.pipe(v.array(v.picklist(SENT_TYPES)), v.maxLength(SENT_TYPES.len
 const filter = { drop: types, hold: types };
 const isOnce = ({ drop, hold }: Filter) => new Set([...drop, ...hold]).size === drop.length + hold.length;
 
-const nodeCommand = <T extends string>(type: T) => v.object({ type: v.literal(type), node: id });
-const messageCommand = <T extends string>(type: T) => v.object({ type: v.literal(type), message });
 const heartbeats = v.picklist(HEARTBEAT_WAYS);
 const pair = { from: id, to: id, both: flag };
 
-const anyCommand = v.variant('type', [
-  v.object({ type: v.literal('request'), node: id, op: clientOp }),
-  v.object({ type: v.literal('crash'), node: id, survive: v.exactOptional(survive) }),
-  v.object({ type: v.literal('run'), node: id, line: typed }),
-  v.object({ type: v.literal('interrupt'), node: id, job: message }),
-  nodeCommand('restart'),
-  nodeCommand('pause'),
-  nodeCommand('resume'),
-  v.object({ type: v.literal('flush-latency'), node: id, micros }),
-  v.object({ type: v.literal('tick-period'), node: id, perMille: whole(TICK_PER_MILLE.least, TICK_PER_MILLE.most) }),
-  v.object({ type: v.literal('add-machine') }),
-  nodeCommand('fail-flush'),
-  v.object({ type: v.literal('disk-capacity'), node: id, bytes: whole(0, LIMITS.diskBytes) }),
-  v.object({
-    type: v.literal('damage'),
+/** A schema for each field of a command. The simulation sets `version` and `into`, so links never carry them. */
+type FieldSchemas<C> = { readonly [Field in Exclude<keyof C, 'type' | 'region' | 'version' | 'into'>]: v.GenericSchema<unknown, C[Field]> };
+
+const COMMAND_FIELDS: { readonly [Type in CommandType]: FieldSchemas<CommandOf<Type>> } = {
+  request: { node: id, op: clientOp },
+  crash: { node: id, survive: v.exactOptional(survive) },
+  run: { node: id, line: typed },
+  interrupt: { node: id, job: message },
+  restart: { node: id },
+  pause: { node: id },
+  resume: { node: id },
+  'flush-latency': { node: id, micros },
+  'tick-period': { node: id, perMille: whole(TICK_PER_MILLE.least, TICK_PER_MILLE.most) },
+  'add-machine': {},
+  'fail-flush': { node: id },
+  'disk-capacity': { node: id, bytes: whole(0, LIMITS.diskBytes) },
+  damage: {
     node: id,
     where: v.picklist(DAMAGE_PLACES),
     bit: whole(0, LIMITS.bit),
-  }),
-  v.object({ type: v.literal('lying-disk'), node: id, on: flag }),
-  v.object({ type: v.literal('stale-disk'), node: id, records: whole(1, LIMITS.diskRecords) }),
-  nodeCommand('lose-disk'),
-  v.object({ type: v.literal('load-disk'), node: id, files: diskFiles }),
-  v.object({ type: v.literal('mute-feedback'), node: id, on: flag }),
-  nodeCommand('campaign'),
-  v.object({ type: v.literal('transfer-leader'), node: id, to: id }),
-  nodeCommand('forget-leader'),
-  nodeCommand('snapshot'),
-  v.object({ type: v.literal('split'), node: id, key: text(LIMITS.text) }),
-  v.object({
-    type: v.literal('placement'),
+  },
+  'lying-disk': { node: id, on: flag },
+  'stale-disk': { node: id, records: whole(1, LIMITS.diskRecords) },
+  'lose-disk': { node: id },
+  'load-disk': { node: id, files: diskFiles },
+  'mute-feedback': { node: id, on: flag },
+  campaign: { node: id },
+  'transfer-leader': { node: id, to: id },
+  'forget-leader': { node: id },
+  snapshot: { node: id },
+  split: { node: id, key: text(LIMITS.text) },
+  placement: {
     reach: v.exactOptional(v.picklist(PLACEMENT_REACHES)),
     leaving: v.exactOptional(v.pipe(v.array(id), v.maxLength(LIMITS.machines))),
-  }),
-  v.object({
-    type: v.literal('conf-change'),
+  },
+  'conf-change': {
     node: id,
     changes: v.pipe(v.array(change), v.maxLength(LIMITS.machines)),
     transition,
     v1: flag,
-  }),
-  v.object({ type: v.literal('report-unreachable'), node: id, peer: id }),
-  v.object({ type: v.literal('report-snapshot'), node: id, peer: id, ok: flag }),
-  v.object({ type: v.literal('cut'), ...pair }),
-  v.object({ type: v.literal('heal'), ...pair }),
-  v.object({
-    type: v.literal('partition'),
+  },
+  'report-unreachable': { node: id, peer: id },
+  'report-snapshot': { node: id, peer: id, ok: flag },
+  cut: pair,
+  heal: pair,
+  partition: {
     groups: v.pipe(v.array(v.pipe(v.array(id), v.maxLength(LIMITS.machines))), v.maxLength(LIMITS.machines)),
-  }),
-  v.object({
-    type: v.literal('topology'),
+  },
+  topology: {
     cut: v.pipe(v.array(v.strictTuple([id, id])), v.maxLength(LIMITS.machines * LIMITS.machines)),
-  }),
-  v.object({ type: v.literal('heal-all') }),
-  v.object({
-    type: v.literal('link'),
+  },
+  'heal-all': {},
+  link: {
     ...pair,
     latency: v.exactOptional(micros),
     jitter: v.exactOptional(micros),
@@ -146,18 +141,21 @@ const anyCommand = v.variant('type', [
     duplicate: v.exactOptional(perMille),
     reorder: v.exactOptional(flag),
     hold: v.exactOptional(flag),
-  }),
-  v.object({ type: v.literal('filter'), ...pair, ...filter }),
-  v.object({ type: v.literal('filter-all'), ...filter }),
-  v.object({ type: v.literal('hold-all'), on: flag }),
-  v.object({ type: v.literal('heartbeats'), way: heartbeats }),
-  messageCommand('drop'),
-  messageCommand('hold'),
-  messageCommand('release'),
-  messageCommand('deliver'),
-  v.object({ type: v.literal('delay'), message, micros }),
-  messageCommand('duplicate'),
-]);
+  },
+  filter: { ...pair, ...filter },
+  'filter-all': filter,
+  'hold-all': { on: flag },
+  heartbeats: { way: heartbeats },
+  drop: { message },
+  hold: { message },
+  release: { message },
+  deliver: { message },
+  delay: { message, micros },
+  duplicate: { message },
+};
+const commandSchemas = Object.entries(COMMAND_FIELDS).map(([type, fields]) => v.object({ type: v.literal(type), ...fields }));
+// The type of COMMAND_FIELDS ties each command to its fields; `Object.entries` loses that.
+const anyCommand = v.variant('type', commandSchemas) as v.GenericSchema<unknown, Command>;
 const region = v.object({ region: v.exactOptional(whole(1, LIMITS.regions)) });
 const command = v.pipe(
   v.intersect([anyCommand, region]),

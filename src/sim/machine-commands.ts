@@ -1,9 +1,9 @@
 /** Commands that change what a machine's clock, disk and transport will do. */
-import type { Command, VirtualTime } from './command.ts';
+import type { VirtualTime } from './command.ts';
+import type { CommandWith } from './command-table.ts';
 import type { Machine } from './machine.ts';
 
-/** Does nothing for commands of other kinds. */
-export function applyToMachine(command: Command, machine: Machine, now: VirtualTime): void {
+export function applyToMachine(command: CommandWith<{ scope: 'node' }>, machine: Machine, now: VirtualTime): void {
   switch (command.type) {
     case 'tick-period':
       return machine.setClock(command.perMille, now);
@@ -24,7 +24,15 @@ export function applyToMachine(command: Command, machine: Machine, now: VirtualT
       return machine.suffer({ lost: true });
     case 'mute-feedback':
       return machine.suffer({ feedbackMuted: command.on });
-    default:
+    // These change the node's process, which the simulation handles.
+    case 'run':
+    case 'interrupt':
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
       return;
+    default:
+      command satisfies never;
   }
 }

@@ -8,6 +8,7 @@ import { assert, assertNever } from '#raft';
 import { Agenda, type Begins } from './agenda.ts';
 import { Calls } from './calls.ts';
 import type { Command, FrameNumber, MessageId, VirtualTime } from './command.ts';
+import { hasScope } from './command-table.ts';
 import { type Plan, plan } from './commands.ts';
 import { BYTES, type Cost } from './cost.ts';
 import { EtcdHosts } from './etcd-hosts.ts';
@@ -446,7 +447,10 @@ export class Simulation implements World {
       default:
         break;
     }
-    if ('node' in command) {
+    if (hasScope(command, 'cluster')) {
+      // The simulation of several regions applies these.
+      command.type satisfies 'heartbeats' | 'placement';
+    } else if (hasScope(command, 'node')) {
       const machine = this.machine(command.node);
       applyToMachine(command, machine, time);
       if (command.type === 'tick-period') this.agenda.queueTimer(machine);

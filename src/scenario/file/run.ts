@@ -6,7 +6,7 @@
 import type { NodeId } from '#raft';
 import { NONE } from '#raft';
 import type { Command, Frame, FrameNumber, MessageId, VirtualTime } from '#sim';
-import { LIMITS, LocalRun, leaderOf, nodeOf, prepareWorld, type RunOptions, regionFrame } from '#sim';
+import { LIMITS, LocalRun, leaderOf, needsStartedNode, nodeOf, prepareWorld, type RunOptions, regionFrame } from '#sim';
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
@@ -24,23 +24,6 @@ export type * from './run-result.ts';
 
 /** Frames that a step may wait. */
 const PATIENCE = 20_000;
-
-/** Commands that do nothing to a node that is not running. */
-const NEEDS_RUNNING_NODE: ReadonlySet<Command['type']> = new Set([
-  'request',
-  'crash',
-  'pause',
-  'campaign',
-  'transfer-leader',
-  'forget-leader',
-  'snapshot',
-  'conf-change',
-  'report-unreachable',
-  'report-snapshot',
-  'run',
-  'interrupt',
-  'split',
-]);
 
 /** `scene`: the index of the scene that asks it. */
 interface OpenQuestion {
@@ -297,7 +280,7 @@ class FilePlayer implements Cast {
 
   /** Nodes start in frames of their own, at the moment at which they are created. Runs those frames if the command needs its node. */
   *#awaitStart(command: Command): Generator<FrameNumber, void> {
-    if (!('node' in command) || !NEEDS_RUNNING_NODE.has(command.type)) return;
+    if (!('node' in command) || !needsStartedNode(command.type)) return;
     while (nodeOf(this.#head.nodes, command.node)?.incarnation === 0 && this.#run.isStarting()) {
       this.#makeOne();
       yield this.#head.number;

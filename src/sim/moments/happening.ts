@@ -2,6 +2,7 @@
 import { type AnyFact, type ClientOp, decodeRequest } from '#node';
 import { type Entry, type Index, NONE, type NodeId } from '#raft';
 import type { Command } from '../command.ts';
+import { COMMANDS } from '../command-table.ts';
 import type { Frame, NodeView } from '../frame.ts';
 import { entryAt } from '../log-view.ts';
 import { storedOn } from '../quorum.ts';
@@ -58,36 +59,6 @@ function* toldOf(previous: Frame, frame: Frame): Generator<Told> {
   }
 }
 
-const ACTS: Partial<Record<Command['type'], MomentType>> = {
-  crash: 'crash',
-  restart: 'restart',
-  pause: 'pause',
-  resume: 'resume',
-  'add-machine': 'machine',
-  'conf-change': 'change-proposed',
-  'transfer-leader': 'transfer',
-  link: 'network',
-  filter: 'network',
-  'filter-all': 'network',
-  'hold-all': 'network',
-  drop: 'network',
-  hold: 'network',
-  release: 'network',
-  deliver: 'network',
-  delay: 'network',
-  duplicate: 'network',
-  'flush-latency': 'fault',
-  'tick-period': 'fault',
-  'fail-flush': 'fault',
-  'disk-capacity': 'fault',
-  damage: 'fault',
-  'lying-disk': 'fault',
-  'stale-disk': 'fault',
-  'lose-disk': 'fault',
-  'load-disk': 'fault',
-  'mute-feedback': 'fault',
-};
-
 function* actOf(previous: Frame, frame: Frame, command: Command, isVain: boolean): Generator<Told> {
   if (isVain) return;
   if (command.type === 'request') {
@@ -98,8 +69,8 @@ function* actOf(previous: Frame, frame: Frame, command: Command, isVain: boolean
   const cuts = ({ links }: Frame) => links.filter(({ cut }) => cut).length;
   const [were, are] = [cuts(previous), cuts(frame)];
   if (frame.links !== previous.links && are !== were) yield { type: are > were ? 'partition' : 'heal', command };
-  const type = ACTS[command.type];
-  if (type === undefined) return;
+  const type = COMMANDS[command.type].moment;
+  if (type === null) return;
   const wasLeader = nodeOf(previous.nodes, nodeIn(frame))?.state === 'StateLeader';
   yield { type, command, other: wasLeader ? nodeIn(frame) : NONE };
 }

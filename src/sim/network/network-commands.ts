@@ -1,6 +1,7 @@
 /** Commands that change links and messages in flight. */
-import type { NodeId } from '#raft';
+import { assertNever, type NodeId } from '#raft';
 import type { Command, Filter, FrameNumber, VirtualTime } from '../command.ts';
+import { type CommandWith, hasScope } from '../command-table.ts';
 import { pairKey } from '../pair-key.ts';
 import type { ClusterSetup } from '../setup.ts';
 import type { LinkChange, Way, WaysChanged } from './links.ts';
@@ -16,6 +17,7 @@ export function applyToNetwork(
   now: VirtualTime,
   frame: FrameNumber,
 ): void {
+  if (hasScope(command, 'message')) return changeFlight(network, command, now, frame);
   switch (command.type) {
     case 'hold-all':
       network.holdsAll = command.on;
@@ -27,13 +29,6 @@ export function applyToNetwork(
       network.holdsAll = false;
       network.filterOfAll = NO_FILTER;
       break;
-    case 'drop':
-    case 'hold':
-    case 'release':
-    case 'deliver':
-    case 'delay':
-    case 'duplicate':
-      return changeFlight(network, command, now, frame);
     default:
       break;
   }
@@ -42,6 +37,7 @@ export function applyToNetwork(
 
 /** What the command changes on links; nothing for other commands. */
 function linksOf(command: Command, network: Network, setup: ClusterSetup, machines: number): readonly WaysChanged[] {
+  if (!hasScope(command, 'links')) return [];
   switch (command.type) {
     case 'cut':
     case 'heal':
@@ -62,7 +58,7 @@ function linksOf(command: Command, network: Network, setup: ClusterSetup, machin
       // Every link is again as the cluster was set up.
       return [[network.changedLinks.map(({ from, to }): Way => [from, to]), standardLink(setup)]];
     default:
-      return [];
+      return assertNever(command);
   }
 }
 
@@ -133,9 +129,7 @@ function waysOf(machines: number): readonly Way[] {
   return ids.flatMap((from) => ids.filter((to) => to !== from).map((to): Way => [from, to]));
 }
 
-type FlightCommand = Extract<Command, { type: 'drop' | 'hold' | 'release' | 'deliver' | 'delay' | 'duplicate' }>;
-
-function changeFlight(network: Network, command: FlightCommand, now: VirtualTime, frame: FrameNumber): void {
+function changeFlight(network: Network, command: CommandWith<{ scope: 'message' }>, now: VirtualTime, frame: FrameNumber): void {
   const flight = network.find(command.message);
   if (flight === undefined) return;
   switch (command.type) {

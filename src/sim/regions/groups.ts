@@ -6,6 +6,7 @@ import type { GroupInput, NodeConfig, NodeInput, NodeOutput } from '#node';
 import type { NodeId } from '#raft';
 import { assert } from '#raft';
 import type { Command, VirtualTime } from '../command.ts';
+import { hasScope } from '../command-table.ts';
 import type { Cost } from '../cost.ts';
 import type { Frame } from '../frame.ts';
 import { hashTogether } from '../frame-hash.ts';
@@ -264,7 +265,7 @@ export class ManyGroups implements World {
     const one = this.groups[region - 1] ?? this.groups[0];
     assert(one !== undefined, 'there is a region');
     if (command.type === 'split') return [this.splitTurn(command, one, time)];
-    if (isOfOneGroup(command)) return [this.turnOf(one, plain as Command, time)];
+    if (hasScope(command, 'region') || hasScope(command, 'message')) return [this.turnOf(one, plain as Command, time)];
     const members = 'node' in command ? this.groups.filter((group) => this.isThere(group, command.node)) : this.groups;
     // The next flush that the machine waits for fails, and stops it: it is one group's.
     const concerned = command.type === 'fail-flush' ? members.slice(0, 1) : members;
@@ -323,20 +324,4 @@ export function seedOfRegion(seed: number, region: number): number {
 
 function isBefore(a: Upcoming, b: Upcoming): boolean {
   return a.time < b.time || (a.time === b.time && a.type === 'boot' && a.node < b.node);
-}
-
-/** Raft itself and single messages are a group's; all else happens to a machine or to the network. */
-function isOfOneGroup(command: Command): boolean {
-  switch (command.type) {
-    case 'campaign':
-    case 'transfer-leader':
-    case 'forget-leader':
-    case 'snapshot':
-    case 'conf-change':
-    case 'report-unreachable':
-    case 'report-snapshot':
-      return true;
-    default:
-      return 'message' in command;
-  }
 }

@@ -1,12 +1,10 @@
 /** What a person did to a machine, its clock, its disk or its transport, and what came of it at once. */
-import type { Command } from '#sim';
+import type { Command, CommandOf } from '#sim';
 import { LIMITS, TICK_PER_MILLE } from '#sim';
 import { failureText } from './failure.ts';
 import { recoverySteps } from './recovery.ts';
 import type { Scene } from './scene.ts';
 import { factOf } from './scene.ts';
-
-type CommandOf<T extends Command['type']> = Extract<Command, { readonly type: T }>;
 
 /** The plain crash keeps nothing. A tear is whole units of 8 bytes. */
 export function crashText({ t, text }: Scene, { node, survive }: CommandOf<'crash'>): string {

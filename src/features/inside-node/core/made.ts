@@ -1,11 +1,11 @@
 /** Which messages the core of a machine has made in one event, beside those of a leader: told by the event and by what the core noticed. */
 import type { AnyFact } from '#node';
 import type { MessageType } from '#raft';
-import type { Command, FrameEvent, NodeView } from '#sim';
+import type { CommandWith, FrameEvent, NodeView } from '#sim';
 import type { StepKind } from './step.ts';
 
-/** What commands are for the core. */
-export const INPUTS: Partial<Record<Command['type'], StepKind>> = {
+/** The kind of step with which each command for the core begins. A client's request has steps of its own. */
+export const INPUTS: Record<Exclude<CommandWith<{ scope: 'region' }>['type'], 'request'>, StepKind> = {
   'report-snapshot': 'report',
   'report-unreachable': 'report',
   campaign: 'order',

@@ -6,7 +6,7 @@
  */
 import type { AnyFact } from '#node';
 import { brokenRules, type Index, type MessageType, membersOf } from '#raft';
-import { type ClusterSetup, type Flight, type Frame, lastIndexOf, type NodeView, sentBy } from '#sim';
+import { type ClusterSetup, type Flight, type Frame, hasScope, lastIndexOf, type NodeView, sentBy } from '#sim';
 import { appliedFacts, OUTSIDE, WRITTEN_DOWN } from './facts.ts';
 import { INPUTS, madeBy, madeWith } from './made.ts';
 import { FRESH, type Held, type Memory } from './memory.ts';
@@ -118,8 +118,7 @@ class Reader {
 
   private command({ command, note }: Frame['event'] & { type: 'command' }): void {
     if (note !== undefined) return;
-    const input = INPUTS[command.type];
-    if (input !== undefined) return this.input(input);
+    if (hasScope(command, 'region') && command.type !== 'request') return this.input(INPUTS[command.type]);
     switch (command.type) {
       case 'restart':
         return this.start();

@@ -1,9 +1,8 @@
 /** English: the headlines of what is changed on a node's disk, clock or transport, and in the network. At most nine words each. */
 import type { Message, MessageType } from '#raft';
-import { type Command, type Filter, LIMITS, TICK_PER_MILLE } from '#sim';
+import { type CommandWith, type Filter, LIMITS, type CommandOf as Of, TICK_PER_MILLE } from '#sim';
 import type { MessageNamer } from '../message-names.ts';
 
-type Of<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
 type Way = Pick<Of<'link'>, 'from' | 'to' | 'both'>;
 
 const ms = (micros: number): string => `${Math.round(micros / 100) / 10} ms`;
@@ -61,4 +60,4 @@ export const CHANGES_EN = {
   deliver: (_: Of<'deliver'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is delivered at once`,
   delay: (_: Of<'delay'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is delayed`,
   duplicate: (_: Of<'duplicate'>, message: Message | undefined, nameOf: MessageNamer) => `${one(message, nameOf)} is duplicated`,
-};
+} satisfies Record<CommandWith<{ moment: 'fault' | 'network' }>['type'], unknown>;
