@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { decodeLink } from '#scenario';
+import { COURSE, decodeLink, runScenario } from '#scenario';
 import { scenarioCommand } from '../src/cli/scenario.ts';
 
 const root = resolve(import.meta.dirname, '..');
@@ -85,6 +85,16 @@ test('--link keeps the scenes and the questions of a file', async () => {
   expect((await linkOf(scene)).bookmarks).toMatchObject([{ name: 'Elected', note: 'A note.', view: { name: 'logs' } }]);
   const lesson = `  ask "Who wins?": n == leader\n${scene}`;
   expect((await linkOf(lesson)).lesson?.source).toContain(lesson);
+});
+
+test.each(['05-crash', '01-two-leaders'])('--link on %s also prints the link to the end of its run', async (id) => {
+  const path = join(folder, `${id}.txt`);
+  writeFileSync(path, COURSE.find((each) => each.id === id).text);
+  const [{ link, runLink, frames, hash }] = JSON.parse((await scenario('--link', '--json', path)).out).files;
+  expect((await scenario('--link', path)).out).toContain(`\n  ${link}\n  ${runLink}\n`);
+  expect([link, runLink]).toEqual([expect.stringMatching(/^#lesson\/v1\//), expect.stringMatching(/^#v1\//)]);
+  const { scenario: run, step } = decodeLink(runLink, () => undefined).value;
+  expect([step, runScenario(run, step).last.hash]).toEqual([frames, hash]);
 });
 
 test('--help says how it is used; no file and a wrong option are a sentence, and exit code 2', async () => {

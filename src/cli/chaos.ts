@@ -15,7 +15,7 @@ import {
   seedsOf,
 } from '#proof';
 import { encodeLink, presetScenario } from '#scenario';
-import { type CommandSpec, JSON_OPTION, programName, rejectWith, runCommand, UsageError, type Values, wholeNumber } from './command.ts';
+import { type CommandSpec, JSON_OPTION, programName, runCommand, UsageError, type Values, warnOfIgnored, wholeNumber } from './command.ts';
 import type { Subcommand } from './main.ts';
 import type { Terminal } from './terminal.ts';
 import { onThreads, shareOfThread, tellPieces } from './threads.ts';
@@ -84,8 +84,8 @@ export function chaosCommand(
 ): Promise<number> {
   return runCommand(CHAOS, args, terminal, async ({ values, positionals, given }) => {
     if (!values.merge && positionals.length > 0) throw new UsageError(`${positionals[0]} is not understood: files go with --merge.`);
-    if (values.merge) rejectWith('merge', ['seed', 'runs', 'minutes', 'twice', 'shard'], given);
-    if (minutesIn(values.minutes) > 0) rejectWith('minutes', ['runs'], given);
+    if (values.merge) warnOfIgnored('merge', ['seed', 'runs', 'minutes', 'twice', 'shard', 'threads'], given, terminal);
+    else if (minutesIn(values.minutes) > 0) warnOfIgnored('minutes', ['runs'], given, terminal);
     const report = values.merge ? merged(positionals, programName('chaos', terminal)) : await campaign(values, spread, terminal);
     terminal.say(values.json ? JSON.stringify(report) : reportText(report));
     if (values.out !== undefined) write(values.out, report);

@@ -29,9 +29,9 @@ import {
   type CommandSpec,
   JSON_OPTION,
   messageOf,
-  rejectWith,
   runCommand,
   UsageError,
+  warnOfIgnored,
   wholeNumber,
 } from './command.ts';
 import type { Subcommand } from './main.ts';
@@ -142,7 +142,7 @@ export function counterexampleCommand(
 ): Promise<number> {
   return runCommand(COUNTEREXAMPLE, args, terminal, async (parsed) => {
     const { values } = parsed;
-    const hunt = huntOf(parsed);
+    const hunt = huntOf(parsed, terminal);
     const threads = wholeNumber(values.threads ?? String(availableParallelism()), '--threads', 1);
     if (values.race) return race(hunt, values, terminal);
     const searches: Trophy[] = [];
@@ -158,12 +158,13 @@ export function counterexampleCommand(
   });
 }
 
-function huntOf({ values, positionals, given }: Arguments<typeof COUNTEREXAMPLE.options>): Hunt {
-  const { breadth } = values;
+function huntOf({ values, positionals, given }: Arguments<typeof COUNTEREXAMPLE.options>, terminal: Terminal): Hunt {
   if (values.out !== undefined && !values.race) throw new UsageError('--out goes with --race.');
-  if (values.race) rejectWith('race', ['breadth', 'pin'], given);
-  if (breadth !== undefined) rejectWith('breadth', ['pin', 'seed', 'events'], given);
-  else for (const name of BREADTH_ONLY) if (given.has(name)) throw new UsageError(`--${name} goes with --breadth.`);
+  if (values.breadth === undefined)
+    for (const name of BREADTH_ONLY) if (given.has(name)) throw new UsageError(`--${name} goes with --breadth.`);
+  const breadth = values.race ? undefined : values.breadth;
+  if (values.race) warnOfIgnored('race', ['breadth', ...BREADTH_ONLY, 'pin', 'threads'], given, terminal);
+  if (breadth !== undefined) warnOfIgnored('breadth', ['pin', 'seed', 'events'], given, terminal);
   const named = positionals.map((name) => (name === SOUND && breadth !== undefined ? SOUND : ruleNamed(name)));
   return {
     rules: named.length > 0 ? named : RULES_OF_ONE_CLUSTER,

@@ -46,11 +46,7 @@ describe('arguments', () => {
     [['wal', 'dump', 'src', 'docs'], "Unexpected argument 'docs'."],
     [['transcripts'], 'There is nothing to run. Give the path of a transcript or of a folder of transcripts.'],
     [['transcripts', 'src/cli'], 'There is no .txt file in src/cli.'],
-    [['chaos', '--merge', 'a.json', '--runs', '5'], '--runs cannot be combined with --merge.'],
-    [['chaos', '--minutes', '1', '--runs', '5'], '--runs cannot be combined with --minutes.'],
     [['chaos', '--minutes='], '--minutes : a number of minutes is needed.'],
-    [['counterexample', '--race', '--breadth', '3'], '--breadth cannot be combined with --race.'],
-    [['counterexample', '--breadth', '3', '--events', '5'], '--events cannot be combined with --breadth.'],
   ])('%j is an error with exit code 2', async (args, sentence) => {
     const { code, out, errors } = await flotilla(args);
     expect([code, out, errors.split('\n')[0]]).toEqual([2, '', sentence]);
@@ -163,5 +159,24 @@ describe('site', () => {
 
   test.each([[['site', 'never-written']], [['--no-open']]])('%j says so if the page is not built', async (args) => {
     expect(await flotilla(args)).toMatchObject({ code: 1, errors: 'There is no dist/ to serve: run npm run build first.' });
+  });
+});
+
+test.each([
+  ['chaos --minutes 0.0001 --threads 1', '--runs 500', 'minutes', ({ runs }) => runs > 0 && runs < 500],
+  ['counterexample sound --breadth 2 --threads 1', '--seed 4 --events 5 --pin', 'breadth', ({ rules }) => rules[0].exhausted],
+  ['counterexample M06 --race', '--breadth 3 --crashes 0 --pin', 'race', ({ race }) => race[0].hits === 5],
+])('%s runs with %s and warns of each ignored flag', async (command, ignored, option, hasRun) => {
+  const { code, out, errors } = await flotilla(`${command} ${ignored} --json`.split(' '));
+  const warnings = ignored.match(/--\w+/g).map((flag) => `Warning: ${flag} is ignored with --${option}.`);
+  expect([code, hasRun(JSON.parse(out)), errors.split('\n').sort()]).toEqual([0, true, warnings.sort()]);
+});
+
+test('chaos --merge runs with the flags of the campaign and warns of them', async () => {
+  const report = join(folderWith(), 'part.json');
+  expect(await flotilla(['chaos', '--runs', '1', '--threads', '1', '--out', report])).toMatchObject({ code: 0, errors: '' });
+  expect(await flotilla(['chaos', '--runs', '1', '--merge', report])).toMatchObject({
+    code: 0,
+    errors: 'Warning: --runs is ignored with --merge.',
   });
 });

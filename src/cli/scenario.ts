@@ -27,7 +27,11 @@ const SCENARIO = {
   summary: 'Runs scenario files and checks their expectations.',
   forms: ['[options] FILE…'],
   options: {
-    link: { type: 'boolean', about: 'also prints the URL fragment that opens each file, with its scenes and questions' },
+    link: {
+      type: 'boolean',
+      about:
+        'also prints the URL fragment that opens each file, with its scenes; a lesson or challenge gets a second one, to the end of its run',
+    },
     json: JSON_OPTION,
   },
   details: (program) =>
@@ -64,6 +68,8 @@ interface FileResult {
   readonly frames?: number;
   readonly hash?: number;
   readonly link?: string;
+  /** For a lesson or challenge, whose `link` opens it at its start: the link to the end of its run. */
+  readonly runLink?: string;
 }
 
 export function scenarioCommand(args: readonly string[], terminal: Terminal): Promise<number> {
@@ -106,17 +112,21 @@ async function runFile(file: WantedFile, withLink: boolean): Promise<FileResult>
     warnings,
     frames: number,
     hash,
-    ...(withLink && { link: await linkTo(content.text, read.file, run) }),
+    ...(withLink && (await linksTo(content.text, read.file, run))),
   };
 }
 
-async function linkTo(source: string, file: ScenarioFile, { scenario, frames, beats }: FileRun): Promise<string> {
-  if (isLesson(file)) return encodeLessonLink(source);
+async function linksTo(
+  source: string,
+  file: ScenarioFile,
+  { scenario, frames, beats }: FileRun,
+): Promise<Pick<FileResult, 'link' | 'runLink'>> {
   const options = await loadPresetOptions(scenario.name, fetchProgram);
-  // The page has the scenes of an unchanged preset already.
-  const isPreset = PRESETS.some(({ text }) => text === source);
-  const shown = isPreset ? {} : { bookmarks: bookmarksOf(beats), view: beats.length === 0 ? file.view : undefined };
-  return encodeLink({ scenario, step: frames.length - 1, ...shown }, (id, seed) => presetScenario(id, seed, options));
+  // The page has the scenes of an unchanged preset already, and a lesson's scenes are in its own link.
+  const isPlainRun = isLesson(file) || PRESETS.some(({ text }) => text === source);
+  const shown = isPlainRun ? {} : { bookmarks: bookmarksOf(beats), view: beats.length === 0 ? file.view : undefined };
+  const runLink = await encodeLink({ scenario, step: frames.length - 1, ...shown }, (id, seed) => presetScenario(id, seed, options));
+  return isLesson(file) ? { link: await encodeLessonLink(source), runLink } : { link: runLink };
 }
 
 function checksOf({ trouble, frames, ...run }: FileRun): readonly Check[] {
@@ -127,10 +137,10 @@ function checksOf({ trouble, frames, ...run }: FileRun): readonly Check[] {
   return expectations.length > 0 ? expectations : [{ ok: true, text: `${frames.length - 1} frames` }];
 }
 
-function resultText({ path, checks, warnings = [], link }: FileResult): string {
+function resultText({ path, checks, warnings = [], link, runLink }: FileResult): string {
   const lines = checks.map((check) => `${check.ok ? '✓' : '✗'} ${positionText(path, check)}${check.text}`);
   const notes = warnings.map(({ line, text }) => `! ${path}:${line} warning: ${text}`);
-  return [path, ...lines, ...notes, ...(link === undefined ? [] : [link])].join('\n  ');
+  return [path, ...lines, ...notes, ...[link, runLink].filter((each) => each !== undefined)].join('\n  ');
 }
 
 function positionText(path: string, { line, column, frame, time }: Check): string {
