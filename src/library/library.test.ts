@@ -57,3 +57,11 @@ test.each(PRESETS.filter(({ text }) => /^ +algorithm: paper/m.test(text)))('the 
   expect([trouble, expectations.filter(({ ok }) => !ok)]).toEqual([undefined, []]);
   expect(frames.some(({ handled }) => handled !== undefined)).toBe(true);
 });
+
+test('a scenario file can be given as UTF-8 bytes', () => {
+  const text = 'scenario: 选举\nsteps:\n  crash 1\n';
+  expect(readScenarioFile(Buffer.from(text))).toMatchObject({ ok: true, file: { name: '选举', steps: [{ text: 'crash 1' }] } });
+  for (const other of [Buffer.from(`\ufeff${text}`, 'utf16le'), undefined, null, 7, {}]) {
+    expect(readScenarioFile(other).problems.map(describeProblem)).toEqual(['line 1: A scenario file must be a string or UTF-8 bytes.']);
+  }
+});

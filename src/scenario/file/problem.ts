@@ -5,6 +5,8 @@ export type FileProblemCode =
   /** The file is longer than FILE_LIMIT, or holds what no text holds. */
   | 'too-large'
   | 'not-text'
+  /** The content is neither a string nor UTF-8 bytes. */
+  | 'not-utf8'
   /** The file as a whole: `found` is what is missing. */
   | 'missing'
   /** A line that belongs to no part, a part or key that does not exist, a key twice. */

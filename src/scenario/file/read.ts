@@ -137,10 +137,21 @@ interface Line {
   readonly at: number;
 }
 
-/** Never throws: whatever the text, the answer is a file or what is wrong with it. */
-export function readScenarioFile(text: string): ReadScenarioFile {
+/** Returns the file or its problems, and never throws. Bytes, such as a Buffer, are read as UTF-8. */
+export function readScenarioFile(content: string | Uint8Array): ReadScenarioFile {
+  const text = typeof content === 'string' ? content : decodeUtf8(content);
+  if (text === undefined) return { ok: false, problems: [{ line: 1, column: 1, code: 'not-utf8', found: '' }] };
   if (text.length > FILE_LIMIT) return { ok: false, problems: [{ line: 1, column: 1, code: 'too-large', found: `${FILE_LIMIT / 1_024}` }] };
   return new FileReader().read(text);
+}
+
+/** Returns undefined for invalid UTF-8, and for a value that is not bytes. */
+function decodeUtf8(bytes: Uint8Array): string | undefined {
+  try {
+    return bytes === undefined ? undefined : new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    return undefined;
+  }
 }
 
 /** A Markdown code fence or YAML's document marker, which come along when a file is copied from a chat or a slide. */

@@ -4,6 +4,7 @@ import { whole } from '../whole.ts';
 
 const PROBLEMS = {
   'too-large': (most: string) => `This file is larger than ${most} KiB, the maximum for a scenario file.`,
+  'not-utf8': () => 'A scenario file must be a string or UTF-8 bytes.',
   'not-text': () => 'This line contains a control character or a character that changes the writing direction.',
   missing: (key: string) => `The file must start with its name: “${key}: …”.`,
   'no-part': () => 'This line is outside any section. Add “cluster:” or “steps:” above it.',

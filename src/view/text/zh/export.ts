@@ -8,6 +8,7 @@ type Exports = Words<typeof EXPORT_EN>;
 
 const PROBLEMS: Exports['problem'] = {
   'too-large': (most) => `此文件超过场景文件的大小上限（${most} KiB）。`,
+  'not-utf8': () => '场景文件必须是字符串或 UTF-8 字节。',
   'not-text': () => '此行包含控制字符或改变书写方向的字符。',
   missing: (key) => `文件必须以名称开头：“${key}: …”。`,
   'no-part': () => '这一行不属于任何部分。请在它上面写“cluster:”或“steps:”。',
