@@ -8,7 +8,8 @@ export type HomeworkDocument = Assignment | Result;
 
 export type DocumentProblem =
   | { readonly code: 'not-homework' | 'not-json' | 'cut-off' | 'too-large' | 'later-version' }
-  | { readonly code: 'bad-field'; readonly field: string };
+  | { readonly code: 'bad-field' | 'unknown-field'; readonly field: string }
+  | { readonly code: 'over-limit'; readonly field: string; readonly limit: number };
 
 export type ReadDocument =
   | { readonly ok: true; readonly document: HomeworkDocument }
@@ -85,7 +86,13 @@ function readJson(text: string): ReadDocument {
   if (typeof version === 'number' && version > 1) return failed({ code: 'later-version' });
   const parsed = v.safeParse(format === 'flotilla-result' ? RESULT : ASSIGNMENT, raw, { abortEarly: true });
   if (parsed.success) return { ok: true, document: parsed.output };
-  return failed({ code: 'bad-field', field: plainOf(v.getDotPath(parsed.issues[0]) ?? '').slice(0, 60) });
+  return failed(fieldProblem(parsed.issues[0]));
+}
+
+function fieldProblem(issue: v.BaseIssue<unknown>): DocumentProblem {
+  const field = plainOf(v.getDotPath(issue) ?? '').slice(0, 60);
+  if (issue.type === 'max_length' || issue.type === 'max_value') return { code: 'over-limit', field, limit: Number(issue.requirement) };
+  return { code: issue.type === 'strict_object' && issue.expected === 'never' ? 'unknown-field' : 'bad-field', field };
 }
 
 /** Identifies the questions of an assignment. The title is left out, so that correcting it keeps the results valid. */

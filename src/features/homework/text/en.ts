@@ -20,6 +20,8 @@ export const HOMEWORK_EN = {
     'later-version': 'It was made by a later version of Flotilla.',
   },
   badField: (field: string) => `The field “${field}” is missing or invalid.`,
+  unknownField: (field: string) => `The field “${field}” is not part of the format.`,
+  overLimit: (field: string, limit: number) => `The field “${field}” exceeds its limit of ${limit}.`,
   cannotOpen: (source: string, cause: string) => `${source} cannot be opened. ${cause}`,
   theLink: 'The link',
   pasted: 'Pasted link',

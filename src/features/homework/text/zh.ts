@@ -20,6 +20,8 @@ export const HOMEWORK_ZH: HomeworkWords = {
     'later-version': '它由更新版本的 Flotilla 生成。',
   },
   badField: (field) => `字段“${field}”缺失或无效。`,
+  unknownField: (field) => `该格式中没有字段“${field}”。`,
+  overLimit: (field, limit) => `字段“${field}”超过了上限 ${limit}。`,
   cannotOpen: (source, cause) => `无法打开${source}。${cause}`,
   theLink: '此链接',
   pasted: '粘贴的链接',

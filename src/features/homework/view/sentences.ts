@@ -6,7 +6,16 @@ import { FATES, HOMEWORK_LIMITS, POSSIBILITIES, reasonsOf, repairSteps } from '.
 import { HOMEWORK_WORDS, type HomeworkWords } from '../text/index.ts';
 
 export function problemText(words: HomeworkWords, problem: DocumentProblem): string {
-  return problem.code === 'bad-field' ? words.badField(problem.field) : words.problems[problem.code];
+  switch (problem.code) {
+    case 'bad-field':
+      return words.badField(problem.field);
+    case 'unknown-field':
+      return words.unknownField(problem.field);
+    case 'over-limit':
+      return words.overLimit(problem.field, problem.limit);
+    default:
+      return words.problems[problem.code];
+  }
 }
 
 export function rejectionText(language: Language, rejection: Rejection): string {
