@@ -51,6 +51,7 @@ export { whenIdle } from './idle.ts';
 export { randomName } from './machines/databases.ts';
 export { confirmStart, startOfflineCopy } from './offline/start.ts';
 export { type OfflineStatus, offlineStore } from './offline/state.ts';
+export { browserUpdates, type Updates } from './offline/updates.ts';
 export { Part, type PartState } from './part.ts';
 export type { FrameTest, StopCondition, StopCondition as Errand } from './playback/stop-condition.ts';
 export type { SpeakerAct, SpeakerLine, SpeakerNews } from './presenter-channel.ts';
