@@ -10,6 +10,7 @@ export type { DirectoryFile, DiskPicture, FieldPicture, FilePicture, PortableFil
 export { directoryOf, packFile } from '#wal';
 export type { AnyNode, Application, Host, Program, ProgramLoader, ProgramNeed, Surroundings } from './application.ts';
 export { clusterRecovered, endpointTried, jobEnded, jobInput, jobStarted, jobWaits, printed } from './application.ts';
+export { describeEntryData } from './deprecated.ts';
 export type {
   ClusterInfo,
   DataIdentity,

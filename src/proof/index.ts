@@ -22,6 +22,7 @@ export {
   seedsOf,
 } from './campaign.ts';
 export { type ChaosOptions, type ChaosRun, chaosRun, type Failure } from './chaos.ts';
+export { breadthFirst, runTwice } from './deprecated.ts';
 export { DrivenRun, play, type Timed } from './driven-run.ts';
 export { Driver } from './driver.ts';
 export { type CallsVerdict, verdictOfKey } from './key-verdict.ts';

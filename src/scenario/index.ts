@@ -40,6 +40,7 @@ export type { SolutionVerdict } from './course/solution.ts';
 export { attemptOf, judgeSolution, setupOf, verdictOn } from './course/solution.ts';
 export type { CourseRun, Place } from './course/taking.ts';
 export { placeAfter, placeAt, playCourse, restOf, saidIn, wantedAct } from './course/taking.ts';
+export { diskAt, PRESET_IDS, REAL_BUG_IDS, REAL_BUG_OF } from './deprecated.ts';
 export { SETTINGS as FILE_SETTINGS } from './file/cluster.ts';
 export type { Verb } from './file/command.ts';
 export { FILE_VERBS } from './file/command.ts';

@@ -23,6 +23,11 @@ export async function loadRunOptions({ cluster }: Pick<Scenario, 'cluster'>, loa
  * Throws if the cluster runs etcd and `options.program` is missing.
  */
 export function runScenario(scenario: Scenario, upTo: FrameNumber = framesOfActs(scenario), options: LocalRunOptions = {}): ScenarioRun {
+  const { frames, head, journals } = replay(scenario, upTo, options);
+  return { frames, last: head, journals };
+}
+
+export function replay(scenario: Scenario, upTo: FrameNumber, options: LocalRunOptions): LocalRun {
   const run = new LocalRun(scenario.cluster, scenario.seed, options);
   for (const { after, command, at } of scenario.acts) {
     run.runTo(Math.min(after, upTo));
@@ -31,5 +36,5 @@ export function runScenario(scenario: Scenario, upTo: FrameNumber = framesOfActs
     run.act(command, at);
   }
   run.runTo(upTo);
-  return { frames: run.frames, last: run.head, journals: run.journals };
+  return run;
 }

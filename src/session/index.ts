@@ -21,10 +21,13 @@
  * No import cycle is allowed between these folders or their files, not even of types (scripts/checks/fence.ts).
  */
 
-import type { Session as PlayedSession } from './session.ts';
+import { Session as PlayedSession } from './session.ts';
 
 /** What panels ask of a run, whether it is simulated or recorded. */
 export type Session = Pick<PlayedSession, keyof PlayedSession>;
+
+/** @deprecated Use `openBrowserSession` or `openEmbeddedSession`. */
+export const Session: typeof PlayedSession = PlayedSession;
 
 export type { DiskPicture, FilePicture, RecordPicture } from '#node';
 export type { Upcoming } from '#sim';
