@@ -42,3 +42,26 @@ test('the disk of a node shows its records, and the bytes of one with their mean
   await disk.getByRole('button', { name: 'state' }).first().click();
   await expect(disk.getByText('running crc')).toBeVisible();
 });
+
+test('ticked nodes and the zoom end with their run, also when undo returns to an earlier run', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  const box = (node: number) => page.getByRole('checkbox', { name: `Select node ${node}` });
+  await page.goto('/?layout=lab&tab=cluster#leader-crash?step=30');
+  await box(4).check();
+  await box(5).check();
+  await cluster.node(3).hover({ force: true });
+  await page.mouse.wheel(0, -100);
+  await expect(page.getByText('2 nodes selected')).toBeVisible();
+  await expect(cluster.button('Fit the cluster')).toBeEnabled();
+
+  await page.evaluate(() => location.assign('#ack-before-disk'));
+  await expect(box(4)).toHaveCount(0);
+  await expect(page.getByText('2 nodes selected')).toHaveCount(0);
+  await expect(cluster.button('Fit the cluster')).toHaveCount(0);
+
+  await box(1).check();
+  await box(1).blur();
+  await page.keyboard.press('Control+z');
+  await expect(box(5)).not.toBeChecked();
+  await expect(box(1)).not.toBeChecked();
+});

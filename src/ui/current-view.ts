@@ -1,17 +1,18 @@
 /** Decides which view fills the stage: the user's choice, else the lesson's, the scene's, or the default of the cluster. */
+
 import { useMemo } from 'react';
-import { create } from 'zustand';
 import { defaultView, formatView, isViewAvailable, parseView, type StageView } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from './session-context.tsx';
+import { sessionState } from './state/run-state.ts';
 import { sceneViewAt, useScenes } from './state/scene.ts';
 
-const useLessonView = create<{ readonly view: StageView | undefined }>(() => ({ view: undefined }));
+const lessonView = sessionState<{ readonly view: StageView | undefined }>({ view: undefined });
 
 /** Returns the view that the lesson or the scenario asks for at a frame, whatever the user has chosen. */
 export function scriptedView(session: Session, frame: FrameNumber = session.store.getState().cursor): StageView {
-  const view = useLessonView.getState().view ?? sceneViewAt(frame);
+  const view = lessonView.get(session).view ?? sceneViewAt(session, frame);
   return view !== undefined && isViewAvailable(view.name, session.setup()) ? view : defaultView(session.setup());
 }
 
@@ -25,7 +26,7 @@ export function currentView(session: Session): StageView {
 export function useView(): StageView {
   const session = useSession();
   useScenes();
-  useLessonView();
+  lessonView.useValue();
   const text = useSessionState(() => formatView(currentView(session)));
   return useMemo(() => parseView(text) ?? { name: 'cluster' }, [text]);
 }
@@ -38,6 +39,6 @@ export function chooseView(session: Session, view: StageView): void {
 }
 
 /** Sets the view of the current lesson step; undefined when the step names none or the lesson closes. */
-export function setLessonView(view: StageView | undefined): void {
-  useLessonView.setState({ view });
+export function setLessonView(session: Session, view: StageView | undefined): void {
+  lessonView.set(session, { view });
 }

@@ -6,12 +6,13 @@ import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
 import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type Language, type MessageNaming, withMessageNames } from '#view/text';
+import { throttlePlayback } from './context/throttled-store.ts';
+import { SessionContext, useSession } from './context/use-session.ts';
 import { CATALOGUES, cataloguePromise } from './language/catalogue.ts';
 import { useCatalogue } from './language/language.ts';
 import { useMessageNaming } from './language/message-naming.ts';
-import { throttlePlayback } from './throttled-store.ts';
 
-export const SessionContext = createContext<Session | null>(null);
+export { SessionContext, useSession };
 
 interface Texts {
   readonly firstPage: FirstPageCatalogue;
@@ -33,12 +34,6 @@ export function WithWords({ children }: { readonly children: ReactNode }) {
     if (texts !== undefined) void loadCatalogue(texts);
   }, [texts]);
   return texts === undefined ? null : <TextContext value={texts}>{children}</TextContext>;
-}
-
-export function useSession(): Session {
-  const session = useContext(SessionContext);
-  if (session === null) throw new Error('a panel needs a session around it');
-  return session;
 }
 
 /** Returns the complete catalogue, and suspends until it has loaded. Components of the first page call `useFirstPageText` instead. */

@@ -4,7 +4,7 @@ import type { Decoded, LinkContent, Scenario } from '#scenario';
 import type { Player } from '../playback/player.ts';
 import { actsUpTo, lastCommonFrame } from '../run/acts.ts';
 import type { LiveRun } from '../run/live-run.ts';
-import { type SessionState, stop } from '../state/store.ts';
+import { enterRun, type SessionState, stop } from '../state/store.ts';
 import { type Branch, branchesOf } from './branches.ts';
 import { NO_REVISIONS, type Revision, type Revisions, record, redo, undo } from './revisions.ts';
 
@@ -24,8 +24,15 @@ export class History {
 
   /** Returns the current scenario and position. */
   current(): Revision {
-    const { bookmarks } = this.#store.getState();
-    return { scenario: this.#run.scenario(), head: this.#run.head(), cursor: this.#player.cursor(), now: this.#player.now(), bookmarks };
+    const { runId, bookmarks } = this.#store.getState();
+    return {
+      runId,
+      scenario: this.#run.scenario(),
+      head: this.#run.head(),
+      cursor: this.#player.cursor(),
+      now: this.#player.now(),
+      bookmarks,
+    };
   }
 
   /** Records `before` as the revision that the next undo returns to. */
@@ -56,7 +63,8 @@ export class History {
 
   /** Shows another future as it was left; this one becomes a branch, and undo comes back to it. */
   switchTo({ revision }: Branch): Promise<void> {
-    return this.#travel({ target: revision, revisions: record(this.#revisions, this.current()) });
+    const current = this.current();
+    return this.#travel({ target: { ...revision, runId: current.runId }, revisions: record(this.#revisions, current) });
   }
 
   /** From the frame shown on without what was done after it: that future stays as a branch. A notice says so, or that there is nothing to do. */
@@ -81,21 +89,23 @@ export class History {
 
   /** Replaces the history with the branches saved before a reload, latest first. Links that could not be decoded are skipped. */
   restoreBranches(links: readonly Decoded<LinkContent>[]): void {
+    const { runId } = this.#store.getState();
     const lost = links.toReversed().flatMap((link): readonly Revision[] => {
       if (!link.ok) return [];
       const head = link.value.step ?? 0;
-      return [{ scenario: link.value.scenario, head, cursor: head, now: 0, bookmarks: [] }];
+      return [{ runId, scenario: link.value.scenario, head, cursor: head, now: 0, bookmarks: [] }];
     });
     this.#revisions = { ...NO_REVISIONS, lost };
   }
 
   async #travel(step: ReturnType<typeof undo>): Promise<void> {
     if (step === undefined) return;
-    const { scenario, head, cursor, now, bookmarks } = step.target;
+    const { runId, scenario, head, cursor, now, bookmarks } = step.target;
     const isOtherRun = lastCommonFrame(scenario, this.#run.scenario()) < 0;
     if (!(await this.#rebuild(scenario, head))) return;
     this.#revisions = step.revisions;
     if (isOtherRun) this.#store.setState({ bookmarks });
+    if (runId !== this.#store.getState().runId) enterRun(this.#store, runId);
     this.#player.show(cursor, now);
   }
 

@@ -4,6 +4,7 @@ import type { FrameNumber, VirtualTime } from '#sim';
 
 /** Where a person was: enough to make it again. */
 export interface Revision {
+  readonly runId: number;
   readonly scenario: Scenario;
   readonly head: FrameNumber;
   readonly cursor: FrameNumber;

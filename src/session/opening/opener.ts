@@ -8,9 +8,9 @@ import type { Links } from '../keep/links.ts';
 import type { Saved } from '../keep/saved.ts';
 import type { Player } from '../playback/player.ts';
 import { clampSpeed } from '../playback/playhead.ts';
-import { lastBoot } from '../run/acts.ts';
+import { lastBoot, lastCommonFrame } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
-import { notify, SPEED, update } from '../state/store.ts';
+import { enterRun, notify, SPEED, update } from '../state/store.ts';
 import { applyLinkContent, type LinkTarget } from './link-state.ts';
 
 /** A run that opens after its nodes have booted starts this long before its first event. */
@@ -37,6 +37,7 @@ export class Opener {
   readonly #context: OpenerContext;
   /** Incremented by every request to open a run. Only the latest request is carried out. */
   #requestCount = 0;
+  #lastRunId = 0;
   /** The frame at which the run opened by default, until the playhead leaves it. */
   #startFrame: FrameNumber | undefined;
   /** The scenario as it was last restored from the saved state, which may have come from another tab. */
@@ -179,7 +180,9 @@ export class Opener {
     if (session.store.getState().status === 'opening') await run.begin(scenario);
     const built = await run.make(scenario, saved.head, 'keep-partial');
     if (built === undefined) return true;
+    const isOtherRun = scenario.name !== run.scenario().name || lastCommonFrame(scenario, run.scenario()) < 0;
     run.take(built);
+    if (isOtherRun) this.#enterNewRun();
     session.store.setState({ speed: clampSpeed(saved.speed) });
     applyLinkContent(session, link.value);
     history.restoreBranches(await links.decodeBranches(saved.branches ?? []));
@@ -231,6 +234,7 @@ export class Opener {
     if (built === undefined) return false;
     await beforeSwitch?.();
     run.take(built);
+    this.#enterNewRun();
     this.#keepUnfinishedAsBranch(scenario, step);
     const frame = run.frames().at(step);
     this.#startFrame = undefined;
@@ -239,6 +243,11 @@ export class Opener {
     const next = run.upcoming(player.cursor());
     if (frame.event.type === 'boot' && next !== undefined) player.show(frame.number, next.time - LEAD_IN);
     return true;
+  }
+
+  #enterNewRun(): void {
+    this.#lastRunId += 1;
+    enterRun(this.#context.session.store, this.#lastRunId);
   }
 
   /** If the user stopped the build before its last command, keeps the whole scenario as a branch. */

@@ -41,6 +41,8 @@ export interface SessionState {
   readonly status: 'opening' | 'ready' | 'busy' | 'failed';
   /** Nobody asked for this run: no address, and nothing from before. */
   readonly isFirst: boolean;
+  /** Identifies the open run. It changes when another run opens, also by undo or redo; commands and their undo keep it. */
+  readonly runId: number;
   /** The frame shown. */
   readonly cursor: FrameNumber;
   /** The last frame that exists. */
@@ -91,6 +93,7 @@ export function createSessionStore(): StoreApi<SessionState> {
   return createStore<SessionState>(() => ({
     status: 'opening',
     isFirst: false,
+    runId: 0,
     cursor: 0,
     head: 0,
     playing: false,
@@ -123,6 +126,11 @@ export function update(store: StoreApi<SessionState>, next: Partial<SessionState
   const state = store.getState();
   const changed = (Object.keys(next) as (keyof SessionState)[]).some((key) => state[key] !== next[key]);
   if (changed) store.setState(next);
+}
+
+/** Publishes that another run is open. Call it after the frames have been replaced. */
+export function enterRun(store: StoreApi<SessionState>, runId: number): void {
+  store.setState({ runId, selection: null });
 }
 
 export function notify(store: StoreApi<SessionState>, code: string, detail: string): void {

@@ -5,7 +5,7 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSession, useSetup } from '../session-context.tsx';
 import styles from './editor.module.css';
-import { openEditor, scenarioWithLogs, useDemonstrated } from './open-logs.ts';
+import { lastDemonstration, openEditor, scenarioWithLogs } from './open-logs.ts';
 import { useEditorWords } from './words.ts';
 
 /** Paths in a square of 20. */
@@ -15,7 +15,7 @@ export function EditLogsButton() {
   const session = useSession();
   const setup = useSetup();
   const words = useEditorWords();
-  const { cluster, from } = useDemonstrated();
+  const { cluster, from } = lastDemonstration.useValue();
   const [refusal, setRefusal] = useState<NoLogsReason>();
   const edit = (): void => {
     session.pause();

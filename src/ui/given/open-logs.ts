@@ -1,5 +1,5 @@
 /** Opens given logs in the editor, and the runs that demonstrate an answer. */
-import { create } from 'zustand';
+
 import {
   BOOKMARKS_KEPT,
   type Demonstration,
@@ -14,10 +14,11 @@ import type { Session } from '#session';
 import { type ClusterSetup, type GivenLogs, NEW_CLUSTER } from '#sim';
 import { chooseView } from '../current-view.ts';
 import { leaveLesson } from '../state/open-lesson.ts';
+import { sessionState } from '../state/run-state.ts';
 import type { EditorWords } from './words.ts';
 
 /** The last demonstration's cluster, and the scenario that was in the editor before it. */
-export const useDemonstrated = create<{ readonly cluster?: ClusterSetup; readonly from?: Scenario }>(() => ({}));
+export const lastDemonstration = sessionState<{ readonly cluster?: ClusterSetup; readonly from?: Scenario }>({});
 
 /** Figure 8 (c) of the paper, in which each of the three questions has an answer worth showing. */
 const EXAMPLE = [[1, 2, 4], [1, 2], [1, 2], [1], [1, 3]];
@@ -73,7 +74,7 @@ export async function playDemonstration(session: Session, { logs, rounds, run, r
   });
   const from = session.scenario();
   await session.openScenario(run.scenario, run.last.number);
-  useDemonstrated.setState({ cluster: session.setup(), from });
+  lastDemonstration.set(session, { cluster: session.setup(), from });
   session.bookmarks.replace([...scenes, { frame: run.last.number, name: words.demonstration.end, note: result }]);
   session.seek(run.starts[0] ?? 0);
   session.play(run.last.number);

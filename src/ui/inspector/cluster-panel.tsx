@@ -61,7 +61,7 @@ const NodeRow = memo(function NodeRow({ node }: { readonly node: NodeView }) {
             data-pick={node.id}
             checked={picks.includes(node.id)}
             aria-label={screen.cluster.pick(node.id)}
-            onChange={() => togglePick(node.id)}
+            onChange={() => togglePick(session, node.id)}
           />
           {node.id}
         </label>
@@ -95,7 +95,7 @@ function PickActions({ frame }: { readonly frame: Frame }) {
   const part = () => {
     if (groups === undefined) return;
     void session.act({ type: 'partition', groups });
-    clearPicks();
+    clearPicks(session);
   };
   return (
     <div className={styles.actions}>

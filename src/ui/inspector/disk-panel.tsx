@@ -5,18 +5,24 @@ import type { DiskPicture, FilePicture, RecordPicture } from '#session';
 import { leaderOf, nodeOf } from '#sim';
 import { batchText, pendingWrites } from '#view/inspector';
 import { entryText } from '#view/narrate';
-import { useFrame, useSessionState, useText } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { runState } from '../state/run-state.ts';
 import { DiskFiles } from './disk-files.tsx';
 import styles from './disk-panel.module.css';
 import { useDiskPicture } from './disk-picture.ts';
 import { StorageThreads } from './storage-threads.tsx';
+
+/** The node whose disk the user has chosen; 0 follows the selection. */
+const shownDisk = runState({ chosen: 0 });
 
 export function DiskPanel() {
   const { disk } = useText();
   const frame = useFrame();
   const selection = useSessionState((state) => state.selection);
   const playing = useSessionState((state) => state.playing);
-  const [chosen, setChosen] = useState(0);
+  const session = useSession();
+  const { chosen } = shownDisk.useValue();
+  const setChosen = (node: number) => shownDisk.set(session, { chosen: node });
   const selected = selection?.type === 'node' || selection?.type === 'entry' ? selection.node : 0;
   const node = Math.min(frame.nodes.length, chosen || selected || (leaderOf(frame)?.id ?? 1));
   const picture = useDiskPicture(node);

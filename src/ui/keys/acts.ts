@@ -25,10 +25,10 @@ type Act = (session: Session) => void;
 export const ACTS: Readonly<Record<KeyAct, Act>> = {
   play: (session) => (isGoing(session) ? session.pause() : session.play()),
   next: (session) => {
-    if (!walkInside(1)) void session.next();
+    if (!walkInside(session, 1)) void session.next();
   },
   previous: (session) => {
-    if (!walkInside(-1)) session.previous();
+    if (!walkInside(session, -1)) session.previous();
   },
   nextOfKind: (session) => stepBy(session, chosenKind(), 'forward'),
   previousOfKind: (session) => stepBy(session, chosenKind(), 'back'),
@@ -65,18 +65,18 @@ export const ACTS: Readonly<Record<KeyAct, Act>> = {
   },
   snapshot: onNode((node) => ({ type: 'snapshot', node: node.id })),
   client: () => showTab('client', '#client-key'),
-  lasso: () => toggleDrawingTool(),
+  lasso: toggleDrawingTool,
   healAll: (session) => void session.act({ type: 'heal-all' }),
   nextMessage: (session) => selectMessage(session, 1),
   previousMessage: (session) => selectMessage(session, -1),
   drop: onMessage(({ id }) => ({ type: 'drop', message: id })),
   duplicate: onMessage(({ id }) => ({ type: 'duplicate', message: id })),
   hold: onMessage(({ id, status }) => ({ type: status === 'held' ? 'release' : 'hold', message: id })),
-  why: () => askWhy(),
-  whyNot: () => askWhyNot(),
+  why: askWhy,
+  whyNot: (session) => askWhyNot(session),
   views: switchToNextView,
-  heartbeats: () => toggleHeartbeats(),
-  fit: () => fit(),
+  heartbeats: toggleHeartbeats,
+  fit,
   inside: (session) => (nodeInside(session) > 0 ? leaveInside(session) : lookInside(session, nodeToLookInto(session))),
   scenarios: () => openDialog('scenarios'),
   present: () => present(),

@@ -43,21 +43,21 @@ export function useStepView(
   const inside = isHere && !asksForNode ? step?.inside : undefined;
   const view = inside === undefined ? step?.view : ({ name: 'inside', target: inside.node } as const);
   const key = step === undefined ? undefined : view === undefined ? '' : formatView(view);
-  useEffect(() => leadInside(inside), [inside]);
+  useEffect(() => leadInside(session, inside), [session, inside]);
   const shown = useRef(key);
   useEffect(() => {
     // The end of a lesson keeps the view of its last step.
     if (key === undefined) return;
-    setLessonView(parseView(key));
+    setLessonView(session, parseView(key));
     if (shown.current !== undefined && shown.current !== key) endViewChoice(session);
     shown.current = key;
   }, [session, key]);
   useEffect(
     () => () => {
-      leadInside(undefined);
-      setLessonView(undefined);
+      leadInside(session, undefined);
+      setLessonView(session, undefined);
     },
-    [],
+    [session],
   );
 }
 

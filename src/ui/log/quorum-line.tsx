@@ -68,7 +68,7 @@ function WhyNotCommitted({ frame, index, commit }: { readonly frame: Frame; read
       onClick={() => {
         const asked = { node: holder.id, term: entry.term, index: entry.index };
         session.select({ type: 'entry', ...asked });
-        askWhyNot({ type: 'not-committed', ...asked });
+        askWhyNot(session, { type: 'not-committed', ...asked });
       }}
     >
       {log.whyNot}

@@ -17,7 +17,8 @@ const SOUND = 'sound';
 
 export function SearchSection() {
   const { search: words } = useText().rulebook;
-  const [open, setOpen] = useState(() => useSearching.getState().order !== undefined);
+  const hasSearched = useSearching(({ order }) => order !== undefined);
+  const [open, setOpen] = useState(hasSearched);
   return (
     <section className={styles.section} aria-labelledby="search-title">
       <h3 className={styles.title}>
@@ -42,10 +43,8 @@ function SearchForm() {
   const words = text.rulebook.search;
   const { brokenRules } = useSetup();
   const running = useSearching((state) => state.running);
-  const [method, setMethod] = useState<Method>(() => {
-    const { order } = useSearching.getState();
-    return order !== undefined && 'bounds' in order ? 'every' : 'chance';
-  });
+  const order = useSearching((state) => state.order);
+  const [method, setMethod] = useState<Method>(order !== undefined && 'bounds' in order ? 'every' : 'chance');
   const [rules, setRules] = useState<string>(HERE);
   const [chance, setChance] = useState(FIRST_CHANCE);
   const [every, setEvery] = useState(FIRST_EVERY);
@@ -70,7 +69,7 @@ function SearchForm() {
       {method === 'chance' ? <ChanceFields order={chance} onChange={setChance} /> : <EveryFields order={every} onChange={setEvery} />}
       {/* Keys: one element that turned into the other would submit the form with the very click that cancels. */}
       {running ? (
-        <Button key="cancel" onClick={cancelSearch}>
+        <Button key="cancel" onClick={() => cancelSearch(session)}>
           {words.cancel}
         </Button>
       ) : (

@@ -1,9 +1,10 @@
-/** The search for a counterexample, of the page and not of a panel: it goes on while another panel shows, and what it found stays. */
-import { create } from 'zustand';
+/** The search for a counterexample. It continues while another panel shows, and ends when a run other than its example opens. */
+
 import type { Scenario } from '#scenario';
 import {
   type ExploreOrder,
   type ExploreReport,
+  lastCommonFrame,
   type SearchOrder,
   type SearchReport,
   type Session,
@@ -13,6 +14,7 @@ import {
 import type { Hit } from '#view/rulebook';
 import { hitName } from '#view/rulebook';
 import type { Catalogue } from '#view/text';
+import { runState } from '../state/run-state.ts';
 
 /** A run that goes wrong in frame `frame`, opened at the one before. */
 export interface Example {
@@ -27,39 +29,52 @@ interface Searching {
   /** The last one of the search under way, or of the last search. */
   readonly report: SearchReport | ExploreReport | undefined;
   readonly example: Example | undefined;
+  /** Ends the search's worker. */
+  readonly stop: () => void;
 }
 
-export const useSearching = create<Searching>(() => ({ running: false, order: undefined, report: undefined, example: undefined }));
+const search = runState<Searching>(
+  { running: false, order: undefined, report: undefined, example: undefined, stop: () => {} },
+  (state, session) => {
+    const found = state.example?.scenario;
+    const open = session.scenario();
+    if (found !== undefined && found.name === open.name && lastCommonFrame(found, open) >= 0) return state;
+    state.stop();
+    return {};
+  },
+);
 
-let stop = (): void => undefined;
+export const useSearching = search.useValue;
 
 export function beginSearch(session: Session, text: Catalogue, order: SearchOrder): void {
-  stop();
-  useSearching.setState({ running: true, order, report: undefined, example: undefined });
-  stop = startSearch(order, (report) => {
-    if (report.type === 'searching' || report.type === 'minimising') return useSearching.setState({ report });
+  search.get(session).stop();
+  search.set(session, { running: true, order, report: undefined, example: undefined });
+  const stop = startSearch(order, (report) => {
+    if (report.type === 'searching' || report.type === 'minimising') return search.set(session, { report });
     const example = report.type === 'found' ? exampleOf(text, order, report) : undefined;
-    useSearching.setState({ running: false, report, example });
+    search.set(session, { running: false, report, example });
     if (example !== undefined) openExample(session, example);
   });
+  search.set(session, { stop });
 }
 
 /** Every behaviour up to a bound. */
 export function beginExploring(session: Session, text: Catalogue, order: ExploreOrder): void {
-  stop();
-  useSearching.setState({ running: true, order, report: undefined, example: undefined });
-  stop = startExploring(order, (report) => {
-    if (report.type === 'exploring') return useSearching.setState({ report });
+  search.get(session).stop();
+  search.set(session, { running: true, order, report: undefined, example: undefined });
+  const stop = startExploring(order, (report) => {
+    if (report.type === 'exploring') return search.set(session, { report });
     const example = report.type === 'reached' ? reachedExample(text, report.found) : undefined;
-    useSearching.setState({ running: false, report, example });
+    search.set(session, { running: false, report, example });
     if (example !== undefined) openExample(session, example);
   });
+  search.set(session, { stop });
 }
 
 /** At once; what is known so far stays. */
-export function cancelSearch(): void {
-  stop();
-  useSearching.setState({ running: false });
+export function cancelSearch(session: Session): void {
+  search.get(session).stop();
+  search.set(session, { running: false });
 }
 
 export function openExample(session: Session, { scenario, frame }: Example): void {

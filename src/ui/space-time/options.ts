@@ -1,6 +1,8 @@
-/** How the space-time diagram is looked at. Of this screen alone; kept while the panel is closed. */
-import { create } from 'zustand';
+/** The display options of the space-time diagram. They are kept while it is closed; another run resets the zoom and following. */
+
+import type { Session } from '#session';
 import type { AxisMode } from '#view/space-time';
+import { runState } from '../state/run-state.ts';
 
 interface Options {
   readonly mode: AxisMode;
@@ -15,18 +17,22 @@ interface Options {
 /** Half and four times as designed: arrows lie flat, or an event fills the window. */
 const ZOOM = { least: 0.5, most: 4, by: 1.4 };
 
-const store = create<Options>(() => ({ mode: 'elide', zoom: 1, down: undefined, follow: true, list: false }));
+const store = runState<Options>({ mode: 'elide', zoom: 1, down: undefined, follow: true, list: false }, ({ mode, down, list }) => ({
+  mode,
+  down,
+  list,
+}));
 
 export function useOptions(): Options {
-  return store();
+  return store.useValue();
 }
 
-export function setOptions(change: Partial<Options>): void {
-  store.setState(change);
+export function setOptions(session: Session, change: Partial<Options>): void {
+  store.set(session, change);
 }
 
-export function zoomBy(direction: 1 | -1): void {
-  const { zoom } = store.getState();
+export function zoomBy(session: Session, direction: 1 | -1): void {
+  const { zoom } = store.get(session);
   const wanted = direction > 0 ? zoom * ZOOM.by : zoom / ZOOM.by;
-  store.setState({ zoom: Math.min(ZOOM.most, Math.max(ZOOM.least, wanted)) });
+  store.set(session, { zoom: Math.min(ZOOM.most, Math.max(ZOOM.least, wanted)) });
 }

@@ -1,11 +1,12 @@
 /** The space-time diagram: a lane for each node, an arrow for each message; it fills whatever box it is given. */
 
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, useCallback, useEffect, useMemo, useRef } from 'react';
 import type { FrameNumber } from '#sim';
 import type { Cone, SpaceTimeIndex, SpaceTimePlan } from '#view/space-time';
 import { coneOf, laneCentre, laneIndex, laneOf } from '#view/space-time';
 import { useBox } from '../controls/use-box.ts';
-import { useFrame, useSessionState, useText } from '../session-context.tsx';
+import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { runState } from '../state/run-state.ts';
 import { Diagram } from './diagram.tsx';
 import { EventRows } from './event-rows.tsx';
 import { Foot } from './foot.tsx';
@@ -15,7 +16,10 @@ import styles from './space-time.module.css';
 import { Toolbar } from './toolbar.tsx';
 import { usePlan } from './use-plan.ts';
 
+const inspected = runState<{ readonly pointed?: Pointed | undefined; readonly compared?: Comparison | undefined }>({});
+
 export function SpaceTime() {
+  const session = useSession();
   const { spaceTime } = useText();
   const [panel, panelSize] = useBox<HTMLElement>();
   const [box, size] = useBox();
@@ -23,8 +27,10 @@ export function SpaceTime() {
   const options = useOptions();
   const down = options.down ?? panelSize.height >= panelSize.width;
   const plan = usePlan(down, down ? size.width : size.height);
-  const [pointed, setPointed] = useState<Pointed>();
-  const [compared, setCompared] = useState<Comparison>();
+  const { pointed, compared } = inspected.useValue();
+  const setPointed = useCallback((next: Pointed | undefined) => inspected.set(session, { pointed: next }), [session]);
+  const setCompared = useCallback((next: Comparison | undefined) => inspected.set(session, { compared: next }), [session]);
+  useEffect(() => () => setPointed(undefined), [setPointed]);
   const selected = useSelectedEvent(plan.index.last.number);
   useCurrentLaneInView(box, plan);
   const shown = pointed ?? (selected === undefined ? undefined : { from: selected, to: [selected] });

@@ -4,7 +4,7 @@ import type { AxisMode, SpaceTimePlan } from '#view/space-time';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
-import { useText } from '../session-context.tsx';
+import { useSession, useText } from '../session-context.tsx';
 import { useHeartbeats } from '../state/heartbeats.ts';
 import { setOptions, useOptions, zoomBy } from './options.ts';
 import { SaveMenu } from './save-menu.tsx';
@@ -19,6 +19,7 @@ interface ToolbarProps {
 
 export function Toolbar({ plan, scroller }: ToolbarProps) {
   const { spaceTime } = useText();
+  const session = useSession();
   const { mode, follow, list } = useOptions();
   const face = (
     <>
@@ -33,13 +34,17 @@ export function Toolbar({ plan, scroller }: ToolbarProps) {
       <Menu face={face} label={`${spaceTime.axisTitle}: ${spaceTime.axis[mode]}`} title={spaceTime.axisTitle}>
         {(close) => <AxisChoice close={close} />}
       </Menu>
-      <Button kind="icon" label={spaceTime.wider} onClick={() => zoomBy(-1)}>
+      <Button kind="icon" label={spaceTime.wider} onClick={() => zoomBy(session, -1)}>
         <Icon name="minus" />
       </Button>
-      <Button kind="icon" label={spaceTime.closer} onClick={() => zoomBy(1)}>
+      <Button kind="icon" label={spaceTime.closer} onClick={() => zoomBy(session, 1)}>
         <Icon name="plus" />
       </Button>
-      <Button kind="icon" label={plan.down ? spaceTime.turn.down : spaceTime.turn.right} onClick={() => setOptions({ down: !plan.down })}>
+      <Button
+        kind="icon"
+        label={plan.down ? spaceTime.turn.down : spaceTime.turn.right}
+        onClick={() => setOptions(session, { down: !plan.down })}
+      >
         <svg width="18" height="18" viewBox="0 0 20 20" aria-hidden="true">
           <path
             d={plan.down ? 'M4 10h12M12 6l4 4-4 4' : 'M10 4v12M6 12l4 4 4-4'}
@@ -56,7 +61,7 @@ export function Toolbar({ plan, scroller }: ToolbarProps) {
         className={styles.toggle}
         label={spaceTime.follow}
         aria-pressed={follow}
-        onClick={() => setOptions({ follow: !follow })}
+        onClick={() => setOptions(session, { follow: !follow })}
       >
         <Icon name="pin" />
       </Button>
@@ -65,7 +70,7 @@ export function Toolbar({ plan, scroller }: ToolbarProps) {
         className={styles.toggle}
         label={list ? spaceTime.diagram : spaceTime.list}
         aria-pressed={list}
-        onClick={() => setOptions({ list: !list })}
+        onClick={() => setOptions(session, { list: !list })}
       >
         <Icon name="events" />
       </Button>
@@ -76,6 +81,7 @@ export function Toolbar({ plan, scroller }: ToolbarProps) {
 
 function AxisChoice({ close }: { readonly close: () => void }) {
   const { spaceTime } = useText();
+  const session = useSession();
   const { mode } = useOptions();
   const [heartbeats, setHeartbeats] = useHeartbeats();
   return (
@@ -87,7 +93,7 @@ function AxisChoice({ close }: { readonly close: () => void }) {
             name="space-time-axis"
             checked={mode === each}
             onChange={() => {
-              setOptions({ mode: each });
+              setOptions(session, { mode: each });
               close();
             }}
           />

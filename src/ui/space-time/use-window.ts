@@ -120,6 +120,6 @@ function usePlayhead(
 export function useStopFollowing(): () => void {
   const session = useSession();
   return () => {
-    if (session.store.getState().playing) setOptions({ follow: false });
+    if (session.store.getState().playing) setOptions(session, { follow: false });
   };
 }

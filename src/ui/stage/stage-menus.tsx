@@ -3,9 +3,11 @@
  * It listens to the stage around it, so that nodes and links need not know of it.
  */
 
-import { Suspense, useEffect, useRef, useState } from 'react';
+import { Suspense, useEffect, useRef } from 'react';
 import { lazy } from '../loading/lazy.ts';
 import type { MenuPlace } from '../network/stage-menu.tsx';
+import { useSession } from '../session-context.tsx';
+import { runState } from '../state/run-state.ts';
 
 const StageMenu = lazy(async () => (await import('../network/stage-menu.tsx')).StageMenu);
 
@@ -13,18 +15,26 @@ const StageMenu = lazy(async () => (await import('../network/stage-menu.tsx')).S
 const LONG_PRESS = 500;
 const STRAY = 10;
 
+const openMenu = runState<{ readonly place: MenuPlace | undefined }>({ place: undefined });
+
 export function StageMenus() {
   const anchor = useRef<HTMLSpanElement>(null);
-  const [place, setPlace] = useState<MenuPlace>();
+  const session = useSession();
+  const { place } = openMenu.useValue();
   useEffect(() => {
     const stage = anchor.current?.parentElement;
-    return stage === null || stage === undefined ? undefined : listen(stage, setPlace);
-  }, []);
+    if (stage === null || stage === undefined) return;
+    const stop = listen(stage, (place) => openMenu.set(session, { place }));
+    return () => {
+      stop();
+      openMenu.set(session, { place: undefined });
+    };
+  }, [session]);
   return (
     <span ref={anchor}>
       {place !== undefined && (
         <Suspense>
-          <StageMenu key={`${place.x} ${place.y}`} place={place} onClose={() => setPlace(undefined)} />
+          <StageMenu key={`${place.x} ${place.y}`} place={place} onClose={() => openMenu.set(session, { place: undefined })} />
         </Suspense>
       )}
     </span>

@@ -1,12 +1,15 @@
-/** Whether the event list tells every heartbeat. Of this screen alone. */
-import { create } from 'zustand';
+/** Whether heartbeats are listed and labelled. */
+import type { Session } from '#session';
+import { useSession } from '../session-context.tsx';
+import { sessionState } from './run-state.ts';
 
-const store = create<{ readonly shown: boolean }>(() => ({ shown: false }));
+const heartbeats = sessionState({ shown: false });
 
 export function useHeartbeats(): [boolean, (shown: boolean) => void] {
-  return [store((state) => state.shown), (shown) => store.setState({ shown })];
+  const session = useSession();
+  return [heartbeats.useValue().shown, (shown) => heartbeats.set(session, { shown })];
 }
 
-export function toggleHeartbeats(): void {
-  store.setState({ shown: !store.getState().shown });
+export function toggleHeartbeats(session: Session): void {
+  heartbeats.set(session, ({ shown }) => ({ shown: !shown }));
 }

@@ -1,23 +1,19 @@
-/** Nodes picked to be acted on together. Of this screen alone: neither replayed nor shared. */
-
-import { create } from 'zustand';
+/** The nodes that the user has ticked, to act on them together. */
 import type { NodeId } from '#raft';
+import type { Session } from '#session';
+import { runState } from './run-state.ts';
 
-interface Picks {
-  readonly nodes: readonly NodeId[];
-}
-
-const store = create<Picks>(() => ({ nodes: [] }));
+const picks = runState<{ readonly nodes: readonly NodeId[] }>({ nodes: [] });
 
 export function usePicks(): readonly NodeId[] {
-  return store((state) => state.nodes);
+  return picks.useValue().nodes;
 }
 
-export function togglePick(node: NodeId): void {
-  const { nodes } = store.getState();
-  store.setState({ nodes: nodes.includes(node) ? nodes.filter((id) => id !== node) : [...nodes, node].sort((a, b) => a - b) });
+export function togglePick(session: Session, node: NodeId): void {
+  const { nodes } = picks.get(session);
+  picks.set(session, { nodes: nodes.includes(node) ? nodes.filter((id) => id !== node) : [...nodes, node].sort((a, b) => a - b) });
 }
 
-export function clearPicks(): void {
-  store.setState({ nodes: [] });
+export function clearPicks(session: Session): void {
+  picks.set(session, { nodes: [] });
 }

@@ -1,7 +1,9 @@
 /** The scenes of the open scenario, as far as they are known. */
-import { create } from 'zustand';
+
 import type { Bookmark, StageView } from '#scenario';
+import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
+import { sessionState } from './run-state.ts';
 
 interface Scenes {
   readonly scenes: readonly Bookmark[];
@@ -11,19 +13,19 @@ interface Scenes {
   readonly openingView: StageView | undefined;
 }
 
-const store = create<Scenes>(() => ({ scenes: [], tells: -1, openingView: undefined }));
+const store = sessionState<Scenes>({ scenes: [], tells: -1, openingView: undefined });
 
 export function useScenes(): Scenes {
-  return store();
+  return store.useValue();
 }
 
-export function setScenes(scenes: Scenes): void {
-  store.setState(scenes);
+export function setScenes(session: Session, scenes: Scenes): void {
+  store.set(session, scenes);
 }
 
 /** Returns the view of the last scene that names one. Before the first scene, its view applies. */
-export function sceneViewAt(frame: FrameNumber): StageView | undefined {
-  const { scenes, openingView } = store.getState();
+export function sceneViewAt(session: Session, frame: FrameNumber): StageView | undefined {
+  const { scenes, openingView } = store.get(session);
   return scenes.findLast((scene, i) => (i === 0 || scene.frame <= frame) && scene.view !== undefined)?.view ?? openingView;
 }
 
@@ -37,7 +39,7 @@ interface ScenePosition {
 
 /** Returns the scene that a frame belongs to, and the one after it. */
 export function useScene(frame: FrameNumber): ScenePosition {
-  const { scenes, tells } = store();
+  const { scenes, tells } = store.useValue();
   if (frame > tells) return { scene: undefined, place: 0, of: 0, next: undefined };
   const place = scenes.findLastIndex((scene) => scene.frame <= frame) + 1;
   return { scene: scenes[place - 1], place, of: scenes.length, next: scenes[place] };

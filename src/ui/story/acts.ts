@@ -41,8 +41,8 @@ export function isPossible(act: StageAct, frame: Frame, rule: ChallengeRule | nu
 }
 
 export function doAct(session: Session, act: StageAct, playsOn = true): void {
-  if (act === 'partition') return toggleDrawingTool();
-  dropDrawingTool();
+  if (act === 'partition') return toggleDrawingTool(session);
+  dropDrawingTool(session);
   const command = commandOf(act, session.frame(session.store.getState().cursor), commandsOf(session));
   if (command === undefined) return;
   void session.act(command).then(() => playsOn && session.play());

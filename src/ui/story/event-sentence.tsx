@@ -38,7 +38,7 @@ export function EventSentence({ silent }: { readonly silent: boolean }) {
       <div className={styles.line}>
         <p className={styles.sentence}>{text.screen.sentences(said)}</p>
         {difference !== undefined && (
-          <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={askDifference}>
+          <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={() => askDifference(session)}>
             {text.differences.title}
           </button>
         )}
@@ -50,7 +50,7 @@ export function EventSentence({ silent }: { readonly silent: boolean }) {
             title={text.layout.ask.title}
             onClick={() => {
               if (held !== undefined) session.seek(frame.number);
-              askWhy();
+              askWhy(session);
             }}
           >
             {text.layout.ask.button}

@@ -1,6 +1,6 @@
 /** The beats of the preset that is shown, from its own file: played in the background when somebody presents. They are nobody's bookmarks. */
+
 import { useEffect } from 'react';
-import { create } from 'zustand';
 import { type Bookmark, bookmarksOf, loadPresetOptions, playPresetBeats, type Scenario } from '#scenario';
 import { lastCommonFrame, type Session, whenIdle } from '#session';
 import { type Road, roadOf } from '#view/time';
@@ -8,6 +8,7 @@ import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
 import { currentCatalogue } from '../language/language.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { sessionState } from '../state/run-state.ts';
 
 /** Its beats one a frame, in the language of the page. */
 interface Known {
@@ -15,9 +16,9 @@ interface Known {
   readonly beats: readonly Bookmark[];
 }
 
-const store = create<{ readonly preset: Known | undefined }>(() => ({ preset: undefined }));
+const store = sessionState<{ readonly preset: Known | undefined }>({ preset: undefined });
 /** The preset that is being played, or was played last. */
-let loading = { key: '', stop: new AbortController(), done: Promise.resolve() };
+const loading = sessionState({ key: '', stop: new AbortController(), done: Promise.resolve() });
 
 /** Milliseconds that this waits at most until what is on the screen has been drawn and can be used. */
 const BEGINS_AFTER = 100;
@@ -27,7 +28,7 @@ export function usePresetBeats(): void {
   const session = useSession();
   const { language } = useFirstPageText();
   const run = useSessionState(({ name, seed }) => `${name} ${seed}`);
-  store();
+  store.useValue();
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run or language has other scenes.
   useEffect(() => void loadPresetBeats(session), [session, run, language]);
 }
@@ -37,36 +38,36 @@ export function loadPresetBeats(session: Session): Promise<void> {
   const { name, seed } = session.store.getState();
   const { language } = currentCatalogue();
   const key = `${name} ${seed} ${language}`;
-  if (loading.key !== key) {
-    loading.stop.abort();
+  if (loading.get(session).key !== key) {
+    loading.get(session).stop.abort();
     const stop = new AbortController();
-    loading = { key, stop, done: learn(name, seed, language, stop.signal) };
+    loading.set(session, { key, stop, done: learn(session, name, seed, language, stop.signal) });
   }
-  return loading.done;
+  return loading.get(session).done;
 }
 
-async function learn(name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
+async function learn(session: Session, name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
   await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
   // If the preset's code cannot be fetched, the session reports it and the preset has no scenes.
   const options = await loadPresetOptions(name, features().loadProgram).catch(() => undefined);
   if (stop.aborted) return;
   const played = options && (await inPieces(playPresetBeats(name, seed, language, options), () => {}, stop));
   if (stop.aborted) return;
-  store.setState({ preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
+  store.set(session, { preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
 }
 
 /** Resolves when the beats of what is shown are known. */
-export function beatsKnown(): Promise<void> {
-  return loading.done;
+export function beatsKnown(session: Session): Promise<void> {
+  return loading.get(session).done;
 }
 
 /** Calls back when beats have come. Returns how to stop. */
-export function onPresetBeats(listener: () => void): () => void {
-  return store.subscribe(listener);
+export function onPresetBeats(session: Session, listener: () => void): () => void {
+  return store.subscribe(session, listener);
 }
 
 export function roadNow(session: Session): Road {
-  const { preset } = store.getState();
+  const { preset } = store.get(session);
   const { bookmarks } = session.store.getState();
   const common = preset === undefined ? -1 : lastCommonFrame(preset.scenario, session.scenario());
   return roadOf(bookmarks, preset?.beats ?? [], common);

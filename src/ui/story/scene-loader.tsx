@@ -14,8 +14,8 @@ export function SceneLoader() {
   const key = JSON.stringify([name, beats, tells]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all of them.
   useLayoutEffect(() => {
-    setScenes({ scenes: beats, tells, openingView: presetView(name) });
+    setScenes(session, { scenes: beats, tells, openingView: presetView(name) });
     session.setPlay({ from: beats[0]?.frame ?? 0 });
-  }, [key]);
+  }, [session, key]);
   return null;
 }

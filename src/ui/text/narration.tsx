@@ -13,13 +13,14 @@ export function Narration() {
   const text = useText();
   const [frame, previous] = useShownFrame();
   const { what, because, so } = narrate(frame, previous, text);
+  const session = useSession();
   const difference = useDifference();
   const words = text.screen.narration;
   return (
     <section className={styles.narration} aria-label={words.label}>
       <div className={styles.line}>
         <p className={styles.what}>{what}</p>
-        <Button className={styles.ask} label={text.layout.ask.title} onClick={askWhy}>
+        <Button className={styles.ask} label={text.layout.ask.title} onClick={() => askWhy(session)}>
           {text.layout.ask.button}
         </Button>
       </div>

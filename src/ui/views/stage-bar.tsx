@@ -99,18 +99,20 @@ function CommandButton({ command, isPressed, playsOn }: CommandButtonProps) {
 }
 
 function DrawingHint() {
+  const session = useSession();
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
-      if (event.key === 'Escape') dropDrawingTool();
+      if (event.key === 'Escape') dropDrawingTool(session);
     };
     window.addEventListener('keydown', press, { capture: true });
     return () => window.removeEventListener('keydown', press, { capture: true });
-  }, []);
+  }, [session]);
   return useText().network.draw.hint;
 }
 
 function OneWayButton() {
   const { draw } = useText().network;
+  const session = useSession();
   const { oneWay } = useDrawingTool();
   return (
     <button
@@ -119,7 +121,7 @@ function OneWayButton() {
       aria-label={draw.oneWay}
       aria-pressed={oneWay}
       title={draw.oneWayHint}
-      onClick={toggleOneWay}
+      onClick={() => toggleOneWay(session)}
     >
       <Icon path={networkIconPath('one-way')} size={16} />
       <span>{draw.oneWay}</span>

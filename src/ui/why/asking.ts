@@ -1,44 +1,43 @@
-/** What is asked: kept while the panel is closed and while time moves, so that an answer can be watched as it changes. */
-import { create } from 'zustand';
+/** The open question of the Why panel. It is kept while the panel is closed and while time moves, so that its answer can be watched. */
+import type { Session } from '#session';
 import type { Question } from '#view/why';
+import { runState } from '../state/run-state.ts';
 import { openTab } from '../tabs.ts';
 
 export type Part = 'why' | 'difference' | 'not';
 
 interface Asking {
   readonly question: Question | null;
-  /** The scenario that the question is about; undefined: the one that is open. */
-  readonly of: string | undefined;
-  /** Which part of the panel was asked for last, and how often: each time the focus goes there. */
+  /** The section of the panel that was asked for last. It gets the focus whenever `times` grows. */
   readonly part: Part;
   readonly times: number;
 }
 
-export const useAsking = create<Asking>(() => ({ question: null, of: undefined, part: 'why', times: 0 }));
+const asking = runState<Asking>({ question: null, part: 'why', times: 0 });
 
-export function askWhy(): void {
-  useAsking.setState(({ times }) => ({ part: 'why', times: times + 1 }));
+export const useAsking = asking.useValue;
+
+function openSection(session: Session, part: Part): void {
+  asking.set(session, ({ times }) => ({ part, times: times + 1 }));
   openTab('why');
+}
+
+export function askWhy(session: Session): void {
+  openSection(session, 'why');
 }
 
 /** Opens the panel at the sentence that compares etcd with the paper. */
-export function askDifference(): void {
-  useAsking.setState(({ times }) => ({ part: 'difference', times: times + 1 }));
-  openTab('why');
+export function askDifference(session: Session): void {
+  openSection(session, 'difference');
 }
 
-/** Without a question: people choose one. */
-export function askWhyNot(question?: Question): void {
-  useAsking.setState(({ question: old, times }) => ({ question: question ?? old, of: undefined, part: 'not', times: times + 1 }));
-  openTab('why');
+/** Without a question, the panel keeps its last one or offers a choice. */
+export function askWhyNot(session: Session, question?: Question): void {
+  if (question !== undefined) chooseQuestion(session, question);
+  openSection(session, 'not');
 }
 
-/** In the panel itself: the focus stays where it is. */
-export function choose(question: Question | null): void {
-  useAsking.setState({ question, of: undefined });
-}
-
-/** Questions go with their scenario. */
-export function askIn(scenario: string): void {
-  useAsking.setState(({ question, of }) => ({ question: of === undefined || of === scenario ? question : null, of: scenario }));
+/** Changes the question without moving the focus. */
+export function chooseQuestion(session: Session, question: Question | null): void {
+  asking.set(session, { question });
 }

@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import type { Check, Eyes, Question, WhyNot } from '#view/why';
 import { groundOfRule, questionsFor, questionText, whyNot } from '#view/why';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
-import { askIn, choose, useAsking } from './asking.ts';
+import { chooseQuestion, useAsking } from './asking.ts';
 import { jumpTo } from './cause-chain.tsx';
 import { SourceText } from './grounds.tsx';
 import styles from './why.module.css';
@@ -15,8 +15,6 @@ export function WhyNotSection({ heading }: { readonly heading: RefObject<HTMLHea
   const frame = useFrame();
   const setup = useSetup();
   const selection = useSessionState((state) => state.selection);
-  const scenario = useSessionState(({ name, seed }) => `${name} ${seed}`);
-  useEffect(() => askIn(scenario), [scenario]);
   const question = useAsking((state) => state.question);
   const words = text.why.not;
   const answer = question === null ? undefined : whyNot(question, { frame, frameAt: (number) => session.frame(number), setup, text });
@@ -39,7 +37,7 @@ export function WhyNotSection({ heading }: { readonly heading: RefObject<HTMLHea
             type="button"
             className={styles.offer}
             aria-pressed={isSame(offer, question)}
-            onClick={() => choose(isSame(offer, question) ? null : offer)}
+            onClick={() => chooseQuestion(session, isSame(offer, question) ? null : offer)}
           >
             {questionText(text, frame, offer)}
           </button>

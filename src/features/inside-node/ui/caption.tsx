@@ -23,6 +23,7 @@ interface CaptionProps {
 export function Caption({ shown: { frame, previous, steps, at }, way, walk }: CaptionProps) {
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
+  const session = useSession();
   const follows = useFollows();
   const isHere = steps.length > 0;
   const { what, why } = isHere ? stepSentence(steps, at, frame, text) : { what: narrate(frame, previous, text).what, why: '' };
@@ -42,7 +43,7 @@ export function Caption({ shown: { frame, previous, steps, at }, way, walk }: Ca
           <Dots
             names={steps.map((_step, i) => words.stepName(i + 1, steps.length, stepSentence(steps, i, frame, text).what))}
             at={at}
-            onGo={(i) => goToStep(frame.number, i)}
+            onGo={(i) => goToStep(session, frame.number, i)}
           />
         ) : (
           <WayDots way={way.way} at={stop.number - 1} />
@@ -52,7 +53,7 @@ export function Caption({ shown: { frame, previous, steps, at }, way, walk }: Ca
         </Button>
         {way !== undefined && (
           <label className={styles.follow} title={words.followHint}>
-            <input type="checkbox" checked={follows} onChange={({ target }) => follow(target.checked)} />
+            <input type="checkbox" checked={follows} onChange={({ target }) => follow(session, target.checked)} />
             {words.follow}
           </label>
         )}

@@ -1,11 +1,12 @@
 /** Where somebody is among the small steps of the event shown: all steps, the one shown, and how to go on. */
+
 import { useEffect, useMemo, useRef } from 'react';
-import { create } from 'zustand';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import type { ClusterSetup, Frame, FrameNumber } from '#sim';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
 import { lookInside, useLed, walkWith } from '#ui/stage/zoom/inside.ts';
+import { runState } from '#ui/state/run-state.ts';
 import { useScenes } from '#ui/state/scene.ts';
 import {
   extendInsides,
@@ -29,7 +30,7 @@ interface Place {
   readonly follows: boolean;
 }
 
-const store = create<Place>(() => ({ frame: -1, at: 0, follows: true }));
+const store = runState<Place>({ frame: -1, at: 0, follows: true }, ({ follows }) => ({ follows }));
 const known = new WeakMap<Session, Insides>();
 
 /** Of all that has happened so far. */
@@ -66,7 +67,7 @@ export function useShown(node: NodeId): Shown {
   const setup = useSetup();
   const frame = useFrame();
   const previous = session.frame(frame.number - 1);
-  const place = store();
+  const place = store.useValue();
   const insides = insidesOf(session, setup);
   const steps = machineOf(frame) === node && frame.number > 0 ? smallSteps(insides, previous, frame) : [];
   const led = useLed();
@@ -96,8 +97,8 @@ export function useTypedAt(node: NodeId): string | undefined {
   return short !== undefined && short.length > MOST_TYPED ? `${short.slice(0, MOST_TYPED - 1)}…` : short;
 }
 
-export function goToStep(frame: FrameNumber, at: number): void {
-  store.setState({ frame, at });
+export function goToStep(session: Session, frame: FrameNumber, at: number): void {
+  store.set(session, { frame, at });
 }
 
 /** The write that the step shown belongs to, and which of its stops that is. */
@@ -138,15 +139,15 @@ function wayOf(session: Session, setup: ClusterSetup, call: number, askedIn: Fra
 }
 
 export function useFollows(): boolean {
-  return store(({ follows }) => follows);
+  return store.useValue(({ follows }) => follows);
 }
 
-export function follow(follows: boolean): void {
-  store.setState({ follows });
+export function follow(session: Session, follows: boolean): void {
+  store.set(session, { follows });
 }
 
 export function goToStop(session: Session, { frame, node, at }: Stop): void {
-  goToStep(frame, at);
+  goToStep(session, frame, at);
   lookInside(session, node);
   session.seek(frame);
 }
@@ -167,7 +168,7 @@ export function useWalk({ frame, steps, at }: Shown, onWay: OnWay | undefined): 
   const setup = useSetup();
   const isOnItsWay = useRef(false);
   const along = (by: 1 | -1): boolean => {
-    if (onWay === undefined || !store.getState().follows) return false;
+    if (onWay === undefined || !store.get(session).follows) return false;
     const { way, at } = onWay;
     const stop = way.stops[at + by];
     if (stop !== undefined) goToStop(session, stop);
@@ -185,17 +186,17 @@ export function useWalk({ frame, steps, at }: Shown, onWay: OnWay | undefined): 
     session.pause();
     const next = at + by;
     if (along(by)) return true;
-    if (next >= 0 && next < steps.length) goToStep(frame.number, next);
+    if (next >= 0 && next < steps.length) goToStep(session, frame.number, next);
     else if (by > 0) {
-      goToStep(frame.number + 1, 0);
+      goToStep(session, frame.number + 1, 0);
       void session.next();
     } else {
-      goToStep(frame.number - 1, Number.MAX_SAFE_INTEGER);
+      goToStep(session, frame.number - 1, Number.MAX_SAFE_INTEGER);
       session.previous();
     }
     return true;
   };
-  useEffect(() => walkWith(walk));
+  useEffect(() => walkWith(session, walk));
   return walk;
 }
 
@@ -204,6 +205,7 @@ const PACE = { least: 120, most: 700 } as const;
 
 /** While time flows the steps of an event share the time until the next one. True: there is too little, and its way is shown as a whole. */
 export function usePlay({ frame, steps, at }: Shown): boolean {
+  const session = useSession();
   const playing = useSessionState((state) => state.playing);
   const last = useRef({ number: -1, time: 0, gap: 0 });
   if (last.current.number !== frame.number) {
@@ -214,8 +216,8 @@ export function usePlay({ frame, steps, at }: Shown): boolean {
   const isShort = playing && share < PACE.least;
   useEffect(() => {
     if (!playing || isShort || at >= steps.length - 1) return;
-    const timer = setTimeout(() => goToStep(frame.number, at + 1), Math.min(PACE.most, share));
+    const timer = setTimeout(() => goToStep(session, frame.number, at + 1), Math.min(PACE.most, share));
     return () => clearTimeout(timer);
-  }, [playing, isShort, at, steps.length, share, frame.number]);
+  }, [session, playing, isShort, at, steps.length, share, frame.number]);
   return isShort;
 }

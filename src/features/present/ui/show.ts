@@ -46,14 +46,14 @@ async function runToScene(session: Session, frame: FrameNumber): Promise<void> {
 }
 
 async function next(session: Session): Promise<void> {
-  await beatsKnown();
+  await beatsKnown(session);
   const beat = upcomingBeat(session);
   if (beat !== undefined) await runToScene(session, beat.frame);
   else if (roadNow(session).until < Number.MAX_SAFE_INTEGER) await session.nextMoment();
 }
 
 async function previous(session: Session): Promise<void> {
-  await beatsKnown();
+  await beatsKnown(session);
   const { cursor } = session.store.getState();
   const { beats, until } = roadNow(session);
   const before = session.moments().findLast(({ frame }) => frame < cursor && frame > until);
@@ -61,7 +61,7 @@ async function previous(session: Session): Promise<void> {
 }
 
 async function first(session: Session): Promise<void> {
-  await beatsKnown();
+  await beatsKnown(session);
   await session.runTo(beatsOf(session)[0]?.frame ?? 0);
 }
 

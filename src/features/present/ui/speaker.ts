@@ -42,7 +42,11 @@ export function useSpeaker(show: Show): Speaker {
       obey(act, latest.current, tell.current);
     });
     tell.current = () => line.send(newsOf(session, text, latest.current.dark, since));
-    const stops = [session.store.subscribe(() => tell.current()), onPresetBeats(() => tell.current()), onHall(() => tell.current())];
+    const stops = [
+      session.store.subscribe(() => tell.current()),
+      onPresetBeats(session, () => tell.current()),
+      onHall(() => tell.current()),
+    ];
     return () => {
       for (const stop of stops) stop();
       line.send(null);

@@ -72,11 +72,11 @@ export function useShow(road: Road, qr: boolean): Show {
       reset: toBeat(() => road.reset(session, beat.current)),
       event: () => {
         setStepping(true);
-        if (!walkInside(1)) void session.next();
+        if (!walkInside(session, 1)) void session.next();
       },
       back: () => {
         setStepping(true);
-        if (!walkInside(-1)) session.previous();
+        if (!walkInside(session, -1)) session.previous();
       },
       play: () => {
         setStepping(false);

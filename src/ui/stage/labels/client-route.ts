@@ -1,7 +1,9 @@
 /** Lets a feature show its own client on the ring, with the nodes that the client has tried. */
+
 import { useEffect } from 'react';
-import { create } from 'zustand';
 import type { NodeId } from '#raft';
+import { useSession } from '../../session-context.tsx';
+import { sessionState } from '../../state/run-state.ts';
 
 export interface ClientRoute {
   /** The text on the client's plate. */
@@ -11,18 +13,19 @@ export interface ClientRoute {
   readonly attempts: readonly { readonly node: NodeId; readonly number: number; readonly hasFailed: boolean }[];
 }
 
-const store = create<{ readonly route: ClientRoute | undefined }>(() => ({ route: undefined }));
+const store = sessionState<{ readonly route: ClientRoute | undefined }>({ route: undefined });
 
 export function useClientRoute(): ClientRoute | undefined {
-  return store(({ route }) => route);
+  return store.useValue().route;
 }
 
 /** Shows the route while the calling component is mounted. */
 export function useShowClientRoute(route: ClientRoute | undefined): void {
+  const session = useSession();
   const key = JSON.stringify(route);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the whole route.
   useEffect(() => {
-    store.setState({ route });
-    return () => store.setState({ route: undefined });
-  }, [key]);
+    store.set(session, { route });
+    return () => store.set(session, { route: undefined });
+  }, [session, key]);
 }

@@ -1,5 +1,7 @@
-/** The drawing tool of the stage: whether the next stroke draws wherever it begins, and whether a line cuts one way only. Of this screen alone. */
-import { create } from 'zustand';
+/** The drawing tool of the stage: whether the next stroke draws wherever it begins, and whether a line cuts one way only. */
+
+import type { Session } from '#session';
+import { runState } from '../../state/run-state.ts';
 
 interface DrawingTool {
   /** In hand: strokes that begin on a node or a link draw too. Without it only those that begin on the ground do. */
@@ -7,20 +9,20 @@ interface DrawingTool {
   readonly oneWay: boolean;
 }
 
-const store = create<DrawingTool>(() => ({ armed: false, oneWay: false }));
+const store = runState<DrawingTool>({ armed: false, oneWay: false });
 
 export function useDrawingTool(): DrawingTool {
-  return store();
+  return store.useValue();
 }
 
-export function toggleDrawingTool(): void {
-  store.setState(({ armed }) => ({ armed: !armed }));
+export function toggleDrawingTool(session: Session): void {
+  store.set(session, ({ armed }) => ({ armed: !armed }));
 }
 
-export function dropDrawingTool(): void {
-  store.setState({ armed: false });
+export function dropDrawingTool(session: Session): void {
+  store.set(session, { armed: false });
 }
 
-export function toggleOneWay(): void {
-  store.setState(({ oneWay }) => ({ oneWay: !oneWay }));
+export function toggleOneWay(session: Session): void {
+  store.set(session, ({ oneWay }) => ({ oneWay: !oneWay }));
 }

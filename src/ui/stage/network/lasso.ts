@@ -68,7 +68,7 @@ export function useDrawing(layout: StageLayout, frame: Frame, onClick: () => voi
         if (stroke.current.length === 0) return;
         const wasLine = line.length > 0;
         const all = finish();
-        dropDrawingTool();
+        dropDrawingTool(session);
         if (!wasLine) return onClick();
         const result = means(all, event.altKey);
         const command = result === undefined ? undefined : drawingCommand(frame, result);

@@ -38,7 +38,13 @@ export function FocusBar({ frame }: { readonly frame: Frame }) {
                 {id}
               </button>
               {chosen.includes(id) && (
-                <button type="button" className={styles.act} aria-label={many.letGo(id)} title={many.letGo(id)} onClick={() => letGo(id)}>
+                <button
+                  type="button"
+                  className={styles.act}
+                  aria-label={many.letGo(id)}
+                  title={many.letGo(id)}
+                  onClick={() => letGo(session, id)}
+                >
                   ×
                 </button>
               )}
@@ -48,7 +54,7 @@ export function FocusBar({ frame }: { readonly frame: Frame }) {
                   className={styles.act}
                   aria-label={many.keep(id)}
                   title={many.keep(id)}
-                  onClick={() => keepInFocus(id)}
+                  onClick={() => keepInFocus(session, id)}
                 >
                   +
                 </button>

@@ -1,22 +1,23 @@
 /** Entering and leaving the "Inside a node" view, and stepping through the small steps that it shows. */
-import { create } from 'zustand';
+
 import type { NodeId } from '#raft';
 import type { LessonStep, StageView } from '#scenario';
 import type { Session } from '#session';
 import { chooseView, currentView, useView } from '../../current-view.ts';
 import { useSessionState } from '../../session-context.tsx';
+import { runState, sessionState } from '../../state/run-state.ts';
 
 /** A small step that a lesson explains. */
 export type InsideStep = NonNullable<LessonStep['inside']>;
 
-const useLessonStep = create<{ readonly step: InsideStep | undefined }>(() => ({ step: undefined }));
+const lessonStep = sessionState<{ readonly step: InsideStep | undefined }>({ step: undefined });
 
 /** Moves one small step. Returns false if there is none in that direction. */
 type Walk = (by: 1 | -1) => boolean;
-let walk: Walk | undefined;
+const walker = sessionState<{ readonly walk: Walk | undefined }>({ walk: undefined });
 
 /** The view to return to. */
-let outside: StageView = { name: 'cluster' };
+const outside = runState<{ readonly view: StageView }>({ view: { name: 'cluster' } });
 
 const nodeOfView = ({ name, target = 1 }: StageView): NodeId => (name === 'inside' ? target : 0);
 
@@ -31,24 +32,24 @@ export function nodeInside(session: Session): NodeId {
 
 /** Returns the small step that a lesson shows, unless the user has chosen another view or node. */
 export function useLed(): InsideStep | undefined {
-  const { step } = useLessonStep();
+  const { step } = lessonStep.useValue();
   return useSessionState(({ view }) => view === null) ? step : undefined;
 }
 
-export function leadInside(step: InsideStep | undefined): void {
-  useLessonStep.setState({ step });
+export function leadInside(session: Session, step: InsideStep | undefined): void {
+  lessonStep.set(session, { step });
 }
 
 export function lookInside(session: Session, node: NodeId): void {
-  if (nodeInside(session) === 0) outside = currentView(session);
+  if (nodeInside(session) === 0) outside.set(session, { view: currentView(session) });
   chooseView(session, { name: 'inside', target: node });
 }
 
 export function leaveInside(session: Session): void {
-  chooseView(session, outside);
+  chooseView(session, outside.get(session).view);
   // The view that was left may belong to a cluster of another kind.
   if (nodeInside(session) > 0) chooseView(session, { name: 'cluster' });
-  outside = { name: 'cluster' };
+  outside.set(session, { view: { name: 'cluster' } });
 }
 
 /** Returns the selected node, else the node of the current event, else the first. */
@@ -59,14 +60,14 @@ export function nodeToLookInto(session: Session): NodeId {
 }
 
 /** Registers the handler of the arrow keys. Returns a function that removes it. */
-export function walkWith(steps: Walk): () => void {
-  walk = steps;
+export function walkWith(session: Session, walk: Walk): () => void {
+  walker.set(session, { walk });
   return () => {
-    if (walk === steps) walk = undefined;
+    if (walker.get(session).walk === walk) walker.set(session, { walk: undefined });
   };
 }
 
 /** Returns false if no node is open, or it has no step in that direction. */
-export function walkInside(by: 1 | -1): boolean {
-  return walk?.(by) === true;
+export function walkInside(session: Session, by: 1 | -1): boolean {
+  return walker.get(session).walk?.(by) === true;
 }

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { magnified } from '../../controls/magnified.ts';
-import { useFirstPageText } from '../../session-context.tsx';
+import { useFirstPageText, useSession } from '../../session-context.tsx';
 import { fit, panBy, useLook, ZOOM, zoomBy } from './zoom.ts';
 import styles from './zoom-buttons.module.css';
 
@@ -13,6 +13,7 @@ interface Size {
 
 export function ZoomButtons({ size }: { readonly size: Size }) {
   const { zoom: words } = useFirstPageText().stage;
+  const session = useSession();
   const { zoom } = useLook();
   // The middle of a large ring holds only links, so the buttons zoom towards the nodes at its top.
   const top = { x: size.width / 2, y: 0 };
@@ -25,7 +26,7 @@ export function ZoomButtons({ size }: { readonly size: Size }) {
         title={words.in}
         aria-label={words.in}
         disabled={zoom >= ZOOM.most}
-        onClick={() => zoomBy(ZOOM.step, top, size)}
+        onClick={() => zoomBy(session, ZOOM.step, top, size)}
       >
         +
       </button>
@@ -35,11 +36,18 @@ export function ZoomButtons({ size }: { readonly size: Size }) {
         title={words.out}
         aria-label={words.out}
         disabled={zoom <= ZOOM.least}
-        onClick={() => zoomBy(1 / ZOOM.step, top, size)}
+        onClick={() => zoomBy(session, 1 / ZOOM.step, top, size)}
       >
         −
       </button>
-      <button type="button" className={styles.button} title={words.fit} aria-label={words.fit} disabled={zoom === 1} onClick={fit}>
+      <button
+        type="button"
+        className={styles.button}
+        title={words.fit}
+        aria-label={words.fit}
+        disabled={zoom === 1}
+        onClick={() => fit(session)}
+      >
         ⤢
       </button>
     </div>
@@ -51,20 +59,26 @@ const NOTCH = 100;
 
 /** The wheel zooms about the pointer; with Shift, or sideways, it moves what is seen. */
 export function useWheel(box: React.RefObject<HTMLElement | null>, size: Size): void {
+  const session = useSession();
   useEffect(() => {
     const element = box.current;
     if (element === null) return;
     const wheel = (event: WheelEvent) => {
       event.preventDefault();
       if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY))
-        panBy({ x: event.deltaX, y: event.shiftKey ? event.deltaY : 0 }, size);
+        panBy(session, { x: event.deltaX, y: event.shiftKey ? event.deltaY : 0 }, size);
       else {
         const { left, top } = element.getBoundingClientRect();
         const scale = magnified(element);
-        zoomBy(ZOOM.step ** (-event.deltaY / NOTCH), { x: (event.clientX - left) / scale, y: (event.clientY - top) / scale }, size);
+        zoomBy(
+          session,
+          ZOOM.step ** (-event.deltaY / NOTCH),
+          { x: (event.clientX - left) / scale, y: (event.clientY - top) / scale },
+          size,
+        );
       }
     };
     element.addEventListener('wheel', wheel, { passive: false });
     return () => element.removeEventListener('wheel', wheel);
-  }, [box, size]);
+  }, [session, box, size]);
 }
