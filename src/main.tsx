@@ -1,6 +1,5 @@
-/** Boot: open this page's session and mount the screen; or what stands inside another page, or beside one that presents. */
+/** The entry point: starts the router, opens the session and renders the page, or a feature's own app such as an embed. */
 
-import './ui/arriving-address.ts';
 import './page/embed-storage.ts';
 import './page-features.ts';
 import './ui/styles/first-picture.css';
@@ -8,16 +7,18 @@ import './ui/styles/start-help.css';
 import { type ReactNode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { pageParameter } from '#page/address.ts';
+import { startRouter } from '#page/route.ts';
 import { fetchProgram } from '#programs';
 import { confirmStart, openBrowserSession, type Session, startOfflineCopy, trustOwnScripts } from '#session';
 import { App } from './ui/app.tsx';
 import { startTheme } from './ui/controls/theme.ts';
-import { watchHomeworkLinks } from './ui/homework-entry.tsx';
 import { features } from './ui/installed-features.ts';
 import { guardComposition } from './ui/keys/composition.ts';
 import { guardAgainstTranslation } from './ui/language/translation-guard.ts';
 import { lazy } from './ui/loading/lazy.ts';
-import { reloadForFeatureLinks } from './ui/tabs.ts';
+import { restoreFormerScreen } from './ui/screens/former-tab-keys.ts';
+import { SCREENS } from './ui/screens/screen-list.ts';
+import { followLessonRoute } from './ui/state/open-lesson.ts';
 
 /** Milliseconds after which a run that takes long to open is seen to open. */
 const SOON = 400;
@@ -28,9 +29,9 @@ async function screen(): Promise<ReactNode> {
     const FeatureApp = lazy(app.load);
     return <FeatureApp />;
   }
-  reloadForFeatureLinks();
-  watchHomeworkLinks();
-  const session = openBrowserSession(fetchProgram);
+  const session = openBrowserSession(fetchProgram, startRouter(SCREENS));
+  followLessonRoute(session);
+  restoreFormerScreen();
   await opened(session);
   startOfflineCopy();
   return <App session={session} />;

@@ -70,7 +70,7 @@ const RIGHTS: readonly Rights[] = [
     may: ['#node', '#scenario', 'sucrase', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
-  { of: /^features\//, may: ['#ui/', '#scenario', 'react'] },
+  { of: /^features\//, may: ['#page/', '#ui/', '#scenario', 'react'] },
   {
     of: /^cli\//,
     may: [
@@ -213,10 +213,23 @@ function complaintAbout(path: string, edge: Edge): string | undefined {
   return `${path}: ${floor} takes only types from ${specifier}, and this takes ${taken.join(', ')}; use import type.`;
 }
 
+/** A use of the browser's `location` or `history`, or of their events. Other objects called `history` have none of these members. */
+const ADDRESS_USE =
+  /(?:\b(?:window|globalThis|self|document)\.(?:location|history)\b|(?<![\w.#'/-])(?:location\.\w|location = |history(?:\.(?:pushState|replaceState|state|back|forward|go|scrollRestoration)\b))|'(?:hashchange|popstate)')/;
+/** A worker's `location` is the address of its script. */
+const ADDRESS_USERS = ['src/page/address.ts', 'src/service-worker.ts'];
+
+/** Reports code outside src/page/address.ts that reads or writes the address. */
+function addressUse(path: string, source: string): readonly string[] {
+  const code = source.replace(/\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*/gm, '');
+  const found = isTest(path) || ADDRESS_USERS.includes(path) || PURE_FILE.test(path) ? null : ADDRESS_USE.exec(code);
+  return found === null ? [] : [`${path}: only src/page/address.ts may use ${found[0].trim()}…; call #page/route.ts or #page/address.ts.`];
+}
+
 /** What is wrong with one file; `path` from the project's root, with forward slashes. */
 export function complaints(path: string, source: string): readonly string[] {
   const edges = edgesOf(source);
-  return [...edges.flatMap((edge) => complaintAbout(path, edge) ?? []), ...hiddenState(path, source, edges)];
+  return [...edges.flatMap((edge) => complaintAbout(path, edge) ?? []), ...hiddenState(path, source, edges), ...addressUse(path, source)];
 }
 
 /** Reports module-level variables in the pure layers, and any use of the deprecated registration functions. */

@@ -3,7 +3,7 @@ import type { Feature, ScreenFeature } from '#ui/feature.ts';
 import * as LIST from './list.ts';
 
 export type { Feature, Label, Screen } from '#ui/feature.ts';
-export { fetchPage, fetchScreen } from './screens.ts';
+export { fetchScreen } from './screens.ts';
 
 /** `never` if the list is empty. */
 type Listed = Extract<(typeof LIST)[keyof typeof LIST], Feature>;

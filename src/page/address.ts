@@ -1,6 +1,6 @@
 /**
  * The only module that touches the browser's `location` and `history`; the import check rejects them elsewhere.
- * It knows nothing about screens or runs. `route.ts` gives the fragment its meaning.
+ * It knows nothing about screens or runs. `route-address.ts` gives the fragment its meaning.
  */
 import { repairSearch } from '#scenario';
 
@@ -27,4 +27,51 @@ export function isEmbedded(): boolean {
 
 export function reloadPage(): void {
   location.reload();
+}
+
+/** One entry of the browser's history. */
+export interface HistoryEntry {
+  /** With its `#`; empty if there is none. */
+  readonly fragment: string;
+  /** What the page stored with the entry. Null if the user typed, pasted or followed its address. */
+  readonly state: unknown;
+}
+
+/** The browser's history, as far as the page needs it. Tests use a model of it. */
+export interface BrowserHistory {
+  current(): HistoryEntry;
+  replace(entry: HistoryEntry): void;
+  push(entry: HistoryEntry): void;
+  /** Removes page parameters from the current entry. */
+  removeParameters(names: readonly string[]): void;
+  /** Calls `listener` after Back, Forward or an edit of the fragment, but not after `replace` or `push`. Returns a function that unsubscribes. */
+  onChange(listener: (entry: HistoryEntry) => void): () => void;
+}
+
+/** An embed reads its address, but never adds to or changes the history of the page around it. */
+export function browserHistory(): BrowserHistory {
+  const write = (method: 'pushState' | 'replaceState', { fragment, state }: HistoryEntry, removed: readonly string[] = []): void => {
+    if (isEmbedded()) return;
+    const url = currentUrl();
+    for (const name of removed) if (url.searchParams.has(name)) url.searchParams.delete(name);
+    url.hash = fragment;
+    try {
+      history[method](state, '', url);
+    } catch {
+      // Sandboxed frames refuse, and so do browsers after too many changes. The page works without its address.
+    }
+  };
+  const current = (): HistoryEntry => ({ fragment: location.hash, state: history.state });
+  return {
+    current,
+    replace: (entry) => write('replaceState', entry),
+    push: (entry) => write('pushState', entry),
+    removeParameters: (names) => write('replaceState', current(), names),
+    onChange: (listener) => {
+      // Unlike hashchange, popstate is fired before the page can write another address, and also between entries with equal addresses.
+      const changed = (): void => listener(current());
+      addEventListener('popstate', changed);
+      return () => removeEventListener('popstate', changed);
+    },
+  };
 }

@@ -82,7 +82,7 @@ export { decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS } from './link/code
 export { deflate, inflate } from './link/deflate.ts';
 export type { LinkedLesson } from './link/lesson-link.ts';
 export { encodeLessonLink } from './link/lesson-link.ts';
-export { fragmentParameters, repairFragment, repairSearch } from './link/repair.ts';
+export { fragmentParameters, RUN_PARAMETERS, repairFragment, repairSearch } from './link/repair.ts';
 export { plainOf } from './plain-text.ts';
 export type { ChapterName, Preset, PresetWords } from './presets/library.ts';
 export {

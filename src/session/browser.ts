@@ -1,7 +1,7 @@
 /** The session of this page: every edge to the browser, put together. */
 import type { ProgramLoader } from '#node';
 import { browserStorage } from '#page/storage.ts';
-import { browserAddress } from './keep/address.ts';
+import { type AddressBar, browserAddress } from './keep/address.ts';
 import { saveSlot } from './keep/saved.ts';
 import { sharedSlot } from './keep/shared-slot.ts';
 import { sweepDatabases } from './machines/databases.ts';
@@ -13,7 +13,7 @@ import type { Scheduler } from './state/scheduler.ts';
 import { notify } from './state/store.ts';
 
 /** Reads the address and what was saved, runs machines in workers, keeps the address and the save up to date. */
-export function openBrowserSession(loadProgram?: ProgramLoader): Session {
+export function openBrowserSession(loadProgram?: ProgramLoader, address: AddressBar = browserAddress()): Session {
   const storage = browserStorage('tab');
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
@@ -22,7 +22,7 @@ export function openBrowserSession(loadProgram?: ProgramLoader): Session {
     animate: animationFrames,
     onHide: pageHides,
     breath: browserScheduler,
-    address: browserAddress(),
+    address,
     slot: sharedSlot(saveSlot(storage), lease),
     lease,
     loadProgram,

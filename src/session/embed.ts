@@ -8,13 +8,13 @@ import { animationFrames, browserScheduler } from './browser.ts';
 import { type AddressBar, browserAddress } from './keep/address.ts';
 import { Session } from './session.ts';
 
-export function openEmbeddedSession(loadProgram?: ProgramLoader): Session {
+export function openEmbeddedSession(loadProgram?: ProgramLoader, address: AddressBar = readOnly(browserAddress())): Session {
   return new Session({
     room: undefined,
     animate: animationFrames,
     onHide: () => () => {},
     breath: browserScheduler,
-    address: readOnly(browserAddress()),
+    address,
     slot: { read: () => undefined, write: () => {} },
     loadProgram,
   });

@@ -80,7 +80,8 @@ export class Session {
     this.#unsubscribers = [
       this.#player.animateBy(edges.animate),
       edges.onHide(() => this.#keeper.save()),
-      edges.address.onChange((fragment) => void this.#opener.followAddress(fragment)),
+      edges.address.onChange((fragment, isRevisit) => void this.#opener.followAddress(fragment, isRevisit)),
+      edges.address.onLeave?.(() => this.#keeper.flush()) ?? (() => {}),
     ];
     edges.lease?.onTaken(() => void this.#queue.enqueue(() => this.#opener.takeOver()));
     edges.lease?.onLost(() => void this.#queue.enqueue(() => this.#opener.stepBack()));

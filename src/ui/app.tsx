@@ -1,74 +1,91 @@
-/** The laboratory page: the workspace with its top bar and transport, the dialogs, and Present. */
-
-import { Suspense, useEffect, useRef } from 'react';
+/** The page: the screen that the route names, under the header, and the dialogs. */
+import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { currentRoute, LAB, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
-import { features } from './installed-features.ts';
-import { setLayout, useLayout } from './layout/layout.ts';
+import styles from './app.module.css';
+import type { FeatureScreen } from './feature.ts';
+import { useLayout } from './layout/layout.ts';
 import { Workspace } from './layout/workspace.tsx';
 import { lazy, loadRestSoon } from './loading/lazy.ts';
+import { ScreenBody } from './screens/screen-body.tsx';
+import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
+import { useFirstPageText, useSession } from './session-context.tsx';
 import { Shell } from './shell.tsx';
-import { setCreating, useCreating } from './state/creating.ts';
-import { useInstead } from './state/instead.ts';
 import { useLesson } from './state/open-lesson.ts';
-import { openDialog, usePageDialog } from './state/page-dialogs.ts';
-import { usePresenting } from './state/presenting.ts';
-import { TopBar } from './top/top-bar.tsx';
+import { usePageDialog } from './state/page-dialogs.ts';
 import './styles/print.css';
+import type { Language } from '#view/text';
+import { OfflineNotice } from './text/offline-notice.tsx';
 import { Transport } from './timeline/transport.tsx';
+import { TopBar } from './top/top-bar.tsx';
 
 const Aids = lazy(
   async () => (await import('./soon.ts')).Aids,
   () => (usePageDialog() === null ? 'nowhere' : 'page'),
 );
-const screenOf = (name: string) =>
-  features()
-    .all.flatMap(({ screens = [] }) => screens)
-    .find((screen) => screen.name === name)?.load ?? (async () => () => null);
-const Present = lazy(screenOf('present'), 'page');
-const CreatePanel = lazy(screenOf('teach'), 'page');
 
-export function App({ session }: { readonly session: Session }) {
-  const Instead = useInstead();
-  return <Shell session={session}>{Instead === undefined ? <Screen session={session} /> : <Instead />}</Shell>;
-}
-
-function Screen({ session }: { readonly session: Session }) {
-  useEffect(loadRestSoon, []);
-  useFirstPicture(session);
-  useAutoplay(session);
-  const presenting = usePresenting();
-  const { open: lesson } = useLesson();
-  const isSimple = useLayout(({ name }) => name === 'learn');
-  const isLessonPaced = isSimple && lesson !== null && lesson.kind !== 'challenges';
-  const draft = useShownDraft(isSimple);
+export function App({ session }: { readonly session: Session }): ReactNode {
   return (
-    <Workspace
-      mode={presenting ? 'hidden' : 'panels'}
-      header={<TopBar onHelp={() => openDialog('help')} />}
-      footer={!isLessonPaced && <Transport />}
-      aside={draft === null ? undefined : <CreatePanel />}
-    >
-      <Suspense>{presenting && <Present />}</Suspense>
+    <Shell session={session}>
+      <OpenScreen />
       <Suspense>
         <Aids />
       </Suspense>
+    </Shell>
+  );
+}
+
+function OpenScreen(): ReactNode {
+  const session = useSession();
+  const screen = screenNamed(useRoute().screen);
+  useEffect(loadRestSoon, []);
+  useFirstPicture(session);
+  useAutoplay(session);
+  useDocumentTitle(screen);
+  return screen.showsRun ? <StageScreen screen={screen} /> : <PageScreen screen={screen} />;
+}
+
+function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const { open: lesson } = useLesson();
+  const isSimple = useLayout(({ name }) => name === 'learn');
+  const isLessonPaced = isSimple && lesson !== null && lesson.kind !== 'challenges';
+  const body = <ScreenBody screen={screen} />;
+  return (
+    <Workspace
+      mode={screen.place === 'whole-window' ? 'hidden' : 'panels'}
+      header={<TopBar screen={screen} />}
+      footer={!isLessonPaced && <Transport />}
+      aside={screen.place === 'beside-stage' ? body : undefined}
+    >
+      {screen.place === 'whole-window' && <Suspense>{body}</Suspense>}
     </Workspace>
   );
 }
 
-/** Create shares the screen with the Simple layout. A preview hides it for a while; another lesson or another layout closes it. */
-function useShownDraft(isSimple: boolean): string | null {
-  const { draft } = useCreating();
-  const { open: lesson } = useLesson();
-  const wasShown = useRef(false);
+/** A screen without a run. The run waits behind it, paused. */
+function PageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const session = useSession();
   useEffect(() => {
-    const isReplaced = (lesson !== null && lesson.host === undefined) || (wasShown.current && !isSimple);
-    wasShown.current = draft !== null && isSimple;
-    if (draft !== null && isReplaced) setCreating(null);
-    else if (draft !== null && !isSimple) setLayout('learn');
-  }, [draft, lesson, isSimple]);
-  return lesson === null && isSimple ? draft : null;
+    if (session.store.getState().playing) session.pause();
+  }, [session]);
+  return (
+    <div className={styles.frame}>
+      <TopBar screen={screen} />
+      <OfflineNotice />
+      <Suspense>
+        <ScreenBody screen={screen} />
+      </Suspense>
+    </div>
+  );
+}
+
+function useDocumentTitle(screen: FeatureScreen): void {
+  const { screen: words, language } = useFirstPageText();
+  const title = screen === LAB_SCREEN ? words.pageTitle : `${screen.title[language as Language]} · ${words.name}`;
+  useEffect(() => {
+    document.title = title;
+  }, [title]);
 }
 
 /** Removes the static picture of the first visit (first-picture.css) once the run is drawn. */
@@ -86,11 +103,10 @@ function useAutoplay(session: Session): void {
   const isSimple = useLayout(({ name }) => name === 'learn');
   const isFirst = useStore(session.store, (state) => state.isFirst && state.status === 'ready');
   const hasBegun = useRef(false);
-  const { open: lesson } = useLesson();
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the first picture starts to play.
   useEffect(() => {
     if (!isFirst || hasBegun.current) return;
     hasBegun.current = true;
-    if (isSimple && lesson === null && !matchMedia('(prefers-reduced-motion: reduce)').matches) session.play();
+    if (isSimple && currentRoute().screen === LAB.screen && !matchMedia('(prefers-reduced-motion: reduce)').matches) session.play();
   }, [session, isFirst]);
 }

@@ -2,6 +2,7 @@
 
 import type { ComponentType } from 'react';
 import type { Input, Source } from '#input';
+import type { Destination, ScreenRoute } from '#page/route.ts';
 import type { ViewName } from '#scenario';
 import type { StageLayout } from '#view/stage';
 import type { TakeProps } from './files/take.tsx';
@@ -21,9 +22,22 @@ export interface FeatureView {
   readonly withLogs: boolean;
 }
 
-export interface FeatureScreen {
-  readonly name: string;
-  readonly load: () => Promise<ComponentType>;
+/** A screen: its addresses, its place on the page, and its component. */
+export interface FeatureScreen extends ScreenRoute {
+  /** Shown in the header and in the browser's tab. */
+  readonly title: Label;
+  /**
+   * Where the component stands if the screen shows the run: beside the stage, or in place of the stage and the header.
+   * A screen without a run fills the page under the header.
+   */
+  readonly place?: 'beside-stage' | 'whole-window';
+  /** The screen to which the header's Back button leads; by default the laboratory. */
+  readonly parent?: string;
+  /** What the screen holds. With this, the command palette offers the screen, which must then open without parameters. */
+  readonly listedAs?: Label;
+  /** Earlier releases kept this screen in the tab's storage, not in the address. Returns the destination that a stored value means. */
+  readonly formerTabKey?: { readonly key: string; readonly read: (value: string) => Destination };
+  readonly load?: () => Promise<ComponentType>;
 }
 
 export interface DialogProps {
@@ -36,7 +50,19 @@ export interface DialogProps {
 export interface ScreenFeature {
   /** The name of its folder. */
   readonly id: string;
+  /** A path in a square of 20. */
+  readonly icon?: string;
   readonly screens?: readonly FeatureScreen[];
+  /** A cluster option: opening a run that has it opens the feature's panel, or else its first screen. */
+  readonly opensFor?: 'code';
+  /** Its `ui/index.tsx` exports a `CourseSection`. */
+  readonly inCourse?: true;
+  /** It opens files from outside: a button beside the scenarios leads to its first screen or its panel. Its `ui/index.tsx` exports `takeFiles`. */
+  readonly opensFiles?: Label;
+  /** Files that start with such a text go to the feature's `takeFiles` before any other kind of file is tried. */
+  readonly claimsText?: RegExp;
+  /** A button on the first screen. It opens the named preset, or else the feature's first screen or its panel. */
+  readonly entry?: { readonly title: Label; readonly preset?: string };
   /** A dialog that `openDialog` opens by this name. */
   readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
   /** Replaces the whole page if the address has one of these page parameters. */
@@ -56,29 +82,22 @@ export interface Feature<Id extends string = string> extends ScreenFeature {
   readonly selects?: true;
   /** A cluster option: runs that have it draw the screen's `OnStage` over the ring. */
   readonly option?: string;
-  /** A cluster option: opening a run that has it opens the panel. */
-  readonly opensFor?: 'code';
-  /** Its screen has a `CourseSection`. */
-  readonly inCourse?: true;
   /** A button that leads to it from where values are written. */
   readonly forClients?: Label;
-  /** It opens files from outside: a button beside the scenarios. Its screen has `takeFiles`. */
-  readonly opensFiles?: Label;
   /** A main view of the stage, drawn by the screen's `View`. */
   readonly view?: FeatureView;
-  /** A button on the first screen. It opens the named preset, or else the feature's panel. */
-  readonly entry?: { readonly title: Label; readonly preset?: string };
   /** Its screen has a `Picture`: what there is to see in it. */
   readonly picture?: Label;
 }
 
 /** What `ui/index.tsx` of a feature gives. */
 export interface Screen {
-  readonly Panel: ComponentType;
+  /** Required if the feature has a `dock`. */
+  readonly Panel?: ComponentType;
   /** Buttons that save its view as a picture. */
   readonly Picture?: ComponentType<TakeProps>;
   /** Its exercises, as a section of the course's list. */
-  readonly CourseSection?: ComponentType<{ readonly onClose: () => void }>;
+  readonly CourseSection?: ComponentType;
   /** The rules of the paper's algorithm, shown in place of the rulebook. */
   readonly Rules?: ComponentType;
   /** The feature's main view. It fills the stage. */
@@ -95,6 +114,3 @@ export interface Screen {
    */
   readonly takeFiles?: (sources: readonly Source[], input: Input) => Promise<boolean>;
 }
-
-/** The component in `ui/page.ts` of a feature without a panel. The caller and the feature agree on the type of `request`. */
-export type FeaturePage = ComponentType<{ readonly request: never }>;

@@ -3,7 +3,7 @@
  * views are built when their modules load.
  */
 import type { ProgramLoader } from '#scenario';
-import type { Feature, FeaturePage, Screen, ScreenFeature } from './feature.ts';
+import type { Feature, Screen, ScreenFeature } from './feature.ts';
 
 /** The entry point adds one key for each feature by module augmentation, so that the compiler checks the names of tabs. */
 // biome-ignore lint/suspicious/noEmptyInterface: only an interface can be augmented.
@@ -17,8 +17,6 @@ export interface InstalledFeatures {
   readonly list: readonly Feature<FeatureId>[];
   /** Fetches the components of a feature. Rejects if the id is unknown or the code cannot be fetched. */
   readonly fetchScreen: (id: string) => Promise<Screen>;
-  /** Fetches the screen of a feature that has no panel. Rejects like `fetchScreen`. */
-  readonly fetchPage: (id: string) => Promise<FeaturePage>;
   readonly loadProgram: ProgramLoader;
 }
 

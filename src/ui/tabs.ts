@@ -1,6 +1,7 @@
 /** The panels that share places on the screen, and which of them shows in each place. A panel is put in by one line in layout/panels.tsx. */
+
 import { create } from 'zustand';
-import { fragmentParameters } from '#scenario';
+import { pageParameter } from '#page/address.ts';
 import type { Catalogue, FirstPageCatalogue, Language } from '#view/text';
 import type { Feature } from './feature.ts';
 import { type FeatureId, features } from './installed-features.ts';
@@ -58,7 +59,7 @@ interface Tabs {
 }
 
 const FIRST: Tabs = { left: 'events', right: 'cluster', last: 'logs' };
-const store = create<Tabs>(() => ({ ...FIRST, ...inAddress() }));
+const store = create<Tabs>(() => FIRST);
 
 /** `all`: every panel in one place. */
 export function useTab(dock: Dock | 'all'): TabName {
@@ -86,21 +87,6 @@ export function isSelectedIn(): boolean {
   return isInFront('space-time') || features().list.some((feature: Feature) => feature.selects && isInFront(feature.id as FeatureId));
 }
 
-/** What a link brings for a feature stands behind its run: `…&server-logs=…`. The address soon holds the run alone. */
-const BROUGHT = fragmentParameters(location.hash);
-
-export function broughtFor(feature: FeatureId): string | null {
-  return BROUGHT.get(feature);
-}
-
-/** Features read their part of a link when the page loads, so such a link reloads a tab that is already open. */
-export function reloadForFeatureLinks(): void {
-  window.addEventListener('hashchange', ({ newURL }) => {
-    const parameters = fragmentParameters(new URL(newURL).hash);
-    if (features().list.some(({ id }) => parameters.has(id))) location.reload();
-  });
-}
-
 const listeners = new Set<(tab: TabName) => void>();
 
 export function onOpenTab(listener: (tab: TabName) => void): void {
@@ -117,10 +103,10 @@ export function isInFront(tab: TabName): boolean {
   return front === tab;
 }
 
-/** A page address with `?tab=leader` starts with that panel. */
-function inAddress(): Partial<Tabs> {
-  const tab = new URLSearchParams(location.search).get('tab') ?? '';
-  return isTab(tab) ? { [TABS[tab]]: tab, last: tab } : {};
+/** The panel that the page parameter `tab` names. */
+export function tabInAddress(): TabName | undefined {
+  const tab = pageParameter('tab') ?? '';
+  return isTab(tab) ? tab : undefined;
 }
 
 function isTab(name: string): name is TabName {

@@ -1,7 +1,29 @@
-/** Create: the editor in which a lecturer writes lessons and challenges. */
+/** Teach, the list of an author's drafts, and Create, the editor in which they write lessons and challenges. */
 import type { ScreenFeature } from '#ui/feature.ts';
 
 export const CREATE = {
   id: 'create',
-  screens: [{ name: 'teach', load: async () => (await import('./ui/create-panel.tsx')).CreatePanel }],
+  screens: [
+    {
+      name: 'teach',
+      title: { en: 'Teach', zh: '教学' },
+      showsRun: false,
+      listedAs: { en: 'Create a lesson, a challenge or an assignment', zh: '创作课程、挑战或作业' },
+      load: async () => (await import('./ui/teach-screen.tsx')).TeachScreen,
+    },
+    {
+      // The parameter `draft` names the open draft. Other screens pass a text as `data` to start a new one.
+      name: 'create',
+      title: { en: 'Create', zh: '创作' },
+      showsRun: true,
+      place: 'beside-stage',
+      acceptsNewRun: true,
+      parent: 'teach',
+      formerTabKey: {
+        key: 'flotilla/create',
+        read: (draft) => (draft === '' ? { screen: 'teach' } : { screen: 'create', parameters: { draft } }),
+      },
+      load: async () => (await import('./ui/create-panel.tsx')).CreatePanel,
+    },
+  ],
 } as const satisfies ScreenFeature;

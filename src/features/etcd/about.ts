@@ -8,6 +8,16 @@ export const ETCD = {
   title: { en: 'etcd', zh: 'etcd' },
   icon: ICON,
   opensFiles: { en: 'Open etcd files', zh: '打开 etcd 文件' },
+  screens: [
+    {
+      name: 'etcd-files',
+      title: { en: 'etcd files', zh: 'etcd 文件' },
+      showsRun: false,
+      listedAs: { en: 'Open the snapshot or WAL of a real etcd', zh: '打开真实 etcd 的快照或 WAL' },
+      linkParameter: 'etcd',
+      load: async () => (await import('./ui/files-screen.tsx')).FilesScreen,
+    },
+  ],
   dock: 'right',
   selects: true,
   option: 'etcd',

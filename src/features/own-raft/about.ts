@@ -1,11 +1,23 @@
 /** A user's own implementation of Raft: an editor, a checker, and the calls of each step. */
-import type { Feature } from '#ui/feature.ts';
+import type { ScreenFeature } from '#ui/feature.ts';
 
 export const OWN_RAFT = {
   id: 'own-raft',
-  title: { en: 'Your Raft', zh: '你的 Raft' },
-  icon: 'M7 6l-4 4 4 4M13 6l4 4-4 4M11 4l-2 12',
-  dock: 'right',
   opensFor: 'code',
   inCourse: true,
-} as const satisfies Feature;
+  screens: [
+    {
+      // The parameter `exercise` names the selected program.
+      name: 'code',
+      title: { en: 'Code', zh: '代码' },
+      showsRun: true,
+      place: 'beside-stage',
+      acceptsNewRun: true,
+      listedAs: { en: 'Write your own Raft, or change a rule', zh: '编写你的 Raft，或修改一条规则' },
+      tab: 'own-raft',
+      pageParameters: ['exercise'],
+      linkParameter: 'exercise',
+      load: async () => (await import('./ui/panel.tsx')).CodeScreen,
+    },
+  ],
+} as const satisfies ScreenFeature;

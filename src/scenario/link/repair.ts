@@ -4,6 +4,9 @@
  * Payloads and values must be ASCII without spaces, quotes or brackets, and must not end in punctuation; base64url fits.
  */
 
+/** The parameters that describe a run. All others belong to the screen that shows it. */
+export const RUN_PARAMETERS: readonly string[] = ['step', 'seed', 'view', 'region', 'mark', 'beats', 'bp', 'run'];
+
 /** The parameters whose values are free text, in which spaces and punctuation are content. */
 const FREE_TEXT = /^(?:mark|bp)$/;
 /** A hand-written free text may contain a `?` that does not start a parameter. */

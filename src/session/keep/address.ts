@@ -1,4 +1,5 @@
-/** The address bar's fragment. */
+/** The part of the address bar's fragment that holds the run. */
+import { browserHistory } from '#page/address.ts';
 
 export interface AddressBar {
   /** With its `#`; empty when there is none. */
@@ -7,8 +8,12 @@ export interface AddressBar {
   write(fragment: string): void;
   /** Puts the fragment there as a new entry of the browser's history: its back button comes back to the one before. */
   push(fragment: string): void;
-  /** Somebody put another fragment there. Returns how to stop listening. */
-  onChange(listener: (fragment: string) => void): () => void;
+  /** Announces that the user has asked for another run, whose fragment `push` will bring. */
+  willPush?(): void;
+  /** Reports a fragment that the user has put there. `isRevisit`: by Back or Forward. Returns a function that unsubscribes. */
+  onChange(listener: (fragment: string, isRevisit?: boolean) => void): () => void;
+  /** Reports that the page is about to leave the history entry: the last chance to `write` to it. Returns a function that unsubscribes. */
+  onLeave?(listener: () => void): () => void;
 }
 
 /** What a page in a test, or without an address, has. */
@@ -40,16 +45,13 @@ export function memoryAddress(fragment = ''): AddressBar & {
   };
 }
 
+/** The whole fragment, for a page that has no screens. */
 export function browserAddress(): AddressBar {
+  const entries = browserHistory();
   return {
-    read: () => window.location.hash,
-    write: (fragment) => window.history.replaceState(window.history.state, '', fragment),
-    push: (fragment) => window.history.pushState(null, '', fragment),
-    onChange: (listener) => {
-      // As it was put there: by now an address of our own may stand in its place.
-      const changed = ({ newURL }: HashChangeEvent) => listener(new URL(newURL).hash);
-      window.addEventListener('hashchange', changed);
-      return () => window.removeEventListener('hashchange', changed);
-    },
+    read: () => entries.current().fragment,
+    write: (fragment) => entries.replace({ ...entries.current(), fragment }),
+    push: (fragment) => entries.push({ fragment, state: null }),
+    onChange: (listener) => entries.onChange(({ fragment }) => listener(fragment)),
   };
 }

@@ -130,6 +130,13 @@ export class Keeper {
     this.#slot.write({ version: 2, addresses: this.#addresses, link, cursor, head, now, speed, live, branches: this.#branches });
   }
 
+  /** Returns whether `fragment` is the address of the present place. */
+  async describes(fragment: string): Promise<boolean> {
+    await this.#encoding;
+    const link = this.#fragment();
+    return link !== undefined && this.#place !== undefined && withStep(link, this.#place.cursor) === fragment;
+  }
+
   /** Resolves when a flush would write everything. */
   ready(): Promise<void> {
     return this.#encoding;

@@ -1,4 +1,5 @@
 /** The earlier interface to updates, as an adapter over `offlineStore`. */
+import { reloadPage } from '#page/address.ts';
 import { confirmStart, startOfflineCopy } from './start.ts';
 import { offlineStore } from './state.ts';
 
@@ -24,7 +25,7 @@ export function browserUpdates(): Updates {
       }),
     load: () => {
       const { loadUpdate } = offlineStore.getState();
-      if (loadUpdate === undefined) location.reload();
+      if (loadUpdate === undefined) reloadPage();
       else loadUpdate();
     },
   };

@@ -1,5 +1,7 @@
 /** Registers the service worker, has it complete its copy, and offers a newer version, which loads only when the user chooses. */
+
 import type { StoreApi } from 'zustand/vanilla';
+import { reloadPage } from '#page/address.ts';
 import { attempt } from '../attempt.ts';
 import type { CopyReport, WorkerRequest } from './protocol.ts';
 import type { OfflineState, OfflineStatus } from './state.ts';
@@ -78,7 +80,7 @@ function pageBuild(): string | undefined {
 async function switchTo(worker: ServiceWorker): Promise<void> {
   // The worker is already active if another tab has made it take over.
   if (worker.state === 'installed') await attempt(() => ask(worker, 'give the page'), SWITCH_TIMEOUT);
-  location.reload();
+  reloadPage();
 }
 
 function ask<Reply>(worker: ServiceWorker, request: WorkerRequest): Promise<Reply> {

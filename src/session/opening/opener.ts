@@ -87,7 +87,7 @@ export class Opener {
   }
 
   reseed(seed: number): Promise<void> {
-    return this.#request(async () => {
+    return this.#requestWithEntry(async () => {
       const { run, links } = this.#context;
       const scenario = run.scenario();
       return this.#replace((await links.presetScenario(scenario.name, seed)) ?? { ...scenario, seed, acts: [] }, undefined);
@@ -95,7 +95,7 @@ export class Opener {
   }
 
   openPreset(id: string): Promise<void> {
-    return this.#request(async () => {
+    return this.#requestWithEntry(async () => {
       const { session, links } = this.#context;
       const scenario = await links.presetScenario(id, undefined);
       return scenario === undefined ? notify(session.store, 'unknown-preset', id) : this.#replace(scenario, undefined);
@@ -103,19 +103,22 @@ export class Opener {
   }
 
   openLink(fragment: string): Promise<void> {
-    return this.#request(async () => void (await this.#openLink(fragment, true)));
+    return this.#requestWithEntry(async () => void (await this.#openLink(fragment, true)));
   }
 
   openScenario(scenario: Scenario, step: FrameNumber, addsBrowserEntry: boolean): Promise<void> {
+    if (addsBrowserEntry) this.#context.edges.address.willPush?.();
     // Within a user's lesson the previous address would reopen the lesson, so an entry for it would trap the Back button.
     return this.#request(() => this.#replace(scenario, step, addsBrowserEntry && this.#context.session.store.getState().lesson === null));
   }
 
   /** Opens the link that the address bar now shows, after an edit or the browser's Back button. */
-  followAddress(fragment: string): Promise<void> {
+  followAddress(fragment: string, isRevisit = false): Promise<void> {
     return this.#request(async () => {
       const { keeper, publish } = this.#context;
       keeper.release();
+      // Coming back from a screen that hid the run must not reopen it, which would drop its selection and its later frames.
+      if (isRevisit && (await keeper.describes(fragment))) return;
       if (!(await this.#openLink(fragment, false)) && fragment !== '') keeper.hold(fragment);
       publish();
       await keeper.ready();
@@ -128,6 +131,12 @@ export class Opener {
     const { session, player } = this.#context;
     if (player.cursor() !== this.#startFrame || session.store.getState().playing) this.#startFrame = undefined;
     return this.#startFrame !== undefined;
+  }
+
+  /** Like `#request`, for a run that gets its own entry in the browser's history. */
+  #requestWithEntry(task: () => Promise<void>): Promise<void> {
+    this.#context.edges.address.willPush?.();
+    return this.#request(task);
   }
 
   /** Queues a task that opens a run, and cancels any pending open. */

@@ -18,7 +18,7 @@ import type { Session } from '#session';
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
-import { leaveLesson, openLesson } from '../state/open-lesson.ts';
+import { openLesson } from '../state/open-lesson.ts';
 import { openRun } from './current.ts';
 import { inPieces } from './in-pieces.ts';
 import type { Work } from './work.ts';
@@ -85,7 +85,6 @@ export async function openScenarioFile(
     say(text.screen.sentences([words.lessonOpened, ...remarks]));
   } else {
     const step = file.show ?? frames.length - 1;
-    leaveLesson();
     // A preset is known by its id, which gives it its title and a short link.
     const name = PRESETS.some(({ id }) => id === file.name) ? file.name : file.title;
     await openRun(session, { ...scenario, name }, step, beats);

@@ -13,7 +13,6 @@ import {
 import type { Session } from '#session';
 import { type ClusterSetup, type GivenLogs, NEW_CLUSTER } from '#sim';
 import { chooseView } from '../current-view.ts';
-import { leaveLesson } from '../state/open-lesson.ts';
 import { sessionState } from '../state/run-state.ts';
 import type { EditorWords } from './words.ts';
 
@@ -45,7 +44,6 @@ export async function openEditor(session: Session, scenario: Scenario): Promise<
 }
 
 export function openExampleLogs(session: Session, words: EditorWords): Promise<void> {
-  leaveLesson();
   return openEditor(
     session,
     scenarioWithLogs(

@@ -15,7 +15,6 @@ const DIALOGS = {
   goto: dialog(async () => (await import('../goto/goto-dialog.tsx')).GotoDialog),
   compare: dialog(async () => (await import('../time/compare-any.tsx')).CompareAny),
   scenarios: dialog(async () => (await import('../top/gallery.tsx')).Gallery),
-  course: dialog(async () => (await import('../lesson/course-dialog.tsx')).CourseDialog),
   cluster: dialog(async () => (await import('../top/new-cluster-dialog.tsx')).NewClusterDialog),
   panels: dialog(async () => (await import('../top/panels-dialog.tsx')).PanelsDialog),
   share: dialog(async () => (await import('../share/share-dialog.tsx')).ShareDialog),

@@ -6,10 +6,9 @@
 import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
 import { json, preference } from '#page/storage.ts';
-import { features } from '../installed-features.ts';
 import { speakPlainly } from '../state/wording.ts';
 import type { TabName } from '../tabs.ts';
-import { broughtFor, onOpenTab, openTab, TABS } from '../tabs.ts';
+import { onOpenTab, openTab, TABS, tabInAddress } from '../tabs.ts';
 
 /** Learn: the stage, the sentence, the logs. Lab: everything. Debug: messages over time, the table of events, state. */
 export const LAYOUTS = ['learn', 'lab', 'debug'] as const;
@@ -62,7 +61,8 @@ onOpenTab((tab) => {
   openPart(partOf(tab, store.getState()), true);
   openSheet(true);
 });
-for (const { id } of features().list) if (broughtFor(id) !== null) openTab(id);
+const linkedTab = tabInAddress();
+if (linkedTab !== undefined) openTab(linkedTab);
 
 export function useLayout<T>(selector: (state: LayoutState) => T): T {
   return store(selector);

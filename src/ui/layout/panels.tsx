@@ -56,7 +56,9 @@ export const PANELS: Partial<Record<TabName, Panel>> = {
   text: { Body: lazy(async () => (await import('../text-view/text-panel.tsx')).TextPanel) },
   legend: { Body: LegendPanel, bare: true },
   rules: { Body: RulesPanel },
-  ...Object.fromEntries(features().list.map(({ id }) => [id, { Body: lazy(async () => (await features().fetchScreen(id)).Panel) }])),
+  ...Object.fromEntries(
+    features().list.map(({ id }) => [id, { Body: lazy(async () => (await features().fetchScreen(id)).Panel ?? (() => null)) }]),
+  ),
 };
 
 export const PANEL_NAMES = Object.keys(PANELS) as readonly TabName[];

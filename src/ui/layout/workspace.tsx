@@ -1,13 +1,14 @@
 /** The frame of the page and of embeds: the stage with its caption and panels, between a header and a footer. */
-import { type CSSProperties, type ReactNode, useEffect } from 'react';
+
+import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { currentRoute, LAB, navigate, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
 import { currentView } from '../current-view.ts';
-import type { Feature } from '../feature.ts';
-import { features } from '../installed-features.ts';
+import { type FeatureId, features } from '../installed-features.ts';
 import { MayWait } from '../loading/not-loaded.tsx';
 import { useSession, useSetup } from '../session-context.tsx';
-import { useLesson, useLessonInAddress } from '../state/open-lesson.ts';
+import { useLesson } from '../state/open-lesson.ts';
 import { chooseTab, isSelectedIn, lastTab, openTab } from '../tabs.ts';
 import { Columns, Middle, Sheet } from './columns.tsx';
 import { useKeyboard } from './keyboard.ts';
@@ -30,14 +31,14 @@ interface WorkspaceProps {
 export function Workspace({ header, footer, mode, embed, aside, children }: WorkspaceProps) {
   const session = useSession();
   useKeyboard(session);
-  useLessonInAddress(session);
   useDetailsOnSelect(session);
-  usePanelOfRun(mode === 'panels');
+  useFeatureOfRun(mode === 'panels');
   const root = useMarks(session);
   const { open: lesson } = useLesson();
   useEffect(() => {
     if (lesson !== null) setLayout('learn');
   }, [lesson]);
+  useSimpleLayoutBeside(aside !== undefined);
   const name = useLayout((state) => state.name);
   const shape = useLayout((state) => state.shape);
   useEffect(() => session.setPlay({ byMeaning: name === 'learn' }), [session, name]);
@@ -75,13 +76,35 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
   );
 }
 
-/** Opens the panel of a feature when a run that belongs to it is opened. */
-function usePanelOfRun(hasPanels: boolean): void {
+/** A screen beside the stage needs the Simple layout. Choosing another layout returns to the laboratory. */
+function useSimpleLayoutBeside(hasAside: boolean): void {
+  const isSimple = useLayout(({ name }) => name === 'learn');
+  const wasShown = useRef(false);
+  useLayoutEffect(() => {
+    if (hasAside && !isSimple) {
+      if (wasShown.current) navigate(LAB);
+      else setLayout('learn');
+    }
+    wasShown.current = hasAside && isSimple;
+  }, [hasAside, isSimple]);
+}
+
+/** Opens a feature when a run that belongs to it arrives in the laboratory, unless the user went there on purpose. */
+function useFeatureOfRun(hasPanels: boolean): void {
+  const session = useSession();
   const setup = useSetup();
+  const route = useRoute();
   useEffect(() => {
-    const feature = features().list.find(({ opensFor }: Feature) => opensFor !== undefined && setup[opensFor] !== undefined);
-    if (hasPanels && feature !== undefined) openTab(feature.id);
-  }, [setup, hasPanels]);
+    if (!hasPanels || route.screen !== LAB.screen || route.isChosen) return;
+    // The route changes before the run does.
+    void session.settled().then(() => {
+      const feature = features().all.find(({ opensFor }) => opensFor !== undefined && setup[opensFor] !== undefined);
+      if (feature === undefined || currentRoute() !== route || session.setup() !== setup) return;
+      const [screen] = feature.screens ?? [];
+      if (screen === undefined) openTab(feature.id as FeatureId);
+      else navigate({ screen: screen.name }, { replace: true });
+    });
+  }, [session, setup, route, hasPanels]);
 }
 
 /** Shows the details of a selection. The Simple layout opens its panel for as long as something is selected. */

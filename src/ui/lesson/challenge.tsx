@@ -1,5 +1,7 @@
 /** A challenge: the goal and its progress, how many commands were needed, and the link to one's own solution. All controls stay. */
+
 import { useEffect, useState } from 'react';
+import { navigate } from '#page/route.ts';
 import { allowsCommand, attemptOf, type SolutionVerdict, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
@@ -41,7 +43,7 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
         <span className={styles.space}>{words.used(used, best)}</span>
         {(of.source === undefined || isSolved) && <EditCopy of={of} inHead />}
         {of.source === undefined && (
-          <Button kind="icon" label={words.challenges} onClick={() => openDialog('course', 'challenges')}>
+          <Button kind="icon" label={words.challenges} onClick={() => navigate({ screen: 'learn', parameters: { part: 'challenges' } })}>
             <Icon name="course" />
           </Button>
         )}

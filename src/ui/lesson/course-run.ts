@@ -9,6 +9,7 @@ import {
   playCourse,
   playLesson,
   playPractice,
+  type Scenario,
 } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
@@ -17,7 +18,7 @@ import type { Catalogue } from '#view/text';
 import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
 import { useSession, useText } from '../session-context.tsx';
-import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
+import type { OpenLesson } from '../state/open-lesson.ts';
 
 /** The run of the open lesson. Its `of` is the object that was opened. */
 export interface OpenRun extends CourseRun {
@@ -28,7 +29,7 @@ export interface OpenRun extends CourseRun {
 export function useCourseRun(open: OpenLesson | null): { readonly run?: OpenRun; readonly failure?: string } {
   const text = useText();
   const { language } = text;
-  const [result, setResult] = useState<{ readonly open: OpenLesson; readonly played: PlayedLesson | Error }>();
+  const [result, setResult] = useState<{ readonly open: OpenLesson; readonly played: PlayedLesson | Error | 'unknown' }>();
   useEffect(() => {
     setResult(undefined);
     if (open === null) return undefined;
@@ -36,14 +37,16 @@ export function useCourseRun(open: OpenLesson | null): { readonly run?: OpenRun;
     void play(open, language, stop.signal)
       .catch((error: unknown) => (error instanceof Error ? error : new Error(String(error))))
       .then((played) => {
-        if (stop.signal.aborted) return;
-        if (played === undefined) leaveLesson();
-        else setResult({ open, played });
+        if (!stop.signal.aborted) setResult({ open, played: played ?? 'unknown' });
       });
     return () => stop.abort();
   }, [open, language]);
   const played = result?.open === open ? result.played : undefined;
-  const run = useMemo(() => (open && played && 'ok' in played && played.ok ? { ...played.run, of: open } : undefined), [open, played]);
+  const run = useMemo(
+    () => (open && typeof played === 'object' && 'ok' in played && played.ok ? { ...played.run, of: open } : undefined),
+    [open, played],
+  );
+  if (played === 'unknown') return { failure: text.course.unknown(`${open?.kind}/${open?.id}`.slice(0, 60)) };
   if (played instanceof Error) return { failure: text.exports.file.failed(played.message) };
   return played?.ok === false ? { failure: failureText(text, played) } : { ...(run && { run }) };
 }
@@ -64,6 +67,11 @@ function failureText(text: Catalogue, { problems: [problem], trouble }: PlayedLe
   const { line } = text.exports.file;
   if (problem !== undefined) return line(problem.line, fileProblemText(text, problem));
   return trouble === undefined ? '' : line(trouble.line, fileTroubleText(text, trouble));
+}
+
+/** Opens a run of the open lesson. It gets no history entry of its own, so Back leaves the lesson. */
+export function openLessonRun(session: Session, scenario: Scenario, frame: FrameNumber): Promise<void> {
+  return session.openScenario(scenario, frame, { addsBrowserEntry: false });
 }
 
 /** Seconds in which the run comes from one step to the next. */

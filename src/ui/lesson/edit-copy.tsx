@@ -1,11 +1,11 @@
 /** Opens a copy of the lesson as a draft in Create. */
 
 import { isEmbedded } from '#page/address.ts';
+import { navigate } from '#page/route.ts';
 import { COURSE, editableCopy } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useText } from '../session-context.tsx';
-import { editAsDraft } from '../state/creating.ts';
 import type { OpenLesson } from '../state/open-lesson.ts';
 import styles from './lesson.module.css';
 
@@ -19,7 +19,9 @@ export function EditCopy({ of, inHead = false }: { readonly of: OpenLesson; read
       kind={inHead ? 'plain' : 'quiet'}
       label={words.editCopy}
       data-low=""
-      onClick={() => editAsDraft(of.source ?? editableCopy(COURSE.find(({ id }) => id === of.id)?.text ?? '', language))}
+      onClick={() =>
+        navigate({ screen: 'create', data: of.source ?? editableCopy(COURSE.find(({ id }) => id === of.id)?.text ?? '', language) })
+      }
     >
       <Icon name="pencil" size={16} />
       <span className={inHead ? styles.wideOnly : undefined}>{words.editCopy}</span>

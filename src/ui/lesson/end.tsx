@@ -1,5 +1,8 @@
 /** After the last step: what one can do now, and what comes next. */
+
 import { useState } from 'react';
+import { currentUrl } from '#page/address.ts';
+import { navigate } from '#page/route.ts';
 import type { CourseId } from '#scenario';
 import { reportRefusal } from '#session';
 import { Button } from '../controls/button.tsx';
@@ -7,7 +10,6 @@ import { useSession, useText } from '../session-context.tsx';
 import { copyText } from '../share/copy.ts';
 import { scenarioWords } from '../state/library.ts';
 import { leaveLesson, openLesson } from '../state/open-lesson.ts';
-import { openDialog } from '../state/page-dialogs.ts';
 import { Announcer } from '../text/announcer.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
@@ -61,20 +63,11 @@ function WaysOn({ run }: { readonly run: OpenRun }) {
           {nextTitleOf(text, run)}
         </Button>
       )}
-      {also !== undefined && (
-        <Button
-          onClick={() => {
-            leaveLesson();
-            void session.openPreset(also);
-          }}
-        >
-          {scenarioWords(text, also).title}
-        </Button>
-      )}
+      {also !== undefined && <Button onClick={() => void session.openPreset(also)}>{scenarioWords(text, also).title}</Button>}
       {isBuiltIn && (
         <Button
           kind={next === undefined ? 'strong' : 'quiet'}
-          onClick={() => openDialog('course', of.kind === 'lessons' ? 'challenges' : of.kind)}
+          onClick={() => navigate({ screen: 'learn', parameters: { part: of.kind === 'lessons' ? 'challenges' : of.kind } })}
         >
           {words.challenges}
         </Button>
@@ -91,7 +84,7 @@ function WaysOn({ run }: { readonly run: OpenRun }) {
 function CopyLink({ of }: { readonly of: CourseId }) {
   const { course: words } = useText();
   const [isCopied, setCopied] = useState(false);
-  const link = new URL(lessonLink(of), location.href).href;
+  const link = new URL(lessonLink(of), currentUrl()).href;
   const copy = async () => {
     if (await copyText(link)) setCopied(true);
     else reportRefusal('no-clipboard');

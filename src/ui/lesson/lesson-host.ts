@@ -11,13 +11,15 @@ export interface FirstAnswer {
 }
 
 export interface LessonHost {
+  /** Names the lesson within the host's screen. After a reload or Back, that screen opens with it as the parameter `item`. */
+  readonly item: string;
   /** Called once for each question, each time the lesson is opened. With it, the learner cannot skip a question. */
   readonly onAnswer?: (answer: FirstAnswer) => void;
   /** Called whenever a challenge becomes solved. Pass both arguments on to `judgeSolution`. */
   readonly onSolved?: (solution: Scenario, frame: FrameNumber) => void;
   /** Called when the learner reaches the end of a lesson or solves a challenge. */
   readonly onEnd?: () => void;
-  /** Called when the lesson closes and no other opens. With it, the page does not offer "Back to the lesson". */
+  /** Called when the learner leaves the lesson for the host's screen. */
   readonly onLeave?: () => void;
   /** Replaces the buttons at the end of a lesson, and is offered when a challenge is solved. The lesson stays open unless it closes it. */
   readonly closing?: { readonly label: string; readonly onClick: () => void };

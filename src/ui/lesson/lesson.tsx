@@ -1,4 +1,5 @@
 /** The area under the stage while a lesson or a challenge is open. */
+import { courseFile } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { useText } from '../session-context.tsx';
 import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
@@ -25,7 +26,7 @@ function Failure({ open, cause }: { readonly open: OpenLesson; readonly cause: s
       </p>
       <Next>
         <Button onClick={leaveLesson}>{words.leave}</Button>
-        <EditCopy of={open} />
+        {(open.source !== undefined || courseFile(open.id) !== undefined) && <EditCopy of={open} />}
       </Next>
     </section>
   );

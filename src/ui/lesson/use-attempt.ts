@@ -4,7 +4,7 @@ import { attemptOf, type GoalProgress, GoalWatch, type Scenario, type SolutionVe
 import type { Session } from '#session';
 import { useSession, useSessionState } from '../session-context.tsx';
 import type { OpenLesson } from '../state/open-lesson.ts';
-import type { OpenRun } from './course-run.ts';
+import { type OpenRun, openLessonRun } from './course-run.ts';
 import { reach } from './progress.ts';
 
 interface Attempt {
@@ -22,7 +22,13 @@ export function useAttempt(run: OpenRun): Attempt {
   const session = useSession();
   const { of, file, frames, start = 0 } = run;
   const [isOpen, setOpen] = useState(false);
-  useEffect(() => void session.settled().then(() => begin(session, run).then(() => setOpen(true))), [session, run]);
+  useEffect(() => {
+    let isWanted = true;
+    void session.settled().then(() => (isWanted ? begin(session, run).then(() => setOpen(true)) : undefined));
+    return () => {
+      isWanted = false;
+    };
+  }, [session, run]);
   const scenario = useSessionState(() => session.scenario());
   const acts = useMemo(() => (isOpen ? attemptOf(run, scenario) : []), [isOpen, run, scenario]);
   const watch = useMemo(() => file.course.reached && new GoalWatch(file.course.reached, start), [file, start]);
@@ -42,14 +48,14 @@ export function useAttempt(run: OpenRun): Attempt {
     used: outcome.type === 'solved' ? outcome.commands : (acts?.length ?? 0),
     progress: watch?.progress,
     outcome,
-    restart: () => void session.openScenario(setupOf(run), start),
+    restart: () => void openLessonRun(session, setupOf(run), start),
   };
 }
 
 async function begin(session: Session, run: OpenRun): Promise<void> {
   const { of, start = 0 } = run;
   const hasCommands = (attemptOf(run, session.scenario())?.length ?? 0) > 0;
-  if (!hasCommands || !(of.resumes || firstRuns.has(of))) await session.openScenario(setupOf(run), start);
+  if (!hasCommands || !(of.resumes || firstRuns.has(of))) await openLessonRun(session, setupOf(run), start);
   else if (session.store.getState().cursor < start) await session.runTo(start);
   if (!firstRuns.has(of)) firstRuns.set(of, session.scenario());
 }

@@ -5,7 +5,7 @@ import { lastCommonFrame } from '#session';
 import type { FrameNumber } from '#sim';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { leaveLesson } from '../state/open-lesson.ts';
-import { type OpenRun, playTo, useLessonPace } from './course-run.ts';
+import { type OpenRun, openLessonRun, playTo, useLessonPace } from './course-run.ts';
 import { answerKept, keepAnswer, reach, stepReached } from './progress.ts';
 
 interface Taking {
@@ -34,10 +34,11 @@ export function useTaking(run: OpenRun): Taking {
 
   useLessonPace();
   useEffect(() => {
-    void session
-      .settled()
-      .then(() => session.openScenario(scenario, first.current))
-      .then(() => setOpen(true));
+    let isWanted = true;
+    void session.settled().then(() => (isWanted ? openLessonRun(session, scenario, first.current).then(() => setOpen(true)) : undefined));
+    return () => {
+      isWanted = false;
+    };
   }, [session, scenario]);
 
   // Without motion nothing plays, and the way may take a while all the same.

@@ -1,17 +1,16 @@
 /**
  * Decides what opens a file that was dropped on the page or picked in Share. The routes are tried in order.
  *
- * To add a kind of file, add a route here, and load its code with `import()` inside the route. A feature with a panel of its own
+ * To add a kind of file, add a route here, and load its code with `import()` inside the route. A feature
  * sets `opensFiles` in its `about.ts` and exports `takeFiles` instead.
  */
 import type { Input, InputFile, Source } from '#input';
 import { FRAGMENT_LIMIT, TRACE_FORMAT } from '#scenario';
 import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
-import type { Feature } from '../feature.ts';
+import type { ScreenFeature } from '../feature.ts';
 import { openScenarioText, openTrace, SCENARIO_BYTES } from '../files/open-run.ts';
 import type { Work } from '../files/work.ts';
-import { looksLikeHomework, openHomework } from '../homework-entry.tsx';
 import { features } from '../installed-features.ts';
 import { linkInText } from './link-file.ts';
 
@@ -69,24 +68,25 @@ const link = single(
   },
 );
 
-const feature: FileRoute = async (opening) => {
-  for (const { id, opensFiles } of features().list as readonly Feature[]) {
-    if (opensFiles === undefined || !(await (await features().fetchScreen(id)).takeFiles?.(opening.sources, opening))) continue;
-    opening.say('');
-    return true;
-  }
-  return false;
-};
+/** Offers the files to each feature that `wants` them, until one takes them. */
+function offerTo(wants: (feature: ScreenFeature, files: readonly InputFile[]) => boolean): FileRoute {
+  return async (opening) => {
+    for (const { id } of features().all.filter((feature) => wants(feature, opening.files))) {
+      if (!(await (await features().fetchScreen(id)).takeFiles?.(opening.sources, opening))) continue;
+      opening.say('');
+      return true;
+    }
+    return false;
+  };
+}
 
-const homework: FileRoute = async ({ files, sources, say }) => {
-  if (!files.some((file) => file.kind !== 'scenario' && looksLikeHomework(file.preview()))) return false;
-  say('');
-  openHomework({ type: 'files', sources });
-  return true;
-};
+const claimed = offerTo(
+  ({ claimsText }, files) => claimsText !== undefined && files.some((file) => file.kind !== 'scenario' && claimsText.test(file.preview())),
+);
+const feature = offerTo(({ opensFiles }) => opensFiles !== undefined);
 
 export const FILE_ROUTES: readonly FileRoute[] = [
-  homework,
+  claimed,
   alone(scenario),
   alone(trace),
   feature,

@@ -1,4 +1,5 @@
 /** The address of the moment shown, and the file that holds it. */
+import { currentUrl } from '#page/address.ts';
 import { FRAGMENT_LIMIT } from '#scenario';
 import type { Session } from '#session';
 import type { Language } from '#view/text';
@@ -28,7 +29,7 @@ export async function momentAddress(session: Session, view: View = {}, notes = f
 
 /** The full address of a fragment, or of a page beside this one. */
 export function addressOf(relative: string, view: View): string {
-  const url = new URL(relative, new URL('.', location.href));
+  const url = new URL(relative, new URL('.', currentUrl()));
   url.search = new URLSearchParams({ ...view }).toString();
   return url.href;
 }

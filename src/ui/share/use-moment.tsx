@@ -5,8 +5,8 @@ import { type Language, languageFor } from '#view/text';
 import { useLanguageChoice } from '../language/language.ts';
 import { useLayout } from '../layout/layout.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
-import { useCreating } from '../state/creating.ts';
 import { useLesson } from '../state/open-lesson.ts';
+import { playableDraft } from '../state/playable-draft.ts';
 import { lastTab, tabTitle } from '../tabs.ts';
 import { copyText } from './copy.ts';
 import { lessonAddress } from './lesson-address.ts';
@@ -38,7 +38,7 @@ export function useMoment(): Moment {
   const tab = lastTab();
   const [chosen, setChosen] = useState(NOTHING);
   const { open } = useLesson();
-  const { playable } = useCreating();
+  const [playable] = useState(playableDraft.current);
   const offered = open ?? playable;
   const lesson = chosen.lesson ? offered : null;
   // In a preview or a homework, the commands are not meant for the readers of the link.

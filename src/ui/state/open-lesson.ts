@@ -1,7 +1,12 @@
-/** Which lesson, challenge or misconception is open: all that the first page knows of the course. A reload of the tab comes back to it. */
-import { useEffect } from 'react';
+/**
+ * The lesson, challenge or misconception that the route opens, and what it tells the rest of the page.
+ *
+ * The route's parameter `lesson` names a built-in one. A user's own is part of the run's link, which the session reads. A lesson that
+ * another screen has opened, such as an item of an assignment, has that screen's parameters and its name in `host`.
+ */
 import { create } from 'zustand';
-import type { CourseId } from '#scenario';
+import { currentRoute, LAB, navigate, onRouteChange, type Route, type RouteParameters } from '#page/route.ts';
+import type { CourseId, LinkedLesson } from '#scenario';
 import type { Session } from '#session';
 import type { Command } from '#sim';
 import type { LessonHost } from '../lesson/lesson-host.ts';
@@ -17,19 +22,18 @@ export interface OpenLesson extends CourseId {
 }
 
 interface State {
+  /** Follows from the route; only `followLessonRoute` sets it. */
   readonly open: OpenLesson | null;
-  /** The one that was left last, to go on with. */
+  /** The lesson that was left last, which the laboratory offers to continue. */
   readonly left: OpenLesson | null;
-  /** A question is open: until it is answered the picture shows what is, and does not say what follows from it. */
+  /** A question is open. Until it is answered, the picture does not show what follows from the current state. */
   readonly isAsking: boolean;
   readonly challengeRule: ChallengeRule | null;
 }
 
-const KEY = 'flotilla/lesson';
-/** A link to one: `?lesson=lessons/02-election`. */
-const PARAMETER = 'lesson';
+const SCREEN = 'lesson';
 
-const store = create<State>(() => ({ open: remembered(), left: null, isAsking: false, challengeRule: null }));
+const store = create<State>(() => ({ open: null, left: null, isAsking: false, challengeRule: null }));
 
 export function useLesson(): State {
   return store();
@@ -52,68 +56,76 @@ export function setChallengeRule(challengeRule: ChallengeRule | null): void {
   store.setState({ challengeRule });
 }
 
-export function leaveLesson(): void {
-  openLesson(null);
+/** Opens a lesson in place of the open screen. In Present, the presentation continues with it. */
+export function openLesson(lesson: OpenLesson, { replace = false }: { readonly replace?: boolean } = {}): void {
+  const { screen, parameters } = currentRoute();
+  const named: RouteParameters = lesson.source === undefined ? { lesson: `${lesson.kind}/${lesson.id}` } : {};
+  const own = lesson.host === undefined ? named : { ...parameters, host: screen, item: lesson.host.item };
+  if (parameters.from === SCREEN) navigate({ screen, parameters: { from: SCREEN, ...own }, data: lesson });
+  else navigate({ screen: SCREEN, parameters: own, data: lesson }, { replace });
 }
 
-/** Leaves the open lesson without offering the way back to it. */
-export function dismissLesson(): void {
-  leaveLesson();
+/** Returns to the screen that opened the lesson, or else to the laboratory with the lesson's run. Has no effect if no lesson is open. */
+export function leaveLesson(): void {
+  const route = currentRoute();
+  if (!showsLesson(route)) return;
+  const { host, item: _item, from: _from, ...parameters } = route.parameters;
+  store.getState().open?.host?.onLeave?.();
+  navigate(host === undefined ? LAB : { screen: host, parameters });
+}
+
+/** Stops offering the way back to the lesson that was left. */
+export function forgetLeftLesson(): void {
   store.setState({ left: null });
 }
 
-export function openLesson(open: OpenLesson | null): void {
-  const { open: before, left } = store.getState();
-  store.setState({ open, left: open !== null || before?.host?.onLeave !== undefined ? null : (before ?? left) });
-  if (open === null) before?.host?.onLeave?.();
-  try {
-    if (open === null || open.source !== undefined) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, `${open.kind}/${open.id}`);
-    // A reload comes back to what is open, not to what the link once asked for.
-    const address = new URL(location.href);
-    if (!address.searchParams.has(PARAMETER)) return;
-    address.searchParams.delete(PARAMETER);
-    history.replaceState(history.state, '', address);
-  } catch {
-    // A browser that keeps nothing holds it for as long as the page is open.
-  }
+/** Present names the screen that it shows in `from`. */
+function showsLesson({ screen, parameters }: Route): boolean {
+  return (parameters.from ?? screen) === SCREEN;
 }
 
-/** Keeps a user's lesson and the address in step: a link opens the lesson that it carries, and an open lesson goes into the address. */
-export function useLessonInAddress(session: Session): void {
-  useEffect(() => {
-    // A lesson that is open already takes precedence over the address.
-    const isOpen = store.getState().open?.source !== undefined;
-    let linked = isOpen ? session.store.getState().lesson : null;
-    const followAddress = () => {
-      const { lesson } = session.store.getState();
-      if (lesson === linked) return;
-      linked = lesson;
-      if (lesson === null) leaveLesson();
-      else openLesson({ id: 'own', kind: lesson.isChallenge ? 'challenges' : 'lessons', source: lesson.source, resumes: true });
-    };
-    const followLesson = ({ open }: State) => {
-      const source = open?.host === undefined ? open?.source : undefined;
-      if (source === session.store.getState().lesson?.source) return;
-      const lesson = source === undefined ? null : { source, isChallenge: open?.kind === 'challenges' };
-      linked = lesson;
-      session.setLesson(lesson);
-    };
-    if (isOpen) followLesson(store.getState());
-    else followAddress();
-    const stops = [session.store.subscribe(followAddress), store.subscribe((now, before) => now.open !== before.open && followLesson(now))];
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, [session]);
+/** Derives the open lesson from the route and the session, and puts a user's own lesson into the run's link. */
+export function followLessonRoute(session: Session): void {
+  const show = (open: OpenLesson | null): void => {
+    const { open: before, left } = store.getState();
+    if (open !== before) store.setState({ open, left: open !== null || before?.host !== undefined ? null : (before ?? left) });
+  };
+  const link = (open: OpenLesson | null): void => {
+    const source = open?.host === undefined ? open?.source : undefined;
+    if (source === session.store.getState().lesson?.source) return;
+    session.setLesson(source === undefined ? null : { source, isChallenge: open?.kind === 'challenges' });
+  };
+  const followRoute = (route: Route): void => {
+    if (route !== currentRoute()) return;
+    const { host, from: _from, ...parameters } = route.parameters;
+    const given = route.data as OpenLesson | undefined;
+    // After a reload or Back, only the host can open its lesson again.
+    if (showsLesson(route) && host !== undefined && given === undefined) return navigate({ screen: host, parameters }, { replace: true });
+    if (showsLesson(route) && given === undefined && parameters.lesson === undefined) {
+      // The session is still reading the link that holds the lesson.
+      show(null);
+      return void session.settled().then(() => route === currentRoute() && followLink());
+    }
+    const open = showsLesson(route) ? (given ?? builtInLesson(parameters.lesson ?? '')) : null;
+    show(open);
+    link(open);
+  };
+  const followLink = (): void => {
+    const linked = session.store.getState().lesson;
+    // If the link cannot be read, no lesson opens, and the session's notice says why.
+    show(linked && ownLesson(linked));
+  };
+  onRouteChange(followRoute);
+  followRoute(currentRoute());
+  // An address without a run restores the tab's last one, which may bring a lesson that is no longer open.
+  void session.settled().then(() => showsLesson(currentRoute()) || link(null));
 }
 
-function remembered(): OpenLesson | null {
-  try {
-    const text = new URLSearchParams(location.search).get(PARAMETER) ?? sessionStorage.getItem(KEY) ?? '';
-    const [, kind, id = ''] = /^(\w+)\/([\w-]+)$/.exec(text) ?? [];
-    return kind === undefined ? null : { kind: kind as CourseId['kind'], id, resumes: true };
-  } catch {
-    return null;
-  }
+function builtInLesson(name: string): OpenLesson {
+  const [kind = '', id = ''] = name.split('/');
+  return { kind: kind as CourseId['kind'], id, resumes: true };
+}
+
+function ownLesson({ source, isChallenge }: LinkedLesson): OpenLesson {
+  return { id: 'own', kind: isChallenge ? 'challenges' : 'lessons', source, resumes: true };
 }

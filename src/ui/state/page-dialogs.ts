@@ -1,7 +1,9 @@
 /** Which of the dialogs that belong to the page itself is open: one at a time. */
-import { create } from 'zustand';
 
-export type PageDialog = 'help' | 'palette' | 'goto' | 'compare' | 'scenarios' | 'course' | 'cluster' | 'panels' | 'share' | 'export';
+import { create } from 'zustand';
+import { LAB, onRouteChange } from '#page/route.ts';
+
+export type PageDialog = 'help' | 'palette' | 'goto' | 'compare' | 'scenarios' | 'cluster' | 'panels' | 'share' | 'export';
 
 interface Open {
   readonly open: PageDialog | null;
@@ -10,6 +12,11 @@ interface Open {
 }
 
 const store = create<Open>(() => ({ open: null, part: undefined }));
+
+// A dialog belongs to the screen on which it was opened. One that has opened the laboratory, with a file for example, may have more to report.
+onRouteChange((route, previous) => {
+  if (route.screen !== previous.screen && !(route.isChosen && route.screen === LAB.screen)) store.setState({ open: null, part: undefined });
+});
 
 export function usePageDialog(): Open {
   return store();

@@ -1,29 +1,40 @@
-/** Whether this page presents. Full screen is separate: the browser may end it at any time, and the presentation continues. */
+/** Starts and ends Present. Full screen is separate: the browser may end it at any time, and the presentation continues. */
+
 import { create } from 'zustand';
+import { currentRoute, LAB, navigate, onRouteChange, useRoute } from '#page/route.ts';
 import { attempt, attemptNow } from '#session';
 
-const store = create(() => ({ on: false, isFullScreenRefused: false }));
+const SCREEN = 'present';
+
+const store = create(() => ({ isFullScreenRefused: false }));
 
 /** Milliseconds that the browser may take to answer. */
 const TIMEOUT = 3_000;
 
 export function usePresenting(): boolean {
-  return store((state) => state.on);
+  return useRoute().screen === SCREEN;
 }
 
 export function useFullScreenRefused(): boolean {
   return store((state) => state.isFullScreenRefused);
 }
 
+/** Presents the run of the open screen. The parameter `from` names that screen, and ending the presentation returns to it. */
 export function present(): void {
-  store.setState({ on: true });
+  const { screen, parameters, data } = currentRoute();
+  if (screen !== SCREEN) navigate({ screen: SCREEN, parameters: screen === LAB.screen ? {} : { ...parameters, from: screen }, data });
   enterFullScreen();
 }
 
 export function stopPresenting(): void {
-  store.setState({ on: false });
-  leaveFullScreen();
+  const {
+    parameters: { from = LAB.screen, ...parameters },
+    data,
+  } = currentRoute();
+  navigate({ screen: from, parameters, data });
 }
+
+onRouteChange((route, previous) => previous.screen === SCREEN && route.screen !== SCREEN && leaveFullScreen());
 
 export function toggleFullScreen(): void {
   if (document.fullscreenElement) leaveFullScreen();

@@ -1,9 +1,9 @@
 /** Where the run has nothing left to show: the lessons; for who has left a lesson: the way back. */
+import { navigate } from '#page/route.ts';
 import { suggestion } from '#view/story';
 import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { openLesson, useLesson } from '../state/open-lesson.ts';
-import { openDialog } from '../state/page-dialogs.ts';
 import { commandsOf } from './acts.ts';
 
 export function WaysOn() {
@@ -15,7 +15,7 @@ export function WaysOn() {
   if (left !== null) return <Button onClick={() => openLesson(left)}>{text.screen.top.backToLesson}</Button>;
   if (!calm || suggestion(text, frame, commandsOf(session), session.setup()).act !== undefined) return null;
   return (
-    <Button kind="strong" data-needs-page="" onClick={() => openDialog('course')}>
+    <Button kind="strong" data-needs-page="" onClick={() => navigate({ screen: 'learn' })}>
       {text.course.all}
     </Button>
   );

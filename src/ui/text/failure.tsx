@@ -1,6 +1,7 @@
 /** When drawing goes wrong: a sentence and a way on, instead of an empty page. The one place where the screen catches errors. */
 
 import { Component, type ReactNode } from 'react';
+import { browserHistory, reloadPage } from '#page/address.ts';
 import { Button } from '../controls/button.tsx';
 import { currentCatalogue } from '../language/language.ts';
 import styles from './failure.module.css';
@@ -20,15 +21,15 @@ export class FailureBoundary extends Component<{ readonly children: ReactNode },
     if (!this.state.failed) return this.props.children;
     const words = currentCatalogue().screen.failed;
     const fresh = () => {
-      location.hash = '#calm-election';
-      location.reload();
+      browserHistory().push({ fragment: '#calm-election', state: null });
+      reloadPage();
     };
     return (
       <main className={styles.failure}>
         <h1>{words.title}</h1>
         <p>{words.text}</p>
         <div className={styles.ways}>
-          <Button kind="strong" onClick={() => location.reload()}>
+          <Button kind="strong" onClick={reloadPage}>
             {words.reload}
           </Button>
           <Button onClick={fresh}>{words.fresh}</Button>

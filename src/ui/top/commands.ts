@@ -1,9 +1,11 @@
 /** Everything that the palette can do: acts with keys, panels, dialogs, looks, each node, each scenario. */
+
 import { useMemo } from 'react';
+import { navigate } from '#page/route.ts';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import { type Command as Act, leaderOf } from '#sim';
-import type { Catalogue } from '#view/text';
+import type { Catalogue, Language } from '#view/text';
 import { MESSAGE_NAMINGS } from '#view/text';
 import { setTheme, THEMES } from '../controls/theme.ts';
 import { openExampleLogs } from '../given/open-logs.ts';
@@ -15,8 +17,8 @@ import { LANGUAGE_CHOICES, setLanguage } from '../language/language.ts';
 import { setMessageNaming } from '../language/message-naming.ts';
 import { LAYOUTS, setLayout } from '../layout/layout.ts';
 import { nodeActs } from '../network/node-menu.ts';
+import { SCREENS } from '../screens/screen-list.ts';
 import { useSession, useText } from '../session-context.tsx';
-import { openCreate } from '../state/creating.ts';
 import { listedScenarios } from '../state/library.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 import { openTab, panelWords, TAB_NAMES } from '../tabs.ts';
@@ -61,7 +63,11 @@ function ofThePage(text: Catalogue, session: Session): readonly Command[] {
   /** In the reader's language; on the page each is called by its own name. */
   const called = new Intl.DisplayNames(text.language, { type: 'language' });
   return [
-    free(text.course.create, openCreate),
+    ...SCREENS.flatMap(({ name, title, listedAs }) =>
+      listedAs === undefined
+        ? []
+        : free(title[text.language as Language], () => navigate({ screen: name }), listedAs[text.language as Language]),
+    ),
     free(top.command.panels, () => openDialog('panels')),
     free(newCluster.open, () => openDialog('cluster'), newCluster.openMeans),
     free(editorWords(text.language).name, () => void openExampleLogs(session, editorWords(text.language))),

@@ -1,19 +1,20 @@
 /** All scenarios in chapters, to be looked through or searched; and the way to a cluster of one's own. */
+
 import { type KeyboardEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { navigate } from '#page/route.ts';
 import { CHAPTERS } from '#scenario';
 import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
-import type { Feature } from '../feature.ts';
 import { openExampleLogs } from '../given/open-logs.ts';
 import { editorWords } from '../given/words.ts';
-import { type FeatureId, features } from '../installed-features.ts';
+import { features } from '../installed-features.ts';
+import { openFeature, screenNamed } from '../screens/screen-list.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { type Listed, listedScenarios, scenarioWords } from '../state/library.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 import { present } from '../state/presenting.ts';
-import { openTab } from '../tabs.ts';
 import { EntryPoints } from './entry-points.tsx';
 import styles from './gallery.module.css';
 import { ScenarioPicture } from './scenario-picture.tsx';
@@ -75,24 +76,24 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
       }
     >
       <nav className={styles.entries} aria-label={text.views.entries.label}>
-        <Button onClick={() => openDialog('course')}>
+        <Button onClick={() => navigate({ screen: 'learn' })}>
           <Icon name="course" size={16} />
-          {text.screen.top.course}
+          {screenNamed('learn').title[text.language as Language]}
         </Button>
         <EntryPoints kind="quiet" onOpen={onClose} />
-        {features().list.map(
-          ({ id, icon, entry, opensFiles }: Feature<FeatureId>) =>
-            opensFiles &&
-            entry?.preset !== undefined && (
+        {features().all.map(
+          (feature) =>
+            feature.opensFiles &&
+            feature.entry?.preset !== undefined && (
               <Button
-                key={id}
+                key={feature.id}
                 onClick={() => {
                   onClose();
-                  openTab(id);
+                  openFeature(feature);
                 }}
               >
-                <Icon path={icon} size={16} />
-                {opensFiles[text.language as Language]}
+                <Icon path={feature.icon ?? ''} size={16} />
+                {feature.opensFiles[text.language as Language]}
               </Button>
             ),
         )}

@@ -1,10 +1,13 @@
-/** The bar at the top: which scenario, which seed, is it safe, and the page's own tools. */
-
+/** The header of every screen: where the user is, the way back, the other screens, and the page's own tools. */
+import type { ReactNode } from 'react';
+import { LAB, navigate, useRoute } from '#page/route.ts';
+import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import type { FeatureScreen } from '../feature.ts';
 import { useLayout } from '../layout/layout.ts';
+import { LAB_SCREEN, LESSON_SCREEN, screenNamed } from '../screens/screen-list.ts';
 import { useFirstPageText } from '../session-context.tsx';
-import { openCreate } from '../state/creating.ts';
 import { openLesson, useLesson } from '../state/open-lesson.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 import { present } from '../state/presenting.ts';
@@ -15,43 +18,55 @@ import { Seed } from './seed.tsx';
 import styles from './top-bar.module.css';
 import { ViewMenu } from './view-menu.tsx';
 
-export function TopBar({ onHelp }: { readonly onHelp: () => void }) {
-  const { screen, views } = useFirstPageText();
+export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const { screen: words, views, language } = useFirstPageText();
   const narrow = useLayout((state) => state.shape === 'narrow');
-  const learn = useLayout((state) => state.name === 'learn');
+  const isSimple = useLayout((state) => state.name === 'learn');
+  // In the laboratory and in a lesson, the scenario's name is the title.
+  const hasTitle = screen !== LAB_SCREEN && screen !== LESSON_SCREEN;
+  const Name = hasTitle ? 'p' : 'h1';
+  const teach = screenNamed('teach').title[language as Language];
   return (
     <header className={styles.bar}>
-      <h1 className={styles.name}>
-        <Sail />
-        {screen.name}
-      </h1>
-      <ScenarioButton />
-      <CourseButton />
+      {!(narrow && hasTitle) && (
+        <Name className={styles.name}>
+          <Sail />
+          {words.name}
+        </Name>
+      )}
+      {hasTitle && <Title screen={screen} />}
+      {(!hasTitle || (screen.acceptsNewRun && !narrow)) && <ScenarioButton />}
+      {!screen.showsRun && <span className={styles.space} />}
+      {!(narrow && hasTitle) && <LearnButton />}
       {!narrow && (
-        <Button className={styles.course} label={screen.top.create} data-paper="no" onClick={openCreate}>
+        <Button className={styles.course} label={teach} data-paper="no" onClick={() => navigate({ screen: 'teach' })}>
           <Icon name="pencil" />
-          <span className={styles.createWord}>{screen.top.create}</span>
+          <span className={styles.createWord}>{teach}</span>
         </Button>
       )}
-      <nav className={styles.entries} aria-label={views.entries.label} data-paper="no" data-simple={learn}>
-        <EntryPoints kind="plain" />
-      </nav>
-      {!narrow && !learn && <Seed />}
-      <span className={styles.space} />
-      <SafetyMenu />
+      {screen.place === undefined && (
+        <nav className={styles.entries} aria-label={views.entries.label} data-paper="no" data-simple={isSimple || !screen.showsRun}>
+          <EntryPoints kind="plain" />
+        </nav>
+      )}
+      {screen.showsRun && !narrow && !isSimple && <Seed />}
+      {screen.showsRun && <span className={styles.space} />}
+      {screen.showsRun && <SafetyMenu />}
       <div className={styles.tools} data-paper="no">
-        {!narrow && (
+        {screen.showsRun && !narrow && (
           <Button kind="plain" onClick={present}>
             <Icon name="present" size={20} />
-            {screen.top.present}
+            {words.top.present}
           </Button>
         )}
-        <ViewMenu />
-        <Button label={screen.top.share} title={screen.top.shareTitle} aria-haspopup="dialog" onClick={() => openDialog('share')}>
-          <Icon name="share" />
-          <span className={styles.word}>{screen.top.share}</span>
-        </Button>
-        <Button kind="icon" className={styles.help} label={screen.top.help} onClick={onHelp}>
+        <ViewMenu hasRun={screen.showsRun} />
+        {screen.showsRun && (
+          <Button label={words.top.share} title={words.top.shareTitle} aria-haspopup="dialog" onClick={() => openDialog('share')}>
+            <Icon name="share" />
+            <span className={styles.word}>{words.top.share}</span>
+          </Button>
+        )}
+        <Button kind="icon" className={styles.help} label={words.top.help} onClick={() => openDialog('help')}>
           <Icon name="help" size={20} />
         </Button>
       </div>
@@ -59,20 +74,44 @@ export function TopBar({ onHelp }: { readonly onHelp: () => void }) {
   );
 }
 
-/** The way to the lessons, or back to the one that was left. */
-function CourseButton() {
-  const { screen } = useFirstPageText();
-  const { open, left } = useLesson();
-  const words = left === null || open !== null ? screen.top.course : screen.top.backToLesson;
+/** The screen's title, and the way to its parent. */
+function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const { screen: words, language } = useFirstPageText();
+  const parent = screenNamed(screen.parent ?? LAB.screen);
+  const parentTitle = parent.title[language as Language];
+  return (
+    <>
+      <Button
+        kind="plain"
+        className={styles.back}
+        label={words.top.backTo(parentTitle)}
+        data-paper="no"
+        onClick={() => navigate({ screen: parent.name })}
+      >
+        <Icon path="M12.500 4.500 7 10l5.500 5.500" />
+        <span className={styles.word}>{parentTitle}</span>
+      </Button>
+      <h1 className={styles.title}>{screen.title[language as Language]}</h1>
+    </>
+  );
+}
+
+/** Opens Learn. In the laboratory, it returns to a lesson that was left. */
+function LearnButton(): ReactNode {
+  const { screen: words, language } = useFirstPageText();
+  const { left } = useLesson();
+  const resumed = useRoute().screen === LAB.screen ? left : null;
+  const learn = screenNamed('learn').title[language as Language];
+  const label = resumed === null ? learn : words.top.backToLesson;
   return (
     <Button
       className={styles.course}
-      label={words}
-      onClick={() => (open === null && left !== null ? openLesson(left) : openDialog('course'))}
+      label={label}
+      onClick={() => (resumed === null ? navigate({ screen: 'learn' }) : openLesson(resumed))}
     >
       <Icon name="course" />
-      <span className={styles.word}>{words}</span>
-      <span className={styles.short}>{screen.top.course}</span>
+      <span className={styles.word}>{label}</span>
+      <span className={styles.short}>{learn}</span>
     </Button>
   );
 }

@@ -13,7 +13,7 @@ import { MessageNamesChoice } from './message-names-choice.tsx';
 import { Seed } from './seed.tsx';
 import styles from './view-menu.module.css';
 
-export function ViewMenu() {
+export function ViewMenu({ hasRun }: { readonly hasRun: boolean }) {
   const { layout, screen } = useFirstPageText();
   const { view } = layout;
   const name = useLayout((state) => state.name);
@@ -33,15 +33,17 @@ export function ViewMenu() {
     >
       {(close) => (
         <div className={styles.view}>
-          <Button
-            onClick={() => {
-              close();
-              openDialog('panels');
-            }}
-          >
-            <Icon name="panels" />
-            {layout.docks.all}
-          </Button>
+          {hasRun && (
+            <Button
+              onClick={() => {
+                close();
+                openDialog('panels');
+              }}
+            >
+              <Icon name="panels" />
+              {layout.docks.all}
+            </Button>
+          )}
           {narrow && (
             <Button
               onClick={() => {
@@ -53,8 +55,8 @@ export function ViewMenu() {
               {screen.top.help}
             </Button>
           )}
-          {!narrow && <Layouts />}
-          {!narrow && <Parts />}
+          {hasRun && !narrow && <Layouts />}
+          {hasRun && !narrow && <Parts />}
           <Themes />
           <MessageNamesChoice />
           <LanguageChoice />

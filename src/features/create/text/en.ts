@@ -2,10 +2,11 @@
 export const CREATE_EN = {
   label: 'Create',
   about: 'Write a lesson or a challenge and share it as a link. Students need no account.',
-  close: 'Close Create',
+  teach: 'Teach',
+  noDraft: 'This browser has no such draft. A draft stays in the browser in which it was written; share it with “Get the link”.',
   start: {
     lesson: { title: 'New lesson', about: 'Play a new cluster, pause, and add scenes and questions.' },
-    run: { title: 'Lesson from this run', about: 'Keep the run on the stage, with its commands and scenes.' },
+    run: { title: 'Lesson from this run', about: 'Keep the run that is open in the laboratory, with its commands and scenes.' },
     logs: { title: 'Questions about given logs', about: 'Set the logs, then ask who can win or which entries are safe.' },
     challenge: { title: 'New challenge', about: 'Set a goal that students reach with their own commands.' },
     copy: { title: 'Copy of a built-in lesson', about: 'Open a lesson or a challenge and choose “Edit a copy”.' },
@@ -14,7 +15,6 @@ export const CREATE_EN = {
   },
   drafts: {
     title: 'Your drafts',
-    all: 'All drafts',
     remove: (title: string) => `Delete the draft “${title}”`,
     confirm: 'Delete permanently',
   },

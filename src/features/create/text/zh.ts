@@ -4,7 +4,8 @@ import type { CreateWords } from './en.ts';
 export const CREATE_ZH: CreateWords = {
   label: '创作',
   about: '编写课程或挑战，并以链接分享。学生无需账号。',
-  close: '关闭创作',
+  teach: '教学',
+  noDraft: '此浏览器中没有这份草稿。草稿只保存在编写它的浏览器中；如需分享，请使用“获取链接”。',
   start: {
     lesson: { title: '新建课程', about: '运行一个新集群，暂停后添加场景和问题。' },
     run: { title: '用当前运行创建课程', about: '保留当前的运行及其命令和场景。' },
@@ -14,7 +15,7 @@ export const CREATE_ZH: CreateWords = {
     assignment: { title: '作业', about: '布置作业、为结果评分，或打印日志题的多个变体。' },
     file: '编辑文件……',
   },
-  drafts: { title: '我的草稿', all: '全部草稿', remove: (title) => `删除草稿“${title}”`, confirm: '永久删除' },
+  drafts: { title: '我的草稿', remove: (title) => `删除草稿“${title}”`, confirm: '永久删除' },
   templates: {
     lesson: '未命名课程',
     logs: { title: '关于日志的问题', rows: '每个节点一行任期。宕机的节点在行末加“; down”。' },

@@ -1,25 +1,24 @@
-/** Create: the panel beside the stage in which a lecturer writes a lesson. It shows the start screen or one draft. */
-
-import { useEffect, useMemo, useRef } from 'react';
-import { useCreating } from '#ui/state/creating.ts';
+/** Create: the draft that the route names, beside the stage. */
+import { type ReactNode, useEffect, useMemo } from 'react';
+import { useRoute } from '#page/route.ts';
+import { SidePanel } from '#ui/screens/side-panel.tsx';
 import styles from './create.module.css';
 import { DraftEditor } from './draft-editor.tsx';
 import { drafts, startDraft } from './open-draft.ts';
-import { StartScreen } from './start-screen.tsx';
 import { useCreateText } from './words.ts';
 
-export function CreatePanel() {
-  const draft = useCreating().draft ?? '';
-  const { source } = useCreating();
-  useEffect(() => void (source !== undefined && startDraft(source)), [source]);
+export function CreatePanel(): ReactNode {
   const { create: words } = useCreateText();
+  const { parameters, data } = useRoute();
+  const { draft = '' } = parameters;
+  const source = typeof data === 'string' ? data : undefined;
+  useEffect(() => {
+    if (source !== undefined) startDraft(source);
+  }, [source]);
   const hasDraft = useMemo(() => drafts.read(draft) !== undefined, [draft]);
-  const panel = useRef<HTMLElement>(null);
-  // On a phone the panel is below the stage.
-  useEffect(() => void panel.current?.scrollIntoView({ block: 'nearest' }), []);
   return (
-    <aside ref={panel} className={styles.panel} aria-label={words.label} data-editing={hasDraft} data-paper="no">
-      {hasDraft ? <DraftEditor key={draft} id={draft} /> : <StartScreen />}
-    </aside>
+    <SidePanel label={words.label} className={styles.panel}>
+      {hasDraft ? <DraftEditor key={draft} id={draft} /> : source === undefined && <p role="alert">{words.noDraft}</p>}
+    </SidePanel>
   );
 }

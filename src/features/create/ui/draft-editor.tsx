@@ -1,24 +1,23 @@
 /** An open draft: its scenes and questions, and beside them the same lesson as text. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { navigate, useRoute } from '#page/route.ts';
 import { type Outline, readScenarioFile, withTitle } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
 import type { Finding } from '#ui/editor/raft-editor.tsx';
-import { openHomework } from '#ui/homework-entry.tsx';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
 import { lazy } from '#ui/loading/lazy.ts';
 import { save } from '#ui/picture/save.ts';
-import { setCreating, setPlayableDraft } from '#ui/state/creating.ts';
 import { leaveLesson } from '#ui/state/open-lesson.ts';
 import { openDialog } from '#ui/state/page-dialogs.ts';
+import { playableDraft } from '#ui/state/playable-draft.ts';
 import { fileStem } from '#view/export';
 import { type Analysis, analyse, findingsOf, useAnalysis } from './analysis.ts';
 import { CardList } from './card-list.tsx';
 import styles from './create.module.css';
-import { ICONS } from './icons.ts';
 import { runRequest } from './open-draft.ts';
 import { useStageSync } from './stage-sync.ts';
 import { type DraftState, useDraft } from './use-draft.ts';
@@ -27,6 +26,7 @@ import { useCreateText } from './words.ts';
 const RaftEditor = lazy(async () => (await import('#ui/editor/raft-editor.tsx')).RaftEditor);
 
 const FINDINGS_SHOWN = 3;
+const PREVIEW = 'preview';
 
 export function DraftEditor({ id }: { readonly id: string }) {
   const text = useCreateText();
@@ -96,9 +96,6 @@ function Head({ draft: { source, change, undo } }: { readonly draft: DraftState 
   }, [source]);
   return (
     <header className={styles.head}>
-      <Button kind="icon" label={words.drafts.all} onClick={() => setCreating('')}>
-        <Icon path={ICONS.left} />
-      </Button>
       <input
         className={styles.title}
         aria-label={words.title}
@@ -113,9 +110,6 @@ function Head({ draft: { source, change, undo } }: { readonly draft: DraftState 
       <Button kind="icon" label={words.undo} disabled={undo === undefined} onClick={undo}>
         <Icon name="undo" />
       </Button>
-      <Button kind="icon" label={words.close} onClick={() => setCreating(null)}>
-        <Icon name="close" />
-      </Button>
     </header>
   );
 }
@@ -124,20 +118,27 @@ function Foot({ draft: { source, isSaved }, analysis }: { readonly draft: DraftS
   const { create: words, exports } = useCreateText();
   const run = analysis?.played.ok ? analysis.played.run : undefined;
   useEffect(() => {
-    setPlayableDraft(run?.of ?? null);
-    return () => setPlayableDraft(null);
+    playableDraft.current = run?.of ?? null;
+    return () => {
+      playableDraft.current = null;
+    };
   }, [run]);
   const preview = () => {
     const onLeave = () => {
       runRequest.isPending = true;
     };
-    openLessonSource(source, { onLeave, closing: { label: words.backToEditing, onClick: leaveLesson } });
+    openLessonSource(source, { item: PREVIEW, onLeave, closing: { label: words.backToEditing, onClick: leaveLesson } });
   };
+  // After a reload or Back, the route names the preview that was open.
+  const { item } = useRoute().parameters;
+  useEffect(() => {
+    if (item === PREVIEW) preview();
+  });
   // The analysis that is shown may lag behind the text, and the link must not.
   const share = async () => {
     const played = (await analyse(source))?.played;
     if (!played?.ok) return;
-    setPlayableDraft(played.run.of);
+    playableDraft.current = played.run.of;
     openDialog('share');
   };
   return (
@@ -149,7 +150,7 @@ function Foot({ draft: { source, isSaved }, analysis }: { readonly draft: DraftS
       <Button disabled={run === undefined} onClick={preview}>
         {words.preview}
       </Button>
-      <Button disabled={run === undefined} onClick={() => openHomework({ type: 'compose', lesson: source })}>
+      <Button disabled={run === undefined} onClick={() => navigate({ screen: 'assignment', data: source })}>
         {words.toAssignment}
       </Button>
       <Button onClick={() => save(exports.file.name(fileStem(analysis?.played.run?.file.title ?? 'lesson')), source)}>

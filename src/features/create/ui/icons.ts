@@ -1,6 +1,5 @@
 /** Paths in a square of 20. */
 export const ICONS = {
   up: 'm5 12.5 5-5 5 5',
-  left: 'm12.5 5-5 5 5 5',
   remove: 'M4.5 6h11M8 6V4h4v2M6 6l.7 10h6.600L14 6',
 } as const;

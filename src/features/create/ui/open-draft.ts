@@ -1,6 +1,6 @@
 /** Starts and opens drafts. A new text always becomes a new draft, so nothing that is opened can replace one. */
-import { setCreating } from '#ui/state/creating.ts';
-import { dismissLesson } from '#ui/state/open-lesson.ts';
+import { currentRoute, navigate } from '#page/route.ts';
+import { forgetLeftLesson } from '#ui/state/open-lesson.ts';
 import { Drafts } from './drafts.ts';
 
 export const drafts = new Drafts(() => localStorage);
@@ -10,8 +10,9 @@ export const runRequest = { isPending: false };
 
 export function openDraft(id: string, showsRun = true): void {
   runRequest.isPending = showsRun;
-  dismissLesson();
-  setCreating(id);
+  forgetLeftLesson();
+  // Create opens with a text first, and then with the draft that holds it.
+  navigate({ screen: 'create', parameters: { draft: id } }, { replace: currentRoute().screen === 'create' });
 }
 
 /** Opens a new draft, or an existing one with exactly this text. */

@@ -38,7 +38,7 @@ export function useStageSync(outline: Outline | undefined): FrameNumber {
 /** Opens the draft's run, by default at its first scene. */
 export async function showRun(session: Session, { scenario, rows, openingView }: Outline, frame?: FrameNumber): Promise<void> {
   const [first] = scenesIn(rows);
-  await session.openScenario(scenario, frame ?? first?.frame ?? startOf(scenario));
+  await session.openScenario(scenario, frame ?? first?.frame ?? startOf(scenario), { addsBrowserEntry: false });
   if (first === undefined) session.chooseView(openingView);
 }
 

@@ -1,25 +1,37 @@
 /** A run inside another page: the stage, its caption, and the controls that the address asks for. */
 
-import { useEffect, useMemo } from 'react';
+import { useEffect } from 'react';
 import { currentUrl } from '#page/address.ts';
+import { type ScreenRoute, startRouter, useRoute } from '#page/route.ts';
 import { openEmbeddedSession } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { features } from '#ui/installed-features.ts';
 import { Workspace } from '#ui/layout/workspace.tsx';
 import { lazy } from '#ui/loading/lazy.ts';
+import { ScreenBody } from '#ui/screens/screen-body.tsx';
+import { LAB_SCREEN, LESSON_SCREEN, SCREENS, screenNamed } from '#ui/screens/screen-list.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { lessonAddress } from '#ui/share/lesson-address.ts';
 import { momentAddress } from '#ui/share/moment.ts';
 import { Shell } from '#ui/shell.tsx';
-import { useLesson } from '#ui/state/open-lesson.ts';
+import { followLessonRoute, useLesson } from '#ui/state/open-lesson.ts';
 import styles from './embed.module.css';
 import { type Control, embedOptions, originOf } from './options.ts';
 import { talkToParent } from './talk.ts';
 
 const Aids = lazy(async () => (await import('#ui/soon.ts')).Aids, 'nowhere');
 
-const session = openEmbeddedSession(features().loadProgram);
+const OPTIONS = embedOptions(currentUrl().search);
+
+/** An embed does not present. Without panels, it shows a run or a lesson, whatever else its link carries. */
+const EMBEDDED_SCREENS = SCREENS.map((screen): ScreenRoute => {
+  const isShown = OPTIONS.layout === undefined ? screen === LAB_SCREEN || screen === LESSON_SCREEN : screen.place !== 'whole-window';
+  return isShown ? screen : { name: screen.name, showsRun: true };
+});
+
+const session = openEmbeddedSession(features().loadProgram, startRouter(EMBEDDED_SCREENS));
+followLessonRoute(session);
 
 export function EmbedApp() {
   return (
@@ -31,19 +43,29 @@ export function EmbedApp() {
 
 function Screen() {
   const text = useText();
-  const { controls, height, layout, origin } = useMemo(() => embedOptions(currentUrl().search), []);
+  const { controls, height, layout } = OPTIONS;
   useEffect(() => {
-    return window.parent === window ? undefined : talkToParent(session, text, origin ?? originOf(document.referrer));
-  }, [text, origin]);
+    return window.parent === window ? undefined : talkToParent(session, text, OPTIONS.origin ?? originOf(document.referrer));
+  }, [text]);
   const { open: lesson } = useLesson();
   // A lesson moves its run by itself.
   const shown = lesson === null || lesson.kind === 'challenges' ? controls : [];
+  const named = screenNamed(useRoute().screen);
+  const screen = EMBEDDED_SCREENS.includes(named) ? named : LAB_SCREEN;
+  if (!screen.showsRun) {
+    return (
+      <div className={styles.page}>
+        <ScreenBody screen={screen} />
+      </div>
+    );
+  }
   return (
     <Workspace
       mode={layout === undefined ? 'bare' : 'panels'}
       embed={{ label: text.share.frame.label, height, controls }}
       header={<h1 className="hidden-text">{text.share.frame.label}</h1>}
       footer={<Foot controls={shown} />}
+      aside={screen.place === 'beside-stage' ? <ScreenBody screen={screen} /> : undefined}
     >
       <Aids />
     </Workspace>

@@ -1,11 +1,14 @@
-/** An opened snapshot or database file, in place of the simulated run. */
+/** An opened snapshot or database file. */
+
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { RecordingHead } from '#ui/recording/recording-screen.tsx';
+import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import type { Database, OpenedSources, RealStore } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { factsOf, warningsOf } from '../view/index.ts';
 import { KeyBrowser, StoreFacts } from './key-browser.tsx';
-import { closeLog, useOpenedLog } from './opened-log.ts';
+import { leaveLog, useOpenedLog } from './opened-log.ts';
 import styles from './real-run.module.css';
 import { useProblemText } from './use-problem-text.ts';
 
@@ -19,27 +22,26 @@ export function DatabaseScreen({ files, database, store }: DatabaseScreenProps) 
   const words = useWords(ETCD_WORDS);
   const title = database.isSnapshot ? words.storeFiles.snapshot : words.storeFiles.database;
   return (
-    <main>
-      <section className={`${styles.screen} ${styles.database}`} aria-label={title}>
-        <header className={styles.head}>
-          <h1>
+    <ScreenPage label={title} width="full" className={styles.database}>
+      <RecordingHead
+        title={
+          <>
             {title} <small>{database.file.name}</small>
-          </h1>
-          <Button kind="strong" onClick={closeLog}>
-            {words.storeFiles.close}
-          </Button>
-        </header>
-        <div className={styles.keys}>
-          <Warnings files={files} />
-          <KeyBrowser store={store} revision={store.revision} />
-        </div>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
-        <div className={styles.store} tabIndex={0}>
-          <StoreFacts store={store} facts={factsOf(words, database)} />
-          <Skipped />
-        </div>
-      </section>
-    </main>
+          </>
+        }
+      >
+        <Button onClick={leaveLog}>{words.storeFiles.close}</Button>
+      </RecordingHead>
+      <div className={styles.keys}>
+        <Warnings files={files} />
+        <KeyBrowser store={store} revision={store.revision} />
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
+      <div className={styles.store} tabIndex={0}>
+        <StoreFacts store={store} facts={factsOf(words, database)} />
+        <Skipped />
+      </div>
+    </ScreenPage>
   );
 }
 

@@ -1,17 +1,15 @@
 /** The etcd view of the stage, and the etcd panel. */
+
 import { useState } from 'react';
+import { navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { chooseView, useView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
-import { showInstead } from '#ui/state/instead.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import styles from './etcd.module.css';
 import { Founding } from './founding.tsx';
-import { useOpenedLog } from './opened-log.ts';
 import { RealEtcd } from './real-etcd.tsx';
-import { OpenLog } from './real-log.tsx';
-import { RealRun } from './real-run.tsx';
 import { Workbench } from './workbench.tsx';
 
 export { OnStage } from './client-way.tsx';
@@ -19,12 +17,8 @@ export { takeFiles } from './opened-log.ts';
 
 const FIRST_RUN = 'etcd-put';
 
-useOpenedLog.subscribe(({ files }, before) => {
-  if ((files === undefined) !== (before.files === undefined)) showInstead(files && RealRun);
-});
-
 export function Panel() {
-  const { etcd: words } = useWords(ETCD_WORDS);
+  const { etcd: words, realLog } = useWords(ETCD_WORDS);
   const session = useSession();
   const { etcd } = useSetup();
   return (
@@ -39,7 +33,7 @@ export function Panel() {
           </Button>
         </>
       )}
-      <OpenLog />
+      <Button onClick={() => navigate({ screen: 'etcd-files' })}>{realLog.open}</Button>
     </section>
   );
 }

@@ -1,5 +1,7 @@
 /** How an opened log is kept and handed on: a link while it is small, else one file without the zeros. */
+
 import { useState } from 'react';
+import { currentUrl } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
@@ -14,7 +16,7 @@ export function LogWays({ log, index, hasDatabase }: { readonly log: RealLog; re
   const [said, setSaid] = useState('');
   const copy = async () => {
     const link = await linkOf(log, index);
-    const isCopied = link !== undefined && (await copyText(new URL(link, new URL('.', location.href)).href));
+    const isCopied = link !== undefined && (await copyText(new URL(link, new URL('.', currentUrl())).href));
     const copied = hasDatabase ? storeFiles.linkWithoutDatabase : words.copied;
     setSaid(link === undefined ? words.tooLong : isCopied ? copied : words.notCopied);
   };

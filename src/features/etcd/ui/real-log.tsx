@@ -25,7 +25,7 @@ export function OpenLog() {
   };
   return (
     <section className={styles.store} aria-label={words.open}>
-      <h3>{words.open}</h3>
+      <h2>{words.open}</h2>
       <p className={styles.hint}>{words.openMeans}</p>
       {problem !== undefined && (
         <p ref={reveal} className={styles.alarm} role="alert">

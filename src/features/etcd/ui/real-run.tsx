@@ -1,22 +1,20 @@
-/** The opened log of a real member, in place of the run that is open: its cluster on the stage, its entries as the timeline, and the store with each. */
-import { useEffect, useMemo, useState } from 'react';
-import { RecordedSession } from '#session';
+/** The opened log of a real member: its cluster on the stage, its entries as the timeline, and the store with each. */
+
+import { type ReactNode, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { RecordedSession, Recording } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { press } from '#ui/keys/press.ts';
-import { useMarks } from '#ui/layout/page-marks.ts';
-import { SessionContext, useFrame, useSession } from '#ui/session-context.tsx';
-import { RecordedStage } from '#ui/stage/recorded-stage.tsx';
+import { RecordingHead, RecordingScreen, useRecordedSession } from '#ui/recording/recording-screen.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';
-import { Steps } from '#ui/timeline/transport.tsx';
 import { termLook } from '#view/frame';
 import type { OpenedSources, Step } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { factsOf, idText, type NamedLog as Log, recordingOf, termsOf, votedOf } from '../view/index.ts';
-import { DatabaseScreen, Skipped, Warnings } from './database-screen.tsx';
+import { Skipped, Warnings } from './database-screen.tsx';
 import { KeyBrowser, StoreFacts } from './key-browser.tsx';
 import { LogWays } from './log-ways.tsx';
-import { closeLog, useOpenedLog } from './opened-log.ts';
+import { leaveLog, useOpenedLog } from './opened-log.ts';
 import { Effect, Entries, StoreAfter } from './real-log.tsx';
 import styles from './real-run.module.css';
 
@@ -36,85 +34,63 @@ function partAround({ steps }: Log, place: number): Part {
   return { from, to: Math.min(steps.length, from + MOST_FRAMES), at };
 }
 
-export function RealRun() {
-  const simulated = useSession();
-  const { files } = useOpenedLog();
-  const log = useMemo(
-    () => files?.log && { ...files.log, stored: (files.limitation !== 'foreign' && files.database?.members) || [] },
-    [files],
-  );
-  useEffect(() => {
-    simulated.pause();
-    simulated.store.setState({ isFirst: false });
-  }, [simulated]);
-  if (files === undefined) return null;
-  if (log !== undefined) return <Opened files={files} log={log} />;
-  return files.database && files.store && <DatabaseScreen files={files} database={files.database} store={files.store} />;
+interface RealRunProps {
+  readonly files: OpenedSources;
+  readonly log: Log;
 }
 
-function Opened({ files, log }: Pick<ScreenProps, 'files' | 'log'>) {
+export function RealRun({ files, log }: RealRunProps): ReactNode {
   const { realLog: words } = useWords(ETCD_WORDS);
   const index = useOpenedLog((state) => state.index);
   const [part, setPart] = useState(() => partAround(log, (index ?? Number.POSITIVE_INFINITY) - (log.steps[0]?.index ?? 1)));
-  const [session, setSession] = useState<RecordedSession>();
-  useEffect(() => {
+  const recording = useMemo((): Recording | undefined => {
     const { name, setup, frames } = recordingOf(words, log, part);
     const [origin, ...others] = frames;
-    if (origin === undefined) return;
-    const made = new RecordedSession({ name, setup, frames: [origin, ...others] });
-    made.seek(part.at - part.from);
-    setSession(made);
-    return () => made.dispose();
+    return origin && { name, setup, frames: [origin, ...others] };
   }, [words, log, part]);
+  const session = useRecordedSession(recording, () => part.at - part.from);
   if (session === undefined) return null;
-  const choose = (place: number) => {
+  const choose = (place: number): void => {
     if (place >= part.from && place < part.to) session.seek(place - part.from);
     else setPart(partAround(log, place));
   };
-  return (
-    <SessionContext value={session}>
-      <Screen files={files} log={log} from={part.from} choose={choose} />
-    </SessionContext>
-  );
+  return <Screen session={session} files={files} log={log} from={part.from} choose={choose} />;
 }
 
-interface ScreenProps {
-  readonly files: OpenedSources;
-  readonly log: Log;
+interface ScreenProps extends RealRunProps {
+  readonly session: RecordedSession;
   /** The place of the first frame. */
   readonly from: number;
   readonly choose: (place: number) => void;
 }
 
-function Screen({ files, log, from, choose }: ScreenProps) {
+function Screen({ session, files, log, from, choose }: ScreenProps): ReactNode {
   const { realLog: words } = useWords(ETCD_WORDS);
-  const session = useSession();
-  const root = useMarks(session);
-  const { number, told = '' } = useFrame();
-  useEffect(() => {
-    const listen = (event: KeyboardEvent) => press(event, session);
-    window.addEventListener('keydown', listen);
-    return () => window.removeEventListener('keydown', listen);
-  }, [session]);
+  const { number, told = '' } = useStore(session.store, ({ cursor }) => session.frame(cursor));
   const place = from + number;
   const step = log.steps[place];
   if (step === undefined) return null;
   const first = log.steps[0]?.index ?? 1;
+  const title = (
+    <>
+      {words.title} <small>{words.member(idText(log.member), log.steps.length)}</small>
+    </>
+  );
   return (
-    <main ref={root}>
-      <section className={styles.screen} aria-label={words.title}>
-        <header className={styles.head}>
-          <h1>
-            {words.title} <small>{words.member(idText(log.member), log.steps.length)}</small>
-          </h1>
+    <RecordingScreen
+      session={session}
+      label={words.title}
+      refusal={words.refusedHere}
+      showsDetailsFirst
+      head={
+        <RecordingHead title={title}>
           <LogWays log={log} index={step.index} hasDatabase={files.database !== undefined} />
-          <Button kind="strong" onClick={closeLog}>
-            {words.close}
-          </Button>
-        </header>
-        <RecordedStage refusal={words.refusedHere} />
-        <div className={styles.said}>
-          <p className={styles.sentence}>{told}</p>
+          <Button onClick={leaveLog}>{words.close}</Button>
+        </RecordingHead>
+      }
+      caption={
+        <>
+          <p>{told}</p>
           <Effect
             step={step}
             isKnown={log.base !== undefined && step.index > log.base}
@@ -122,11 +98,10 @@ function Screen({ files, log, from, choose }: ScreenProps) {
           />
           <p className={styles.hint}>{[votedOf(words, log, place), words.noRoles].filter(Boolean).join(' ')}</p>
           <Announcer text={told} step={place} />
-        </div>
-        <div className={styles.time}>
-          <Timeline log={log} place={place} choose={choose} />
-          <Steps />
-        </div>
+        </>
+      }
+      timeline={<Timeline log={log} place={place} choose={choose} />}
+      details={
         <div className={styles.store}>
           <Warnings files={files} />
           <Entries steps={log.steps} place={place} onChoose={choose} />
@@ -134,8 +109,8 @@ function Screen({ files, log, from, choose }: ScreenProps) {
           <StoredKeys files={files} log={log} step={step} />
           <Skipped />
         </div>
-      </section>
-    </main>
+      }
+    />
   );
 }
 

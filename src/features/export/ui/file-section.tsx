@@ -1,6 +1,7 @@
 /** A run as a scenario file: written, edited with its mistakes told line by line, played, opened. */
 
 import { type DragEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
+import { navigate } from '#page/route.ts';
 import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
 import { FILE_LIMIT, fileOfRun, isLesson, loadPresetOptions, readScenarioFile } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
@@ -15,7 +16,6 @@ import { useWork } from '#ui/files/work.ts';
 import { features } from '#ui/installed-features.ts';
 import { save } from '#ui/picture/save.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
-import { editAsDraft } from '#ui/state/creating.ts';
 import { closeDialog } from '#ui/state/page-dialogs.ts';
 import { fileProblemText, fileStem } from '#view/export';
 import styles from './export.module.css';
@@ -111,7 +111,7 @@ export function FileSection() {
         >
           {words.download}
         </Button>
-        <Button disabled={content === ''} onClick={() => editInCreate(content)}>
+        <Button disabled={content === ''} onClick={() => navigate({ screen: 'create', data: content })}>
           {words.toCreate}
         </Button>
         <Button onClick={() => void write()}>{words.current}</Button>
@@ -124,11 +124,6 @@ export function FileSection() {
       <FileHelp />
     </section>
   );
-}
-
-function editInCreate(source: string): void {
-  closeDialog('export');
-  editAsDraft(source);
 }
 
 function useLint(content: string): {

@@ -1,6 +1,6 @@
 /** Homework without a screen: its formats, generated questions and grading. */
-export type { DocumentProblem, HomeworkDocument } from './documents.ts';
-export { documentFragment, fingerprintOf, isResult, readDocuments, studentKey, writeDocument } from './documents.ts';
+export type { DocumentProblem, HomeworkDocument, ReadDocument } from './documents.ts';
+export { documentFragment, fingerprintOf, isResult, readDocuments, readPayload, studentKey, writeDocument } from './documents.ts';
 export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
 export { HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES } from './format.ts';
 export type { AnswerCount, GradedResult, Rejection } from './gradebook.ts';

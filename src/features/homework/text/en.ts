@@ -4,7 +4,7 @@ const plural = (count: number, noun: string): string => `${count} ${noun}${count
 export const HOMEWORK_EN = {
   title: 'Homework',
   untitled: 'Untitled assignment',
-  close: 'Close',
+  noAssignment: 'No assignment is open. Open its link, or drop its file here.',
   manual: 'Manual',
   loading: 'Preparing the questions…',
   views: { compose: 'Assignment', grade: 'Grade', print: 'Print' },

@@ -1,4 +1,5 @@
 /** The lecturer's assignment: its items, ways to add more, and its link. */
+
 import { type ReactNode, useState } from 'react';
 import { COURSE, courseFile, saidIn } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
@@ -9,9 +10,10 @@ import { sectionTitle } from '../view/index.ts';
 import { AddChange } from './add-change.tsx';
 import styles from './homework.module.css';
 import { addItem, addLesson } from './opening.ts';
+import { showView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
 import { FIRST_SPEC, SpecFields } from './spec-fields.tsx';
-import { newAssignment, replaceDraft, setDraft, showView, useHomework } from './state.ts';
+import { newAssignment, replaceDraft, setDraft, useHomework } from './state.ts';
 import { storeHandedOut } from './storage.ts';
 import { useWorksheet } from './use-worksheet.ts';
 import { useHomeworkWords } from './words.ts';
@@ -56,7 +58,7 @@ export function Compose(): ReactNode {
         <section className={styles.card} aria-label={words.share}>
           <div className={styles.row}>
             <h2 className={styles.grow}>{words.share}</h2>
-            <Button onClick={() => showView('solve', draft)}>{words.preview}</Button>
+            <Button onClick={() => void showView('solve', draft)}>{words.preview}</Button>
           </div>
           <ShareDocument document={draft} onShare={() => storeHandedOut(draft)} />
           <p className={styles.hint}>

@@ -1,4 +1,5 @@
 /** The lecturer's grading view: takes results, replays them with progress, and shows the outcome. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { openInput, sourcesOfFiles } from '#input';
 import { pageAddress } from '#page/address.ts';
@@ -9,6 +10,7 @@ import { gradesCsv } from '../view/index.ts';
 import { AnswerChart, Rejections, ResultsTable } from './grades.tsx';
 import styles from './homework.module.css';
 import { openInputFiles, receive, reportInputError } from './opening.ts';
+import { useView } from './route.ts';
 import { fileName } from './share-document.tsx';
 import { notify, useHomework } from './state.ts';
 import { storeHandedOut } from './storage.ts';
@@ -54,7 +56,8 @@ function useGrading(sheet: Worksheet | undefined, received: readonly Received[])
 export function Grade(): ReactNode {
   const all = useHomeworkWords();
   const { grade: words } = all;
-  const { assignment, received } = useHomework();
+  const { assignment } = useView();
+  const { received } = useHomework();
   const sheet = useWorksheet(assignment);
   const grading = useGrading(sheet, received);
   // A result that is opened later, by itself, then finds its assignment.
@@ -102,7 +105,7 @@ function Intake(): ReactNode {
   const picker = useRef<HTMLInputElement>(null);
   const [links, setLinks] = useState('');
   const addLinks = (): void => {
-    receive(receivedInText(pasted, links));
+    void receive(receivedInText(pasted, links));
     setLinks('');
   };
   return (

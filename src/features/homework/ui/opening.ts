@@ -1,13 +1,27 @@
 /** Takes what the user opens into the homework screen: links, files and lessons. */
-import { INPUT_WORDS, type Input, InputError } from '#input';
+
+import { INPUT_WORDS, type Input, InputError, openInput, type Source } from '#input';
+import { currentRoute, type Route } from '#page/route.ts';
 import { decodeLink, FILE_LIMIT, presetScenario } from '#scenario';
+import { attemptNow } from '#session';
 import { features } from '#ui/installed-features.ts';
 import { currentCatalogue } from '#ui/language/language.ts';
 import type { Language } from '#view/text';
 import type { Assignment, Item, Received } from '../core/index.ts';
-import { BrokenLessonError, fingerprintOf, HOMEWORK_LIMITS, isResult, receivedIn, sectionOf, writeDocument } from '../core/index.ts';
+import {
+  BrokenLessonError,
+  fingerprintOf,
+  HOMEWORK_LIMITS,
+  isResult,
+  readDocuments,
+  readPayload,
+  receivedIn,
+  sectionOf,
+  writeDocument,
+} from '../core/index.ts';
 import { problemText } from '../view/index.ts';
-import { notify, setDraft, showView, useHomework } from './state.ts';
+import { linkedDocument, showView, VIEWS, viewOf } from './route.ts';
+import { notify, setDraft, useHomework } from './state.ts';
 import { handedOut } from './storage.ts';
 
 const inputWords = (): (typeof INPUT_WORDS)[Language] => INPUT_WORDS[currentCatalogue().language as Language];
@@ -21,34 +35,72 @@ export function reportInputError(error: unknown): void {
 export async function openInputFiles(input: Input): Promise<void> {
   const { files, skipped } = input;
   const areLessons = files.length > 0 && skipped.every(({ code }) => code === 'system') && files.every(({ kind }) => kind === 'scenario');
-  if (areLessons && useHomework.getState().view === 'compose') {
+  if (areLessons && viewOf().view === 'compose') {
     for (const file of files) if (!(await addLesson(await file.readText(3 * FILE_LIMIT)))) return;
     return;
   }
   const received: Received[] = [];
   for await (const each of receivedIn(input)) received.push(each);
-  receive(received);
+  await receive(received);
 }
 
-/** One assignment opens for answering. Everything else goes to grading. */
-export function receive(added: readonly Received[]): void {
-  const { view, received: earlier, assignment } = useHomework.getState();
+/** One assignment opens for answering. Everything else goes to grading. `result`: the payload, if a result came as a link. */
+export async function receive(added: readonly Received[], result?: string): Promise<void> {
+  const { view, assignment } = viewOf();
+  const { received: earlier } = useHomework.getState();
+  // A screen that only brought the files is not worth a history entry.
+  const replace = view === 'grade' || (view === 'solve' && assignment === undefined);
   const only = added.length === 1 ? added[0] : undefined;
-  if (only?.ok && !isResult(only.document)) return showView(view === 'grade' ? 'grade' : 'solve', only.document);
+  if (only?.ok && !isResult(only.document)) return showView(view === 'grade' ? 'grade' : 'solve', only.document, { replace });
   if (only?.ok === false && view !== 'grade') {
     return notify((words) =>
       'unreadable' in only ? inputWords().problem(only.unreadable) : words.cannotOpen(only.source, problemText(words, only.problem)),
     );
   }
   const received = [...earlier, ...added];
-  useHomework.setState({ received });
+  useHomework.setState({ received, notice: undefined });
   // Once results are shown, more files never switch the assignment.
-  showView('grade', earlier.length > 0 && assignment !== undefined ? assignment : bestAssignment(received));
+  const graded = (earlier.length > 0 || result !== undefined) && assignment !== undefined ? assignment : bestAssignment(received);
+  return showView('grade', graded, { replace, result: result ?? currentRoute().parameters.result });
+}
+
+/** What another screen, or an earlier release, passes as the route's `data`. */
+type Request = string | { readonly sources: readonly Source[] } | { readonly formerView: string };
+
+/** The payloads of the result links that are among the received documents. */
+const receivedLinks = new Set<string>();
+
+/** Opens what a route brings: a link's document, dropped files or a lesson to add. `linkName` is the name under which a link is listed. */
+export async function openRoute(route: Route, linkName: string): Promise<void> {
+  notify(undefined);
+  const request = route.data as Request | undefined;
+  if (typeof request === 'string') return void (await addLesson(request));
+  if (request !== undefined && 'sources' in request) return openInput(request.sources).then(openInputFiles).catch(reportInputError);
+  if (request !== undefined) return openFormerView(request.formerView);
+  const read = linkedDocument(route);
+  if (read?.ok === false) return notify((words) => words.cannotOpen(linkName, problemText(words, read.problem)));
+  const isResultLink = read?.ok === true && isResult(read.document);
+  const result = isResultLink ? route.parameters.homework : route.parameters.result;
+  if (result === undefined)
+    return read === undefined && viewOf(route).view === 'solve' ? notify(({ noAssignment }) => noAssignment) : undefined;
+  const isListed = receivedLinks.has(result) && useHomework.getState().received.length > 0;
+  receivedLinks.add(result);
+  if (!isListed || isResultLink) await receive(isListed ? [] : [{ ...readPayload(result), source: linkName }], result);
+}
+
+/** `stored`: the open view and its assignment, as JSON. */
+function openFormerView(stored: string): Promise<void> {
+  const { view, assignment } = Object(attemptNow(() => JSON.parse(stored)));
+  const [read] = readDocuments(JSON.stringify(assignment) ?? '');
+  const shown = read?.ok && !isResult(read.document) ? read.document : undefined;
+  const known = VIEWS.find((each) => each === view && (view !== 'solve' || shown !== undefined));
+  return showView(known ?? 'compose', shown, { replace: true });
 }
 
 /** The assignment that most results are for. On a tie the lecturer's own copies come before those among the files. */
 function bestAssignment(received: readonly Received[]): Assignment | undefined {
-  const { assignment, draft, view } = useHomework.getState();
+  const { view, assignment } = viewOf();
+  const { draft } = useHomework.getState();
   const documents = received.flatMap((each) => (each.ok ? [each.document] : []));
   const wanted = documents.filter(isResult).map((result) => result.assignment);
   const dropped = documents.flatMap((document) => (isResult(document) ? [] : [document]));

@@ -1,28 +1,21 @@
-/** The homework screen. It stands in place of the laboratory, and takes files that are dropped anywhere on it. */
-import { type DragEvent, type ReactNode, useEffect } from 'react';
+/** The homework screens. They take files that are dropped anywhere on them. */
+import { type DragEvent, type ReactNode, useEffect, useRef } from 'react';
 import { openInput, sourcesOfDrop } from '#input';
-import { repairFragment } from '#scenario';
+import { type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
-import { looksLikeHomework } from '#ui/homework-entry.tsx';
-import { useSession } from '#ui/session-context.tsx';
-import { showInstead } from '#ui/state/instead.ts';
+import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import { Compose } from './compose.tsx';
 import { Grade } from './grade.tsx';
 import styles from './homework.module.css';
-import { openInputFiles, reportInputError } from './opening.ts';
+import { openInputFiles, openRoute, reportInputError } from './opening.ts';
 import { Print } from './print.tsx';
+import { showView, useView } from './route.ts';
 import { Solve } from './solve.tsx';
-import { showView, useHomework } from './state.ts';
-import { storeView } from './storage.ts';
+import { useHomework } from './state.ts';
 import { useHomeworkWords } from './words.ts';
 
 const LECTURER_VIEWS = ['compose', 'grade', 'print'] as const;
-
-function close(): void {
-  storeView(undefined);
-  showInstead(undefined);
-}
 
 function takeFiles(event: DragEvent): void {
   if (!event.dataTransfer.types.includes('Files')) return;
@@ -32,35 +25,31 @@ function takeFiles(event: DragEvent): void {
 
 export function HomeworkScreen(): ReactNode {
   const words = useHomeworkWords();
-  const session = useSession();
-  const { view, assignment, notice, isUnsaved } = useHomework();
+  const route = useRoute();
+  const { view, assignment } = useView();
+  const { notice, isUnsaved } = useHomework();
+  const opened = useRef<Route>(undefined);
   useEffect(() => {
-    document.getElementById('first-picture')?.remove();
-    session.pause();
-    session.store.setState({ isFirst: false });
-    const followAddress = ({ newURL }: HashChangeEvent): void => {
-      if (!looksLikeHomework(repairFragment(new URL(newURL).hash))) close();
-    };
-    addEventListener('hashchange', followAddress);
-    return () => removeEventListener('hashchange', followAddress);
-  }, [session]);
+    if (opened.current !== route) void openRoute(route, words.theLink);
+    opened.current = route;
+  }, [route, words]);
   return (
-    <main className={styles.screen} aria-label={words.title} onDragOver={takeFiles} onDrop={takeFiles}>
+    <ScreenPage label={words.title} width="full" className={styles.screen} onDragOver={takeFiles} onDrop={takeFiles}>
       <div className={styles.top}>
-        <header className={styles.head}>
-          <h1>{view === 'solve' ? assignment?.title || words.title : words.title}</h1>
-          {view !== 'solve' && (
+        <div className={styles.head}>
+          {view === 'solve' ? (
+            <h2>{assignment === undefined ? words.title : assignment.title || words.untitled}</h2>
+          ) : (
             <nav aria-label={words.title}>
               {LECTURER_VIEWS.map((each) => (
-                <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => showView(each, assignment)}>
+                <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => void showView(each, assignment)}>
                   {words.views[each]}
                 </Button>
               ))}
             </nav>
           )}
           <ManualLink page="lessons">{words.manual}</ManualLink>
-          <Button onClick={close}>{words.close}</Button>
-        </header>
+        </div>
         <p role="alert" className={styles.notice} hidden={notice === undefined && !isUnsaved}>
           {notice?.(words) ?? (isUnsaved && words.notSaved)}
         </p>
@@ -69,8 +58,8 @@ export function HomeworkScreen(): ReactNode {
         {view === 'compose' && <Compose />}
         {view === 'grade' && <Grade />}
         {view === 'print' && <Print />}
-        {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} onReturn={() => showInstead(HomeworkScreen)} />}
+        {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} />}
       </div>
-    </main>
+    </ScreenPage>
   );
 }

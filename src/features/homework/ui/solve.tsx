@@ -1,8 +1,9 @@
 /** The student's view of an assignment: the id, the items, and the result to hand in. */
+
 import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
+import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
-import { showInstead } from '#ui/state/instead.ts';
 import { leaveLesson } from '#ui/state/open-lesson.ts';
 import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts';
@@ -10,35 +11,30 @@ import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
 import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
+import { showView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
-import { replaceDraft, showView, useHomework } from './state.ts';
+import { replaceDraft, useHomework } from './state.ts';
 import { useWorksheet } from './use-worksheet.ts';
 import { useHomeworkWords } from './words.ts';
 import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useWork } from './work.ts';
 
-interface SolveProps {
-  readonly assignment: Assignment;
-  /** Shows the homework screen again after a lesson. */
-  readonly onReturn: () => void;
-}
-
-export function Solve({ assignment, onReturn }: SolveProps): ReactNode {
+export function Solve({ assignment }: { readonly assignment: Assignment }): ReactNode {
   const words = useHomeworkWords();
   const sheet = useWorksheet(assignment);
   const { draft, notice } = useHomework();
   const isOwn = draft.seed === assignment.seed;
   const edit = (): void => {
     if (!isOwn) replaceDraft(assignment);
-    showView('compose', undefined);
+    void showView('compose', undefined);
   };
   return (
     <>
-      {sheet === undefined ? notice === undefined && <p>{words.loading}</p> : <Work sheet={sheet} onReturn={onReturn} />}
+      {sheet === undefined ? notice === undefined && <p>{words.loading}</p> : <Work sheet={sheet} />}
       <div className={styles.row}>
         <Button kind="plain" onClick={edit}>
           {isOwn ? words.solve.edit : words.solve.copy}
         </Button>
-        <Button kind="plain" onClick={() => showView('grade', assignment)}>
+        <Button kind="plain" onClick={() => void showView('grade', assignment)}>
           {words.solve.grade}
         </Button>
       </div>
@@ -52,7 +48,7 @@ interface Marked {
   readonly marks: readonly Mark[];
 }
 
-function Work({ sheet, onReturn }: { readonly sheet: Worksheet; readonly onReturn: () => void }): ReactNode {
+function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
   const all = useHomeworkWords();
   const { solve: words } = all;
   const work = useWork(sheet);
@@ -84,7 +80,7 @@ function Work({ sheet, onReturn }: { readonly sheet: Worksheet; readonly onRetur
           <h2>
             {at + 1}. {sectionTitle(all, section)}
           </h2>
-          <LessonRow sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} onReturn={onReturn} />
+          <LessonRow number={at + 1} sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} />
           {section.tasks.map((task) => (
             <TaskForm key={`${work.student} ${task.key}`} sheet={sheet} task={task} work={work} mark={markOf(task.key)} />
           ))}
@@ -169,25 +165,31 @@ interface LessonRowProps {
   readonly work: Result;
   /** The mark of the section's first task, which for a challenge is its only one. */
   readonly mark: Mark | undefined;
-  readonly onReturn: () => void;
+  /** The section's number, from 1. */
+  readonly number: number;
 }
 
-function LessonRow({ sheet, section: { item, tasks }, work, mark, onReturn }: LessonRowProps): ReactNode {
+function LessonRow({ sheet, section: { item, tasks }, work, mark, number }: LessonRowProps): ReactNode {
   const { solve: words } = useHomeworkWords();
-  if (item.type !== 'lesson') return null;
   const done = tasks.filter(({ key }) => key in work.answers || key in work.solutions).length;
   const ofChallenge = mark?.commands === undefined ? words.unsolved : words.solved(mark.commands);
   const ofLesson = tasks.length === 0 ? words.noQuestions : words.answered(done, tasks.length);
   const open = (): void => {
+    if (item.type !== 'lesson') return;
     openLessonSource(item.source, {
       // Asking to see the answer uses up the first answer.
       onAnswer: ({ index, choice }) => recordAnswer(sheet, tasks[index]?.key ?? '', choice === undefined ? '' : `${choice + 1}`),
       onSolved: (scenario, frame) => recordSolution(sheet, tasks[0]?.key ?? '', scenario, frame),
-      onLeave: onReturn,
+      item: `${number}`,
       closing: { label: words.back, onClick: leaveLesson },
     });
-    showInstead(undefined);
   };
+  // After a reload or Back, the route names the item that was open.
+  const wasOpen = useRoute().parameters.item === `${number}`;
+  useEffect(() => {
+    if (wasOpen) open();
+  });
+  if (item.type !== 'lesson') return null;
   return (
     <div className={styles.row}>
       <p className={styles.grow}>{tasks[0]?.type === 'challenge' ? ofChallenge : ofLesson}</p>

@@ -2,16 +2,13 @@
 import { create } from 'zustand';
 import type { Assignment, Received } from '../core/index.ts';
 import type { HomeworkWords } from '../text/index.ts';
-import { storeDraft, storedDraft, storeView, type View } from './storage.ts';
+import { storeDraft, storedDraft } from './storage.ts';
 
 export interface HomeworkState {
-  readonly view: View;
   /** The lecturer's assignment in progress. Opening a link never replaces it. */
   readonly draft: Assignment;
   /** The draft that "New assignment" or "Edit a copy" replaced. */
   readonly previousDraft: Assignment | undefined;
-  /** The assignment that is being answered or graded. */
-  readonly assignment: Assignment | undefined;
   /** The files and links to grade, in the order in which they came. */
   readonly received: readonly Received[];
   /** An error, as a function so that it follows the language. */
@@ -25,19 +22,12 @@ export function newAssignment(): Assignment {
 }
 
 export const useHomework = create<HomeworkState>(() => ({
-  view: 'compose',
   draft: storedDraft('draft') ?? newAssignment(),
   previousDraft: storedDraft('previous-draft'),
-  assignment: undefined,
   received: [],
   notice: undefined,
   isUnsaved: false,
 }));
-
-export function showView(view: View, assignment: Assignment | undefined): void {
-  useHomework.setState({ view, assignment, notice: undefined });
-  storeView({ view, assignment });
-}
 
 export function notify(notice: HomeworkState['notice']): void {
   useHomework.setState({ notice });

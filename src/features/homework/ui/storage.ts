@@ -6,16 +6,11 @@
  *                   flotilla/homework/set/FINGERPRINT            an assignment that the lecturer has handed out
  *                   flotilla/homework/work/FINGERPRINT/STUDENT   a student's result so far
  *                   flotilla/homework/student/FINGERPRINT        the id of the student who worked on it last
- *   sessionStorage  flotilla/homework                            the open view, and its assignment
  */
 import { attemptNow } from '#session';
-import { HOMEWORK_TAB_KEY } from '#ui/homework-entry.tsx';
 import { type Assignment, fingerprintOf, type HomeworkDocument, isResult, type Result, readDocuments, studentKey } from '../core/index.ts';
 
 const PREFIX = 'flotilla/homework/';
-
-export const VIEWS = ['compose', 'grade', 'print', 'solve'] as const;
-export type View = (typeof VIEWS)[number];
 
 function parse(text: string | null | undefined): HomeworkDocument | undefined {
   const [read] = readDocuments(text ?? '');
@@ -61,23 +56,4 @@ export function storedWork(fingerprint: string, student: string = read(`student/
 export function storeWork(work: Result): boolean {
   const { assignment, student } = work;
   return write(`work/${assignment}/${studentKey(student)}`, JSON.stringify(work)) && write(`student/${assignment}`, student);
-}
-
-export interface OpenView {
-  readonly view: View;
-  readonly assignment: Assignment | undefined;
-}
-
-export function storedView(): OpenView {
-  const { view, assignment } = Object(attemptNow(() => JSON.parse(sessionStorage.getItem(HOMEWORK_TAB_KEY) ?? '')));
-  return { view: VIEWS.find((each) => each === view) ?? 'compose', assignment: assignmentIn(JSON.stringify(assignment)) };
-}
-
-/** Undefined: homework is closed. */
-export function storeView(open: OpenView | undefined): void {
-  attemptNow(() =>
-    open === undefined
-      ? sessionStorage.removeItem(HOMEWORK_TAB_KEY)
-      : sessionStorage.setItem(HOMEWORK_TAB_KEY, JSON.stringify({ version: 1, ...open })),
-  );
 }

@@ -23,6 +23,8 @@ export const OWN_EN = {
   },
   panel: {
     program: 'Program',
+    name: 'Your Raft',
+    unknownExercise: (id: string) => `This version of Flotilla has no exercise “${id}”. Choose a program from the list.`,
     myCode: 'My code',
     linkedCode: (digest: string): string => `Code from a link (${digest})`,
     linkedHint: 'This code came with a link. It runs only when you choose Run or Check, and your own code is unchanged.',

@@ -25,6 +25,8 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
   },
   panel: {
     program: '程序',
+    name: '你的 Raft',
+    unknownExercise: (id) => `此版本的 Flotilla 没有练习“${id}”。请从列表中选择一个程序。`,
     myCode: '我的代码',
     linkedCode: (digest) => `来自链接的代码（${digest}）`,
     linkedHint: '这段代码来自链接。只有你选择“运行”或“检查”时它才会运行，你自己的代码没有改变。',

@@ -1,37 +1,33 @@
 /** The feature's part of the course: the empty skeleton, and the exercises. */
+import { hrefOf, navigate } from '#page/route.ts';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import styles from '#ui/lesson/course-dialog.module.css';
-import { leaveLesson } from '#ui/state/open-lesson.ts';
-import { openTab } from '#ui/tabs.ts';
+import styles from '#ui/lesson/learn-screen.module.css';
 import { EXERCISE_IDS } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
-import { OWN, PAPER, select, useWorkbench } from './workbench.ts';
+import { OWN, PAPER, useWorkbench } from './workbench.ts';
 
-export function CourseSection({ onClose }: { readonly onClose: () => void }) {
+export function CourseSection() {
   const { course, exercises, paper } = useWords(OWN_WORDS).own;
   const solved = useWorkbench(({ drafts }) => drafts.solved);
   const cards = [
-    ...EXERCISE_IDS.map((id, position) => ({ id, number: position + 1, query: `&exercise=${id}`, ...exercises[id] })),
-    { id: OWN, number: undefined, query: '', ...course.own },
-    { id: PAPER, number: undefined, query: `&exercise=${PAPER}`, title: paper.course.title, about: paper.course.own },
+    ...EXERCISE_IDS.map((id, position) => ({ id, number: position + 1, ...exercises[id] })),
+    { id: OWN, number: undefined, ...course.own },
+    { id: PAPER, number: undefined, title: paper.course.title, about: paper.course.own },
   ];
   return (
     <section aria-label={course.title}>
-      <h3>{course.title}</h3>
+      <h2>{course.title}</h2>
       <ol className={styles.list}>
-        {cards.map(({ id, number, query, title, about }) => (
+        {cards.map(({ id, number, title, about }) => (
           <li key={id}>
             <a
               className={styles.line}
-              href={`?layout=lab&tab=own-raft${query}`}
+              href={hrefOf({ screen: 'code', parameters: { exercise: id } })}
               onClick={(event) => {
                 if (event.ctrlKey || event.metaKey || event.shiftKey) return;
                 event.preventDefault();
-                onClose();
-                leaveLesson();
-                select(id);
-                openTab('own-raft');
+                navigate({ screen: 'code', parameters: { exercise: id } });
               }}
             >
               <span className={styles.number}>{number}</span>

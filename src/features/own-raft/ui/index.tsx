@@ -1,3 +1,2 @@
 export { CourseSection } from './course-section.tsx';
-export { Panel } from './panel.tsx';
 export { Rules } from './rules.tsx';

@@ -1,12 +1,14 @@
-/** The panel: Run and Check, their result, and either the editor or the calls of the step. */
-import { Suspense, useEffect } from 'react';
+/** The Code screen: Run and Check, their result, and either the editor or the calls of the step. */
+
+import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { setRouteParameters, useRoute } from '#page/route.ts';
 import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { lazy } from '#ui/loading/lazy.ts';
+import { SidePanel } from '#ui/screens/side-panel.tsx';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
-import { leaveLesson } from '#ui/state/open-lesson.ts';
 import { handlerName } from '#view/narrate';
 import type { Language } from '#view/text';
 import { ruleChangeOf } from '../core/paper/changes.ts';
@@ -38,8 +40,10 @@ import {
 
 const Editor = lazy(async () => (await import('./editor.tsx')).Editor);
 
-export function Panel() {
-  const words = useWords(OWN_WORDS).own.panel;
+export function CodeScreen(): ReactNode {
+  const { panel: words } = useWords(OWN_WORDS).own;
+  const { exercise } = useRoute().parameters;
+  useProgramInRoute(exercise);
   const setup = useSetup();
   const { view, attempt, isSaved } = useWorkbench();
   const source = useWorkbench(selectedSource);
@@ -56,8 +60,13 @@ export function Panel() {
   // After a pass, the recorded failure is that of older code.
   const isOutdated = attempt?.hasPassed === true && setup.code?.recording !== undefined && sourceOfRun(setup) !== undefined;
   return (
-    <div className={styles.panel} data-wide-panel={view === 'code' ? 'tall' : ''}>
+    <SidePanel label={words.name}>
       <Toolbar />
+      {exercise !== undefined && !isKnown(exercise) && (
+        <p className={styles.status} role="alert" data-tone="bad">
+          {words.unknownExercise(exercise.slice(0, 40))}
+        </p>
+      )}
       <Task />
       {!isSaved && (
         <p className={styles.status} role="alert" data-tone="bad">
@@ -79,8 +88,25 @@ export function Panel() {
         </Throttled>
       )}
       <Share />
-    </div>
+    </SidePanel>
   );
+}
+
+/** Keeps the selected program and the route's `exercise` equal. Code from a link is named by the link's run instead. */
+function useProgramInRoute(exercise: string | undefined): void {
+  const selected = useWorkbench(({ drafts }) => drafts.selected);
+  useEffect(() => {
+    if (exercise !== undefined && isKnown(exercise) && exercise !== useWorkbench.getState().drafts.selected) select(exercise);
+  }, [exercise]);
+  const previous = useRef(selected);
+  useEffect(() => {
+    if (selected !== previous.current || exercise === undefined) setRouteParameters({ exercise: isKnown(selected) ? selected : undefined });
+    previous.current = selected;
+  }, [selected, exercise]);
+}
+
+function isKnown(id: string): boolean {
+  return id === OWN || builtInSource(id) !== undefined;
 }
 
 /** Returns the line that defines the handler of a frame's last call. */
@@ -97,10 +123,6 @@ function Toolbar() {
   const { panel: words, exercises, paper } = own;
   const { drafts, linked, view, attempt } = useWorkbench();
   const links = Object.keys({ ...drafts.sources, ...linked }).filter((id) => id.startsWith('link-'));
-  const start = (action: typeof check) => {
-    leaveLesson();
-    void action(session);
-  };
   return (
     <div className={styles.row}>
       <select aria-label={words.program} value={drafts.selected} onChange={({ target }) => select(target.value)}>
@@ -124,8 +146,8 @@ function Toolbar() {
           </option>
         ))}
       </select>
-      <Button onClick={() => start(run)}>{words.run}</Button>
-      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : start(check))}>
+      <Button onClick={() => void run(session)}>{words.run}</Button>
+      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session))}>
         {attempt?.isBusy ? words.cancel : isPaperVariant(drafts.selected) ? paper.ask : words.check}
       </Button>
       <span className={styles.views}>

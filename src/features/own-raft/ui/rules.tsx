@@ -1,10 +1,11 @@
 /** The rules of Figure 2 beside the stage. Those that ran in the current step are marked, with the values that they compared. */
+
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
-import { openTab } from '#ui/tabs.ts';
 import { PAPER_SOURCE } from '../core/paper/source.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import { linesOfRule, RULE_GROUPS, type RuleId, rulesRunIn } from '../view/figure-2.ts';
@@ -16,7 +17,7 @@ function changeRule(rule?: RuleId): void {
   select(PAPER);
   const lines = rule && linesOfRule(selectedSource(useWorkbench.getState()), rule);
   if (lines !== undefined) showLine(lines.first);
-  openTab('own-raft');
+  navigate({ screen: 'code', parameters: { exercise: PAPER } });
 }
 
 export function Rules(): ReactNode {

@@ -78,20 +78,8 @@ function storedDrafts(): Drafts | undefined {
   }
 }
 
-/** An address with `?exercise=ID` selects that exercise once, so that a reload returns to whatever was selected last. */
 function firstDrafts(): Drafts {
   const drafts = storedDrafts() ?? NO_DRAFTS;
-  const address = new URL(location.href);
-  const exercise = address.searchParams.get('exercise');
-  if (exercise !== null && builtInSource(exercise) !== undefined) {
-    address.searchParams.delete('exercise');
-    history.replaceState(history.state, '', address);
-    changeDrafts(
-      () => localStorage,
-      (stored) => ({ ...stored, selected: exercise }),
-    );
-    return { ...drafts, selected: exercise };
-  }
   return builtInSource(drafts.selected) !== undefined || Object.hasOwn(drafts.sources, drafts.selected)
     ? drafts
     : { ...drafts, selected: OWN };

@@ -13,7 +13,7 @@ import {
   stopsOf,
 } from '#scenario';
 import { lastCommonFrame, type Session } from '#session';
-import { playTo, useCourseRun, useLessonPace } from '#ui/lesson/course-run.ts';
+import { openLessonRun, playTo, useCourseRun, useLessonPace } from '#ui/lesson/course-run.ts';
 import { reach, stepReached } from '#ui/lesson/progress.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { openLesson, useLesson } from '#ui/state/open-lesson.ts';
@@ -49,7 +49,7 @@ export function useHall(): void {
     let isWanted = true;
     void session
       .settled()
-      .then(() => session.openScenario(run.scenario, restAt(run, at)))
+      .then(() => (isWanted ? openLessonRun(session, run.scenario, restAt(run, at)) : undefined))
       .then(() => isWanted && store.setState({ run, at }));
     return () => {
       isWanted = false;
@@ -143,14 +143,14 @@ async function first(session: Session): Promise<void> {
 /** Once more what led to this stop. */
 async function reset(session: Session): Promise<void> {
   const { run, at } = await opened();
-  await session.openScenario(run.scenario, restAt(run, at - 1));
+  await openLessonRun(session, run.scenario, restAt(run, at - 1));
   await playTo(session, run, restAt(run, at));
 }
 
 export const STOPS: Road = { next, previous, first, reset };
 
 async function goTo(session: Session, run: CourseRun, at: number): Promise<void> {
-  if (!isOwn(session, run)) await session.openScenario(run.scenario, restAt(run, at - 1));
+  if (!isOwn(session, run)) await openLessonRun(session, run.scenario, restAt(run, at - 1));
   show(run, at);
   if (session.store.getState().cursor !== restAt(run, at)) await playTo(session, run, restAt(run, at));
 }
@@ -158,7 +158,7 @@ async function goTo(session: Session, run: CourseRun, at: number): Promise<void>
 async function returnTo(session: Session, run: CourseRun, at: number): Promise<void> {
   show(run, at);
   if (isOwn(session, run)) await session.runTo(restAt(run, at));
-  else await session.openScenario(run.scenario, restAt(run, at));
+  else await openLessonRun(session, run.scenario, restAt(run, at));
 }
 
 function show(run: CourseRun, at: number): void {

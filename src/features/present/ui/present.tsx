@@ -1,5 +1,7 @@
 /** The run for a room: the picture and one sentence, and controls that go when nobody moves. Fetched when somebody presents. */
+
 import { type ReactNode, Suspense, useEffect, useState } from 'react';
+import { currentUrl } from '#page/address.ts';
 import { languageOfAddress } from '#ui/language/language.ts';
 import { namingParameter } from '#ui/language/message-naming.ts';
 import { stepReached } from '#ui/lesson/progress.ts';
@@ -68,7 +70,7 @@ function MomentCode() {
 function CardCode() {
   const { card } = useText().present;
   const lang = languageOfAddress();
-  const url = new URL(location.href);
+  const url = currentUrl();
   url.search = new URLSearchParams({ ...(lang && { lang }), card: '' }).toString().replace(/=$/, '');
   url.hash = '';
   const isOwnMachine = /^(localhost|127\..*|\[::1\])$/.test(url.hostname);

@@ -66,7 +66,7 @@ async function first(session: Session): Promise<void> {
 }
 
 async function reset(session: Session, { scenario, step = 0, bookmarks = [] }: LinkContent): Promise<void> {
-  await session.openScenario(scenario, step);
+  await session.openScenario(scenario, step, { addsBrowserEntry: false });
   session.bookmarks.replace(bookmarks);
 }
 

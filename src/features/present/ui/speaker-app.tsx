@@ -1,6 +1,7 @@
 /** The window of who presents: what is on the screen, what comes, what to say, and how late it is. It has no run of its own. */
 
 import { Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { pageParameter } from '#page/address.ts';
 import { type SpeakerAct, type SpeakerLine, type SpeakerNews, speakerLine } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
@@ -12,7 +13,7 @@ import '#ui/styles/base.css';
 import '#ui/styles/tokens.css';
 
 export function SpeakerApp() {
-  if (new URLSearchParams(location.search).has('card')) return <CardApp />;
+  if (pageParameter('card') !== null) return <CardApp />;
   return (
     <WithWords>
       <Suspense>
@@ -82,7 +83,7 @@ function useNews(): [SpeakerNews | null, (act: SpeakerAct) => void] {
   const [news, setNews] = useState<SpeakerNews | null>(null);
   const line = useRef<SpeakerLine<SpeakerAct> | null>(null);
   useEffect(() => {
-    const opened = speakerLine(new URLSearchParams(location.search).get('speaker') ?? '', setNews);
+    const opened = speakerLine(pageParameter('speaker') ?? '', setNews);
     line.current = opened;
     opened.send('hello');
     return () => opened.close();

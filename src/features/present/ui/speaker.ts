@@ -1,5 +1,7 @@
 /** The presenting page's side of the speaker's window: opens it, tells it where the demonstration is, does what it asks. */
+
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { currentUrl } from '#page/address.ts';
 import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
 import { saidIn } from '#scenario';
 import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerNews } from '#session';
@@ -56,7 +58,7 @@ export function useSpeaker(show: Show): Speaker {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the window shows whether the screen is dark.
   useEffect(() => tell.current(), [show.dark]);
   const open = () => {
-    const url = new URL(location.href);
+    const url = currentUrl();
     const lang = languageOfAddress();
     url.search = new URLSearchParams({ ...(lang && { lang }), ...namingParameter(), speaker: id }).toString();
     url.hash = '';

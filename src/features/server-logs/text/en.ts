@@ -307,7 +307,6 @@ export const SERVER_LOGS_EN = {
     bad: 'The format needs {member} and {text}, and each name only once.',
   },
 
-  open: 'Show the report',
   other: 'Open other logs',
   missing: (who: string, logs: number) => `${logOf(who, logs)} ${logs === 1 ? 'is' : 'are'} missing, so this report may be incomplete.`,
   quiet: 'The cluster had a leader throughout, and these logs show no fault.',
@@ -414,8 +413,6 @@ export const SERVER_LOGS_EN = {
   stage: {
     open: 'Show step by step',
     name: 'The real cluster, reconstructed from its logs',
-    leave: 'Back to the simulator',
-    report: 'Report',
     moment: 'Show this event',
     timeline: 'Time',
     recorded:

@@ -235,7 +235,6 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     bad: '格式中必须有 {member} 和 {text}，每个名称只能出现一次。',
   },
 
-  open: '显示报告',
   other: '打开其他日志',
   missing: (who) => `缺少 ${who} 的日志，因此本报告可能不完整。`,
   quiet: '集群始终有领导者，这些日志中没有故障。',
@@ -335,8 +334,6 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   stage: {
     open: '逐步查看',
     name: '根据日志重建的真实集群',
-    leave: '返回模拟器',
-    report: '报告',
     moment: '显示该事件',
     timeline: '时间',
     recorded: '这是已发生的记录，无法更改；日志中也没有“为什么”和分支所需的数据。如需尝试其他情况，请在模拟器中重放。',

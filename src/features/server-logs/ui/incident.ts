@@ -1,8 +1,9 @@
 /** The logs that are open: read by a worker, of which the page gets the report and the lines that it quotes. */
+
 import { create } from 'zustand';
 import type { Input, InputFile, InputProblem, Source } from '#input';
+import { currentRoute, navigate, type RouteParameters } from '#page/route.ts';
 import { Beside } from '#session';
-import { broughtFor, openTab } from '#ui/tabs.ts';
 import {
   LogReader,
   type LogsReply,
@@ -31,11 +32,9 @@ interface Incident {
   /** It came by a link, without the lines. */
   readonly isLinked: boolean;
   readonly shared: Shared | undefined;
-  /** The report is in front of the page. */
-  readonly isOpen: boolean;
+  /** The report's facts for the address: the link that it came by, or else one with neutral names. Undefined if they do not fit. */
+  readonly link: string | undefined;
   readonly observed: ObservedFrames | undefined;
-  /** The moment that is looked at on the stage; undefined: the stage belongs to the simulator. */
-  readonly moment: { readonly at: Micros; readonly line: Place | undefined } | undefined;
 }
 
 const NOTHING: Incident = {
@@ -44,9 +43,8 @@ const NOTHING: Incident = {
   report: undefined,
   isLinked: false,
   shared: undefined,
-  isOpen: false,
+  link: undefined,
   observed: undefined,
-  moment: undefined,
 };
 const store = create<Incident>(() => NOTHING);
 
@@ -55,9 +53,33 @@ export const useIncident = store;
 let worker: Beside<LogsRequest, LogsReply> | undefined;
 const quotes = new Map<number, (quote: Quote) => void>();
 let asked = 0;
+/** The worker's next link is the one for the address. */
+let isAddressPending = false;
+
+export const LINK_PARAMETER = 'server-logs';
 
 export function readSources(sources: readonly Source[]): void {
-  if (sources.length > 0) begin({ type: 'read', sources, format: lineFormat() });
+  if (sources.length === 0) return;
+  begin({ type: 'read', sources, format: lineFormat() });
+  navigate({ screen: 'log-analysis' });
+}
+
+export function openLink(link: string): void {
+  begin({ type: 'open', link });
+  store.setState({ link });
+}
+
+/** Closes the report, and shows the way to open other logs. */
+export function openOtherLogs(): void {
+  close();
+  navigate({ screen: 'log-analysis' });
+}
+
+/** Opens another screen of the open report. */
+export function showScreen(screen: string, parameters: RouteParameters = {}): void {
+  const { link } = store.getState();
+  const destination = { screen, parameters: { ...(link !== undefined && { [LINK_PARAMETER]: link }), ...parameters } };
+  navigate(destination, { replace: currentRoute().screen === screen });
 }
 
 function begin(request: LogsRequest): void {
@@ -79,29 +101,30 @@ export function share(isNeutral: boolean): void {
 }
 
 /** Also ends what is being read. */
-export function close(): void {
+function close(): void {
   worker?.end();
   worker = undefined;
   quotes.clear();
   store.setState(NOTHING);
 }
 
-export function showReport(isOpen: boolean): void {
-  store.setState({ isOpen });
+/** Shows the real cluster at that moment. `line` chooses among several events at the same time. */
+export function showMoment(at: Micros, line?: Place): void {
+  showScreen('incident', { at: `${Math.round(at)}`, ...(line && { line: lineName(line) }) });
 }
 
-/** Shows the real cluster at that moment, in place of the run that is open; of several things at once, what that line says. */
-export function showMoment(at: Micros, line?: Place): void {
-  store.setState({ moment: { at, line }, isOpen: false });
+/** A line of a file, as the route names it. */
+export function lineName({ file, line }: Place): string {
+  return `${file}.${line}`;
+}
+
+/** Fetches the frames around a moment, unless they are here. */
+export function loadFrames(at: Micros): void {
   const { observed } = store.getState();
   const [first, last] = [observed?.frames[0], observed?.frames.at(-1)];
   const time = at - (observed?.begin ?? 0);
   const isHere = first !== undefined && last !== undefined && time >= first.time && time <= last.time;
   if (observed?.isWhole !== true && !isHere) worker?.ask({ type: 'frames', around: at });
-}
-
-export function leaveStage(): void {
-  store.setState({ moment: undefined });
 }
 
 /** The line, and so many around it. */
@@ -127,7 +150,8 @@ function heard(reply: LogsReply): boolean {
       store.setState({ observed: reply.observed });
       return false;
     case 'link':
-      store.setState({ shared: reply });
+      store.setState(isAddressPending ? { link: reply.link } : { shared: reply });
+      isAddressPending = false;
       return false;
     case 'problem':
       fail({ code: reply.problem });
@@ -138,10 +162,17 @@ function heard(reply: LogsReply): boolean {
     case 'report': {
       const { report } = reply;
       if (report.members.length === 0) fail({ code: 'refused', report });
-      else store.setState({ progress: undefined, report, isOpen: true });
+      else showReport(report);
       return false;
     }
   }
+}
+
+function showReport(report: Report): void {
+  isAddressPending = !store.getState().isLinked;
+  // Addresses get copied and stay in the browser's history, so this link has neutral names.
+  if (isAddressPending) worker?.ask({ type: 'share', isNeutral: true });
+  store.setState({ progress: undefined, report });
 }
 
 export function fail(problem: Problem): void {
@@ -152,7 +183,6 @@ export function fail(problem: Problem): void {
 /** Opens files that were dropped on the page, if some begin as logs do. */
 export async function takeFiles(sources: readonly Source[], input: Input): Promise<boolean> {
   if (!input.files.some(isLog)) return false;
-  openTab('server-logs');
   readSources(sources);
   return true;
 }
@@ -169,6 +199,3 @@ function isLog(file: InputFile): boolean {
     reader.end().counts.some(({ understood, program }) => understood > 0 || program !== undefined) || /^.{0,40}\d\d:\d\d:\d\d/.test(head)
   );
 }
-
-const link = broughtFor('server-logs');
-if (link !== null) begin({ type: 'open', link });

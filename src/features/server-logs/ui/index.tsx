@@ -1,48 +1,74 @@
-/** Logs of a real cluster: the way in, and what they say. The report is in front of the page; the panel keeps its first sentence beside the stage. */
-import { Button } from '#ui/controls/button.tsx';
+/** The screens of log analysis: the report, the recording on the stage, and the incident in the simulator. */
+import { type ReactNode, useEffect } from 'react';
+import { setRouteParameters, useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { showInstead } from '#ui/state/instead.ts';
+import { ScreenPage } from '#ui/screens/screen-page.tsx';
+import { SidePanel } from '#ui/screens/side-panel.tsx';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, noFindingText } from '../view/index.ts';
-import { close, showReport, useIncident } from './incident.ts';
+import { LINK_PARAMETER, openLink, useIncident } from './incident.ts';
 import { Intake } from './intake.tsx';
 import { Observed } from './observed.tsx';
 import { Replayed } from './replay.tsx';
-import { ReportDialog } from './report.tsx';
+import { ReportView } from './report.tsx';
 import styles from './server-logs.module.css';
 
 export { takeFiles } from './incident.ts';
 
-useIncident.subscribe(({ moment }, before) => {
-  if ((moment === undefined) !== (before.moment === undefined)) showInstead(moment && Observed);
-});
+/** Returns the report that the route holds. A route without one shows the open report, and takes its facts into the address. */
+function useReport(): Report | undefined {
+  const route = useRoute();
+  const linked = route.parameters[LINK_PARAMETER];
+  const { report, link } = useIncident();
+  useEffect(() => {
+    if (linked !== undefined && linked !== useIncident.getState().link) openLink(linked);
+  }, [linked]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new route needs the parameter.
+  useEffect(() => {
+    if (linked === undefined) setRouteParameters({ [LINK_PARAMETER]: link });
+  }, [route, linked, link]);
+  return linked === undefined || linked === link ? report : undefined;
+}
 
-export function Panel() {
+export function AnalysisScreen(): ReactNode {
+  return <Analysis report={useReport()} />;
+}
+
+function Analysis({ report }: { readonly report: Report | undefined }): ReactNode {
   const { serverLogs: words } = useWords(LOGS_WORDS);
-  const { report, isOpen } = useIncident();
   return (
-    <section className={styles.panel} aria-label={words.title}>
-      {report === undefined ? <Intake /> : <Short report={report} />}
-      {report !== undefined && isOpen && <ReportDialog report={report} />}
-    </section>
+    <ScreenPage label={words.title} width={report === undefined ? 'text' : 'wide'}>
+      {report === undefined ? (
+        <div className={styles.panel}>
+          <Intake />
+        </div>
+      ) : (
+        <ReportView report={report} />
+      )}
+    </ScreenPage>
   );
 }
 
-function Short({ report }: { readonly report: Report }) {
+export function IncidentScreen(): ReactNode {
+  const report = useReport();
+  return report === undefined ? <Analysis report={undefined} /> : <Observed report={report} />;
+}
+
+export function ReplayScreen(): ReactNode {
   const text = useWords(LOGS_WORDS);
-  const { serverLogs: words } = text;
-  const [main] = report.findings;
+  const report = useReport();
+  const [main] = report?.findings ?? [];
   return (
-    <>
-      <p className={styles.short}>{main === undefined ? noFindingText(text, report) : findingText(text, main, clockOf(report)).says}</p>
-      <div className={styles.ways}>
-        <Button kind="strong" onClick={() => showReport(true)}>
-          {words.open}
-        </Button>
-        <Button onClick={close}>{words.other}</Button>
+    <SidePanel label={text.serverLogs.title} isNarrow>
+      <div className={styles.panel}>
+        {report === undefined ? (
+          <Intake />
+        ) : (
+          <p className={styles.short}>{main === undefined ? noFindingText(text, report) : findingText(text, main, clockOf(report)).says}</p>
+        )}
+        {report?.replay !== undefined && <Replayed report={report} replay={report.replay} />}
       </div>
-      {report.replay !== undefined && <Replayed report={report} replay={report.replay} />}
-    </>
+    </SidePanel>
   );
 }

@@ -11,7 +11,7 @@ import { type IncidentText, LOGS_WORDS } from '../text/index.ts';
 import { refusalText, skippedText } from '../view/index.ts';
 import { Accounts } from './accounts.tsx';
 import { FormatField } from './format-field.tsx';
-import { close, fail, type Problem, readSources, useIncident } from './incident.ts';
+import { fail, openOtherLogs, type Problem, readSources, useIncident } from './incident.ts';
 import styles from './server-logs.module.css';
 
 /** Characters. */
@@ -41,7 +41,7 @@ export function Intake() {
       <div className={styles.reading}>
         <progress value={progress} aria-label={words.title} />
         <span role="status">{words.reading(percent)}</span>
-        <Button onClick={close}>{words.cancel}</Button>
+        <Button onClick={openOtherLogs}>{words.cancel}</Button>
       </div>
     );
   }

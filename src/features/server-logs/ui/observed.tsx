@@ -1,143 +1,110 @@
-/** The real cluster on the page's own stage, in place of the run that is open: what the logs tell can be looked at, not changed. */
-import { useEffect, useRef, useState } from 'react';
-import { RecordedSession, type Recording } from '#session';
-import { Button } from '#ui/controls/button.tsx';
+/** The real cluster on the recording screen. The route holds the moment: its time in `at`, and the line that reports it in `line`. */
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { currentRoute, type Route, setRouteParameters, useRoute } from '#page/route.ts';
+import type { RecordedSession, Recording } from '#session';
 import { useWords } from '#ui/feature-text.ts';
-import { useMarks } from '#ui/layout/page-marks.ts';
-import { SessionContext, useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
-import { RecordedStage } from '#ui/stage/recorded-stage.tsx';
+import { RecordingHead, RecordingScreen, useRecordedSession } from '#ui/recording/recording-screen.tsx';
+import { useFrame, useSessionState } from '#ui/session-context.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';
-import { Steps } from '#ui/timeline/transport.tsx';
 import type { ObservedFrames, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, fineClockOf, recordingOf, saidText } from '../view/index.ts';
 import { Evidence } from './evidence.tsx';
-import { leaveStage, showReport, useIncident } from './incident.ts';
+import { lineName, loadFrames, useIncident } from './incident.ts';
 import { WithMoments } from './moment.tsx';
 import styles from './observed.module.css';
-import { useObservedKeys } from './observed-keys.ts';
-import { ReportDialog } from './report.tsx';
 import { Timeline } from './timeline.tsx';
 import { Views } from './views.tsx';
 
-export function Observed() {
-  const simulated = useSession();
-  const { report, observed, isOpen } = useIncident();
-  const session = useRecorded(report, observed);
-  useEffect(() => {
-    simulated.pause();
-    // Back from here it is no first visit any more.
-    simulated.store.setState({ isFirst: false });
-  }, [simulated]);
-  return (
-    <>
-      {session !== undefined && report !== undefined && observed !== undefined && (
-        <SessionContext value={session}>
-          <Screen session={session} report={report} observed={observed} />
-        </SessionContext>
-      )}
-      {/* It plays the incident in the simulator, so it is not of this run. */}
-      {report !== undefined && isOpen && <ReportDialog report={report} />}
-    </>
-  );
-}
+/** Milliseconds of rest after which the address follows the playhead. */
+const ADDRESS_DELAY = 400;
 
-/** Made anew in another language, at the same place. */
-function useRecorded(report: Report | undefined, observed: ObservedFrames | undefined): RecordedSession | undefined {
+export function Observed({ report }: { readonly report: Report }): ReactNode {
   const text = useWords(LOGS_WORDS);
-  const moment = useIncident((state) => state.moment);
-  const [session, setSession] = useState<RecordedSession>();
-  const cursor = useRef<number>(undefined);
-  useEffect(() => {
-    if (report === undefined || observed === undefined) return;
-    const made = new RecordedSession(recordingOf(text, report, observed) as Recording);
-    if (cursor.current !== undefined) made.seek(cursor.current);
-    setSession(made);
-    return () => {
-      cursor.current = made.store.getState().cursor;
-      made.dispose();
-    };
-  }, [text, report, observed]);
-  useEffect(() => {
-    if (session === undefined || observed === undefined || moment === undefined) return;
-    const { file, line } = moment.line ?? {};
-    const said = observed.frames.findIndex((frame) => frame.line !== undefined && frame.line.line === line && frame.line.file === file);
-    session.seek(said >= 0 ? said : session.frameAt(moment.at - observed.begin));
-  }, [session, observed, moment]);
-  return session;
+  const observed = useIncident((state) => state.observed);
+  const { parameters } = useRoute();
+  const at = Number.isFinite(Number(parameters.at)) ? Number(parameters.at) : report.from;
+  useEffect(() => loadFrames(at), [at]);
+  const recording = useMemo(() => observed && (recordingOf(text, report, observed) as Recording), [text, report, observed]);
+  const session = useRecordedSession(recording, (previous = 0) => previous);
+  return session && observed && <Screen session={session} report={report} observed={observed} at={at} />;
 }
 
 interface ScreenProps {
   readonly session: RecordedSession;
   readonly report: Report;
   readonly observed: ObservedFrames;
+  readonly at: number;
 }
 
-function Screen({ session, report, observed }: ScreenProps) {
+function Screen({ session, report, observed, at }: ScreenProps): ReactNode {
   const text = useWords(LOGS_WORDS);
   const { serverLogs: words } = text;
   const [main] = report.findings;
-  const root = useMarks(session);
-  useObservedKeys(session);
-  const now = observed.begin + useFrame().time;
+  const now = observed.begin + useStore(session.store, ({ cursor }) => session.frame(cursor).time);
+  useMomentInRoute(session, observed, at);
+  const title = main && (
+    <WithMoments text={findingText(text, main, clockOf(report)).says} at={main.from} line={main.proof[0]} report={report} />
+  );
   return (
-    <main ref={root} className={styles.screen} aria-label={words.stage.name}>
-      <header className={styles.head}>
-        <h1>
-          {main === undefined ? (
-            words.stage.name
-          ) : (
-            <WithMoments text={findingText(text, main, clockOf(report)).says} at={main.from} line={main.proof[0]} report={report} />
-          )}
-        </h1>
-        <div className={styles.ways}>
-          <Button onClick={() => showReport(true)}>{words.stage.report}</Button>
-          <Button kind="strong" onClick={leaveStage}>
-            {words.stage.leave}
-          </Button>
-        </div>
-      </header>
-      <RecordedStage refusal={words.stage.recorded} />
-      <Said report={report} observed={observed} />
-      <div className={styles.time}>
-        <Timeline report={report} now={now} onChoose={(at) => session.seek(session.frameAt(at - observed.begin))} />
-        <Place />
-      </div>
-      <Views />
-    </main>
+    <RecordingScreen
+      session={session}
+      label={words.stage.name}
+      refusal={words.stage.recorded}
+      head={<RecordingHead title={title ?? words.stage.name} />}
+      caption={<Caption report={report} observed={observed} />}
+      timeline={<Timeline report={report} now={now} onChoose={(time) => session.seek(session.frameAt(time - observed.begin))} />}
+      details={<Views />}
+    />
   );
 }
 
-/** What the line says that the frame shown is made of, and the line. */
-function Said({ report, observed }: Pick<ScreenProps, 'report' | 'observed'>) {
+/** Moves the playhead to the route's moment, and the route to the playhead. */
+function useMomentInRoute(session: RecordedSession, observed: ObservedFrames, at: number): void {
+  const route = useRoute();
+  const written = useRef<Route>(undefined);
+  useEffect(() => {
+    if (route === written.current) return;
+    const { frames, begin } = observed;
+    const ofLine = frames.findIndex(({ line }) => line !== undefined && lineName(line) === route.parameters.line);
+    session.seek(ofLine >= 0 ? ofLine : session.frameAt(at - begin));
+  }, [session, observed, route, at]);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stop = session.store.subscribe(({ cursor }, before) => {
+      const frame = observed.frames[cursor];
+      if (cursor === before.cursor || frame === undefined) return;
+      clearTimeout(timer);
+      timer = setTimeout(() => {
+        setRouteParameters({ at: `${Math.round(observed.begin + frame.time)}`, line: frame.line && lineName(frame.line) });
+        written.current = currentRoute();
+      }, ADDRESS_DELAY);
+    });
+    return () => {
+      stop();
+      clearTimeout(timer);
+    };
+  }, [session, observed]);
+}
+
+/** What the frame's line says, and the line itself. */
+function Caption({ report, observed }: Pick<ScreenProps, 'report' | 'observed'>): ReactNode {
   const text = useWords(LOGS_WORDS);
   const { stage } = text.serverLogs;
   const { number } = useFrame();
   const playing = useSessionState((state) => state.playing);
   const frame = observed.frames[number];
   if (frame === undefined) return null;
-  const said = saidText(text, frame);
+  const sentence = saidText(text, frame);
   return (
-    <section className={styles.said} aria-label={text.screen.narration.label}>
-      <p className={styles.sentence}>
-        <time>{fineClockOf(report)(observed.begin + frame.time)}</time> {said}
+    <>
+      <p>
+        <time className={styles.clock}>{fineClockOf(report)(observed.begin + frame.time)}</time> {sentence}
       </p>
       {!playing && frame.line !== undefined && <Evidence key={number} places={[frame.line]} files={report.files} />}
       <p className={styles.unknown}>{observed.isTrace ? stage.unknownInTrace : stage.unknown}</p>
-      <Announcer text={said} step={number} />
-    </section>
-  );
-}
-
-function Place() {
-  const { transport } = useWords(LOGS_WORDS).screen;
-  const { cursor, head } = useSessionState((state) => state);
-  return (
-    <div className={styles.steps}>
-      <Steps />
-      <span className="number">
-        {transport.step} {cursor}/{head}
-      </span>
-    </div>
+      <Announcer text={sentence} step={number} />
+    </>
   );
 }

@@ -6,7 +6,7 @@ import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Replay, ReplayedFault, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf } from '../view/index.ts';
-import { leaveStage, showReport } from './incident.ts';
+import { showScreen } from './incident.ts';
 import styles from './server-logs.module.css';
 
 interface ReplayProps {
@@ -25,8 +25,7 @@ export function PlayButton({ report, replay }: ReplayProps) {
   const session = useSession();
   const faultText = useFaultText(report);
   const play = () => {
-    showReport(false);
-    leaveStage();
+    showScreen('incident-replay');
     const beats = replay.faults.map((fault) => ({ frame: fault.frame, name: faultText(fault), note: '' }));
     void openRun(session, replay.scenario, replay.frame, beats).then(() => session.play());
   };

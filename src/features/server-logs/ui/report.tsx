@@ -1,7 +1,6 @@
 /** The report of an incident: the cause and what to do, the timeline, the lines that prove it, and all that happened. */
 import { useEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
-import { Dialog } from '#ui/controls/dialog.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { copyText } from '#ui/share/copy.ts';
@@ -10,7 +9,7 @@ import { LOGS_WORDS } from '../text/index.ts';
 import { clockNotes, clockOf, dateText, eventText, findingText, markdownOf, missingText, noFindingText } from '../view/index.ts';
 import { Accounts } from './accounts.tsx';
 import { Evidence } from './evidence.tsx';
-import { close, quote, showMoment, showReport, useIncident } from './incident.ts';
+import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
 import { MomentButton, WithMoments } from './moment.tsx';
 import { PlayButton } from './replay.tsx';
 import own from './report.module.css';
@@ -18,7 +17,7 @@ import styles from './server-logs.module.css';
 import { Share } from './share.tsx';
 import { Timeline } from './timeline.tsx';
 
-export function ReportDialog({ report }: { readonly report: Report }) {
+export function ReportView({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { serverLogs: words } = text;
   const { members, findings, lines } = report;
@@ -28,7 +27,7 @@ export function ReportDialog({ report }: { readonly report: Report }) {
     report.accounts.filter(({ understood }) => understood === 0).length +
     report.skipped.filter(({ code }) => code !== 'system' && code !== 'document').length;
   return (
-    <Dialog title={words.title} onClose={() => showReport(false)} className={styles.report}>
+    <div className={styles.report}>
       <p className={styles.hint}>{dateText(text, report)}</p>
       {main === undefined ? (
         <p className={styles.main}>{noFindingText(text, report)}</p>
@@ -45,13 +44,13 @@ export function ReportDialog({ report }: { readonly report: Report }) {
       <Actions report={report} />
       {main !== undefined && main.proof.length > 0 && (
         <section aria-label={words.evidence}>
-          <h3>{words.evidence}</h3>
+          <h2>{words.evidence}</h2>
           <Evidence places={main.proof} files={report.files} />
         </section>
       )}
       {others.length > 0 && (
         <section aria-label={words.also}>
-          <h3>{words.also}</h3>
+          <h2>{words.also}</h2>
           {others.map((finding) => (
             <details key={finding.code} className={styles.other}>
               <summary>{findingText(text, finding, clockOf(report)).says}</summary>
@@ -66,12 +65,9 @@ export function ReportDialog({ report }: { readonly report: Report }) {
       <p className={styles.hint}>
         {words.scope(words.and(members.map(({ label }) => label)), lines)} · {words.privacy}
       </p>
-    </Dialog>
+    </div>
   );
 }
-
-/** Where a dialog that opens puts the focus: not on the way out, whose name would lie over the sentence. */
-const focusFirst = (button: HTMLButtonElement | null) => button?.setAttribute('autofocus', '');
 
 function Actions({ report }: { readonly report: Report }) {
   const { serverLogs: words } = useWords(LOGS_WORDS);
@@ -80,7 +76,7 @@ function Actions({ report }: { readonly report: Report }) {
   return (
     <>
       <div className={styles.ways}>
-        <Button ref={focusFirst} kind="strong" onClick={() => showMoment(main?.from ?? report.from, main?.proof[0])}>
+        <Button kind="strong" onClick={() => showMoment(main?.from ?? report.from, main?.proof[0])}>
           {words.stage.open}
         </Button>
         {report.replay !== undefined && <PlayButton report={report} replay={report.replay} />}
@@ -88,7 +84,7 @@ function Actions({ report }: { readonly report: Report }) {
           {words.share.open}
         </Button>
         <CopyButton report={report} />
-        <Button onClick={close}>{words.other}</Button>
+        <Button onClick={openOtherLogs}>{words.other}</Button>
       </div>
       {isSharing && <Share />}
     </>
@@ -147,7 +143,7 @@ function Happened({ report }: { readonly report: Report }) {
   const clock = clockOf(report);
   return (
     <section aria-label={words.happened}>
-      <h3>{words.happened}</h3>
+      <h2>{words.happened}</h2>
       <ol className={styles.events}>
         {report.events.map((event) => (
           <li key={`${event.at} ${event.type} ${event.member}`} data-type={event.type}>

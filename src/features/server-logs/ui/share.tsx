@@ -1,5 +1,7 @@
 /** The link to a report: its facts, and the run in which the simulator plays them. */
+
 import { useEffect, useState } from 'react';
+import { currentUrl } from '#page/address.ts';
 import { encodeLink, openingScenario, presetScenario } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -24,7 +26,7 @@ export function Share() {
     const { replay, link: facts } = shared;
     const run = { scenario: replay?.scenario ?? openingScenario(), step: replay?.frame };
     void encodeLink(run, presetScenario).then((fragment) => {
-      setLink(new URL(`${fragment}${fragment.includes('?') ? '&' : '?'}server-logs=${facts}`, new URL('.', location.href)).href);
+      setLink(new URL(`${fragment}${fragment.includes('?') ? '&' : '?'}server-logs=${facts}`, new URL('.', currentUrl())).href);
     });
   }, [shared]);
   return (

@@ -62,6 +62,7 @@ export const COURSE_EN = {
   editCopy: 'Edit a copy',
   create: 'Create your own lesson',
   broken: 'This lesson cannot be played.',
+  unknown: (name: string) => `This version of Flotilla has no lesson “${name}”.`,
   /** The checklist of a challenge's goal. */
   parts: { label: 'Goal progress', met: 'Met:', unmet: 'Not met:' },
   /** Both in seconds. */

@@ -53,6 +53,7 @@ export const COURSE_ZH: Catalogue['course'] = {
   editCopy: '编辑副本',
   create: '创作自己的课程',
   broken: '此课程无法播放。',
+  unknown: (name) => `此版本的 Flotilla 没有课程“${name}”。`,
   parts: { label: '目标进度', met: '已满足：', unmet: '未满足：' },
   held: (held, needed) => `已持续 ${held} 秒，需要 ${needed} 秒（模拟时间）`,
   share: '分享我的解法',

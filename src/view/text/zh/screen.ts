@@ -159,8 +159,8 @@ export const SCREEN_ZH: Screen = {
 
   top: {
     scenario: '场景',
-    course: '课程',
-    create: '创作',
+    backTo: (screen) => `返回${screen}`,
+    unknownScreen: (name) => `此版本的 Flotilla 没有“${name}”页面。链接可能有误，或需要更新的版本。链接会保留在地址栏中，更新后即可打开。`,
     backToLesson: '返回课程',
     present: '演示',
     seed: '种子',

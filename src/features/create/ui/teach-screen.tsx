@@ -1,15 +1,15 @@
-/** The first screen of Create: the ways to begin, and the drafts in this browser. */
+/** Teach: the ways to begin, and the drafts in this browser. */
+
 import { useState } from 'react';
+import { navigate } from '#page/route.ts';
 import { printScenarioFile } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { SCENARIO_BYTES } from '#ui/files/open-run.ts';
 import { Picker } from '#ui/files/picker.tsx';
 import { withOneFile } from '#ui/files/read-file.ts';
-import { openHomework } from '#ui/homework-entry.tsx';
+import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import { useSession } from '#ui/session-context.tsx';
-import { setCreating } from '#ui/state/creating.ts';
-import { openDialog } from '#ui/state/page-dialogs.ts';
 import { useScenes } from '#ui/state/scene.ts';
 import { useScenario } from '#ui/state/use-scenario.ts';
 import styles from './create.module.css';
@@ -19,7 +19,7 @@ import { drafts, openDraft, startDraft } from './open-draft.ts';
 import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
 import { useCreateText } from './words.ts';
 
-export function StartScreen() {
+export function TeachScreen() {
   const session = useSession();
   const text = useCreateText();
   const { create: words } = text;
@@ -32,22 +32,16 @@ export function StartScreen() {
   };
   const openFile = (picked: File) => withOneFile(text, picked, setProblem, async (file) => startDraft(await file.readText(SCENARIO_BYTES)));
   return (
-    <>
-      <header className={styles.head}>
-        <h2 className={styles.heading}>{words.label}</h2>
-        <Button kind="icon" label={words.close} onClick={() => setCreating(null)}>
-          <Icon name="close" />
-        </Button>
-      </header>
-      <div className={styles.scroll}>
+    <ScreenPage label={words.teach}>
+      <div className={styles.teach}>
         <p className={styles.muted}>{words.about}</p>
         <ul className={styles.cards}>
           <StartOption {...words.start.lesson} onClick={() => startDraft(lessonTemplate(words))} />
           <StartOption {...words.start.run} onClick={fromRun} />
           <StartOption {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
           <StartOption {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
-          <StartOption {...words.start.copy} onClick={() => openDialog('course')} />
-          <StartOption {...words.start.assignment} onClick={() => openHomework({ type: 'compose' })} />
+          <StartOption {...words.start.copy} onClick={() => navigate({ screen: 'learn' })} />
+          <StartOption {...words.start.assignment} onClick={() => navigate({ screen: 'assignment' })} />
         </ul>
         <div className={styles.row}>
           <Picker label={words.start.file} onPick={openFile} />
@@ -57,7 +51,7 @@ export function StartScreen() {
         </div>
         <DraftList />
       </div>
-    </>
+    </ScreenPage>
   );
 }
 
@@ -96,7 +90,7 @@ function DraftList() {
   if (list.length === 0) return null;
   return (
     <>
-      <h3>{words.title}</h3>
+      <h2>{words.title}</h2>
       <ul className={styles.cards} aria-label={words.title}>
         {list.map((draft) => (
           <li key={draft.id} className={styles.offer}>

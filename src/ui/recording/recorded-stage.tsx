@@ -3,7 +3,7 @@ import type { MouseEvent } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
-import { ClusterView } from './cluster-view.tsx';
+import { ClusterView } from '../stage/cluster-view.tsx';
 import styles from './recorded-stage.module.css';
 
 /** `refusal`: what to say then. */

@@ -1,9 +1,9 @@
 /** The keys of the page, as far as they look; for those that would change something the run says why it cannot. */
 import { useEffect } from 'react';
 import type { Session } from '#session';
-import { bound } from '#ui/keys/bindings.ts';
-import type { KeyAct } from '#ui/keys/default-keys.ts';
-import { press, shortcutOf } from '#ui/keys/press.ts';
+import { bound } from '../keys/bindings.ts';
+import type { KeyAct } from '../keys/default-keys.ts';
+import { press, shortcutOf } from '../keys/press.ts';
 
 const LOOKING = new Set<KeyAct>([
   ...(['play', 'next', 'previous', 'nextDelivery', 'previousDelivery', 'nextTerm', 'previousTerm', 'start', 'end'] as const),
@@ -13,7 +13,7 @@ const LOOKING = new Set<KeyAct>([
 ]);
 const REFUSED = new Set<KeyAct>(['why', 'whyNot', 'compare', 'client', 'lasso']);
 
-export function useObservedKeys(session: Session): void {
+export function useRecordingKeys(session: Session): void {
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {
       const act = bound(event)?.act;

@@ -1,0 +1,8 @@
+/** Opens assignments and results that are dropped on the page. */
+import type { Source } from '#input';
+import { navigate } from '#page/route.ts';
+
+export async function takeFiles(sources: readonly Source[]): Promise<boolean> {
+  navigate({ screen: 'homework', data: { sources } });
+  return true;
+}

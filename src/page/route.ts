@@ -1,0 +1,49 @@
+/** The page's route: the one value that says which screen is open, and with what. */
+import { create } from 'zustand';
+import { browserHistory, currentUrl } from './address.ts';
+import { LAB, type ScreenRoute } from './route-address.ts';
+import { type Destination, type NavigateOptions, type Route, Router, type RunAddress } from './router.ts';
+
+export { LAB, type RouteParameters, type ScreenRoute } from './route-address.ts';
+export type { Destination, Route } from './router.ts';
+
+const store = create<Route>(() => ({ ...LAB, isChosen: false }));
+let router: Router | undefined;
+
+/** Reads the address and follows it from now on. Returns the part of the address that belongs to the session. */
+export function startRouter(screens: readonly ScreenRoute[]): RunAddress {
+  router = new Router(screens, browserHistory(), currentUrl().searchParams, (route) => store.setState(route, true));
+  return router.runAddress;
+}
+
+/**
+ * Returns the route, and renders again when it changes.
+ *
+ * @example const { draft } = useRoute().parameters;
+ */
+export function useRoute(): Route {
+  return store();
+}
+
+export function currentRoute(): Route {
+  return store.getState();
+}
+
+export function onRouteChange(listener: (route: Route, previous: Route) => void): () => void {
+  return store.subscribe(listener);
+}
+
+/** Opens a screen as a new history entry. A run that is opened in the same task shares that entry. */
+export function navigate(destination: Destination, options?: NavigateOptions): void {
+  router?.navigate(destination, options);
+}
+
+/** Changes parameters of the open screen without a new history entry. Undefined removes one. */
+export function setRouteParameters(changes: Readonly<Record<string, string | undefined>>): void {
+  router?.setParameters(changes);
+}
+
+/** The `href` of a link that opens a destination in another tab. */
+export function hrefOf(destination: Destination): string {
+  return router?.fragmentOf(destination) ?? '';
+}

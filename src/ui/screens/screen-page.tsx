@@ -1,0 +1,31 @@
+/** The body of a screen without a run: a scrolling column under the header. */
+import { type ComponentProps, type ReactNode, useEffect } from 'react';
+import { useMarks } from '../layout/page-marks.ts';
+import { useSession } from '../session-context.tsx';
+import styles from './screen-page.module.css';
+
+interface ScreenPageProps extends ComponentProps<'main'> {
+  /** The accessible name. */
+  readonly label: string;
+  /** `full`: the children take the whole area and lay it out themselves. */
+  readonly width?: 'text' | 'wide' | 'full';
+}
+
+export function ScreenPage({ label, width = 'text', className = '', children, ...rest }: ScreenPageProps): ReactNode {
+  const root = useMarks(useSession());
+  // The control that opened the screen may be gone, and the arrow keys should scroll the new one.
+  useEffect(() => {
+    if (root.current?.contains(document.activeElement) === false) root.current.focus({ preventScroll: true });
+  }, [root]);
+  return (
+    <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest}>
+      {width === 'full' ? (
+        children
+      ) : (
+        <div className={styles.column} data-width={width}>
+          {children}
+        </div>
+      )}
+    </main>
+  );
+}

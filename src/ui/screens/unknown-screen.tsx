@@ -1,0 +1,14 @@
+/** Explains a link to a screen that this version does not have. The link stays in the address, so it opens after an update. */
+import type { ReactNode } from 'react';
+import { useRoute } from '#page/route.ts';
+import { useText } from '../session-context.tsx';
+import { ScreenPage } from './screen-page.tsx';
+
+export function UnknownScreen(): ReactNode {
+  const message = useText().screen.top.unknownScreen(useRoute().screen.slice(0, 40));
+  return (
+    <ScreenPage label={message}>
+      <p role="alert">{message}</p>
+    </ScreenPage>
+  );
+}
