@@ -212,6 +212,15 @@ describe('the fence', () => {
     passes('src/ui/a.ts', 'let loaded: unknown;\n');
   });
 
+  test('only the storage module uses the storage of the browser', () => {
+    fails('src/ui/a.ts', "localStorage.setItem('a', 'b');\n");
+    fails('src/session/a.ts', 'const storage = window.sessionStorage;\n');
+    fails('src/features/create/ui/a.ts', "const storage = globalThis['localStorage']; // Drafts.\n");
+    fails('src/page/work/a.ts', '/** Drafts. */\nconst { localStorage } = window;\n');
+    passes('src/page/storage.ts', "localStorage.setItem('a', 'b');\n");
+    passes('src/ui/a.ts', '/**\n * Not in localStorage.\n */\nconst a = 1; // Nor in sessionStorage.\n');
+  });
+
   test('the product does not register a program', () => {
     fails('src/session/a.ts', "import { offerProgram } from '#node';\n");
     fails('src/ui/a.ts', "import { preparePlay } from '#scenario';\n");

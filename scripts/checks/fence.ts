@@ -229,7 +229,23 @@ function addressUse(path: string, source: string): readonly string[] {
 /** What is wrong with one file; `path` from the project's root, with forward slashes. */
 export function complaints(path: string, source: string): readonly string[] {
   const edges = edgesOf(source);
-  return [...edges.flatMap((edge) => complaintAbout(path, edge) ?? []), ...hiddenState(path, source, edges), ...addressUse(path, source)];
+  return [
+    ...edges.flatMap((edge) => complaintAbout(path, edge) ?? []),
+    ...hiddenState(path, source, edges),
+    ...addressUse(path, source),
+    ...directStorage(path, source),
+  ];
+}
+
+/** The files that may name the browser's storage objects. */
+const STORAGE_USERS = ['page/storage.ts', 'page/embed-storage.ts'];
+
+/** Reports any use of `localStorage` or `sessionStorage` outside the storage module. Comments may name them. */
+function directStorage(path: string, source: string): readonly string[] {
+  if (isTest(path) || STORAGE_USERS.includes(path.slice('src/'.length))) return [];
+  const code = source.replace(/^\s*\/\*[\s\S]*?\*\/|(?:^|\s)\/\/ .*/gm, '');
+  const names = new Set(code.match(/\b(?:local|session)Storage\b/g));
+  return [...names].map((name) => `${path}: ${name} may not be used here. Use #page/storage.ts, or #page/work/store.ts for users' work.`);
 }
 
 /** Reports module-level variables in the pure layers, and any use of the deprecated registration functions. */

@@ -24,6 +24,14 @@ export function readItem(storage: Storage | undefined, key: string): string | nu
   }
 }
 
+export function storedKeys(storage: Storage | undefined): readonly string[] {
+  try {
+    return Array.from({ length: storage?.length ?? 0 }, (_, index) => storage?.key(index) ?? '');
+  } catch {
+    return [];
+  }
+}
+
 /** Null removes the item. Returns false if the browser refuses. */
 export function writeItem(storage: Storage | undefined, key: string, text: string | null): boolean {
   try {

@@ -3,6 +3,7 @@
 import type { ComponentType } from 'react';
 import type { Input, Source } from '#input';
 import type { Destination, ScreenRoute } from '#page/route.ts';
+import type { AnyWorkKind } from '#page/work/store.ts';
 import type { ViewName } from '#scenario';
 import type { StageLayout } from '#view/stage';
 import type { TakeProps } from './files/take.tsx';
@@ -63,6 +64,8 @@ export interface ScreenFeature {
   readonly claimsText?: RegExp;
   /** A button on the first screen. It opens the named preset, or else the feature's first screen or its panel. */
   readonly entry?: { readonly title: Label; readonly preset?: string };
+  /** The kinds of work that it stores, for downloading and restoring all work. */
+  readonly work?: () => Promise<readonly AnyWorkKind[]>;
   /** A dialog that `openDialog` opens by this name. */
   readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
   /** Replaces the whole page if the address has one of these page parameters. */

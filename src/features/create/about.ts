@@ -3,6 +3,7 @@ import type { ScreenFeature } from '#ui/feature.ts';
 
 export const CREATE = {
   id: 'create',
+  work: async () => [(await import('./ui/lesson-drafts.ts')).LESSON_DRAFT],
   screens: [
     {
       name: 'teach',

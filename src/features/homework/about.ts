@@ -7,6 +7,7 @@ const load: FeatureScreen['load'] = async () => (await import('./ui/screen.tsx')
 export const HOMEWORK = {
   id: 'homework',
   claimsText: /"format"\s*:\s*"flotilla-(?:assignment|result)"|(?:[?&;]|%3F|%26)homework(?:=|%3D)/i,
+  work: async () => (await import('./ui/stored-homework.ts')).HOMEWORK_KINDS,
   screens: [
     {
       name: 'homework',

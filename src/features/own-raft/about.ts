@@ -5,6 +5,7 @@ export const OWN_RAFT = {
   id: 'own-raft',
   opensFor: 'code',
   inCourse: true,
+  work: async () => [(await import('./ui/stored-programs.ts')).PROGRAMS],
   screens: [
     {
       // The parameter `exercise` names the selected program.

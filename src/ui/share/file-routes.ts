@@ -10,6 +10,7 @@ import type { Session } from '#session';
 import type { Catalogue } from '#view/text';
 import type { ScreenFeature } from '../feature.ts';
 import { openScenarioText, openTrace, SCENARIO_BYTES } from '../files/open-run.ts';
+import { isBackup, restoreWork } from '../files/restore-work.ts';
 import type { Work } from '../files/work.ts';
 import { features } from '../installed-features.ts';
 import { linkInText } from './link-file.ts';
@@ -68,6 +69,8 @@ const link = single(
   },
 );
 
+const backup = single(isBackup, (file, { text, say }) => restoreWork(file, text, say));
+
 /** Offers the files to each feature that `wants` them, until one takes them. */
 function offerTo(wants: (feature: ScreenFeature, files: readonly InputFile[]) => boolean): FileRoute {
   return async (opening) => {
@@ -86,12 +89,14 @@ const claimed = offerTo(
 const feature = offerTo(({ opensFiles }) => opensFiles !== undefined);
 
 export const FILE_ROUTES: readonly FileRoute[] = [
+  alone(backup),
   claimed,
   alone(scenario),
   alone(trace),
   feature,
   scenario,
   trace,
+  backup,
   alone(otherJson),
   alone(link),
 ];

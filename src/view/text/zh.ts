@@ -35,6 +35,7 @@ import { SHARE_ZH } from './zh/share.ts';
 import { SIGNS_ZH } from './zh/signs.ts';
 import { SPACE_TIME_ZH } from './zh/space-time.ts';
 import { STAGE_ZH } from './zh/stage.ts';
+import { STORED_WORK_ZH } from './zh/stored-work.ts';
 import { STORY_ZH } from './zh/story.ts';
 import { TEXT_VIEW_ZH } from './zh/text-view.ts';
 import { TIME_ZH } from './zh/time.ts';
@@ -87,6 +88,7 @@ export const ZH: Catalogue = {
   followerProgress: PROGRESS_ZH,
   propertyMeans: PROPERTIES_ZH,
   share: SHARE_ZH,
+  storedWork: STORED_WORK_ZH,
   textView: TEXT_VIEW_ZH,
   tips: TIPS_ZH,
   top: TOP_ZH,

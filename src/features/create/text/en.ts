@@ -17,6 +17,8 @@ export const CREATE_EN = {
     title: 'Your drafts',
     remove: (title: string) => `Delete the draft “${title}”`,
     confirm: 'Delete permanently',
+    unsaved: 'Not saved',
+    copy: 'Copy',
   },
   templates: {
     lesson: 'Untitled lesson',
@@ -32,6 +34,7 @@ export const CREATE_EN = {
   },
   title: 'Title of the lesson',
   undo: 'Undo the last edit',
+  redo: 'Redo the edit',
   panes: { cards: 'Scenes', text: 'Text' },
   editor: 'The lesson as text',
   findings: 'Errors and warnings',
@@ -56,6 +59,7 @@ export const CREATE_EN = {
   getLink: 'Get the link',
   toAssignment: 'Add to an assignment',
   saved: 'Saved in this browser',
+  deleted: 'This draft was deleted outside this tab. Edit it to save it again.',
   notSaved: 'This browser cannot save the draft. Download it or keep its link.',
   manual: 'Manual',
   form: {

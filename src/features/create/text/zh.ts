@@ -15,7 +15,13 @@ export const CREATE_ZH: CreateWords = {
     assignment: { title: '作业', about: '布置作业、为结果评分，或打印日志题的多个变体。' },
     file: '编辑文件……',
   },
-  drafts: { title: '我的草稿', remove: (title) => `删除草稿“${title}”`, confirm: '永久删除' },
+  drafts: {
+    title: '我的草稿',
+    remove: (title) => `删除草稿“${title}”`,
+    confirm: '永久删除',
+    unsaved: '未保存',
+    copy: '副本',
+  },
   templates: {
     lesson: '未命名课程',
     logs: { title: '关于日志的问题', rows: '每个节点一行任期。宕机的节点在行末加“; down”。' },
@@ -30,6 +36,7 @@ export const CREATE_ZH: CreateWords = {
   },
   title: '课程标题',
   undo: '撤销上一次编辑',
+  redo: '重做编辑',
   panes: { cards: '场景', text: '文本' },
   editor: '课程的文本',
   findings: '错误和警告',
@@ -53,6 +60,7 @@ export const CREATE_ZH: CreateWords = {
   getLink: '获取链接',
   toAssignment: '加入作业',
   saved: '已保存在此浏览器中',
+  deleted: '此草稿已在本标签页之外被删除。编辑后会重新保存。',
   notSaved: '此浏览器无法保存草稿。请下载草稿或保存其链接。',
   manual: '手册',
   form: {

@@ -8,6 +8,7 @@ import { Icon } from '#ui/controls/icon.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
 import type { Finding } from '#ui/editor/raft-editor.tsx';
+import { StoredWork } from '#ui/files/stored-work.tsx';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
 import { lazy } from '#ui/loading/lazy.ts';
 import { save } from '#ui/picture/save.ts';
@@ -81,11 +82,12 @@ export function DraftEditor({ id }: { readonly id: string }) {
         ))}
       </ul>
       <Foot draft={draft} analysis={analysis} />
+      <StoredWork />
     </>
   );
 }
 
-function Head({ draft: { source, change, undo } }: { readonly draft: DraftState }) {
+function Head({ draft: { source, change, undo, redo } }: { readonly draft: DraftState }) {
   const { create: words } = useCreateText();
   // While the author types, the field keeps spaces and an empty text, which the file does not.
   const [typed, setTyped] = useState<string>();
@@ -110,11 +112,20 @@ function Head({ draft: { source, change, undo } }: { readonly draft: DraftState 
       <Button kind="icon" label={words.undo} disabled={undo === undefined} onClick={undo}>
         <Icon name="undo" />
       </Button>
+      <Button kind="icon" label={words.redo} disabled={redo === undefined} onClick={redo}>
+        <Icon name="redo" />
+      </Button>
     </header>
   );
 }
 
-function Foot({ draft: { source, isSaved }, analysis }: { readonly draft: DraftState; readonly analysis: Analysis | undefined }) {
+function Foot({
+  draft: { source, isSaved, isDeleted },
+  analysis,
+}: {
+  readonly draft: DraftState;
+  readonly analysis: Analysis | undefined;
+}) {
   const { create: words, exports } = useCreateText();
   const run = analysis?.played.ok ? analysis.played.run : undefined;
   useEffect(() => {
@@ -157,7 +168,7 @@ function Foot({ draft: { source, isSaved }, analysis }: { readonly draft: DraftS
         {exports.file.download}
       </Button>
       <span className={isSaved ? styles.saved : styles.error} role="status">
-        {isSaved ? words.saved : words.notSaved}
+        {isSaved ? words.saved : isDeleted ? words.deleted : words.notSaved}
       </span>
       <ManualLink page="lessons">{words.manual}</ManualLink>
     </footer>

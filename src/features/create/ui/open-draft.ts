@@ -1,9 +1,10 @@
 /** Starts and opens drafts. A new text always becomes a new draft, so nothing that is opened can replace one. */
 import { currentRoute, navigate } from '#page/route.ts';
+import { workStore } from '#page/work/store.ts';
 import { forgetLeftLesson } from '#ui/state/open-lesson.ts';
-import { Drafts } from './drafts.ts';
+import { LessonDrafts } from './lesson-drafts.ts';
 
-export const drafts = new Drafts(() => localStorage);
+export const drafts = new LessonDrafts(workStore);
 
 /** Set when a draft opens and its run should take the stage. After a reload it is not, so that the run of an opened link stays. */
 export const runRequest = { isPending: false };
@@ -17,8 +18,5 @@ export function openDraft(id: string, showsRun = true): void {
 
 /** Opens a new draft, or an existing one with exactly this text. */
 export function startDraft(source: string, showsRun = true): void {
-  const same = drafts.list().find((draft) => draft.source === source);
-  const id = same?.id ?? [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
-  drafts.write({ id, source, savedAt: Date.now() });
-  openDraft(id, showsRun);
+  openDraft(drafts.start(source), showsRun);
 }

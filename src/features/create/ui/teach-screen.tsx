@@ -2,19 +2,21 @@
 
 import { useState } from 'react';
 import { navigate } from '#page/route.ts';
+import { useWorkStore } from '#page/work/store.ts';
 import { printScenarioFile } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { SCENARIO_BYTES } from '#ui/files/open-run.ts';
 import { Picker } from '#ui/files/picker.tsx';
 import { withOneFile } from '#ui/files/read-file.ts';
+import { StoredWork } from '#ui/files/stored-work.tsx';
 import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import { useSession } from '#ui/session-context.tsx';
 import { useScenes } from '#ui/state/scene.ts';
 import { useScenario } from '#ui/state/use-scenario.ts';
 import styles from './create.module.css';
-import type { Draft } from './drafts.ts';
 import { ICONS } from './icons.ts';
+import type { Draft } from './lesson-drafts.ts';
 import { drafts, openDraft, startDraft } from './open-draft.ts';
 import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
 import { useCreateText } from './words.ts';
@@ -50,6 +52,7 @@ export function TeachScreen() {
           </span>
         </div>
         <DraftList />
+        <StoredWork />
       </div>
     </ScreenPage>
   );
@@ -81,12 +84,9 @@ function titleOf({ source }: Draft): string {
 function DraftList() {
   const { create, language, screen } = useCreateText();
   const { drafts: words } = create;
-  const [list, setList] = useState(() => drafts.list());
+  useWorkStore();
+  const list = drafts.list();
   const [confirming, setConfirming] = useState<string>();
-  const remove = (id: string) => {
-    drafts.remove(id);
-    setList(drafts.list());
-  };
   if (list.length === 0) return null;
   return (
     <>
@@ -96,10 +96,15 @@ function DraftList() {
           <li key={draft.id} className={styles.offer}>
             <button type="button" onClick={() => openDraft(draft.id)}>
               <strong>{titleOf(draft) || screen.untitled}</strong>
-              <small>{new Date(draft.savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })}</small>
+              <small>
+                {drafts.isSaved(draft.id)
+                  ? new Date(draft.savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })
+                  : words.unsaved}
+                {draft.isCopy && ` · ${words.copy}`}
+              </small>
             </button>
             {confirming === draft.id ? (
-              <Button autoFocus onClick={() => remove(draft.id)} onBlur={() => setConfirming(undefined)}>
+              <Button autoFocus onClick={() => drafts.remove(draft.id)} onBlur={() => setConfirming(undefined)}>
                 {words.confirm}
               </Button>
             ) : (

@@ -1,50 +1,54 @@
 /** The text of the open draft. Every change is saved at once and can be undone. */
-import { useCallback, useEffect, useRef, useState } from 'react';
-import { DRAFT_PREFIX } from './drafts.ts';
+import { useCallback } from 'react';
+import { useWorkStore } from '#page/work/store.ts';
+import { DraftHistory } from './draft-history.ts';
 import { drafts } from './open-draft.ts';
-
-const UNDO_DEPTH = 100;
 
 export interface DraftState {
   readonly source: string;
   readonly isSaved: boolean;
-  /** Consecutive changes with the same `origin`, such as typing in one field, are undone together. */
+  /** Another tab has deleted the draft. The next change here saves it again. */
+  readonly isDeleted: boolean;
+  /** Consecutive changes with the same `origin`, such as typing in one field, are undone together until the author pauses. */
   readonly change: (source: string, origin?: unknown) => void;
   readonly undo: (() => void) | undefined;
+  readonly redo: (() => void) | undefined;
 }
 
-/** The undo stacks outlive the panel, which closes during a preview. */
-const undoStacks = new Map<string, readonly string[]>();
+/** The histories outlive the panel, which closes during a preview. */
+const histories = new Map<string, DraftHistory>();
+
+/** Starts a new history when another tab has changed the draft, so that Undo never removes that tab's work. */
+function historyOf(id: string): DraftHistory {
+  const known = histories.get(id);
+  const source = drafts.read(id)?.source ?? known?.source ?? '';
+  const history = known?.source === source ? known : new DraftHistory(source);
+  histories.set(id, history);
+  return history;
+}
 
 export function useDraft(id: string): DraftState {
-  const [source, setSource] = useState(() => drafts.read(id)?.source ?? '');
-  const last = useRef<{ readonly source: string; readonly origin?: unknown }>({ source });
-  const show = useCallback((next: string, origin?: unknown) => {
-    last.current = { source: next, origin };
-    setSource(next);
-  }, []);
+  useWorkStore();
   const change = useCallback(
-    (next: string, origin?: unknown) => {
-      if (next === last.current.source) return;
-      if (origin === undefined || origin !== last.current.origin)
-        undoStacks.set(id, [...(undoStacks.get(id) ?? []), last.current.source].slice(-UNDO_DEPTH));
-      drafts.write({ id, source: next, savedAt: Date.now() });
-      show(next, origin);
+    (source: string, origin?: unknown) => {
+      const current = historyOf(id);
+      if (source === current.source) return;
+      current.edit(source, origin, performance.now());
+      drafts.write(id, source);
     },
-    [id, show],
+    [id],
   );
-  useEffect(() => {
-    // Another tab has changed this draft. If it has deleted it, the next change here saves it again.
-    const follow = ({ key }: StorageEvent) => key === DRAFT_PREFIX + id && show(drafts.read(id)?.source ?? last.current.source);
-    addEventListener('storage', follow);
-    return () => removeEventListener('storage', follow);
-  }, [id, show]);
-  const stack = undoStacks.get(id) ?? [];
-  const previous = stack.at(-1);
-  const undo = () => {
-    undoStacks.set(id, stack.slice(0, -1));
-    drafts.write({ id, source: previous ?? source, savedAt: Date.now() });
-    show(previous ?? source);
+  const history = historyOf(id);
+  const travel = (direction: 'undo' | 'redo') => () => {
+    history[direction]();
+    drafts.write(id, history.source);
   };
-  return { source, isSaved: drafts.isSaved(id), change, undo: previous === undefined ? undefined : undo };
+  return {
+    source: history.source,
+    isSaved: drafts.isSaved(id),
+    isDeleted: drafts.read(id) === undefined,
+    change,
+    undo: history.canUndo ? travel('undo') : undefined,
+    redo: history.canRedo ? travel('redo') : undefined,
+  };
 }

@@ -8,7 +8,7 @@ export const HOMEWORK_EN = {
   manual: 'Manual',
   loading: 'Preparing the questions…',
   views: { compose: 'Assignment', grade: 'Grade', print: 'Print' },
-  notSaved: 'This browser does not store anything, so a reload loses your work. Download or copy it before you leave.',
+  notSaved: 'This browser could not save your latest changes, so a reload loses them. Download or copy your work before you leave.',
   broken: (item: number, line: number) => `Item ${item} of the assignment has an error in line ${line}.`,
   link: { label: 'Link', copy: 'Copy link', copied: 'Link copied.', byHand: 'Select the link and copy it.', download: 'Download file' },
   longLink: 'This link is long, and some mail and chat programs will cut it. The file is safer.',
@@ -59,7 +59,13 @@ export const HOMEWORK_EN = {
     keep: 'Keep the link or the file: results are graded against it. Changing an item makes a different assignment.',
     preview: 'Try as a student',
     startNew: 'New assignment',
-    undoNew: 'Restore the previous assignment',
+    earlier: {
+      title: 'Earlier assignments',
+      items: (count: number) => (count === 1 ? '1 item' : `${count} items`),
+      open: 'Edit',
+      remove: (title: string) => `Delete the assignment “${title}”`,
+      confirm: 'Delete permanently',
+    },
   },
   solve: {
     about: 'Your student id decides which variants you get, so type it exactly. Only your first answer to each question counts.',

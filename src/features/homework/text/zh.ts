@@ -8,7 +8,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
   manual: '手册',
   loading: '正在准备题目…',
   views: { compose: '布置', grade: '评分', print: '打印' },
-  notSaved: '此浏览器不保存任何数据，刷新后内容会丢失。离开前请先下载或复制。',
+  notSaved: '此浏览器未能保存你最近的修改，刷新后这些修改会丢失。离开前请先下载或复制。',
   broken: (item, line) => `作业的第 ${item} 项在第 ${line} 行有错误。`,
   link: { label: '链接', copy: '复制链接', copied: '链接已复制。', byHand: '请选中链接后复制。', download: '下载文件' },
   longLink: '链接较长，部分邮件和聊天软件会将其截断。使用文件更可靠。',
@@ -54,7 +54,13 @@ export const HOMEWORK_ZH: HomeworkWords = {
     keep: '请保留链接或文件，评分以它为准。修改任何一项都会得到另一份作业。',
     preview: '以学生身份试做',
     startNew: '新建作业',
-    undoNew: '恢复上一份作业',
+    earlier: {
+      title: '之前的作业',
+      items: (count) => `${count} 项`,
+      open: '编辑',
+      remove: (title) => `删除作业“${title}”`,
+      confirm: '永久删除',
+    },
   },
   solve: {
     about: '学号决定你拿到的题目，请准确输入。每道题只计第一次作答。',

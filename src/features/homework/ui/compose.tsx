@@ -4,8 +4,9 @@ import { type ReactNode, useState } from 'react';
 import { COURSE, courseFile, saidIn } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import { StoredWork } from '#ui/files/stored-work.tsx';
 import { useText } from '#ui/session-context.tsx';
-import { HOMEWORK_LIMITS, type Item, type Section } from '../core/index.ts';
+import { type Assignment, HOMEWORK_LIMITS, type Item, type Section } from '../core/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { AddChange } from './add-change.tsx';
 import styles from './homework.module.css';
@@ -13,8 +14,8 @@ import { addItem, addLesson } from './opening.ts';
 import { showView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
 import { FIRST_SPEC, SpecFields } from './spec-fields.tsx';
-import { newAssignment, replaceDraft, setDraft, useHomework } from './state.ts';
-import { storeHandedOut } from './storage.ts';
+import { replaceDraft, setDraft, useStoredHomework } from './state.ts';
+import { homework, newAssignment } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
 import { useHomeworkWords } from './words.ts';
 
@@ -24,12 +25,13 @@ const BUILT_IN_KINDS = ['lessons', 'challenges'] as const;
 export function Compose(): ReactNode {
   const all = useHomeworkWords();
   const { compose: words } = all;
-  const { draft, previousDraft } = useHomework();
+  const draft = useStoredHomework().draft();
   const sheet = useWorksheet(draft);
   const isEmpty = draft.items.length === 0;
   return (
     <>
       <p>{words.about}</p>
+      <StoredWork />
       <section className={styles.card} aria-label={words.items}>
         <div className={styles.row}>
           <label className={`${styles.field} ${styles.grow}`}>
@@ -41,9 +43,6 @@ export function Compose(): ReactNode {
             />
           </label>
           {!isEmpty && <Button onClick={() => replaceDraft(newAssignment())}>{words.startNew}</Button>}
-          {previousDraft !== undefined && previousDraft !== draft && (
-            <Button onClick={() => replaceDraft(previousDraft)}>{words.undoNew}</Button>
-          )}
         </div>
         {isEmpty && <p className={styles.hint}>{words.empty}</p>}
         <ol className={styles.items}>
@@ -60,19 +59,54 @@ export function Compose(): ReactNode {
             <h2 className={styles.grow}>{words.share}</h2>
             <Button onClick={() => void showView('solve', draft)}>{words.preview}</Button>
           </div>
-          <ShareDocument document={draft} onShare={() => storeHandedOut(draft)} />
+          <ShareDocument document={draft} onShare={() => homework.keepHandedOut(draft)} />
           <p className={styles.hint}>
             {words.keep} {words.notSecure}
           </p>
         </section>
       )}
+      <EarlierDrafts />
     </>
+  );
+}
+
+/** The drafts that were replaced, and copies from conflicts and restored files. */
+function EarlierDrafts(): ReactNode {
+  const { compose, untitled } = useHomeworkWords();
+  const { earlier: words } = compose;
+  const drafts = useStoredHomework().earlierDrafts();
+  const [confirming, setConfirming] = useState<Assignment>();
+  if (drafts.length === 0) return null;
+  return (
+    <section className={styles.card} aria-label={words.title}>
+      <h2>{words.title}</h2>
+      <ul className={styles.items}>
+        {drafts.map(([key, draft]) => (
+          <li key={key}>
+            <div className={styles.grow}>
+              <strong>{draft.title || untitled}</strong>
+              <small>{words.items(draft.items.length)}</small>
+            </div>
+            <Button onClick={() => homework.reopenEarlier(key)}>{words.open}</Button>
+            {confirming === draft ? (
+              <Button autoFocus onClick={() => homework.removeEarlier(key)} onBlur={() => setConfirming(undefined)}>
+                {words.confirm}
+              </Button>
+            ) : (
+              <Button kind="icon" label={words.remove(draft.title || untitled)} onClick={() => setConfirming(draft)}>
+                <Icon name="close" />
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 
 function ItemRow({ at, section }: { readonly at: number; readonly section: Section | undefined }): ReactNode {
   const words = useHomeworkWords();
-  const draft = useHomework((state) => state.draft);
+  const draft = useStoredHomework().draft();
   const others = draft.items.toSpliced(at, 1);
   const moveTo = (to: number): void => setDraft({ ...draft, items: others.toSpliced(to, 0, draft.items[at] as Item) });
   const type = section?.tasks[0]?.type === 'challenge' ? 'challenge' : section?.item.type;

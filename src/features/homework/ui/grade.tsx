@@ -13,7 +13,7 @@ import { openInputFiles, receive, reportInputError } from './opening.ts';
 import { useView } from './route.ts';
 import { fileName } from './share-document.tsx';
 import { notify, useHomework } from './state.ts';
-import { storeHandedOut } from './storage.ts';
+import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
 import { useHomeworkWords } from './words.ts';
 
@@ -61,7 +61,7 @@ export function Grade(): ReactNode {
   const sheet = useWorksheet(assignment);
   const grading = useGrading(sheet, received);
   // A result that is opened later, by itself, then finds its assignment.
-  useEffect(() => assignment && storeHandedOut(assignment), [assignment]);
+  useEffect(() => assignment && homework.keepHandedOut(assignment), [assignment]);
   const book = grading?.done === received.length ? grading.book : undefined;
   const title = assignment?.title || all.untitled;
   return (

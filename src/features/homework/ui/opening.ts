@@ -22,7 +22,7 @@ import {
 import { problemText } from '../view/index.ts';
 import { linkedDocument, showView, VIEWS, viewOf } from './route.ts';
 import { notify, setDraft, useHomework } from './state.ts';
-import { handedOut } from './storage.ts';
+import { homework } from './stored-homework.ts';
 
 const inputWords = (): (typeof INPUT_WORDS)[Language] => INPUT_WORDS[currentCatalogue().language as Language];
 
@@ -100,12 +100,16 @@ function openFormerView(stored: string): Promise<void> {
 /** The assignment that most results are for. On a tie the lecturer's own copies come before those among the files. */
 function bestAssignment(received: readonly Received[]): Assignment | undefined {
   const { view, assignment } = viewOf();
-  const { draft } = useHomework.getState();
   const documents = received.flatMap((each) => (each.ok ? [each.document] : []));
   const wanted = documents.filter(isResult).map((result) => result.assignment);
   const dropped = documents.flatMap((document) => (isResult(document) ? [] : [document]));
   if (view === 'grade' && assignment !== undefined && dropped.length === 0 && wanted.includes(fingerprintOf(assignment))) return assignment;
-  const candidates = [assignment ?? [], draft, [...new Set(wanted)].flatMap((each) => handedOut(each) ?? []), dropped].flat();
+  const candidates = [
+    assignment ?? [],
+    homework.draft(),
+    [...new Set(wanted)].flatMap((each) => homework.handedOut(each) ?? []),
+    dropped,
+  ].flat();
   const counts = candidates.map(fingerprintOf).map((fingerprint) => wanted.filter((each) => each === fingerprint).length);
   const most = Math.max(...counts);
   return most > 0 ? candidates[counts.indexOf(most)] : (dropped[0] ?? assignment);
@@ -113,12 +117,12 @@ function bestAssignment(received: readonly Received[]): Assignment | undefined {
 
 /** Adds an item to the draft, or says why not. */
 export function addItem(item: Item): boolean {
-  const { draft } = useHomework.getState();
+  const draft = homework.draft();
   const next = { ...draft, items: [...draft.items, item] };
   if (next.items.length > HOMEWORK_LIMITS.items) notify(({ compose }) => compose.full(HOMEWORK_LIMITS.items));
   else if (writeDocument(next).length > HOMEWORK_LIMITS.document) notify(({ compose }) => compose.tooLarge);
   else setDraft(next);
-  return useHomework.getState().draft === next;
+  return homework.draft() !== draft;
 }
 
 /** `text`: the source of a lesson or challenge, or its link. */

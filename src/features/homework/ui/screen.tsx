@@ -12,7 +12,7 @@ import { openInputFiles, openRoute, reportInputError } from './opening.ts';
 import { Print } from './print.tsx';
 import { showView, useView } from './route.ts';
 import { Solve } from './solve.tsx';
-import { useHomework } from './state.ts';
+import { useHomework, useStoredHomework } from './state.ts';
 import { useHomeworkWords } from './words.ts';
 
 const LECTURER_VIEWS = ['compose', 'grade', 'print'] as const;
@@ -27,7 +27,8 @@ export function HomeworkScreen(): ReactNode {
   const words = useHomeworkWords();
   const route = useRoute();
   const { view, assignment } = useView();
-  const { notice, isUnsaved } = useHomework();
+  const { notice } = useHomework();
+  const isUnsaved = useStoredHomework().hasUnsaved();
   const opened = useRef<Route>(undefined);
   useEffect(() => {
     if (opened.current !== route) void openRoute(route, words.theLink);

@@ -18,11 +18,13 @@ export function fileName(parts: readonly string[], extension: string): string {
 
 interface ShareDocumentProps {
   readonly document: HomeworkDocument;
+  /** Returns the document to hand over, which another tab may have changed a moment ago. */
+  readonly readLatest?: () => HomeworkDocument;
   /** Called when the link or the file is taken. */
   readonly onShare?: () => void;
 }
 
-export function ShareDocument({ document, onShare }: ShareDocumentProps): ReactNode {
+export function ShareDocument({ document, readLatest = () => document, onShare }: ShareDocumentProps): ReactNode {
   const { link: words, longLink } = useHomeworkWords();
   const [made, setMade] = useState<{ readonly of: HomeworkDocument; readonly link: string; readonly isCopied?: boolean }>();
   useEffect(() => {
@@ -35,12 +37,14 @@ export function ShareDocument({ document, onShare }: ShareDocumentProps): ReactN
   const { link = '', isCopied = undefined } = made?.of === document ? made : {};
   const copy = async (): Promise<void> => {
     onShare?.();
-    setMade({ of: document, link, isCopied: await copyText(link) });
+    const latest = readLatest();
+    const latestLink = latest === document ? link : pageAddress() + (await documentFragment(latest));
+    setMade({ of: latest, link: latestLink, isCopied: await copyText(latestLink) });
   };
   const download = (): void => {
     onShare?.();
     const parts = isResult(document) ? [document.student, 'result', document.title] : [document.title, 'assignment'];
-    save(fileName(parts, 'json'), writeDocument(document), 'application/json');
+    save(fileName(parts, 'json'), writeDocument(readLatest()), 'application/json');
   };
   return (
     <>
@@ -52,6 +56,7 @@ export function ShareDocument({ document, onShare }: ShareDocumentProps): ReactN
           value={link}
           onFocus={({ target }) => {
             onShare?.();
+            readLatest();
             target.select();
           }}
         />

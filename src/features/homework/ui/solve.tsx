@@ -3,6 +3,7 @@
 import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { StoredWork } from '#ui/files/stored-work.tsx';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
 import { leaveLesson } from '#ui/state/open-lesson.ts';
 import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
@@ -13,7 +14,8 @@ import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
 import { showView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
-import { replaceDraft, useHomework } from './state.ts';
+import { replaceDraft, useHomework, useStoredHomework } from './state.ts';
+import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
 import { useHomeworkWords } from './words.ts';
 import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useWork } from './work.ts';
@@ -21,8 +23,8 @@ import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, use
 export function Solve({ assignment }: { readonly assignment: Assignment }): ReactNode {
   const words = useHomeworkWords();
   const sheet = useWorksheet(assignment);
-  const { draft, notice } = useHomework();
-  const isOwn = draft.seed === assignment.seed;
+  const { notice } = useHomework();
+  const isOwn = useStoredHomework().draft().seed === assignment.seed;
   const edit = (): void => {
     if (!isOwn) replaceDraft(assignment);
     void showView('compose', undefined);
@@ -38,12 +40,14 @@ export function Solve({ assignment }: { readonly assignment: Assignment }): Reac
           {words.solve.grade}
         </Button>
       </div>
+      <StoredWork />
     </>
   );
 }
 
 /** The work with its replayed score. */
 interface Marked {
+  readonly work: Result;
   readonly result: Result;
   readonly marks: readonly Mark[];
 }
@@ -57,7 +61,7 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
   useEffect(() => {
     if (work === undefined) return undefined;
     let isCurrent = true;
-    void marksOf(sheet, work).then((marks) => isCurrent && setMarked({ result: { ...work, score: scoreOf(marks) }, marks }));
+    void marksOf(sheet, work).then((marks) => isCurrent && setMarked({ work, result: { ...work, score: scoreOf(marks) }, marks }));
     return () => {
       isCurrent = false;
     };
@@ -65,6 +69,8 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
   if (work === undefined) return <SignIn sheet={sheet} />;
   const marked = latest?.result.student === work.student && latest.result.assignment === work.assignment ? latest : undefined;
   const markOf = (key: string): Mark | undefined => marked?.marks[sheet.tasks.findIndex((task) => task.key === key)];
+  // Replaying takes time, and the result must never lag behind the answers. It may lack the score, which grading does not need.
+  const withScore = (result: Result): Result => (marked?.work === result ? marked.result : result);
   const open = sheet.tasks.filter(({ key }) => !(key in work.answers || key in work.solutions)).length;
   return (
     <>
@@ -93,7 +99,7 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
             <strong>{words.score(scoreOf(marked.marks), sheet.tasks.length)}</strong> {open > 0 && words.open(open)}
           </p>
           <p>{words.handInAbout}</p>
-          <ShareDocument document={marked.result} />
+          <ShareDocument document={withScore(work)} readLatest={() => withScore(homework.latestResult(work))} />
         </section>
       )}
     </>

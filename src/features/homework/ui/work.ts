@@ -1,57 +1,42 @@
 /** A student's work on the open assignment. It outlives the homework screen, which gives way to a lesson while that is open. */
 import { create } from 'zustand';
-import { fromCompact, type Scenario, toCompact } from '#scenario';
+import { useWorkStore } from '#page/work/store.ts';
+import { type Scenario, toCompact } from '#scenario';
 import { emptyResult, type Result, type Worksheet } from '../core/index.ts';
-import { useHomework } from './state.ts';
-import { storedWork, storeWork } from './storage.ts';
+import { homework } from './stored-homework.ts';
 
-/** By the fingerprint of the assignment. Null: the student is being changed. */
-const store = create<Readonly<Record<string, Result | null>>>(() => ({}));
+/** The student who works in this tab, as a result without answers, by the fingerprint of the assignment. Null: nobody has begun. */
+const useStudents = create<Readonly<Record<string, Result | null>>>(() => ({}));
 
 export function useWork({ fingerprint }: Worksheet): Result | undefined {
-  return store((state) => state[fingerprint]) ?? undefined;
+  useWorkStore();
+  const student = useStudents((students) => students[fingerprint]);
+  return student ? (homework.result(student) ?? student) : undefined;
 }
 
-export function resumeWork({ fingerprint }: Worksheet): void {
-  if (store.getState()[fingerprint] === undefined) store.setState({ [fingerprint]: storedWork(fingerprint) ?? null });
+export function resumeWork(sheet: Worksheet): void {
+  if (useStudents.getState()[sheet.fingerprint] !== undefined) return;
+  const last = homework.lastResult(sheet.fingerprint);
+  useStudents.setState({ [sheet.fingerprint]: last === undefined ? null : emptyResult(sheet, last.student, last.name) });
 }
 
 export function beginWork(sheet: Worksheet, student: string, name: string): void {
-  save(emptyResult(sheet, student, name));
+  const empty = emptyResult(sheet, student, name);
+  homework.begin(empty);
+  useStudents.setState({ [sheet.fingerprint]: empty });
 }
 
 export function changeStudent({ fingerprint }: Worksheet): void {
-  store.setState({ [fingerprint]: null });
+  useStudents.setState({ [fingerprint]: null });
 }
 
 export function recordAnswer({ fingerprint }: Worksheet, key: string, answer: string): void {
-  const work = store.getState()[fingerprint];
-  if (work) save({ ...work, answers: { [key]: answer, ...work.answers } });
+  const student = useStudents.getState()[fingerprint];
+  if (student) homework.recordAnswer(student, key, answer);
 }
 
-/** A solution replaces an earlier one, unless it has more commands. */
 export function recordSolution({ fingerprint }: Worksheet, key: string, scenario: Scenario, frame: number): void {
-  const work = store.getState()[fingerprint];
-  const solution = { frame, scenario: toCompact({ ...scenario, acts: scenario.acts.filter(({ after }) => after < frame) }) };
-  const earlier = work?.solutions[key];
-  const isBetter = earlier === undefined || commandCount(solution) <= commandCount(earlier);
-  if (work && isBetter) save({ ...work, solutions: { ...work.solutions, [key]: solution } });
-}
-
-function commandCount({ scenario }: Result['solutions'][string]): number {
-  const read = fromCompact(scenario);
-  return read.ok ? read.value.acts.length : Number.POSITIVE_INFINITY;
-}
-
-/** Merges with what is stored, because another tab may have answered first. */
-function save(work: Result): void {
-  const stored = storedWork(work.assignment, work.student);
-  const merged = {
-    ...work,
-    name: work.name || (stored?.name ?? ''),
-    answers: { ...work.answers, ...stored?.answers },
-    solutions: { ...stored?.solutions, ...work.solutions },
-  };
-  store.setState({ [work.assignment]: merged });
-  useHomework.setState({ isUnsaved: !storeWork(merged) });
+  const student = useStudents.getState()[fingerprint];
+  const acts = scenario.acts.filter(({ after }) => after < frame);
+  if (student) homework.recordSolution(student, key, { frame, scenario: toCompact({ ...scenario, acts }) });
 }

@@ -5,11 +5,11 @@ import { useWords } from '#ui/feature-text.ts';
 import styles from '#ui/lesson/learn-screen.module.css';
 import { EXERCISE_IDS } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
-import { OWN, PAPER, useWorkbench } from './workbench.ts';
+import { OWN, PAPER, usePrograms } from './workbench.ts';
 
 export function CourseSection() {
   const { course, exercises, paper } = useWords(OWN_WORDS).own;
-  const solved = useWorkbench(({ drafts }) => drafts.solved);
+  const { solved } = usePrograms();
   const cards = [
     ...EXERCISE_IDS.map((id, position) => ({ id, number: position + 1, ...exercises[id] })),
     { id: OWN, number: undefined, ...course.own },

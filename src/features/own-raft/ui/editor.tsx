@@ -6,7 +6,7 @@ import { CodeEditor, type CodeEditorHandle } from '#ui/editor/code-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import styles from './panel.module.css';
-import { edit, selectedSource, useWorkbench } from './workbench.ts';
+import { edit, useSelectedSource, useWorkbench } from './workbench.ts';
 
 const LANGUAGE = [
   javascript({ typescript: true }),
@@ -26,8 +26,8 @@ function lineMark(line: number | undefined) {
 /** `faultyLine`: the line of a syntax error or an exception. */
 export function Editor({ faultyLine }: { readonly faultyLine: number | undefined }) {
   const { own } = useWords(OWN_WORDS);
-  const source = useWorkbench(selectedSource);
-  const id = useWorkbench(({ drafts }) => drafts.selected);
+  const source = useSelectedSource();
+  const id = useWorkbench(({ selected }) => selected);
   const target = useWorkbench((state) => state.target);
   const handle = useRef<CodeEditorHandle>(null);
   const extensions = useMemo(() => [LANGUAGE, lineMark(faultyLine)], [faultyLine]);

@@ -6,6 +6,7 @@ import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { StoredWork } from '#ui/files/stored-work.tsx';
 import { lazy } from '#ui/loading/lazy.ts';
 import { SidePanel } from '#ui/screens/side-panel.tsx';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
@@ -19,6 +20,7 @@ import { CallView } from './call-view.tsx';
 import styles from './panel.module.css';
 import { AttemptStatus, VerdictCard } from './report.tsx';
 import { Share } from './share.tsx';
+import { copyOf } from './stored-programs.ts';
 import { useMistake } from './use-mistake.ts';
 import { useVerdict } from './use-verdict.ts';
 import {
@@ -30,11 +32,13 @@ import {
   isPaperVariant,
   OWN,
   PAPER,
+  programs,
   run,
   select,
-  selectedSource,
   showLine,
   sourceOfRun,
+  usePrograms,
+  useSelectedSource,
   useWorkbench,
 } from './workbench.ts';
 
@@ -45,8 +49,8 @@ export function CodeScreen(): ReactNode {
   const { exercise } = useRoute().parameters;
   useProgramInRoute(exercise);
   const setup = useSetup();
-  const { view, attempt, isSaved } = useWorkbench();
-  const source = useWorkbench(selectedSource);
+  const { view, attempt } = useWorkbench();
+  const source = useSelectedSource();
   const verdict = useVerdict();
   const mistake = useMistake(verdict);
   useEffect(() => followRun(setup), [setup]);
@@ -68,7 +72,7 @@ export function CodeScreen(): ReactNode {
         </p>
       )}
       <Task />
-      {!isSaved && (
+      {programs.hasUnsaved() && (
         <p className={styles.status} role="alert" data-tone="bad">
           {words.notSaved}
         </p>
@@ -88,15 +92,16 @@ export function CodeScreen(): ReactNode {
         </Throttled>
       )}
       <Share />
+      <StoredWork />
     </SidePanel>
   );
 }
 
 /** Keeps the selected program and the route's `exercise` equal. Code from a link is named by the link's run instead. */
 function useProgramInRoute(exercise: string | undefined): void {
-  const selected = useWorkbench(({ drafts }) => drafts.selected);
+  const selected = useWorkbench((state) => state.selected);
   useEffect(() => {
-    if (exercise !== undefined && isKnown(exercise) && exercise !== useWorkbench.getState().drafts.selected) select(exercise);
+    if (exercise !== undefined && isKnown(exercise) && exercise !== useWorkbench.getState().selected) select(exercise);
   }, [exercise]);
   const previous = useRef(selected);
   useEffect(() => {
@@ -106,7 +111,7 @@ function useProgramInRoute(exercise: string | undefined): void {
 }
 
 function isKnown(id: string): boolean {
-  return id === OWN || builtInSource(id) !== undefined;
+  return id === OWN || (copyOf(id) !== undefined && id in programs.read().sources) || builtInSource(id) !== undefined;
 }
 
 /** Returns the line that defines the handler of a frame's last call. */
@@ -121,34 +126,32 @@ function Toolbar() {
   const session = useSession();
   const { own, language } = useWords(OWN_WORDS);
   const { panel: words, exercises, paper } = own;
-  const { drafts, linked, view, attempt } = useWorkbench();
-  const links = Object.keys({ ...drafts.sources, ...linked }).filter((id) => id.startsWith('link-'));
+  const { selected, linked, view, attempt } = useWorkbench();
+  const { sources } = usePrograms();
+  const others = Object.keys({ ...sources, ...linked }).filter((id) => id.startsWith('link-') || copyOf(id) !== undefined);
+  const titleOf = (id: string): string => {
+    const copy = copyOf(id);
+    if (copy !== undefined) return words.copy(copy.number, titleOf(copy.original));
+    if (id === OWN) return words.myCode;
+    if (id === PAPER) return paper.program;
+    if (isExercise(id)) return exercises[id].title;
+    return ruleChangeOf(id)?.[language as Language][0] ?? words.linkedCode(id.slice('link-'.length));
+  };
+  const option = (id: string) => (
+    <option key={id} value={id}>
+      {titleOf(id)}
+    </option>
+  );
   return (
     <div className={styles.row}>
-      <select aria-label={words.program} value={drafts.selected} onChange={({ target }) => select(target.value)}>
-        <option value={OWN}>{words.myCode}</option>
-        {EXERCISE_IDS.map((id) => (
-          <option key={id} value={id}>
-            {exercises[id].title}
-          </option>
-        ))}
-        <optgroup label={paper.questions}>
-          <option value={PAPER}>{paper.program}</option>
-          {RULE_CHANGES.map((change) => (
-            <option key={change.id} value={change.id}>
-              {change[language as Language][0]}
-            </option>
-          ))}
-        </optgroup>
-        {links.map((id) => (
-          <option key={id} value={id}>
-            {words.linkedCode(id.slice('link-'.length))}
-          </option>
-        ))}
+      <select aria-label={words.program} value={selected} onChange={({ target }) => select(target.value)}>
+        {[OWN, ...EXERCISE_IDS].map(option)}
+        <optgroup label={paper.questions}>{[PAPER, ...RULE_CHANGES.map(({ id }) => id)].map(option)}</optgroup>
+        {others.map(option)}
       </select>
       <Button onClick={() => void run(session)}>{words.run}</Button>
       <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session))}>
-        {attempt?.isBusy ? words.cancel : isPaperVariant(drafts.selected) ? paper.ask : words.check}
+        {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
       </Button>
       <span className={styles.views}>
         {(['code', 'step'] as const).map((each) => (
@@ -165,12 +168,12 @@ function Toolbar() {
 function Task() {
   const { own, language } = useWords(OWN_WORDS);
   const { panel: words, exercises, paper } = own;
-  const { drafts, attempt } = useWorkbench();
-  const id = drafts.selected;
+  const { selected: id, attempt } = useWorkbench();
+  const { sources } = usePrograms();
   const [original, change] = [builtInSource(id), ruleChangeOf(id)?.[language as Language]];
-  if (id === OWN || (attempt !== undefined && change === undefined)) return null;
+  if (id === OWN || copyOf(id) !== undefined || (attempt !== undefined && change === undefined)) return null;
   if (original === undefined) return <p className={styles.status}>{words.linkedHint}</p>;
-  const isChanged = (drafts.sources[id] ?? original) !== original;
+  const isChanged = (sources[id] ?? original) !== original;
   const isAnswered = attempt?.hasPassed !== undefined && attempt.source === original;
   const about = isExercise(id) ? `${exercises[id].about} ${words.exerciseHint}` : (change?.[1] ?? paper.programHint);
   return (

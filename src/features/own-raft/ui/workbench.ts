@@ -1,15 +1,16 @@
 /** The state of the panel: the user's programs, and what Run and Check have done. It outlives the panel, so a check continues behind other tabs. */
 import { create } from 'zustand';
+import { useWorkStore, workStore } from '#page/work/store.ts';
 import type { Scenario } from '#scenario';
 import type { Session } from '#session';
 import { type ClusterSetup, DEFAULT_SETUP, finish, mixText } from '#sim';
 import type { CheckProgress, Retry, StageResult } from '../core/check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER, ruleChangeOf } from '../core/paper/changes.ts';
 import { PAPER_SOURCE } from '../core/paper/source.ts';
-import { changeDrafts, DRAFTS_KEY, type Drafts, NO_DRAFTS, readDrafts } from '../drafts.ts';
 import { exerciseSource, isExercise } from '../exercises.ts';
 import SKELETON from '../programs/skeleton-ts.txt?raw';
 import { checkInSandbox, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
+import { copyOf, type Programs, StoredPrograms } from './stored-programs.ts';
 
 export const OWN = 'own';
 /** The built-in program of `algorithm: paper`, as a draft to change. */
@@ -24,7 +25,7 @@ export function builtInSource(id: string | null): string | undefined {
 
 /** Returns true for the paper's program and its variants, which are checked without the referee. */
 export function isPaperVariant(id: string): boolean {
-  return id === PAPER || id.endsWith(`-${PAPER}`) || ruleChangeOf(id) !== undefined;
+  return id === PAPER || id.endsWith(`-${PAPER}`) || ruleChangeOf(copyOf(id)?.original ?? id) !== undefined;
 }
 
 /** The progress and outcome of one click on Run or Check. */
@@ -40,20 +41,21 @@ export interface Attempt {
 }
 
 interface Workbench {
-  readonly drafts: Drafts;
+  /** The program that this tab's editor shows. */
+  readonly selected: string;
   /** The code that links have brought, by id. */
   readonly linked: Readonly<Record<string, string>>;
-  readonly isSaved: boolean;
   readonly view: 'code' | 'step';
   readonly attempt: Attempt | undefined;
   /** The line that the editor should move to; a new object for each request. */
   readonly target: { readonly line: number } | undefined;
 }
 
+export const programs = new StoredPrograms(workStore);
+
 export const useWorkbench = create<Workbench>(() => ({
-  drafts: firstDrafts(),
+  selected: firstSelected(),
   linked: {},
-  isSaved: true,
   view: 'code',
   attempt: undefined,
   target: undefined,
@@ -64,46 +66,34 @@ const sourcesOfRuns = new WeakMap<NonNullable<ClusterSetup['code']>, string>();
 const retries = new Map<string, Retry>();
 let cancelCheck: AbortController | undefined;
 
-window.addEventListener('storage', ({ key }) => {
-  const { drafts, isSaved } = useWorkbench.getState();
-  const stored = key === DRAFTS_KEY && isSaved ? storedDrafts() : undefined;
-  if (stored !== undefined) useWorkbench.setState({ drafts: { ...stored, selected: drafts.selected } });
-});
-
-function storedDrafts(): Drafts | undefined {
-  try {
-    return readDrafts(localStorage);
-  } catch {
-    return undefined;
-  }
+function firstSelected(): string {
+  const { sources, selected } = programs.read();
+  return builtInSource(selected) !== undefined || Object.hasOwn(sources, selected) ? selected : OWN;
 }
 
-function firstDrafts(): Drafts {
-  const drafts = storedDrafts() ?? NO_DRAFTS;
-  return builtInSource(drafts.selected) !== undefined || Object.hasOwn(drafts.sources, drafts.selected)
-    ? drafts
-    : { ...drafts, selected: OWN };
+/** Renders the component again when a program changes, in this tab or in another. */
+export function usePrograms(): Programs {
+  useWorkStore();
+  return programs.read();
 }
 
-/** Returns false if the change could not be stored. */
-function change(update: (drafts: Drafts) => Drafts): boolean {
-  useWorkbench.setState(({ drafts }) => ({ drafts: update(drafts) }));
-  return changeDrafts(() => localStorage, update);
+export function selectedSource({ selected, linked }: Pick<Workbench, 'selected' | 'linked'>): string {
+  return programs.read().sources[selected] ?? linked[selected] ?? builtInSource(selected) ?? SKELETON;
 }
 
-export function selectedSource({ drafts: { sources, selected }, linked }: Pick<Workbench, 'drafts' | 'linked'>): string {
-  return sources[selected] ?? linked[selected] ?? builtInSource(selected) ?? SKELETON;
+export function useSelectedSource(): string {
+  useWorkStore();
+  return useWorkbench((state) => selectedSource(state));
 }
 
 export function edit(source: string): void {
-  const id = useWorkbench.getState().drafts.selected;
-  useWorkbench.setState({ isSaved: change((drafts) => ({ ...drafts, selected: id, sources: { ...drafts.sources, [id]: source } })) });
+  programs.edit(useWorkbench.getState().selected, source);
 }
 
 export function select(id: string): void {
   cancel();
-  change((drafts) => ({ ...drafts, selected: id }));
-  useWorkbench.setState({ view: 'code', attempt: undefined, target: undefined });
+  programs.select(id);
+  useWorkbench.setState({ selected: id, view: 'code', attempt: undefined, target: undefined });
 }
 
 export function showLine(line: number): void {
@@ -129,9 +119,9 @@ export function followRun({ algorithm, code }: ClusterSetup): void {
   if (source !== undefined) {
     const id = `link-${digestOf(source).toString(36)}${algorithm === 'paper' ? `-${PAPER}` : ''}`;
     cancel();
-    useWorkbench.setState(({ linked, drafts }) => ({
+    useWorkbench.setState(({ linked }) => ({
       linked: { ...linked, [id]: source },
-      drafts: { ...drafts, selected: id },
+      selected: id,
       attempt: undefined,
     }));
   }
@@ -150,7 +140,7 @@ async function attempt(
   const controller = new AbortController();
   cancelCheck = controller;
   const state = useWorkbench.getState();
-  const begun: Attempt = { id: state.drafts.selected, source: selectedSource(state), isBusy: true, stages: [] };
+  const begun: Attempt = { id: state.selected, source: selectedSource(state), isBusy: true, stages: [] };
   const update = (changes: Partial<Attempt>): void => {
     if (cancelCheck === controller) useWorkbench.setState(({ attempt: now }) => ({ attempt: now && { ...now, ...changes } }));
   };
@@ -194,7 +184,7 @@ export function check(session: Session): Promise<void> {
     update({ stages, progress: undefined, hasPassed: failure === undefined });
     if (failure === undefined) {
       retries.delete(id);
-      if (isExercise(id)) change((drafts) => ({ ...drafts, solved: [...new Set([...drafts.solved, id])] }));
+      if (isExercise(id)) programs.markSolved(id);
       return;
     }
     const { scenario, retry, verdict } = failure;

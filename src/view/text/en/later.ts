@@ -27,6 +27,7 @@ import { REASONS_EN } from './reasons.ts';
 import { RULEBOOK_EN } from './rulebook.ts';
 import { SHARE_EN } from './share.ts';
 import { SPACE_TIME_EN } from './space-time.ts';
+import { STORED_WORK_EN } from './stored-work.ts';
 import { TEXT_VIEW_EN } from './text-view.ts';
 import { TIPS_EN } from './tips.ts';
 import { TOP_EN } from './top.ts';
@@ -60,6 +61,7 @@ export const EN_LATER = {
   followerProgress: PROGRESS_EN,
   propertyMeans: PROPERTIES_EN,
   share: SHARE_EN,
+  storedWork: STORED_WORK_EN,
   spaceTime: SPACE_TIME_EN,
   textView: TEXT_VIEW_EN,
   tips: TIPS_EN,

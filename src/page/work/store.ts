@@ -1,0 +1,277 @@
+/**
+ * The store for users' work: lesson drafts, assignments, answers and programs. Each feature describes its values as a `WorkKind`.
+ *
+ * - A write replaces only the text that this tab has read. Otherwise the two values are merged, and a conflicting one becomes a copy.
+ * - A value of a later version stays in place, and a damaged one is moved aside.
+ * - A value that cannot be written stays in the page as unsaved, and is tried again with each later change.
+ */
+import { useSyncExternalStore } from 'react';
+import { browserStorage, type Codec, onOtherTabWrite, parseItem, readItem, storedKeys, writeItem } from '../storage.ts';
+
+/** Holds damaged values, as `flotilla/damaged/NUMBER/KEY`. */
+export const DAMAGED_PREFIX = 'flotilla/damaged/';
+
+/** `copied`: the incoming work is kept beside the existing work. `dropped`: only the existing work counts, as with a first answer. */
+export type Conflict = 'copied' | 'dropped';
+
+export interface Merged<T> {
+  /** Contains all of the existing work. */
+  readonly value: T;
+  readonly conflict?: Conflict | undefined;
+  /** Stores the incoming value under a new key that starts with this prefix. */
+  readonly copyPrefix?: string;
+}
+
+export interface WorkKind<T> {
+  readonly codec: Codec<T>;
+  owns(key: string): boolean;
+  /** The key of a value, for kinds whose values determine it. */
+  keyOf?(value: T): string;
+  /** Combines two values that were made independently. `base` is the value from which `incoming` was made, if there is one. */
+  merge(existing: T, incoming: T, base: T | undefined): Merged<T>;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: the store passes each kind only its own values.
+export type AnyWorkKind = WorkKind<any>;
+
+interface Unsaved {
+  readonly kind: AnyWorkKind;
+  readonly value: unknown;
+  /** The stored text from which the value was made. */
+  readonly base: string | null;
+  /** Replaced values that must be in storage, under a key with their prefix, before this one is written. */
+  readonly replaced: readonly { readonly prefix: string; readonly value: unknown }[];
+}
+
+/** Every format of work is JSON with a `version`, and this release writes version 1 of each. */
+export function isLaterVersion(text: string | null): boolean {
+  return parseItem({ parse: (json) => JSON.parse(json).version > 1 }, text) === true;
+}
+
+export class WorkStore {
+  readonly #storage: () => Storage | undefined;
+  readonly #onSaved: () => void;
+  /** The stored values as this tab last read them. */
+  readonly #seen = new Map<string, { readonly text: string | null; readonly value: unknown; readonly kind: AnyWorkKind }>();
+  readonly #unsaved = new Map<string, Unsaved>();
+  readonly #listeners = new Set<() => void>();
+  #revision = 0;
+  #hasMadeCopy = false;
+
+  constructor(storage: () => Storage | undefined, onSaved: () => void = () => {}) {
+    this.#storage = storage;
+    this.#onSaved = onSaved;
+  }
+
+  /** Returns the value that this tab shows, saved or not. It stays the same object until it changes. */
+  read<T>(kind: WorkKind<T>, key: string): T | undefined {
+    if (!this.#seen.has(key)) this.#load(kind, key);
+    return (this.#unsaved.get(key) ?? this.#seen.get(key))?.value as T | undefined;
+  }
+
+  /** Returns the readable values of a kind, with their keys. */
+  list<T>(kind: WorkKind<T>): readonly (readonly [key: string, value: T])[] {
+    const keys = new Set([...storedKeys(this.#storage()), ...this.#seen.keys(), ...this.#unsaved.keys()]);
+    return [...keys].sort().flatMap((key) => {
+      const value = kind.owns(key) ? this.read(kind, key) : undefined;
+      return value === undefined ? [] : [[key, value] as const];
+    });
+  }
+
+  write<T>(kind: WorkKind<T>, key: string, value: T): void {
+    this.#stage(kind, key, value, []);
+    this.#flush();
+  }
+
+  /** Like `write`, but keeps the current value under `prefix` and a free number. */
+  replace<T>(kind: WorkKind<T>, key: string, value: T, prefix: string): void {
+    const current = this.read(kind, key);
+    if (current !== undefined) this.#stageCopy(kind, prefix, current);
+    this.#stage(kind, key, value, current === undefined ? [] : [{ prefix, value: current }]);
+    this.#flush();
+  }
+
+  /** Leaves a stored value that this tab has not read, and shows that instead. */
+  remove<T>(kind: WorkKind<T>, key: string): void {
+    const removed = JSON.stringify(this.read(kind, key));
+    for (const [other, unsaved] of this.#unsaved) {
+      this.#unsaved.set(other, { ...unsaved, replaced: unsaved.replaced.filter(({ value }) => JSON.stringify(value) !== removed) });
+    }
+    const known = this.#unsaved.has(key) ? this.#unsaved.get(key)?.base : this.#seen.get(key)?.text;
+    const isReadable = parseItem(kind.codec, known ?? null) !== undefined;
+    if (isReadable && readItem(this.#storage(), key) === known) writeItem(this.#storage(), key, null);
+    this.#unsaved.delete(key);
+    this.#load(kind, key);
+    this.#flush();
+  }
+
+  /** Adds a value from outside, such as a file, without replacing any work of this browser. */
+  import<T>(kind: WorkKind<T>, key: string, incoming: T): Conflict | undefined {
+    const existing = this.read(kind, key);
+    const { value, conflict, copyPrefix }: Merged<T> =
+      existing === undefined ? { value: incoming } : kind.merge(existing, incoming, undefined);
+    if (copyPrefix !== undefined) this.#stageCopy(kind, copyPrefix, incoming);
+    if (value !== existing) this.#stage(kind, key, value, []);
+    this.#flush();
+    return conflict;
+  }
+
+  /** Keeps a text that this version cannot read. Returns false if the browser refuses. */
+  importUnreadable(key: string, text: string): boolean {
+    const stored = readItem(this.#storage(), key);
+    if (stored === text) return true;
+    return stored === null ? writeItem(this.#storage(), key, text) : this.#setAside(key, text);
+  }
+
+  /** Returns every stored text whose key passes `accepts`, readable or not. */
+  storedTexts(accepts: (key: string) => boolean): readonly (readonly [key: string, text: string])[] {
+    const keys = storedKeys(this.#storage()).filter(accepts);
+    return keys.sort().map((key) => [key, readItem(this.#storage(), key) ?? '']);
+  }
+
+  /** Returns true if the value that `read` returns is in storage. */
+  isSaved(key: string): boolean {
+    return !this.#unsaved.has(key) && this.#seen.get(key)?.value !== undefined;
+  }
+
+  unsavedKeys(): readonly string[] {
+    return [...this.#unsaved.keys()];
+  }
+
+  /** Returns true if work is unsaved because a later version's value has its key. */
+  isBlockedByLaterVersion(): boolean {
+    return this.unsavedKeys().some((key) => isLaterVersion(readItem(this.#storage(), key)));
+  }
+
+  /** Returns true from a conflict with another tab, which turned this tab's edit into a copy, until `acknowledgeCopy`. */
+  hasMadeCopy(): boolean {
+    return this.#hasMadeCopy;
+  }
+
+  acknowledgeCopy(): void {
+    this.#hasMadeCopy = false;
+    this.#notify();
+  }
+
+  /** Reads what other tabs have stored. The next write may replace that, so do not call this between reading a value and writing it. */
+  refresh(): void {
+    for (const [key, { kind }] of this.#seen) this.#load(kind, key);
+    for (const [key, unsaved] of this.#unsaved) {
+      const text = readItem(this.#storage(), key);
+      const merged = this.#merge(unsaved, text);
+      // A conflicting edit stays on screen until it can be saved as a copy.
+      if (merged !== undefined && merged.conflict !== 'copied') this.#unsaved.set(key, { ...unsaved, value: merged.value, base: text });
+    }
+    this.#notify();
+  }
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  };
+
+  /** Grows with every change. */
+  readonly revision = (): number => this.#revision;
+
+  #load(kind: AnyWorkKind, key: string): void {
+    const text = readItem(this.#storage(), key);
+    if (this.#seen.get(key)?.text !== text) this.#seen.set(key, { kind, text, value: parseItem(kind.codec, text) });
+  }
+
+  /** Returns undefined if `text` is what the unsaved value was made from, or holds no readable value. */
+  #merge({ kind, value, base }: Unsaved, text: string | null): Merged<unknown> | undefined {
+    const existing = text === base ? undefined : parseItem(kind.codec, text);
+    return existing === undefined ? undefined : kind.merge(existing, value, parseItem(kind.codec, base));
+  }
+
+  #stage(kind: AnyWorkKind, key: string, value: unknown, replaced: Unsaved['replaced']): void {
+    const earlier = this.#unsaved.get(key) ?? { base: this.#seen.get(key)?.text ?? null, replaced: [] };
+    this.#unsaved.set(key, { kind, value, base: earlier.base, replaced: [...earlier.replaced, ...replaced] });
+  }
+
+  #stageCopy(kind: AnyWorkKind, prefix: string, value: unknown): void {
+    const key = this.#keyForCopy(kind, prefix, value);
+    this.#load(kind, key);
+    if (this.read(kind, key) === undefined) this.#stage(kind, key, value, []);
+  }
+
+  /** Returns the key that already holds `value`, or else a free one. */
+  #keyForCopy(kind: AnyWorkKind, prefix: string, value: unknown): string {
+    const text = kind.codec.format(value);
+    const texts = new Map(this.storedTexts((key) => key.startsWith(prefix)));
+    for (const [key, unsaved] of this.#unsaved) if (key.startsWith(prefix)) texts.set(key, kind.codec.format(unsaved.value));
+    let number = 1;
+    while (texts.has(prefix + number)) number++;
+    return [...texts].find(([, each]) => each === text)?.[0] ?? prefix + number;
+  }
+
+  #flush(): void {
+    // Saving one value can unblock another.
+    for (let hasProgressed = true; hasProgressed; ) {
+      hasProgressed = [...this.#unsaved].filter(([key, unsaved]) => this.#save(key, unsaved)).length > 0;
+    }
+    this.#notify();
+  }
+
+  /** Returns false if the value is left as it was. */
+  #save(key: string, unsaved: Unsaved): boolean {
+    const { kind, replaced } = unsaved;
+    if (!replaced.every((old) => this.#saveCopy(kind, old.prefix, old.value))) return false;
+    const stored = readItem(this.#storage(), key);
+    const { value, conflict, copyPrefix } = this.#merge(unsaved, stored) ?? { value: unsaved.value };
+    const text = kind.codec.format(value);
+    // A value that could not be opened again does not count as saved.
+    if (parseItem(kind.codec, text) === undefined) return false;
+    const isUnreadable = stored !== null && parseItem(kind.codec, stored) === undefined;
+    if (isUnreadable && (isLaterVersion(stored) || !this.#setAside(key, stored))) return false;
+    if (copyPrefix !== undefined && !this.#saveCopy(kind, copyPrefix, unsaved.value)) return false;
+    if (text !== stored && !writeItem(this.#storage(), key, text)) return false;
+    this.#unsaved.delete(key);
+    this.#seen.set(key, { kind, text, value });
+    this.#hasMadeCopy ||= conflict === 'copied';
+    this.#onSaved();
+    return true;
+  }
+
+  #saveCopy(kind: AnyWorkKind, prefix: string, value: unknown): boolean {
+    const key = this.#keyForCopy(kind, prefix, value);
+    if (this.#unsaved.has(key)) return false;
+    if (readItem(this.#storage(), key) === null && !writeItem(this.#storage(), key, kind.codec.format(value))) return false;
+    this.#load(kind, key);
+    return true;
+  }
+
+  #setAside(key: string, text: string): boolean {
+    const others = new Map(this.storedTexts((other) => other.startsWith(DAMAGED_PREFIX)));
+    let number = 1;
+    while ((others.get(`${DAMAGED_PREFIX}${number}/${key}`) ?? text) !== text) number++;
+    return writeItem(this.#storage(), `${DAMAGED_PREFIX}${number}/${key}`, text);
+  }
+
+  #notify(): void {
+    this.#revision++;
+    for (const listener of [...this.#listeners]) listener();
+  }
+}
+
+let hasAskedToPersist = false;
+
+/** Asks the browser not to evict this site's storage. It may refuse, and the page works the same either way. */
+async function askToPersist(): Promise<void> {
+  if (hasAskedToPersist) return;
+  hasAskedToPersist = true;
+  await navigator.storage.persist();
+}
+
+/** The work of this browser. */
+export const workStore = new WorkStore(
+  () => browserStorage('local'),
+  () => void askToPersist().catch(() => {}),
+);
+onOtherTabWrite(() => workStore.refresh());
+
+/** Renders the component again whenever work changes, in this tab or in another. */
+export function useWorkStore(): WorkStore {
+  useSyncExternalStore(workStore.subscribe, workStore.revision);
+  return workStore;
+}

@@ -1,0 +1,48 @@
+/** Says that a browser may delete stored work, offers to download and restore all of it, and reports conflicts with other tabs. */
+import type { ReactNode } from 'react';
+import { writeBackup } from '#page/work/backup.ts';
+import { useWorkStore } from '#page/work/store.ts';
+import { Button } from '../controls/button.tsx';
+import { save } from '../picture/save.ts';
+import { useText } from '../session-context.tsx';
+import { DownloadHint, savedText } from './download-hint.tsx';
+import styles from './files.module.css';
+import { Picker } from './picker.tsx';
+import { withOneFile } from './read-file.ts';
+import { loadWorkKinds, restoreWork } from './restore-work.ts';
+import { useWork } from './work.ts';
+
+export function StoredWork(): ReactNode {
+  const text = useText();
+  const { storedWork: words } = text;
+  const store = useWorkStore();
+  const { said: outcome, say, run } = useWork();
+  const download = async (): Promise<void> => {
+    const name = `flotilla-work-${new Date().toLocaleDateString('sv')}.json`;
+    save(name, writeBackup(store, await loadWorkKinds()), 'application/json');
+    say(savedText(text.exports.file, name));
+  };
+  const restore = (picked: File): Promise<void> => run(() => withOneFile(text, picked, say, (file) => restoreWork(file, text, say)));
+  return (
+    <div className={styles.storedWork} data-paper="no">
+      {store.isBlockedByLaterVersion() && <p role="alert">{words.laterVersion}</p>}
+      {store.hasMadeCopy() && (
+        <p role="alert">
+          {words.conflict} <Button onClick={() => store.acknowledgeCopy()}>{words.dismiss}</Button>
+        </p>
+      )}
+      <details>
+        <summary>{words.summary}</summary>
+        <p>{words.about}</p>
+        <div className={styles.row}>
+          <Button onClick={() => void run(download)}>{words.download}</Button>
+          <Picker label={words.restore} onPick={restore} />
+        </div>
+        <p aria-live="polite" data-bad={outcome?.bad}>
+          {outcome?.text}
+        </p>
+        {outcome !== undefined && <DownloadHint />}
+      </details>
+    </div>
+  );
+}

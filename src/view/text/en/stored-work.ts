@@ -1,0 +1,24 @@
+/** Work that the browser stores: its limits, and the file that holds all of it. */
+export const STORED_WORK_EN = {
+  summary: 'Browsers may delete stored work. Keep a backup.',
+  about:
+    'Your lessons, assignments, answers and programs are stored only in this browser. Safari deletes them after seven days without a visit, and other browsers may when space is low.',
+  download: 'Download all work',
+  restore: 'Restore from a file …',
+  restored: 'The work in the file is now in this browser.',
+  restoredUnsaved: 'This browser could not save all of the work. Keep the file.',
+  restoredCopies: 'Lessons, assignments and programs that differ from those here were added as copies.',
+  restoredAnswers: 'Where the file has a different answer to a question, the answer in this browser was kept.',
+  empty: 'The file contains no work that this version can open.',
+  problems: {
+    'not-backup': 'This file was not made by “Download all work”.',
+    'not-json': 'The file is incomplete or damaged: it is not valid JSON.',
+    'later-version': 'The file was made by a newer version of Flotilla.',
+  },
+  damaged: (part: string): string => `The file is damaged at “${part}”.`,
+  nothingRestored: 'Nothing was restored.',
+  conflict: 'Another tab changed this work first, so its version is shown. Your version was kept as a copy.',
+  dismiss: 'OK',
+  laterVersion:
+    'A newer version of Flotilla has saved work here, which this version leaves unchanged. Download all work, then load the newer version.',
+};
