@@ -119,7 +119,7 @@ async function openIn(browser: Browser, address: string, paths: readonly string[
   });
   const began = performance.now();
   await input.setInputFiles([...paths]);
-  await page.getByRole('dialog', { name: 'Server logs' }).waitFor({ timeout: 300_000 });
+  await page.getByRole('button', { name: 'Show step by step' }).waitFor({ timeout: 300_000 });
   clearInterval(watch);
   const seconds = (performance.now() - began) / 1_000;
   const picture = await page.evaluate(() => (window as unknown as { seen: { longest: number } }).seen.longest);

@@ -8,7 +8,7 @@ const lessonOf = (page: Page) => page.getByRole('region', { name: 'Lesson', exac
 /** On the picture: a question may have buttons of the same name. */
 const nodeOf = (page: Page, id: number) => page.locator(`[data-mark="node"][data-node="${id}"]`);
 
-const courseButton = (page: Page) => page.getByRole('button', { name: 'Lessons', exact: true });
+const courseButton = (page: Page) => page.getByRole('button', { name: 'Learn', exact: true });
 
 /** Answers are then shown at once, so a journey takes as long as its clicks. */
 const calm = (page: Page) => page.emulateMedia({ reducedMotion: 'reduce' });

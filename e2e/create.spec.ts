@@ -69,12 +69,17 @@ test('a draft is reordered and previewed, survives a reload, and is not replaced
 
   await page.reload();
   await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
-  await new ClusterPage(page).follow('#figure-8');
+  await button(page, /^Scenario: /).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Figure 8/ })
+    .first()
+    .click();
   await expect(createPanel(page)).toContainText('The stage shows a different run');
   await expect(button(page, 'Add a scene')).toBeDisabled();
   await new ClusterPage(page).follow(GOLDEN_LESSON);
   await expect(lessonArea(page)).toContainText('Who wins?');
-  await button(page, 'Create').click();
+  await button(page, 'Teach').click();
   await button(page, /^Mine/).click();
   await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);
 });

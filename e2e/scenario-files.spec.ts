@@ -22,10 +22,11 @@ async function openFiles(page: Page, fragment: string): Promise<ClusterPage> {
 async function showFiles(cluster: ClusterPage): Promise<void> {
   await cluster.button('Share').click();
   await cluster.button('Files and export…').click();
-  await expect(editor(cluster.page)).not.toHaveValue('');
+  await expect(editor(cluster.page)).toContainText('scenario:');
 }
 
 const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'Scenario file' });
+const expectText = (page: Page, text: string) => expect(editor(page).locator('.cm-line')).toHaveText(text.split('\n'));
 const part = (page: Page): Locator => page.getByRole('region', { name: 'Scenario file' });
 
 async function pick(cluster: ClusterPage, path: string): Promise<void> {
@@ -51,7 +52,7 @@ test('a run is downloaded as a file, and opened again at the same step with the 
   await cluster.open('#calm-election');
   await showFiles(cluster);
   await pick(cluster, file);
-  await expect(editor(page)).toHaveValue(readFileSync(file, 'utf8'));
+  await expectText(page, readFileSync(file, 'utf8'));
   await cluster.button('Play and open').click();
   await expect(part(page).getByText('The run is open, at step 60.')).toBeVisible();
   await cluster.settled();
@@ -100,7 +101,7 @@ test('mistakes are told with their lines while one types, and lead to their plac
   await second.click();
   await page.keyboard.press('Shift+End');
   await page.keyboard.type('term > 2: heal-all');
-  await expect(editor(page)).toHaveValue('scenario: x\nsteps:\n  crash 1\n  when term > 2: heal-all');
+  await expectText(page, 'scenario: x\nsteps:\n  crash 1\n  when term > 2: heal-all');
   await expect(part(page).getByText('No errors: 2 steps.')).toBeVisible();
 });
 

@@ -135,7 +135,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
     await drag('dragOver');
   });
   await drag('drop');
-  const log = page.getByRole('region', { name: 'WAL of a real etcd' });
+  const log = page.getByRole('main', { name: 'WAL of a real etcd' });
   await expect(log).toContainText('Store after entry 16, at revision 9');
   await expect(log).toContainText('city = Bern, 城市 = 奥斯陆');
   for (let i = 0; i < 6; i += 1) await page.keyboard.press('ArrowLeft');
@@ -155,23 +155,24 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expect(log).toContainText('Store after entry 7, at revision 4');
   await log.getByRole('button', { name: 'Close the log' }).click();
   const choosing = page.waitForEvent('filechooser');
-  await panelOf(page).getByRole('button', { name: 'Choose files…' }).click();
+  await page.getByRole('button', { name: 'Choose files…' }).click();
   await (await choosing).setFiles({ name: 'db', mimeType: '', buffer: Buffer.from('no log') });
-  await expect(panelOf(page).getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
+  await expect(page.getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
 });
 
 test('a snapshot file and the directory of a restored member show their keys', async ({ page }) => {
   const recorded = 'src/features/etcd/core/real/recorded-restored';
   await openCluster(page);
   await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
-  await panelOf(page).getByLabel('Choose files…').setInputFiles(`${recorded}/backup.db`);
-  const snapshot = page.getByRole('region', { name: 'Snapshot of a real etcd' });
+  await panelOf(page).getByRole('button', { name: 'Open the files of a real etcd' }).click();
+  await page.getByLabel('Choose files…').setInputFiles(`${recorded}/backup.db`);
+  const snapshot = page.getByRole('main', { name: 'Snapshot of a real etcd' });
   await expect(snapshot.getByRole('region', { name: 'Keys at revision 5' }).getByRole('row', { name: /^city Bern/ })).toBeVisible();
   await expectNoViolation(page, ['light', 'dark'], 'opened snapshot');
   await snapshot.getByRole('spinbutton', { name: 'Revision' }).fill('1');
   await expect(snapshot.getByText('No keys.')).toBeVisible();
   await snapshot.getByRole('button', { name: 'Close the file' }).click();
-  await panelOf(page).getByLabel('Choose a folder…').setInputFiles(`${recorded}/member`);
+  await page.getByLabel('Choose a folder…').setInputFiles(`${recorded}/member`);
   const keys = page.getByRole('region', { name: 'Keys at revision 7' });
   await expect(keys.getByRole('row', { name: /^result kept/ })).toBeVisible();
   await keys.getByRole('searchbox', { name: 'Prefix' }).pressSequentially('af');

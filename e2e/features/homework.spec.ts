@@ -65,7 +65,6 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   await button(region(phone, 'Who leads?'), 'Start').tap();
   await answerQuestion(phone, first.text, first.wrong);
   await phone.reload();
-  await button(region(phone, 'Who leads?'), 'Open again').tap();
   await answerQuestion(phone, first.text, first.correct);
   await answerQuestion(phone, second.text, second.correct);
   await finishLesson(phone);
@@ -135,10 +134,8 @@ test('variants are printed in black and white, with the key on its own page', as
   await page.emulateMedia({ colorScheme: 'dark' });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  await cluster.button('Create').click();
-  await createPanel(page)
-    .getByRole('button', { name: /^Assignment/ })
-    .click();
+  await cluster.button('Teach').click();
+  await page.getByRole('button', { name: /^Assignment/ }).click();
   await button(page, 'Print').click();
   await page.getByRole('textbox', { name: 'Variants' }).fill('101');
   await expect(page.getByRole('alert').last()).toHaveText('Enter a whole number from 1 to 100.');

@@ -11,12 +11,13 @@ const REFERENCE = readFileSync(new URL('../../src/features/own-raft/programs/ref
 const VOTES_TWICE = REFERENCE.replace('isCurrent && isFree', 'isCurrent');
 const SLOW = { timeout: 120_000 };
 
-const button = (page: Page, name: string) => page.getByRole('tabpanel').getByRole('button', { name, exact: true });
+const button = (page: Page, name: string) =>
+  page.getByRole('complementary', { name: 'Your Raft' }).getByRole('button', { name, exact: true });
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' });
 const verdict = (page: Page) => page.getByRole('region', { name: 'What went wrong' });
 
 async function open(page: Page, base = './'): Promise<ClusterPage> {
-  await page.goto(`${base}?layout=lab&tab=own-raft`);
+  await page.goto(`${base}?tab=own-raft`);
   await new ClusterPage(page).settled();
   return new ClusterPage(page);
 }
@@ -139,7 +140,7 @@ test.describe('with the service worker', () => {
     await site.close();
     await context.setOffline(true);
     await page.reload();
-    await page.getByRole('button', { name: 'Lessons' }).first().click();
+    await page.getByRole('button', { name: 'Learn' }).first().click();
     await page.getByRole('link', { name: /Bug 2: vanishing entries/ }).click();
     await expect(editor(page)).toContainText('This program has one bug');
     await checkAndRunExercise(page);

@@ -131,9 +131,10 @@ for (const viewport of [
     await enter('Multi-Raft');
     await showsView(page, 'regions');
     await enter('Log analysis');
-    await expect(page.getByRole('tabpanel', { name: 'Server logs' })).toBeInViewport();
-    await enter('Lessons');
-    await expect(page.getByRole('dialog').getByRole('link', { name: /Log replication/ })).toBeVisible();
+    await expect(page.getByRole('main', { name: 'Server logs' })).toBeInViewport();
+    await page.goBack();
+    await enter('Learn');
+    await expect(page.getByRole('link', { name: /Log replication/ })).toBeVisible();
   });
 }
 

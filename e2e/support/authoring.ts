@@ -11,13 +11,13 @@ export const lessonCards = (page: Page): Locator => createPanel(page).getByRole(
 const click = (within: Locator, name: string | RegExp) => within.getByRole('button', { name, exact: typeof name === 'string' }).click();
 const field = (page: Page, name: string): Locator => createPanel(page).getByRole('textbox', { name, exact: true });
 
-/** Opens the first page and starts a draft with one of the options of Create's start screen. */
+/** Opens the first page and starts a draft with one of the options of Teach. */
 export async function startDraft(page: Page, option: RegExp, title: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  await cluster.button('Create').click();
-  await click(createPanel(page), option);
+  await cluster.button('Teach').click();
+  await click(page.getByRole('main'), option);
   await expect(cluster.button(/^Scenario: (Untitled|Questions about)/)).toBeVisible();
   await cluster.settled();
   await field(page, 'Title of the lesson').fill(title);

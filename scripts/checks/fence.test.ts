@@ -323,3 +323,17 @@ describe('the compiler', () => {
     expect(compile('enum', COMPILER, 'export enum Fate { Delivered }')).toContain('erasableSyntaxOnly');
   });
 });
+
+test('only the address module may use location and history', () => {
+  const uses = [
+    'const { hash } = window.location;',
+    'location.reload();',
+    'history.pushState(null, "", url);',
+    "addEventListener('hashchange', follow);",
+  ];
+  for (const source of uses) {
+    expect(complaints('src/features/calls/ui/index.tsx', source)).toEqual([expect.stringContaining('only src/page/address.ts')]);
+    expect(complaints('src/page/address.ts', source)).toEqual([]);
+  }
+  expect(complaints('src/session/session.ts', '// location.reload()\nhistory.record(before); this.#history.back();')).toEqual([]);
+});

@@ -54,7 +54,7 @@ test('regions.md lists every heartbeat mode', () => {
 
 test('formats.md lists every key in browser storage', () => {
   const sources = filesUnder('src', /(?<!\.test|\.testkit)\.tsx?$/).map((path) => readFileSync(path, 'utf8'));
-  const declarations = sources.flatMap((source) => [...source.matchAll(/const (\w+) = '(flotilla\/[^']+)'/g)]);
+  const declarations = sources.flatMap((source) => [...source.matchAll(/(?:const (\w+) =|key:) '(flotilla\/[^']+)'/g)]);
   const keys = declarations.filter(([, name]) => name !== 'CHANNEL').map(([, , key]) => key);
   const documented = tableRows('formats', 'Browser storage').flatMap(([key]) => codeSpans(key));
   expect(documented.map((key) => key.replace('NAME', '')).sort()).toEqual(keys.sort());

@@ -1,7 +1,10 @@
 /** The manual lists the keys, URL parameters and embed messages that the page handles. */
+import '#testkit/page-features';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { COURSE, decodeLink, preparePresets, presetScenario, VIEW_NAMES } from '#scenario';
+import { ALL_FEATURES, FEATURES } from '#features';
+import { COURSE, decodeLink, preparePresets, presetScenario, RUN_PARAMETERS, VIEW_NAMES } from '#scenario';
+import { SCREENS } from '#ui/screens/screen-list.ts';
 import { written } from '../../src/ui/keys/chord.ts';
 import { DEFAULT_KEYS, KEY_ACTS, OTHER_KEYS } from '../../src/ui/keys/default-keys.ts';
 import { embedHtml } from '../../src/ui/share/embed-html.ts';
@@ -17,8 +20,6 @@ const sourceFiles = (folder: string): readonly string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => /(?<!\.test|\.testkit)\.tsx?$/.test(file))
     .map((file) => `${folder}/${file}`);
-
-const FEATURE_FILES = sourceFiles('src/features');
 
 test('the tables list every shortcut with its action', () => {
   const documented = rowsOf(INTERFACE, 'Key').map(([keys, action]) => [action?.text.split(';')[0], keys?.code]);
@@ -39,15 +40,21 @@ test('the table lists every key of Present', () => {
 /** Returns the names of the URL parameters that these files read. */
 function parametersReadIn(paths: readonly string[]): readonly string[] {
   const read =
-    /(?:(?:[pP]arameters|[sS]earchParams|URLSearchParams\([\w.]+\))\.(?:get|getAll|has)\(|\(parameters, | PARAMETER = )'([\w-]+)'/g;
+    /(?:(?:[pP]arameters|[sS]earchParams|URLSearchParams\([\w.]+\))\.(?:get|getAll|has)\(|pageParameter\(|\(parameters, | PARAMETER = )'([\w-]+)'/g;
   return paths.flatMap((path) => matchesIn(path, read));
 }
 
 test('the tables list every URL parameter', () => {
   const page = [...codeIn(INTERFACE, 'Page parameter'), ...codeIn(EMBEDDING, 'Parameter')];
-  expect(page.toSorted()).toEqual(sortedSet(parametersReadIn([...sourceFiles('src/ui'), 'src/main.tsx'])));
-  const ofFeatures = FEATURE_FILES.flatMap((path) => matchesIn(path, /broughtFor\('([\w-]+)'\)/g));
+  const declared = [
+    ...SCREENS.flatMap(({ pageParameters = [] }) => pageParameters),
+    ...ALL_FEATURES.flatMap(({ app }) => app?.parameters ?? []),
+  ];
+  const read = parametersReadIn(['src/ui', 'src/page', 'src/features/embed', 'src/features/present'].flatMap(sourceFiles));
+  expect(page.toSorted()).toEqual(sortedSet([...read, ...declared]));
+  const ofFeatures = SCREENS.flatMap(({ showsRun, linkParameter }) => (showsRun ? [] : (linkParameter ?? [])));
   const ofRun = parametersReadIn(sourceFiles('src/scenario/link'));
+  expect(RUN_PARAMETERS.toSorted()).toEqual(sortedSet(ofRun));
   expect(codeIn(INTERFACE, 'Run parameter').toSorted()).toEqual(sortedSet([...ofRun, ...ofFeatures]));
 });
 
@@ -58,7 +65,7 @@ function valuesOf(path: string, firstColumn: string, parameter: string): readonl
 test('the table lists the values of each page parameter', () => {
   const values = (parameter: string): readonly string[] => valuesOf(INTERFACE, 'Page parameter', parameter);
   const tabs = matchesIn('src/ui/tabs.ts', /^ {2}'?([\w-]+)'?: '(?:left|right)',$/gm);
-  const features = FEATURE_FILES.filter((path) => path.endsWith('about.ts')).flatMap((path) => matchesIn(path, /^ {2}id: '(.+)',$/gm));
+  const features = [...FEATURES.map(({ id }) => id), ...SCREENS.flatMap(({ tab }) => tab ?? [])];
   expect(values('tab').toSorted()).toEqual(sortedSet([...tabs, ...features]));
   expect(values('view')).toEqual(VIEW_NAMES);
   expect(values('names')).toEqual(MESSAGE_NAMINGS);

@@ -1,15 +1,11 @@
 /** Files that are opened: what becomes of them, and of those that others take the place of. */
-import '#testkit/page-features';
 import { readFileSync } from 'node:fs';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { openInput, sourceOf, sourcesOfFiles } from '#input';
 import { Random } from '#raft';
 import { memoryFile } from '../core/real/bbolt.testkit.ts';
 import { linkOf, unlinked } from './log-link.ts';
 import { closeLog, openLog, takeFiles, useOpenedLog } from './opened-log.ts';
-
-// The tabs look for their own in the page's address.
-vi.hoisted(() => vi.stubGlobal('location', new URL('http://127.0.0.1/')));
 
 const NAME = '0000000000000000-0000000000000000.wal';
 const LOG = new File([readFileSync(new URL(`../core/real/recorded/${NAME}`, import.meta.url))], NAME);

@@ -1,0 +1,67 @@
+/** Every address that the manual prints opens, as printed and in a fresh profile, what the manual promises there. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+const heading = (name: string) => (page: Page) => page.getByRole('heading', { level: 1, name, exact: true });
+const run = (title: string, step?: number, view?: string) => (page: Page) =>
+  page
+    .locator(step === undefined ? '[data-frame]' : `[data-frame="${step}"]`)
+    .filter({ has: page.locator(view === undefined ? '*' : `[data-part="stage"][data-view="${view}"]`) })
+    .getByRole('button', { name: new RegExp(`^Scenario: ${title}`) });
+const editor = (text: string) => (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' }).filter({ hasText: text });
+
+const PROMISES = {
+  '#leader-crash': run('Leader crash'),
+  '#leader-crash?seed=7&step=120': run('Leader crash', 120),
+  '#figure-7': run('Figure 7'),
+  '#figure-7?step=352&view=cluster': run('Figure 7', 352, 'cluster'),
+  '?view=logs#figure-8': run('Figure 8', undefined, 'logs'),
+  '?layout=lab&tab=leader#leader-crash?seed=7&step=120': (page: Page) =>
+    page.locator('[data-frame="120"]').getByRole('tabpanel', { name: 'Leader' }),
+  '?view=cluster&layout=learn#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
+  '?view=cluster&layout=debug#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
+  '?layout=lab#twenty-five?step=60': run('', 60),
+  '?embed=1&controls=step,scrub,play#leader-crash?step=30': (page: Page) => page.locator('[data-frame="30"]').getByRole('slider'),
+  '?tab=own-raft': editor('Begin here'),
+  '?tab=own-raft&exercise=two-votes': editor('This program has one bug'),
+  '#?screen=code': editor('Begin here'),
+  '#?screen=code&exercise=two-votes': editor('This program has one bug'),
+  '#?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
+  '#figure-8?screen=present': (page: Page) => page.getByRole('region', { name: 'Presentation' }),
+  '#learn': heading('Learn'),
+  '#teach': heading('Teach'),
+  '#assignment': heading('Assignment'),
+  '#grade': heading('Grade'),
+  '#print': heading('Print'),
+  '#log-analysis': (page: Page) => page.getByText('Drop log files here'),
+  '#etcd-files': (page: Page) => page.getByRole('button', { name: 'Choose a folder…' }),
+};
+
+/** These open what the reader has just added to the source, or are the start of a longer address. */
+const NOT_ADDRESSES = ['?layout=lab&tab=terms', '?view=terms', '?lesson=lessons/13-two-crashes', '?embed', '?embed=1', '#v1'];
+
+test('the manual prints no address that is not tried here', () => {
+  const pages = [
+    'README.md',
+    ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : [])),
+  ];
+  const printed = pages.flatMap((path) => [
+    ...readFileSync(path, 'utf8').matchAll(/`([?#][?a-z][^`\s]*)`|example\.org\/flotilla\/([?#][^"\s]+)/g),
+  ]);
+  const aliases = Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).imports).map((alias) => alias.replace(/\/\*$/, ''));
+  const addresses = printed
+    .map(([, code, url]) => (code ?? url).replaceAll('&amp;', '&'))
+    .filter((address) => !/[A-Z]{2}|…|\/$/.test(address) && !aliases.includes(address.split('/')[0]) && !NOT_ADDRESSES.includes(address));
+  expect([...new Set(addresses)].sort()).toEqual(Object.keys(PROMISES).sort());
+});
+
+for (const [address, promised] of Object.entries(PROMISES)) {
+  test(`${address} opens what the manual says`, async ({ page }) => {
+    await page.goto(`./${address}`);
+    await new ClusterPage(page).settled();
+    await expect(promised(page)).toBeVisible();
+  });
+}

@@ -1,0 +1,162 @@
+/** Every kind of link is opened from every screen, and Back, Forward and a reload then show what they should. */
+import { readFileSync } from 'node:fs';
+import { deflate, encodeLink, openingScenario } from '#scenario';
+import { GOLDEN_LESSON } from '#testkit/scenario/link/golden-lesson-links';
+import { expect, type Locator, type Page, test } from './support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+const read = (path: string) => readFileSync(new URL(`../src/features/${path}`, import.meta.url));
+const pack = (path: string) => deflate(read(path).toString().trim());
+const click = (page: Page, name: string | RegExp) =>
+  page
+    .getByRole('button', { name, exact: typeof name === 'string' })
+    .first()
+    .click();
+const lesson = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
+
+/** What identifies each screen. A test finds the expected one, and none of the others. */
+const MARKERS = {
+  preset: (page: Page) => page.locator('[data-frame="30"][data-mode="panels"]').getByRole('button', { name: 'Scenario: Leader crash' }),
+  run: (page: Page) => page.getByRole('button', { name: 'Scenario: My run' }),
+  lesson: (page: Page) => lesson(page).getByText('Which node will time out first?').first(),
+  ownLesson: (page: Page) => lesson(page).getByText('Who wins?').first(),
+  item: (page: Page) => page.locator('[data-lesson="challenges"]'),
+  learn: (page: Page) => page.getByRole('link', { name: /Log replication/ }),
+  teach: (page: Page) => page.getByRole('button', { name: /^New lesson/ }),
+  create: (page: Page) => page.getByRole('textbox', { name: 'Title of the lesson' }),
+  assignment: (page: Page) => page.getByRole('button', { name: 'Add questions' }),
+  homework: (page: Page) => page.getByRole('heading', { name: 'Week 3' }).and(page.locator('[aria-label="Homework"] > div:first-child *')),
+  result: (page: Page) => page.getByRole('row', { name: /s1234/ }),
+  code: (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' }),
+  report: (page: Page) => page.getByRole('button', { name: 'Show step by step' }),
+  recording: (page: Page) => page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' }),
+  wal: (page: Page) => page.getByText('Store after entry 7, at revision 4'),
+  present: (page: Page) => page.getByRole('region', { name: 'Presentation' }),
+} satisfies Record<string, (page: Page) => Locator>;
+type Screen = keyof typeof MARKERS;
+
+const WAL = read('etcd/core/real/recorded/0000000000000000-0000000000000000.wal').toString('latin1');
+
+/** One link of each kind, as the releases have written them. */
+const LINKS = {
+  preset: '#leader-crash?step=30',
+  run: await encodeLink({ scenario: { ...openingScenario(), name: 'My run', seed: 99 }, step: 20 }, () => undefined),
+  ownLesson: GOLDEN_LESSON,
+  homework: `#calm-election?homework=${await pack('homework/core/golden/assignment-v1.json')}`,
+  result: `#calm-election?homework=${await pack('homework/core/golden/result-v1.json')}`,
+  report: `#calm-election?server-logs=${await pack('server-logs/core/golden/link-v2.txt')}`,
+  wal: `#calm-election?etcd=7.${await deflate(WAL)}`,
+} satisfies Partial<Record<Screen, string>>;
+
+/** How a user reaches each screen: an address, and then clicks. */
+const WAYS: Partial<Record<Screen, readonly [address: string, ...clicks: (string | RegExp)[]]>> = {
+  preset: [LINKS.preset],
+  lesson: ['?lesson=lessons/02-election'],
+  ownLesson: [LINKS.ownLesson],
+  learn: ['', 'Learn'],
+  teach: ['', 'Teach'],
+  create: ['', 'Teach', /^New lesson/],
+  assignment: ['', 'Teach', /^Assignment/],
+  homework: [LINKS.homework],
+  code: ['?tab=own-raft'],
+  report: [LINKS.report],
+  recording: [LINKS.report, 'Show step by step'],
+  wal: [LINKS.wal],
+  present: ['#figure-8', 'Present'],
+};
+
+async function expectOnly(page: Page, screen: Screen, when: string): Promise<void> {
+  await expect(MARKERS[screen](page), `${when}: ${screen} is shown`).toBeVisible();
+  await expect(page.locator('[data-settled="true"]'), `${when}: one screen, at rest`).toHaveCount(1);
+  const counts = await Promise.all(Object.entries(MARKERS).map(async ([name, marker]) => ((await marker(page).count()) > 0 ? name : [])));
+  expect(counts.flat(), when).toEqual([screen]);
+}
+
+const follow = (page: Page, fragment: string) => page.evaluate((link) => location.assign(link), fragment);
+
+for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, readonly [string, ...(string | RegExp)[]]][]) {
+  test(`each kind of link opens from ${screen}, and Back, Forward and a reload work`, async ({ page }) => {
+    await page.goto(`./${address}`);
+    for (const name of clicks) await click(page, name);
+    await expectOnly(page, screen, 'at first');
+    for (const [kind, link] of Object.entries(LINKS).filter(([kind]) => kind !== screen) as [Screen, string][]) {
+      await page.evaluate(() => Reflect.set(window, 'isSameDocument', true));
+      await follow(page, link);
+      await expectOnly(page, kind, `the ${kind} link`);
+      await page.goBack();
+      await expectOnly(page, screen, `Back from ${kind}`);
+      await page.goForward();
+      await expectOnly(page, kind, `Forward to ${kind}`);
+      expect(await page.evaluate(() => Reflect.get(window, 'isSameDocument')), 'the page has not reloaded').toBe(true);
+      await page.reload();
+      await expectOnly(page, kind, `a reload of ${kind}`);
+      await page.goBack();
+      await expectOnly(page, screen, `Back after the reload of ${kind}`);
+    }
+    await page.reload();
+    await expectOnly(page, screen, 'a reload');
+    // A bookmark has only the address: the tab's storage is empty.
+    const bookmark = await page.context().newPage();
+    await bookmark.goto(page.url());
+    await expectOnly(bookmark, screen, 'a bookmark');
+  });
+}
+
+test('an item of an assignment survives a reload, and Back returns to the assignment', async ({ page }) => {
+  await page.goto(`./${LINKS.homework}`);
+  await page.getByRole('textbox', { name: 'Student id' }).fill('s1');
+  await click(page, 'Begin');
+  await page.getByRole('button', { name: 'Start' }).nth(1).click();
+  await expectOnly(page, 'item', 'the item');
+  await page.reload();
+  await expectOnly(page, 'item', 'a reload');
+  await page.goBack();
+  await expectOnly(page, 'homework', 'Back');
+  await page.goForward();
+  await expectOnly(page, 'item', 'Forward');
+});
+
+test('a lesson takes one history entry, and the run from before it comes back', async ({ page }) => {
+  await page.goto(`./${LINKS.preset}`);
+  await click(page, 'Learn');
+  await expect(page).toHaveTitle('Learn · Flotilla');
+  await page.getByRole('link', { name: /Leader election/ }).click();
+  await expectOnly(page, 'lesson', 'the lesson');
+  await page.goBack();
+  await expectOnly(page, 'learn', 'Back');
+  await page.goBack();
+  await expectOnly(page, 'preset', 'Back again');
+});
+
+test('a command survives a visit to another screen, by the header and by Back', async ({ page }) => {
+  await page.goto(`./${LINKS.preset}`);
+  await click(page, 'Crash the leader');
+  const crashed = page.getByRole('button', { name: /^Node \d, crashed/ });
+  await expect(crashed).toBeVisible();
+  await click(page, 'Teach');
+  await page.goBack();
+  await expect(crashed).toBeVisible();
+  await click(page, 'Learn');
+  await page.reload();
+  await click(page, 'Back to Laboratory');
+  await expect(crashed).toBeVisible();
+});
+
+for (const [address, message] of [
+  ['#calm-election?screen=quiz&quiz=abc', 'no screen “quiz”'],
+  ['#quiz/v1/abc?level=2', 'link'],
+  ['#?lesson=lessons/99-later', 'no lesson “lessons/99-later”'],
+  ['#?exercise=later', 'no exercise “later”'],
+] as const) {
+  test(`${address} from a later version is explained, and survives a reload`, async ({ page }) => {
+    await page.goto(`./${address}`);
+    const parts = address.split(/[#?&]/).filter(Boolean);
+    for (const _load of [1, 2]) {
+      await expect(page.getByRole('alert').filter({ hasText: message })).toBeVisible();
+      await expect(page.locator('[data-settled="true"]')).toHaveCount(1);
+      await page.reload();
+      expect(page.url().split(/[#?&]/)).toEqual(expect.arrayContaining(parts));
+    }
+  });
+}
