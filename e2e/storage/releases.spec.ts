@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { lessonCards, lessonText } from '../support/authoring.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, type Page, test } from '../support/test.ts';
 
@@ -101,3 +102,76 @@ for (const release of ['4f67b71', 'ff16131']) {
     await expect(cluster.root).toHaveAttribute('data-head', String(stored.branchHead));
   });
 }
+
+/** One profile after writing a lesson, setting and answering homework, editing programs and changing settings, with three of its tabs. */
+const WORK = JSON.parse(gunzipSync(readFileSync(new URL('releases/c46ae4a2.json.gz', import.meta.url))).toString());
+
+/** Reloads a tab of that profile with this release. */
+async function reloadTab(page: Page, tab: { readonly address: string; readonly sessionStorage: Items }): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./manual/');
+  await page.evaluate(
+    ({ local, session, address }) => {
+      Object.assign(localStorage, local);
+      Object.assign(sessionStorage, session);
+      history.replaceState(null, '', `../${address}`);
+    },
+    { local: WORK.localStorage, session: tab.sessionStorage, address: tab.address },
+  );
+  await page.reload();
+}
+
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+
+test('the open draft, the settings and the key bindings of c46ae4a2 come back', async ({ page }) => {
+  await reloadTab(page, WORK.tabs.create);
+  await expect(lessonCards(page)).toHaveText([/next leader/, /How many votes/]);
+  await expect(lessonText(page)).toContainText('Compare the election timers.');
+  await expect(page.getByText('Saved in this browser')).toBeVisible();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await page.goto('./#leader-crash?step=60');
+  await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'debug');
+  await expect(page.getByText(/Msg(App|Vote|Heartbeat)/).first()).toBeVisible();
+  await page.getByRole('button', { name: 'Help', exact: true }).click();
+  await expect(page.getByRole('dialog').getByRole('checkbox')).not.toBeChecked();
+  await page.getByRole('button', { name: 'Change shortcuts' }).click();
+  await expect(page.getByRole('button', { name: 'Next term: Q' })).toBeVisible();
+  await page.goto('./?lesson=lessons/02-election');
+  await expect(region(page, 'Lesson')).toContainText('Does the candidate need every node’s vote?');
+});
+
+test('the answers and assignments of c46ae4a2 come back', async ({ page }) => {
+  await reloadTab(page, WORK.tabs.homework);
+  await expect(page.getByText('张伟, student S 123')).toBeVisible();
+  await expect(region(page, 'Hand in')).toContainText(WORK.score);
+  await page.getByRole('button', { name: 'Back to editing' }).click();
+  await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 3');
+  await region(page, 'Earlier assignments').getByRole('button', { name: 'Edit' }).click();
+  await expect(region(page, 'Items')).toContainText('Who leads?');
+  // The result finds the assignment that was handed out, although it is no longer the draft.
+  await page.goto(`./${WORK.links.result}`);
+  await expect(region(page, 'Results').getByRole('row').last()).toContainText('S 123张伟0/2');
+});
+
+test('the programs and the run of c46ae4a2 come back', async ({ page }) => {
+  const { lab } = WORK.tabs;
+  await reloadTab(page, lab);
+  const editor = page.getByRole('textbox', { name: 'Code of your Raft' });
+  await expect(editor).toContainText('// My attempt');
+  const cluster = new ClusterPage(page);
+  await expect.poll(async () => [await cluster.frame(), await cluster.hash()]).toEqual([lab.frame, lab.hash]);
+  await page.getByRole('combobox', { name: 'Program' }).selectOption('own');
+  await expect(editor).toContainText('// 我的 Raft');
+});
+
+test('the links to a lesson, an assignment and a result of c46ae4a2 open in a new profile', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`./${WORK.links.lesson}`);
+  await expect(region(page, 'Lesson')).toContainText('Who leads?');
+  await page.goto(`./${WORK.links.assignment}`);
+  await expect(page.getByRole('heading', { name: 'Week 3' })).toBeVisible();
+  await page.getByRole('button', { name: 'Grade results' }).click();
+  await expect(page.getByText(/Week 3.*2 points/)).toBeVisible();
+  await page.goto(`./${WORK.links.result}`);
+  await expect(region(page, 'Results').getByRole('row').last()).toContainText('S 123张伟0/2');
+});

@@ -1,10 +1,12 @@
 /** The homework screens. They take files that are dropped anywhere on them. */
-import { type DragEvent, type ReactNode, useEffect, useRef } from 'react';
-import { openInput, sourcesOfDrop } from '#input';
+import { type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type Input, openInput, sourcesOfDrop } from '#input';
 import { type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { isBackup, restoreWork } from '#ui/files/restore-work.ts';
 import { ScreenPage } from '#ui/screens/screen-page.tsx';
+import { useText } from '#ui/session-context.tsx';
 import { Compose } from './compose.tsx';
 import { Grade } from './grade.tsx';
 import styles from './homework.module.css';
@@ -12,15 +14,28 @@ import { openInputFiles, openRoute, reportInputError } from './opening.ts';
 import { Print } from './print.tsx';
 import { showView, useView } from './route.ts';
 import { Solve } from './solve.tsx';
-import { useHomework, useStoredHomework } from './state.ts';
+import { notify, useHomework, useStoredHomework } from './state.ts';
 import { useHomeworkWords } from './words.ts';
 
 const LECTURER_VIEWS = ['compose', 'grade', 'print'] as const;
 
-function takeFiles(event: DragEvent): void {
-  if (!event.dataTransfer.types.includes('Files')) return;
-  event.preventDefault();
-  if (event.type === 'drop') sourcesOfDrop(event.dataTransfer).then(openInput).then(openInputFiles).catch(reportInputError);
+/** Returns the handler for dragged files, and the outcome of restoring a dropped backup. */
+function useDroppedFiles(): readonly [(event: DragEvent) => void, string] {
+  const text = useText();
+  const [restored, setRestored] = useState('');
+  const open = (input: Input): Promise<void> => {
+    const [file, ...others] = input.files;
+    setRestored('');
+    if (file === undefined || others.length > 0 || !isBackup(file)) return openInputFiles(input);
+    notify(undefined);
+    return restoreWork(file, text, (sentence, isBad) => (isBad ? notify(() => sentence) : setRestored(sentence)));
+  };
+  const takeFiles = (event: DragEvent): void => {
+    if (!event.dataTransfer.types.includes('Files')) return;
+    event.preventDefault();
+    if (event.type === 'drop') sourcesOfDrop(event.dataTransfer).then(openInput).then(open).catch(reportInputError);
+  };
+  return [takeFiles, restored];
 }
 
 export function HomeworkScreen(): ReactNode {
@@ -29,6 +44,7 @@ export function HomeworkScreen(): ReactNode {
   const { view, assignment } = useView();
   const { notice } = useHomework();
   const isUnsaved = useStoredHomework().hasUnsaved();
+  const [takeFiles, restored] = useDroppedFiles();
   const opened = useRef<Route>(undefined);
   useEffect(() => {
     if (opened.current !== route) void openRoute(route, words.theLink);
@@ -56,6 +72,7 @@ export function HomeworkScreen(): ReactNode {
         </p>
       </div>
       <div className={styles.page} data-view={view}>
+        {restored !== '' && <p role="status">{restored}</p>}
         {view === 'compose' && <Compose />}
         {view === 'grade' && <Grade />}
         {view === 'print' && <Print />}

@@ -1,0 +1,147 @@
+/** Users' work in two tabs, and in a backup. */
+import { readFileSync } from 'node:fs';
+import { inflateRawSync } from 'node:zlib';
+import { createPanel, lessonText } from '../support/authoring.ts';
+import { letAllFall } from '../support/handing.ts';
+import { type BrowserContext, expect, type Locator, type Page, test } from '../support/test.ts';
+
+const BACKUP = readFileSync(new URL('../../src/page/work/golden/work-v1.json', import.meta.url), 'utf8');
+
+const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+const title = (page: Page) => page.getByRole('textbox', { name: 'Title' });
+const items = (page: Page) => region(page, 'Items').getByRole('listitem');
+const link = (page: Page) => page.getByRole('textbox', { name: 'Link', exact: true });
+
+/** A tab that does not follow is one to which the browser has not yet delivered the other tab's changes. */
+async function openTab(context: BrowserContext, address: string, follows = true): Promise<Page> {
+  const page = await context.newPage();
+  if (!follows) await page.addInitScript(() => addEventListener('storage', (event) => event.stopImmediatePropagation()));
+  await page.goto(address);
+  return page;
+}
+
+async function download(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+const isStored = (page: Page, text: string) =>
+  page.evaluate((part) => Object.values(localStorage).some((each) => each.includes(part)), text);
+
+for (const follows of [true, false]) {
+  const older = follows ? 'an older tab' : 'an older tab that has missed the change';
+
+  test(`${older} does not erase the assignment`, async ({ context }) => {
+    const first = await openTab(context, './#assignment', follows);
+    await expect(title(first)).toBeVisible();
+    const second = await openTab(context, './#assignment');
+    for (const _ of [1, 2, 3]) await button(second, 'Add questions').click();
+    await title(second).fill('Week 3');
+    await expect.poll(() => isStored(first, 'Week 3')).toBe(true);
+    await expect(title(first)).toHaveValue(follows ? 'Week 3' : '');
+    await title(first).press('End');
+    await title(first).press('x');
+    await expect(first.getByText('Your version was kept as a copy.')).toHaveCount(follows ? 0 : 1);
+    await first.reload();
+    await expect(items(first)).toHaveCount(3);
+    await expect(title(first)).toHaveValue(follows ? 'Week 3x' : 'Week 3');
+    await expect(region(first, 'Earlier assignments').getByRole('listitem')).toHaveText(follows ? [] : [/^x0 items/]);
+  });
+
+  for (const form of ['file', 'link']) {
+    test(`${older} hands in every saved answer as a ${form}`, async ({ context, page }) => {
+      await page.goto('./#assignment');
+      await button(page, 'Add questions').click();
+      await expect(link(page)).toHaveValue(/homework=/);
+      const address = await link(page).inputValue();
+      const first = await openTab(context, address, follows);
+      await first.getByRole('textbox', { name: 'Student id' }).fill('s1');
+      await button(first, 'Begin').click();
+      await expect(region(first, 'Hand in')).toContainText('2 questions still unanswered.');
+      const second = await openTab(context, address);
+      await region(second, 'Question 1.1').getByRole('checkbox', { name: 'Node 2' }).click();
+      await button(region(second, 'Question 1.1'), 'Submit answer').click();
+      await expect.poll(() => isStored(first, '"1.1"')).toBe(true);
+      await second.close();
+      await expect(region(first, 'Hand in')).toContainText(follows ? '1 question still' : '2 questions still');
+      if (form === 'file') expect(JSON.parse(await download(first, 'Download file')).answers).toEqual({ '1.1': '2' });
+      else {
+        await first.evaluate(() => {
+          navigator.clipboard.writeText = async (text) => void Object.assign(window, { copied: text });
+        });
+        await button(first, 'Copy link').click();
+        const copied = await (await first.waitForFunction(() => window.copied)).jsonValue();
+        expect(JSON.parse(inflateRawSync(Buffer.from(/homework=([\w-]+)/.exec(copied)[1], 'base64url')).toString()).answers).toEqual({
+          '1.1': '2',
+        });
+      }
+      await expect(region(first, 'Hand in')).toContainText('1 question still unanswered.');
+    });
+  }
+}
+
+test('a backup is dropped on the page or picked, replaces nothing, and is downloaded again', async ({ page }) => {
+  await page.addInitScript(() => {
+    navigator.storage.persist = async () => Object.assign(window, { hasAsked: true }).hasAsked;
+  });
+  await page.goto('./#teach');
+  await page.getByText('Browsers may delete stored work.').click();
+  await expect(page.getByText('Safari deletes them after seven days')).toBeVisible();
+  await letAllFall(page, { 'cut.json': BACKUP.slice(0, -30) });
+  await expect(page.getByText('it is not valid JSON. Nothing was restored.')).toBeVisible();
+  expect(await page.evaluate(() => window.hasAsked)).toBeUndefined();
+  await letAllFall(page, { 'work.json': BACKUP });
+  await expect(page.getByRole('list', { name: 'Your drafts' })).toContainText('Who leads?');
+  expect(await page.evaluate(() => window.hasAsked)).toBe(true);
+  expect(await download(page, 'Download all work')).toBe(BACKUP);
+
+  await page.goto('./#assignment');
+  await title(page).fill('Changed');
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], 'work.json'));
+    return transfer;
+  }, BACKUP);
+  await title(page).dispatchEvent('drop', { dataTransfer });
+  await expect(page.getByText('were added as copies.')).toBeVisible();
+  await expect(title(page)).toHaveValue('Changed');
+  await expect(region(page, 'Earlier assignments').getByRole('listitem')).toHaveText([/^Week 2/, /^Week 3/]);
+
+  await page.getByText('Browsers may delete stored work.').click();
+  const later = Buffer.from(BACKUP.replace('"version": 1', '"version": 2'));
+  await page.locator('details input[type="file"]').setInputFiles({ name: 'later.json', mimeType: 'text/plain', buffer: later });
+  await expect(page.getByText('The file was made by a newer version of Flotilla. Nothing was restored.')).toBeVisible();
+});
+
+test('an undone edit is redone, and a draft that another tab deletes is not called saved', async ({ page, context }) => {
+  await page.goto('./#teach');
+  await page.getByRole('button', { name: /^New lesson/ }).click();
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Mine');
+  await button(page, 'Undo the last edit').click();
+  await expect(lessonText(page)).not.toContainText('Mine');
+  await button(page, 'Redo the edit').click();
+  await expect(lessonText(page)).toContainText('Mine');
+  await expect(createPanel(page)).toContainText('Saved in this browser');
+  const other = await openTab(context, './#teach');
+  await button(other, 'Delete the draft “Mine”').click();
+  await button(other, 'Delete permanently').click();
+  await expect(createPanel(page)).toContainText('This draft was deleted outside this tab.');
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Mine again');
+  await expect(other.getByRole('list', { name: 'Your drafts' })).toContainText('Mine again');
+});
+
+test('a tab follows the theme of another, but not its layout', async ({ page, context }) => {
+  await page.goto('./');
+  await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'learn');
+  const other = await openTab(context, './');
+  await expect(other.locator('[data-layout]')).toBeVisible();
+  for (const command of ['Layout: Debug', 'Colours: Dark']) {
+    await other.keyboard.press('ControlOrMeta+k');
+    await other.getByRole('dialog').getByRole('combobox').fill(command);
+    await other.getByRole('option', { name: command }).click();
+  }
+  await expect(other.locator('[data-layout]')).toHaveAttribute('data-layout', 'debug');
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'learn');
+});
