@@ -70,7 +70,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] },
-      // One file for all that the first page needs, and one each for links and for what it fetches then: twenty small ones compress worse, and each costs time of the page.
+      // One file for all that the first page needs, and one for links: twenty small ones compress worse, and each costs time of the page.
       output: {
         // The first page lists the names of all later files, and hexadecimal hashes compress better.
         hashCharacters: 'hex',
@@ -78,7 +78,6 @@ export default defineConfig({
           groups: [
             { name: 'first', tags: ['$initial'], priority: 2 },
             { name: 'links', test: /\/src\/session\/keep\/link-codec\.ts$/, priority: 1 },
-            { name: 'soon', test: /\/src\/ui\/soon\.ts$/ },
           ],
         },
       },

@@ -306,6 +306,18 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
   await expect(challenge).toContainText('Crashing its followers stops commits, but does not make it step down.');
   for (const act of ['write', 'partition', 'restart']) await expect(page.locator(`[data-act="${act}"]`)).toBeDisabled();
   await expect(page.locator('[data-wanted="true"]')).toHaveCount(0);
+  // Restarting is forbidden, so the menu, the palette and the key all refuse it.
+  await nodeOf(page, 1).click({ button: 'right' });
+  await expect(page.getByRole('menuitem', { name: /^Restart/ })).toBeDisabled();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('node 1: restart');
+  await expect(page.getByRole('option', { name: /^Node 1: Restart/ })).toBeDisabled();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  for (const key of '1k') await page.keyboard.press(key);
+  await expect(page.getByRole('alert')).toContainText('This command is not available here.');
+  await expect(challenge).toContainText('Commands: 3');
   await page.locator('[data-act="crash"]').click();
   await expect(parts.first()).toHaveText('Met: No node is the leader');
   for (const key of '++++') await page.keyboard.press(key);

@@ -94,6 +94,7 @@ test('the palette knows everyday words', async ({ page }) => {
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog', { name: 'Commands' });
   const field = palette.getByRole('combobox');
+  await expect(palette.getByRole('listbox')).toBeVisible();
   const missing: string[] = [];
   for (const [typed, command] of EVERYDAY) {
     await field.fill(typed);

@@ -1,5 +1,5 @@
 /** The whole keyboard map, key by key; the palette that lists it; and the switch for keys without Ctrl or Alt. */
-import { DEFAULT_KEYS } from '../src/ui/keys/default-keys.ts';
+import { SHORTCUTS } from '../src/ui/actions/shortcuts.ts';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, type Page, test } from './support/test.ts';
 
@@ -7,7 +7,7 @@ const frameIs = (page: Page, step: number) => expect(page.locator('[data-settled
 
 async function openPalette(page: Page): Promise<void> {
   await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: 'Commands' }).getByRole('listbox')).toBeVisible();
 }
 
 /** As the journeys write a key. */
@@ -105,6 +105,12 @@ test('every key of the map does what the map says', async ({ page }) => {
     await page.keyboard.press('ArrowRight');
     await expect(cluster.node(other + 1)).toBeFocused();
     await press(String(other));
+    for (const key of ['s', 'm', 't']) {
+      const head = await cluster.head();
+      await page.keyboard.press(key);
+      await expect.poll(() => cluster.head(), { message: key }).toBe(head + 1);
+      await cluster.settled();
+    }
     await press('z');
     await expect(cluster.node(other)).toHaveAccessibleName(/paused/);
     await press('z');
@@ -117,12 +123,6 @@ test('every key of the map does what the map says', async ({ page }) => {
     await expect(cluster.node(other)).toHaveAccessibleName(/crashed/);
     await press('k');
     await expect(cluster.node(other)).not.toHaveAccessibleName(/crashed/);
-    for (const key of ['s', 'm', 't']) {
-      const head = await cluster.head();
-      await page.keyboard.press(key);
-      await expect.poll(() => cluster.head(), { message: key }).toBe(head + 1);
-      await cluster.settled();
-    }
     await page.keyboard.press('c');
     await expect(page.getByRole('textbox', { name: 'Key' })).toBeFocused();
     await page.keyboard.press('Escape');
@@ -148,6 +148,11 @@ test('every key of the map does what the map says', async ({ page }) => {
     await press('x');
     await expect(page.getByRole('button', { pressed: true, name: /draw|part|lasso/i }).first()).toBeVisible();
     await press('x');
+    await cluster
+      .button(/^Isolate/)
+      .first()
+      .click();
+    await cluster.settled();
     await press('Shift+X');
     await expect(told).toContainText('The network heals.');
   });
@@ -212,7 +217,9 @@ test('every key of the map does what the map says', async ({ page }) => {
   });
 
   // Whoever adds a key adds what it does above.
-  const keys = Object.values(DEFAULT_KEYS).map(asPressed);
+  const keys = Object.values(SHORTCUTS)
+    .map(({ key }) => key)
+    .map(asPressed);
   expect(keys.filter((key) => !pressed.has(key))).toEqual([]);
 });
 
@@ -240,6 +247,24 @@ test('the palette finds every command and does it', async ({ page }) => {
   await expect(palette.getByRole('status')).toHaveText('No matching command');
   await page.keyboard.press('Enter');
   await expect(palette).toBeVisible();
+});
+
+test('keys typed while the palette loads are kept, and none of them runs as a shortcut', async ({ page }) => {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await page.route(/\/palette-results-[^/]*\.js$/, (route) => released.then(() => route.continue()));
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=40');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('previous evx');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.press('Enter');
+  const palette = page.getByRole('dialog', { name: 'Commands' });
+  await expect(palette.getByRole('combobox')).toHaveValue('previous ev');
+  await expect(palette.getByRole('option')).toHaveCount(0);
+  release();
+  await expect(palette).toHaveCount(0);
+  await frameIs(page, 39);
+  await expect(page.getByRole('button', { name: 'Cluster view', pressed: true })).toBeVisible();
 });
 
 test('keys without Ctrl or Alt can be switched off, which is remembered; the others and the palette go on', async ({ page }) => {

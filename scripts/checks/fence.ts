@@ -124,6 +124,7 @@ const TYPES_ONLY: Readonly<Record<string, readonly string[]>> = {
     'isThere',
     'lastIdOf',
     'lastIndexOf',
+    'isFigure2Command',
     'leaderOf',
     'mixText',
     'nodeOf',

@@ -6,9 +6,8 @@ import { ALL_FEATURES, FEATURES } from '#features';
 import { COURSE, decodeLink, preparePresets, presetScenario, RUN_PARAMETERS, VIEW_NAMES } from '#scenario';
 import { SCREENS } from '#ui/screens/screen-list.ts';
 import { written } from '../../src/ui/keys/chord.ts';
-import { DEFAULT_KEYS, KEY_ACTS, OTHER_KEYS } from '../../src/ui/keys/default-keys.ts';
 import { embedHtml } from '../../src/ui/share/embed-html.ts';
-import { PALETTE_EN } from '../../src/view/text/en/palette.ts';
+import { ACTIONS_EN } from '../../src/view/text/en/keys.ts';
 import { MESSAGE_NAMINGS } from '../../src/view/text/message-names.ts';
 import { readPage, tokensOfType } from './markdown.ts';
 import { codeIn, matchesIn, rowsOf, sortedSet } from './tables.testkit.ts';
@@ -23,9 +22,9 @@ const sourceFiles = (folder: string): readonly string[] =>
 
 test('the tables list every shortcut with its action', () => {
   const documented = rowsOf(INTERFACE, 'Key').map(([keys, action]) => [action?.text.split(';')[0], keys?.code]);
-  const bound = KEY_ACTS.map((action) => {
-    const others = Object.keys(OTHER_KEYS).filter((chord) => OTHER_KEYS[chord] === action);
-    return [PALETTE_EN.acts[action], [DEFAULT_KEYS[action], ...others].map(written)];
+  const bound = ACTION_IDS.map((action) => {
+    const others = SHORTCUTS[action].otherKeys ?? [];
+    return [ACTIONS_EN[action], [SHORTCUTS[action].key, ...others].map(written)];
   });
   expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(bound));
 });

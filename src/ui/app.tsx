@@ -1,37 +1,32 @@
 /** The page: the screen that the route names, under the header, and the dialogs. */
+
 import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { currentRoute, LAB, useRoute } from '#page/route.ts';
 import type { Session } from '#session';
 import styles from './app.module.css';
 import type { FeatureScreen } from './feature.ts';
+import { ShortcutListener } from './keys/shortcut-listener.ts';
 import { useLayout } from './layout/layout.ts';
 import { Workspace } from './layout/workspace.tsx';
-import { lazy, loadRestSoon } from './loading/lazy.ts';
+import { loadRestSoon } from './loading/lazy.ts';
+import { Overlays } from './overlays/overlays.tsx';
 import { ScreenBody } from './screens/screen-body.tsx';
 import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
 import { useFirstPageText, useSession } from './session-context.tsx';
 import { Shell } from './shell.tsx';
 import { useLesson } from './state/open-lesson.ts';
-import { usePageDialog } from './state/page-dialogs.ts';
 import './styles/print.css';
 import type { Language } from '#view/text';
 import { OfflineNotice } from './text/offline-notice.tsx';
 import { Transport } from './timeline/transport.tsx';
 import { TopBar } from './top/top-bar.tsx';
 
-const Aids = lazy(
-  async () => (await import('./soon.ts')).Aids,
-  () => (usePageDialog() === null ? 'nowhere' : 'page'),
-);
-
 export function App({ session }: { readonly session: Session }): ReactNode {
   return (
     <Shell session={session}>
       <OpenScreen />
-      <Suspense>
-        <Aids />
-      </Suspense>
+      <Overlays />
     </Shell>
   );
 }
@@ -59,6 +54,7 @@ function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode 
       aside={screen.place === 'beside-stage' ? body : undefined}
     >
       {screen.place === 'whole-window' && <Suspense>{body}</Suspense>}
+      <ShortcutListener />
     </Workspace>
   );
 }

@@ -13,8 +13,9 @@ import {
 import type { Session } from '#session';
 import { type ClusterSetup, type GivenLogs, NEW_CLUSTER } from '#sim';
 import { chooseView } from '../current-view.ts';
+import { currentCatalogue } from '../language/language.ts';
 import { sessionState } from '../state/run-state.ts';
-import type { EditorWords } from './words.ts';
+import { type EditorWords, editorWords } from './words.ts';
 
 /** The last demonstration's cluster, and the scenario that was in the editor before it. */
 export const lastDemonstration = sessionState<{ readonly cluster?: ClusterSetup; readonly from?: Scenario }>({});
@@ -43,7 +44,8 @@ export async function openEditor(session: Session, scenario: Scenario): Promise<
   chooseView(session, { name: 'logs' });
 }
 
-export function openExampleLogs(session: Session, words: EditorWords): Promise<void> {
+export function openExampleLogs(session: Session): Promise<void> {
+  const words = editorWords(currentCatalogue().language);
   return openEditor(
     session,
     scenarioWithLogs(

@@ -12,6 +12,7 @@ import { Button } from '../controls/button.tsx';
 import type { Feature } from '../feature.ts';
 import { type FeatureId, features } from '../installed-features.ts';
 import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import { openTab } from '../tabs.ts';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import styles from './panels.module.css';
@@ -38,9 +39,11 @@ function ClientForm({ frame }: { readonly frame: Frame }) {
   const [expect, setExpect] = useState('');
   const [node, setNode] = useState(0);
   const leader = leaderOf(frame);
+  const canGive = useCanGive();
+  const request = { type: 'request', node: node === 0 ? (leader?.id ?? 1) : node, op: makeOp(type, key, value, expect) } as const;
   const send = (event: FormEvent) => {
     event.preventDefault();
-    void session.act({ type: 'request', node: node === 0 ? (leader?.id ?? 1) : node, op: makeOp(type, key, value, expect) });
+    void session.act(request);
   };
   return (
     <form className={styles.client} onSubmit={send} aria-label={client.title}>
@@ -67,7 +70,7 @@ function ClientForm({ frame }: { readonly frame: Frame }) {
           ))}
         </select>
       </label>
-      <Button kind="strong" type="submit">
+      <Button kind="strong" type="submit" disabled={!canGive(request)}>
         {client.send}
       </Button>
     </form>

@@ -1,13 +1,16 @@
 /** The whole cluster as a table, for reading and for picking nodes to act on together; and what it was set up with. */
+
 import { memo } from 'react';
 import type { Frame, NodeView } from '#sim';
 import { isThere, lastIndexOf, nodeOf } from '#sim';
 import { roleOf } from '#view/frame';
 import { groupsAfterLasso, groupsOf } from '#view/network';
+import { CommandButton } from '../actions/buttons.tsx';
 import { Button } from '../controls/button.tsx';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import { clearPicks, togglePick, usePicks } from '../state/picks.ts';
 import { TermChip } from '../text/term-chip.tsx';
 import { Membership } from './membership.tsx';
@@ -92,6 +95,9 @@ function PickActions({ frame }: { readonly frame: Frame }) {
   const groups = groupsAfterLasso(groupsOf(frame.nodes.length, frame.links), picks);
   const up = picks.filter((id) => nodeOf(frame.nodes, id)?.health === 'up');
   const down = picks.filter((id) => nodeOf(frame.nodes, id)?.health !== 'up');
+  const canGive = useCanGive();
+  const canGiveAll = (type: 'crash' | 'restart', nodes: readonly number[]) =>
+    nodes.length > 0 && nodes.every((node) => canGive({ type, node }));
   const part = () => {
     if (groups === undefined) return;
     void session.act({ type: 'partition', groups });
@@ -100,18 +106,18 @@ function PickActions({ frame }: { readonly frame: Frame }) {
   return (
     <div className={styles.actions}>
       <p className={styles.hint}>{screen.cluster.picked(picks.length)}</p>
-      <Button disabled={groups === undefined} onClick={part}>
+      <Button disabled={!canGive(groups && { type: 'partition', groups })} onClick={part}>
         {screen.cluster.part}
       </Button>
-      <Button disabled={up.length === 0} onClick={() => up.forEach((node) => void session.act({ type: 'crash', node }))}>
+      <Button disabled={!canGiveAll('crash', up)} onClick={() => up.forEach((node) => void session.act({ type: 'crash', node }))}>
         {screen.cluster.crash}
       </Button>
-      <Button disabled={down.length === 0} onClick={() => down.forEach((node) => void session.act({ type: 'restart', node }))}>
+      <Button disabled={!canGiveAll('restart', down)} onClick={() => down.forEach((node) => void session.act({ type: 'restart', node }))}>
         {screen.cluster.restart}
       </Button>
-      <Button disabled={!frame.links.some((link) => link.cut)} onClick={() => void session.act({ type: 'heal-all' })}>
+      <CommandButton disabled={!frame.links.some((link) => link.cut)} command={{ type: 'heal-all' }}>
         {screen.cluster.healAll}
-      </Button>
+      </CommandButton>
     </div>
   );
 }

@@ -3,8 +3,10 @@
 import { useState } from 'react';
 import type { Frame } from '#sim';
 import { linkOf } from '#view/stage';
+import { CommandButton } from '../actions/buttons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useSession, useSetup, useText } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import { LinkFilter } from './link-filter.tsx';
 import styles from './panels.module.css';
 
@@ -15,7 +17,6 @@ interface LinkDetailProps {
 }
 
 export function LinkDetail({ a, b, frame }: LinkDetailProps) {
-  const session = useSession();
   const { screen } = useText();
   const { act } = screen;
   const ways = [
@@ -28,20 +29,16 @@ export function LinkDetail({ a, b, frame }: LinkDetailProps) {
     <>
       <h3 className={styles.title}>{screen.stage.linkName(a, b, '')}</h3>
       <div className={styles.actions}>
-        {cut.includes(false) && (
-          <Button onClick={() => void session.act({ type: 'cut', from: a, to: b, both: true })}>{act.cutBoth}</Button>
-        )}
-        {cut.includes(true) && (
-          <Button onClick={() => void session.act({ type: 'heal', from: a, to: b, both: true })}>{act.healBoth}</Button>
-        )}
+        {cut.includes(false) && <CommandButton command={{ type: 'cut', from: a, to: b, both: true }}>{act.cutBoth}</CommandButton>}
+        {cut.includes(true) && <CommandButton command={{ type: 'heal', from: a, to: b, both: true }}>{act.healBoth}</CommandButton>}
         {ways.map(([from, to], i) => (
-          <Button key={from} onClick={() => void session.act({ type: cut[i] === true ? 'heal' : 'cut', from, to, both: false })}>
+          <CommandButton key={from} command={{ type: cut[i] === true ? 'heal' : 'cut', from, to, both: false }}>
             {cut[i] === true ? act.healWay(from, to) : act.cutWay(from, to)}
-          </Button>
+          </CommandButton>
         ))}
-        <Button aria-pressed={hold} onClick={() => void session.act({ type: 'link', from: a, to: b, both: true, hold: !hold })}>
+        <CommandButton aria-pressed={hold} command={{ type: 'link', from: a, to: b, both: true, hold: !hold }}>
           {hold ? act.releaseLink : act.holdLink}
-        </Button>
+        </CommandButton>
       </div>
       <LinkForm a={a} b={b} frame={frame} />
       <LinkFilter a={a} b={b} frame={frame} />
@@ -56,6 +53,7 @@ function LinkForm({ a, b, frame }: LinkDetailProps) {
   const words = screen.details;
   const { menu } = network;
   const link = linkOf(frame, a, b);
+  const canGive = useCanGive();
   const [latency, setLatency] = useState(String((link?.latency ?? setup.latency) / 1_000));
   const [jitter, setJitter] = useState(String((link?.jitter ?? setup.jitter) / 1_000));
   const [loss, setLoss] = useState(String((link?.loss ?? setup.loss) / 10));
@@ -85,7 +83,9 @@ function LinkForm({ a, b, frame }: LinkDetailProps) {
         <input type="checkbox" checked={reorder} onChange={(event) => setReorder(event.currentTarget.checked)} />
         {menu.reorder}
       </label>
-      <Button type="submit">{words.apply}</Button>
+      <Button type="submit" disabled={!canGive({ type: 'link', from: a, to: b, both: true, reorder })}>
+        {words.apply}
+      </Button>
     </form>
   );
 }

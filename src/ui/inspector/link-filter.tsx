@@ -1,4 +1,5 @@
 /** What becomes of each type of message on a link: it goes through, is lost, or is held; one way, both ways, or on every link. */
+
 import { useId, useState } from 'react';
 import type { Frame } from '#sim';
 import {
@@ -11,8 +12,9 @@ import {
   filterFate,
   isFiltering,
 } from '#view/network';
-import { Button } from '../controls/button.tsx';
+import { CommandButton } from '../actions/buttons.tsx';
 import { useSession, useText } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import styles from './link-filter.module.css';
 
 interface LinkFilterProps {
@@ -24,6 +26,7 @@ interface LinkFilterProps {
 export function LinkFilter({ a, b, frame }: LinkFilterProps) {
   const session = useSession();
   const { filter: words, messageName } = useText();
+  const canGive = useCanGive();
   const [scope, setScope] = useState<FilterScope>('there');
   const title = useId();
   const link = filteredWay(frame, scope, a, b);
@@ -52,6 +55,7 @@ export function LinkFilter({ a, b, frame }: LinkFilterProps) {
               <span>{messageName(type)}</span>
               <select
                 value={fate}
+                disabled={!canGive(filterCommand(frame, scope, a, b, type, 'through'))}
                 onChange={(event) => {
                   const chosen = FILTER_FATES[event.target.selectedIndex] ?? 'through';
                   void session.act(filterCommand(frame, scope, a, b, type, chosen));
@@ -67,7 +71,7 @@ export function LinkFilter({ a, b, frame }: LinkFilterProps) {
           );
         })}
       </div>
-      {isFiltering(frame) && <Button onClick={() => void session.act({ type: 'filter-all', drop: [], hold: [] })}>{words.clear}</Button>}
+      {isFiltering(frame) && <CommandButton command={{ type: 'filter-all', drop: [], hold: [] }}>{words.clear}</CommandButton>}
     </section>
   );
 }

@@ -2,9 +2,9 @@
 
 import { useState } from 'react';
 import type { ConfChangeTransition, ConfChangeType, ConfState } from '#raft';
-import { leaderOf } from '#sim';
-import { Button } from '../controls/button.tsx';
-import { useFrame, useSession, useText } from '../session-context.tsx';
+import { type Command, leaderOf } from '#sim';
+import { CommandButton } from '../actions/buttons.tsx';
+import { useFrame, useText } from '../session-context.tsx';
 import { usePicks } from '../state/picks.ts';
 import styles from './panels.module.css';
 
@@ -15,40 +15,28 @@ const TRANSITIONS: readonly ConfChangeTransition[] = [
 ];
 
 export function Membership() {
-  const session = useSession();
   const { members } = useText();
   const leader = leaderOf(useFrame());
   const picks = usePicks();
   const [transition, setTransition] = useState<ConfChangeTransition>('ConfChangeTransitionAuto');
-  const change = (type: ConfChangeType) => () => {
-    if (leader === undefined) return;
+  const change = (type: ConfChangeType): Command | undefined => {
+    if (leader === undefined || picks.length === 0) return undefined;
     const changes = picks.map((nodeId) => ({ type, nodeId }));
-    void session.act({ type: 'conf-change', node: leader.id, changes, transition, v1: false });
+    return { type: 'conf-change', node: leader.id, changes, transition, v1: false };
   };
-  const cannot = leader === undefined || picks.length === 0;
   return (
     <section>
       <h3 className={styles.subtitle}>{members.title}</h3>
       {leader === undefined ? <p className={styles.hint}>{members.noLeader}</p> : <Configuration conf={leader.conf} />}
       <div className={styles.actions}>
-        <Button onClick={() => void session.act({ type: 'add-machine' })}>{members.addMachine}</Button>
-        <Button disabled={cannot} onClick={change('ConfChangeAddNode')}>
-          {members.toVoters}
-        </Button>
-        <Button disabled={cannot} onClick={change('ConfChangeAddLearnerNode')}>
-          {members.toLearners}
-        </Button>
-        <Button disabled={cannot} onClick={change('ConfChangeRemoveNode')}>
-          {members.remove}
-        </Button>
+        <CommandButton command={{ type: 'add-machine' }}>{members.addMachine}</CommandButton>
+        <CommandButton command={change('ConfChangeAddNode')}>{members.toVoters}</CommandButton>
+        <CommandButton command={change('ConfChangeAddLearnerNode')}>{members.toLearners}</CommandButton>
+        <CommandButton command={change('ConfChangeRemoveNode')}>{members.remove}</CommandButton>
         {leader !== undefined && leader.conf.votersOutgoing.length > 0 && (
-          <Button
-            onClick={() =>
-              void session.act({ type: 'conf-change', node: leader.id, changes: [], transition: 'ConfChangeTransitionAuto', v1: false })
-            }
-          >
+          <CommandButton command={{ type: 'conf-change', node: leader.id, changes: [], transition: 'ConfChangeTransitionAuto', v1: false }}>
             {members.leaveJoint}
-          </Button>
+          </CommandButton>
         )}
       </div>
       <label className={styles.hint}>

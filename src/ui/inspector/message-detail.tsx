@@ -1,8 +1,9 @@
 /** One message in flight: its fields, and what a person may do to it. */
+
 import type { Flight, Frame } from '#sim';
-import { Button } from '../controls/button.tsx';
+import { CommandButton } from '../actions/buttons.tsx';
 import { AskWhatIf } from '../network/ask-what-if.tsx';
-import { useSession, useText } from '../session-context.tsx';
+import { useText } from '../session-context.tsx';
 import { KindChip } from '../text/kind-chip.tsx';
 import { TermChip } from '../text/term-chip.tsx';
 import { Fact } from './cluster-panel.tsx';
@@ -55,28 +56,27 @@ export function MessageDetail({ flight, frame }: MessageDetailProps) {
 }
 
 function MessageActions({ flight }: { readonly flight: Flight }) {
-  const session = useSession();
   const { act } = useText().screen;
   const message = flight.id;
   const held = flight.status === 'held';
   const gone = flight.status === 'lost';
   return (
     <div className={styles.actions}>
-      <Button disabled={gone} onClick={() => void session.act({ type: 'drop', message })}>
+      <CommandButton disabled={gone} command={{ type: 'drop', message }}>
         {act.drop}
-      </Button>
-      <Button disabled={gone || flight.status === 'waiting'} onClick={() => void session.act({ type: held ? 'release' : 'hold', message })}>
+      </CommandButton>
+      <CommandButton disabled={gone || flight.status === 'waiting'} command={{ type: held ? 'release' : 'hold', message }}>
         {held ? act.release : act.hold}
-      </Button>
-      <Button disabled={gone} onClick={() => void session.act({ type: 'delay', message, micros: DELAY })}>
+      </CommandButton>
+      <CommandButton disabled={gone} command={{ type: 'delay', message, micros: DELAY }}>
         {act.delay}
-      </Button>
-      <Button disabled={gone} onClick={() => void session.act({ type: 'duplicate', message })}>
+      </CommandButton>
+      <CommandButton disabled={gone} command={{ type: 'duplicate', message }}>
         {act.duplicate}
-      </Button>
-      <Button disabled={gone} onClick={() => void session.act({ type: 'deliver', message })}>
+      </CommandButton>
+      <CommandButton disabled={gone} command={{ type: 'deliver', message }}>
         {act.deliver}
-      </Button>
+      </CommandButton>
     </div>
   );
 }

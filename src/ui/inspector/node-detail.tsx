@@ -1,25 +1,27 @@
 /** One node: what it knows, what its disk holds, its key-value store, its links. */
-import { Suspense, useState } from 'react';
+
+import { useState } from 'react';
 import type { Frame, NodeView } from '#sim';
-import { isThere, lastIdOf, leaderOf } from '#sim';
+import { isThere, lastIdOf } from '#sim';
 import { roleOf, timeoutMillis, timerMillis } from '#view/frame';
 import { machineIn } from '#view/network';
 import { linkPairs } from '#view/stage';
+import { ActionButton, CommandButton } from '../actions/buttons.tsx';
+import { ISOLATE, NODE_ACTIONS } from '../actions/node-actions.ts';
 import { Button } from '../controls/button.tsx';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { lazy } from '../loading/lazy.ts';
 import { useSession, useSetup, useShownTime, useText } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import { TermChip } from '../text/term-chip.tsx';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import { Fact } from './cluster-panel.tsx';
+import { CrashMenu } from './crash-menu.tsx';
 import faultStyles from './node-faults.module.css';
+import { NodeFaults } from './node-faults.tsx';
 import { InForce, LastStart, NoticedHere, Stopped } from './node-faults-state.tsx';
 import styles from './panels.module.css';
 import { StorageThreads } from './storage-threads.tsx';
-
-const CrashMenu = lazy(async () => (await import('./crash-menu.tsx')).CrashMenu);
-const NodeFaults = lazy(async () => (await import('./node-faults.tsx')).NodeFaults);
 
 interface NodeDetailProps {
   readonly node: NodeView;
@@ -93,8 +95,7 @@ function NodeActions({ node, frame }: NodeDetailProps) {
   const machine = machineIn(frame, id) ?? node;
   const up = machine.health === 'up';
   const runs = node.health === 'up';
-  const leader = leaderOf(frame);
-  const others = frame.nodes.map((each) => each.id).filter((each) => each !== id);
+  const canGive = useCanGive();
   const toggle = (what: Opened) => setOpened(opened === what ? undefined : what);
   const openCrash = () => {
     session.pause();
@@ -105,48 +106,51 @@ function NodeActions({ node, frame }: NodeDetailProps) {
       <div className={styles.actions}>
         {up ? (
           <span className={faultStyles.split}>
-            <Button onClick={() => void session.act({ type: 'crash', node: id })}>{act.crash}</Button>
+            <ActionButton action={NODE_ACTIONS.crash} node={id}>
+              {act.crash}
+            </ActionButton>
             <EtcdOnly>
-              <Button label={faults.crash.menu} aria-expanded={opened === 'crash'} disabled={!runs} onClick={openCrash}>
+              <Button
+                label={faults.crash.menu}
+                aria-expanded={opened === 'crash'}
+                disabled={!runs || !canGive({ type: 'crash', node: id })}
+                onClick={openCrash}
+              >
                 <Icon name="down" size={16} />
               </Button>
             </EtcdOnly>
           </span>
         ) : (
-          <Button disabled={machine.faults.lost} onClick={() => void session.act({ type: 'restart', node: id })}>
+          <ActionButton action={NODE_ACTIONS.crash} node={id}>
             {act.restart}
-          </Button>
+          </ActionButton>
         )}
-        <Button disabled={!up} onClick={() => void session.act({ type: machine.paused ? 'resume' : 'pause', node: id })}>
+        <ActionButton action={NODE_ACTIONS.freeze} node={id}>
           {machine.paused ? act.resume : act.pause}
-        </Button>
-        <Button disabled={!runs || node.state === 'StateLeader'} onClick={() => void session.act({ type: 'campaign', node: id })}>
+        </ActionButton>
+        <ActionButton action={NODE_ACTIONS.timeout} node={id}>
           {act.campaign}
-        </Button>
+        </ActionButton>
         <EtcdOnly>
-          <Button
-            disabled={!runs || leader === undefined || leader.id === id}
-            onClick={() => leader !== undefined && void session.act({ type: 'transfer-leader', node: leader.id, to: id })}
-          >
+          <ActionButton action={NODE_ACTIONS.transfer} node={id}>
             {act.transfer}
-          </Button>
-          <Button disabled={!runs || node.applied === 0} onClick={() => void session.act({ type: 'snapshot', node: id })}>
+          </ActionButton>
+          <ActionButton action={NODE_ACTIONS.snapshot} node={id}>
             {act.snapshot}
-          </Button>
+          </ActionButton>
         </EtcdOnly>
-        <Button disabled={others.length === 0} onClick={() => void session.act({ type: 'partition', groups: [[id], others] })}>
+        <ActionButton action={ISOLATE} node={id}>
           {act.isolate}
-        </Button>
+        </ActionButton>
         <EtcdOnly>
           <Button aria-expanded={opened === 'faults'} onClick={() => toggle('faults')}>
             {faults.menu.show} <Icon name="down" size={16} />
           </Button>
         </EtcdOnly>
       </div>
-      <Suspense>
-        {opened === 'crash' && runs && <CrashMenu node={node} onDone={() => setOpened(undefined)} />}
-        {opened === 'faults' && <NodeFaults node={node} frame={frame} />}
-      </Suspense>
+
+      {opened === 'crash' && runs && <CrashMenu node={node} onDone={() => setOpened(undefined)} />}
+      {opened === 'faults' && <NodeFaults node={node} frame={frame} />}
     </>
   );
 }
@@ -188,12 +192,12 @@ function NodeLinks({ node, frame }: NodeDetailProps) {
                 {screen.details.direction(node.id, other)}
               </button>
               <span className={styles.hint}>{cut === 'no' ? screen.details.open : screen.details.cut}</span>
-              <Button
+              <CommandButton
                 label={`${cut === 'no' ? screen.details.cut : screen.act.healBoth}: ${screen.details.direction(node.id, other)}`}
-                onClick={() => void session.act({ type: cut === 'no' ? 'cut' : 'heal', from: node.id, to: other, both: true })}
+                command={{ type: cut === 'no' ? 'cut' : 'heal', from: node.id, to: other, both: true }}
               >
                 {cut === 'no' ? screen.act.cutBoth : screen.act.healBoth}
-              </Button>
+              </CommandButton>
             </li>
           );
         })}

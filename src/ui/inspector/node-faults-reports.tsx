@@ -1,12 +1,12 @@
 /** A leader told by hand what its transport would tell it about a peer: that it is unreachable, or how its snapshot fared. */
+
 import { useState } from 'react';
 import type { Frame, NodeView } from '#sim';
-import { Button } from '../controls/button.tsx';
-import { useSession, useText } from '../session-context.tsx';
+import { CommandButton } from '../actions/buttons.tsx';
+import { useText } from '../session-context.tsx';
 import styles from './node-faults.module.css';
 
 export function Reports({ leader, frame }: { readonly leader: NodeView; readonly frame: Frame }) {
-  const session = useSession();
   const text = useText();
   const words = text.faults.report;
   const peers = frame.nodes.filter(({ id }) => id !== leader.id);
@@ -14,7 +14,7 @@ export function Reports({ leader, frame }: { readonly leader: NodeView; readonly
   const [chosen, setChosen] = useState(0);
   const peer = peers.find(({ id }) => id === chosen)?.id ?? waiting ?? peers[0]?.id;
   if (peer === undefined) return null;
-  const snapshot = (ok: boolean) => void session.act({ type: 'report-snapshot', node: leader.id, peer, ok });
+  const snapshot = (ok: boolean) => ({ type: 'report-snapshot', node: leader.id, peer, ok }) as const;
   return (
     <li className={styles.offer}>
       <div className={styles.says}>
@@ -32,9 +32,9 @@ export function Reports({ leader, frame }: { readonly leader: NodeView; readonly
             ))}
           </select>
         </label>
-        <Button onClick={() => void session.act({ type: 'report-unreachable', node: leader.id, peer })}>{words.unreachable}</Button>
-        <Button onClick={() => snapshot(false)}>{words.failed}</Button>
-        <Button onClick={() => snapshot(true)}>{words.arrived}</Button>
+        <CommandButton command={{ type: 'report-unreachable', node: leader.id, peer }}>{words.unreachable}</CommandButton>
+        <CommandButton command={snapshot(false)}>{words.failed}</CommandButton>
+        <CommandButton command={snapshot(true)}>{words.arrived}</CommandButton>
       </div>
     </li>
   );

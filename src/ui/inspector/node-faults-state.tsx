@@ -1,14 +1,14 @@
 /** What is wrong with a node now, how each of it ends, the way back for a lost member, and how the node last started. */
+
 import { Suspense, useState } from 'react';
 import type { Frame, NodeView } from '#sim';
 import { faultBadges, healOf, replacementOf } from '#view/inspector';
 import { failureText, recoverySteps } from '#view/narrate';
+import { CommandButton } from '../actions/buttons.tsx';
 import { Button } from '../controls/button.tsx';
-import { lazy } from '../loading/lazy.ts';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import styles from './node-faults.module.css';
-
-const Noticed = lazy(async () => (await import('./node-faults-noticed.tsx')).Noticed);
+import { Noticed } from './node-faults-noticed.tsx';
 
 interface StateProps {
   readonly node: NodeView;
@@ -29,7 +29,6 @@ export function Stopped({ node }: { readonly node: NodeView }) {
 }
 
 export function InForce({ node, frame }: StateProps) {
-  const session = useSession();
   const setup = useSetup();
   const { faults, trouble } = useText();
   const badges = faultBadges(node, setup);
@@ -43,7 +42,7 @@ export function InForce({ node, frame }: StateProps) {
             <li key={badge} data-badge={badge}>
               <span className={badge === 'beyond-model' ? styles.beyond : styles.badge}>{trouble.word[badge]}</span>
               <span className={styles.hint}>{faults.badge.means[badge]}</span>
-              {heal !== undefined && <Button onClick={() => void session.act(heal)}>{faults.badge.heal[badge]}</Button>}
+              {heal !== undefined && <CommandButton command={heal}>{faults.badge.heal[badge]}</CommandButton>}
             </li>
           );
         })}
@@ -54,7 +53,6 @@ export function InForce({ node, frame }: StateProps) {
 }
 
 function WayBack({ node, frame }: StateProps) {
-  const session = useSession();
   const setup = useSetup();
   const { replace } = useText().faults;
   const next = replacementOf(frame, node.id, setup);
@@ -69,15 +67,9 @@ function WayBack({ node, frame }: StateProps) {
     <section className={styles.box} aria-label={replace.title}>
       <p>{replace.why(node.id)}</p>
       <p className={styles.outcome}>{says}</p>
-      {next.type === 'add-machine' && (
-        <Button onClick={() => void session.act({ type: 'add-machine' })}>{replace.act['add-machine']}</Button>
-      )}
-      {next.type === 'add-member' && (
-        <Button onClick={() => void session.act(next.command)}>{replace.act['add-member'](next.fresh)}</Button>
-      )}
-      {next.type === 'remove-member' && (
-        <Button onClick={() => void session.act(next.command)}>{replace.act['remove-member'](node.id)}</Button>
-      )}
+      {next.type === 'add-machine' && <CommandButton command={{ type: 'add-machine' }}>{replace.act['add-machine']}</CommandButton>}
+      {next.type === 'add-member' && <CommandButton command={next.command}>{replace.act['add-member'](next.fresh)}</CommandButton>}
+      {next.type === 'remove-member' && <CommandButton command={next.command}>{replace.act['remove-member'](node.id)}</CommandButton>}
     </section>
   );
 }

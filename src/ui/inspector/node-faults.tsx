@@ -5,8 +5,8 @@ import type { Command, Frame, NodeView } from '#sim';
 import { DAMAGE_PLACES } from '#sim';
 import type { DamagePlace, FaultOffer } from '#view/inspector';
 import { BEYOND_MODEL, bitToFlip, CLOCKS, FAULT_OFFERS, faultBar, SLOW_MICROS, STALE_RECORDS } from '#view/inspector';
-import { Button } from '../controls/button.tsx';
-import { useSession, useText } from '../session-context.tsx';
+import { CommandButton } from '../actions/buttons.tsx';
+import { useText } from '../session-context.tsx';
 import styles from './node-faults.module.css';
 import { Reports } from './node-faults-reports.tsx';
 
@@ -38,7 +38,6 @@ export function Beyond() {
 }
 
 function Offer({ offer, node, frame }: NodeFaultsProps & { readonly offer: FaultOffer }) {
-  const session = useSession();
   const { menu } = useText().faults;
   const [perMille, setPerMille] = useState<number>(CLOCKS[4]);
   const [micros, setMicros] = useState<number>(SLOW_MICROS[1]);
@@ -73,9 +72,9 @@ function Offer({ offer, node, frame }: NodeFaultsProps & { readonly offer: Fault
           <Choice label={menu.place} value={where} of={DAMAGE_PLACES} word={(place) => menu.places[place]} onChoose={setWhere} />
         )}
         {offer === 'stale' && <Choice label={menu.lacks} value={records} of={STALE_RECORDS} word={menu.records} onChoose={setRecords} />}
-        <Button disabled={bar !== undefined} aria-describedby={why} onClick={() => void session.act(command[offer])}>
+        <CommandButton disabled={bar !== undefined} aria-describedby={why} command={command[offer]}>
           {menu.act[offer]}
-        </Button>
+        </CommandButton>
       </div>
     </li>
   );

@@ -1,16 +1,17 @@
 /** In the keyboard map: keys as buttons that take another key, and the line that says what came of it. */
 import { useEffect } from 'react';
+import { ACTION_IDS, type ActionId, SHORTCUTS } from '../actions/shortcuts.ts';
 import { Button } from '../controls/button.tsx';
 import { useText } from '../session-context.tsx';
 import { isChangeable, useAnyChanged, useWrittenKey } from './bindings.ts';
 import styles from './change-keys.module.css';
 import { changeAllBack, pressWhileWaiting, startChanging, stopChanging, swap, useChanging, waitForKey } from './changing.ts';
 import { written } from './chord.ts';
-import { KEY_ACTS, type KeyAct } from './default-keys.ts';
 
 /** One key of the map. */
-export function Key({ act }: { readonly act: KeyAct }) {
-  const { keys, palette } = useText();
+export function Key({ act }: { readonly act: ActionId }) {
+  const text = useText();
+  const { keys } = text;
   const now = useChanging();
   const key = useWrittenKey()(act) || keys.change.none;
   if (now.type === 'off' || !isChangeable(act)) return <kbd>{key}</kbd>;
@@ -19,7 +20,7 @@ export function Key({ act }: { readonly act: KeyAct }) {
     <button
       type="button"
       className={styles.key}
-      aria-label={keys.change.keyOf(palette.acts[act], key)}
+      aria-label={keys.change.keyOf(SHORTCUTS[act].label(text), key)}
       aria-pressed={waits}
       onClick={() => waitForKey(act)}
       onBlur={() => waits && startChanging()}
@@ -49,25 +50,27 @@ export function ChangeKeys() {
 
 /** Names the commands whose default key the user has bound to something else. */
 function Unbound() {
-  const { keys, palette } = useText();
+  const text = useText();
+  const { keys } = text;
   const keyOf = useWrittenKey();
-  const names = KEY_ACTS.filter((act) => keyOf(act) === '').map((act) => palette.acts[act]);
+  const names = ACTION_IDS.filter((act) => keyOf(act) === '').map((act) => SHORTCUTS[act].label(text));
   return names.length === 0 ? null : <p className={styles.said}>{keys.change.unbound(names)}</p>;
 }
 
 function Said() {
-  const { keys, palette } = useText();
+  const text = useText();
+  const { keys } = text;
   const { change } = keys;
   const keyOf = useWrittenKey();
   const now = useChanging();
   const sentence = () => {
     switch (now.type) {
       case 'waiting':
-        return now.refused === undefined ? change.press(palette.acts[now.act]) : change.refused(written(now.refused));
+        return now.refused === undefined ? change.press(SHORTCUTS[now.act].label(text)) : change.refused(written(now.refused));
       case 'taken':
-        return change.taken(written(now.chord), palette.acts[now.by]);
+        return change.taken(written(now.chord), SHORTCUTS[now.by].label(text));
       case 'changed':
-        return change.changed(palette.acts[now.act], keyOf(now.act));
+        return change.changed(SHORTCUTS[now.act].label(text), keyOf(now.act));
       default:
         return change.how;
     }

@@ -1,16 +1,16 @@
 /** Giving an act another key, press by press: which act waits for one, and what came of it. */
 import { create } from 'zustand';
+import type { ActionId } from '../actions/shortcuts.ts';
 import { actOf, bind, unbindAll } from './bindings.ts';
 import { type Chord, isBindable, latinChordsOf } from './chord.ts';
-import type { KeyAct } from './default-keys.ts';
 
 export type Changing =
   | { readonly type: 'off' | 'choosing' }
   /** `refused`: pressed last, and not to be had. */
-  | { readonly type: 'waiting'; readonly act: KeyAct; readonly refused: Chord | undefined }
+  | { readonly type: 'waiting'; readonly act: ActionId; readonly refused: Chord | undefined }
   /** Another act has that key: nothing is changed before somebody says so. */
-  | { readonly type: 'taken'; readonly act: KeyAct; readonly chord: Chord; readonly by: KeyAct }
-  | { readonly type: 'changed'; readonly act: KeyAct };
+  | { readonly type: 'taken'; readonly act: ActionId; readonly chord: Chord; readonly by: ActionId }
+  | { readonly type: 'changed'; readonly act: ActionId };
 
 export const useChanging = create<Changing>(() => ({ type: 'off' }));
 
@@ -24,7 +24,7 @@ export function stopChanging(): void {
   turn({ type: 'off' });
 }
 
-export function waitForKey(act: KeyAct): void {
+export function waitForKey(act: ActionId): void {
   turn({ type: 'waiting', act, refused: undefined });
 }
 
@@ -54,7 +54,7 @@ export function changeAllBack(): void {
   turn({ type: 'choosing' });
 }
 
-function change(act: KeyAct, chord: Chord): void {
+function change(act: ActionId, chord: Chord): void {
   bind(act, chord);
   turn({ type: 'changed', act });
 }

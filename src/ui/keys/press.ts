@@ -1,8 +1,11 @@
 /** What a key that was pressed does; silent in dialogs and in text fields, which Escape leaves. */
+
 import type { Session } from '#session';
-import { ACTS } from './acts.ts';
+import { actionStatus, runAction, type Shortcut } from '../actions/action.ts';
+import { actionContext } from '../actions/context.ts';
+import { type ActionId, SHORTCUTS } from '../actions/shortcuts.ts';
+import { reportForbidden } from '../state/allowed-commands.ts';
 import { bound } from './bindings.ts';
-import type { KeyAct } from './default-keys.ts';
 import { isSwitchedOff } from './single-keys.ts';
 import { isTextField, typesWithAlt } from './text-field.ts';
 
@@ -15,12 +18,24 @@ export function press(event: KeyboardEvent, session: Session): void {
   // A button that was clicked would be pressed once more when the key comes up.
   if (key === ' ' && target instanceof HTMLElement) target.blur();
   const digit = digitOf(event);
-  if (digit === undefined) ACTS[act](session);
+  if (digit === undefined) void runShortcut(SHORTCUTS[act], session);
   else session.select({ type: 'node', node: digit });
 }
 
+/** A key cannot look disabled, so a notice says why it is refused. */
+async function runShortcut(action: Shortcut, session: Session): Promise<void> {
+  // A pending command may make the action apply, as it does for Undo.
+  if (actionStatus(action, actionContext(session)) === 'not-applicable') await session.settled();
+  const context = actionContext(session);
+  const status = actionStatus(action, context);
+  // A read-only session answers any change with its own notice.
+  if (status === 'read-only') await session.fork();
+  else if (status === 'forbidden') reportForbidden(session);
+  else runAction(action, context);
+}
+
 /** The command that a key runs; undefined if it has none, or if the key belongs to a text field, a dialog or the focused control. */
-export function shortcutOf(event: KeyboardEvent): KeyAct | undefined {
+export function shortcutOf(event: KeyboardEvent): ActionId | undefined {
   const { key, target } = event;
   const found = bound(event) ?? (digitOf(event) === undefined ? undefined : { act: 'node' as const, chord: key });
   if (found === undefined || event.defaultPrevented || isSwitchedOff(found.chord)) return undefined;

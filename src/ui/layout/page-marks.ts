@@ -1,7 +1,6 @@
 /** What journeys in a real browser wait for: where we are, and that nothing is pending. Written past React: it changes with every frame. */
 import { type RefObject, useEffect, useRef } from 'react';
 import type { Session } from '#session';
-import { keysAreHere } from './keyboard.ts';
 
 export function useMarks(session: Session): RefObject<HTMLElement | null> {
   const root = useRef<HTMLElement>(null);
@@ -15,7 +14,7 @@ export function useMarks(session: Session): RefObject<HTMLElement | null> {
       const now = ++turn;
       Object.assign(element.dataset, { frame: cursor, head, hash: session.frame(cursor).hash.toString(16), settled: false });
       if (playing || status !== 'ready') return;
-      void Promise.all([session.settled(), keysAreHere(), scenesAreKnown(session)]).then(() => {
+      void Promise.all([session.settled(), scenesAreKnown(session)]).then(() => {
         if (now === turn) element.dataset.settled = 'true';
       });
     };
@@ -27,5 +26,5 @@ export function useMarks(session: Session): RefObject<HTMLElement | null> {
 
 /** Also resolves when the code that plays the scenes cannot be fetched. */
 function scenesAreKnown(session: Session): Promise<void> {
-  return import('../soon.ts').then(({ loadPresetBeats }) => loadPresetBeats(session)).catch(() => undefined);
+  return import('../story/preset-beats.ts').then(({ loadPresetBeats }) => loadPresetBeats(session)).catch(() => undefined);
 }

@@ -11,7 +11,6 @@ import { useSession, useSetup } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
 import { chooseTab, isSelectedIn, lastTab, openTab } from '../tabs.ts';
 import { Columns, Middle, Sheet } from './columns.tsx';
-import { useKeyboard } from './keyboard.ts';
 import { isOpen, openInLearn, setLayout, sizeStyle, useLayout } from './layout.ts';
 import { useMarks } from './page-marks.ts';
 import styles from './workspace.module.css';
@@ -30,7 +29,6 @@ interface WorkspaceProps {
 
 export function Workspace({ header, footer, mode, embed, aside, children }: WorkspaceProps) {
   const session = useSession();
-  useKeyboard(session);
   useDetailsOnSelect(session);
   useFeatureOfRun(mode === 'panels');
   const root = useMarks(session);

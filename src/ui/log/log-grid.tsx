@@ -1,4 +1,5 @@
 /** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
+
 import { type CSSProperties, type RefObject, useEffect, useId, useMemo } from 'react';
 import type { Index } from '#raft';
 import { type Frame, leaderOf } from '#sim';
@@ -7,16 +8,14 @@ import { successorOf } from '#view/frame';
 import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#view/log';
 import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
 import { useView } from '../current-view.ts';
-import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
 import { usePlainWords } from '../state/wording.ts';
 import { FOLD_FROM } from './columns.ts';
 import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
+import { QuorumLine } from './quorum-line.tsx';
 import { revealColumn, useWalk } from './use-walk.ts';
-
-const QuorumLine = lazy(async () => (await import('./log-marks.ts')).QuorumLine, 'nowhere');
 
 /** Columns rendered beyond each edge of the viewport. */
 const SPARE = 6;

@@ -7,16 +7,15 @@ import type { Lit } from '#view/frame';
 import { isLit, roleOf } from '#view/frame';
 import type { AppendCheck, LogAxis, LogGeometry, LogRow } from '#view/log';
 import { columnOf } from '#view/log';
-import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { LogCellView } from './log-cell.tsx';
 import styles from './log-grid.module.css';
+import { LogProgress } from './log-progress.tsx';
 import { cellId } from './use-walk.ts';
 
 /** Only the Logs view draws it, so it is no part of the first page. */
-const LogProgress = lazy(async () => (await import('./log-marks.ts')).LogProgress, 'nowhere');
 
 interface LogRowViewProps {
   readonly gridId: string;

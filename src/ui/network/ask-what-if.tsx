@@ -1,11 +1,10 @@
-/** The question what a message's delivery would do; the answer is fetched, and worked out, only when somebody asks. */
-import { Suspense, useState } from 'react';
+/** The question what a message's delivery would do; the answer is worked out only when somebody asks. */
+
+import { useState } from 'react';
 import type { Flight } from '#sim';
 import { Button } from '../controls/button.tsx';
-import { lazy } from '../loading/lazy.ts';
 import { useText } from '../session-context.tsx';
-
-const WhatIf = lazy(async () => (await import('./what-if.tsx')).WhatIf);
+import { WhatIf } from './what-if.tsx';
 
 export function AskWhatIf({ flight }: { readonly flight: Flight }) {
   const { whatIf } = useText().network;
@@ -17,11 +16,7 @@ export function AskWhatIf({ flight }: { readonly flight: Flight }) {
       <Button aria-expanded={open} onClick={() => setAsked(open ? 0 : flight.id)}>
         {whatIf.askFull}
       </Button>
-      {open && (
-        <Suspense>
-          <WhatIf flight={flight} onClose={() => setAsked(0)} />
-        </Suspense>
-      )}
+      {open && <WhatIf flight={flight} onClose={() => setAsked(0)} />}
     </>
   );
 }

@@ -7,10 +7,16 @@ import { magnified } from '../controls/magnified.ts';
 import styles from './context-menu.module.css';
 
 export type MenuItem =
-  | { readonly type: 'act'; readonly label: string; readonly disabled?: boolean; readonly run: () => void }
-  | { readonly type: 'check'; readonly label: string; readonly checked: boolean; readonly run: () => void }
+  | { readonly type: 'act'; readonly label: string; readonly disabled: boolean; readonly run: () => void }
+  | { readonly type: 'check'; readonly label: string; readonly disabled: boolean; readonly checked: boolean; readonly run: () => void }
   /** One of several values; they unfold under it. */
-  | { readonly type: 'choice'; readonly label: string; readonly value: string; readonly options: readonly MenuOption[] }
+  | {
+      readonly type: 'choice';
+      readonly label: string;
+      readonly disabled: boolean;
+      readonly value: string;
+      readonly options: readonly MenuOption[];
+    }
   | { readonly type: 'rule'; readonly key: string };
 
 export interface MenuOption {
@@ -64,7 +70,7 @@ export function ContextMenu({ title, x, y, items, origin, onClose }: ContextMenu
           <Choice
             key={item.label}
             item={item}
-            open={unfolded === item.label}
+            open={unfolded === item.label && !item.disabled}
             onUnfold={(open) => setUnfolded(open ? item.label : '')}
             onDone={close}
           />
@@ -73,12 +79,11 @@ export function ContextMenu({ title, x, y, items, origin, onClose }: ContextMenu
             key={item.label}
             type="button"
             className={styles.item}
-            {...(item.type === 'check'
-              ? { role: 'menuitemcheckbox', 'aria-checked': item.checked }
-              : { role: 'menuitem', 'aria-disabled': item.disabled === true })}
+            {...(item.type === 'check' ? { role: 'menuitemcheckbox', 'aria-checked': item.checked } : { role: 'menuitem' })}
+            aria-disabled={item.disabled}
             tabIndex={-1}
             onClick={() => {
-              if (item.type === 'act' && item.disabled === true) return;
+              if (item.disabled) return;
               item.run();
               close();
             }}
@@ -118,6 +123,7 @@ function Choice({ item, open, onUnfold, onDone }: ChoiceProps) {
         role="menuitem"
         aria-haspopup="menu"
         aria-expanded={open}
+        aria-disabled={item.disabled}
         tabIndex={-1}
         onClick={() => onUnfold(!open)}
         onKeyDown={(event) => {

@@ -1,9 +1,10 @@
 /** Partitions, exactly and by keyboard: shapes that are asked for by name, and a table that says which node is in which group. */
+
 import type { Frame } from '#sim';
 import type { TopologyName } from '#view/network';
 import { badgeText, partitionGroups, sideReason, TOPOLOGIES, topologyCommand } from '#view/network';
-import { Button } from '../controls/button.tsx';
-import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
+import { CommandButton } from '../actions/buttons.tsx';
+import { useFrame, useSetup, useText } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import styles from './groups-panel.module.css';
 import { GroupsTable } from './groups-table.tsx';
@@ -49,16 +50,15 @@ function Forecast({ frame }: { readonly frame: Frame }) {
 const ROUND_LEADER: ReadonlySet<TopologyName> = new Set(['isolate-leader', 'leader-in-minority', 'leader-in-majority', 'one-way']);
 
 function Shape({ name, frame }: { readonly name: TopologyName; readonly frame: Frame }) {
-  const session = useSession();
   const { shapes } = useText().network;
   const command = topologyCommand(name, frame);
   const cannot = command === undefined || (name === 'heal' && frame.links.length === 0);
   const why = command !== undefined ? undefined : ROUND_LEADER.has(name) ? shapes.needsLeader : shapes.tooSmall;
   return (
-    <Button disabled={cannot} title={why} onClick={() => command !== undefined && void session.act(command)}>
+    <CommandButton disabled={cannot} title={why} command={command}>
       <Drawing name={name} />
       {shapes.name[name]}
-    </Button>
+    </CommandButton>
   );
 }
 

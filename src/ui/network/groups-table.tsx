@@ -2,6 +2,7 @@
  * Which node is in which group: rows nodes, columns groups. Arrows left and right move a node, up and down walk, Enter applies all at once, so
  * that moving two nodes is one partition. Beside it: whom each node reaches now.
  */
+
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
@@ -9,6 +10,7 @@ import type { Reach } from '#view/network';
 import { groupColumns, groupsFrom, groupsOf, placesOf, reachOf } from '#view/network';
 import { Button } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
+import { giveCommand } from '../state/allowed-commands.ts';
 import styles from './groups-panel.module.css';
 
 export function GroupsTable({ frame }: { readonly frame: Frame }) {
@@ -28,7 +30,7 @@ export function GroupsTable({ frame }: { readonly frame: Frame }) {
   const apply = () => {
     if (!changed) return;
     setDraft(undefined);
-    void session.act({ type: 'partition', groups: groupsFrom(places) });
+    giveCommand(session, { type: 'partition', groups: groupsFrom(places) });
   };
   const focus = (node: NodeId) => {
     setRow(node);

@@ -1,7 +1,9 @@
 /** One message of an inbox: what it says, what can be done to it, and what would happen if it were delivered now. */
+
 import type { Flight, MessageId } from '#sim';
 import { messageSentence } from '#view/network';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import { KindChip } from '../text/kind-chip.tsx';
 import styles from './inbox-panel.module.css';
 import { WhatIf } from './what-if.tsx';
@@ -51,12 +53,13 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
   const { network, messageName } = useText();
   const { inbox: words, whatIf } = network;
   const { id, message, status } = flight;
+  const canGive = useCanGive();
   const waiting = status === 'waiting';
   const act = (word: string, command: Parameters<typeof session.act>[0], disabled = false) => (
     <button
       type="button"
       className={styles.act}
-      disabled={disabled}
+      disabled={disabled || !canGive(command)}
       aria-label={words.actOn(word, messageName(message.type), message.from, message.to)}
       onClick={() => void session.act(command)}
     >

@@ -1,15 +1,18 @@
 /** Be the network: for each node the messages on their way to it, each with what it says and what can be done to it. */
+
 import { useState } from 'react';
 import type { MessageId } from '#sim';
 import type { Inbox } from '#view/network';
 import { holdsAll, inboxes } from '#view/network';
-import { Button } from '../controls/button.tsx';
+import { CommandButton } from '../actions/buttons.tsx';
 import { useFrame, useSession, useText } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import { InboxItem } from './inbox-item.tsx';
 import styles from './inbox-panel.module.css';
 
 export function InboxPanel() {
   const session = useSession();
+  const canGive = useCanGive();
   const { inbox: words } = useText().network;
   const frame = useFrame();
   const holding = holdsAll(frame);
@@ -18,7 +21,12 @@ export function InboxPanel() {
   return (
     <>
       <label className={styles.holdAll}>
-        <input type="checkbox" checked={holding} onChange={() => void session.act({ type: 'hold-all', on: !holding })} />
+        <input
+          type="checkbox"
+          checked={holding}
+          disabled={!canGive({ type: 'hold-all', on: !holding })}
+          onChange={() => void session.act({ type: 'hold-all', on: !holding })}
+        />
         <span>
           {words.holdAll}
           <small className={styles.hint}>{words.holdAllHint}</small>
@@ -42,7 +50,6 @@ interface NodeInboxProps {
 }
 
 function NodeInbox({ box, asked, onAsk }: NodeInboxProps) {
-  const session = useSession();
   const { inbox: words } = useText().network;
   const { node, flights } = box;
   const first = flights[0];
@@ -51,13 +58,9 @@ function NodeInbox({ box, asked, onAsk }: NodeInboxProps) {
       <header className={styles.head}>
         <h2>{words.of(node, flights.length)}</h2>
         {first !== undefined && (
-          <Button
-            label={words.nextOf(node)}
-            disabled={first.status === 'waiting'}
-            onClick={() => void session.act({ type: 'deliver', message: first.id })}
-          >
+          <CommandButton label={words.nextOf(node)} disabled={first.status === 'waiting'} command={{ type: 'deliver', message: first.id }}>
             {words.next}
-          </Button>
+          </CommandButton>
         )}
       </header>
       {flights.length > 0 && (

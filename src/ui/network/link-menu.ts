@@ -1,9 +1,11 @@
 /** What can be done to a link from its menu. Values are those of the way from the first node to the second; a choice sets both ways. */
+
 import type { NodeId } from '#raft';
 import type { Command, Frame } from '#sim';
 import { dropOnly, FILTER_TYPES, mannerOf } from '#view/network';
 import { linkOf } from '#view/stage';
 import { useSession, useSetup, useText } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import type { MenuItem } from './context-menu.tsx';
 
 /** Microseconds: a good network, one between continents, one that is worse than an election timeout. */
@@ -19,17 +21,24 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly titl
   const setup = useSetup();
   const { network, filter, messageName } = useText();
   const { menu } = network;
+  const canGive = useCanGive();
   const cut = (from: NodeId, to: NodeId) => linkOf(frame, from, to)?.cut === true;
   const [ab, ba] = [cut(a, b), cut(b, a)];
   const hold = linkOf(frame, a, b)?.hold === true || linkOf(frame, b, a)?.hold === true;
   const manner = mannerOf(frame.links, setup, a, b);
   const both = { from: a, to: b, both: true } as const;
-  const act = (label: string, command: Command): MenuItem => ({ type: 'act', label, run: () => void session.act(command) });
+  const act = (label: string, command: Command): MenuItem => ({
+    type: 'act',
+    label,
+    disabled: !canGive(command),
+    run: () => void session.act(command),
+  });
   const way = (from: NodeId, to: NodeId): MenuItem =>
     act(cut(from, to) ? menu.healWay(from, to) : menu.cutWay(from, to), { type: cut(from, to) ? 'heal' : 'cut', from, to, both: false });
   const choice = (quantity: Quantity, values: readonly number[], word: (value: number) => string): MenuItem => ({
     type: 'choice',
     label: menu[quantity],
+    disabled: !canGive({ type: 'link', ...both, [quantity]: manner[quantity] }),
     value: word(manner[quantity]),
     options: [...new Set([...values, setup[quantity], manner[quantity]])]
       .sort((x, y) => x - y)
@@ -44,6 +53,7 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly titl
     return {
       type: 'choice',
       label: filter.loses(from, to),
+      disabled: !canGive(dropOnly(frame, from, to, undefined)),
       value: lost.length === 0 ? filter.nothing : lost.length === 1 ? `${lost[0]}` : `${lost.length}`,
       options: [undefined, ...FILTER_TYPES].map((type) => ({
         label: type === undefined ? filter.nothing : messageName(type),
@@ -56,6 +66,7 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly titl
     type: 'check',
     label,
     checked,
+    disabled: !canGive(command),
     run: () => void session.act(command),
   });
   const items: readonly MenuItem[] = [

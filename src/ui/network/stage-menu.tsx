@@ -27,7 +27,7 @@ export function StageMenu({ place, onClose }: StageMenuProps) {
 }
 
 function NodeMenu({ id, place, onClose }: StageMenuProps & { readonly id: NodeId }) {
-  const { title, items } = useNodeMenu(useFrame(), id);
+  const { title, items } = useNodeMenu(id);
   return <ContextMenu title={title} items={items} {...place} onClose={onClose} />;
 }
 

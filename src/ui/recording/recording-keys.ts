@@ -1,17 +1,17 @@
 /** The keys of the page, as far as they look; for those that would change something the run says why it cannot. */
 import { useEffect } from 'react';
 import type { Session } from '#session';
+import type { ActionId } from '../actions/shortcuts.ts';
 import { bound } from '../keys/bindings.ts';
-import type { KeyAct } from '../keys/default-keys.ts';
 import { press, shortcutOf } from '../keys/press.ts';
 
-const LOOKING = new Set<KeyAct>([
+const LOOKING = new Set<ActionId>([
   ...(['play', 'next', 'previous', 'nextDelivery', 'previousDelivery', 'nextTerm', 'previousTerm', 'start', 'end'] as const),
   ...(['slower', 'faster', 'node', 'nextMessage', 'previousMessage', 'fit', 'deselect'] as const),
   // They ask the run itself, which refuses.
   ...(['crash', 'timeout', 'freeze', 'transfer', 'snapshot', 'healAll', 'fork', 'undo', 'redo', 'drop', 'duplicate', 'hold'] as const),
 ]);
-const REFUSED = new Set<KeyAct>(['why', 'whyNot', 'compare', 'client', 'lasso']);
+const REFUSED = new Set<ActionId>(['why', 'whyNot', 'compare', 'client', 'lasso']);
 
 export function useRecordingKeys(session: Session): void {
   useEffect(() => {

@@ -1,6 +1,6 @@
 /** The cluster as a picture: a ring of nodes, links between them, messages on the links. */
 
-import { Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
+import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Flight, Frame } from '#sim';
 import { partitionGroups } from '#view/network';
@@ -12,35 +12,32 @@ import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
+import { ClientLines, ClientPlate } from './flight/client-layer.tsx';
+import { FlightCanvas } from './flight/flight-canvas.tsx';
+import { Flights } from './flight/flights.tsx';
+import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
 import type { Partition } from './labels/use-annotations.ts';
 import { useAnnotations } from './labels/use-annotations.ts';
 import { useFrameLabels } from './labels/use-frame-labels.ts';
+import { ManyLabels, ManyLayer } from './many-layer.tsx';
 import { Motion, MotionContext } from './motion.ts';
+import { DrawingMark } from './network/drawing-mark.tsx';
 import { useDrawing } from './network/lasso.ts';
 import { LinkLayer } from './network/link-layer.tsx';
 import { Nodes, useNodeModels } from './node/nodes.tsx';
+import { StageMenus } from './stage-menus.tsx';
 import { VoteLines } from './vote-lines.tsx';
+import { Above } from './zoom/above.tsx';
 import { useChosen } from './zoom/focus.ts';
+import { FocusBar } from './zoom/focus-bar.tsx';
 import { useStageLayout } from './zoom/use-layout.ts';
 import { useLook } from './zoom/zoom.ts';
+import { ZoomButtons } from './zoom/zoom-buttons.tsx';
 
 // The first picture has none; they are fetched as soon as it is drawn.
-const Flights = lazy(async () => (await import('../soon.ts')).Flights);
-const ClientLines = lazy(async () => (await import('../soon.ts')).ClientLines, 'nowhere');
-const ClientPlate = lazy(async () => (await import('../soon.ts')).ClientPlate, 'nowhere');
-const ZoomButtons = lazy(async () => (await import('../soon.ts')).ZoomButtons, 'nowhere');
 // Only large clusters, and those with a partition or a joint configuration, need them.
-const FlightCanvas = lazy(async () => (await import('./flight/flight-canvas.tsx')).FlightCanvas);
 const GroupLayer = lazy(async () => (await import('./network/group-layer.tsx')).GroupLayer, 'nowhere');
 const GroupBadges = lazy(async () => (await import('./network/group-layer.tsx')).GroupBadges, 'nowhere');
-const FocusBar = lazy(async () => (await import('./zoom/focus-bar.tsx')).FocusBar);
-const ManyLayer = lazy(async () => (await import('./many-layer.tsx')).ManyLayer, 'nowhere');
-const DrawingMark = lazy(async () => (await import('../soon.ts')).DrawingMark, 'nowhere');
-const StageMenus = lazy(async () => (await import('../soon.ts')).StageMenus, 'nowhere');
-const Above = lazy(async () => (await import('../soon.ts')).Above, 'nowhere');
-const ManyLabels = lazy(async () => (await import('./many-layer.tsx')).ManyLabels, 'nowhere');
-const JointOutlines = lazy(async () => (await import('./labels/joint-layer.tsx')).JointOutlines, 'nowhere');
-const JointLabels = lazy(async () => (await import('./labels/joint-layer.tsx')).JointLabels, 'nowhere');
 
 /** Larger clusters, and zoomed ones, have a row under the picture for the zoom buttons and the focus bar. */
 const TOOLS = { above: 7, height: 36, touchHeight: 48 };
@@ -70,9 +67,8 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
         </div>
       )}
       <StageMenus />
-      <Suspense>
-        <Above box={box} layout={layout} />
-      </Suspense>
+
+      <Above box={box} layout={layout} />
     </section>
   );
 }

@@ -52,6 +52,10 @@ export function useChallengeRule(): ChallengeRule | null {
   return store((state) => state.challengeRule);
 }
 
+export function challengeRule(): ChallengeRule | null {
+  return store.getState().challengeRule;
+}
+
 export function setChallengeRule(challengeRule: ChallengeRule | null): void {
   store.setState({ challengeRule });
 }

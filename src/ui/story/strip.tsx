@@ -1,19 +1,19 @@
 /** The run as a story, under the picture: the headline, what the event was exactly, and the way on. */
+
 import { Suspense } from 'react';
 import { actText, headline, stateText, suggestion } from '#view/story';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
 import { useScene } from '../state/scene.ts';
 import { Announcer } from '../text/announcer.tsx';
 import { commandsOf, doAct } from './acts.ts';
+import { EventSentence } from './event-sentence.tsx';
 import { StartButton } from './start-button.tsx';
 import styles from './story.module.css';
+import { WaysOn } from './ways-on.tsx';
 
 // Sentences about single events come after the first picture.
-const EventSentence = lazy(async () => (await import('../soon.ts')).EventSentence);
-const WaysOn = lazy(async () => (await import('../soon.ts')).WaysOn, 'nowhere');
 
 export function Strip() {
   const session = useSession();

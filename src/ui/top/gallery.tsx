@@ -67,7 +67,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
           <Button
             onClick={() => {
               onClose();
-              void openExampleLogs(session, editorWords(text.language));
+              void openExampleLogs(session);
             }}
           >
             {editorWords(text.language).name}

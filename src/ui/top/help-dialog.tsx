@@ -1,16 +1,16 @@
 /** The Help dialog: an introduction, a link to the manual, first things to try, and the keyboard map. */
-import type { Session } from '#session';
+import type { ReactNode } from 'react';
 import { leaderOf } from '#sim';
+import { isEnabled, runAction } from '../actions/action.ts';
+import { useActionContext } from '../actions/context.ts';
+import { type ActionId, SHORTCUT_GROUPS, SHORTCUTS } from '../actions/shortcuts.ts';
 import { Button } from '../controls/button.tsx';
 import styles from '../controls/dialog.module.css';
 import { Dialog } from '../controls/dialog.tsx';
 import { ManualLink } from '../controls/manual-link.tsx';
-import { ACTS } from '../keys/acts.ts';
 import { ChangeKeys, Key } from '../keys/change-keys.tsx';
-import { KEYBOARD_MAP, type MapRow } from '../keys/keyboard-map.ts';
 import { setSingleKeys, useSingleKeys } from '../keys/single-keys.ts';
-import { useFrame, useSession, useText } from '../session-context.tsx';
-import { openDialog } from '../state/page-dialogs.ts';
+import { useText } from '../session-context.tsx';
 import { OfflineLine } from '../text/offline-status.tsx';
 import { EntryPoints } from './entry-points.tsx';
 
@@ -33,12 +33,12 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
       <SingleKeys />
       <ChangeKeys />
       <div className={styles.groups}>
-        {KEYBOARD_MAP.map(({ group, rows }) => (
+        {Object.entries(SHORTCUT_GROUPS).map(([group, actions]) => (
           <section key={group}>
-            <h4>{keys.groups[group]}</h4>
+            <h4>{keys.groups[group as keyof typeof SHORTCUT_GROUPS]}</h4>
             <dl>
-              {rows.map((row) => (
-                <Row key={row.does} row={row} />
+              {Object.keys(actions).map((id) => (
+                <ShortcutRows key={id} id={id as ActionId} />
               ))}
             </dl>
           </section>
@@ -49,45 +49,62 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function TryThis({ onDone }: { readonly onDone: () => void }) {
-  const session = useSession();
   const { help } = useText().top;
-  const leader = leaderOf(useFrame());
-  const attempt = (act: (session: Session) => void) => () => {
-    onDone();
-    act(session);
-  };
+  const context = useActionContext();
+  const leader = leaderOf(context.frame)?.id;
+  const suggestions = [
+    [help.write, SHORTCUTS.client, context],
+    [help.crash, SHORTCUTS.crash, { ...context, node: leader }],
+    [help.partition, SHORTCUTS.lasso, context],
+    [help.scenarios, SHORTCUTS.scenarios, context],
+  ] as const;
   return (
     <div className={styles.ways}>
-      <Button onClick={attempt(ACTS.client)}>{help.write}</Button>
-      <Button disabled={leader === undefined} onClick={attempt(() => leader && void session.act({ type: 'crash', node: leader.id }))}>
-        {help.crash}
-      </Button>
-      <Button onClick={attempt(ACTS.lasso)}>{help.partition}</Button>
-      <Button onClick={() => openDialog('scenarios')}>{help.scenarios}</Button>
+      {suggestions.map(([label, action, target]) => (
+        <Button
+          key={label}
+          disabled={!isEnabled(action, target)}
+          onClick={() => {
+            onDone();
+            runAction(action, target);
+          }}
+        >
+          {label}
+        </Button>
+      ))}
     </div>
   );
 }
 
-function Row({ row: { acts, does, shows } }: { readonly row: MapRow }) {
-  const { keys } = useText();
+function ShortcutRows({ id }: { readonly id: ActionId }) {
+  const text = useText();
+  const { keys } = text;
+  if (id !== 'node') return <Row keys={<Key act={id} />} label={SHORTCUTS[id].label(text)} />;
+  return (
+    <>
+      <Row keys={<kbd>1 – 9</kbd>} label={keys.selectNode} />
+      <Row keys={<kbd>{keys.arrows}</kbd>} label={keys.moveBetweenNodes} />
+    </>
+  );
+}
+
+function Row({ keys, label }: { readonly keys: ReactNode; readonly label: string }) {
   return (
     <div className={styles.row}>
-      <dt>
-        {shows === undefined ? acts.map((act) => <Key key={act} act={act} />) : <kbd>{shows === 'arrows' ? keys.arrows : shows}</kbd>}
-      </dt>
-      <dd>{keys.keys[does]}</dd>
+      <dt>{keys}</dt>
+      <dd>{label}</dd>
     </div>
   );
 }
 
 function SingleKeys() {
-  const { palette } = useText();
+  const { keys } = useText();
   const on = useSingleKeys();
   return (
     <label className={styles.choice}>
       <input type="checkbox" checked={on} onChange={(event) => setSingleKeys(event.target.checked)} />
       <span>
-        {palette.singleKeys} <small>{palette.singleKeysMeans}</small>
+        {keys.singleKeys} <small>{keys.singleKeysMeans}</small>
       </span>
     </label>
   );

@@ -1,10 +1,12 @@
 /** How the screen looks: its layout, which parts of it show, and its colours. */
+
 import { useShallow } from 'zustand/react/shallow';
 import { Button } from '../controls/button.tsx';
 import type { IconName } from '../controls/icon.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
 import { setTheme, THEMES, useTheme } from '../controls/theme.ts';
+import { useWrittenKey } from '../keys/bindings.ts';
 import { isOpen, LAYOUTS, partsOf, setLayout, togglePart, useLayout } from '../layout/layout.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
@@ -69,11 +71,12 @@ export function ViewMenu({ hasRun }: { readonly hasRun: boolean }) {
 
 function Layouts() {
   const { view } = useFirstPageText().layout;
+  const keyOf = useWrittenKey();
   const now = useLayout((state) => state.name);
   return (
     <fieldset className={styles.group}>
       <legend>
-        {view.layout} <kbd>{view.keys.layout}</kbd>
+        {view.layout} <kbd>{keyOf('layouts')}</kbd>
       </legend>
       {LAYOUTS.map((name) => (
         <button
@@ -95,6 +98,7 @@ function Layouts() {
 
 function Parts() {
   const { view, parts } = useFirstPageText().layout;
+  const keyOf = useWrittenKey();
   const rows = useLayout(useShallow((state) => partsOf(state).map((part) => `${part} ${isOpen(state, part)}` as const)));
   return (
     <fieldset className={styles.group}>
@@ -105,7 +109,7 @@ function Parts() {
           <label key={part} className={styles.part}>
             <input type="checkbox" checked={open === 'true'} onChange={() => togglePart(part)} />
             {parts[part]}
-            <kbd>{view.keys[part]}</kbd>
+            <kbd>{keyOf(part)}</kbd>
           </label>
         );
       })}

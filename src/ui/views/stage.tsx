@@ -2,12 +2,14 @@
  * The stage of the page, lessons, Present and embeds: one main view, with the ring as an inset when it is not the main view itself.
  * The bar, banners and notices take rows of their own, so that nothing lies over the picture.
  */
+
 import { type ReactNode, Suspense } from 'react';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { SideLogs } from '../log/log-panel.tsx';
 import { useSetup } from '../session-context.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
+import { InsideGestures } from '../stage/zoom/ways-in.ts';
 import { useFollowScenes } from './follow-scenes.ts';
 import { usePaper } from './print.ts';
 import { RegionBar } from './region-bar.tsx';
@@ -15,10 +17,10 @@ import styles from './stage.module.css';
 import { StageNotices } from './stage-notices.tsx';
 import { mainView } from './view-list.ts';
 
+// Playing a preset's scenes needs the presets and the parser of scenario files.
+const SceneLoader = lazy(async () => (await import('../story/scene-loader.tsx')).SceneLoader, 'nowhere');
 const RulesBanner = lazy(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
 const PaperBanner = lazy(async () => (await import('../rulebook/paper-banner.tsx')).PaperBanner);
-const SceneLoader = lazy(async () => (await import('../soon.ts')).SceneLoader, 'nowhere');
-const InsideGestures = lazy(async () => (await import('../soon.ts')).InsideGestures, 'nowhere');
 
 interface StageProps {
   /** The row of controls above the picture. */

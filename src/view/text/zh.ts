@@ -1,4 +1,5 @@
 /** Simplified Chinese, complete: one part, fetched only for those who read it. Names of algorithms, messages and states stay as the field has them. */
+
 import type { Catalogue } from './catalogue.ts';
 import { BREAKPOINTS_ZH } from './zh/breakpoints.ts';
 import { CHANGES_ZH } from './zh/changes.ts';
@@ -15,7 +16,7 @@ import { FAULTS_ZH } from './zh/faults.ts';
 import { FILTER_ZH } from './zh/filter.ts';
 import { GOTO_ZH } from './zh/goto.ts';
 import { HANDLERS_ZH } from './zh/handlers.ts';
-import { KEYS_ZH } from './zh/keys.ts';
+import { ACTIONS_ZH, KEYS_ZH } from './zh/keys.ts';
 import { LAYOUT_ZH } from './zh/layout.ts';
 import { LIBRARY_ZH } from './zh/library.ts';
 import { MEMBERS_ZH } from './zh/members.ts';
@@ -83,6 +84,7 @@ export const ZH: Catalogue = {
   notices: NOTICES_ZH,
   noticeFallback: NOTICE_FALLBACK_ZH,
   offline: OFFLINE_ZH,
+  actions: ACTIONS_ZH,
   palette: PALETTE_ZH,
   present: PRESENT_ZH,
   followerProgress: PROGRESS_ZH,

@@ -7,8 +7,9 @@ import { openEmbeddedSession } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { features } from '#ui/installed-features.ts';
+import { ShortcutListener } from '#ui/keys/shortcut-listener.ts';
 import { Workspace } from '#ui/layout/workspace.tsx';
-import { lazy } from '#ui/loading/lazy.ts';
+import { Overlays } from '#ui/overlays/overlays.tsx';
 import { ScreenBody } from '#ui/screens/screen-body.tsx';
 import { LAB_SCREEN, LESSON_SCREEN, SCREENS, screenNamed } from '#ui/screens/screen-list.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
@@ -19,8 +20,6 @@ import { followLessonRoute, useLesson } from '#ui/state/open-lesson.ts';
 import styles from './embed.module.css';
 import { type Control, embedOptions, originOf } from './options.ts';
 import { talkToParent } from './talk.ts';
-
-const Aids = lazy(async () => (await import('#ui/soon.ts')).Aids, 'nowhere');
 
 const OPTIONS = embedOptions(currentUrl().search);
 
@@ -67,7 +66,8 @@ function Screen() {
       footer={<Foot controls={shown} />}
       aside={screen.place === 'beside-stage' ? <ScreenBody screen={screen} /> : undefined}
     >
-      <Aids />
+      <ShortcutListener />
+      <Overlays />
     </Workspace>
   );
 }

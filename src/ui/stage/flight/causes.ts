@@ -2,20 +2,20 @@
 
 import { useCallback, useMemo } from 'react';
 import type { FrameNumber } from '#sim';
+import { future, past } from '#view/frame';
 import { useSessionState } from '../../session-context.tsx';
-import { useCausality, useCauseLibrary } from '../../state/causality.ts';
+import { useCausality } from '../../state/causality.ts';
 import type { Cause } from './flight-mark.tsx';
 
 export function useCauses(selected: FrameNumber | undefined): (sentIn: FrameNumber) => Cause {
   const cursor = useSessionState((state) => (selected === undefined ? 0 : state.cursor));
   const index = useCausality(selected !== undefined);
-  const causes = useCauseLibrary(selected !== undefined);
   const cone = useMemo(
     () =>
-      selected === undefined || index === undefined || causes === undefined
+      selected === undefined || index === undefined
         ? undefined
-        : { before: causes.past(index, selected), after: causes.future(index, selected, Math.max(cursor, selected)) },
-    [causes, index, selected, cursor],
+        : { before: past(index, selected), after: future(index, selected, Math.max(cursor, selected)) },
+    [index, selected, cursor],
   );
   return useCallback(
     (sentIn) => {

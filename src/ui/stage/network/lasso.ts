@@ -8,6 +8,7 @@ import type { Drawn, Point, StageLayout } from '#view/stage';
 import { drawingCommand, drawnOn } from '#view/stage';
 import { magnified } from '../../controls/magnified.ts';
 import { useSession } from '../../session-context.tsx';
+import { giveCommand } from '../../state/allowed-commands.ts';
 import { dropDrawingTool, useDrawingTool } from './drawing-tool.ts';
 
 /** A drag shorter than this (pixels) is a click. */
@@ -72,7 +73,7 @@ export function useDrawing(layout: StageLayout, frame: Frame, onClick: () => voi
         if (!wasLine) return onClick();
         const result = means(all, event.altKey);
         const command = result === undefined ? undefined : drawingCommand(frame, result);
-        if (command !== undefined) void session.act(command);
+        if (command !== undefined) giveCommand(session, command);
       },
       onPointerCancel: () => void finish(),
     },

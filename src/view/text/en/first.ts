@@ -1,7 +1,9 @@
 /** English, what the first picture says: it comes with the page. A text that no first visit shows belongs in later.ts. */
+
 import { CHANGES_EN } from './changes.ts';
 import { LAYOUT_EN } from './layout.ts';
 import { MESSAGE_NAME_EN } from './messages.ts';
+import { PALETTE_EN } from './palette.ts';
 import { RING_EN } from './ring.ts';
 import { SCREEN_EN } from './screen.ts';
 import { SIGNS_EN } from './signs.ts';
@@ -19,6 +21,7 @@ export const EN_FIRST = {
   time: TIME_EN,
   stage: STAGE_EN,
   ring: RING_EN,
+  palette: PALETTE_EN,
   story: STORY_EN,
   timeline: TIMELINE_EN,
   layout: LAYOUT_EN,

@@ -1,4 +1,5 @@
 /** English, what only panels, dialogs and troubles say: fetched after the first picture. */
+
 import { BREAKPOINTS_EN } from './breakpoints.ts';
 import { NEW_CLUSTER_EN } from './cluster.ts';
 import { COMPARING_EN } from './comparing.ts';
@@ -13,13 +14,12 @@ import { FAULTS_EN } from './faults.ts';
 import { FILTER_EN } from './filter.ts';
 import { GOTO_EN } from './goto.ts';
 import { HANDLERS_EN } from './handlers.ts';
-import { KEYS_EN } from './keys.ts';
+import { ACTIONS_EN, KEYS_EN } from './keys.ts';
 import { LIBRARY_EN } from './library.ts';
 import { MEMBERS_EN } from './members.ts';
 import { NETWORK_EN } from './network.ts';
 import { NOTICE_FALLBACK_EN, NOTICES_EN } from './notices.ts';
 import { OFFLINE_EN } from './offline.ts';
-import { PALETTE_EN } from './palette.ts';
 import { PRESENT_EN } from './present.ts';
 import { PROGRESS_EN } from './progress.ts';
 import { PROPERTIES_EN } from './properties.ts';
@@ -56,7 +56,7 @@ export const EN_LATER = {
   notices: NOTICES_EN,
   noticeFallback: NOTICE_FALLBACK_EN,
   offline: OFFLINE_EN,
-  palette: PALETTE_EN,
+  actions: ACTIONS_EN,
   present: PRESENT_EN,
   followerProgress: PROGRESS_EN,
   propertyMeans: PROPERTIES_EN,

@@ -48,7 +48,6 @@ export const LAYOUT_EN = {
     parts: 'Panels',
     theme: 'Colours',
     themes: { system: 'System', light: 'Light', dark: 'Dark', contrast: 'High contrast' },
-    keys: { layout: 'Alt L', left: 'Alt 1', right: 'Alt 2', pinned: 'Alt 3', below: 'Alt 4' },
     inLink: (layout: string) => `Opens in the ${layout} layout`,
   },
 

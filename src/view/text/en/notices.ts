@@ -12,6 +12,10 @@ const START = 'The default scenario is open instead.';
 
 export const NOTICES_EN = {
   ...TIME_NOTICES_EN,
+  forbidden: {
+    text: () => 'This command is not available here.',
+    wayOn: 'The challenge forbids it, or the cluster’s algorithm does not have it.',
+  },
   'recorded-run': {
     text: () => 'This run is a recording of a program, so it cannot be changed.',
     wayOn: 'To experiment, run code in the panel “Your Raft”.',

@@ -44,7 +44,6 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
     parts: '面板',
     theme: '配色',
     themes: { system: '跟随系统', light: '浅色', dark: '深色', contrast: '高对比度' },
-    keys: { layout: 'Alt L', left: 'Alt 1', right: 'Alt 2', pinned: 'Alt 3', below: 'Alt 4' },
     inLink: (layout) => `以“${layout}”布局打开`,
   },
 

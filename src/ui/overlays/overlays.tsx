@@ -4,6 +4,7 @@ import { type ComponentType, Suspense, useEffect, useState } from 'react';
 import type { DialogProps } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
+import { Palette } from '../palette/palette.tsx';
 import { keepDrops } from '../share/early-drop.ts';
 import { closeDialog, type PageDialog, usePageDialog } from '../state/page-dialogs.ts';
 
@@ -11,7 +12,7 @@ const dialog = (load: () => Promise<ComponentType<DialogProps>>) => lazy(load, '
 
 const DIALOGS = {
   help: dialog(async () => (await import('../top/help-dialog.tsx')).HelpDialog),
-  palette: dialog(async () => (await import('../top/palette.tsx')).Palette),
+  palette: Palette,
   goto: dialog(async () => (await import('../goto/goto-dialog.tsx')).GotoDialog),
   compare: dialog(async () => (await import('../time/compare-any.tsx')).CompareAny),
   scenarios: dialog(async () => (await import('../top/gallery.tsx')).Gallery),
@@ -27,7 +28,7 @@ const ALL_DIALOGS: Partial<Record<string, ComponentType<DialogProps>>> = {
 
 const DropZone = lazy(async () => (await import('../share/drop-zone.tsx')).DropZone, 'page');
 
-export function Aids() {
+export function Overlays() {
   const { open, part } = usePageDialog();
   const Dialog = open === null ? null : (ALL_DIALOGS[open] ?? null);
   return (

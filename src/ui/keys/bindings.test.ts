@@ -1,15 +1,13 @@
 import { expect, test } from 'vitest';
+import { ACTION_IDS, SHORTCUTS } from '../actions/shortcuts.ts';
 import { bound, sensible } from './bindings.ts';
 import { chordsOf, isBindable, isSingle, written } from './chord.ts';
-import { DEFAULT_KEYS, KEY_ACTS } from './default-keys.ts';
-import { KEYBOARD_MAP } from './keyboard-map.ts';
 
 const pressed = (key: string, held: Partial<KeyboardEvent> = {}) =>
   ({ key, code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...held }) as KeyboardEvent;
 
-test('every act with a key stands in the map once, and no key twice', () => {
-  expect(KEYBOARD_MAP.flatMap(({ rows }) => rows.flatMap(({ acts }) => acts)).toSorted()).toEqual([...KEY_ACTS].toSorted());
-  expect(new Set(Object.values(DEFAULT_KEYS)).size).toBe(KEY_ACTS.length);
+test('no two actions have the same default key', () => {
+  expect(new Set(Object.values(SHORTCUTS).map(({ key }) => key)).size).toBe(ACTION_IDS.length);
 });
 
 test('letters with and without Shift are two keys, signs are one, whatever is held to type them', () => {

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { RecordedSession } from '#session';
+import { leaderOf } from '#sim';
+import { openDesk } from '#testkit/session/session';
+import { EN, fetchChinese } from '#view/text';
+import { actionStatus, runAction } from './action.ts';
+import { NODE_MENU } from './node-actions.ts';
+import { ACTION_IDS, SHORTCUTS } from './shortcuts.ts';
+
+function contextOf(session, node, allows = () => true) {
+  const state = session.store.getState();
+  return { session, state, frame: session.frame(state.cursor), node, allows };
+}
+
+async function electedCluster() {
+  const { session } = await openDesk({ fragment: '#calm-election?step=100' });
+  const leader = leaderOf(contextOf(session).frame).id;
+  return { session, leader, follower: leader === 1 ? 2 : 1 };
+}
+
+test('the ids that stored key bindings name still exist', () => {
+  const released =
+    `play next previous nextOfKind previousOfKind nextDelivery previousDelivery nextTerm previousTerm nextCommit previousCommit
+    start end goTo slower faster breakpoint breakpoints bookmark fork compare undo redo node crash timeout freeze transfer snapshot client lasso
+    healAll nextMessage previousMessage drop duplicate hold why whyNot views heartbeats fit inside scenarios present layouts layoutsBack left
+    right pinned below palette help deselect`.split(/\s+/);
+  expect(ACTION_IDS).toEqual(expect.arrayContaining(released));
+});
+
+test('every shortcut has a label of its own in both languages', async () => {
+  for (const text of [EN, await fetchChinese()]) {
+    expect(new Set(ACTION_IDS.map((id) => SHORTCUTS[id].label(text))).size).toBe(ACTION_IDS.length);
+  }
+});
+
+test('an action applies by the state of its node', async () => {
+  const { session, leader, follower } = await electedCluster();
+  const enabled = (node) =>
+    ['crash', 'freeze', 'timeout', 'transfer', 'snapshot', 'healAll', 'drop', 'undo'].filter(
+      (id) => actionStatus(SHORTCUTS[id], contextOf(session, node)) === 'enabled',
+    );
+  expect(enabled(undefined)).toEqual([]);
+  expect(enabled(leader)).toEqual(['crash', 'freeze', 'snapshot']);
+  expect(enabled(follower)).toEqual(['crash', 'freeze', 'timeout', 'transfer', 'snapshot']);
+  runAction(SHORTCUTS.crash, contextOf(session, follower));
+  await session.settled();
+  expect(enabled(follower)).toEqual(['crash', 'undo']);
+  expect(SHORTCUTS.crash.command(contextOf(session, follower))).toEqual({ type: 'restart', node: follower });
+});
+
+test('no action gives a command that is forbidden', async () => {
+  const { session, follower } = await electedCluster();
+  const context = contextOf(session, follower, ({ type }) => type === 'pause');
+  expect([SHORTCUTS.crash, SHORTCUTS.freeze].map((action) => actionStatus(action, context))).toEqual(['forbidden', 'enabled']);
+  for (const action of NODE_MENU.flat().filter((each) => 'command' in each)) runAction(action, context);
+  runAction(SHORTCUTS.lasso, context);
+  await session.settled();
+  expect(session.scenario().acts.map(({ command }) => command)).toEqual([{ type: 'pause', node: follower }]);
+});
+
+test('a recording disables what would change the run, and nothing else', async () => {
+  const { session } = await electedCluster();
+  const recorded = new RecordedSession({ name: 'real', setup: session.setup(), frames: [session.frame(100)] }, () => () => {});
+  const readOnly = ACTION_IDS.filter((id) => actionStatus(SHORTCUTS[id], contextOf(recorded, 1)) === 'read-only');
+  expect(readOnly.join(' ')).toBe('fork undo redo crash timeout freeze transfer snapshot lasso healAll drop duplicate hold');
+});

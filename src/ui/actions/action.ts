@@ -1,0 +1,75 @@
+/** The shape of an action. Menus, the command palette, the shortcuts and Help are generated from actions. */
+import type { NodeId } from '#raft';
+import type { Session, SessionState } from '#session';
+import type { Command, Frame } from '#sim';
+import type { Catalogue } from '#view/text';
+import type { Chord } from '../keys/chord.ts';
+import type * as pageControls from './page-controls.ts';
+
+/** The input of an action's condition and effect. */
+export interface ActionContext {
+  readonly session: Session;
+  readonly state: SessionState;
+  /** The frame shown. */
+  readonly frame: Frame;
+  /** The node of a menu or a button, else the selected node. */
+  readonly node: NodeId | undefined;
+  /** Returns false for a command that the open challenge forbids, or that the cluster's algorithm lacks. */
+  readonly allows: (command: Command) => boolean;
+  /** Passed in rather than imported, so that the list of actions loads without a browser. */
+  readonly page: typeof pageControls;
+}
+
+interface ActionProperties {
+  /** The name in the palette and in Help. */
+  readonly label: (text: Catalogue) => string;
+  /** The name in a node's menu, if it differs. */
+  readonly menuLabel?: (text: Catalogue, context: ActionContext) => string;
+  /** Further words by which the palette finds the action. */
+  readonly keywords?: (text: Catalogue) => string;
+}
+
+/** Gives a command to the cluster. */
+interface CommandEffect {
+  /** Returns undefined if the action does not apply. */
+  readonly command: (context: ActionContext) => Command | undefined;
+}
+
+interface OtherEffect {
+  /** Without a condition, the action always applies. */
+  readonly applies?: (context: ActionContext) => boolean;
+  /** A read-only session disables the action. */
+  readonly changesRun?: true;
+  readonly run: (context: ActionContext) => unknown;
+}
+
+export type Action = ActionProperties & (CommandEffect | OtherEffect);
+
+export type Shortcut = Action & {
+  /** The default key. */
+  readonly key: Chord;
+  /** Keys that do the same unless the user has bound them to another action. */
+  readonly otherKeys?: readonly Chord[];
+};
+
+export type ActionStatus = 'enabled' | 'read-only' | 'not-applicable' | 'forbidden';
+
+export function actionStatus(action: Action, context: ActionContext): ActionStatus {
+  if (context.state.access !== 'write' && ('command' in action || action.changesRun)) return 'read-only';
+  if (!('command' in action)) return action.applies?.(context) === false ? 'not-applicable' : 'enabled';
+  const command = action.command(context);
+  if (command === undefined) return 'not-applicable';
+  return context.allows(command) ? 'enabled' : 'forbidden';
+}
+
+export function isEnabled(action: Action, context: ActionContext): boolean {
+  return actionStatus(action, context) === 'enabled';
+}
+
+/** Does nothing if the action is disabled. */
+export function runAction(action: Action, context: ActionContext): void {
+  if (!isEnabled(action, context)) return;
+  if (!('command' in action)) return void action.run(context);
+  const command = action.command(context);
+  if (command !== undefined) void context.session.act(command);
+}

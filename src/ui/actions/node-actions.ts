@@ -1,0 +1,116 @@
+/** The actions on one node: the selected node, or the node of a menu. */
+import { type Command, type Frame, leaderOf, type NodeView, nodeOf } from '#sim';
+import { isolateCommand, machineIn } from '#view/network';
+import type { Action, ActionContext, Shortcut } from './action.ts';
+
+export const NODE_ACTIONS = {
+  node: { label: ({ actions }) => actions.node, key: '1', run: ({ session }) => session.select({ type: 'node', node: 1 }) },
+  crash: {
+    label: ({ actions }) => actions.crash,
+    key: 'k',
+    menuLabel: ({ network }, context) => (machineOf(context)?.health === 'up' ? network.menu.crash : network.menu.restart),
+    command: (context) => {
+      const machine = machineOf(context);
+      if (machine?.health === 'up') return { type: 'crash', node: machine.id };
+      return machine === undefined || machine.faults.lost ? undefined : { type: 'restart', node: machine.id };
+    },
+  },
+  timeout: {
+    label: ({ actions }) => actions.timeout,
+    key: 't',
+    menuLabel: ({ network }) => network.menu.campaign,
+    command: onRunningNode(({ id, state }) => (state === 'StateLeader' ? undefined : { type: 'campaign', node: id })),
+  },
+  freeze: {
+    label: ({ actions }) => actions.freeze,
+    key: 'z',
+    menuLabel: ({ network }, context) => (machineOf(context)?.paused === true ? network.menu.resume : network.menu.pause),
+    command: (context) => {
+      const machine = machineOf(context);
+      return machine?.health === 'up' ? { type: machine.paused ? 'resume' : 'pause', node: machine.id } : undefined;
+    },
+  },
+  transfer: {
+    label: ({ actions }) => actions.transfer,
+    key: 'm',
+    menuLabel: ({ network }) => network.menu.transfer,
+    command: onRunningNode(({ id }, frame) => {
+      const leader = leaderOf(frame);
+      return leader === undefined || leader.id === id ? undefined : { type: 'transfer-leader', node: leader.id, to: id };
+    }),
+  },
+  snapshot: {
+    label: ({ actions }) => actions.snapshot,
+    key: 's',
+    menuLabel: ({ network }) => network.menu.snapshot,
+    command: onRunningNode(({ id, applied }) => (applied > 0 ? { type: 'snapshot', node: id } : undefined)),
+  },
+  inside: {
+    label: ({ actions }) => actions.inside,
+    key: 'i',
+    run: ({ session, page }) =>
+      page.nodeInside(session) > 0 ? page.leaveInside(session) : page.lookInside(session, page.nodeToLookInto(session)),
+  },
+  client: { label: ({ actions }) => actions.client, key: 'c', run: ({ page }) => page.showTab('client', '#client-key') },
+} satisfies Record<string, Shortcut>;
+
+export const ISOLATE: Action = {
+  label: ({ network }) => network.menu.isolate,
+  command: ({ frame, node }) => (node === undefined ? undefined : isolateCommand(frame, node)),
+};
+
+/** Heals the links of one node, and leaves the other cuts as they are. */
+const RECONNECT: Action = {
+  label: ({ network }) => network.menu.join,
+  command: ({ frame, node }) => {
+    const cut = frame.links.filter((link) => link.cut);
+    const others = cut.filter(({ from, to }) => from !== node && to !== node);
+    return others.length === cut.length ? undefined : { type: 'topology', cut: others.map(({ from, to }) => [from, to] as const) };
+  },
+};
+
+const SHOW_DETAILS: Action = {
+  label: ({ network }) => network.menu.open,
+  run: ({ session, node, page }) => {
+    if (node !== undefined) session.select({ type: 'node', node });
+    page.openTab('details');
+  },
+};
+
+/** The menu of a node, in sections. */
+export const NODE_MENU: readonly (readonly Action[])[] = [
+  [NODE_ACTIONS.crash, NODE_ACTIONS.freeze],
+  [NODE_ACTIONS.timeout, NODE_ACTIONS.transfer, NODE_ACTIONS.snapshot],
+  [ISOLATE, RECONNECT],
+  [SHOW_DETAILS, { label: ({ views }) => views.lookInside, run: ({ session, node = 1, page }) => page.lookInside(session, node) }],
+];
+
+export const MEMBERSHIP_ACTIONS: readonly Action[] = [
+  { label: ({ top }) => top.command.addVoter, command: confChange('ConfChangeAddNode') },
+  { label: ({ top }) => top.command.addLearner, command: confChange('ConfChangeAddLearnerNode') },
+  { label: ({ top }) => top.command.removeMember, command: confChange('ConfChangeRemoveNode') },
+];
+
+type CommandFor = (context: ActionContext) => Command | undefined;
+
+/** With several regions, a node may be up without holding a replica of the region shown. */
+function machineOf({ frame, node }: ActionContext): Pick<NodeView, 'id' | 'health' | 'paused' | 'faults'> | undefined {
+  if (node === undefined) return undefined;
+  const machine = machineIn(frame, node);
+  return machine && { ...machine, id: node };
+}
+
+function onRunningNode(make: (node: NodeView, frame: Frame) => Command | undefined): CommandFor {
+  return ({ frame, node: id }) => {
+    const node = id === undefined ? undefined : nodeOf(frame.nodes, id);
+    return node?.health === 'up' && !node.paused ? make(node, frame) : undefined;
+  };
+}
+
+function confChange(type: 'ConfChangeAddNode' | 'ConfChangeAddLearnerNode' | 'ConfChangeRemoveNode'): CommandFor {
+  return ({ frame, node }) => {
+    const leader = leaderOf(frame);
+    if (leader === undefined || node === undefined) return undefined;
+    return { type: 'conf-change', node: leader.id, changes: [{ type, nodeId: node }], transition: 'ConfChangeTransitionAuto', v1: false };
+  };
+}

@@ -1,0 +1,82 @@
+/** The actions that move through time and history. */
+import type { Session } from '#session';
+import type { StepKind } from '#view/time';
+import { addBreakpointHere, toggleBookmark } from '../time/marking.ts';
+import { nearestSpeed, SPEEDS, TEMPOS } from '../timeline/speeds.ts';
+import type { ActionContext, Shortcut } from './action.ts';
+
+export const TIME_ACTIONS = {
+  play: { label: ({ actions }) => actions.play, key: 'Space', run: togglePlay },
+  next: {
+    label: ({ actions }) => actions.next,
+    key: 'ArrowRight',
+    otherKeys: ['.'],
+    run: ({ session, page }) => page.walkInside(session, 1) || session.next(),
+  },
+  previous: {
+    label: ({ actions }) => actions.previous,
+    key: 'ArrowLeft',
+    otherKeys: [','],
+    run: ({ session, page }) => page.walkInside(session, -1) || session.previous(),
+  },
+  nextOfKind: { label: ({ actions }) => actions.nextOfKind, key: '>', run: step('chosen', 'forward') },
+  previousOfKind: { label: ({ actions }) => actions.previousOfKind, key: '<', run: step('chosen', 'back') },
+  nextDelivery: { label: ({ actions }) => actions.nextDelivery, key: 'Shift ArrowRight', run: step('delivery', 'forward') },
+  previousDelivery: { label: ({ actions }) => actions.previousDelivery, key: 'Shift ArrowLeft', run: step('delivery', 'back') },
+  nextTerm: { label: ({ actions }) => actions.nextTerm, key: ']', run: step('term', 'forward') },
+  previousTerm: { label: ({ actions }) => actions.previousTerm, key: '[', run: step('term', 'back') },
+  nextCommit: { label: ({ actions }) => actions.nextCommit, key: '}', run: step('commit', 'forward') },
+  previousCommit: { label: ({ actions }) => actions.previousCommit, key: '{', run: step('commit', 'back') },
+  start: { label: ({ actions }) => actions.start, key: 'Home', run: ({ session }) => session.seek(0) },
+  end: { label: ({ actions }) => actions.end, key: 'End', run: ({ session, state }) => session.seek(state.head) },
+  goTo: { label: ({ actions }) => actions.goTo, key: 'g', run: ({ page }) => page.openDialog('goto') },
+  slower: { label: ({ actions }) => actions.slower, key: '-', run: ({ session }) => changeSpeed(session, -1) },
+  faster: { label: ({ actions }) => actions.faster, key: '+', otherKeys: ['='], run: ({ session }) => changeSpeed(session, 1) },
+  breakpoint: {
+    label: ({ actions }) => actions.breakpoint,
+    key: 'b',
+    run: (context) => {
+      addBreakpointHere(context.session);
+      showBreakpoints(context);
+    },
+  },
+  breakpoints: { label: ({ actions }) => actions.breakpoints, key: 'Shift b', run: showBreakpoints },
+  bookmark: { label: ({ actions }) => actions.bookmark, key: 'F2', run: ({ session }) => toggleBookmark(session) },
+  fork: { label: ({ actions }) => actions.fork, key: 'f', changesRun: true, run: ({ session }) => session.fork() },
+  compare: { label: ({ actions }) => actions.compare, key: 'Shift f', run: ({ page }) => page.openDialog('compare') },
+  undo: {
+    label: ({ actions }) => actions.undo,
+    key: 'Ctrl z',
+    changesRun: true,
+    applies: ({ state }) => state.canUndo,
+    run: ({ session }) => session.undo(),
+  },
+  redo: {
+    label: ({ actions }) => actions.redo,
+    key: 'Ctrl y',
+    otherKeys: ['Ctrl Shift z'],
+    changesRun: true,
+    applies: ({ state }) => state.canRedo,
+    run: ({ session }) => session.redo(),
+  },
+} satisfies Record<string, Shortcut>;
+
+/** The same key also stops a search or a slow opening. */
+function togglePlay({ session, state: { playing, lookingFor, opening } }: ActionContext): void {
+  if (playing || lookingFor !== null || opening !== null) session.pause();
+  else session.play();
+}
+
+function step(kind: StepKind | 'chosen', direction: 'forward' | 'back'): (context: ActionContext) => void {
+  return ({ session, page }) => page.stepBy(session, kind === 'chosen' ? page.chosenKind() : kind, direction);
+}
+
+function changeSpeed(session: Session, by: 1 | -1): void {
+  const { byMeaning, tempo, speed } = session.store.getState();
+  if (byMeaning) session.setPlay({ tempo: TEMPOS[nearestSpeed(tempo, TEMPOS) + by] ?? tempo });
+  else session.setSpeed(SPEEDS[nearestSpeed(speed) + by] ?? speed);
+}
+
+function showBreakpoints({ page }: ActionContext): void {
+  page.showTab('time', '#breakpoint-kind');
+}

@@ -1,0 +1,132 @@
+/** Every action of the page: the shortcuts, and one action for each panel, setting, export, node and scenario. */
+
+import { navigate } from '#page/route.ts';
+import type { NodeId } from '#raft';
+import { type Frame, leaderOf } from '#sim';
+import { type Catalogue, type Language, MESSAGE_NAMINGS } from '#view/text';
+import type { Action } from '../actions/action.ts';
+import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../actions/node-actions.ts';
+import { ACTION_IDS, type ActionId, SHORTCUTS } from '../actions/shortcuts.ts';
+import { setTheme, THEMES } from '../controls/theme.ts';
+import { openExampleLogs } from '../given/open-logs.ts';
+import { editorWords } from '../given/words.ts';
+import { LANGUAGE_CHOICES, setLanguage } from '../language/language.ts';
+import { setMessageNaming } from '../language/message-naming.ts';
+import { LAYOUTS, setLayout } from '../layout/layout.ts';
+import { SCREENS } from '../screens/screen-list.ts';
+import { listedScenarios } from '../state/library.ts';
+import { openDialog } from '../state/page-dialogs.ts';
+import { openTab, panelWords, TAB_NAMES } from '../tabs.ts';
+
+export interface ListedAction {
+  readonly action: Action;
+  /** Present if the action has a key. */
+  readonly id?: ActionId;
+  /** The node that the action is listed for. */
+  readonly node?: NodeId;
+}
+
+/** A larger cluster would fill the list. Its selected node has the shortcuts. */
+const MAX_LISTED_NODES = 9;
+
+export function allActions(text: Catalogue, frame: Frame): readonly ListedAction[] {
+  const nodes = frame.nodes.length > MAX_LISTED_NODES ? [] : frame.nodes;
+  const ofNode = [...NODE_MENU.flat(), ...MEMBERSHIP_ACTIONS];
+  const role = (node: NodeId) => () => (node === leaderOf(frame)?.id ? text.screen.role.leader : '');
+  return [
+    ...ACTION_IDS.filter((id) => id !== 'palette').map((id) => ({ id, action: SHORTCUTS[id] })),
+    ...[...GENERAL_ACTIONS, ...SETTINGS, ...SHARING].map((action) => ({ action })),
+    ...nodes.flatMap(({ id }) => ofNode.map((action) => ({ node: id, action: { ...action, keywords: role(id) } }))),
+    ...listedScenarios(text).map(
+      ({ id, title, more }): ListedAction => ({
+        action: {
+          label: ({ palette }) => palette.scenario(title),
+          keywords: () => more,
+          changesRun: true,
+          run: ({ session }) => session.openPreset(id),
+        },
+      }),
+    ),
+  ];
+}
+
+const GENERAL_ACTIONS: readonly Action[] = [
+  ...SCREENS.flatMap(({ name, title, listedAs }): Action[] =>
+    listedAs === undefined
+      ? []
+      : [
+          {
+            label: ({ language }) => title[language as Language],
+            keywords: ({ language }) => listedAs[language as Language],
+            run: () => navigate({ screen: name }),
+          },
+        ],
+  ),
+  { label: ({ top }) => top.command.panels, run: () => openDialog('panels') },
+  { label: ({ newCluster }) => newCluster.open, keywords: ({ newCluster }) => newCluster.openMeans, run: () => openDialog('cluster') },
+  { label: ({ language }) => editorWords(language).name, changesRun: true, run: ({ session }) => openExampleLogs(session) },
+  {
+    label: ({ screen }) => screen.top.anotherSeed,
+    changesRun: true,
+    run: ({ session }) => session.reseed(crypto.getRandomValues(new Uint32Array(1))[0] as number),
+  },
+  { label: ({ top }) => top.command.addNode, command: () => ({ type: 'add-machine' }) },
+  ...TAB_NAMES.map(
+    (tab): Action => ({
+      label: (text) => text.palette.panel(panelWords(text, tab).title),
+      keywords: (text) => panelWords(text, tab).about,
+      run: () => openTab(tab),
+    }),
+  ),
+];
+
+const SETTINGS: readonly Action[] = [
+  ...LAYOUTS.map(
+    (name): Action => ({
+      label: ({ palette, layout }) => palette.layout(layout.view.names[name]),
+      keywords: ({ layout }) => layout.view.means[name],
+      run: () => setLayout(name),
+    }),
+  ),
+  ...THEMES.map(
+    (theme): Action => ({ label: ({ palette, layout }) => palette.theme(layout.view.themes[theme]), run: () => setTheme(theme) }),
+  ),
+  ...MESSAGE_NAMINGS.map(
+    (naming): Action => ({
+      label: ({ layout: { messageNames } }) => messageNames.command(messageNames.names[naming]),
+      run: () => setMessageNaming(naming),
+    }),
+  ),
+  ...LANGUAGE_CHOICES.map(
+    (choice): Action => ({
+      label: ({ top, layout }) => top.command.language(layout.language.names[choice]),
+      // The label has a language's own name; this is its name in the reader's language.
+      keywords: ({ language }) => (choice === 'system' ? '' : (new Intl.DisplayNames(language, { type: 'language' }).of(choice) ?? '')),
+      run: () => setLanguage(choice),
+    }),
+  ),
+];
+
+function sharing(name: (words: Catalogue['share']) => string, part?: string): Action {
+  return { label: ({ top, share }) => top.command.share(name(share)), run: () => openDialog('share', part) };
+}
+
+function exporting(name: (words: Catalogue['exports']) => string, part: string): Action {
+  return { label: ({ top, exports }) => top.command.export(name(exports)), run: () => openDialog('export', part) };
+}
+
+const SHARING: readonly Action[] = [
+  { ...sharing(({ copy }) => copy), keywords: ({ share }) => share.title },
+  sharing(({ qr }) => qr, 'qr'),
+  { ...sharing(({ embed }) => embed, 'embed'), keywords: ({ share }) => share.embedText },
+  sharing(({ file }) => file),
+  sharing(({ open }) => open),
+  exporting(({ picture }) => picture.png, 'picture'),
+  exporting(({ picture }) => picture.svg, 'picture'),
+  exporting(({ picture }) => picture.mp4, 'picture'),
+  exporting(({ picture }) => picture.film, 'picture'),
+  exporting(({ tabs }) => tabs.file, 'file'),
+  exporting(({ tabs }) => tabs.trace, 'trace'),
+  exporting(({ text }) => text.mermaid, 'text'),
+  exporting(({ text }) => text.frames, 'text'),
+];

@@ -1,0 +1,28 @@
+/** Decides which commands the user may give. Every control that gives a command asks here. */
+import type { Session } from '#session';
+import { type ClusterSetup, type Command, isFigure2Command } from '#sim';
+import { useSessionState, useSetup } from '../session-context.tsx';
+import { type ChallengeRule, challengeRule, useChallengeRule } from './open-lesson.ts';
+
+/** Returns false for a command that the open challenge forbids, or that the cluster's algorithm lacks. */
+export function isAllowed(command: Command, { algorithm }: ClusterSetup, rule: ChallengeRule | null): boolean {
+  return (algorithm === undefined || isFigure2Command(command.type)) && (rule?.(command) ?? true);
+}
+
+/** Returns a test of whether a command can be given now: it exists, it is allowed, and the run is not read-only. */
+export function useCanGive(): (command: Command | undefined) => boolean {
+  const setup = useSetup();
+  const rule = useChallengeRule();
+  const isWritable = useSessionState(({ access }) => access === 'write');
+  return (command) => isWritable && command !== undefined && isAllowed(command, setup, rule);
+}
+
+/** Gives a command, or shows a notice if it is not allowed. For keys and gestures, which cannot look disabled. */
+export function giveCommand(session: Session, command: Command): void {
+  if (isAllowed(command, session.setup(), challengeRule())) void session.act(command);
+  else reportForbidden(session);
+}
+
+export function reportForbidden(session: Session): void {
+  session.store.setState({ notice: { code: 'forbidden', detail: '' } });
+}
