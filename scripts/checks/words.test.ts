@@ -1,4 +1,4 @@
-/** Checks that the English catalogue, presets, lessons and README use no phrase that docs/terminology.md rules out. */
+/** Checks that texts are declared in one way, and that the English texts, presets, lessons and README use no phrase that docs/terminology.md rules out. */
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { parseSync } from 'vite';
@@ -43,13 +43,36 @@ function wordsOfPreset(path: string): readonly Place[] {
   return [comment, ...lines].map((text) => ({ path: relative('.', path), text }));
 }
 
+const SOURCES = filesUnder('src', /(?<!\.test|\.testkit)\.tsx?$/).map((path) => path.replaceAll('\\', '/'));
+const ENGLISH = /\/text\/en(?:\/[\w-]+)?\.ts$/;
+const CHINESE = /\/text\/zh(?:\/[\w-]+)?\.ts$/;
+/** Data that carries both languages: a feature's titles, which are needed before it loads, and rule changes, which assignments copy. */
+const BILINGUAL = /^src\/(?:features\/[\w-]+\/about|ui\/screens\/screen-list|scenario\/course\/rule-changes)\.ts$/;
+/** The words that users type into a search field, whatever the field calls them. */
+const SEARCH_TERMS = 'src/view/text/en/everyday.ts';
+/** Phrases that several Chinese files share. */
+const CHINESE_PHRASES = 'src/view/text/zh/words.ts';
+
+// Every text exists in Chinese, so these two tests put every English text where the terminology test reads it.
+test('Chinese text stands only in text/zh', () => {
+  const others = SOURCES.filter((path) => !CHINESE.test(path) && !ENGLISH.test(path) && !BILINGUAL.test(path));
+  const withHan = others.filter((path) => /\p{Script=Han}/u.test(readFileSync(path, 'utf8')));
+  expect(withHan.flatMap(piecesOf).filter(({ text }) => /\p{Script=Han}/u.test(text))).toEqual([]);
+});
+
+test('every file in text/zh has its counterpart in text/en', () => {
+  const counterparts = SOURCES.filter((path) => CHINESE.test(path) && path !== CHINESE_PHRASES).map((path) =>
+    path.replace('/text/zh', '/text/en'),
+  );
+  expect(counterparts.length).toBeGreaterThan(50);
+  expect(counterparts.filter((path) => !SOURCES.includes(path))).toEqual([]);
+});
+
 const FIND = finder(ruledOut(readFileSync('docs/terminology.md', 'utf8')));
 
 test('what the field calls otherwise stands in no text', () => {
   const places = [
-    // But for what people type when they search.
-    ...filesUnder('src/view/text/en', /(?<!everyday)\.ts$/).flatMap(piecesOf),
-    ...filesUnder('src/features', /^[\w-]+\/text\/en\.ts$/).flatMap(piecesOf),
+    ...SOURCES.filter((path) => (ENGLISH.test(path) && path !== SEARCH_TERMS) || BILINGUAL.test(path)).flatMap(piecesOf),
     ...filesUnder('src/scenario/presets', /\.raft$/).flatMap(wordsOfPreset),
     ...filesUnder('src/scenario/course', /\.raft$/).flatMap(wordsOfPreset),
     ...readFileSync('README.md', 'utf8')

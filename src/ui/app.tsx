@@ -17,7 +17,6 @@ import { useFirstPageText, useSession } from './session-context.tsx';
 import { Shell } from './shell.tsx';
 import { useLesson } from './state/open-lesson.ts';
 import './styles/print.css';
-import type { Language } from '#view/text';
 import { OfflineNotice } from './text/offline-notice.tsx';
 import { Transport } from './timeline/transport.tsx';
 import { TopBar } from './top/top-bar.tsx';
@@ -78,7 +77,7 @@ function PageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
 
 function useDocumentTitle(screen: FeatureScreen): void {
   const { screen: words, language } = useFirstPageText();
-  const title = screen === LAB_SCREEN ? words.pageTitle : `${screen.title[language as Language]} · ${words.name}`;
+  const title = screen === LAB_SCREEN ? words.pageTitle : `${screen.title[language]} · ${words.name}`;
   useEffect(() => {
     document.title = title;
   }, [title]);

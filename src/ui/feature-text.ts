@@ -5,5 +5,5 @@ import { useText } from './session-context.tsx';
 
 export function useWords<Own extends object>(own: Readonly<Record<Language, Own>>): Catalogue & Own {
   const text = useText();
-  return useMemo(() => ({ ...text, ...own[text.language as Language] }), [text, own]);
+  return useMemo(() => ({ ...text, ...own[text.language] }), [text, own]);
 }

@@ -5,7 +5,7 @@ import { createContext, use, useContext, useEffect, useMemo, useSyncExternalStor
 import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
-import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type Language, type MessageNaming, withMessageNames } from '#view/text';
+import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type MessageNaming, withMessageNames } from '#view/text';
 import { throttlePlayback } from './context/throttled-store.ts';
 import { SessionContext, useSession } from './context/use-session.ts';
 import { CATALOGUES, cataloguePromise } from './language/catalogue.ts';
@@ -22,7 +22,7 @@ interface Texts {
 const TextContext = createContext<Texts>({ firstPage: EN_FIRST, naming: 'paper' });
 
 function loadCatalogue({ firstPage, naming }: Texts): Promise<Catalogue> {
-  return cataloguePromise(firstPage.language as Language, naming);
+  return cataloguePromise(firstPage.language, naming);
 }
 
 /** Provides the texts in the reader's language. Renders nothing until the first page's texts have loaded, then loads the rest. */
@@ -49,7 +49,7 @@ export function useFirstPageText(): FirstPageCatalogue {
 /** Returns the complete catalogue, or undefined while it loads. For first-page components that can leave a text out until then. */
 export function useTextIfLoaded(): Catalogue | undefined {
   const { firstPage, naming } = useContext(TextContext);
-  const part = CATALOGUES[firstPage.language as Language];
+  const part = CATALOGUES[firstPage.language];
   const catalogue = useSyncExternalStore(part.subscribe, () => part.code());
   return useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
 }

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
-import type { Catalogue, FirstPageCatalogue, Language } from '#view/text';
+import type { Catalogue, FirstPageCatalogue } from '#view/text';
 import type { Feature } from './feature.ts';
 import { type FeatureId, features } from './installed-features.ts';
 
@@ -38,16 +38,14 @@ export const TAB_NAMES = Object.keys(TABS) as readonly TabName[];
 
 export function tabTitle({ layout, language }: FirstPageCatalogue, tab: TabName): string {
   const feature: Feature | undefined = features().list.find(({ id }) => id === tab);
-  return feature?.title[language as Language] ?? layout.tabs[tab as keyof typeof PAGE_TABS];
+  return feature?.title[language] ?? layout.tabs[tab as keyof typeof PAGE_TABS];
 }
 
 /** With a line about what it shows; its words come later than the page. */
 export function panelWords(text: Catalogue, tab: TabName): { readonly title: string; readonly about: string } {
   const feature: Feature | undefined = features().list.find(({ id }) => id === tab);
   const about =
-    feature === undefined
-      ? text.top.panels[tab as keyof typeof PAGE_TABS]
-      : (feature.forClients ?? feature.opensFiles)?.[text.language as Language];
+    feature === undefined ? text.top.panels[tab as keyof typeof PAGE_TABS] : (feature.forClients ?? feature.opensFiles)?.[text.language];
   return { title: tabTitle(text, tab), about: about ?? '' };
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { candidaciesOf, electableOf } from './elections.ts';
+import { Explainer } from './explainer.ts';
 import { fateOf } from './fate.ts';
 import { possibilityOf } from './possible.ts';
 import { FIGURE_7, rows } from './states.testkit.ts';
-import { Explainer } from './words.ts';
 
 const EXAM = '2 2 4 / 2 2 / 2 2 2 2 / 2 / 2 2 4 4';
 const EXAM_D_DOWN = '2 2 4 / 2 2 / 2 2 2 2 / 2; down / 2 2 4 4';

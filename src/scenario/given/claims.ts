@@ -2,12 +2,12 @@
 import type { Index, NodeId } from '#raft';
 import type { Frame, GivenLogs } from '#sim';
 import { electableOf } from './elections.ts';
+import { Explainer } from './explainer.ts';
 import { fateOf } from './fate.ts';
 import { logsOfFrame } from './of-frame.ts';
 import { possibilityOf } from './possible.ts';
-import { Explainer } from './words.ts';
-import { GIVEN_EN } from './words-en.ts';
-import { GIVEN_ZH } from './words-zh.ts';
+import { GIVEN_EN } from './text/en.ts';
+import { GIVEN_ZH } from './text/zh.ts';
 
 export type LogsClaim =
   | { readonly type: 'electable'; readonly nodes: readonly NodeId[] }

@@ -6,11 +6,13 @@ import { type Diagnostic, lintGutter, setDiagnostics } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import { EditorView, keymap, ViewPlugin } from '@codemirror/view';
 import { type Ref, useEffect, useMemo, useState } from 'react';
-import { useText } from '../session-context.tsx';
+import { useWords } from '../feature-text.ts';
 import { CodeEditor, type CodeEditorHandle } from './code-editor.tsx';
 import styles from './raft-editor.module.css';
 import { helpAt, wordsAt } from './syntax-context.ts';
 import { ACTION_HELP, COMMAND_HELP, type Help, MOMENT_HELP } from './syntax-help.ts';
+import type { SyntaxWords } from './text/en.ts';
+import { EDITOR_WORDS } from './text/index.ts';
 
 /** An error or a warning at a place in the text. */
 export interface Finding {
@@ -32,17 +34,16 @@ interface RaftEditorProps {
 }
 
 export function RaftEditor({ label, value, findings, onChange, ref }: RaftEditorProps) {
-  const { exports, language } = useText();
+  const { exports, syntax } = useWords(EDITOR_WORDS);
   const [help, setHelp] = useState<Help>();
   const [view, setView] = useState<EditorView>();
-  const meaning = language === 'zh' ? 2 : 1;
   const extensions = useMemo(
     (): Extension => [
       LANGUAGE,
       EditorView.lineWrapping,
       HANGING_INDENT,
       lintGutter(),
-      autocompletion({ override: [(context) => complete(context, meaning)], icons: false }),
+      autocompletion({ override: [(context) => complete(context, syntax)], icons: false }),
       keymap.of([{ key: 'Tab', run: acceptCompletion }]),
       ViewPlugin.define((created) => {
         setView(created);
@@ -53,7 +54,7 @@ export function RaftEditor({ label, value, findings, onChange, ref }: RaftEditor
         if (hasFocus) setHelp(helpAt(doc.sliceString(0, head), doc.lineAt(head).text));
       }),
     ],
-    [meaning],
+    [syntax],
   );
   useEffect(() => {
     if (view !== undefined && findings !== undefined)
@@ -68,7 +69,7 @@ export function RaftEditor({ label, value, findings, onChange, ref }: RaftEditor
     <>
       <CodeEditor ref={ref} className={styles.editor} label={label} value={value} extensions={extensions} onChange={onChange} />
       <p className={styles.help}>
-        {help && <code>{help[0]}</code>} {help?.[meaning] ?? exports.file.editorHint}
+        {help && <code>{help.example}</code>} {help?.meaning(syntax) ?? exports.file.editorHint}
       </p>
     </>
   );
@@ -76,14 +77,17 @@ export function RaftEditor({ label, value, findings, onChange, ref }: RaftEditor
 
 const HANGING_INDENT = EditorView.theme({ '.cm-line': { paddingLeft: 'calc(4ch + 4px)', textIndent: '-4ch' } });
 
-function complete(context: CompletionContext, meaning: 1 | 2): CompletionResult | null {
+function complete(context: CompletionContext, syntax: SyntaxWords): CompletionResult | null {
   const typed = context.matchBefore(/[\w-]*/);
   const before = context.state.sliceDoc(0, context.pos);
   const words = wordsAt(before);
   // Enter after a complete word starts a new line instead of accepting a longer word.
   const isComplete = words.some(({ label }) => label === typed?.text);
   if (typed === null || (!context.explicit && (isComplete || !/^[a-z]/i.test(typed.text)) && !before.endsWith('].'))) return null;
-  const options = words.map(({ label, help }) => ({ label, ...(help && { detail: help[0].slice(label.length), info: help[meaning] }) }));
+  const options = words.map(({ label, help }) => ({
+    label,
+    ...(help && { detail: help.example.slice(label.length), info: help.meaning(syntax) }),
+  }));
   return { from: typed.from, options };
 }
 

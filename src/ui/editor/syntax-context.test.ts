@@ -37,7 +37,7 @@ test('the help follows the cursor from the moment to the action', () => {
 });
 
 test('every example in the help is accepted by the reader', () => {
-  const examples = (table: object): string[] => Object.values(table).map(([example]) => example);
+  const examples = (table: object): string[] => Object.values(table).map(({ example }) => example);
   // These need other lines around them, or a disk.
   const steps = examples({ ...ACTION_HELP, ...COMMAND_HELP }).filter((step) => !/^(?:ask|choice|start|load-disk)\b/.test(step));
   const moments = examples(MOMENT_HELP).map((moment) => moment.replace('…', 'wait'));

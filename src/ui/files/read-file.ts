@@ -1,6 +1,6 @@
 /** Reads one picked file through the input module, and words its problems for the user. */
 import { INPUT_WORDS, InputError, type InputFile, openInput, sourcesOfFiles } from '#input';
-import type { Catalogue, Language } from '#view/text';
+import type { Catalogue } from '#view/text';
 import type { Work } from './work.ts';
 
 /** Runs `task`, and shows an `InputError` that it throws. */
@@ -9,7 +9,7 @@ export async function reportingProblems(text: Catalogue, say: Work['say'], task:
     await task();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    say(INPUT_WORDS[text.language as Language].problem(error.problem), true);
+    say(INPUT_WORDS[text.language].problem(error.problem), true);
   }
 }
 

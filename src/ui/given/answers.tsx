@@ -1,4 +1,5 @@
 /** The three answers about the logs in the editor, each with its reason and the runs that show it. */
+
 import { useMemo, useState } from 'react';
 import {
   candidaciesOf,
@@ -12,12 +13,13 @@ import {
 } from '#scenario';
 import type { GivenLogs } from '#sim';
 import { Button } from '../controls/button.tsx';
+import { useWords } from '../feature-text.ts';
 import { useSession } from '../session-context.tsx';
 import styles from './editor.module.css';
 import { playDemonstration } from './open-logs.ts';
+import { LOGS_EDITOR_WORDS } from './text/index.ts';
 import type { Place } from './use-editor.ts';
 import type { SearchResult } from './use-possibility.ts';
-import { useEditorWords } from './words.ts';
 
 interface AnswersProps {
   readonly logs: GivenLogs;
@@ -26,7 +28,7 @@ interface AnswersProps {
 }
 
 export function Answers({ logs, place, possibility }: AnswersProps) {
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const { demonstration: notes } = words;
   const explainer = new Explainer(logs, words.language);
   const candidacies = useMemo(() => candidaciesOf(logs), [logs]);
@@ -74,7 +76,7 @@ export function Answers({ logs, place, possibility }: AnswersProps) {
 }
 
 function PossibleAnswer({ logs, possibility }: Omit<AnswersProps, 'place'>) {
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const explainer = new Explainer(logs, words.language);
   if (possibility.verdict === 'searching') return <p role="status">{words.searching(HISTORY_BUDGET)}</p>;
   if (possibility.verdict === 'failed') return <p role="status">{words.searchFailed}</p>;
@@ -112,7 +114,7 @@ interface ShowMeProps {
 
 function ShowMe({ label, logs, rounds, result, isHistory = false }: ShowMeProps) {
   const session = useSession();
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const [failedFor, setFailedFor] = useState<string>();
   const key = JSON.stringify([logs, rounds]);
   const show = async (): Promise<void> => {

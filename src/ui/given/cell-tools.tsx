@@ -1,16 +1,18 @@
 /** The edits of the selected entry and its row, for a mouse or a finger. */
+
 import { GIVEN_LIMITS } from '#sim';
 import { Button } from '../controls/button.tsx';
+import { useWords } from '../feature-text.ts';
 import styles from './editor.module.css';
 import { Field } from './field.tsx';
 import { termColours } from './grid.tsx';
+import { LOGS_EDITOR_WORDS } from './text/index.ts';
 import type { Editor } from './use-editor.ts';
-import { useEditorWords } from './words.ts';
 
 const TERMS_OFFERED = 9;
 
 export function CellTools({ editor: { logs, place, edit } }: { readonly editor: Editor }) {
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const { node, index } = place;
   const { entries = [], label = '' } = logs[node - 1] ?? {};
   const entry = entries[index - 1];

@@ -1,12 +1,14 @@
 /** The way from a run to the editor: "Edit these logs", and after "Show me" the way back. */
+
 import { useState } from 'react';
 import { Explainer, logsOfFrame, type NoLogsReason } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { useWords } from '../feature-text.ts';
 import { useSession, useSetup } from '../session-context.tsx';
 import styles from './editor.module.css';
 import { lastDemonstration, openEditor, scenarioWithLogs } from './open-logs.ts';
-import { useEditorWords } from './words.ts';
+import { LOGS_EDITOR_WORDS } from './text/index.ts';
 
 /** Paths in a square of 20. */
 const ICONS = { back: 'M16 10H4M9 5l-5 5 5 5', edit: 'm4 16 .8-3.6L13.5 3.7l2.8 2.8L7.6 15.2zM11.5 5.7l2.8 2.8' };
@@ -14,7 +16,7 @@ const ICONS = { back: 'M16 10H4M9 5l-5 5 5 5', edit: 'm4 16 .8-3.6L13.5 3.7l2.8 
 export function EditLogsButton() {
   const session = useSession();
   const setup = useSetup();
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const { cluster, from } = lastDemonstration.useValue();
   const [refusal, setRefusal] = useState<NoLogsReason>();
   const edit = (): void => {

@@ -1,22 +1,24 @@
 /** The Logs view while given logs are edited: the rows as a grid or as text, and the answers about them. */
+
 import { useEffect, useRef, useState } from 'react';
 import { printLogs } from '#scenario';
 import { GIVEN_LIMITS } from '#sim';
 import { Button } from '../controls/button.tsx';
 import { ManualLink } from '../controls/manual-link.tsx';
+import { useWords } from '../feature-text.ts';
 import { isTextField } from '../keys/text-field.ts';
 import { useSession } from '../session-context.tsx';
 import { Answers } from './answers.tsx';
 import { CellTools } from './cell-tools.tsx';
 import styles from './editor.module.css';
 import { Grid } from './grid.tsx';
+import { LOGS_EDITOR_WORDS } from './text/index.ts';
 import { type Editor, useEditor } from './use-editor.ts';
 import { usePossibility } from './use-possibility.ts';
-import { useEditorWords } from './words.ts';
 
 export function LogsEditor() {
   const session = useSession();
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const editor = useEditor();
   const possibility = usePossibility(editor.logs);
   const [isText, setIsText] = useState(false);
@@ -83,7 +85,7 @@ function usePaste(editor: Editor): void {
 }
 
 function RowsText({ editor }: { readonly editor: Editor }) {
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const [draft, setDraft] = useState<string>();
   return (
     <textarea

@@ -1,14 +1,16 @@
 /** The editable logs: a row of entries for each node, with its term, vote, commit index and whether it is down. */
+
 import { type ClipboardEvent, type CSSProperties, type KeyboardEvent, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import { type Cell, electableOf, printLogs, verdictsOf } from '#scenario';
 import { GIVEN_LIMITS, type GivenRow } from '#sim';
 import { termLook } from '#view/frame';
+import { useWords } from '../feature-text.ts';
 import { Field } from './field.tsx';
 import styles from './grid.module.css';
 import { effectOfKey } from './grid-keys.ts';
+import { LOGS_EDITOR_WORDS } from './text/index.ts';
 import type { Editor } from './use-editor.ts';
-import { useEditorWords } from './words.ts';
 
 const FIELDS = ['term', 'vote', 'commit'] as const;
 
@@ -24,7 +26,7 @@ interface GridProps {
 }
 
 export function Grid({ editor, marked, showsAnswers }: GridProps) {
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const { logs, place } = editor;
   const table = useRef<HTMLTableElement>(null);
   const typing = useRef('');
@@ -130,7 +132,7 @@ interface EntryCellProps {
 
 /** After the last entry it is the button that appends one. */
 function EntryCell({ editor, node, index, verdict, isMarked }: EntryCellProps) {
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const { entries = [], commit = 0 } = editor.logs[node - 1] ?? {};
   const entry = entries[index - 1];
   const isSelected = editor.place.node === node && editor.place.index === index;
@@ -177,7 +179,7 @@ interface RowStateProps {
 }
 
 function RowState({ editor, node, row, isMarked }: RowStateProps) {
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   return (
     <>
       {FIELDS.map((field) => (

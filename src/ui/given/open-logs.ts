@@ -15,7 +15,7 @@ import { type ClusterSetup, type GivenLogs, NEW_CLUSTER } from '#sim';
 import { chooseView } from '../current-view.ts';
 import { currentCatalogue } from '../language/language.ts';
 import { sessionState } from '../state/run-state.ts';
-import { type EditorWords, editorWords } from './words.ts';
+import { type EditorWords, LOGS_EDITOR_WORDS } from './text/index.ts';
 
 /** The last demonstration's cluster, and the scenario that was in the editor before it. */
 export const lastDemonstration = sessionState<{ readonly cluster?: ClusterSetup; readonly from?: Scenario }>({});
@@ -45,7 +45,7 @@ export async function openEditor(session: Session, scenario: Scenario): Promise<
 }
 
 export function openExampleLogs(session: Session): Promise<void> {
-  const words = editorWords(currentCatalogue().language);
+  const words = LOGS_EDITOR_WORDS[currentCatalogue().language].logsEditor;
   return openEditor(
     session,
     scenarioWithLogs(

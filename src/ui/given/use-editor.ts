@@ -1,12 +1,14 @@
 /** The state of the editor. The logs belong to the session, so that every edit is an undo step and is in the address. */
+
 import { useState } from 'react';
 import type { Index, NodeId } from '#raft';
 import { editLogs, type LogsEdit, parsePastedLogs } from '#scenario';
 import { GIVEN_LIMITS, type GivenLogs } from '#sim';
 import { fileProblemText } from '#view/export';
+import { useWords } from '../feature-text.ts';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import { scenarioWithLogs } from './open-logs.ts';
-import { useEditorWords } from './words.ts';
+import { LOGS_EDITOR_WORDS } from './text/index.ts';
 
 /** An entry, or the place after a node's last entry. */
 export interface Place {
@@ -31,7 +33,7 @@ const NO_LOGS: GivenLogs = [];
 export function useEditor(): Editor {
   const session = useSession();
   const text = useText();
-  const words = useEditorWords();
+  const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const { given = NO_LOGS } = useSetup();
   // The session opens an edit asynchronously, and the next key must not wait for it.
   const [pending, setPending] = useState<GivenLogs>();

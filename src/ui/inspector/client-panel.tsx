@@ -7,7 +7,6 @@ import type { ClientCall, Frame } from '#sim';
 import { leaderOf } from '#sim';
 import type { ClientOp } from '#view/narrate';
 import { opText, resultText } from '#view/narrate';
-import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import type { Feature } from '../feature.ts';
 import { type FeatureId, features } from '../installed-features.ts';
@@ -188,7 +187,7 @@ function ForClients() {
     ({ id, forClients }: Feature<FeatureId>) =>
       forClients && (
         <Button key={id} onClick={() => openTab(id)}>
-          {forClients[language as Language]}
+          {forClients[language]}
         </Button>
       ),
   );

@@ -3,7 +3,7 @@ import { type ChangeEvent, type DragEvent, useRef, useState } from 'react';
 import { INPUT_WORDS, type Source, sourcesOfDrop, sourcesOfFiles } from '#input';
 import { type DiskProblem, diskArchive, readDisk } from '#session';
 import { LIMITS, nodeOf } from '#sim';
-import type { Catalogue, Language } from '#view/text';
+import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { DownloadHint } from '../files/download-hint.tsx';
 import { save } from '../picture/save.ts';
@@ -102,5 +102,5 @@ function Picker({ label, disabled, directory = false, onPick }: PickerProps) {
 }
 
 function problemText({ diskFiles, language }: Catalogue, { code, detail, cause }: DiskProblem): string {
-  return cause === undefined ? diskFiles.problem[code](detail, LIMITS) : INPUT_WORDS[language as Language].problem(cause);
+  return cause === undefined ? diskFiles.problem[code](detail, LIMITS) : INPUT_WORDS[language].problem(cause);
 }

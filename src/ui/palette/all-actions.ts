@@ -3,13 +3,13 @@
 import { navigate } from '#page/route.ts';
 import type { NodeId } from '#raft';
 import { type Frame, leaderOf } from '#sim';
-import { type Catalogue, type Language, MESSAGE_NAMINGS } from '#view/text';
+import { type Catalogue, MESSAGE_NAMINGS } from '#view/text';
 import type { Action } from '../actions/action.ts';
 import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../actions/node-actions.ts';
 import { ACTION_IDS, type ActionId, SHORTCUTS } from '../actions/shortcuts.ts';
 import { setTheme, THEMES } from '../controls/theme.ts';
 import { openExampleLogs } from '../given/open-logs.ts';
-import { editorWords } from '../given/words.ts';
+import { LOGS_EDITOR_WORDS } from '../given/text/index.ts';
 import { LANGUAGE_CHOICES, setLanguage } from '../language/language.ts';
 import { setMessageNaming } from '../language/message-naming.ts';
 import { LAYOUTS, setLayout } from '../layout/layout.ts';
@@ -56,15 +56,19 @@ const GENERAL_ACTIONS: readonly Action[] = [
       ? []
       : [
           {
-            label: ({ language }) => title[language as Language],
-            keywords: ({ language }) => listedAs[language as Language],
+            label: ({ language }) => title[language],
+            keywords: ({ language }) => listedAs[language],
             run: () => navigate({ screen: name }),
           },
         ],
   ),
   { label: ({ top }) => top.command.panels, run: () => openDialog('panels') },
   { label: ({ newCluster }) => newCluster.open, keywords: ({ newCluster }) => newCluster.openMeans, run: () => openDialog('cluster') },
-  { label: ({ language }) => editorWords(language).name, changesRun: true, run: ({ session }) => openExampleLogs(session) },
+  {
+    label: ({ language }) => LOGS_EDITOR_WORDS[language].logsEditor.name,
+    changesRun: true,
+    run: ({ session }) => openExampleLogs(session),
+  },
   {
     label: ({ screen }) => screen.top.anotherSeed,
     changesRun: true,

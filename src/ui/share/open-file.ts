@@ -1,7 +1,7 @@
 /** Opens picked or dropped files through the first route that takes them (file-routes.ts). */
 import { INPUT_WORDS, type InputProgress, openInput, type Source, sourcesOfFiles } from '#input';
 import type { Session } from '#session';
-import type { Catalogue, Language } from '#view/text';
+import type { Catalogue } from '#view/text';
 import { reportingProblems } from '../files/read-file.ts';
 import type { Work } from '../files/work.ts';
 import { FILE_ROUTES } from './file-routes.ts';
@@ -30,7 +30,7 @@ export function openSources(
     isListing = false;
     for (const route of FILE_ROUTES) if (await route({ ...input, sources, session, text, say, stop })) return;
     const causes = input.skipped.filter(({ code }) => code !== 'system' || input.files.length === 0);
-    const sentences = causes.slice(0, PROBLEMS_SHOWN).map(INPUT_WORDS[text.language as Language].problem);
+    const sentences = causes.slice(0, PROBLEMS_SHOWN).map(INPUT_WORDS[text.language].problem);
     if (input.files.length > 0) sentences.unshift(input.files.length === 1 ? words.unknown : words.allUnknown(input.files.length));
     say(sentences.length === 0 ? words.none : text.screen.sentences(sentences), true);
   });

@@ -1,7 +1,6 @@
 /** The buttons that lead to the features: in the top bar where it has room, and at the top of the scenario list. */
 
 import { LAB, navigate } from '#page/route.ts';
-import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { features } from '../installed-features.ts';
@@ -16,7 +15,7 @@ interface EntryPointsProps {
 
 export function EntryPoints({ kind, onOpen }: EntryPointsProps) {
   const session = useSession();
-  const language = useFirstPageText().language as Language;
+  const language = useFirstPageText().language;
   return features().all.map((feature) => {
     const { id, icon = '', entry } = feature;
     if (entry === undefined) return null;

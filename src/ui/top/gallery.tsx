@@ -3,12 +3,11 @@
 import { type KeyboardEvent, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { CHAPTERS } from '#scenario';
-import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { openExampleLogs } from '../given/open-logs.ts';
-import { editorWords } from '../given/words.ts';
+import { LOGS_EDITOR_WORDS } from '../given/text/index.ts';
 import { features } from '../installed-features.ts';
 import { openFeature, screenNamed } from '../screens/screen-list.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
@@ -70,7 +69,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
               void openExampleLogs(session);
             }}
           >
-            {editorWords(text.language).name}
+            {LOGS_EDITOR_WORDS[text.language].logsEditor.name}
           </Button>
         </div>
       }
@@ -78,7 +77,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
       <nav className={styles.entries} aria-label={text.views.entries.label}>
         <Button onClick={() => navigate({ screen: 'learn' })}>
           <Icon name="course" size={16} />
-          {screenNamed('learn').title[text.language as Language]}
+          {screenNamed('learn').title[text.language]}
         </Button>
         <EntryPoints kind="quiet" onOpen={onClose} />
         {features().all.map(
@@ -93,7 +92,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
                 }}
               >
                 <Icon path={feature.icon ?? ''} size={16} />
-                {feature.opensFiles[text.language as Language]}
+                {feature.opensFiles[text.language]}
               </Button>
             ),
         )}

@@ -1,7 +1,6 @@
 /** The header of every screen: where the user is, the way back, the other screens, and the page's own tools. */
 import type { ReactNode } from 'react';
 import { LAB, navigate, useRoute } from '#page/route.ts';
-import type { Language } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import type { FeatureScreen } from '../feature.ts';
@@ -25,7 +24,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
   // In the laboratory and in a lesson, the scenario's name is the title.
   const hasTitle = screen !== LAB_SCREEN && screen !== LESSON_SCREEN;
   const Name = hasTitle ? 'p' : 'h1';
-  const teach = screenNamed('teach').title[language as Language];
+  const teach = screenNamed('teach').title[language];
   return (
     <header className={styles.bar}>
       {!(narrow && hasTitle) && (
@@ -78,7 +77,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
 function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const { screen: words, language } = useFirstPageText();
   const parent = screenNamed(screen.parent ?? LAB.screen);
-  const parentTitle = parent.title[language as Language];
+  const parentTitle = parent.title[language];
   return (
     <>
       <Button
@@ -91,7 +90,7 @@ function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
         <Icon path="M12.500 4.500 7 10l5.500 5.500" />
         <span className={styles.word}>{parentTitle}</span>
       </Button>
-      <h1 className={styles.title}>{screen.title[language as Language]}</h1>
+      <h1 className={styles.title}>{screen.title[language]}</h1>
     </>
   );
 }
@@ -101,7 +100,7 @@ function LearnButton(): ReactNode {
   const { screen: words, language } = useFirstPageText();
   const { left } = useLesson();
   const resumed = useRoute().screen === LAB.screen ? left : null;
-  const learn = screenNamed('learn').title[language as Language];
+  const learn = screenNamed('learn').title[language];
   const label = resumed === null ? learn : words.top.backToLesson;
   return (
     <Button

@@ -2,7 +2,7 @@
 import type { ComponentType } from 'react';
 import { isViewAvailable, VIEW_NAMES, type ViewName } from '#scenario';
 import type { ClusterSetup } from '#sim';
-import type { FirstPageCatalogue, Language } from '#view/text';
+import type { FirstPageCatalogue } from '#view/text';
 import type { IconName } from '../controls/icon.tsx';
 import type { Feature } from '../feature.ts';
 import { features } from '../installed-features.ts';
@@ -37,7 +37,7 @@ function viewsOf({ id, view }: Feature): readonly MainView[] {
   return [
     {
       name: view.name,
-      title: ({ language }) => view.title[language as Language],
+      title: ({ language }) => view.title[language],
       icon: { path: view.icon },
       Body,
       withLogs: view.withLogs,

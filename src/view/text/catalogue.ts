@@ -12,10 +12,10 @@ export type Words<T> = T extends string
     ? (...given: Given) => Words<Said>
     : { readonly [K in keyof T]: Words<T[K]> };
 
-export type Catalogue = Words<typeof EN>;
+export type Catalogue = Words<typeof EN> & { readonly language: Language };
 
 /** The part of a catalogue that is available as soon as the page renders. */
-export type FirstPageCatalogue = Words<typeof EN_FIRST>;
+export type FirstPageCatalogue = Words<typeof EN_FIRST> & { readonly language: Language };
 
 /** The languages of the page. */
 export const LANGUAGES = ['en', 'zh'] as const;

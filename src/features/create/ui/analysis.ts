@@ -6,7 +6,7 @@ import type { Finding } from '#ui/editor/raft-editor.tsx';
 import { inPieces } from '#ui/files/in-pieces.ts';
 import { features } from '#ui/installed-features.ts';
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
-import type { CreateText } from './words.ts';
+import type { CreateText } from '../text/index.ts';
 
 export interface Analysis {
   readonly source: string;

@@ -1,4 +1,5 @@
 /** The form of one card. Every valid change goes into the draft at once. */
+
 import { useEffect, useId, useRef, useState } from 'react';
 import {
   BOOKMARK_LENGTH,
@@ -12,9 +13,10 @@ import {
 } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { CREATE_WORDS, type CreateText } from '../text/index.ts';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
-import { type CreateText, useCreateText } from './words.ts';
 
 interface CardFormProps {
   readonly initial: CardText;
@@ -25,7 +27,7 @@ interface CardFormProps {
 }
 
 export function CardForm({ initial, correctRules, onChange, onDone }: CardFormProps) {
-  const { form: words } = useCreateText().create;
+  const { form: words } = useWords(CREATE_WORDS).create;
   const [card, setCard] = useState(initial);
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
@@ -105,7 +107,7 @@ interface FieldProps {
 
 /** The browser would cut pasted text silently, so a full field says that it is full. */
 function Field({ label, value, max, isLong = false, onChange }: FieldProps) {
-  const { form: words } = useCreateText().create;
+  const { form: words } = useWords(CREATE_WORDS).create;
   const id = useId();
   const Input = isLong ? 'textarea' : 'input';
   return (
@@ -126,7 +128,7 @@ interface QuestionFieldsProps {
 const isMarked = ({ rule }: ChoiceText): boolean => rule === 'correct' || rule === 'wrong';
 
 function QuestionFields({ question, correctRules, onChange }: QuestionFieldsProps) {
-  const { form: words, questions } = useCreateText().create;
+  const { form: words, questions } = useWords(CREATE_WORDS).create;
   const { text, condition, choices } = question;
   const setChoices = (changed: readonly ChoiceText[]) => onChange({ ...question, choices: changed });
   const isFree = choices.every(isMarked);
@@ -180,7 +182,7 @@ interface ChoiceProps {
 }
 
 function Choice({ index, choices, isCorrect, onChange }: ChoiceProps) {
-  const { form: words } = useCreateText().create;
+  const { form: words } = useWords(CREATE_WORDS).create;
   const [choice, above] = [choices[index] as ChoiceText, choices[index - 1]];
   const number = index + 1;
   const change = (part: Partial<ChoiceText>) => onChange(choices.with(index, { ...choice, ...part }));

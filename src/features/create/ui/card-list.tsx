@@ -1,10 +1,13 @@
 /** The lesson as a list of scenes and questions, with the tools that add to it. */
+
 import { useState } from 'react';
 import { cardsOf, type LessonCard, moveCard, type Outline, scenesIn } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { CREATE_WORDS } from '../text/index.ts';
 import { CardForm } from './card-form.tsx';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
@@ -12,7 +15,6 @@ import { QuestionPicker } from './question-picker.tsx';
 import { OTHER_RUN, showRun } from './stage-sync.ts';
 import { type CardTools, useCardTools } from './use-card-tools.ts';
 import type { DraftState } from './use-draft.ts';
-import { useCreateText } from './words.ts';
 
 interface CardListProps {
   readonly draft: DraftState;
@@ -25,7 +27,7 @@ interface CardListProps {
 
 export function CardList({ draft, outline, hasError, common }: CardListProps) {
   const session = useSession();
-  const { create: words } = useCreateText();
+  const { create: words } = useWords(CREATE_WORDS);
   const tools = useCardTools(draft);
   const [isAsking, setAsking] = useState(false);
   const cards = cardsOf(outline);
@@ -85,7 +87,7 @@ interface CardItemProps {
 }
 
 function CardItem({ card, index, outline, tools }: CardItemProps) {
-  const { create: words, course } = useCreateText();
+  const { create: words, course } = useWords(CREATE_WORDS);
   const { name, question, scene } = card;
   const open = tools.open?.index === index ? tools.open : undefined;
   const correct = scene.played?.choices.filter(({ isRight }) => isRight) ?? [];

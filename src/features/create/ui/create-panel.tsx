@@ -1,14 +1,16 @@
 /** Create: the draft that the route names, beside the stage. */
+
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { useRoute } from '#page/route.ts';
+import { useWords } from '#ui/feature-text.ts';
 import { SidePanel } from '#ui/screens/side-panel.tsx';
+import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 import { DraftEditor } from './draft-editor.tsx';
 import { drafts, startDraft } from './open-draft.ts';
-import { useCreateText } from './words.ts';
 
 export function CreatePanel(): ReactNode {
-  const { create: words } = useCreateText();
+  const { create: words } = useWords(CREATE_WORDS);
   const { parameters, data } = useRoute();
   const { draft = '' } = parameters;
   const source = typeof data === 'string' ? data : undefined;

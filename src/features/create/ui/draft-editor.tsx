@@ -8,6 +8,7 @@ import { Icon } from '#ui/controls/icon.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
 import type { Finding } from '#ui/editor/raft-editor.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { StoredWork } from '#ui/files/stored-work.tsx';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
 import { lazy } from '#ui/loading/lazy.ts';
@@ -16,13 +17,13 @@ import { leaveLesson } from '#ui/state/open-lesson.ts';
 import { openDialog } from '#ui/state/page-dialogs.ts';
 import { playableDraft } from '#ui/state/playable-draft.ts';
 import { fileStem } from '#view/export';
+import { CREATE_WORDS } from '../text/index.ts';
 import { type Analysis, analyse, findingsOf, useAnalysis } from './analysis.ts';
 import { CardList } from './card-list.tsx';
 import styles from './create.module.css';
 import { runRequest } from './open-draft.ts';
 import { useStageSync } from './stage-sync.ts';
 import { type DraftState, useDraft } from './use-draft.ts';
-import { useCreateText } from './words.ts';
 
 const RaftEditor = lazy(async () => (await import('#ui/editor/raft-editor.tsx')).RaftEditor);
 
@@ -30,7 +31,7 @@ const FINDINGS_SHOWN = 3;
 const PREVIEW = 'preview';
 
 export function DraftEditor({ id }: { readonly id: string }) {
-  const text = useCreateText();
+  const text = useWords(CREATE_WORDS);
   const { create: words } = text;
   const draft = useDraft(id);
   const analysis = useAnalysis(draft.source);
@@ -88,7 +89,7 @@ export function DraftEditor({ id }: { readonly id: string }) {
 }
 
 function Head({ draft: { source, change, undo, redo } }: { readonly draft: DraftState }) {
-  const { create: words } = useCreateText();
+  const { create: words } = useWords(CREATE_WORDS);
   // While the author types, the field keeps spaces and an empty text, which the file does not.
   const [typed, setTyped] = useState<string>();
   const last = useRef('');
@@ -126,7 +127,7 @@ function Foot({
   readonly draft: DraftState;
   readonly analysis: Analysis | undefined;
 }) {
-  const { create: words, exports } = useCreateText();
+  const { create: words, exports } = useWords(CREATE_WORDS);
   const run = analysis?.played.ok ? analysis.played.run : undefined;
   useEffect(() => {
     playableDraft.current = run?.of ?? null;

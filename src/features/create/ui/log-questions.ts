@@ -2,8 +2,8 @@
 import type { NodeId } from '#raft';
 import { Explainer, electableOf, fateOf, logsOfFrame, MOST_CHOICES, NOTE_LENGTH, possibilityOf } from '#scenario';
 import type { Frame, GivenLogs } from '#sim';
+import type { CreateText } from '../text/index.ts';
 import type { Offer } from './offer.ts';
-import type { CreateText } from './words.ts';
 
 /** Much less than a claim's budget, because this search runs while the author waits, and again for every student. */
 const SEARCH_BUDGET = 5_000;
@@ -19,7 +19,7 @@ export function logOffersOf(
   if (!state.ok || (given === undefined && new Set(state.logs.map(({ entries }) => JSON.stringify(entries))).size < 2)) return [];
   const { logs } = state;
   const { questions: words } = create;
-  const explainer = new Explainer(logs, language === 'zh' ? 'zh' : 'en');
+  const explainer = new Explainer(logs, language);
   const offer = (kind: Offer['kind'], text: string, choices: readonly (readonly [string, string])[], explanation: string): Offer => ({
     kind,
     subject: '',

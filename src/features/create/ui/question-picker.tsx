@@ -1,19 +1,21 @@
 /** "Ask a question here": the questions that the run can answer at the step shown, and free multiple choice. */
+
 import { useEffect, useState } from 'react';
 import type { CardText } from '#scenario';
 import type { FrameNumber } from '#sim';
+import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
+import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 import { type Offer, QUESTION_KINDS, type QuestionKind } from './offer.ts';
 import { multipleChoiceCard, offersOf } from './questions.ts';
-import { useCreateText } from './words.ts';
 
 interface QuestionPickerProps {
   readonly onPick: (card: CardText, answerFrame?: FrameNumber) => void;
 }
 
 export function QuestionPicker({ onPick }: QuestionPickerProps) {
-  const text = useCreateText();
+  const text = useWords(CREATE_WORDS);
   const { questions: words } = text.create;
   const offers = useOffers();
   const pick = ({ question, explanation, answerFrame }: Offer) => onPick({ name: '', note: '', question, explanation }, answerFrame);
@@ -42,7 +44,7 @@ export function QuestionPicker({ onPick }: QuestionPickerProps) {
 /** Undefined while the run plays, and until the questions about the step shown are known. */
 function useOffers(): readonly Offer[] | undefined {
   const session = useSession();
-  const text = useCreateText();
+  const text = useWords(CREATE_WORDS);
   const scenario = useSessionState(() => session.scenario());
   const step = useSessionState(({ playing, cursor, region }) => (playing ? undefined : `${cursor} ${region}`));
   const [found, setFound] = useState<{ readonly step: string; readonly scenario: unknown; readonly offers: readonly Offer[] }>();
@@ -62,7 +64,7 @@ interface KindProps {
 }
 
 function Kind({ kind, offers, onPick }: KindProps) {
-  const { questions: words } = useCreateText().create;
+  const { questions: words } = useWords(CREATE_WORDS).create;
   const [index, setIndex] = useState(0);
   const offer = offers[index];
   if (offer === undefined) return null;

@@ -2,10 +2,10 @@
 import { type CardText, loadRunOptions, runScenario, suggestionsAt } from '#scenario';
 import type { Session } from '#session';
 import { features } from '#ui/installed-features.ts';
+import type { CreateText } from '../text/index.ts';
 import { logOffersOf } from './log-questions.ts';
 import type { Offer } from './offer.ts';
 import { offerOf } from './run-questions.ts';
-import type { CreateText } from './words.ts';
 
 /** How far the run is played ahead: enough for a few elections and the repair of the logs. */
 const FRAMES_PER_NODE = 120;

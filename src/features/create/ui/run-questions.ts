@@ -1,7 +1,7 @@
 /** Words the questions that a run can answer, in the author's language. */
 import { conditionsOf, type Suggestion } from '#scenario';
+import type { CreateText } from '../text/index.ts';
 import type { Offer } from './offer.ts';
-import type { CreateText } from './words.ts';
 
 export function offerOf({ create: { questions: words } }: Pick<CreateText, 'create'>, suggestion: Suggestion): Offer {
   const conditions = conditionsOf(suggestion);

@@ -6,6 +6,7 @@ import { useWorkStore } from '#page/work/store.ts';
 import { printScenarioFile } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { SCENARIO_BYTES } from '#ui/files/open-run.ts';
 import { Picker } from '#ui/files/picker.tsx';
 import { withOneFile } from '#ui/files/read-file.ts';
@@ -14,16 +15,16 @@ import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import { useSession } from '#ui/session-context.tsx';
 import { useScenes } from '#ui/state/scene.ts';
 import { useScenario } from '#ui/state/use-scenario.ts';
+import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
 import type { Draft } from './lesson-drafts.ts';
 import { drafts, openDraft, startDraft } from './open-draft.ts';
 import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
-import { useCreateText } from './words.ts';
 
 export function TeachScreen() {
   const session = useSession();
-  const text = useCreateText();
+  const text = useWords(CREATE_WORDS);
   const { create: words } = text;
   const { title = words.templates.lesson } = useScenario();
   const { scenes, tells } = useScenes();
@@ -82,7 +83,7 @@ function titleOf({ source }: Draft): string {
 }
 
 function DraftList() {
-  const { create, language, screen } = useCreateText();
+  const { create, language, screen } = useWords(CREATE_WORDS);
   const { drafts: words } = create;
   useWorkStore();
   const list = drafts.list();

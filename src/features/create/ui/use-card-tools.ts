@@ -1,4 +1,5 @@
 /** The draft edits behind the scene list's buttons. Each tool works on the current text, even if its analysis is not shown yet. */
+
 import { useRef, useState } from 'react';
 import {
   addCard,
@@ -15,11 +16,12 @@ import {
 import { lastCommonFrame } from '#session';
 import type { FrameNumber } from '#sim';
 import { chooseView } from '#ui/current-view.ts';
+import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { CREATE_WORDS } from '../text/index.ts';
 import { analyse, findingsOf } from './analysis.ts';
 import { positionOf, showRun, withShownRun } from './stage-sync.ts';
 import type { DraftState } from './use-draft.ts';
-import { useCreateText } from './words.ts';
 
 /** A card whose form is open. Its changes apply to the outline as it was then; `source` is the text after the latest one. */
 interface OpenCard {
@@ -44,7 +46,7 @@ export interface CardTools {
 
 export function useCardTools({ source, change }: DraftState): CardTools {
   const session = useSession();
-  const text = useCreateText();
+  const text = useWords(CREATE_WORDS);
   const [open, setOpen] = useState<OpenCard>();
   const [refusal, setRefusal] = useState('');
   const current = useRef(source);

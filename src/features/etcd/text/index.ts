@@ -1,6 +1,8 @@
 /** The words of the etcd panel, beside those of the page. */
+
+import { STORE_FILES_EN } from './en/store-files.ts';
 import { ETCD_EN, FOUNDING_EN, REAL_LOG_EN } from './en.ts';
-import { STORE_FILES_EN, STORE_FILES_ZH } from './store-files.ts';
+import { STORE_FILES_ZH } from './zh/store-files.ts';
 import { ETCD_ZH, FOUNDING_ZH, REAL_LOG_ZH } from './zh.ts';
 
 export const ETCD_WORDS = {

@@ -18,7 +18,7 @@ import { useAllMarks } from '#ui/timeline/scrubber-marks.ts';
 import { logDrawing } from '#view/log';
 import { stampOf } from '#view/rulebook';
 import { framePosition, spaceTimeDrawing, spaceTimeScene } from '#view/space-time';
-import type { Catalogue, Language } from '#view/text';
+import type { Catalogue } from '#view/text';
 import { timelineDrawing } from '#view/timeline';
 
 const VIEWS = ['stage', 'space-time', 'logs', 'timeline'] as const;
@@ -40,7 +40,7 @@ async function pictureOf(id: FeatureId): Promise<ComponentType<TakeProps>> {
 
 export function viewTitle({ layout, language }: Catalogue, name: ViewName): string {
   if (name === 'cluster' || name === 'logs' || name === 'space-time') return layout.tabs[name];
-  return features().list.find(({ view }) => view?.name === name)?.view?.title[language as Language] ?? name;
+  return features().list.find(({ view }) => view?.name === name)?.view?.title[language] ?? name;
 }
 
 /** Returns the name and the description of a picture. `current`: the title of the stage's current view. */
@@ -50,7 +50,7 @@ export function pictureWords(
   current: string,
 ): { readonly name: string; readonly about: string } {
   const feature: Feature | undefined = features().list.find(({ id }) => id === view);
-  if (feature !== undefined) return { name: feature.title[language as Language], about: feature.picture?.[language as Language] ?? '' };
+  if (feature !== undefined) return { name: feature.title[language], about: feature.picture?.[language] ?? '' };
   const { views, about } = exports.picture;
   const name = view === 'stage' ? exports.picture.current(current) : views[view as keyof typeof views];
   return { name, about: about[view as keyof typeof about](DIAGRAM_STEPS) };

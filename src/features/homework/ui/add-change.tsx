@@ -1,12 +1,15 @@
 /** Adds a question about a changed rule to the assignment: a built-in one, or the lecturer's own from its link. */
+
 import { type ReactNode, useState } from 'react';
 import { decodeLink, RULE_CHANGE_OUTCOMES, RULE_CHANGES, type RuleChangeOutcome, repairFragment } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { useText } from '#ui/session-context.tsx';
 import { HOMEWORK_LIMITS } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
 import { addItem } from './opening.ts';
 import { notify } from './state.ts';
-import { useHomeworkWords, useLanguage } from './words.ts';
 
 function addOwn(text: string, address: string, outcome: RuleChangeOutcome): void {
   const link = repairFragment(address.trim().replace(/^[^#]*/, ''));
@@ -16,8 +19,8 @@ function addOwn(text: string, address: string, outcome: RuleChangeOutcome): void
 }
 
 export function AddChange(): ReactNode {
-  const { change: words } = useHomeworkWords();
-  const language = useLanguage();
+  const { change: words } = useWords(HOMEWORK_WORDS).homework;
+  const language = useText().language;
   const [id, setId] = useState(RULE_CHANGES[0]?.id);
   const [own, setOwn] = useState({ text: '', link: '', outcome: 'unsafe' as RuleChangeOutcome });
   const builtIn = RULE_CHANGES.find((change) => change.id === id);

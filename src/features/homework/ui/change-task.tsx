@@ -1,11 +1,14 @@
 /** A question about a changed rule. The first answer is final; the program can be opened after it. */
+
 import { type ReactNode, useId, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { RULE_CHANGE_OUTCOMES, RULE_CHANGES } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { useText } from '#ui/session-context.tsx';
 import type { Task } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './question.module.css';
-import { useHomeworkWords, useLanguage } from './words.ts';
 
 interface ChangeTaskProps {
   readonly task: Task & { readonly type: 'change' };
@@ -14,8 +17,8 @@ interface ChangeTaskProps {
 }
 
 export function ChangeTask({ task: { item, text }, answer, onAnswer }: ChangeTaskProps): ReactNode {
-  const { change: words, solve } = useHomeworkWords();
-  const language = useLanguage();
+  const { change: words, solve } = useWords(HOMEWORK_WORDS).homework;
+  const language = useText().language;
   const id = useId();
   const [picked, setPicked] = useState<string>();
   const [, , reason] = RULE_CHANGES.find(({ en }) => en[1] === item.text)?.[language] ?? [];

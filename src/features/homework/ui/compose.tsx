@@ -4,9 +4,11 @@ import { type ReactNode, useState } from 'react';
 import { COURSE, courseFile, saidIn } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { StoredWork } from '#ui/files/stored-work.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { type Assignment, HOMEWORK_LIMITS, type Item, type Section } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { AddChange } from './add-change.tsx';
 import styles from './homework.module.css';
@@ -17,13 +19,12 @@ import { FIRST_SPEC, SpecFields } from './spec-fields.tsx';
 import { replaceDraft, setDraft, useStoredHomework } from './state.ts';
 import { homework, newAssignment } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
-import { useHomeworkWords } from './words.ts';
 
 const COUNTS = Array.from({ length: HOMEWORK_LIMITS.count }, (_, i) => i + 1);
 const BUILT_IN_KINDS = ['lessons', 'challenges'] as const;
 
 export function Compose(): ReactNode {
-  const all = useHomeworkWords();
+  const all = useWords(HOMEWORK_WORDS).homework;
   const { compose: words } = all;
   const draft = useStoredHomework().draft();
   const sheet = useWorksheet(draft);
@@ -72,7 +73,7 @@ export function Compose(): ReactNode {
 
 /** The drafts that were replaced, and copies from conflicts and restored files. */
 function EarlierDrafts(): ReactNode {
-  const { compose, untitled } = useHomeworkWords();
+  const { compose, untitled } = useWords(HOMEWORK_WORDS).homework;
   const { earlier: words } = compose;
   const drafts = useStoredHomework().earlierDrafts();
   const [confirming, setConfirming] = useState<Assignment>();
@@ -105,7 +106,7 @@ function EarlierDrafts(): ReactNode {
 }
 
 function ItemRow({ at, section }: { readonly at: number; readonly section: Section | undefined }): ReactNode {
-  const words = useHomeworkWords();
+  const words = useWords(HOMEWORK_WORDS).homework;
   const draft = useStoredHomework().draft();
   const others = draft.items.toSpliced(at, 1);
   const moveTo = (to: number): void => setDraft({ ...draft, items: others.toSpliced(to, 0, draft.items[at] as Item) });
@@ -132,7 +133,7 @@ function ItemRow({ at, section }: { readonly at: number; readonly section: Secti
 }
 
 function AddItem(): ReactNode {
-  const { compose: words, spec: labels } = useHomeworkWords();
+  const { compose: words, spec: labels } = useWords(HOMEWORK_WORDS).homework;
   const { course, language } = useText();
   const [spec, setSpec] = useState(FIRST_SPEC);
   const [count, setCount] = useState(2);

@@ -4,8 +4,10 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { openInput, sourcesOfFiles } from '#input';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
 import { Gradebook, type Received, receivedInText, type Worksheet } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';
 import { AnswerChart, Rejections, ResultsTable } from './grades.tsx';
 import styles from './homework.module.css';
@@ -15,7 +17,6 @@ import { fileName } from './share-document.tsx';
 import { notify, useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
-import { useHomeworkWords } from './words.ts';
 
 /** Milliseconds of grading after which the page gets to draw. */
 const SLICE = 50;
@@ -54,7 +55,7 @@ function useGrading(sheet: Worksheet | undefined, received: readonly Received[])
 }
 
 export function Grade(): ReactNode {
-  const all = useHomeworkWords();
+  const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   const { assignment } = useView();
   const { received } = useHomework();
@@ -101,7 +102,7 @@ export function Grade(): ReactNode {
 }
 
 function Intake(): ReactNode {
-  const { grade: words, pasted } = useHomeworkWords();
+  const { grade: words, pasted } = useWords(HOMEWORK_WORDS).homework;
   const picker = useRef<HTMLInputElement>(null);
   const [links, setLinks] = useState('');
   const addLinks = (): void => {

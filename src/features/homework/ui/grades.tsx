@@ -1,11 +1,14 @@
 /** The outcome of grading: the table, the chart, and the files that do not count. */
+
 import type { ReactNode } from 'react';
 import { pageAddress } from '#page/address.ts';
+import { useWords } from '#ui/feature-text.ts';
+import { useText } from '#ui/session-context.tsx';
 import type { Gradebook, Mark } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import { rejectionText, taskTitle } from '../view/index.ts';
 import styles from './grades.module.css';
 import shared from './homework.module.css';
-import { useHomeworkWords, useLanguage } from './words.ts';
 
 interface BookProps {
   readonly book: Gradebook;
@@ -14,7 +17,7 @@ interface BookProps {
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '–' } as const;
 
 export function ResultsTable({ book: { sheet, results } }: BookProps): ReactNode {
-  const all = useHomeworkWords();
+  const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   return (
     <section className={shared.card} aria-label={words.results}>
@@ -58,7 +61,7 @@ export function ResultsTable({ book: { sheet, results } }: BookProps): ReactNode
 }
 
 function MarkCell({ mark: { verdict, answer, commands, fragment } }: { readonly mark: Mark }): ReactNode {
-  const { grade, solve } = useHomeworkWords();
+  const { grade, solve } = useWords(HOMEWORK_WORDS).homework;
   const detail = commands === undefined ? answer : solve.solved(commands);
   const label = detail === '' ? grade.verdicts[verdict] : `${grade.verdicts[verdict]}: ${detail}`;
   return (
@@ -77,7 +80,7 @@ function MarkCell({ mark: { verdict, answer, commands, fragment } }: { readonly 
 }
 
 export function AnswerChart({ book }: BookProps): ReactNode {
-  const all = useHomeworkWords();
+  const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   const total = book.results.length;
   return (
@@ -106,8 +109,8 @@ export function AnswerChart({ book }: BookProps): ReactNode {
 }
 
 export function Rejections({ book }: BookProps): ReactNode {
-  const { grade: words } = useHomeworkWords();
-  const language = useLanguage();
+  const { grade: words } = useWords(HOMEWORK_WORDS).homework;
+  const language = useText().language;
   return (
     <section className={shared.card} aria-label={words.rejected}>
       <h2>{words.rejected}</h2>

@@ -1,13 +1,15 @@
 /** One generated question for a student. The first answer is final; the reason is shown after it. */
+
 import { type ReactNode, useId, useMemo, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { useText } from '#ui/session-context.tsx';
 import { type Mark, nodesAnswer, type Task, variantOf, type Worksheet } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
 import { LogsTable } from './logs-table.tsx';
 import styles from './question.module.css';
-import { useHomeworkWords, useLanguage } from './words.ts';
 
 interface LogTaskProps {
   readonly sheet: Worksheet;
@@ -20,8 +22,8 @@ interface LogTaskProps {
 
 export function LogTask({ sheet, task, student, answer, mark, onAnswer }: LogTaskProps): ReactNode {
   const text = useText();
-  const language = useLanguage();
-  const words = useHomeworkWords();
+  const language = useText().language;
+  const words = useWords(HOMEWORK_WORDS).homework;
   const id = useId();
   const question = useMemo(() => variantOf(sheet, task, student), [sheet, task, student]);
   const [picked, setPicked] = useState<readonly string[]>([]);

@@ -1,12 +1,14 @@
 /** The logs of a question as a table. Terms are printed in the cells, so it needs no colour. */
+
 import type { ReactNode } from 'react';
+import { useWords } from '#ui/feature-text.ts';
 import { termLook } from '#view/frame';
 import type { LogQuestion } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './question.module.css';
-import { useHomeworkWords } from './words.ts';
 
 export function LogsTable({ question }: { readonly question: LogQuestion }): ReactNode {
-  const { question: words } = useHomeworkWords();
+  const { question: words } = useWords(HOMEWORK_WORDS).homework;
   const indexes = Array.from({ length: Math.max(...question.logs.map(({ entries }) => entries.length)) }, (_, at) => at + 1);
   const rows = question.logs.map((row, at) => ({ ...row, node: at + 1 }));
   const isAsked = (node: number, index: number): boolean => question.kind === 'entry' && question.node === node && question.index === index;

@@ -24,7 +24,7 @@ import { linkedDocument, showView, VIEWS, viewOf } from './route.ts';
 import { notify, setDraft, useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 
-const inputWords = (): (typeof INPUT_WORDS)[Language] => INPUT_WORDS[currentCatalogue().language as Language];
+const inputWords = (): (typeof INPUT_WORDS)[Language] => INPUT_WORDS[currentCatalogue().language];
 
 export function reportInputError(error: unknown): void {
   if (!(error instanceof InputError)) throw error;

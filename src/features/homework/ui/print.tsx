@@ -1,14 +1,16 @@
 /** Variants of a generated question for paper, followed by the answer key. */
+
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { useText } from '#ui/session-context.tsx';
 import { HOMEWORK_LIMITS, type LogQuestion, type QuestionSpec, seriesOf } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
 import shared from './homework.module.css';
 import { LogsTable } from './logs-table.tsx';
 import styles from './question.module.css';
 import { FIRST_SPEC, SpecFields } from './spec-fields.tsx';
-import { useHomeworkWords, useLanguage } from './words.ts';
 
 const HIGHEST_SERIES = 9_999;
 
@@ -34,7 +36,7 @@ function useVariants(spec: QuestionSpec, series: number, count: number): readonl
 }
 
 export function Print(): ReactNode {
-  const { print: words } = useHomeworkWords();
+  const { print: words } = useWords(HOMEWORK_WORDS).homework;
   const [spec, setSpec] = useState(FIRST_SPEC);
   const [countText, setCount] = useState('4');
   const [seriesText, setSeries] = useState(() => `${1 + Math.floor(Math.random() * HIGHEST_SERIES)}`);
@@ -96,7 +98,7 @@ interface VariantProps {
 }
 
 function Variant({ question, name }: VariantProps): ReactNode {
-  const words = useHomeworkWords();
+  const words = useWords(HOMEWORK_WORDS).homework;
   const { screen } = useText();
   return (
     <section className={styles.question} aria-label={name}>
@@ -118,9 +120,9 @@ function Variant({ question, name }: VariantProps): ReactNode {
 }
 
 function KeyEntry({ question, name }: VariantProps): ReactNode {
-  const words = useHomeworkWords();
+  const words = useWords(HOMEWORK_WORDS).homework;
   const text = useText();
-  const language = useLanguage();
+  const language = useText().language;
   const reasons = useMemo(() => explanationOf(language, question), [language, question]);
   return (
     <div>

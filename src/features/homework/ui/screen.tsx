@@ -1,12 +1,15 @@
 /** The homework screens. They take files that are dropped anywhere on them. */
+
 import { type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Input, openInput, sourcesOfDrop } from '#input';
 import { type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { isBackup, restoreWork } from '#ui/files/restore-work.ts';
 import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import { useText } from '#ui/session-context.tsx';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import { Compose } from './compose.tsx';
 import { Grade } from './grade.tsx';
 import styles from './homework.module.css';
@@ -15,7 +18,6 @@ import { Print } from './print.tsx';
 import { showView, useView } from './route.ts';
 import { Solve } from './solve.tsx';
 import { notify, useHomework, useStoredHomework } from './state.ts';
-import { useHomeworkWords } from './words.ts';
 
 const LECTURER_VIEWS = ['compose', 'grade', 'print'] as const;
 
@@ -39,7 +41,7 @@ function useDroppedFiles(): readonly [(event: DragEvent) => void, string] {
 }
 
 export function HomeworkScreen(): ReactNode {
-  const words = useHomeworkWords();
+  const words = useWords(HOMEWORK_WORDS).homework;
   const route = useRoute();
   const { view, assignment } = useView();
   const { notice } = useHomework();

@@ -1,14 +1,16 @@
 /** An assignment or a result as a link and as a file. */
+
 import { type ReactNode, useEffect, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { DownloadHint } from '#ui/files/download-hint.tsx';
 import { save } from '#ui/picture/save.ts';
 import { copyText } from '#ui/share/copy.ts';
 import { LONG_LINK } from '#ui/share/moment.ts';
 import { documentFragment, type HomeworkDocument, isResult, writeDocument } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
-import { useHomeworkWords } from './words.ts';
 
 /** A file name without characters that some system forbids. */
 export function fileName(parts: readonly string[], extension: string): string {
@@ -25,7 +27,7 @@ interface ShareDocumentProps {
 }
 
 export function ShareDocument({ document, readLatest = () => document, onShare }: ShareDocumentProps): ReactNode {
-  const { link: words, longLink } = useHomeworkWords();
+  const { link: words, longLink } = useWords(HOMEWORK_WORDS).homework;
   const [made, setMade] = useState<{ readonly of: HomeworkDocument; readonly link: string; readonly isCopied?: boolean }>();
   useEffect(() => {
     let isCurrent = true;

@@ -3,11 +3,13 @@
 import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
 import { StoredWork } from '#ui/files/stored-work.tsx';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
 import { leaveLesson } from '#ui/state/open-lesson.ts';
 import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
 import styles from './homework.module.css';
@@ -17,11 +19,10 @@ import { ShareDocument } from './share-document.tsx';
 import { replaceDraft, useHomework, useStoredHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
-import { useHomeworkWords } from './words.ts';
 import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useWork } from './work.ts';
 
 export function Solve({ assignment }: { readonly assignment: Assignment }): ReactNode {
-  const words = useHomeworkWords();
+  const words = useWords(HOMEWORK_WORDS).homework;
   const sheet = useWorksheet(assignment);
   const { notice } = useHomework();
   const isOwn = useStoredHomework().draft().seed === assignment.seed;
@@ -53,7 +54,7 @@ interface Marked {
 }
 
 function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
-  const all = useHomeworkWords();
+  const all = useWords(HOMEWORK_WORDS).homework;
   const { solve: words } = all;
   const work = useWork(sheet);
   const [latest, setMarked] = useState<Marked>();
@@ -130,7 +131,7 @@ function TaskForm({ sheet, task, work, mark }: TaskFormProps): ReactElement | nu
 }
 
 function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
-  const { solve: words } = useHomeworkWords();
+  const { solve: words } = useWords(HOMEWORK_WORDS).homework;
   const [student, setStudent] = useState('');
   const [name, setName] = useState('');
   return (
@@ -176,7 +177,7 @@ interface LessonRowProps {
 }
 
 function LessonRow({ sheet, section: { item, tasks }, work, mark, number }: LessonRowProps): ReactNode {
-  const { solve: words } = useHomeworkWords();
+  const { solve: words } = useWords(HOMEWORK_WORDS).homework;
   const done = tasks.filter(({ key }) => key in work.answers || key in work.solutions).length;
   const ofChallenge = mark?.commands === undefined ? words.unsolved : words.solved(mark.commands);
   const ofLesson = tasks.length === 0 ? words.noQuestions : words.answered(done, tasks.length);

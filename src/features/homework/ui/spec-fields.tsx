@@ -1,8 +1,10 @@
 /** The fields that choose a kind of generated question. */
+
 import type { ReactNode } from 'react';
+import { useWords } from '#ui/feature-text.ts';
 import { QUESTION_KINDS, QUESTION_SIZES, type QuestionKind, type QuestionSpec } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
-import { useHomeworkWords } from './words.ts';
 
 export const FIRST_SPEC: QuestionSpec = { question: 'electable', nodes: 5 };
 
@@ -12,7 +14,7 @@ interface SpecFieldsProps {
 }
 
 export function SpecFields({ spec, onChange }: SpecFieldsProps): ReactNode {
-  const words = useHomeworkWords();
+  const words = useWords(HOMEWORK_WORDS).homework;
   return (
     <>
       <label className={styles.field}>

@@ -1,5 +1,5 @@
-import { PAPER_EN } from './paper-en.ts';
-import { OUTCOMES_EN, RULES_EN } from './rules-en.ts';
+import { PAPER_EN } from './en/paper.ts';
+import { OUTCOMES_EN, RULES_EN } from './en/rules.ts';
 
 export const OWN_EN = {
   paper: PAPER_EN,

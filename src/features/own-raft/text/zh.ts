@@ -1,7 +1,7 @@
 import type { Words } from '#view/text';
 import type { OWN_EN } from './en.ts';
-import { PAPER_ZH } from './paper-zh.ts';
-import { OUTCOMES_ZH, RULES_ZH } from './rules-zh.ts';
+import { PAPER_ZH } from './zh/paper.ts';
+import { OUTCOMES_ZH, RULES_ZH } from './zh/rules.ts';
 
 export const OWN_ZH: Words<typeof OWN_EN> = {
   paper: PAPER_ZH,

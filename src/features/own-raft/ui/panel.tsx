@@ -11,7 +11,6 @@ import { lazy } from '#ui/loading/lazy.ts';
 import { SidePanel } from '#ui/screens/side-panel.tsx';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
 import { handlerName } from '#view/narrate';
-import type { Language } from '#view/text';
 import { ruleChangeOf } from '../core/paper/changes.ts';
 import { EXERCISE_IDS, isExercise } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
@@ -135,7 +134,7 @@ function Toolbar() {
     if (id === OWN) return words.myCode;
     if (id === PAPER) return paper.program;
     if (isExercise(id)) return exercises[id].title;
-    return ruleChangeOf(id)?.[language as Language][0] ?? words.linkedCode(id.slice('link-'.length));
+    return ruleChangeOf(id)?.[language][0] ?? words.linkedCode(id.slice('link-'.length));
   };
   const option = (id: string) => (
     <option key={id} value={id}>
@@ -170,7 +169,7 @@ function Task() {
   const { panel: words, exercises, paper } = own;
   const { selected: id, attempt } = useWorkbench();
   const { sources } = usePrograms();
-  const [original, change] = [builtInSource(id), ruleChangeOf(id)?.[language as Language]];
+  const [original, change] = [builtInSource(id), ruleChangeOf(id)?.[language]];
   if (id === OWN || copyOf(id) !== undefined || (attempt !== undefined && change === undefined)) return null;
   if (original === undefined) return <p className={styles.status}>{words.linkedHint}</p>;
   const isChanged = (sources[id] ?? original) !== original;

@@ -2,7 +2,7 @@
 import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSetup } from '#ui/session-context.tsx';
-import { OVERVIEW_WORDS } from '../text/overview.ts';
+import { REGIONS_WORDS } from '../text/index.ts';
 import { sentByAll } from '../view/index.ts';
 import styles from './regions-view.module.css';
 import { useTraffic } from './use-traffic.ts';
@@ -17,7 +17,7 @@ interface ActivityProps {
 }
 
 export function Activity({ frame, isAsleep }: ActivityProps) {
-  const { overview } = useWords(OVERVIEW_WORDS);
+  const { overview } = useWords(REGIONS_WORDS);
   const unsupported = [...new Set(frame.support?.ended.map(([, node]) => node))];
   return (
     <p className={styles.activity}>
@@ -28,7 +28,7 @@ export function Activity({ frame, isAsleep }: ActivityProps) {
 }
 
 function Scheduling({ placement: { operators, refusals, reach } }: { readonly placement: NonNullable<Frame['placement']> }) {
-  const { placement: words, overview } = useWords(OVERVIEW_WORDS);
+  const { placement: words, overview } = useWords(REGIONS_WORDS);
   const named = operators
     .slice(0, NAMED_OPERATORS)
     .map((operator) => `${words.goal(operator)}${operator.step === undefined ? '' : ` (${words.steps[operator.step.name]})`}`);
@@ -42,7 +42,7 @@ function Scheduling({ placement: { operators, refusals, reach } }: { readonly pl
 }
 
 function Traffic({ frame, isAsleep }: ActivityProps) {
-  const { regions: words, overview } = useWords(OVERVIEW_WORDS);
+  const { regions: words, overview } = useWords(REGIONS_WORDS);
   const { packets, messages } = sentByAll(useTraffic(frame), frame, useSetup().heartbeats);
   // No frames follow once everything is quiet, so the last second would stay the one before hibernation.
   if (isAsleep && frame.support === undefined) return overview.allAsleep;

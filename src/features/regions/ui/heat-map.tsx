@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { PLACEMENT_WORDS } from '../text/placement.ts';
+import { REGIONS_WORDS } from '../text/index.ts';
 import { type Heat, heatOf } from '../view/index.ts';
 import styles from './placement.module.css';
 import { useWrites } from './use-traffic.ts';
@@ -13,7 +13,7 @@ const COLUMN = 10;
 const FAINTEST = 0.18;
 
 export function HeatMap({ frame }: { readonly frame: Frame }) {
-  const { placement: words } = useWords(PLACEMENT_WORDS);
+  const { placement: words } = useWords(REGIONS_WORDS);
   const heat = useHeat(frame);
   return (
     <section className={styles.heat} aria-label={words.heat}>
@@ -37,7 +37,7 @@ export function useHeat(frame: Frame): Heat {
 
 /** `labels`: one for each row. The rows stretch to the height that the grid is given. */
 export function HeatGrid({ heat: { rows, columns, width, cells }, labels }: { readonly heat: Heat; readonly labels: readonly string[] }) {
-  const { placement: words } = useWords(PLACEMENT_WORDS);
+  const { placement: words } = useWords(REGIONS_WORDS);
   return (
     <div className={styles.map}>
       <ol className={styles.rows}>

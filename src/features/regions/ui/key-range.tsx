@@ -1,7 +1,7 @@
 /** The key range of the Regions view: one segment per region, with its first key and its health. */
 import type { CSSProperties } from 'react';
 import { useWords } from '#ui/feature-text.ts';
-import { OVERVIEW_WORDS } from '../text/overview.ts';
+import { REGIONS_WORDS } from '../text/index.ts';
 import { keyLabel, type RangeLayout, type RegionSummary } from '../view/index.ts';
 import styles from './regions-view.module.css';
 import { useRevealRegion } from './use-reveal-region.ts';
@@ -19,7 +19,7 @@ interface KeyRangeProps {
 }
 
 export function KeyRange({ regions, layout: { perRow, isRoomy }, shown, fresh, onOpen }: KeyRangeProps) {
-  const { overview: words } = useWords(OVERVIEW_WORDS);
+  const { overview: words } = useWords(REGIONS_WORDS);
   const scroller = useRevealRegion<HTMLOListElement>(shown);
   return (
     <ol
@@ -50,10 +50,10 @@ interface SegmentProps extends Pick<KeyRangeProps, 'onOpen'> {
   readonly isRoomy: boolean;
 }
 
-type Words = (typeof OVERVIEW_WORDS)['en' | 'zh'];
+type Words = (typeof REGIONS_WORDS)['en' | 'zh'];
 
 function Segment({ summary, isShown, isNew, isRoomy, onOpen }: SegmentProps) {
-  const text = useWords(OVERVIEW_WORDS);
+  const text = useWords(REGIONS_WORDS);
   const { overview: words, regions: names } = text;
   const { region, from, to, leader, epoch, available, voters, health, operator, keys } = summary;
   const description = [

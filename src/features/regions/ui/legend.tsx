@@ -1,6 +1,6 @@
 /** The legend of the Regions view. It lists only what the view currently shows. */
 import { useWords } from '#ui/feature-text.ts';
-import { OVERVIEW_WORDS } from '../text/overview.ts';
+import { REGIONS_WORDS } from '../text/index.ts';
 import { type Overview, REPLICA_STATES } from '../view/index.ts';
 import { MARKS } from './node-columns.tsx';
 import styles from './regions-view.module.css';
@@ -15,7 +15,7 @@ interface LegendProps {
 }
 
 export function Legend({ overview: { regions, columns }, hasSymbols, hasProgress, hasSyncs }: LegendProps) {
-  const { overview: words, regions: names } = useWords(OVERVIEW_WORDS);
+  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
   const replicas = columns.flatMap((column) => column.replicas);
   const states = REPLICA_STATES.filter((state) => state === 'leader' || replicas.some((replica) => replica.state === state));
   const impaired = regions.find(({ health }) => health !== 'healthy');

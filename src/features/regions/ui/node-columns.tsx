@@ -3,7 +3,7 @@ import { type CSSProperties, memo } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { OVERVIEW_WORDS } from '../text/overview.ts';
+import { REGIONS_WORDS } from '../text/index.ts';
 import { type ColumnLayout, diskOf, type NodeColumn, type Replica } from '../view/index.ts';
 import { together } from '../view/together.ts';
 import styles from './regions-view.module.css';
@@ -20,7 +20,7 @@ interface NodeColumnsProps {
 }
 
 export function NodeColumns({ columns, ...rest }: NodeColumnsProps) {
-  const { screen } = useWords(OVERVIEW_WORDS);
+  const { screen } = useWords(REGIONS_WORDS);
   const zones = [...together(columns, ({ zone }) => zone)];
   const hasZones = zones.some(([zone]) => zone !== 0);
   const { perRow, rows } = rest.layout;
@@ -41,7 +41,7 @@ export function NodeColumns({ columns, ...rest }: NodeColumnsProps) {
 }
 
 function Column({ column, layout, shown, syncsAt, onOpen }: Omit<NodeColumnsProps, 'columns'> & { readonly column: NodeColumn }) {
-  const { overview: words, regions: names, screen } = useWords(OVERVIEW_WORDS);
+  const { overview: words, regions: names, screen } = useWords(REGIONS_WORDS);
   const { node, state, replicas } = column;
   const { perRow, hasSlots, detail } = layout;
   const status = {
@@ -89,7 +89,7 @@ export const MARKS = { adding: '+', removing: '−', asleep: 'z' } as const;
 /** Not a tab stop: the key range opens the same regions by keyboard. */
 const ReplicaButton = memo(function ReplicaButton(props: ReplicaProps) {
   const { region, node, state, change, isAsleep, term, applied, slot, detail, isShown, onOpen } = props;
-  const { overview: words, regions: names } = useWords(OVERVIEW_WORDS);
+  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
   const mark = change ?? (isAsleep ? 'asleep' : undefined);
   const hasProgress = state !== 'missing' && state !== 'tombstone';
   const description = [
@@ -127,7 +127,7 @@ const SHOWN_SYNCS = 3;
 
 /** Each box is one fsync, and counts the regions whose writes it covers. */
 function Syncs({ frame, node }: { readonly frame: Frame; readonly node: NodeId }) {
-  const { overview: words, regions: names } = useWords(OVERVIEW_WORDS);
+  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
   const { done, waiting } = diskOf(useTraffic(frame), frame, node);
   return (
     <p className={styles.syncs}>

@@ -5,13 +5,13 @@ import type { Ended, Frame, Operator, PlacementReach, PlacementRules, PlacementV
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
-import { PLACEMENT_WORDS } from '../text/placement.ts';
+import { REGIONS_WORDS } from '../text/index.ts';
 import { wouldStop } from '../view/index.ts';
 import styles from './placement.module.css';
 
 export function Placement({ frame, placement }: { readonly frame: Frame; readonly placement: PlacementView }) {
   const session = useSession();
-  const { placement: words } = useWords(PLACEMENT_WORDS);
+  const { placement: words } = useWords(REGIONS_WORDS);
   const { reach, operators, ended, refusals, rules, standard } = placement;
   return (
     <section className={styles.placement} aria-label={words.title}>
@@ -57,7 +57,7 @@ export function Placement({ frame, placement }: { readonly frame: Frame; readonl
 /** Who was heard when, what a loss of it would stop, and whether its members are to go elsewhere. */
 function Nodes({ frame, placement: { machines, rules } }: { readonly frame: Frame; readonly placement: PlacementView }) {
   const session = useSession();
-  const { placement: words } = useWords(PLACEMENT_WORDS);
+  const { placement: words } = useWords(REGIONS_WORDS);
   const leaving = machines.filter(({ isLeaving }) => isLeaving).map(({ node }) => node);
   const empty = (node: NodeId, on: boolean) =>
     void session.act({
@@ -108,7 +108,7 @@ function Nodes({ frame, placement: { machines, rules } }: { readonly frame: Fram
 }
 
 function Under({ operator }: { readonly operator: Operator }) {
-  const { placement: words } = useWords(PLACEMENT_WORDS);
+  const { placement: words } = useWords(REGIONS_WORDS);
   const { steps, step, reason } = operator;
   const at = step === undefined ? steps.length : steps.indexOf(step.name);
   return (
@@ -128,7 +128,7 @@ function Under({ operator }: { readonly operator: Operator }) {
 }
 
 function Past({ ended }: { readonly ended: readonly Ended[] }) {
-  const { placement: words } = useWords(PLACEMENT_WORDS);
+  const { placement: words } = useWords(REGIONS_WORDS);
   return (
     <details>
       <summary>{words.ended}</summary>
@@ -144,7 +144,7 @@ function Past({ ended }: { readonly ended: readonly Ended[] }) {
 }
 
 function Numbers({ here, pd }: { readonly here: PlacementRules; readonly pd: PlacementRules }) {
-  const { placement: words } = useWords(PLACEMENT_WORDS);
+  const { placement: words } = useWords(REGIONS_WORDS);
   const id = useId();
   const rows: readonly (readonly [name: string, of: (rules: PlacementRules) => string | number])[] = [
     [words.rules.down, ({ down }) => words.long(down)],

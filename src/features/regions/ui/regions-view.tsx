@@ -5,7 +5,7 @@ import { useBox } from '#ui/controls/use-box.ts';
 import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { OVERVIEW_WORDS } from '../text/overview.ts';
+import { REGIONS_WORDS } from '../text/index.ts';
 import { columnLayout, newRegions, type Overview, overviewOf, rangeLayout } from '../view/index.ts';
 import { Activity } from './activity.tsx';
 import { HeatGrid, useHeat } from './heat-map.tsx';
@@ -25,7 +25,7 @@ const SLOW_DISK = 5_000;
 
 export function RegionsView() {
   const session = useSession();
-  const { overview: words } = useWords(OVERVIEW_WORDS);
+  const { overview: words } = useWords(REGIONS_WORDS);
   const { zones, regionKeys } = useSetup();
   const frame = useCalmFrame();
   const shown = useSessionState((state) => state.region);
@@ -70,7 +70,7 @@ export function RegionsView() {
 
 /** The heat map of writes, for clusters whose regions split as they are written to. */
 function Load({ frame, overview }: { readonly frame: Frame; readonly overview: Overview }) {
-  const { overview: words, regions: names } = useWords(OVERVIEW_WORDS);
+  const { overview: words, regions: names } = useWords(REGIONS_WORDS);
   const heat = useHeat(frame);
   return (
     <figure className={styles.load}>

@@ -15,7 +15,7 @@ import { TROUBLE_EN } from './trouble.ts';
 import { VIEWS_EN } from './views.ts';
 
 export const EN_FIRST = {
-  language: 'en',
+  language: 'en' as const,
   messageName: MESSAGE_NAME_EN,
   screen: SCREEN_EN,
   time: TIME_EN,

@@ -1,6 +1,6 @@
 /** English: the Regions view. */
 import type { Index, NodeId, Term } from '#raft';
-import type { ReplicaState } from '../view/index.ts';
+import type { ReplicaState } from '../../view/index.ts';
 
 export const OVERVIEW_EN = {
   title: 'All regions by node',

@@ -1,5 +1,5 @@
 /** Chinese: the referee's rules, and the other ways in which a run can fail. */
-import type { OutcomeTexts, RULES_EN } from './rules-en.ts';
+import type { OutcomeTexts, RULES_EN } from '../en/rules.ts';
 
 export const RULES_ZH: typeof RULES_EN = {
   'start-state': '节点启动和重启时都是跟随者，commitIndex 为 0。',

@@ -1,7 +1,7 @@
 /** Chinese: placement (PD), and the heat map of writes. */
 import type { Reason, Refusal } from '#sim';
 import type { Words } from '#view/text';
-import type { PLACEMENT_EN } from './placement-en.ts';
+import type { PLACEMENT_EN } from '../en/placement.ts';
 
 type Of<Union extends { readonly type: string }, Type extends Union['type']> = Extract<Union, { readonly type: Type }>;
 

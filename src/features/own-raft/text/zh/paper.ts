@@ -1,4 +1,4 @@
-import type { PAPER_EN } from './paper-en.ts';
+import type { PAPER_EN } from '../en/paper.ts';
 
 export const PAPER_ZH: typeof PAPER_EN = {
   title: '图 2 的规则',

@@ -1,5 +1,5 @@
 /** English: the referee's rules, and the other ways in which a run can fail. */
-import type { RuleId } from '../core/referee/rules.ts';
+import type { RuleId } from '../../core/referee/rules.ts';
 
 export const RULES_EN: Readonly<Record<RuleId, string>> = {
   'start-state': 'A node starts and restarts as a follower, with commitIndex 0.',

@@ -8,8 +8,8 @@ import type { Flaw } from './flaws.ts';
 import { entryIdAt, hasEntry, logOf, nodeIdsOf, quorumOf, type Round, termLogsOf } from './model.ts';
 import type { NoLogsReason } from './of-frame.ts';
 import type { Possibility } from './possible.ts';
-import { GIVEN_EN, type GivenWords } from './words-en.ts';
-import { GIVEN_ZH } from './words-zh.ts';
+import type { GivenWords } from './text/en.ts';
+import { GIVEN_WORDS } from './text/index.ts';
 
 /** Explains answers about one state in one language. A row with a label is called by it. */
 export class Explainer {
@@ -18,7 +18,7 @@ export class Explainer {
 
   constructor(logs: GivenLogs, language: 'en' | 'zh') {
     this.#logs = logs;
-    this.#words = language === 'zh' ? GIVEN_ZH : GIVEN_EN;
+    this.#words = GIVEN_WORDS[language];
   }
 
   /** Such as "node 2", "nodes 1 and 3" or "(a), (c) and (d)". */

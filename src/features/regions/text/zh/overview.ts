@@ -1,6 +1,6 @@
 /** Chinese: the Regions view. */
 import type { Words } from '#view/text';
-import type { OVERVIEW_EN } from './overview-en.ts';
+import type { OVERVIEW_EN } from '../en/overview.ts';
 
 export const OVERVIEW_ZH: Words<typeof OVERVIEW_EN> = {
   title: '各节点上的所有 Region',

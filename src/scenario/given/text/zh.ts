@@ -1,7 +1,7 @@
 /** The Chinese sentences of `Explainer`. */
 import type { EntryId } from '#raft';
 import { GIVEN_LIMITS } from '#sim';
-import type { GivenWords } from './words-en.ts';
+import type { GivenWords } from './en.ts';
 
 const list = (items: readonly (string | number)[]): string => items.join('、');
 const entry = ({ index, term }: EntryId): string => `条目 ${index}（任期 ${term}）`;

@@ -1,5 +1,5 @@
 /** Chinese: the editor of given logs. */
-import type { LOGS_EDITOR_EN } from './text-en.ts';
+import type { LOGS_EDITOR_EN } from './en.ts';
 
 export const LOGS_EDITOR_ZH: typeof LOGS_EDITOR_EN = {
   name: '给定日志',
