@@ -102,9 +102,7 @@ export interface StoredValue<T> {
  * A setting of the user, which all tabs share and follow. `override`, such as a page parameter, is not stored, and applies until
  * the user changes the setting in this tab.
  *
- * @example
- * const THEME_KEY = 'flotilla/theme';
- * const theme = preference(THEME_KEY, oneOf(['light', 'dark']), 'light');
+ * @example const theme = preference(KEY, oneOf(['light', 'dark']), 'light');
  */
 export function preference<T>(key: string, codec: Codec<T>, fallback: NoInfer<T>, override?: NoInfer<T>): StoredValue<T> {
   return storedValue('local', key, codec, fallback, override);
