@@ -205,7 +205,6 @@ for (const [id, goOn, answer] of [
     const cluster = new ClusterPage(page);
     const lesson = lessonOf(page);
     await expect(lesson).toBeVisible();
-    await page.keyboard.press('Alt+2');
     await expect(page.getByRole('article', { name: 'State as text' })).toBeVisible();
     for (let i = 0; i < goOn; i += 1) await lesson.getByRole('button', { name: i === 0 ? 'Start' : 'Continue' }).click();
     const question = await lesson

@@ -55,8 +55,10 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
 
 /** Opens the way in, and pastes into it. */
 async function pasteField(page: Page): Promise<(text: string) => Promise<void>> {
-  await page.getByRole('button', { name: /^Scenario:/ }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Log analysis' }).click();
+  if (!page.url().includes('#log-analysis')) {
+    await page.getByRole('button', { name: /^Scenario:/ }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Log analysis' }).click();
+  }
   const field = page.getByRole('textbox', { name: 'or paste log lines' });
   return (text) =>
     field.evaluate((element, content) => {

@@ -1,7 +1,7 @@
 /** Names the algorithm above the stage while the cluster runs the paper's. */
+import { openFeature } from '../screens/screen-list.ts';
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
-import type { Feature } from '../feature.ts';
 import { features } from '../installed-features.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
@@ -10,13 +10,13 @@ import styles from './rules-banner.module.css';
 export function PaperBanner(): ReactNode {
   const { screen, rulebook } = useText();
   const isChanged = useSetup().code !== undefined;
-  const editor = features().list.find(({ opensFor }: Feature) => isChanged && opensFor === 'code');
+  const editor = features().all.find(({ opensFor }) => isChanged && opensFor === 'code');
   return (
     <section className={styles.banner} data-calm={isChanged ? undefined : ''} aria-label={screen.cluster.algorithm}>
       <p className={styles.words}>
         <strong>{isChanged ? screen.cluster.changedPaperName : screen.cluster.paperName}</strong>
       </p>
-      <Button kind="plain" className={styles.show} data-needs-page="" data-low="" onClick={() => openTab(editor?.id ?? 'rules')}>
+      <Button kind="plain" className={styles.show} data-needs-page="" data-low="" onClick={() => (editor === undefined ? openTab('rules') : openFeature(editor))}>
         {rulebook.banner.show}
       </Button>
     </section>

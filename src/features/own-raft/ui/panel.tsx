@@ -46,13 +46,13 @@ const Editor = lazy(async () => (await import('./editor.tsx')).Editor);
 export function CodeScreen(): ReactNode {
   const { panel: words } = useWords(OWN_WORDS).own;
   const { exercise } = useRoute().parameters;
-  useProgramInRoute(exercise);
   const setup = useSetup();
   const { view, attempt } = useWorkbench();
   const source = useSelectedSource();
   const verdict = useVerdict();
   const mistake = useMistake(verdict);
   useEffect(() => followRun(setup), [setup]);
+  useProgramInRoute(exercise);
   const isEdited = attempt !== undefined && attempt.source !== source;
   const isSourceOfRun = sourceOfRun(setup) === source;
   const problem = mistake?.handled?.at(-1)?.problem;
@@ -103,9 +103,12 @@ function useProgramInRoute(exercise: string | undefined): void {
     if (exercise !== undefined && isKnown(exercise) && exercise !== useWorkbench.getState().selected) select(exercise);
   }, [exercise]);
   const previous = useRef(selected);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each selection must reach the route.
   useEffect(() => {
-    if (selected !== previous.current || exercise === undefined) setRouteParameters({ exercise: isKnown(selected) ? selected : undefined });
-    previous.current = selected;
+    // An effect before this one may just have selected another program.
+    const now = useWorkbench.getState().selected;
+    if (now !== previous.current || exercise === undefined) setRouteParameters({ exercise: isKnown(now) ? now : undefined });
+    previous.current = now;
   }, [selected, exercise]);
 }
 
