@@ -123,15 +123,18 @@ async function reloadTab(page: Page, tab: { readonly address: string; readonly s
 
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 
-test('the open draft, the settings and the key bindings of c46ae4a2 come back', async ({ page }) => {
+test('the open draft of c46ae4a2 comes back', async ({ page }) => {
   await reloadTab(page, WORK.tabs.create);
   await expect(lessonCards(page)).toHaveText([/next leader/, /How many votes/]);
   await expect(lessonText(page)).toContainText('Compare the election timers.');
   await expect(page.getByText('Saved in this browser')).toBeVisible();
+});
+
+test('the settings, the key bindings and the course progress of c46ae4a2 come back', async ({ page }) => {
+  await reloadTab(page, { address: '#leader-crash?step=60', sessionStorage: {} });
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await page.goto('./#leader-crash?step=60');
   await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'debug');
-  await expect(page.getByText(/Msg(App|Vote|Heartbeat)/).first()).toBeVisible();
+  await expect(page.getByText(/^Message: MsgVote from node 3/).first()).toBeAttached();
   await page.getByRole('button', { name: 'Help', exact: true }).click();
   await expect(page.getByRole('dialog').getByRole('checkbox')).not.toBeChecked();
   await page.getByRole('button', { name: 'Change shortcuts' }).click();
