@@ -1,8 +1,9 @@
 /** Names the algorithm above the stage while the cluster runs the paper's. */
-import { openFeature } from '../screens/screen-list.ts';
+
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { features } from '../installed-features.ts';
+import { openFeature } from '../screens/screen-list.ts';
 import { useSetup, useText } from '../session-context.tsx';
 import { openTab } from '../tabs.ts';
 import styles from './rules-banner.module.css';
@@ -16,7 +17,13 @@ export function PaperBanner(): ReactNode {
       <p className={styles.words}>
         <strong>{isChanged ? screen.cluster.changedPaperName : screen.cluster.paperName}</strong>
       </p>
-      <Button kind="plain" className={styles.show} data-needs-page="" data-low="" onClick={() => (editor === undefined ? openTab('rules') : openFeature(editor))}>
+      <Button
+        kind="plain"
+        className={styles.show}
+        data-needs-page=""
+        data-low=""
+        onClick={() => (editor === undefined ? openTab('rules') : openFeature(editor))}
+      >
         {rulebook.banner.show}
       </Button>
     </section>
