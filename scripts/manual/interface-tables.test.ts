@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { ALL_FEATURES, FEATURES } from '#features';
 import { COURSE, decodeLink, preparePresets, presetScenario, RUN_PARAMETERS, VIEW_NAMES } from '#scenario';
 import { SCREENS } from '#ui/screens/screen-list.ts';
+import { ACTION_IDS, SHORTCUTS } from '../../src/ui/actions/shortcuts.ts';
 import { written } from '../../src/ui/keys/chord.ts';
 import { embedHtml } from '../../src/ui/share/embed-html.ts';
 import { ACTIONS_EN } from '../../src/view/text/en/keys.ts';

@@ -45,6 +45,7 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   panel: WORDS,
   property: WORDS,
   said: WORDS,
+  screen: WORDS,
   sentence: WORDS,
   strategy: WORDS,
   subject: WORDS,
