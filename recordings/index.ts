@@ -13,6 +13,7 @@ export const RECORDING_SETS = [
   'etcd-random',
   'etcdctl',
   'incidents',
+  'staged',
 ] as const;
 export type RecordingSet = (typeof RECORDING_SETS)[number];
 

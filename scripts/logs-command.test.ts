@@ -70,7 +70,7 @@ test('every file is accounted for', async () => {
   expect(await json(folder)).toMatchObject({
     files: [
       { path: 'kubelet.txt', lines: 2, understood: 0, members: [], from: null },
-      { path: 'm1.log', lines, understood: lines, members: ['m1'], from: expect.stringMatching(/^2026-12-17T15:52:1/) },
+      { path: 'm1.log', lines, recognized: lines, understood: 59, members: ['m1'], from: expect.stringMatching(/^2026-12-17T15:52:1/) },
     ],
     skipped: [
       { path: 'db', code: 'not-text' },
@@ -78,7 +78,7 @@ test('every file is accounted for', async () => {
     ],
     missing: ['m2', 'm3'],
   });
-  expect((await logs(folder)).out).toContain(`m1.log: ${lines} lines read, ${lines} understood, m1, 2026-12-17 15:52:1`);
+  expect((await logs(folder)).out).toContain(`m1.log: ${lines} lines read, 59 understood, m1, 2026-12-17 15:52:1`);
 });
 
 test.each([

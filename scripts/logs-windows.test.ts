@@ -22,11 +22,14 @@ beforeAll(() => {
   for (const [i, { name, files, truth, fault }] of INCIDENTS.entries()) {
     const draw = excerptsOf(files, fault, truth.clockAheadSeconds);
     const random = new Random(i + 1);
-    const isTrue = ({ code, members: [about] }: Finding) =>
+    const isListed = ({ code, members: [about] }: Finding) =>
       [...truth.diagnosis, ...(fault.also ?? [])].includes(code) && (!DESTRUCTIVE.includes(code) || about?.label === fault.member);
     for (let n = 0; n < EXCERPTS; n++) {
       const { files: cut, ...excerpt } = draw(random);
       const findings = diagnose(observedRun(readFiles(cut)));
+      // Slow requests are an effect of many faults. They are true of the members whose lines report them.
+      const wasSlow = ({ label }: { label: string }) => cut.some(({ name, text }) => name === label && text.includes('took too long'));
+      const isTrue = (finding: Finding) => (finding.code === 'slow-requests' ? finding.members.every(wasSlow) : isListed(finding));
       results.push({
         ...excerpt,
         description: `${name} ${excerpt.description}`,

@@ -53,6 +53,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
 
 /** The diagnoses whose advice deletes data or removes a member. */
 export const DESTRUCTIVE: readonly Code[] = [
+  'data-inconsistent',
   'wal-corrupt',
   'database-damaged',
   'disk-error',

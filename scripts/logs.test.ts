@@ -137,6 +137,7 @@ test('one object for scripts, and nothing else', async () => {
     'missing',
     'files',
     'skipped',
+    'unexplained',
   ]);
   expect(summary.restarts[0]).toEqual({
     member: 'm1',

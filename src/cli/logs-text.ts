@@ -3,12 +3,14 @@ import { isoTime, type Micros, type Place, type Quote, type Report, type Summary
 import { LOGS_WORDS } from '#features/server-logs/text/index.ts';
 import {
   accountCells,
+  caveats,
   clockNotes,
   dateText,
   findingText,
   missingText,
   noFindingText,
   skippedText,
+  unexplainedRows,
   withNames,
 } from '#features/server-logs/view/index.ts';
 
@@ -45,6 +47,9 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
       lines.push(`    ${report.files[place.file]}:${place.line} ${whole.length > MAX_LINE ? withNames(record, report.members) : whole}`);
     }
   }
+  lines.push(...caveats(TEXT, report));
+  for (const [level, member, count, times, message] of unexplainedRows(TEXT, report, clock))
+    lines.push(`  ${level}, ${member}, ${count}×, ${times}: ${message}`);
   lines.push(missingText(TEXT, report) ?? '', ...clockNotes(TEXT, report), dateText(TEXT, report));
   const at = (time: string) => clock(1_000 * Date.parse(time));
   for (const { t, term, winner, votes } of summary.elections) lines.push(`${at(t)} ${winner} leads in term ${term}, by ${and(votes)}`);
@@ -89,5 +94,16 @@ export function jsonOf(report: Report, summary: Summary) {
     missing: report.members.flatMap(({ label, isMissing }) => (isMissing ? [label] : [])),
     files: report.accounts.map(({ from, to, ...account }) => ({ ...account, from: timeOf(from), to: timeOf(to) })),
     skipped: report.skipped.map((skipped) => ({ path: skipped.path, code: skipped.code, text: skippedText(TEXT, skipped) })),
+    unexplained: report.unexplained.map(({ level, message, member = null, count, from, to, line }) => {
+      return {
+        level,
+        message,
+        member,
+        count,
+        from: isoTime(from),
+        to: isoTime(to),
+        evidence: { file: report.files[line.file], line: line.line },
+      };
+    }),
   };
 }

@@ -1,6 +1,7 @@
 /** How far the clocks of the members differ: votes are an exchange as in NTP, and bound it on both sides. */
 import type { Fact, FactOf, MemberId } from './facts.ts';
 import type { Member, Members } from './members.ts';
+import { historiesOf } from './recoveries.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from './time.ts';
 
 export interface Clock {
@@ -135,19 +136,21 @@ function linesOfVotes({ all }: Members): { readonly asked: Lines; readonly answe
   const heard = new Map<string, Fact | null>();
   const [asked, answered] = [new Map<string, Fact | null>(), new Map<string, Fact | null>()];
   const note = (lines: Map<string, Fact | null>, question: string, fact: Fact) => lines.set(question, lines.has(question) ? null : fact);
-  for (const { facts } of all) {
+  // Terms repeat after a restore.
+  const histories = all.flatMap((member) => historiesOf(member).map((facts, history) => ({ facts, history })));
+  for (const { facts, history } of histories) {
     let left = ENOUGH;
     for (const fact of facts) {
       if (left === 0) break;
       if (fact.type !== 'heard' || fact.by === undefined || fact.from === fact.by) continue;
-      note(heard, questionOf(fact, fact.by), fact);
+      note(heard, questionOf(fact, fact.by, history), fact);
       left -= 1;
     }
   }
-  for (const { facts } of all) {
+  for (const { facts, history } of histories) {
     for (const fact of facts) {
       if (fact.by === undefined || (fact.type !== 'asked' && fact.type !== 'answered')) continue;
-      const question = questionOf(fact, fact.by);
+      const question = questionOf(fact, fact.by, history);
       // Who is cut off asks a million times in vain.
       if (heard.has(question)) note(fact.type === 'asked' ? asked : answered, question, fact);
     }
@@ -155,9 +158,9 @@ function linesOfVotes({ all }: Members): { readonly asked: Lines; readonly answe
   return { asked, answered, heard };
 }
 
-function questionOf(fact: FactOf<'asked' | 'answered' | 'heard'>, by: MemberId): string {
+function questionOf(fact: FactOf<'asked' | 'answered' | 'heard'>, by: MemberId, history: number): string {
   const [candidate, voter] = pairOf(fact, by);
-  return `${candidate} ${voter} ${fact.term} ${fact.pre}`;
+  return `${candidate} ${voter} ${fact.term} ${fact.pre} ${history}`;
 }
 
 function pairOf(fact: Fact, by: MemberId): readonly [candidate: MemberId, voter: MemberId] {
@@ -168,10 +171,10 @@ function pairOf(fact: Fact, by: MemberId): readonly [candidate: MemberId, voter:
 /** The member's lines by true time. */
 export function corrected(member: Member, { ahead }: Clock): Member {
   if (ahead === 0) return member;
-  const facts = member.facts.map((fact) => ({
+  const move = (fact: Fact): Fact => ({
     ...fact,
     at: fact.at - ahead,
     ...(fact.until === undefined ? {} : { until: fact.until - ahead }),
-  }));
-  return { ...member, facts, moments: member.moments.map((at) => at - ahead) };
+  });
+  return { ...member, facts: member.facts.map(move), warnings: member.warnings.map(move), moments: member.moments.map((at) => at - ahead) };
 }

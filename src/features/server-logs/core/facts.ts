@@ -18,10 +18,21 @@ export type LinkTrouble =
   /** This side closed it itself. */
   | 'own'
   | 'other'
-  | 'tls';
+  | 'tls'
+  /** The writer's host has no route to its name server. */
+  | 'no-network';
 
 /** Why a TLS handshake failed. `rejected`: the other side did not accept the certificate. `plaintext`: one side does not use TLS. */
 export type TlsProblem = 'expired' | 'authority' | 'name' | 'usage' | 'plaintext' | 'rejected' | 'other';
+
+/** The levels above `info`. A panic counts as fatal. */
+export type Level = 'warning' | 'error' | 'fatal';
+
+/** The level and the text of a line that reports a problem. A link does not hold the text. */
+export interface Complaint {
+  readonly level: Level;
+  readonly message: string;
+}
 
 /** What a text says of its last entry. */
 export interface LastEntry {
@@ -32,8 +43,8 @@ export interface LastEntry {
 export type Statement =
   // Raft
   | { readonly type: 'role'; readonly role: Role; readonly term: number }
-  /** A Raft core starts from its disk. */
-  | { readonly type: 'raft-start'; readonly term: number; readonly commit: number; readonly last: LastEntry }
+  /** A Raft core starts from its disk. `isRestored`: the disk is as `snapshot restore` leaves it. */
+  | { readonly type: 'raft-start'; readonly term: number; readonly commit: number; readonly last: LastEntry; readonly isRestored?: boolean }
   | { readonly type: 'campaign'; readonly term: number }
   | { readonly type: 'asked'; readonly pre: boolean; readonly to: MemberId; readonly term: number; readonly last: LastEntry }
   /** `ignored`: the voter hears a leader, and its last entry does not matter. `vote`: for whom it had voted in its term, as far as it says so. */
@@ -77,6 +88,10 @@ export type Statement =
   | { readonly type: 'closing' }
   | { readonly type: 'fatal'; readonly reason: string }
   | { readonly type: 'removed-for-good' }
+  /** It starts with `--force-new-cluster`. */
+  | { readonly type: 'forced' }
+  /** It cannot resolve a peer URL while it starts. */
+  | { readonly type: 'unresolved' }
   // Members
   | { readonly type: 'known'; readonly id: MemberId; readonly name?: string; readonly address?: string }
   | { readonly type: 'added'; readonly id: MemberId }
@@ -94,12 +109,23 @@ export type Statement =
   | { readonly type: 'clock-ahead'; readonly peer: MemberId; readonly ahead: Micros }
   | { readonly type: 'other-cluster'; readonly peer: MemberId | undefined }
   /** The writer has refused a connection from there: certificates do not fit, or one side speaks without TLS. */
-  | { readonly type: 'tls-refused'; readonly host: string; readonly problem?: TlsProblem; readonly isPeer?: boolean }
+  | {
+      readonly type: 'tls-refused';
+      readonly host: string;
+      readonly problem?: TlsProblem;
+      readonly isPeer?: boolean;
+      readonly isClient?: boolean;
+    }
   // Trouble
   | { readonly type: 'late-heartbeat'; readonly late: Micros }
   | { readonly type: 'slow-sync'; readonly took: Micros }
   | { readonly type: 'snapshot'; readonly way: 'sent' | 'received'; readonly index: number }
   | { readonly type: 'no-space' }
+  /** Members have different data. `peer`: the member whose data differs from the writer's. */
+  | { readonly type: 'inconsistent'; readonly peer?: MemberId }
+  | { readonly type: 'disarmed'; readonly alarm: 'NOSPACE' | 'CORRUPT' }
+  /** All lines of a stream with one message that states none of the other facts. `took`: the longest of these slow requests. */
+  | { readonly type: 'warning'; readonly took?: Micros; readonly isRead?: boolean }
   // 6.5840: what its tests do to the network
   | { readonly type: 'network'; readonly connected: boolean };
 
@@ -135,6 +161,8 @@ export type Fact = Statement &
     /** Equal lines that followed were folded into this one: how many in all, and when the last was written. As a rule there are none. */
     readonly count?: number;
     readonly until?: Micros;
+    /** Set if the line is a warning or worse. */
+    readonly complaint?: Complaint;
   };
 
 export type FactOf<T extends Statement['type']> = Extract<Fact, { readonly type: T }>;

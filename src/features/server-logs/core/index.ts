@@ -1,8 +1,9 @@
 /** Logs of real clusters: text in, facts out, and what they say together. */
 export type { FileAccount } from './accounts.ts';
-export { type Certainty, type Change, CODES, type Code, type Finding } from './diagnose/finding.ts';
+export { type Certainty, type Change, CODES, type Code, type Detail, type Finding } from './diagnose/finding.ts';
 export { diagnose } from './diagnose/index.ts';
-export type { Fact, FactOf, MemberId, Place, Role, Statement, TlsProblem } from './facts.ts';
+export type { EndState } from './end-state.ts';
+export type { Fact, FactOf, Level, MemberId, Place, Role, Statement, TlsProblem } from './facts.ts';
 export { type ObservedFrame, type ObservedFrames, observedFrames } from './frames/frames.ts';
 export type { Said } from './frames/step.ts';
 export type { Election, Leaderless, Reign } from './leaders.ts';
@@ -21,3 +22,4 @@ export { type Report, type ReportedEvent, type ReportedFinding, type ReportedMem
 export { type ObservedRun, observedRun } from './run.ts';
 export { type Summary, summaryOf } from './summary.ts';
 export { isoTime, type Micros } from './time.ts';
+export type { Unexplained } from './unexplained.ts';

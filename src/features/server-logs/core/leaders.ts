@@ -3,6 +3,7 @@ import type { Fact, FactOf } from './facts.ts';
 import { groupsBy, latestAt } from './lists.ts';
 import { hasEarlierProcess, type Life, LONGEST_SILENCE } from './lives.ts';
 import type { Member, Members } from './members.ts';
+import { historiesOf } from './recoveries.ts';
 import { type Micros, SECOND } from './time.ts';
 import type { Voters } from './voters.ts';
 
@@ -21,12 +22,15 @@ type Vote = FactOf<'answered'>;
 export function electionsOf(members: Members): readonly Election[] {
   // Most winners write themselves who voted for them.
   let votes: ReadonlyMap<string, readonly Vote[]> | undefined;
-  const votesFor = ({ ids }: Member, term: number) => {
+  const restores = members.all.flatMap((member) => historiesOf(member).slice(1)).map((facts) => facts[0]?.at ?? 0);
+  const votesFor: VotesFor = ({ ids }, term, at) => {
     votes ??= votesIn(members);
-    return ids.flatMap((id) => votes?.get(`${term} ${id}`) ?? []);
+    const isSameHistory = (vote: Vote) =>
+      Math.abs(vote.at - at) < ONE_ELECTION || restores.every((restore) => restore <= vote.at === restore <= at);
+    return ids.flatMap((id) => votes?.get(`${term} ${id}`) ?? []).filter(isSameHistory);
   };
   const found = members.all.flatMap((winner) => {
-    if (winner.files.length > 0) return ownElections(winner, members, votesFor);
+    if (winner.files.length > 0) return historiesOf(winner).flatMap((facts) => ownElections(winner, facts, members, votesFor));
     return reportedElections(winner, members, votesFor);
   });
   return found.sort((a, b) => a.at - b.at);
@@ -40,19 +44,19 @@ function votesIn({ all }: Members): ReadonlyMap<string, readonly Vote[]> {
   return groupsBy(cast, ({ term, candidate }) => `${term} ${candidate}`);
 }
 
-type VotesFor = (winner: Member, term: number) => readonly Vote[];
+type VotesFor = (winner: Member, term: number, at: Micros) => readonly Vote[];
 
-function ownElections(winner: Member, members: Members, votesFor: VotesFor): readonly Election[] {
+function ownElections(winner: Member, facts: readonly Fact[], members: Members, votesFor: VotesFor): readonly Election[] {
   const elections = new Map<number, Election>();
   let heard: FactOf<'heard'>[] = [];
-  for (const fact of winner.facts) {
+  for (const fact of facts) {
     if (fact.type === 'heard' && !fact.pre && fact.granted) heard.push(fact);
     if (fact.type !== 'role' || fact.role !== 'leader') continue;
     const own = heard.filter(({ term }) => term === fact.term);
     heard = [];
     if (elections.has(fact.term)) continue;
     // Some programs write only whom they vote for.
-    const cast = own.length > 0 ? [] : votesFor(winner, fact.term).filter(({ at }) => at <= fact.at);
+    const cast = own.length > 0 ? [] : votesFor(winner, fact.term, fact.at).filter(({ at }) => at <= fact.at);
     const from = [...own.map((vote) => vote.from), ...cast.map(({ by }) => by ?? '')];
     const votes = distinct([winner, ...from.flatMap((id) => members.of(id) ?? [])]);
     elections.set(fact.term, { at: fact.at, term: fact.term, winner, votes, proof: [fact, ...own, ...cast] });
@@ -62,15 +66,17 @@ function ownElections(winner: Member, members: Members, votesFor: VotesFor): rea
 
 /** The winner's log is missing: others say that they follow it, and whom they voted for. */
 function reportedElections(winner: Member, members: Members, votesFor: VotesFor): readonly Election[] {
-  const first = new Map<number, Fact>();
-  for (const { facts } of members.all) {
+  const first = new Map<string, FactOf<'follows'>>();
+  for (const [history, facts] of members.all.flatMap((member) => [...historiesOf(member).entries()])) {
     for (const fact of facts) {
       if (fact.type !== 'follows' || fact.leader === undefined || members.of(fact.leader) !== winner) continue;
-      if (fact.at < (first.get(fact.term)?.at ?? Number.POSITIVE_INFINITY)) first.set(fact.term, fact);
+      const key = `${history} ${fact.term}`;
+      if (fact.at < (first.get(key)?.at ?? Number.POSITIVE_INFINITY)) first.set(key, fact);
     }
   }
-  return [...first].flatMap(([term, fact]) => {
-    const cast = votesFor(winner, term);
+  return [...first.values()].flatMap((fact) => {
+    const { term } = fact;
+    const cast = votesFor(winner, term, fact.at);
     // A member that restarts or reconnects also logs `elected leader`, long after the election.
     if (cast.length === 0 && isRejoining(members.of(fact.by ?? '')?.facts ?? [], fact, term)) return [];
     const votes = distinct([winner, ...cast.flatMap(({ by }) => members.of(by ?? '') ?? [])]);
@@ -232,7 +238,7 @@ class Following {
 
   apply({ member, leader, isAlive, silence, voters, fact }: Change): void {
     if (voters !== undefined) this.#voters = voters;
-    if (fact?.type === 'voters') this.#mayHaveMoreVoters = false;
+    if (fact?.type === 'voters' || fact?.type === 'forced') this.#mayHaveMoreVoters = false;
     if (fact?.type === 'follows') this.#isConfirmed = false;
     if (member === undefined) return;
     this.#silences.set(member, member.files.length === 0 ? 'absent' : silence);

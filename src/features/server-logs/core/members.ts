@@ -22,6 +22,8 @@ export interface Member {
   readonly files: readonly number[];
   /** What it wrote, in its order. */
   readonly facts: readonly Fact[];
+  /** See `Stream.warnings`. */
+  readonly warnings: readonly Fact[];
   /** When it wrote anything at all, ascending. */
   readonly moments: readonly Micros[];
   /** Its lines say in which time zone they are. */
@@ -187,6 +189,7 @@ export function whoIsWho({ files, streams }: ReadLogs): Members {
       ids: ids.get(key) ?? [],
       files: [...new Set(own.map(({ file }) => file))],
       facts: inOrder(own.map(({ facts }) => facts.filter(({ type }) => type !== 'identity'))),
+      warnings: own.flatMap(({ warnings }) => warnings),
       moments: own.flatMap(({ moments }) => moments).sort((a, b) => a - b),
       hasZone: own.some(({ hasZone }) => hasZone),
       isInterleaved: own.some(({ isInterleaved }) => isInterleaved),
@@ -222,7 +225,7 @@ function idsIn(streams: readonly Stream[], names: Names): ReadonlySet<MemberId> 
 }
 
 /** What one member wrote of a stream. */
-interface Share extends Pick<Stream, 'file' | 'facts' | 'moments' | 'hasZone'> {
+interface Share extends Pick<Stream, 'file' | 'facts' | 'warnings' | 'moments' | 'hasZone'> {
   readonly writer: string;
   /** The writer's name according to the wrappers. */
   readonly wrapper: string;
@@ -259,7 +262,7 @@ function withLastOne(shares: readonly Share[], known: readonly string[], names: 
 }
 
 function sharesOf(
-  { file, writer, facts, moments, hasZone, isEtcd }: Stream,
+  { file, writer, facts, warnings, moments, hasZone, isEtcd }: Stream,
   names: Names,
 ): readonly [own: readonly Share[], nobodys: readonly Fact[]] {
   const keys = facts.map(({ by }) => (by === undefined ? undefined : names.keyOf(by)));
@@ -267,20 +270,30 @@ function sharesOf(
   if (facts.length === 0 && !isEtcd) return [[], []];
   const isNameless = only === undefined && isEtcd;
   if (others.length === 0)
-    return [[{ writer: only ?? (writer || `file ${file + 1}`), wrapper: writer, isNameless, file, facts, moments, hasZone }], []];
+    return [[{ writer: only ?? (writer || `file ${file + 1}`), wrapper: writer, isNameless, file, facts, warnings, moments, hasZone }], []];
   const writers = withNeighbours(keys, facts);
   const own = groupsBy(facts.keys(), (i) => writers[i]);
   const factsAt = (places: readonly number[] = []) => places.flatMap((i) => facts[i] ?? []);
   const shares = [...own].flatMap(([key, places]) => {
     if (key === undefined) return [];
     const said = factsAt(places);
-    return { writer: key, wrapper: '', file, facts: said, moments: said.map(({ at }) => at), hasZone, isInterleaved: true };
+    const signed = warnings.filter(({ by }) => by !== undefined && names.keyOf(by) === key);
+    return {
+      writer: key,
+      wrapper: '',
+      file,
+      facts: said,
+      warnings: signed,
+      moments: said.map(({ at }) => at),
+      hasZone,
+      isInterleaved: true,
+    };
   });
   return [shares, factsAt(own.get(undefined))];
 }
 
 /** What a process writes before Raft begins. */
-export const FIRST_FACTS = new Set<Fact['type']>(['boot', 'name', 'settings']);
+export const FIRST_FACTS = new Set<Fact['type']>(['boot', 'name', 'settings', 'forced', 'unresolved']);
 
 /**
  * Lines that do not name their writer. Where files were put one behind the other they belong to those around them, of the same process

@@ -1,11 +1,18 @@
 /** The same logs with neutral names and addresses, for those who show them to others. */
 import type { Fact, Settings } from './facts.ts';
-import { DATABASE_DAMAGE, DISK_FAILURE, hostOf, WAL_DAMAGE } from './read/values.ts';
+import { DATABASE_DAMAGE, DISK_FAILURE, hostOf, INCONSISTENCY, START_FAILURES, WAL_DAMAGE } from './read/values.ts';
 import type { ReadLogs } from './reader.ts';
 import { type Kind, SHAPES } from './shapes.ts';
 
 /** Of a process's last words: what the diagnoses know, and nothing that its author may have put between. */
-const REASONS = [DISK_FAILURE, WAL_DAMAGE, DATABASE_DAMAGE, /has already been bootstrapped|out of range/];
+const REASONS = [
+  DISK_FAILURE,
+  WAL_DAMAGE,
+  DATABASE_DAMAGE,
+  /has already been bootstrapped|out of range/,
+  INCONSISTENCY,
+  ...Object.values(START_FAILURES),
+];
 
 export function neutral(logs: ReadLogs): ReadLogs {
   const numbered = (make: (count: number) => string) => {
@@ -45,6 +52,7 @@ export function neutral(logs: ReadLogs): ReadLogs {
       if (change !== undefined && own[field] !== undefined) own[field] = change(own[field] as never);
     }
     if (fact.type === 'fatal') own.reason = REASONS.map((words) => words.exec(fact.reason)?.[0]).find(Boolean) ?? '';
+    if (fact.complaint !== undefined) own.complaint = { ...fact.complaint, message: '' };
     return own as unknown as Fact;
   };
   return {
@@ -54,6 +62,7 @@ export function neutral(logs: ReadLogs): ReadLogs {
       ...stream,
       writer: stream.writer && `writer-${id(stream.writer)}`,
       facts: stream.facts.map(factOf),
+      warnings: stream.warnings.map(factOf),
     })),
   };
 }

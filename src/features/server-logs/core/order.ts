@@ -29,7 +29,7 @@ function withoutCopies(lists: readonly (readonly Fact[])[]): (readonly Fact[])[]
 }
 
 /** All that the line says, and when. */
-function textOf({ file, line, ...rest }: Fact): string {
+function textOf({ file, line, complaint, ...rest }: Fact): string {
   return JSON.stringify(rest);
 }
 

@@ -5,6 +5,7 @@ import { groupsBy } from './lists.ts';
 import { EntrySplitter } from './read/entries.ts';
 import { OpenLine } from './read/open-line.ts';
 import { readPairs, readText, readZap } from './read/record.ts';
+import { shortened } from './read/values.ts';
 
 /** Lines of a file, and the number of the first. A line that is part of an earlier entry is empty. */
 export interface Quote {
@@ -15,19 +16,19 @@ export interface Quote {
 }
 
 const MAX_LINE = 2_000;
-const MAX_RECORD = 300;
 /** Fields that say nothing about the incident. */
 const OMITTED = /,"(?:stacktrace":".*|(?:local-member-id|cluster-id|round-tripper-name|rtt|stream-\w{1,9}-type)":"[^"]{0,99}")/g;
 
 function recordIn({ message }: OpenLine): string {
   const at = message.indexOf('"msg":"');
-  if (at < 0) return message.trim().slice(0, MAX_RECORD);
+  if (at < 0) return shortened(message.trim());
   const fields = message.slice(at + 7).replace(OMITTED, '');
-  return fields
-    .replaceAll('":', ': ')
-    .replaceAll('",', ', ')
-    .replace(/["{}\\]/g, '')
-    .slice(0, MAX_RECORD);
+  return shortened(
+    fields
+      .replaceAll('":', ': ')
+      .replaceAll('",', ', ')
+      .replace(/["{}\\]/g, ''),
+  );
 }
 
 /** Quotes each place with `around` lines before and after it. Each file is read once, and only as far as needed. */
@@ -45,7 +46,7 @@ export async function quotesOf(files: readonly InputFile[], places: readonly Pla
         const text = read();
         while (quote.lines.length <= number - quote.first) quote.lines.push('');
         quote.lines[number - quote.first] = text.slice(0, MAX_LINE);
-        if (number === quote.line) quote.record = recordIn(open) || text.slice(0, MAX_RECORD);
+        if (number === quote.line) quote.record = recordIn(open) || shortened(text);
       }
     };
     const noteText = (text: string, number: number) => {

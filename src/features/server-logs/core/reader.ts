@@ -1,6 +1,6 @@
 /** Turns the text of log files into facts. The text is read in pieces, and none of it is kept. */
 import { factOf } from './fact-line.ts';
-import type { LastEntry, Statement } from './facts.ts';
+import type { Complaint, LastEntry, Statement } from './facts.ts';
 import { EntrySplitter } from './read/entries.ts';
 import { LabServers } from './read/lab.ts';
 import { OpenLine } from './read/open-line.ts';
@@ -19,8 +19,12 @@ export type { Stream } from './stream-builder.ts';
 export interface FileCounts {
   readonly lines: number;
   /** Lines that belong to a record of etcd or of a lab. */
+  readonly recognized: number;
+  /** The part of these lines that the analysis uses. */
   readonly understood: number;
-  /** The program that wrote the file, if nothing was understood and the program is a known one. */
+  /** Records that lack their end. */
+  readonly cut: number;
+  /** The program that wrote the file, if nothing was recognized and the program is a known one. */
   readonly program?: string | undefined;
 }
 
@@ -68,10 +72,11 @@ interface OpenFile {
   /** Whether a shipper has added the writer to zap's own fields. Undefined before the first such line. */
   hasAddedFields: boolean | undefined;
   /** The last entry, if it stated nothing: pasted text may continue it after a line break. */
-  unfinished: { readonly text: string; readonly line: number } | undefined;
+  unfinished: { readonly text: string; readonly line: number; readonly isCut: boolean } | undefined;
   /** The stream and the first line of the last entry, if it was a record. It extends to the next entry. */
   lastStream: StreamBuilder | undefined;
   lastLine: number;
+  isLastUsed: boolean;
   inspected: number;
   program: string | undefined;
 }
@@ -120,6 +125,7 @@ export class LogReader {
       unfinished: undefined,
       lastStream: undefined,
       lastLine: 0,
+      isLastUsed: false,
       inspected: 0,
       program: undefined,
     };
@@ -164,9 +170,16 @@ export class LogReader {
     if (isOneWriter && streams.length > 1)
       this.#streams.push(merged(streams, named.length === 1 ? (named[0]?.writer ?? '') : '', isReversed));
     else this.#streams.push(...streams);
-    const understood = builders.reduce((sum, { lines }) => sum + lines, 0);
+    const total = (key: 'lines' | 'usedLines' | 'cutLines') => builders.reduce((sum, builder) => sum + builder[key], 0);
+    const recognized = total('lines');
     const { lines } = file.splitter;
-    this.#counts.push({ lines, understood, ...(understood === 0 && file.program !== undefined ? { program: file.program } : {}) });
+    this.#counts.push({
+      lines,
+      recognized,
+      understood: total('usedLines'),
+      cut: total('cutLines'),
+      ...(recognized === 0 && file.program !== undefined ? { program: file.program } : {}),
+    });
   }
 
   #readText(file: OpenFile, text: string, number: number, spaced: string | undefined): void {
@@ -174,11 +187,12 @@ export class LogReader {
     let spoken = this.#find(file, text);
     if (spaced !== undefined && spoken.length === 0) spoken = this.#find(file, spaced);
     if (spoken.length === 0 && line.kind === undefined && Number.isNaN(line.at) && file.unfinished !== undefined) {
-      const { text: before, line: first } = file.unfinished;
+      const { text: before, line: first, isCut } = file.unfinished;
       const rest = text.replace(/^[>\s]{1,99}/, '');
       for (const whole of [`${before} ${rest}`, before + rest]) {
         spoken = this.#find(file, whole);
         if (spoken.length === 0) continue;
+        if (isCut && file.lastStream !== undefined) file.lastStream.cutLines -= 1;
         this.#note(file, spoken, first);
         file.unfinished = undefined;
         return;
@@ -186,7 +200,7 @@ export class LogReader {
       spoken = this.#find(file, text);
     }
     const isOpen = spoken.length === 0 && !Number.isNaN(line.at) && !text.endsWith('}');
-    file.unfinished = isOpen ? { text, line: number } : undefined;
+    file.unfinished = isOpen ? { text, line: number, isCut: line.isCut } : undefined;
     this.#note(file, spoken, number);
     if (line.kind === undefined) this.#inspect(file, text);
     const { event } = file.traced;
@@ -269,14 +283,25 @@ export class LogReader {
     let hasFacts = false;
     for (const { says } of spoken) hasFacts ||= !isNoise(says);
     stream.addLine(line, hasFacts);
-    for (const { by, says } of spoken) if (!isNoise(says)) this.#add(stream, says, by, file.now, number);
+    file.isLastUsed = hasFacts || file.traced.event !== undefined;
+    if (line.isCut) noteCut(stream, line.title, spoken);
+    if (hasFacts) {
+      // The first fact stands for the line. A fatal error is a fact with its own text.
+      let complaint = line.level === undefined || line.isFatal ? undefined : stream.complaints.groupOf(line, line.level);
+      for (const { by, says } of spoken) {
+        if (isNoise(says)) continue;
+        this.#add(stream, says, by, file.now, number, complaint);
+        complaint = undefined;
+      }
+    } else if (line.level !== undefined) file.isLastUsed = stream.complaints.add(line, line.level, file.now, number);
     const id = line.memberId;
     if (id !== undefined && stream.isNews(this.#known(id) ?? '', file.now) && !hasFacts) this.#add(stream, IDENTITY, id, file.now, number);
   }
 
-  #add(stream: StreamBuilder, says: Statement, by: string | undefined, at: Micros, line: number): void {
+  #add(stream: StreamBuilder, says: Statement, by: string | undefined, at: Micros, line: number, complaint?: Complaint): void {
     const { precision } = this.#line;
-    stream.addFact(factOf(this.#kept(says), { at, precision, file: stream.file, line, by: this.#known(by) }), this.#line);
+    const fact = factOf(this.#kept(says), { at, precision, file: stream.file, line, by: this.#known(by) });
+    stream.addFact(complaint === undefined ? fact : Object.assign(fact, { complaint }), this.#line);
   }
 
   /** A cluster has few members: a text with thousands is none of its logs. */
@@ -315,9 +340,19 @@ export class LogReader {
   }
 }
 
+function noteCut(stream: StreamBuilder, title: string, spoken: readonly Spoken[]): void {
+  stream.cutLines += 1;
+  const isWhole = spoken.some(({ says }) => says.type === 'voters' || says.type === 'added');
+  if (!isWhole && / switched to|^added member/.test(title)) stream.hasCutMembers = true;
+}
+
 /** Counts the lines before `next` as part of the last record. */
 function countLines(file: OpenFile, next: number): void {
-  if (file.lastStream !== undefined) file.lastStream.lines += Math.max(0, next - file.lastLine);
+  if (file.lastStream !== undefined) {
+    const lines = Math.max(0, next - file.lastLine);
+    file.lastStream.lines += lines;
+    if (file.isLastUsed) file.lastStream.usedLines += lines;
+  }
   file.lastStream = undefined;
   file.lastLine = next;
 }
@@ -328,6 +363,7 @@ function merged(streams: readonly Stream[], writer: string, isReversed: boolean)
     file: streams[0]?.file ?? 0,
     writer,
     facts: streams.flatMap(({ facts }) => facts).sort((a, b) => (isReversed ? b.line - a.line : a.line - b.line)),
+    warnings: streams.flatMap(({ warnings }) => warnings),
     moments: streams.flatMap(({ moments }) => moments).sort((a, b) => a - b),
     hasZone: streams.some(({ hasZone }) => hasZone),
     isEtcd: true,

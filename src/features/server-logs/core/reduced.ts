@@ -1,12 +1,13 @@
 /** What was read, reduced to its facts and written down as text for a link: some kB, and not a line of the logs themselves. */
-import { countOf, type Fact, type Settings, type Statement, untilOf } from './facts.ts';
+import { countOf, type Fact, type Level, type Settings, type Statement, untilOf } from './facts.ts';
 import type { ReadLogs, Stream } from './reader.ts';
 import { type Kind, SHAPES } from './shapes.ts';
 import { MILLISECOND, type Micros } from './time.ts';
 
 const TYPES = Object.keys(SHAPES) as readonly Statement['type'][];
-/** Version 2 adds the counts of each file, and more types and fields of facts. */
-const VERSION = 2;
+/** Version 2 adds the counts of each file. Version 3 adds the levels of lines and the warnings, without their text. Both add types of facts. */
+const VERSION = 3;
+const LEVELS: readonly Level[] = ['warning', 'error', 'fatal'];
 /** Of one link. */
 const LIMITS = { facts: 50_000, streams: 300, text: 300, moments: 100_000 };
 /** Silence that matters is longer. */
@@ -22,7 +23,7 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
     ),
     moments: thinned(stream.moments.filter(isIn)),
   }));
-  if (streams.reduce((sum, { facts }) => sum + facts.length, 0) > LIMITS.facts) return undefined;
+  if (streams.reduce((sum, { facts, warnings }) => sum + facts.length + warnings.length, 0) > LIMITS.facts) return undefined;
   const texts = new Map<string, number>();
   const place = (text: string) => {
     const known = texts.get(text) ?? texts.size;
@@ -30,7 +31,7 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
     return known;
   };
   const used = [...new Set(streams.map(({ file }) => file))];
-  const written = streams.map(({ file, writer, hasZone, isEtcd, facts, moments }) => {
+  const written = streams.map(({ file, writer, hasZone, isEtcd, facts, moments, warnings }) => {
     let before = 0;
     const since = (at: Micros) => {
       const gone = at - before;
@@ -44,11 +45,14 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
       facts.map((fact) => [since(fact.at), ...factParts(fact, place)]),
       moments.map(since),
       isEtcd,
+      warnings.map((fact) => [since(fact.at), ...factParts(fact, place)]),
     ];
   });
   // A link names only the files that hold lines of etcd: a support bundle has thousands of others.
   const files = used.map((file) => (logs.files[file] ?? '').slice(-LIMITS.text));
-  const counts = used.flatMap((file) => logs.counts[file] ?? []).map(({ lines, understood }) => [lines, understood]);
+  const counts = used
+    .flatMap((file) => logs.counts[file] ?? [])
+    .map(({ lines, recognized, understood, cut }) => [lines, recognized, understood, cut]);
   return JSON.stringify([VERSION, files, logs.lines, [...texts.keys()], written, counts]);
 }
 
@@ -67,7 +71,8 @@ function factParts(fact: Fact, place: (text: string) => number): readonly unknow
   const values = fact as unknown as Readonly<Record<string, unknown>>;
   const own = fields.map(([name, kind]) => partOf(values[name], kind, place));
   const by = fact.by === undefined ? -1 : place(fact.by);
-  return [TYPES.indexOf(fact.type), fact.line, fact.precision, countOf(fact), untilOf(fact) - fact.at, by, ...own];
+  const level = fact.complaint === undefined ? [] : [fact.complaint.level];
+  return [TYPES.indexOf(fact.type), fact.line, fact.precision, countOf(fact), untilOf(fact) - fact.at, by, ...own, ...level];
 }
 
 function partOf(value: unknown, kind: Kind, place: (text: string) => number): unknown {
@@ -84,16 +89,17 @@ function partOf(value: unknown, kind: Kind, place: (text: string) => number): un
 export function logsFrom(text: string): ReadLogs | undefined {
   try {
     const [version, files, lines, texts, streams, counts] = listOf(JSON.parse(text), 6);
-    if (version !== 1 && version !== VERSION) return undefined;
+    if (version !== 1 && version !== 2 && version !== VERSION) return undefined;
     const names = listOf(files, LIMITS.streams).map(textOf);
     const known = listOf(texts, LIMITS.facts).map(textOf);
+    const read = listOf(streams, LIMITS.streams).map((stream) => streamOf(stream, known, names.length));
     return {
       files: names,
       lines: numberOf(lines),
-      streams: listOf(streams, LIMITS.streams).map((stream) => streamOf(stream, known, names.length)),
-      counts: listOf(version === 1 ? [] : counts, names.length).map((pair) => {
-        const [read, understood] = listOf(pair, 2);
-        return { lines: numberOf(read), understood: numberOf(understood) };
+      streams: read,
+      counts: listOf(version === 1 ? [] : counts, names.length).map((numbers, file) => {
+        const [all, recognized, understood = usedLines(read, file), cut = 0] = listOf(numbers, 4);
+        return { lines: numberOf(all), recognized: numberOf(recognized), understood: numberOf(understood), cut: numberOf(cut) };
       }),
       groups: [],
       traced: [],
@@ -103,8 +109,14 @@ export function logsFrom(text: string): ReadLogs | undefined {
   }
 }
 
+/** Links of version 2 do not count the lines that state facts. */
+function usedLines(streams: readonly Stream[], file: number): number {
+  const facts = streams.flatMap((stream) => (stream.file === file ? stream.facts : [])).filter(({ type }) => type !== 'identity');
+  return [...new Map(facts.map((fact) => [fact.line, countOf(fact)])).values()].reduce((sum, count) => sum + count, 0);
+}
+
 function streamOf(value: unknown, texts: readonly string[], files: number): Stream {
-  const [file, writer, hasZone, facts, moments, isEtcd] = listOf(value, 6);
+  const [file, writer, hasZone, facts, moments, isEtcd, warnings = []] = listOf(value, 7);
   if (numberOf(file) >= files) throw new RangeError('no such file');
   let at = 0;
   const then = (gone: unknown) => {
@@ -119,6 +131,7 @@ function streamOf(value: unknown, texts: readonly string[], files: number): Stre
     isEtcd: isEtcd === true,
     facts: own,
     moments: listOf(moments, LIMITS.moments).map(then),
+    warnings: listOf(warnings, LIMITS.facts).map((fact) => factOf(fact, numberOf(file), then, texts)),
   };
 }
 
@@ -130,7 +143,9 @@ function factOf(value: unknown, file: number, then: (gone: unknown) => Micros, t
   const fields = Object.entries(SHAPES[name]) as readonly (readonly [string, Kind])[];
   const own = fields.flatMap(([field, kind], i) => ((parts[i] ?? null) === null ? [] : [[field, fieldOf(parts[i], kind, texts)]]));
   const folded = count === 1 ? {} : { count: numberOf(count), until: at + numberOf(lasted) };
+  const level = LEVELS.find((each) => each === parts[fields.length]);
   return {
+    ...(level && { complaint: { level, message: '' } }),
     type: name,
     file,
     line: numberOf(line),

@@ -1,7 +1,8 @@
 /** What the page shows of an incident: plain data, without the facts, since these may be a million. */
 import { accountsOf, type FileAccount } from './accounts.ts';
-import type { Certainty, Change, Code, Finding } from './diagnose/finding.ts';
+import type { Certainty, Change, Code, Detail, Finding } from './diagnose/finding.ts';
 import { diagnose } from './diagnose/index.ts';
+import { type EndState, endStateOf, isOver } from './end-state.ts';
 import type { Fact, Place, Role, TlsProblem } from './facts.ts';
 import { type Ending, hasEarlierProcess, isStart, type Life } from './lives.ts';
 import type { Skipped } from './log-input.ts';
@@ -10,6 +11,7 @@ import type { ReadLogs } from './reader.ts';
 import { type Replay, replayOf } from './replay/replay.ts';
 import { type ObservedRun, observedRun, shownMembers } from './run.ts';
 import { DAY, type Micros } from './time.ts';
+import { type Unexplained, unexplainedOf } from './unexplained.ts';
 
 /** `down`: there is no process. `unknown`: its log is missing, or does not say. */
 export interface Span {
@@ -40,6 +42,13 @@ export interface ReportedFinding {
   readonly isHarmless?: boolean | undefined;
   readonly reason?: string | undefined;
   readonly problem?: TlsProblem | undefined;
+  readonly detail?: Detail | undefined;
+  /** The logs show that the fault has ended. */
+  readonly isOver?: boolean | undefined;
+  /** The state of the cluster when the logs end. */
+  readonly end?: EndState | undefined;
+  /** Whether the report has lines that are cut, or warnings or errors that no finding explains. */
+  readonly hasUnexplained?: boolean | undefined;
   readonly others: readonly string[];
   /** Whose missing logs would tell more of it. */
   readonly wouldTell: readonly string[];
@@ -94,6 +103,7 @@ export interface Report {
   readonly members: readonly ReportedMember[];
   /** The main one first. */
   readonly findings: readonly ReportedFinding[];
+  readonly unexplained: readonly Unexplained[];
   readonly leading: readonly Leading[];
   readonly partitions: readonly Partition[];
   readonly events: readonly ReportedEvent[];
@@ -120,6 +130,8 @@ export function reportOf(
 ): Report {
   const { members, clocks, lives } = run;
   const findings = diagnose(run);
+  const end = endStateOf(run, findings);
+  const unexplained = unexplainedOf(logs, run, findings);
   const written = members.all.filter(({ files }) => files.length > 0);
   const to = written.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0);
   const from = written.reduce((first, { moments }) => Math.min(first, moments[0] ?? first), to);
@@ -150,7 +162,11 @@ export function reportOf(
       others: finding.others?.map(({ label }) => label) ?? [],
       wouldTell: finding.wouldTell?.map(({ label }) => label) ?? [],
       proof: placesOf(finding.proof),
+      isOver: isOver(run, finding),
+      end,
+      hasUnexplained: unexplained.length > 0 || logs.counts.some(({ cut }) => cut > 0),
     })),
+    unexplained,
     leading: leadingOf(run, from, to),
     partitions: findings.flatMap((finding) => partitionOf(finding, to)),
     events: eventsOf(run, from),

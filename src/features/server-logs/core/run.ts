@@ -1,4 +1,5 @@
 /** What the facts of all members say together: the run that the diagnoses look at. */
+import { inCausalOrder } from './causality.ts';
 import { type Clock, clocksOf, corrected } from './clocks.ts';
 import type { Fact, FactOf, Statement } from './facts.ts';
 import { mixedGroups } from './groups.ts';
@@ -16,6 +17,7 @@ import { type Life, livesOf, withLooseLines } from './lives.ts';
 import { type Member, type Members, renewed, whoIsWho } from './members.ts';
 import type { TracedLine } from './read/trace.ts';
 import type { ReadLogs } from './reader.ts';
+import { type Recovery, recoveriesOf } from './recoveries.ts';
 import { type Voters, votersOf } from './voters.ts';
 
 /** A fact and its writer; undefined: several write this file, and the line does not say. */
@@ -23,6 +25,9 @@ export interface Written<T extends Statement['type'] = Statement['type']> {
   readonly member: Member | undefined;
   readonly fact: FactOf<T>;
 }
+
+/** A fact of any type, and its writer. */
+export type AnyWritten = { readonly member: Member | undefined; readonly fact: Fact };
 
 export interface ObservedRun {
   readonly members: Members;
@@ -32,6 +37,7 @@ export interface ObservedRun {
   readonly clocks: readonly Clock[];
   readonly lives: readonly (readonly Life[])[];
   readonly voters: readonly Voters[];
+  readonly recoveries: readonly Recovery[];
   readonly elections: readonly Election[];
   readonly reigns: readonly Reign[];
   readonly leaderless: readonly Leaderless[];
@@ -51,7 +57,7 @@ export function observedRun(logs: ReadLogs): ObservedRun {
     const clock = clocks[i];
     return clock === undefined ? member : corrected(member, clock);
   });
-  const members = withLooseLines(renewed(asWritten, all));
+  const members = withLooseLines(inCausalOrder(renewed(asWritten, all)));
   const lives = livesOf(members);
   const voters = votersOf(members);
   const reigns = reignsOf(members, lives, voters);
@@ -62,6 +68,7 @@ export function observedRun(logs: ReadLogs): ObservedRun {
     clocks,
     lives,
     voters,
+    recoveries: recoveriesOf(members),
     elections: electionsOf(members),
     reigns,
     leaderless: leaderlessOf(reigns),

@@ -5,7 +5,7 @@ import type { LinkTrouble, Role, Statement, TlsProblem } from './facts.ts';
 export type Kind = 'number' | 'flag' | 'id' | 'ids' | 'name' | 'address' | 'host' | 'text' | 'entry' | 'settings' | readonly string[];
 
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
-const TROUBLES: readonly LinkTrouble[] = ['ended', 'reset', 'silence', 'refused', 'unreachable', 'own', 'other', 'tls'];
+const TROUBLES: readonly LinkTrouble[] = ['ended', 'reset', 'silence', 'refused', 'unreachable', 'own', 'other', 'tls', 'no-network'];
 const TLS_PROBLEMS: readonly TlsProblem[] = ['expired', 'authority', 'name', 'usage', 'plaintext', 'rejected', 'other'];
 
 type Shapes = {
@@ -15,7 +15,7 @@ type Shapes = {
 /** New ones come last: links count the types by their place. */
 export const SHAPES = {
   role: { role: ROLES, term: 'number' },
-  'raft-start': { term: 'number', commit: 'number', last: 'entry' },
+  'raft-start': { term: 'number', commit: 'number', last: 'entry', isRestored: 'flag' },
   campaign: { term: 'number' },
   asked: { pre: 'flag', to: 'id', term: 'number', last: 'entry' },
   answered: { pre: 'flag', answer: ['cast', 'rejected', 'ignored'], candidate: 'id', term: 'number', last: 'entry', vote: 'id' },
@@ -50,8 +50,13 @@ export const SHAPES = {
   'no-space': {},
   network: { connected: 'flag' },
   'timeout-now': { from: 'id' },
-  'tls-refused': { host: 'host', problem: TLS_PROBLEMS, isPeer: 'flag' },
+  'tls-refused': { host: 'host', problem: TLS_PROBLEMS, isPeer: 'flag', isClient: 'flag' },
   'no-leader': { term: 'number' },
   unpublished: {},
   identity: {},
+  forced: {},
+  unresolved: {},
+  inconsistent: { peer: 'id' },
+  disarmed: { alarm: ['NOSPACE', 'CORRUPT'] },
+  warning: { took: 'number', isRead: 'flag' },
 } satisfies Shapes;

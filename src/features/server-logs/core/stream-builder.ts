@@ -1,4 +1,5 @@
 /** Collects what one writer wrote in one file, and puts it in order once the file's direction is known. */
+import { Complaints } from './complaints.ts';
 import { countOf, type Fact, type Statement, untilOf } from './facts.ts';
 import type { OpenLine } from './read/open-line.ts';
 import { MILLISECOND, type Micros, SECOND } from './time.ts';
@@ -9,6 +10,8 @@ export interface Stream {
   /** The writer's name according to the wrappers, as words; '' where they name none. */
   readonly writer: string;
   readonly facts: readonly Fact[];
+  /** Its warnings and errors that state no other fact, one for each message. */
+  readonly warnings: readonly Fact[];
   /** When it wrote anything at all, to 50 ms. */
   readonly moments: readonly Micros[];
   /** Its times name their zone, so they can be trusted. */
@@ -36,7 +39,7 @@ interface InexactRun {
 
 const RESOLUTION = 50 * MILLISECOND;
 /** Lines of these types come many times a second. Consecutive equal ones become one fact. */
-const FOLDED = new Set<Statement['type']>(['tls-refused', 'other-cluster', 'no-space', 'no-leader']);
+const FOLDED = new Set<Statement['type']>(['tls-refused', 'other-cluster', 'no-space', 'no-leader', 'unresolved']);
 const MAX_FOLDED_GAP = 10 * SECOND;
 /** Where members share a stream, each one's presence is noted this often. */
 const PRESENCE_INTERVAL = 500 * MILLISECOND;
@@ -56,6 +59,12 @@ export class StreamBuilder {
   hasRecords = false;
   /** Lines that belong to its records. */
   lines = 0;
+  /** The part of these lines that the analysis uses. */
+  usedLines = 0;
+  cutLines = 0;
+  /** A line about the membership was cut, so the other such lines give an incomplete list. */
+  hasCutMembers = false;
+  readonly complaints = new Complaints();
   /** Programs of this host that have written lines of etcd. */
   readonly programs = new Set<string>();
   /** Steps forward minus steps back: between whole seconds, within a second, and between terms. */
@@ -130,7 +139,12 @@ export class StreamBuilder {
     const last = this.#facts.at(-1);
     if (last?.type !== fact.type || last.by !== fact.by) return false;
     if (fact.at < last.at - MAX_FOLDED_GAP || fact.at > untilOf(last) + MAX_FOLDED_GAP) return false;
-    if (fact.type === 'tls-refused' && last.type === fact.type && (last.host !== fact.host || last.problem !== fact.problem)) return false;
+    if (
+      fact.type === 'tls-refused' &&
+      last.type === fact.type &&
+      (last.host !== fact.host || last.problem !== fact.problem || last.isClient !== fact.isClient)
+    )
+      return false;
     const open: OpenFact = last;
     open.count = countOf(last) + 1;
     open.until = Math.max(untilOf(last), fact.at);
@@ -148,10 +162,12 @@ export class StreamBuilder {
     for (const run of this.#runs) this.#settle(run, isNewestFirst);
     const moments: Micros[] = [];
     for (const at of Float64Array.from(times).sort()) addMoment(moments, at);
-    const facts = isNewestFirst ? reversedByLine(this.#facts) : this.#facts;
+    const trusted = this.hasCutMembers ? this.#facts.filter(({ type }) => type !== 'voters' && type !== 'added') : this.#facts;
+    const facts = isNewestFirst ? reversedByLine(trusted) : trusted;
     // Exports sort by a coarser time than etcd's own, and leave ties in any order.
     if (isNewestFirst && this.#hasOwnMicroseconds) facts.sort((a, b) => a.at - b.at);
-    return { file: this.file, writer: this.writer, facts, moments, hasZone: this.#hasZone, isEtcd: this.isEtcd };
+    const warnings = this.complaints.finish(this.file, this.#wrapperOffset);
+    return { file: this.file, writer: this.writer, facts, warnings, moments, hasZone: this.#hasZone, isEtcd: this.isEtcd };
   }
 
   /** A line without a time was written with the line before it, and one with whole seconds not before that line. */

@@ -1,7 +1,8 @@
 /** Tracks the set of voters over time. Every start logs the whole membership history again; only later changes are new. */
 import type { Fact, FactOf } from './facts.ts';
 import type { Member, Members } from './members.ts';
-import { MILLISECOND, type Micros } from './time.ts';
+import { recoveriesOf } from './recoveries.ts';
+import { MILLISECOND, type Micros, SECOND } from './time.ts';
 
 export interface Voters {
   readonly at: Micros;
@@ -62,16 +63,23 @@ export function votersOf(members: Members): readonly Voters[] {
   for (const member of members.all) {
     // From 3.4 on, one line lists all voters. Before, members are added and removed one by one.
     const listsVoters = member.facts.some(({ type }) => type === 'voters');
+    const isServing = member.facts.some((fact) => fact.type === 'published' || (fact.type === 'role' && fact.role === 'leader'));
     let last: Voters | undefined;
     walk(member, (fact, isNews) => {
       if (fact === undefined) {
-        if (last !== undefined) caughtUp.push(last);
+        // A start that ends while it replays the history has seen only the first member of it.
+        if (last !== undefined && (isServing || last.voters.size > 1)) caughtUp.push(last);
         return;
       }
       if (listsVoters && fact.type !== 'voters') return;
       last = { at: fact.at, voters: changed(last?.voters ?? (isNews ? before : new Set()), fact, members), fact };
       if (isNews) news.push(last);
     });
+  }
+  for (const { member, fact } of recoveriesOf(members)) {
+    const listed = member.facts.findLast((each) => each.type === 'voters' && each.at <= fact.at && each.at > fact.at - SECOND);
+    if (fact.type === 'forced') news.push({ at: fact.at, voters: new Set([member]), fact });
+    else if (listed?.type === 'voters') news.push({ at: fact.at, voters: changed(new Set(), listed, members), fact });
   }
   news.sort((a, b) => a.at - b.at);
   const begin = news[0]?.at ?? Number.POSITIVE_INFINITY;

@@ -1,240 +1,7 @@
-/** English: what happened to a real cluster, by the code of the diagnosis, and what to do about it; and the words of the panel. */
+/** English: the words of log analysis. */
+import { after, count, FINDINGS } from './en/findings.ts';
 
-import type { Change, TlsProblem } from '../core/index.ts';
-
-/** What a sentence may name. Texts are empty and numbers 0 where the lines do not tell. */
-export interface Told {
-  /** Whom it is about: `m1`, or `m1 and m2`. */
-  readonly who: string;
-  /** The first of them, and the second. */
-  readonly first: string;
-  readonly second: string;
-  readonly at: string;
-  /** `count` is that of all members, and it is about each of them. */
-  readonly isAll: boolean;
-  /** From then to the end of it. */
-  readonly lasted: string;
-  readonly span: string;
-  readonly count: number;
-  /** What was done to the members. */
-  readonly how: Change;
-  /** No leader was lost for it. */
-  readonly isHarmless: boolean;
-  /** The lines fit it best, but do not show it. */
-  readonly isLikely: boolean;
-  readonly problem: TlsProblem | undefined;
-  /** See `Finding.others`. */
-  readonly others: string;
-  /** What the process has written of its end; undefined: nothing. */
-  readonly reason: string | undefined;
-  /** Whose missing log would tell more. */
-  readonly wouldTell: string;
-}
-
-export interface Said {
-  readonly says: (told: Told) => string;
-  /** What to do; absent: nothing. */
-  readonly advice?: string | ((told: Told) => string);
-}
-
-/** As operating systems say it. */
-export const FULL = 'no space left on device';
-
-const after = (words: string, value: string) => (value === '' ? '' : `${words}${value}`);
-/** Behind the first one of several. */
-const times = (count: number) => (count > 1 ? ` The leader was lost this way ${count} times.` : '');
-const whyItEnded = ({ reason, wouldTell }: Told) =>
-  wouldTell !== ''
-    ? 'Look for out-of-memory kills and restarts of the host.'
-    : reason === undefined
-      ? 'Its log gives no reason. Look for out-of-memory kills and restarts of the host.'
-      : reason === ''
-        ? 'The last line of its log gives the reason.'
-        : `Its log ends with: ${reason}`;
-const count = (number: number, one: string, many: string) => `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
-const occurrences = (number: number) => (number === 1 ? 'once' : `${number.toLocaleString('en')} times`);
 const logOf = (who: string, logs: number) => `The ${logs === 1 ? 'log' : 'logs'} of ${who}`;
-const REPLACE =
-  'If a majority of the members is healthy, keep a copy of this member’s data directory, remove the member, and add it again with an empty one. Otherwise restore the cluster from a snapshot.';
-
-const TLS_PROBLEMS: Readonly<Record<TlsProblem, readonly [cause: string, advice: string]>> = {
-  expired: [
-    'a certificate has expired or is not yet valid',
-    'Check the dates of the certificates and the clocks of the hosts. Renew what has expired.',
-  ],
-  authority: ['a certificate is signed by an unknown authority', 'Check that all members trust the CA that signed the certificates.'],
-  name: ['a certificate is not valid for the address in use', 'Compare the names and IP addresses in the certificates with the URLs.'],
-  usage: ['a certificate does not allow this key usage', 'A peer certificate must allow both server and client authentication.'],
-  plaintext: ['one side does not use TLS', 'Check http and https in the URLs on both sides.'],
-  rejected: [
-    'a certificate was missing or not accepted',
-    'The log of the other side gives the reason. Check the certificates, their dates and the CA.',
-  ],
-  other: ['the handshake failed', 'Compare the certificates, their dates, and http or https in the peer URLs.'],
-};
-const subject = (who: string, otherwise: string) => (who === '' ? otherwise : who);
-
-const FINDINGS: Readonly<Record<string, Said>> = {
-  'voted-twice': {
-    says: ({ who, count }) => `${who} voted for two candidates in term ${count}: two leaders may have been elected, and data may differ.`,
-    advice: 'A vote must be persisted before it is sent, and a member that has voted in a term denies its vote to all other candidates.',
-  },
-  'wal-corrupt': {
-    says: ({ who, at }) => `The write-ahead log of ${subject(who, 'a member')} is corrupt: it has been unable to start since ${at}.`,
-    advice: REPLACE,
-  },
-  'database-damaged': {
-    says: ({ who, at, reason }) =>
-      `The database of ${subject(who, 'a member')} is damaged or missing (${reason}): it stopped at ${at} and cannot start with these files.`,
-    advice: REPLACE,
-  },
-  'disk-error': {
-    says: ({ who, at, reason = '' }) =>
-      `The disk of ${subject(who, 'a member')} ${reason === FULL ? 'was full' : 'failed'} at ${at}, and the member stopped, as it should.`,
-    advice: ({ reason }) =>
-      reason === FULL
-        ? 'Free disk space, then restart the member.'
-        : 'Check the disk and its file system, then restart the member. If its data is lost, remove the member and add it again.',
-  },
-  'member-data-lost': {
-    says: ({ who }) => `${subject(who, 'A member')} lost its data and rejoined under its old ID, without entries that it had acknowledged.`,
-    advice: 'Remove the member, add it again, and start it empty with --initial-cluster-state=existing.',
-  },
-  'cluster-id-mismatch': {
-    says: ({ who, count }) =>
-      who === ''
-        ? `Members of two different clusters contact each other (rejected ${occurrences(count)}).`
-        : `${who} was started with a different member list or token. The result is two clusters that reject each other (${occurrences(count)}).`,
-    advice:
-      'Compare --initial-cluster and --initial-cluster-token of all members. Add a new member with `member add`; do not start it as a new cluster.',
-  },
-  'no-space': {
-    says: ({ at }) => `The database was full from ${at}: there was a leader, but every write failed.`,
-    advice: 'Compact, defragment, then disarm the alarm; raise --quota-backend-bytes if the data is needed.',
-  },
-  'quorum-lost': {
-    says: ({ who, at, lasted, count, isAll, others }) =>
-      others !== ''
-        ? `Too few members were running: ${others} saw no leader from ${at}${after(', for ', lasted)}, and ${who} did not respond. If the fault is in the network instead, the others may have a leader.`
-        : isAll
-          ? `${count === 1 ? `The only member, ${who}, was` : `All ${count} members were`} down from ${at}${after(', for ', lasted)}.`
-          : `No leader and no writes from ${at}${after(', for ', lasted)}: of ${count} members, ${who} did not respond.`,
-    // Processes that stood still have a length.
-    advice: ({ span, isLikely, who }) =>
-      span === ''
-        ? isLikely
-          ? `Check whether etcd runs on ${who} and can be reached. Start stopped members with their data.`
-          : 'Start the missing members with their data.'
-        : 'They were paused: look for paused VMs or CPU starvation.',
-  },
-  'disk-stalled': {
-    says: ({ who, at, span, count, isHarmless }) =>
-      `The disk of ${subject(who, 'a member')} was ${isHarmless ? 'slow' : 'too slow'} from ${at}: ${count === 1 ? `one write took ${span}` : `${count} writes took up to ${span} each`}.${isHarmless ? '' : ' A member that waits for its disk sends no messages, which causes elections.'}`,
-    advice: ({ isLikely }) =>
-      isLikely
-        ? 'Check the latency of the disk at that time. A paused machine can cause a single slow write too.'
-        : 'Give etcd a dedicated disk.',
-  },
-  'leader-stalled': {
-    says: ({ first, second, at, span, count, wouldTell }) =>
-      wouldTell !== '' && second !== ''
-        ? `The leader ${first} stopped responding at ${at}, and ${second} replaced it. These lines cannot tell a pause from a slow disk or a network fault.${times(count)}`
-        : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member replaced it.' : `, and ${second} replaced it.`}${times(count)}`,
-    advice: ({ first, wouldTell }) =>
-      wouldTell === '' ? 'Look for a paused virtual machine or CPU starvation.' : `Check the load, the disk and the network of ${first}.`,
-  },
-  'leader-cut-off': {
-    says: ({ first, second, at, count, others, isLikely }) =>
-      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${others === '' ? '' : ` The partition cut off ${others} with it.`}${isLikely && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
-    advice: ({ first, others }) =>
-      `Check the network between ${others === '' ? first : `this side (${first}, ${others})`} and the other members.`,
-  },
-  'leader-died': {
-    says: ({ first, second, at, lasted, count }) =>
-      `The process of the leader ${first} ended at ${at}${second === '' ? '' : `; ${second} became leader${after(' after ', lasted)}`}.${times(count)}`,
-    advice: whyItEnded,
-  },
-  'link-cut': {
-    says: ({ first, second, at, lasted }) =>
-      `${first} and the leader${after(' ', second)} could not reach each other from ${at}${after(', for ', lasted)}; other members reached both.`,
-    advice: 'Check the network between these two members.',
-  },
-  'member-cut-off': {
-    says: ({ who, at, lasted, count, isLikely, others }) =>
-      `${others === '' ? `${who} could not reach the other members` : `${who} was cut off or its host was down: ${others} lost contact with it`} from ${at}${after(', for ', lasted)}${isLikely ? '. The other members may have had a leader throughout' : '; meanwhile the cluster kept its leader'}.${count > 1 ? ` This happened ${count} times.` : ''}`,
-    advice: ({ who }) => `Check the network between ${who} and the other members.`,
-  },
-  'half-open-link': {
-    says: ({ who, at, lasted }) =>
-      `${who} received messages from the leader, but its responses were lost from ${at}${after(', for ', lasted)}: its writes timed out, and its own log does not show it.`,
-    advice: 'The other members must be able to reach its peer port. Check its firewall.',
-  },
-  'tls-refused': {
-    says: ({ who, at, count, others, isLikely, problem = 'other' }) =>
-      isLikely
-        ? `${subject(who, 'A member')} rejected TLS connections from ${at} (${occurrences(count)}): ${TLS_PROBLEMS[problem][0]}. They may come from members or from clients.`
-        : `TLS connections of ${subject(who, 'a member')} with ${others || 'other members'} failed from ${at} (${occurrences(count)}): ${TLS_PROBLEMS[problem][0]}.`,
-    advice: ({ problem = 'other' }) => TLS_PROBLEMS[problem][1],
-  },
-  'term-inflation': {
-    says: ({ first, second, at, count }) =>
-      `${first} rejoined with a higher term (${count}), so the healthy leader ${second} stepped down at ${at}.`,
-    advice: 'PreVote prevents this: --pre-vote, on by default since 3.5.',
-  },
-  'state-went-back': {
-    says: ({ who, at, count }) =>
-      `The disk of ${who} lost persisted state: at ${at} it restarted with a term below ${count} or a shorter log. It may vote twice.`,
-    advice:
-      'If the whole cluster was restored from a snapshot, this is expected. Otherwise never restore an older copy of a data directory. Remove the member and add it again; then compare the data of all members.',
-  },
-  'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at}: ${who}.` },
-  'leadership-transferred': { says: ({ first, second, at }) => `Planned leadership transfer from ${first} to ${second} at ${at}.` },
-  'membership-changed': {
-    says: ({ who, first, second, at, how }) =>
-      ({
-        removed: `${subject(who, 'A member')} was removed from the cluster at ${at}.`,
-        added: `${who} was added to the cluster at ${at}.`,
-        replaced: `${first} was replaced by ${second}, from ${at}.`,
-        readded: `${who} was removed from the cluster at ${at} and added again as a new member.`,
-        several: `Membership changed from ${at}${after(': ', who)}.`,
-      })[how],
-  },
-  'member-removed': {
-    says: ({ who, at }) => `${who} had been removed from the cluster, was started with its old data, and stopped at ${at}.`,
-    advice: 'To rejoin it, delete its data and add it again.',
-  },
-  'follower-needs-snapshot': {
-    says: ({ who, at, count }) =>
-      `${subject(who, 'A member')} was ${count > 1 ? `${count} entries` : 'far'} behind and received a snapshot at ${at}.`,
-  },
-  'waiting-for-members': {
-    says: ({ who, at, lasted, count }) =>
-      `${who} waited for the other members from ${at}${after(', for ', lasted)}${count === 0 ? '' : `; the first leader has term ${count}`}. Nothing was lost.`,
-  },
-  'member-died': {
-    says: ({ who, at, lasted, count, others }) =>
-      count === 0
-        ? `${who} was not running at ${at}: its host refused connections.`
-        : `The process of ${who} ended ${count > 1 ? `${count} times, first at ${at}` : `at ${at}${after(' and restarted after ', lasted)}`}.${others === '' ? '' : ' The other members kept running.'}`,
-    advice: whyItEnded,
-  },
-  overloaded: {
-    says: ({ who, count, span }) =>
-      `The leader${after(' ', who)} sent heartbeats late ${occurrences(count)}, by up to ${span}. These lines show no election because of it.`,
-    advice: 'Check its disk and CPU.',
-  },
-  'unstable-leadership': {
-    says: ({ count, span, at }) =>
-      `${count === 1 ? `The leader changed after ${at}` : `The leader changed ${count} times, every ${span}`}. These lines do not show why.`,
-    advice: 'Check the network, the disks and the load.',
-  },
-  'clock-difference': {
-    says: ({ who, span }) =>
-      `Clocks differ by up to ${span}${after(': ', who)}. This does not cause elections; the times are corrected here.`,
-    advice: 'Synchronize the clocks with NTP.',
-  },
-  'healthy-start': { says: ({ who, at }) => `A normal start: ${who} was elected at ${at}, and these logs show no fault.` },
-};
 
 export const SERVER_LOGS_EN = {
   language: 'en' as string,
@@ -275,6 +42,7 @@ export const SERVER_LOGS_EN = {
       `Likely, but not shown. ${logs === 0 ? 'A longer part of all members’ logs, or the system log of the host,' : `${logOf(who, logs)} for that time`} would decide it.`,
     unknown: (who: string, logs: number) =>
       `The cause is not shown. ${logs === 0 ? 'The system logs of the hosts' : logOf(who, logs)} may show it.`,
+    over: 'This fault had ended by the end of the logs, and needs no repair. Confirm with `etcdctl endpoint health --cluster`.',
     changeNothing: 'Change nothing yet: these lines are not enough. Open the complete log of this member first.',
   },
 
@@ -287,6 +55,17 @@ export const SERVER_LOGS_EN = {
     document: (path: string) => `${path} is skipped: it is a document, not a log.`,
     unread: (files: number) => `${count(files, 'file was', 'files were')} skipped, incomplete or not understood; see “Files” below.`,
     more: (files: number) => `${count(files, 'more file is', 'more files are')} not listed.`,
+  },
+
+  unexplained: {
+    title: 'Unexplained warnings and errors',
+    columns: ['Level', 'Member', 'Count', 'First and last', 'Message'] as readonly string[],
+    levels: { warning: 'warning', error: 'error', fatal: 'fatal' },
+    unlisted: '(other messages, or text that a link does not hold)',
+    count: (lines: number, errors: number) =>
+      `No finding explains ${count(lines, 'warning or error', 'warnings and errors')}${errors === 0 ? '' : `, of which ${errors.toLocaleString('en')} ${errors === 1 ? 'is an error' : 'are errors'}`}.`,
+    cut: (lines: number) =>
+      `${count(lines, 'line is', 'lines are')} cut off, so this report may be incomplete. Export the logs again, for example with journalctl --no-pager.`,
   },
 
   markdown: {
@@ -310,6 +89,7 @@ export const SERVER_LOGS_EN = {
   other: 'Open other logs',
   missing: (who: string, logs: number) => `${logOf(who, logs)} ${logs === 1 ? 'is' : 'are'} missing, so this report may be incomplete.`,
   quiet: 'The cluster had a leader throughout, and these logs show no fault.',
+  keptLeader: 'The cluster had a leader throughout.',
   unclear: 'These lines do not show what happened.',
   sawNoLeader: (who: string, at: string) => `${who} saw no leader from ${at}.`,
   cannotTell: 'These lines cannot tell why, or whether the other members had one.',

@@ -11,7 +11,7 @@ const MAX_ROWS = 200;
 export function Accounts({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { input: words } = text.serverLogs;
-  const accounts = report.accounts.toSorted((a, b) => Math.sign(b.understood) - Math.sign(a.understood));
+  const accounts = report.accounts.toSorted((a, b) => Math.sign(b.recognized) - Math.sign(a.recognized));
   const hidden = Math.max(0, accounts.length - MAX_ROWS) + Math.max(0, report.skipped.length - MAX_ROWS);
   if (accounts.length + report.skipped.length === 0) return null;
   return (
@@ -31,7 +31,7 @@ export function Accounts({ report }: { readonly report: Report }) {
           <tbody>
             {accounts.slice(0, MAX_ROWS).map((account, row) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: two files may have the same path, and the rows never move.
-              <tr key={row} data-unread={account.understood === 0}>
+              <tr key={row} data-unread={account.recognized === 0}>
                 {accountCells(text, account, report.isLab).map((cell, i) => (
                   <td key={words.columns[i]} data-label={words.columns[i]}>
                     {cell}

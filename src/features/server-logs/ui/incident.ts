@@ -196,6 +196,6 @@ function isLog(file: InputFile): boolean {
   reader.feed(head);
   // A system's log may begin with other programs.
   return (
-    reader.end().counts.some(({ understood, program }) => understood > 0 || program !== undefined) || /^.{0,40}\d\d:\d\d:\d\d/.test(head)
+    reader.end().counts.some(({ recognized, program }) => recognized > 0 || program !== undefined) || /^.{0,40}\d\d:\d\d:\d\d/.test(head)
   );
 }

@@ -6,7 +6,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { copyText } from '#ui/share/copy.ts';
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { clockNotes, clockOf, dateText, eventText, findingText, markdownOf, missingText, noFindingText } from '../view/index.ts';
+import { caveats, clockNotes, clockOf, dateText, eventText, findingText, markdownOf, missingText, noFindingText } from '../view/index.ts';
 import { Accounts } from './accounts.tsx';
 import { Evidence } from './evidence.tsx';
 import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
@@ -16,6 +16,7 @@ import own from './report.module.css';
 import styles from './server-logs.module.css';
 import { Share } from './share.tsx';
 import { Timeline } from './timeline.tsx';
+import { UnexplainedTable } from './unexplained.tsx';
 
 export function ReportView({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
@@ -24,8 +25,9 @@ export function ReportView({ report }: { readonly report: Report }) {
   const [main, ...others] = findings;
   const missing = missingText(text, report);
   const unread =
-    report.accounts.filter(({ understood }) => understood === 0).length +
+    report.accounts.filter(({ recognized }) => recognized === 0).length +
     report.skipped.filter(({ code }) => code !== 'system' && code !== 'document').length;
+  const notes = [missing ?? '', ...caveats(text, report), unread === 0 ? '' : words.input.unread(unread)].filter(Boolean);
   return (
     <div className={styles.report}>
       <p className={styles.hint}>{dateText(text, report)}</p>
@@ -34,10 +36,10 @@ export function ReportView({ report }: { readonly report: Report }) {
       ) : (
         <Finding finding={main} report={report} isMain />
       )}
-      {(missing !== undefined || unread > 0) && (
+      {notes.length > 0 && (
         <p className={styles.missing}>
           <Icon name="alert" size={16} />
-          {words.sentences([missing ?? '', unread === 0 ? '' : words.input.unread(unread)].filter(Boolean))}
+          {words.sentences(notes)}
         </p>
       )}
       <Timeline report={report} onChoose={showMoment} />
@@ -60,6 +62,7 @@ export function ReportView({ report }: { readonly report: Report }) {
           ))}
         </section>
       )}
+      {report.unexplained.length > 0 && <UnexplainedTable report={report} />}
       {report.events.length > 0 && <Happened report={report} />}
       <Accounts report={report} />
       <p className={styles.hint}>

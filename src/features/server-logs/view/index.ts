@@ -2,6 +2,16 @@
 
 export { markdownOf } from './markdown.ts';
 export { recordingOf, saidText } from './recording.ts';
-export { accountCells, clockNotes, dateText, missingText, noFindingText, refusalText, skippedText } from './report-text.ts';
+export {
+  accountCells,
+  caveats,
+  clockNotes,
+  dateText,
+  missingText,
+  noFindingText,
+  refusalText,
+  skippedText,
+  unexplainedRows,
+} from './report-text.ts';
 export { clockOf, eventText, findingText, fineClockOf, lengthText, withNames } from './sentences.ts';
 export { type Bar, type TimelineDrawing, timelineDrawing } from './timeline.ts';

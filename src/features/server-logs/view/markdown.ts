@@ -1,7 +1,17 @@
 /** A report as Markdown, for a post-mortem. */
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
-import { accountCells, clockNotes, dateText, eventRows, missingText, noFindingText, skippedText } from './report-text.ts';
+import {
+  accountCells,
+  caveats,
+  clockNotes,
+  dateText,
+  eventRows,
+  missingText,
+  noFindingText,
+  skippedText,
+  unexplainedRows,
+} from './report-text.ts';
 import { clockOf, findingText, withNames } from './sentences.ts';
 
 /** Names and messages come from the logs, so they must not turn into markup. */
@@ -31,7 +41,11 @@ export function markdownOf(text: IncidentText, report: Report, recordAt: (place:
     dateText(text, report),
     ...(main === undefined ? [`**${plain(noFindingText(text, report))}**`] : findingBlocks(main)),
     plain(missingText(text, report) ?? ''),
+    ...caveats(text, report).map(plain),
     ...(others.length === 0 ? [] : [`## ${words.also}`, ...others.flatMap(findingBlocks)]),
+    ...(report.unexplained.length === 0
+      ? []
+      : [`## ${words.unexplained.title}`, table(words.unexplained.columns, unexplainedRows(text, report))]),
     ...(report.events.length === 0 ? [] : [`## ${words.happened}`, table(words.markdown.columns, eventRows(text, report))]),
     ...clockNotes(text, report).map(plain),
     ...(accounts.length === 0 ? [] : [`## ${words.input.title}`, table(words.input.columns, accounts)]),

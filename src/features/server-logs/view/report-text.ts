@@ -2,7 +2,7 @@
 import { INPUT_WORDS } from '#input';
 import { type FileAccount, isoTime, type Micros, type Report, type Skipped } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
-import { clockOf, eventText, lengthText } from './sentences.ts';
+import { clockOf, eventText, lengthText, withNames } from './sentences.ts';
 
 /** Why there is no report. Undefined if there is one. */
 export function refusalText(text: IncidentText, report: Report): string | undefined {
@@ -20,7 +20,29 @@ export function noFindingText(text: IncidentText, report: Report): string {
   if (alone !== undefined) return words.sentences([words.sawNoLeader(alone.member, clockOf(report)(alone.at)), words.cannotTell]);
   const hasLeader = report.leading.length > 0 && report.leading.every(({ leader }) => leader !== undefined);
   const isComplete = report.members.length > 1 && report.members.every(({ isMissing }) => !isMissing);
-  return hasLeader && isComplete ? words.quiet : words.unclear;
+  if (!hasLeader || !isComplete) return words.unclear;
+  return report.unexplained.length > 0 || cutLines(report) > 0 ? words.keptLeader : words.quiet;
+}
+
+const cutLines = ({ accounts }: Report): number => accounts.reduce((sum, { cut }) => sum + cut, 0);
+
+/** Says how many lines no finding explains, and how many are cut. */
+export function caveats({ serverLogs: { unexplained: words } }: IncidentText, report: Report): readonly string[] {
+  const linesOf = (rows: Report['unexplained']) => rows.reduce((sum, { count }) => sum + count, 0);
+  const [lines, errors] = [linesOf(report.unexplained), linesOf(report.unexplained.filter(({ level }) => level !== 'warning'))];
+  return [...(lines > 0 ? [words.count(lines, errors)] : []), ...(cutLines(report) > 0 ? [words.cut(cutLines(report))] : [])];
+}
+
+/** One row for each unexplained message: its level, member, count, first and last time, and text. */
+export function unexplainedRows(text: IncidentText, report: Report, clock = clockOf(report)): readonly (readonly string[])[] {
+  const { unexplained: words, input } = text.serverLogs;
+  return report.unexplained.map(({ level, member, count, from, to, message }) => [
+    words.levels[level],
+    member ?? input.unknownMember,
+    count.toLocaleString('en'),
+    [...new Set([clock(from), clock(to)])].join(' – '),
+    withNames(message, report.members) || words.unlisted,
+  ]);
 }
 
 /** Names the members whose logs were not given. */
@@ -50,8 +72,8 @@ export function dateText({ serverLogs: words }: IncidentText, { from, to, isLab,
 /** One row per file: its name, lines read, records understood, members and time span. */
 export function accountCells(text: IncidentText, account: FileAccount, isLab: boolean): readonly string[] {
   const { input, pasted, and } = text.serverLogs;
-  const { path, lines, understood, members, program, from, to } = account;
-  const writer = understood === 0 ? (program ?? input.notEtcd) : and(members) || input.unknownMember;
+  const { path, lines, recognized, understood, members, program, from, to } = account;
+  const writer = recognized === 0 ? (program ?? input.notEtcd) : and(members) || input.unknownMember;
   return [
     path || pasted,
     lines.toLocaleString('en'),

@@ -1,5 +1,5 @@
 /** What happened, in words. */
-import { type Code, isoTime, type Micros, type Report, type ReportedEvent, type ReportedFinding } from '../core/index.ts';
+import { type Code, type EndState, isoTime, type Micros, type Report, type ReportedEvent, type ReportedFinding } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
 
 export type Clock = (at: Micros) => string;
@@ -46,6 +46,7 @@ export function withNames(line: string, members: Report['members']): string {
 
 /** The findings whose advice removes a member or deletes data. It is given only if the finding is shown. */
 const DESTRUCTIVE = new Set<Code>([
+  'data-inconsistent',
   'wal-corrupt',
   'database-damaged',
   'disk-error',
@@ -53,6 +54,8 @@ const DESTRUCTIVE = new Set<Code>([
   'state-went-back',
   'member-removed',
 ]);
+
+const UNKNOWN_END: EndState = { quorum: 'unknown', running: [], stopped: [], pending: [], canRegain: false };
 
 export interface FindingText {
   readonly says: string;
@@ -93,13 +96,16 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     isLikely,
     reason,
     problem,
+    detail: finding.detail,
+    end: finding.end ?? UNKNOWN_END,
+    hasUnexplained: finding.hasUnexplained === true,
     others: text.serverLogs.and(others),
     wouldTell: text.serverLogs.and(wouldTell),
   };
   const { certainty: words } = text.serverLogs;
   const says = said?.says(told) ?? code;
   const usual = typeof said?.advice === 'function' ? said.advice(told) : said?.advice;
-  const advice = DESTRUCTIVE.has(code) && isLikely ? words.changeNothing : usual;
+  const advice = finding.isOver ? words.over : DESTRUCTIVE.has(code) && isLikely ? words.changeNothing : usual;
   if (code === 'unstable-leadership') return { says, advice, basis: words.unknown(told.wouldTell, wouldTell.length) };
   if (!isLikely) return { says, advice, basis: words.shown(told.wouldTell, wouldTell.length) };
   return { says: words.prefixed(says), advice, basis: words.likely(told.wouldTell, wouldTell.length) };

@@ -127,7 +127,7 @@ test('the panics, signals and disk errors of other programs in a journal are not
     journal('proxy[3]', 'received terminated signal, shutting down'),
   ];
   const found = report({ messages: [journal('etcd[7]', idle(0, A)), ...others] });
-  expect(found).toMatchObject({ findings: [], accounts: [{ lines: 4, understood: 1, members: ['host-1'] }] });
+  expect(found).toMatchObject({ findings: [], accounts: [{ lines: 4, recognized: 1, understood: 0, members: ['host-1'] }] });
 });
 
 test('two clusters that run side by side are not analyzed as one', () => {

@@ -4,16 +4,21 @@ import type { Leaderless } from '../leaders.ts';
 import { between, firstFrom, latestAt } from '../lists.ts';
 import { hasEarlierProcess, type Life, LONGEST_SILENCE } from '../lives.ts';
 import type { Member } from '../members.ts';
-import { type ObservedRun, type Written, written } from '../run.ts';
+import type { START_FAILURES } from '../read/values.ts';
+import { type AnyWritten, type ObservedRun, type Written, written } from '../run.ts';
 import { MINUTE, type Micros, SECOND } from '../time.ts';
 
 /** In the order in which one is the main one. */
 export const CODES = [
   'voted-twice',
+  'data-inconsistent',
   'wal-corrupt',
   'database-damaged',
   'disk-error',
   'member-data-lost',
+  'start-failed',
+  'cluster-forced',
+  'cluster-restored',
   'cluster-id-mismatch',
   'tls-refused',
   'no-space',
@@ -34,8 +39,10 @@ export const CODES = [
   'follower-needs-snapshot',
   'waiting-for-members',
   'member-died',
+  'client-tls-refused',
   'overloaded',
   'unstable-leadership',
+  'slow-requests',
   'clock-difference',
   'healthy-start',
 ] as const;
@@ -44,6 +51,9 @@ export type Code = (typeof CODES)[number];
 
 /** What was done to the members. `readded`: removed, and added again with a new id. */
 export type Change = 'removed' | 'added' | 'replaced' | 'readded' | 'several';
+
+/** Why a member does not start, or which requests were slow. `empty`: the member found no data, although the cluster knows it. */
+export type Detail = keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes';
 
 /** `shown`: the lines leave no other explanation. `likely`: they fit this one best, and more logs could overturn it. */
 export type Certainty = 'shown' | 'likely';
@@ -66,6 +76,7 @@ export interface Finding {
   /** What the process has written of its end. */
   readonly reason?: string | undefined;
   readonly problem?: TlsProblem | undefined;
+  readonly detail?: Detail | undefined;
   /** Other members that it concerns: those cut off with a leader, the member that got no answers, or those that kept running. */
   readonly others?: readonly Member[] | undefined;
   /** Their logs are missing or do not cover the time, and would tell whether it was this, or why. */
@@ -94,14 +105,16 @@ export function linesOf(facts: readonly Fact[]): { readonly count: number; reado
   return { count: facts.reduce((sum, fact) => sum + countOf(fact), 0), until: last && untilOf(last) };
 }
 
-/** The first line that ends a process with such words. */
+/** The members that ended with such words, from the first such line on. */
 export function diedSaying(run: ObservedRun, words: RegExp): ReturnType<Diagnosis> {
   const found = written(run, 'fatal').filter(({ fact }) => words.test(fact.reason));
   const [first] = found;
   if (first === undefined) return undefined;
   const reason = words.exec(first.fact.reason)?.[0];
-  return { from: first.fact.at, members: listed(first.member), count: found.length, reason, proof: found.map(({ fact }) => fact) };
+  return { from: first.fact.at, members: writersOf(found), count: found.length, reason, proof: found.map(({ fact }) => fact) };
 }
+
+export const writersOf = (lines: readonly AnyWritten[]): readonly Member[] => listed(...new Set(lines.map(({ member }) => member)));
 
 export const listed = (...members: readonly (Member | undefined)[]) => members.filter((member) => member !== undefined);
 
@@ -166,6 +179,29 @@ export function linkTroubles(run: ObservedRun, member: Member, from: Micros, to:
     const peer = fact.type === 'link-lost' || fact.type === 'link-failed' ? run.members.of(fact.peer) : undefined;
     return peer === undefined ? [] : [{ peer, fact: fact as FactOf<'link-lost' | 'link-failed'> }];
   });
+}
+
+/** The time of the last line of any member. */
+export function endOfLogs({ members }: ObservedRun): Micros {
+  return members.all.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0);
+}
+
+/** Whether a member that was added at `added` had neither started nor connected to another member by `at`. */
+function hasNotJoined(run: ObservedRun, member: Member, added: Micros, at: Micros): boolean {
+  const isBetween = ({ fact }: AnyWritten) => fact.at >= added && fact.at <= at;
+  const hasStarted = written(run, 'raft-start').some((each) => each.member === member && isBetween(each));
+  return !hasStarted && !written(run, 'link-made').some((each) => run.members.of(each.fact.peer) === member && isBetween(each));
+}
+
+/** The voters that were added within the logs and had not joined by that moment, each with the line of its addition. */
+export function pendingVoters(run: ObservedRun, at: Micros): ReadonlyMap<Member, Fact> {
+  const pending = new Map<Member, Fact>();
+  for (const [i, { voters, fact }] of run.voters.entries()) {
+    if (i === 0 || (fact?.type !== 'voters' && fact?.type !== 'added') || fact.at > at) continue;
+    for (const voter of voters) if (!run.voters[i - 1]?.voters.has(voter)) pending.set(voter, fact);
+  }
+  const present = votersAt(run, at);
+  return new Map([...pending].filter(([member, fact]) => present.includes(member) && hasNotJoined(run, member, fact.at, at)));
 }
 
 /** Until then a new cluster is starting: leaders come and go, and nobody is harmed. */

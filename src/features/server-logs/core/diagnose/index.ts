@@ -4,6 +4,7 @@ import type { ObservedRun } from '../run.ts';
 import { SECOND } from '../time.ts';
 import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
+import { dataInconsistent } from './data-inconsistent.ts';
 import { databaseDamaged } from './database-damaged.ts';
 import { diskError } from './disk-error.ts';
 import { diskStalled } from './disk-stalled.ts';
@@ -25,9 +26,12 @@ import { noSpace } from './no-space.ts';
 import { overloaded } from './overloaded.ts';
 import { plannedRestart } from './planned-restart.ts';
 import { quorumLost } from './quorum-lost.ts';
+import { clusterForced, clusterRestored } from './recovery.ts';
+import { slowRequests } from './slow-requests.ts';
+import { startFailed } from './start-failed.ts';
 import { stateWentBack } from './state-went-back.ts';
 import { termInflation } from './term-inflation.ts';
-import { tlsRefused } from './tls-refused.ts';
+import { clientTlsRefused, tlsRefused } from './tls-refused.ts';
 import { unstableLeadership } from './unstable-leadership.ts';
 import { votedTwice } from './voted-twice.ts';
 import { waitingForMembers } from './waiting-for-members.ts';
@@ -35,6 +39,12 @@ import { walCorrupt } from './wal-corrupt.ts';
 
 const DIAGNOSES: Readonly<Record<Code, Diagnosis>> = {
   'voted-twice': votedTwice,
+  'data-inconsistent': dataInconsistent,
+  'start-failed': startFailed,
+  'cluster-forced': clusterForced,
+  'cluster-restored': clusterRestored,
+  'client-tls-refused': clientTlsRefused,
+  'slow-requests': slowRequests,
   'wal-corrupt': walCorrupt,
   'database-damaged': databaseDamaged,
   'disk-error': diskError,
@@ -97,7 +107,7 @@ export function diagnose(run: ObservedRun): readonly Finding[] {
       ...(isLast ? { isHarmless: true } : {}),
     });
   }
-  const rankOf = ({ code, isHarmless }: Finding) => CODES.indexOf(isHarmless === true ? 'overloaded' : code);
+  const rankOf = ({ code, isHarmless }: Finding) => CODES.indexOf(isHarmless === true && code !== 'slow-requests' ? 'overloaded' : code);
   findings.sort((a, b) => rankOf(a) - rankOf(b));
   // The test of a lab does one thing after the other, and that is the order to read them in.
   const isLab = run.members.all.some(({ facts }) => facts.some(({ type }) => type === 'network'));

@@ -92,7 +92,7 @@ function isPauseShown(run: ObservedRun, leader: Member, at: Micros): boolean {
 /** Who took over, in the next term in which there was a leader. */
 function successionOf(run: ObservedRun, { after, from }: Leaderless): Election | undefined {
   const own = run.elections.findLast(({ winner, at }) => winner === after && at < from);
-  return run.elections.find(({ winner, term }) => own !== undefined && term > own.term && winner !== after);
+  return run.elections.find(({ winner, term, at }) => own !== undefined && term > own.term && at >= own.at && winner !== after);
 }
 
 /** Its log is missing, its process went on, and it had not run without a majority: that would have made it ask for votes. */

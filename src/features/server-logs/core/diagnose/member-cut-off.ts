@@ -1,6 +1,16 @@
 /** A member reached nobody, and the cluster did not notice. */
+import { written } from '../run.ts';
 import { campaignsInVain } from './campaigns.ts';
 import type { Diagnosis } from './finding.ts';
 import { unheardMember } from './unheard-member.ts';
 
-export const memberCutOff: Diagnosis = (run, found) => campaignsInVain(run, found, false) ?? unheardMember(false)(run, found);
+/** A host without a route to its name server has a fault of its own, whichever peer it was looking for. */
+const withoutNetwork: Diagnosis = (run) => {
+  const all = written(run, 'link-failed').filter(({ fact }) => fact.why === 'no-network');
+  const member = all[0]?.member;
+  const proof = all.flatMap((each) => (each.member === member ? each.fact : []));
+  return member && { from: proof[0]?.at ?? 0, to: proof.at(-1)?.at, members: [member], count: 1, isLikely: true, proof };
+};
+
+export const memberCutOff: Diagnosis = (run, found) =>
+  campaignsInVain(run, found, false) ?? withoutNetwork(run, found) ?? unheardMember(false)(run, found);

@@ -1,10 +1,13 @@
-/** A member lost its data and came back under its old id: it has promised entries that it no longer has. */
+/** A member starts without entries that it has acknowledged: its directory is empty, or older than it was. */
+import { ALREADY_BOOTSTRAPPED } from '../read/values.ts';
 import { written } from '../run.ts';
-import { type Diagnosis, diedSaying, listed } from './finding.ts';
+import { type Diagnosis, writersOf } from './finding.ts';
 
 export const memberDataLost: Diagnosis = (run) => {
-  const refused = diedSaying(run, /has already been bootstrapped/);
-  const [beyond] = written(run, 'out-of-range');
-  if (beyond === undefined || (refused !== undefined && refused.from < beyond.fact.at)) return refused;
-  return { from: beyond.fact.at, members: listed(beyond.member), count: beyond.fact.commit, proof: [beyond.fact] };
+  const refused = written(run, 'fatal').filter(({ fact }) => ALREADY_BOOTSTRAPPED.test(fact.reason));
+  const all = [...refused, ...written(run, 'out-of-range')].sort((a, b) => a.fact.at - b.fact.at);
+  const first = all[0]?.fact;
+  if (first === undefined) return undefined;
+  const found = { from: first.at, members: writersOf(all), proof: all.map(({ fact }) => fact) };
+  return first.type === 'out-of-range' ? { ...found, count: first.commit } : { ...found, count: refused.length, detail: 'empty' };
 };

@@ -18,6 +18,8 @@ import {
 
 /** They say themselves why processes ended. */
 const EXPLAINED: readonly Code[] = [
+  'data-inconsistent',
+  'start-failed',
   'wal-corrupt',
   'database-damaged',
   'disk-error',

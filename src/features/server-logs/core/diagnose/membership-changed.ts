@@ -3,6 +3,7 @@
 import type { Fact } from '../facts.ts';
 import { isStart } from '../lives.ts';
 import type { Member } from '../members.ts';
+import { isRecovery } from '../recoveries.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { SECOND } from '../time.ts';
 import { membershipNews } from '../voters.ts';
@@ -26,6 +27,7 @@ function mayBeReplayed({ members }: ObservedRun, fact: Fact): boolean {
 function ofVoters(run: ObservedRun): Diagnosed | undefined {
   const settled = settledAt(run);
   const changes = run.voters.flatMap(({ at, voters, fact }, i) => {
+    if (fact !== undefined && isRecovery(fact)) return [];
     const before = run.voters[i - 1]?.voters ?? voters;
     const [removed, added] = [without(before, voters), without(voters, before)];
     return removed.length + added.length > 0 && at > settled ? [{ at, removed, added, fact }] : [];

@@ -4,7 +4,9 @@ import { type Diagnosis, livesOf } from './finding.ts';
 export const plannedRestart: Diagnosis = (run) => {
   const stops = run.members.all.flatMap((member) =>
     livesOf(run, member).flatMap((life, i, all) =>
-      life.how === 'stopped' && all[i + 1] !== undefined ? [{ member, life, at: life.to ?? life.from }] : [],
+      life.how === 'stopped' && all[i + 1] !== undefined && all[i + 1]?.how !== 'removed'
+        ? [{ member, life, at: life.to ?? life.from }]
+        : [],
     ),
   );
   stops.sort((a, b) => a.at - b.at);

@@ -3,7 +3,7 @@
 import { between, firstFrom } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { written } from '../run.ts';
-import { MINUTE, type Micros } from '../time.ts';
+import { MINUTE, type Micros, SECOND } from '../time.ts';
 import {
   covers,
   type Diagnosis,
@@ -16,29 +16,59 @@ import {
   leaderAt,
   livesOf,
   losses,
+  pendingVoters,
   settledAt,
   stoodStill,
   votersAt,
 } from './finding.ts';
 
 export const quorumLost: Diagnosis = (run, found) => {
-  const all = [gone, leaderStoodStill, majorityStoodStill].flatMap((each) => each(run, found) ?? []);
+  const all = [addedInVain, gone, leaderStoodStill, majorityStoodStill].flatMap((each) => each(run, found) ?? []);
   return all.sort((a, b) => a.from - b.from)[0] ?? unanswered(run, found);
 };
+
+/** A new voter raised the majority, and the leader stepped down because that voter had not joined. */
+const addedInVain: Diagnosis = (run) => {
+  for (const { fact } of written(run, 'no-quorum')) {
+    const pending = pendingVoters(run, fact.at);
+    const voters = votersAt(run, fact.at);
+    const running = voters.filter((voter) => !pending.has(voter) && isAlive(run, voter, fact.at)).length;
+    if (2 * running > voters.length || 2 * running <= voters.length - pending.size) continue;
+    const proof = [...pending.values(), fact];
+    const to = run.reigns.find(({ from, leader }) => from > fact.at && leader !== undefined)?.from;
+    return { from: fact.at, to, members: [...pending.keys()], count: voters.length, how: 'added', proof };
+  }
+  return undefined;
+};
+
+/** Processes that end within this time of each other are one event. */
+const TOGETHER = 3 * SECOND;
 
 /** Their processes had ended. */
 const gone: Diagnosis = (run) => {
   const cuts = written(run, 'network').flatMap(({ fact }) => (fact.connected ? [] : [fact.at]));
   if (run.voters[0]?.fact === undefined && cuts.length === 0 && written(run, 'asked').length === 0) return undefined;
   const settled = settledAt(run);
-  const ends = [...cuts, ...run.lives.flatMap((lives) => lives.flatMap(({ to }) => (to === undefined || to < settled ? [] : [to])))];
+  const ends = [
+    ...cuts,
+    ...run.lives.flatMap((lives) => lives.flatMap(({ to, how }) => (to === undefined || to < settled || how === 'removed' ? [] : [to]))),
+  ];
+  // The end of a process that nobody saw is only known to follow its last line.
+  const unseen = new Set([
+    ...cuts,
+    ...run.lives.flat().flatMap(({ to, how, proof }) => (how === 'killed' && proof.length === 0 ? [to] : [])),
+  ]);
   for (const at of ends.sort((a, b) => a - b)) {
     const voters = votersAt(run, at);
     const awayAt = (then: Micros) => voters.filter((voter) => !isAlive(run, voter, then));
+    // No line lists the voters, and only the writer is mentioned.
+    if (voters.length === 1 && run.voters[0]?.fact === undefined) continue;
     if (awayAt(at).length === 0 || 2 * awayAt(at).length < voters.length) continue;
     // After a power cut more of them follow before one is back.
     const firstBack = Math.min(...run.lives.flatMap((lives) => lives.flatMap(({ from }) => (from > at ? [from] : []))));
-    const away = awayAt(ends.findLast((end) => end >= at && end < firstBack) ?? at);
+    const away = awayAt(
+      ends.findLast((end) => end >= at && end < firstBack && (end < at + TOGETHER || unseen.has(end) || unseen.has(at))) ?? at,
+    );
     const ended = away.flatMap((member) => livesOf(run, member).findLast(({ to }) => to !== undefined && to <= at) ?? []);
     const back = run.reigns.find(({ from, leader }) => from > at && leader !== undefined)?.from;
     const isShown = (member: Member) => livesOf(run, member).some((life) => life.to !== undefined && isEndShown(run, member, life));

@@ -1,17 +1,20 @@
 /** A member's disk has forgotten a term, or entries: for one id both only grow, also across restarts. */
 import type { Fact, FactOf, MemberId } from '../facts.ts';
+import { historiesOf } from '../recoveries.ts';
 import { SECOND } from '../time.ts';
 import type { Diagnosis } from './finding.ts';
 
 export const stateWentBack: Diagnosis = (run) => {
-  for (const member of run.members.all) {
+  for (const { member, facts } of run.members.all.flatMap((member) => historiesOf(member).map((facts) => ({ member, facts })))) {
     const highest = new Map<MemberId, FactOf<'role' | 'raft-start'>>();
     const starts = new Map<MemberId, FactOf<'raft-start'>>();
-    for (const fact of member.facts) {
+    for (const fact of facts) {
       if (fact.by === undefined || (fact.type !== 'role' && fact.type !== 'raft-start')) continue;
       const before = highest.get(fact.by);
       const start = starts.get(fact.by);
-      const isShorter = start !== undefined && fact.type === 'raft-start' && isBehind(fact, start);
+      // A forced start discards the entries that are not committed.
+      const isForced = run.recoveries.some((each) => each.member === member && each.fact.at <= fact.at && each.fact.at > (start?.at ?? 0));
+      const isShorter = !isForced && start !== undefined && fact.type === 'raft-start' && isBehind(fact, start);
       if (before !== undefined && (fact.term < before.term || isShorter)) {
         // Without a restart in between, the lines are out of order or an extract lacks the start.
         const isRestart = (each: Fact) =>

@@ -2,19 +2,45 @@
 import { type FactOf, untilOf } from '../facts.ts';
 import { groupsBy } from '../lists.ts';
 import { hostOf } from '../read/values.ts';
-import { type ObservedRun, written } from '../run.ts';
+import { type ObservedRun, type Written, written } from '../run.ts';
 import { MINUTE } from '../time.ts';
-import { type Diagnosis, linesOf, listed } from './finding.ts';
+import { type Diagnosis, linesOf, listed, writersOf } from './finding.ts';
 
 /** Members retry several times a second, so fewer rejections from a member's host may be a client's. */
 const FEW = 20;
+
+/** Before 3.5.15, a rejection does not name its endpoint. A cluster that has only ever had one member has no peers to reject. */
+function isOfClient(run: ObservedRun, { fact }: Written<'tls-refused'>): boolean {
+  const isAlone = run.voters[0]?.fact !== undefined && run.members.all.length === 1;
+  return fact.isClient === true || (isAlone && fact.isPeer !== true);
+}
+
+export const clientTlsRefused: Diagnosis = (run) => {
+  const all = written(run, 'tls-refused').filter((each) => isOfClient(run, each));
+  const facts = all.map(({ fact }) => fact);
+  const [first] = facts;
+  if (first === undefined) return undefined;
+  const { count, until } = linesOf(facts);
+  const clearest = facts.find(({ problem = 'other' }) => problem !== 'rejected' && problem !== 'other') ?? first;
+  return {
+    from: first.at,
+    to: until,
+    members: writersOf(all),
+    count,
+    problem: clearest.problem,
+    isHarmless: true,
+    proof: [clearest, ...facts],
+  };
+};
 
 export const tlsRefused: Diagnosis = (run) => {
   const hosts = new Set(run.members.all.flatMap(({ address }) => (address === undefined ? [] : [hostOf(address)])));
   // A rejection names the sender's IP address, which cannot be compared with a host name.
   const knowsHosts = hosts.size >= run.members.all.length && [...hosts].every((host) => /^[\d.]{7,15}$|^\[/.test(host));
   const dials = written(run, 'link-failed').filter(({ fact }) => fact.why === 'tls');
-  const rejections = written(run, 'tls-refused').filter(({ fact }) => fact.isPeer === true || !knowsHosts || hosts.has(fact.host));
+  const rejections = written(run, 'tls-refused')
+    .filter((each) => !isOfClient(run, each))
+    .filter(({ fact }) => fact.isPeer === true || !knowsHosts || hosts.has(fact.host));
   const isAmongPeers = ({ fact }: (typeof rejections)[number]) =>
     fact.isPeer === true || (hosts.has(fact.host) && !/^127\./.test(fact.host));
   const ofPeers = rejections.filter(isAmongPeers);

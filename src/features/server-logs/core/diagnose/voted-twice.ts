@@ -1,11 +1,12 @@
 /** Two candidates of one term had the vote of one member: two leaders may follow. */
 import type { Fact, MemberId } from '../facts.ts';
+import { historiesOf } from '../recoveries.ts';
 import type { Diagnosis } from './finding.ts';
 
 export const votedTwice: Diagnosis = (run) => {
-  for (const member of run.members.all) {
+  for (const { member, facts } of run.members.all.flatMap((member) => historiesOf(member).map((facts) => ({ member, facts })))) {
     const votesOf = new Map<MemberId | undefined, Map<number, Fact>>();
-    for (const fact of member.facts) {
+    for (const fact of facts) {
       const vote = votedFor(fact);
       if (vote === undefined) continue;
       const votes = votesOf.get(fact.by) ?? new Map<number, Fact>();

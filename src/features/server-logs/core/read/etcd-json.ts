@@ -1,5 +1,6 @@
 /** etcd's own lines as zap writes them, from 3.4 on: by their message, which is always the same text. */
 import type { Statement } from '../facts.ts';
+import type { Micros } from '../time.ts';
 import type { Spoken } from './raft-lines.ts';
 import { addressOf, clusterOf, durationOf, endOf, linkFailed, published, streamTrouble, tlsRefused, troubleOf } from './values.ts';
 import type { Fields } from './zap.ts';
@@ -13,7 +14,29 @@ const mismatch: Rule = (fields) => ({
   peer: fields.text('remote-peer-id') ?? fields.text('remote-peer-server-name'),
 });
 
-const noSpace: Rule = (fields) => ((fields.text('alarm') ?? 'NOSPACE') === 'NOSPACE' ? { type: 'no-space' } : undefined);
+/** The field names an alarm, or the error of a request that an alarm refused. */
+const alarmIn: (field: string) => Rule = (field) => (fields) => {
+  const text = fields.text(field) ?? '';
+  if (/NOSPACE|no space$|space exceeded/.test(text)) return { type: 'no-space' };
+  return /CORRUPT|corrupt cluster$/.test(text) ? { type: 'inconsistent' } : undefined;
+};
+
+const differsFrom: (field: string) => Rule = (field) => (fields) => {
+  const peer = fields.text(field);
+  return { type: 'inconsistent', ...(peer !== undefined && { peer }) };
+};
+
+/** etcd 3.6 names the members whose hash differs from that of a majority, if there is one. */
+const outvoted: Rule = (fields) => {
+  const peers = fields.text('quorum-exist') === 'true' ? fields.text('peer-ids')?.match(/[\da-f]{1,16}/g) : undefined;
+  return peers?.slice(0, 9).map((peer) => ({ type: 'inconsistent', peer }) as const) ?? { type: 'inconsistent' };
+};
+
+/** A line that was cut before its duration states nothing. */
+const lasting: (field: string, of: (span: Micros, fields: Fields) => Statement) => Rule = (field, of) => (fields) => {
+  const text = fields.text(field);
+  return text === undefined ? undefined : of(durationOf(text), fields);
+};
 
 const failed: Rule = (fields) => {
   const peer = fields.text('remote-peer-id') ?? fields.text('remote-member-id');
@@ -43,8 +66,8 @@ const started: Rule = (fields) => {
   ];
 };
 
-const rejected: (isPeer: boolean) => Rule = (isPeer) => (fields) =>
-  tlsRefused(fields.text('remote-addr') ?? '', fields.text('error') ?? '', isPeer);
+const rejected: (endpoint?: 'peer' | 'client') => Rule = (endpoint) => (fields) =>
+  tlsRefused(fields.text('remote-addr') ?? '', fields.text('error') ?? '', endpoint);
 
 /** A line that gives the address of a member. */
 const located: (idField: string, urlsField: string) => Rule = (idField, urlsField) => (fields) => {
@@ -61,7 +84,7 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['starting an etcd server', started],
   ['received signal; shutting down', () => ({ type: 'signal' })],
   ['closing etcd server', () => ({ type: 'closing' })],
-  ['server error', (fields) => endOf(fields.text('error') ?? '')],
+  ['server error', (fields) => (fields.text('error') === undefined ? undefined : endOf(fields.text('error') ?? ''))],
   ['published local member to cluster through raft', (fields) => published(fields.text('local-member-attributes'))],
   [
     'added member',
@@ -103,15 +126,16 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['failed to reach the peer URL', failed],
   [
     'prober found high clock drift',
-    (fields) => ({ type: 'clock-ahead', peer: fields.text('remote-peer-id') ?? '', ahead: durationOf(fields.text('clock-drift')) }),
+    lasting('clock-drift', (ahead, fields) => ({ type: 'clock-ahead', peer: fields.text('remote-peer-id') ?? '', ahead })),
   ],
   [
     'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
     (fields) => ({ type: 'late-heartbeat', late: durationOf(fields.text('exceeded-duration')) }),
   ],
-  ['slow fdatasync', (fields) => ({ type: 'slow-sync', took: durationOf(fields.text('took')) })],
-  ['rejected connection', rejected(false)],
-  ['rejected connection on peer endpoint', rejected(true)],
+  ['slow fdatasync', lasting('took', (took) => ({ type: 'slow-sync', took }))],
+  ['rejected connection', rejected()],
+  ['rejected connection on peer endpoint', rejected('peer')],
+  ['rejected connection on client endpoint', rejected('client')],
   ['recovered/added member from store', located('recovered-remote-peer-id', 'recovered-remote-peer-urls')],
   ['failed to publish local member to cluster through raft', () => ({ type: 'unpublished' })],
   ['request cluster ID mismatch', mismatch],
@@ -121,10 +145,30 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
     'receiving database snapshot',
     (fields) => ({ type: 'snapshot', way: 'received', index: Number(fields.text('incoming-snapshot-index')) }),
   ],
-  ['alarm raised', noSpace],
-  ['serving /health false due to an alarm', (fields) => (fields.text('alarm')?.includes('NOSPACE') ? { type: 'no-space' } : undefined)],
-  ['failed to apply request', (fields) => (/no space$|space exceeded/.test(fields.text('error') ?? '') ? { type: 'no-space' } : undefined)],
-  ['message exceeded backend quota; raising alarm', noSpace],
+  ['alarm raised', alarmIn('alarm')],
+  ['serving /health false due to an alarm', alarmIn('alarm')],
+  ['failed to apply request', alarmIn('error')],
+  ['message exceeded backend quota; raising alarm', () => ({ type: 'no-space' })],
+  [
+    'alarm disarmed',
+    (fields) => {
+      const alarm = fields.text('alarm');
+      return alarm === 'NOSPACE' || alarm === 'CORRUPT' ? { type: 'disarmed', alarm } : undefined;
+    },
+  ],
+  ['found different hash values from remote peer', differsFrom('remote-peer-id')],
+  ['same compact revision then hashes must match', differsFrom('follower-peer-id')],
+  ["revision from follower must be less than or equal to leader's", differsFrom('follower-peer-id')],
+  ["compact revision from follower must be less than or equal to leader's", differsFrom('follower-peer-id')],
+  ['failed compaction hash check', differsFrom('follower-peer-id')],
+  ['found hash mismatch', () => ({ type: 'inconsistent' })],
+  ['Detected compaction hash mismatch', outvoted],
+  [
+    'Detected compaction hash mismatch but cannot identify the corrupted members, so intentionally set the memberID as 0',
+    () => ({ type: 'inconsistent' }),
+  ],
+  ['forcing restart member', () => ({ type: 'forced' })],
+  ['failed to resolve URL Host', () => ({ type: 'unresolved' })],
 ]);
 
 export const ZAP_MESSAGES: ReadonlySet<string> = new Set(RULES.keys());

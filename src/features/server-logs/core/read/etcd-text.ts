@@ -22,7 +22,7 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
   ['published ', /\{Name:\S{1,253} ClientURLs:\[[^\]\s]{0,300}/y, ([attributes]) => published(attributes)],
   [
     'added member ',
-    /([0-9a-f]{1,16}) \[([^\]\s]{0,300})(.{0,400} from store)?/y,
+    /([0-9a-f]{1,16}) \[([^\]\s]{0,300})(?:(.{0,400} from store)|.{0,400} to cluster)/y,
     ([, id = '', urls = '', isStored]) => [
       { type: 'known', id, address: addressOf(urls.split(',')[0] ?? '') },
       ...(isStored === undefined ? [{ type: 'added', id } as const] : []),
@@ -49,7 +49,7 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
     ([, by]) => ({ type: 'late-heartbeat', late: durationOf(by) }),
   ],
   ['sync duration of ', /([\w.]{1,30})/y, ([, took]) => ({ type: 'slow-sync', took: durationOf(took) })],
-  ['rejected connection from ', /"([^"]{1,100})" \(error "(.{1,300})/y, ([, from = '', error = '']) => tlsRefused(from, error, false)],
+  ['rejected connection from ', /"([^"]{1,100})" \((.{1,300})/y, ([, from = '', error = '']) => tlsRefused(from, error)],
   ['request cluster ID mismatch', /.*/y, () => ({ type: 'other-cluster', peer: undefined })],
   [
     'request sent was ignored (cluster ID mismatch: ',
@@ -61,6 +61,15 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
   ['publish error: ', /etcdserver: request timed out/y, () => ({ type: 'unpublished' })],
   ['/health error due to ', /.{0,200}NOSPACE/y, () => ({ type: 'no-space' })],
   ['alarm NOSPACE raised', /.*/y, () => ({ type: 'no-space' })],
+  ['alarm CORRUPT raised', /.*/y, () => ({ type: 'inconsistent' })],
+  ['alarm disarmed ', /.{0,60}(NOSPACE|CORRUPT)/y, ([, alarm]) => ({ type: 'disarmed', alarm: alarm === 'NOSPACE' ? alarm : 'CORRUPT' })],
+  [
+    'hash ',
+    /\d{1,10} at revision \d{1,19} from member ([0-9a-f]{1,16}), expected hash/y,
+    ([, peer = '']) => ({ type: 'inconsistent', peer }),
+  ],
+  ['failed resolving host ', /.*/y, () => ({ type: 'unresolved' })],
+  ['forcing restart of member ', /[0-9a-f]{1,16} in cluster/y, () => [{ type: 'boot', sign: 'member' }, { type: 'forced' }]],
   ['applying raft message exceeded backend quota', /.*/y, () => ({ type: 'no-space' })],
   ['the member has been permanently removed', /.*/y, () => ({ type: 'removed-for-good' })],
 ];
@@ -74,6 +83,7 @@ export const TEXT_BEGINNINGS: readonly string[] = [
   'starting member ',
   'restarting member ',
   'panic: ',
+  'fatal error: ',
 ];
 
 /** What a line states; nothing, as a rule. */
@@ -88,7 +98,7 @@ export function textStatements(message: string, isFatal: boolean): readonly Spok
     if (says !== undefined)
       return ('type' in says ? [says] : says).map((each) => ({ by: each.type === 'name' ? each.name : undefined, says: each }));
   }
-  if (isFatal || message.startsWith('panic: ') || message.endsWith(': input/output error'))
+  if (isFatal || message.startsWith('panic: ') || message.startsWith('fatal error: ') || message.endsWith(': input/output error'))
     return [{ by: undefined, says: endOf(message) }];
   return [];
 }

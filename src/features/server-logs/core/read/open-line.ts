@@ -1,5 +1,7 @@
 /** The state of the line that is being read: its writer, its time, and whether it is etcd's. */
+import type { Level } from '../facts.ts';
 import { MINUTE, type Micros, SECOND, Stamp, withYear } from '../time.ts';
+import type { Fields } from './zap.ts';
 
 const QUARTER = 15 * MINUTE;
 const MAX_WRITER = 200;
@@ -11,6 +13,7 @@ export interface Origin {
   readonly writer: string;
   readonly program: string | undefined;
   readonly isFatal: boolean;
+  readonly level: Level | undefined;
 }
 
 /** One object serves all lines of a file. */
@@ -32,6 +35,14 @@ export class OpenLine {
   /** The record has whole seconds, and the fraction is a wrapper's. */
   isRefined = false;
   isFatal = false;
+  /** Undefined for `info` and below. The record's own level replaces a wrapper's, which may mark all of standard error. */
+  level: Level | undefined;
+  /** The record lacks its end. */
+  isCut = false;
+  /** The record's message without its fields. */
+  title = '';
+  /** The record's fields, or the compact JSON that holds them. */
+  fields: Fields | string | undefined;
   /** `etcd`: only etcd or its Raft library writes such a line. `log`: it has the form of a log record, which other programs share. */
   kind: 'etcd' | 'log' | undefined;
   /** The record's `local-member-id`. */
@@ -63,6 +74,10 @@ export class OpenLine {
     this.wrapperOffset = Number.NaN;
     this.isRefined = false;
     this.isFatal = false;
+    this.level = undefined;
+    this.isCut = false;
+    this.title = '';
+    this.fields = undefined;
     this.kind = undefined;
     this.memberId = undefined;
     this.group = undefined;

@@ -2,7 +2,7 @@
 import { endOfString, unescaped, wholeWords } from './json-text.ts';
 import type { OpenLine } from './open-line.ts';
 import { takeTime } from './prefix.ts';
-import { copyOf } from './values.ts';
+import { copyOf, levelOf } from './values.ts';
 import type { Fields } from './zap.ts';
 
 /** The key of a nested value is a dotted path. */
@@ -85,6 +85,7 @@ export function openEnvelope(line: OpenLine, pairs: readonly Pair[]): Envelope |
   if (message === undefined) return undefined;
   const [anchor] = caller ?? ownTime ?? message;
   const fields = fieldsIn(pairs, anchor.slice(0, anchor.lastIndexOf('.') + 1));
+  line.level = levelOf(fields.text('level') ?? (message[0].endsWith('msg') ? level?.[1] : undefined));
   return { message: message[1], isWholeLine: whole !== undefined, caller: caller?.[1], fields };
 }
 

@@ -1,7 +1,7 @@
 /** Whatever precedes a record in its line. Its timestamps give the time; the words that remain identify the writer. */
 import { stemOf } from '../paths.ts';
 import type { OpenLine, Origin } from './open-line.ts';
-import { copyOf } from './values.ts';
+import { copyOf, levelOf } from './values.ts';
 
 /** Abbreviations of the months in the languages that syslog commonly uses. */
 const MONTHS = [
@@ -107,6 +107,7 @@ export function readPrefix(line: OpenLine, prefix: string): void {
   line.addWriter(origin.writer);
   line.program = origin.program ?? line.program;
   line.isFatal ||= origin.isFatal;
+  line.level = origin.level ?? line.level;
 }
 
 function originOf(text: string): Origin {
@@ -123,5 +124,6 @@ function originOf(text: string): Origin {
     writer: words.flatMap((word) => (NOISE.test(word) || LEVEL.exec(word)?.[0] === word ? [] : stemOf(word))).join(' '),
     program: program?.[1] ?? program?.[2],
     isFatal: level?.[1] !== undefined,
+    level: isHeader ? levelOf(level[0]) : undefined,
   };
 }

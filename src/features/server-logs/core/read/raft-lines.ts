@@ -110,7 +110,7 @@ const BY_WORD: Readonly<Record<string, readonly Rule[]>> = {
   stepped: [{ form: /^stepped down to follower since quorum is not active/, of: () => ({ type: 'no-quorum' }) }],
   switched: [
     {
-      form: /^switched to configuration voters=\(([\d &()]{0,2000})/,
+      form: /^switched to configuration voters=\(([\d ]{0,1000}\)(?:&&\([\d ]{0,1000}\))?)(?!&)/,
       of: (parts) => ({ type: 'voters', voters: votersOf(parts.text(1)) }),
     },
   ],
@@ -123,7 +123,7 @@ const BY_WORD: Readonly<Record<string, readonly Rule[]>> = {
 };
 
 const STARTED = new RegExp(
-  String.raw`^newRaft ${ID} \[peers: \[[^\]]*\], term: (\d{1,15}), commit: (\d{1,15}), applied: \d{1,15}, lastindex: (\d{1,15}), lastterm: (\d{1,15})`,
+  String.raw`^newRaft ${ID} \[peers: \[([^\]]*)\], term: (\d{1,15}), commit: (\d{1,15}), applied: (\d{1,15}), lastindex: (\d{1,15}), lastterm: (\d{1,15})`,
 );
 const FOLLOWS = new RegExp(`^raft\\.node: ${ID} (elected leader|changed leader from ${ID} to|lost leader) ${ID} ${TERM}`);
 const OUT_OF_RANGE = /^(?:panic: )?tocommit\((\d{1,15})\) is out of range \[lastIndex\((\d{1,15})\)\]/;
@@ -161,8 +161,11 @@ function started(message: string): Spoken | undefined {
   const found = STARTED.exec(message);
   if (found === null) return undefined;
   const parts = new Parts(found);
-  const last = { term: parts.number(5), index: parts.number(4) };
-  return { by: parts.text(1), says: { type: 'raft-start', term: parts.number(2), commit: parts.number(3), last } };
+  const [term, commit, applied] = [parts.number(3), parts.number(4), parts.number(5)];
+  const last = { term: parts.number(7), index: parts.number(6) };
+  // A restore writes one entry of term 1 for each member, and a Raft snapshot of them. A new cluster has no snapshot that early.
+  const isRestored = term === 1 && last.term === 1 && applied === last.index && applied === parts.text(2).split(',').length;
+  return { by: parts.text(1), says: { type: 'raft-start', term, commit, last, ...(isRestored && { isRestored }) } };
 }
 
 function followed(message: string): Spoken | undefined {

@@ -5,19 +5,19 @@
 import { etcdStatements, ZAP_MESSAGES } from './etcd-json.ts';
 import { TEXT_BEGINNINGS, textStatements } from './etcd-text.ts';
 import { JsonScanner } from './json-scanner.ts';
-import { endOfString, unescaped } from './json-text.ts';
+import { endOfString, unescaped, wholeWords } from './json-text.ts';
 import type { OpenLine } from './open-line.ts';
 import { fieldsIn, logfmtPairs, openEnvelope, type Pair } from './pairs.ts';
 import { readPrefix } from './prefix.ts';
 import { groupIn } from './programs.ts';
 import { RAFT_BEGINNING, raftStatement, type Spoken } from './raft-lines.ts';
-import { endOf, isLastWords } from './values.ts';
+import { endOf, isLastWords, levelOf } from './values.ts';
 import { type Fields, fieldsOf, memberIdIn, zapMessage } from './zap.ts';
 
 const NOTHING: readonly Spoken[] = [];
 /** The fields that are quoted with a message. */
 const TELLING = ['remote-peer-id', 'remote-addr', 'took', 'exceeded-duration', 'error'];
-const SLOW_REQUEST = 'apply request took too long';
+export const SLOW_REQUEST = 'apply request took too long';
 const NO_FIELDS = fieldsIn([]);
 /** More wrappers than anybody nests. */
 const MAX_DEPTH = 8;
@@ -62,7 +62,7 @@ export function readText(line: OpenLine, written: string, fields: Fields = NO_FI
   // etcd's own text needs no search.
   if (line.stamp.read(text, 0) && text.startsWith(' | ', line.stamp.end + 2)) {
     line.take(line.stamp);
-    return readAfterHeader(line, text.slice(line.stamp.end + 5), text.charAt(line.stamp.end + 1) === 'C');
+    return readAfterHeader(line, text.slice(line.stamp.end + 5), text.charAt(line.stamp.end + 1));
   }
   // Nor does zap's JSON behind a plain prefix.
   const brace = text.indexOf('{');
@@ -88,10 +88,14 @@ export function readText(line: OpenLine, written: string, fields: Fields = NO_FI
   }
   if (header !== undefined || raftHeader !== undefined) {
     readPrefix(line, text.slice(0, index));
-    if (header !== undefined) return readAfterHeader(line, rest, header.includes('C'));
+    if (header !== undefined) return readAfterHeader(line, rest, header.trim().charAt(0));
     if (line.stamp.read(rest, 0)) line.take(line.stamp);
     const level = /^[^A-Z]{0,40}([A-Z]{4,9}): /.exec(rest);
-    return readAfterHeader(line, rest.slice(level?.[0].length ?? line.stamp.end + 1), level?.[1] === 'FATAL');
+    return readAfterHeader(
+      line,
+      rest.slice(level?.[0].length ?? line.stamp.end + 1),
+      level?.[1]?.replace(/^(?:FATAL|PANIC)$/, 'C').charAt(0) ?? 'I',
+    );
   }
   const location = /[\w@./-]{0,200}$/.exec(text.slice(Math.max(0, index - 200), index))?.[0] ?? '';
   readPrefix(line, text.slice(0, index - location.length));
@@ -143,6 +147,7 @@ function readJson(line: OpenLine, text: string, from: number, fields: Fields, de
   const end = scanner.feed(json);
   scanner.end();
   if (entry !== undefined) {
+    line.isCut = end < 0;
     readPrefix(line, prefix);
     return readPairs(line, entry, depth);
   }
@@ -155,13 +160,22 @@ function readJson(line: OpenLine, text: string, from: number, fields: Fields, de
 }
 
 /** Reads what follows `I | ` or `raft2026/12/17 15:22:53 INFO: `. */
-function readAfterHeader(line: OpenLine, text: string, isFatal: boolean): readonly Spoken[] {
+function readAfterHeader(line: OpenLine, text: string, level: string): readonly Spoken[] {
   const origin = PACKAGE.exec(text)?.[0] ?? '';
-  const message = text.slice(origin.length);
+  const message = withoutCutWord(line, text.slice(origin.length));
   line.message = message;
+  line.title = message;
+  line.level = level === 'I' ? undefined : levelOf(level);
   const raft = raftStatement(message);
   line.kind = origin !== '' || raft !== undefined ? 'etcd' : 'log';
-  return raft === undefined ? textStatements(message, isFatal) : [raft];
+  return raft === undefined ? textStatements(message, level === 'C') : [raft];
+}
+
+/** The pager of journalctl marks a cut line with `>`. */
+function withoutCutWord(line: OpenLine, text: string): string {
+  if (text.charCodeAt(text.length - 1) !== 62 || /<\/?\w{1,40}>$/.test(text.slice(-44))) return text;
+  line.isCut = true;
+  return wholeWords(text);
 }
 
 /** Reads text without a header, such as the journal's lines of etcd 3.3. */
@@ -174,9 +188,14 @@ function readBare(line: OpenLine, text: string, fields: Fields): readonly Spoken
 }
 
 /** Searches the text for a known message. With `hasPrefix`, the text before the message has not been read yet. */
-function readMessage(line: OpenLine, text: string, outer: Fields, hasPrefix: boolean): readonly Spoken[] {
+function readMessage(line: OpenLine, written: string, outer: Fields, hasPrefix: boolean): readonly Spoken[] {
+  const text = withoutCutWord(line, written);
   const fields = trailingFields(text) ?? outer;
   noteFields(line, fields);
+  if (line.level !== undefined) {
+    line.title = (fields === outer ? '' : beforeFields(text)) || text.trim();
+    line.fields = fields;
+  }
   KNOWN_MESSAGE.lastIndex = 0;
   for (let found = KNOWN_MESSAGE.exec(text); found !== null && found.index < MAX_PREFIX; found = KNOWN_MESSAGE.exec(text)) {
     const [before, message] = [text.slice(0, found.index), text.slice(found.index)];
@@ -196,11 +215,12 @@ function readMessage(line: OpenLine, text: string, outer: Fields, hasPrefix: boo
   if (hasPrefix) readPrefix(line, /^.{0,200}?\d\d:\d\d:\d\d[\d.,:+Z-]{0,16}/.exec(text)?.[0] ?? '');
   if (PACKAGE.test(text) && !text.startsWith('etcdserver: request timed out')) line.kind ??= 'log';
   if (text.trim() !== '') line.message ||= text;
-  const reason = text.replace(/^\s{0,9}\[?"?/, '').split(/"?\]? ?[\t[{]/, 1)[0] ?? '';
   const isFatal = line.isFatal && line.kind !== undefined;
-  if (isFatal) return [{ by: line.memberId, says: endOf(`${reason} ${fields.text('error') ?? ''}`.trim()) }];
+  if (isFatal) return [{ by: line.memberId, says: endOf(`${beforeFields(text)} ${fields.text('error') ?? ''}`.trim()) }];
   return line.kind === undefined && isLastWords(text) ? [{ by: undefined, says: endOf(text) }] : NOTHING;
 }
+
+const beforeFields = (text: string): string => text.replace(/^\s{0,9}\[?"?/, '').split(/"?\]? ?[\t[{]/, 1)[0] ?? '';
 
 /** The fields that follow a message in zap's console form (JSON) or in PD's form (`[key=value]`). */
 function trailingFields(text: string): Fields | undefined {
@@ -226,6 +246,8 @@ function noteFields(line: OpenLine, fields: Fields): void {
 
 /** Returns a structured record's statements. Compact JSON is passed as text, because the fields of most lines are never needed. */
 function recordStatements(line: OpenLine, message: string, source: Fields | string): readonly Spoken[] {
+  line.title = message;
+  line.fields = source;
   const raft = raftStatement(message);
   if (raft === undefined && !line.isFatal && !ZAP_MESSAGES.has(message)) return NOTHING;
   const fields = typeof source === 'string' ? fieldsOf(source) : source;

@@ -1,5 +1,5 @@
 /** Values that both forms of etcd's lines have in common: durations, errors of connections, lists of members. */
-import type { LinkTrouble, Settings, Statement, TlsProblem } from '../facts.ts';
+import type { Level, LinkTrouble, Settings, Statement, TlsProblem } from '../facts.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from '../time.ts';
 
 const UNITS: Readonly<Record<string, Micros>> = { h: 60 * MINUTE, m: MINUTE, s: SECOND, ms: MILLISECOND, µs: 1, us: 1, ns: 0.001 };
@@ -18,6 +18,7 @@ const TROUBLES: readonly (readonly [string, LinkTrouble])[] = [
   ['x509: ', 'tls'],
   ['tls: ', 'tls'],
   ['HTTP response to HTTPS client', 'tls'],
+  [':53: connect: network is unreachable', 'no-network'],
   ['EOF', 'ended'],
   ['connection reset', 'reset'],
   ['broken pipe', 'reset'],
@@ -71,8 +72,15 @@ const TLS_PROBLEMS: readonly (readonly [RegExp, TlsProblem])[] = [
 const tlsProblem = (error: string): TlsProblem => TLS_PROBLEMS.find(([words]) => words.test(error))?.[1] ?? 'other';
 
 /** A connection was rejected. Scanners and health checks that hang up give `EOF`, which is not a TLS error. */
-export function tlsRefused(from: string, error: string, isPeer: boolean): Statement | undefined {
-  return troubleOf(error) === 'tls' ? { type: 'tls-refused', host: hostOf(from), problem: tlsProblem(error), isPeer } : undefined;
+export function tlsRefused(from: string, error: string, endpoint?: 'peer' | 'client'): Statement | undefined {
+  if (troubleOf(error) !== 'tls') return undefined;
+  return {
+    type: 'tls-refused',
+    host: hostOf(from),
+    problem: tlsProblem(error),
+    isPeer: endpoint === 'peer',
+    ...(endpoint === 'client' && { isClient: true }),
+  };
 }
 
 /** `m1=http://192.0.2.11:2380,m2=…`: address by name. */
@@ -119,6 +127,20 @@ export const DATABASE_DAMAGE =
 /** Matches the errors that the operating system reports when a disk fails or is full. */
 export const DISK_FAILURE = /input\/output error|read-only file system|no space left on device/;
 
+export const ALREADY_BOOTSTRAPPED = /has already been bootstrapped/;
+
+/** Matches the messages with which etcd stops when its data differs from its peers'. */
+export const INCONSISTENCY = /checkInitialHashKV failed|found data inconsistency with peers/;
+
+/** Match the errors with which etcd refuses to start, by their cause. The first match counts. */
+export const START_FAILURES = {
+  port: /bind: address already in use/,
+  address: /bind: cannot assign requested address|expected IP in URL for binding/,
+  members: /member count is unequal|unmatched member while checking PeerURLs|PeerURLs: no match found/,
+  name: /failed to resolve/,
+  directory: /cannot (?:access|write to) (?:data|member) directory|error listing data dir|failed to list data directory|invalid datadir/,
+} as const;
+
 /** Whether a message without a level, as in the journal of etcd 3.3, is one with which etcd stops. */
 export function isLastWords(message: string): boolean {
   if (
@@ -132,9 +154,22 @@ export function isLastWords(message: string): boolean {
   );
 }
 
+const MAX_TEXT = 300;
+
+/** Shortens a text in its middle, because an error ends with its cause. */
+export function shortened(text: string): string {
+  return text.length <= MAX_TEXT ? text : `${text.slice(0, MAX_TEXT / 2 - 2)} … ${text.slice(1 - MAX_TEXT / 2)}`;
+}
+
+/** Reads a level's name or first letter. Fatal levels are noted separately. */
+export function levelOf(word: string | undefined): Level | undefined {
+  if (word === undefined) return undefined;
+  return /^w(?:arn(?:ing)?)?$/i.test(word) ? 'warning' : /^e(?:rr(?:or)?)?$/i.test(word) ? 'error' : undefined;
+}
+
 /** The last words of a process that ends itself. */
 export function endOf(reason: string): Statement {
-  return /permanently removed/.test(reason) ? { type: 'removed-for-good' } : { type: 'fatal', reason: reason.slice(0, 300) };
+  return /permanently removed/.test(reason) ? { type: 'removed-for-good' } : { type: 'fatal', reason: shortened(reason) };
 }
 
 /** The same text in memory of its own: a part of a text keeps the whole of it alive, here pieces of files. */

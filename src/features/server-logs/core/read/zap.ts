@@ -20,10 +20,22 @@ export function zapMessage(line: OpenLine, text: string): string | undefined {
   if (from < 0 || !text.startsWith('"ts":', time) || text.charCodeAt(from + 7) === 123) return undefined;
   const isText = text.charCodeAt(time + 5) === 34;
   if (isText ? stamp.read(text, time + 6) : stamp.readUnix(text, time + 5)) line.take(stamp);
-  // `fatal` or `panic`.
-  line.isFatal = text.charCodeAt(10) === 102 || text.charCodeAt(10) === 112;
+  // The first letter tells `warn`, `error`, `fatal` and `panic` apart. `dpanic` does not end a production build.
+  const letter = text.charCodeAt(10);
+  line.isFatal = letter === 102 || letter === 112;
+  line.level = letter === 119 ? 'warning' : letter === 101 || (letter === 100 && text.charCodeAt(11) === 112) ? 'error' : undefined;
+  line.isCut = text.charCodeAt(text.length - 1) !== 125 && !isClosed(text);
   const end = endOfString(text, from + 7);
   return end < text.length ? text.slice(from + 7, end) : wholeWords(text.slice(from + 7));
+}
+
+/** Whether a closing brace stands outside the strings of a record. */
+function isClosed(text: string): boolean {
+  for (let i = 0; i < text.length; i++) {
+    if (text.charCodeAt(i) === 125) return true;
+    if (text.charCodeAt(i) === 34) i = endOfString(text, i + 1);
+  }
+  return false;
 }
 
 const MEMBER_ID = /"local-member-id":"([1-9a-f][\da-f]{0,15})"/;

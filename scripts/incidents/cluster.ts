@@ -1,0 +1,246 @@
+/** A real etcd cluster on free loopback ports, with the operations that staged incidents and their repairs need. */
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+export interface Installation {
+  /** The folder that holds `etcd` and `etcdctl`. */
+  readonly folder: string;
+  /** Whether etcd 3.4 writes its text format instead of JSON. */
+  readonly isText: boolean;
+}
+
+/** Go's own resolver rejects a malformed name without asking a name server. */
+const ENV = { ETCDCTL_API: '3', ETCD_UNSUPPORTED_ARCH: 'arm64', GODEBUG: 'netdns=go' };
+const TIMEOUT = 90_000;
+const takenPorts = new Set<number>();
+
+async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await new Promise((resolve) => server.close(resolve));
+  if (takenPorts.has(port)) return freePort();
+  takenPorts.add(port);
+  return port;
+}
+
+export async function eventually(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
+  for (const end = Date.now() + TIMEOUT; !(await isDone()); await sleep(200)) if (Date.now() > end) throw new Error(`timed out: ${what}`);
+}
+
+/** Flags by name. They replace the member's usual ones. */
+export type Flags = Readonly<Record<string, string>>;
+
+export class Member {
+  readonly name: string;
+  readonly clientPort: number;
+  readonly peerPort: number;
+  readonly dataDir: string;
+  log = '';
+  readonly #installation: Installation;
+  #process: ChildProcess | undefined;
+
+  constructor(name: string, clientPort: number, peerPort: number, folder: string, installation: Installation) {
+    this.name = name;
+    this.clientPort = clientPort;
+    this.peerPort = peerPort;
+    this.dataDir = join(folder, name);
+    this.#installation = installation;
+  }
+
+  get clientUrl(): string {
+    return `http://127.0.0.1:${this.clientPort}`;
+  }
+
+  get peerUrl(): string {
+    return `http://127.0.0.1:${this.peerPort}`;
+  }
+
+  get isRunning(): boolean {
+    return this.#process?.exitCode === null && this.#process.signalCode === null;
+  }
+
+  /** The flags that `etcd` and `snapshot restore` share. */
+  identity(members: readonly Member[]): Flags {
+    const list = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+    return { name: this.name, 'data-dir': this.dataDir, 'initial-advertise-peer-urls': this.peerUrl, 'initial-cluster': list };
+  }
+
+  start(members: readonly Member[], flags: Flags = {}): void {
+    const { folder, isText } = this.#installation;
+    const urls = { 'listen-client-urls': this.clientUrl, 'advertise-client-urls': this.clientUrl, 'listen-peer-urls': this.peerUrl };
+    const all = { ...this.identity(members), ...urls, ...(isText ? {} : { logger: 'zap' }), ...flags };
+    this.#process = spawn(join(folder, 'etcd'), argumentsOf(all), { env: ENV });
+    for (const stream of [this.#process.stdout, this.#process.stderr]) {
+      stream?.on('data', (text) => {
+        this.log += text;
+      });
+    }
+  }
+
+  signal(signal: NodeJS.Signals): void {
+    this.#process?.kill(signal);
+  }
+
+  async stop(signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL'): Promise<void> {
+    this.signal(signal);
+    await this.exited();
+  }
+
+  exited(): Promise<void> {
+    return eventually(`${this.name} exits`, () => !this.isRunning);
+  }
+
+  logs(words: RegExp): Promise<void> {
+    return eventually(`${this.name} logs ${words}`, () => words.test(this.log));
+  }
+
+  wipe(): void {
+    rmSync(this.dataDir, { recursive: true, force: true });
+  }
+
+  /** Resolves with the standard output, or with undefined if the command fails. */
+  tryCtl(...args: readonly string[]): Promise<string | undefined> {
+    return output(join(this.#installation.folder, 'etcdctl'), [`--endpoints=127.0.0.1:${this.clientPort}`, ...args]);
+  }
+
+  /** Repeats the command until it succeeds: etcd refuses a membership change for some seconds after a member has connected. */
+  async ctl(...args: readonly string[]): Promise<string> {
+    let printed: string | undefined;
+    await eventually(`etcdctl ${args.join(' ')} at ${this.name}`, async () => {
+      printed = await this.tryCtl(...args);
+      return printed !== undefined;
+    });
+    return printed ?? '';
+  }
+
+  async restore(snapshot: string, members: readonly Member[], ...flags: readonly string[]): Promise<void> {
+    this.wipe();
+    const args = ['snapshot', 'restore', snapshot, ...argumentsOf(this.identity(members)), ...flags];
+    const etcdutl = join(this.#installation.folder, 'etcdutl');
+    if ((await (existsSync(etcdutl) ? output(etcdutl, args) : this.tryCtl(...args))) === undefined) throw new Error('the restore failed');
+  }
+
+  /** Calls the JSON gateway, and returns whether it succeeded. */
+  async call(path: string, request: object): Promise<boolean> {
+    const response = await fetch(`${this.clientUrl}/v3/${path}`, { method: 'POST', body: JSON.stringify(request) });
+    await response.arrayBuffer();
+    return response.ok;
+  }
+}
+
+const argumentsOf = (flags: Flags): string[] => Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+
+export function output(program: string, args: readonly string[]): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    execFile(program, args, { env: ENV, timeout: TIMEOUT }, (error, stdout) => resolve(error === null ? stdout : undefined));
+  });
+}
+
+export class Cluster {
+  readonly folder = mkdtempSync(join(tmpdir(), 'flotilla-incident-'));
+  readonly all: Member[] = [];
+  /** The members that must serve all acknowledged keys after a repair. */
+  members: readonly Member[] = [];
+  /** The acknowledged keys. Each key is also its value. */
+  keys: string[] = [];
+  readonly #installation: Installation;
+
+  constructor(installation: Installation) {
+    this.#installation = installation;
+  }
+
+  async create(): Promise<Member> {
+    const member = new Member(`m${this.all.length + 1}`, await freePort(), await freePort(), this.folder, this.#installation);
+    this.all.push(member);
+    return member;
+  }
+
+  /** Starts a new cluster and writes some keys. Returns its members, the leader first. */
+  async start(size: 1, flags?: Flags): Promise<[Member]>;
+  async start(size: 3, flags?: Flags): Promise<[Member, Member, Member]>;
+  async start(size: number, flags: Flags = {}): Promise<Member[]> {
+    for (let i = 0; i < size; i++) await this.create();
+    this.members = [...this.all];
+    for (const member of this.members) member.start(this.members, flags);
+    for (const member of this.members) await this.write(member);
+    // etcd counts a peer as healthy after five seconds.
+    await sleep(size > 1 ? 5_000 : 1_000);
+    const leads: boolean[] = [];
+    for (const member of this.members) leads.push((await member.ctl('endpoint', 'status')).includes(', true, false, '));
+    return this.members.toSorted((a, b) => Number(leads[this.members.indexOf(b)]) - Number(leads[this.members.indexOf(a)]));
+  }
+
+  async write(at: Member): Promise<void> {
+    const key = `key-${this.keys.length}`;
+    await at.ctl('put', key, key);
+    this.keys.push(key);
+  }
+
+  async remove(member: Member, at: Member): Promise<void> {
+    const row = (await at.ctl('member', 'list')).split('\n').find((line) => line.includes(`${member.peerUrl},`));
+    await at.ctl('member', 'remove', row?.split(',')[0] ?? '');
+    this.members = this.members.filter((each) => each !== member);
+  }
+
+  async add(member: Member, at: Member): Promise<void> {
+    await at.ctl('member', 'add', member.name, `--peer-urls=${member.peerUrl}`);
+    this.members = [...this.members, member];
+  }
+
+  /** Starts a member that has been added, with an empty data directory. */
+  async join(member: Member): Promise<void> {
+    member.wipe();
+    member.start(this.members, { 'initial-cluster-state': 'existing' });
+    await member.ctl('endpoint', 'status');
+  }
+
+  async replace(member: Member, at: Member): Promise<void> {
+    await member.stop('SIGTERM');
+    await this.remove(member, at);
+    await this.add(member, at);
+    await this.join(member);
+  }
+
+  async force(member: Member): Promise<void> {
+    await member.stop('SIGTERM');
+    member.start([member], { 'force-new-cluster': 'true' });
+    this.members = [member];
+    await this.write(member);
+  }
+
+  /** Throws unless every member accepts a write and has every acknowledged key. */
+  async verify(): Promise<void> {
+    for (const member of this.members) await this.write(member);
+    for (const member of this.members) {
+      const values = (await member.ctl('get', '--prefix', 'key-', '--print-value-only')).split('\n');
+      const lost = this.keys.filter((key) => !values.includes(key));
+      if (lost.length > 0) throw new Error(`${member.name} has lost ${lost.join(', ')}`);
+    }
+  }
+
+  /** Replaces this machine's paths and the members' ports by neutral ones. */
+  neutral(text: string): string {
+    const hosts = new Map(
+      this.all.flatMap(({ clientPort, peerPort }, i): [string, string][] => [
+        [`127.0.0.1:${clientPort}`, `192.0.2.1${i + 1}:2379`],
+        [`127.0.0.1:${peerPort}`, `192.0.2.1${i + 1}:2380`],
+      ]),
+    );
+    return text
+      .replace(/127\.0\.0\.1:\d+/g, (address) => hosts.get(address) ?? address)
+      .replaceAll(this.folder, '/var/lib/etcd')
+      .replaceAll(join(this.#installation.folder, 'etcd'), '/usr/bin/etcd')
+      .replace(/(?<=\t|\\t)\/\S*?\/(?=[\w.@-]+\/[\w.-]+\.(?:go|s):\d)/g, '');
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.all.map((member) => member.stop()));
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}

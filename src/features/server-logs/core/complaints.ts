@@ -1,0 +1,116 @@
+/** Groups the warnings and errors of one stream by their message, in bounded memory. */
+import { factOf } from './fact-line.ts';
+import type { Complaint, Fact, Level, MemberId, Place } from './facts.ts';
+import type { OpenLine } from './read/open-line.ts';
+import { SLOW_REQUEST } from './read/record.ts';
+import { copyOf, durationOf, shortened } from './read/values.ts';
+import { fieldsOf } from './read/zap.ts';
+import { MILLISECOND, type Micros, SECOND } from './time.ts';
+
+/** The messages of each level that are told apart. Further ones are counted together, with an empty message. */
+export const MAX_MESSAGES = 100;
+const MAX_CACHED = 500;
+const MAX_CACHED_LENGTH = 600;
+
+/** Numbers, ids and addresses vary between lines with the same message. */
+const VARIABLE = /\b[\da-f]{12,16}\b|\d+/g;
+
+export const groupKey = ({ level, message }: Complaint): string => `${level} ${message.replace(VARIABLE, '#')}`;
+
+/** A fact of the type `warning` while its lines are being counted. */
+interface Tally {
+  at: Micros;
+  until: Micros;
+  line: number;
+  count: number;
+  took: Micros;
+  by: MemberId | undefined;
+  readonly isWrapperTime: boolean;
+}
+
+const SLOW_READ: Complaint = { level: 'warning', message: SLOW_REQUEST };
+const SLOW_WRITE: Complaint = { level: 'warning', message: SLOW_REQUEST };
+const TEXT_SLOW_REQUEST = ') to execute';
+
+export class Complaints {
+  readonly #groups = new Map<string, Complaint>();
+  readonly #sizes: Record<Level, number> = { warning: 0, error: 0, fatal: 0 };
+  /** Most lines repeat an earlier one exactly, and need no key. */
+  readonly #cache = new Map<string, Complaint>();
+  readonly #tallies = new Map<Complaint, Tally>();
+
+  /** Returns the group of the line. Its message is that of the group's first line. */
+  groupOf(line: OpenLine, level: Level): Complaint {
+    const error = fieldOf(line, 'error');
+    const text = error === undefined ? line.title : `${line.title}: ${error}`;
+    const cached = this.#cache.get(text);
+    if (cached?.level === level) return cached;
+    const group = this.#find({ level, message: shortened(text) || '…' });
+    if (this.#cache.size < MAX_CACHED && text.length < MAX_CACHED_LENGTH) this.#cache.set(copyOf(text), group);
+    return group;
+  }
+
+  #find({ level, message }: Complaint): Complaint {
+    const key = groupKey({ level, message });
+    const known = this.#groups.get(key);
+    if (known !== undefined) return known;
+    if (message !== '' && this.#sizes[level] >= MAX_MESSAGES) return this.#find({ level, message: '' });
+    const group = { level, message: copyOf(message) };
+    this.#groups.set(copyOf(key), group);
+    this.#sizes[level] += 1;
+    return group;
+  }
+
+  /** Counts a line that states no fact. Returns whether it is a slow request, which the analysis uses. */
+  add(line: OpenLine, level: Level, at: Micros, number: number): boolean {
+    const isSlow = line.title === SLOW_REQUEST || line.title.endsWith(TEXT_SLOW_REQUEST);
+    const took = isSlow ? timeTaken(line) : 0;
+    const group = took > 0 ? (isRead(line) ? SLOW_READ : SLOW_WRITE) : this.groupOf(line, level);
+    const tally = this.#tallies.get(group);
+    if (tally === undefined) {
+      const by = line.memberId === undefined ? undefined : copyOf(line.memberId);
+      this.#tallies.set(group, { at, until: at, line: number, count: 1, took, by, isWrapperTime: line.isWrapperTime });
+      return took > 0;
+    }
+    tally.count += 1;
+    if (line.memberId !== tally.by) tally.by = undefined;
+    if (took > tally.took || (took === 0 && at < tally.at)) tally.line = number;
+    tally.took = Math.max(tally.took, took);
+    tally.at = Math.min(tally.at, at);
+    tally.until = Math.max(tally.until, at);
+    return took > 0;
+  }
+
+  /** `wrapperOffset` corrects the times that only a wrapper gave. */
+  finish(file: Place['file'], wrapperOffset: Micros): readonly Fact[] {
+    return [...this.#tallies].map(([complaint, { at, until, line, count, took, by, isWrapperTime }]) => {
+      const offset = isWrapperTime ? wrapperOffset : 0;
+      const slow = took > 0 && { took, isRead: complaint === SLOW_READ };
+      const fact = factOf({ type: 'warning', ...slow }, { at: at + offset, precision: 1, file, line, by });
+      return Object.assign(fact, { complaint }, count > 1 && { count, until: until + offset });
+    });
+  }
+}
+
+function fieldOf({ fields }: OpenLine, name: string): string | undefined {
+  if (typeof fields !== 'string') return fields?.text(name);
+  return fields.includes(`"${name}":`) ? fieldsOf(fields).text(name) : undefined;
+}
+
+/** Slow requests are the commonest lines of all, so the usual forms of their duration are read without a pattern. */
+function timeTaken(line: OpenLine): Micros {
+  const { fields, title } = line;
+  if (title !== SLOW_REQUEST) return durationOf(title.slice(title.lastIndexOf('(')));
+  if (typeof fields !== 'string') return durationOf(fields?.text('took'));
+  const from = fields.indexOf('"took":"', 80) + 8;
+  const end = from < 8 ? -1 : fields.indexOf('"', from);
+  if (end < 0) return durationOf(fieldOf(line, 'took'));
+  const isMilliseconds = fields.charCodeAt(end - 2) === 109;
+  const value = Number(fields.slice(from, end - (isMilliseconds ? 2 : 1)));
+  return Number.isNaN(value) ? durationOf(fields.slice(from, end)) : Math.round(value * (isMilliseconds ? MILLISECOND : SECOND));
+}
+
+function isRead({ fields, title }: OpenLine): boolean {
+  if (typeof fields === 'string') return fields.includes('"prefix":"read-only');
+  return (fields?.text('prefix') ?? title).startsWith('read-only');
+}
