@@ -1,6 +1,7 @@
 /** Measures how grading grows with the number of results. Each result has a lesson, a challenge and three generated questions. */
 import { perfectResult, sheetOf } from '#features/homework/core/homework.testkit.ts';
-import { Gradebook, receivedInText, type Worksheet, writeDocument } from '#features/homework/core/index.ts';
+import { type Entry, entryOf, Gradebook, type Worksheet, writeDocument } from '#features/homework/core/index.ts';
+import { receivedInText } from '#features/homework/core/intake.ts';
 import { type Context, collectGarbage, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 interface Cost {
@@ -10,13 +11,14 @@ interface Cost {
 }
 
 async function grade(sheet: Worksheet, files: readonly string[]): Promise<Cost> {
-  const book = new Gradebook(sheet);
+  const entries: Entry[] = [];
   const began = cpuMillis();
   for (const [at, text] of files.entries()) {
-    for (const received of receivedInText(`${at}.json`, text)) await book.add(received);
+    for (const received of receivedInText(`${at}.json`, text)) entries.push(await entryOf(sheet, received));
     if (process.stderr.isTTY) process.stderr.write(`\rGrading ${at + 1} of ${files.length}\x1b[K`);
   }
   if (process.stderr.isTTY) process.stderr.write('\r\x1b[K');
+  const book = new Gradebook(sheet, entries);
   const millis = cpuMillis() - began;
   collectGarbage();
   const heap = process.memoryUsage().heapUsed / 1e6;

@@ -1,5 +1,6 @@
 /** Homework, from the lecturer's mouse through a student's phone to the grades; and printing. */
 import { readFileSync } from 'node:fs';
+import { strToU8, zipSync } from 'fflate';
 import {
   answerQuestion,
   authorElectionLesson,
@@ -153,4 +154,44 @@ test('variants are printed in black and white, with the key on its own page', as
   await expect(cell).toHaveCSS('color', 'rgb(0, 0, 0)');
   await expect(cell).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
   expect((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+});
+
+test('a Canvas gradebook comes back with the scores that the lecturer decided', async ({ page }) => {
+  const result = JSON.parse(golden('result-v1.json'));
+  const gradebook = [
+    'Student,ID,SIS User ID,SIS Login ID,Section',
+    'Points Possible,,,,',
+    'Ada,101,s1234,ada,A',
+    'Bob,102,007,bob,A',
+    'Cy,103,008,cy,A',
+  ];
+  const submissions = zipSync({
+    'ada_101_1_result.json': strToU8(JSON.stringify(result)),
+    'ada_101_2_result-1.json': strToU8(JSON.stringify({ ...result, answers: { ...result.answers, '1.1': '2' }, score: 19 })),
+    'bob_102_3_result.pdf': strToU8('%PDF-1.7'),
+  });
+  const files = { 'a.json': golden('assignment-v1.json'), 'export.csv': gradebook.join('\n'), 'submissions.zip': submissions };
+  // The first worker that is asked to replay never hears of it, so there is time to cancel.
+  await page.goto('./#grade');
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message, ...rest) {
+      if (message?.assignment === undefined) postMessage.call(this, message, ...rest);
+      else Worker.prototype.postMessage = postMessage;
+    };
+  });
+  await page
+    .locator('main input[type="file"]')
+    .setInputFiles(Object.entries(files).map(([name, content]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })));
+  await button(region(page, 'Grade'), 'Cancel').click();
+  await button(page, 'Continue grading').click();
+  await expect(region(page, 'Results').getByRole('row').last()).toContainText('20/20');
+  await expect(region(page, 'Not counted').getByRole('listitem')).toHaveText([/contradicts/, /PDF file, which is not searched/]);
+  await expect(region(page, 'Class list').getByRole('listitem')).toHaveText([/Bob.*no result/, /Cy.*no submission found/]);
+  await page.getByRole('combobox', { name: 'Result that counts' }).selectOption('submissions.zip/ada_101_2_result-1.json');
+  await page.getByRole('checkbox', { name: 'Counts towards the score' }).last().uncheck();
+  await expectNoViolation(page, ['light', 'dark'], 'a class list', 'main');
+  expect(await download(page, 'Download with scores')).toBe(
+    gradebook.map((row, at) => `${row},${['Week 3', 19, 18, '', ''][at]}`).join('\n'),
+  );
 });

@@ -60,6 +60,8 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/etcd\/core\/shell\/expression\.ts$/, may: ['re2js'] },
   { of: /^features\/etcd\/core\/real\/database\.ts$/, may: ['@noble/hashes/sha2.js'] },
   { of: /^features\/homework\/core\/(?:format|documents)\.ts$/, may: ['#scenario', '#sim', 'valibot'] },
+  { of: /^features\/homework\/core\/(?:containers|markup)\.ts$/, may: ['#input', 'entities/decode', 'postal-mime'] },
+  { of: /^features\/homework\/core\/table\.ts$/, may: ['#input', 'papaparse'] },
   { of: /^features\/[^/]+\/core\//, may: ['#input', '#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
   { of: /^features\/[^/]+\/view\//, may: ['#input', '#raft', '#sim', '#view/', 'd3'] },
   { of: /^features\/own-raft\/ui\/editor\.tsx$/, may: [...UI, '#ui/', '@codemirror/'] },
@@ -91,6 +93,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^main\.tsx$/, may: ['#page/', '#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
   { of: /^page-features\.ts$/, may: ['#features', '#programs'] },
   { of: /^worker\.ts$/, may: ['#wal', '#programs', 'comlink'] },
+  { of: /^grading-worker\.ts$/, may: ['#features/', '#programs'] },
   { of: /^search-worker\.ts$/, may: ['#programs'] },
 ];
 

@@ -76,6 +76,22 @@ test('a solution counts only if its commands reach the goal on the given cluster
   expect(runScenario(scenario, step).frames[step].nodes.filter(({ state }) => state === 'StateLeader')).toHaveLength(2);
 });
 
+test('a solution that is too expensive is not replayed, and the other answers count', async () => {
+  const withCommands = (student, count, command) => {
+    const result = perfectResult(sheet, student);
+    const scenario = fromCompact(result.solutions['2.1'].scenario).value;
+    const { after } = scenario.acts.at(-1);
+    const acts = [...scenario.acts, ...Array.from({ length: count }, (_, at) => ({ after: after + at + 1, command }))];
+    return { ...result, solutions: { '2.1': { frame: 200_000, scenario: toCompact({ ...scenario, acts }) } } };
+  };
+  const { results, notes } = await gradeJson({
+    'a.json': withCommands('a', 90, { type: 'add-machine' }),
+    'b.json': withCommands('b', 501, { type: 'campaign', node: 1 }),
+  });
+  expect(results.map(({ score }) => score)).toEqual([most - 1, most - 1]);
+  expect(notes.map(({ kind }) => kind)).toEqual(['over-budget', 'over-budget']);
+});
+
 test('damaged, duplicate and foreign results are listed and do not stop the rest', async () => {
   const good = perfectResult(sheet, 'S 1');
   const { results, rejected } = await gradeJson({
@@ -102,7 +118,7 @@ test('damaged, duplicate and foreign results are listed and do not stop the rest
     'cut.json': expect.stringMatching(/^damaged: It is not valid JSON/),
     'cut-link.txt': expect.stringMatching(/^damaged: The link is incomplete/),
     'empty.json': expect.stringMatching(/^damaged: It contains no/),
-    'essay.pdf': expect.stringMatching(/^damaged: It contains no/),
+    'essay.pdf': expect.stringMatching(/^not-searched: It is neither text/),
     'foreign.json': expect.stringMatching(/^foreign: .*Week 4/),
     'later.json': expect.stringMatching(/^damaged: .*later version/),
     'no-id.json': expect.stringMatching(/^damaged: The field “student”/),

@@ -1,15 +1,28 @@
 /** `flotilla grade`: replays students' results against an assignment. */
 import { existsSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import type { Assignment, Received } from '#features/homework/core/index.ts';
-import { BrokenLessonError, Gradebook, isResult, receivedIn, receivedInText, worksheetOf } from '#features/homework/core/index.ts';
+import type { Assignment, Entry, ListChoices, Received, Worksheet } from '#features/homework/core/index.ts';
+import {
+  BrokenLessonError,
+  ClassListError,
+  entryOf,
+  fillList,
+  Gradebook,
+  HOMEWORK_LIMITS,
+  isResult,
+  readClassList,
+  rejectionOf,
+  worksheetOf,
+} from '#features/homework/core/index.ts';
+import { GRADES_START, receivedIn, receivedInText } from '#features/homework/core/intake.ts';
 import { HOMEWORK_WORDS } from '#features/homework/text/index.ts';
-import { gradesCsv, problemText, rejectionText, taskTitle } from '#features/homework/view/index.ts';
+import { gradesCsv, listProblemText, rejectionText } from '#features/homework/view/index.ts';
 import { INPUT_WORDS, InputError, openInput } from '#input';
 import { sourcesOfPaths } from '#input/node';
 import { fetchProgram } from '#programs';
 import { plainOf } from '#scenario';
 import { CommandError, type CommandSpec, JSON_OPTION, messageOf, runCommand, UsageError } from './command.ts';
+import { type Grading, remarksOf, reportOf, summaryOf } from './grade-report.ts';
 import type { Subcommand } from './main.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -22,6 +35,23 @@ const GRADE = {
   forms: ['[options] ASSIGNMENT RESULTS…'],
   options: {
     csv: { type: 'string', value: 'FILE', about: 'also writes the table for a spreadsheet; with -, prints it and nothing else' },
+    gradebook: {
+      type: 'string',
+      value: 'FILE',
+      about: 'a Canvas gradebook, Moodle grading worksheet or class list; --csv then writes it with the scores',
+    },
+    column: { type: 'string', value: 'NAME', about: 'the existing column of the gradebook to fill (default: a new one)' },
+    'id-column': {
+      type: 'string',
+      value: 'NAME',
+      about: "the gradebook's column with the ids that students typed (default: found by the ids)",
+    },
+    drop: { type: 'string', value: 'KEYS', about: 'questions that do not count, such as 2.1,3.4' },
+    prefer: {
+      type: 'string',
+      value: 'FILES',
+      about: "the results that count where a student's results conflict, separated by commas (default: the best)",
+    },
     page: {
       type: 'string',
       value: 'URL',
@@ -31,8 +61,8 @@ const GRADE = {
   },
   details: (
     program,
-  ) => `Each argument is a file or a link. RESULTS can also be folders, archives, text files with links, or - for standard input.
-Damaged, duplicate and foreign results are listed and do not stop the rest.
+  ) => `Each argument is a file or a link. RESULTS can also be folders, archives, mails, documents with links, or - for standard input.
+Every file is graded or listed, and none stops the rest. Results of one student are merged.
 --csv never replaces an input, an assignment or a result, and writes no file if nothing was graded.
 Example: ${program} --csv grades.csv week-3-assignment.json submissions.zip`,
   exitCodes: { 0: 'at least one result was graded', 1: 'no result was graded, or the CSV file cannot be written' },
@@ -41,45 +71,103 @@ Example: ${program} --csv grades.csv week-3-assignment.json submissions.zip`,
 export const COMMAND: Subcommand = { spec: GRADE, run: (args, terminal) => gradeCommand(args, terminal) };
 
 const { homework: WORDS } = HOMEWORK_WORDS.en;
-/** The beginning of a file that `--csv` wrote. */
-const TABLE_START = /^\ufeff?student,name,score,maximum,/;
-const BAR_WIDTH = 20;
-const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '-' } as const;
+/** The option that settles a problem with the class list. */
+const OPTION_FOR: Readonly<Record<string, string>> = { 'ambiguous-ids': ' Use --id-column.', 'column-exists': ' Use --column.' };
 
 export function gradeCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  return runCommand(GRADE, args, terminal, async ({ values: { csv, page, json }, positionals: [first, ...results] }) => {
+  return runCommand(GRADE, args, terminal, async ({ values, positionals: [first, ...results] }) => {
+    const { csv, page, json, gradebook, column, 'id-column': idColumn } = values;
     if (first === undefined || results.length === 0) throw new UsageError('An assignment and at least one result are needed.');
     if (json && csv === '-') throw new UsageError('--json cannot be combined with --csv -.');
+    if (gradebook === undefined && (column ?? idColumn) !== undefined) throw new UsageError('--column and --id-column need --gradebook.');
+    if (gradebook !== undefined && csv === '-')
+      throw new UsageError('--gradebook keeps the encoding of its file, so --csv must name a file.');
     if (page !== undefined && !URL.canParse(page))
       throw new UsageError(`--page ${page}: a full address is needed, such as https://example.org/lab/.`);
     const base = (page ?? /^https?:\S+/.exec(first)?.[0] ?? LOCAL_PAGE).replace(/#.*/, '');
     const csvFile = csv === '-' ? undefined : csv;
-    if (csvFile !== undefined) await checkReplaceable(csvFile, [first, ...results]);
-    const book = new Gradebook(await worksheetFrom(await assignmentAt(first)));
-    let done = 0;
+    if (csvFile !== undefined) await checkReplaceable(csvFile, [first, ...results, gradebook ?? []].flat());
+    const listBytes = gradebook === undefined ? undefined : await classListAt(gradebook);
+    const sheet = await worksheetFrom(await assignmentAt(first));
+    const dropped = droppedKeys(sheet, values.drop);
+    const entries: Entry[] = [];
     for (const [at, argument] of results.entries()) {
       for await (const received of receivedAt(argument, `link ${at + 1}`)) {
-        terminal.progress?.(`Grading result ${++done}`);
-        await book.add(received);
+        if (received.table !== undefined && gradebook !== undefined && isWithin(received.source, gradebook)) continue;
+        terminal.progress?.(`Grading result ${entries.length + 1}`);
+        entries.push(await entryOf(sheet, received));
       }
     }
     terminal.progress?.('');
-    if (json) terminal.say(JSON.stringify(summaryOf(book, base), null, 1));
-    else if (csv !== '-') for (const line of reportOf(book, base)) terminal.say(plainOf(line, ' '));
+    const grading = gradingOf(sheet, entries, { dropped, prefer: values.prefer, column, idColumn }, listBytes);
+    if (json) terminal.say(JSON.stringify(summaryOf(grading, base), null, 1));
+    else if (csv !== '-') for (const line of reportOf(grading, base)) terminal.say(plainOf(line, ' '));
     else {
-      terminal.say(gradesCsv(book, base).replace(/\n$/, ''));
-      for (const line of rejectedLines(book)) terminal.complain(plainOf(line, ' '));
+      terminal.say(gradesCsv(grading.book, base, WORDS).replace(/\n$/, ''));
+      for (const line of remarksOf(grading)) terminal.complain(plainOf(line, ' '));
     }
-    if (csvFile !== undefined) writeCsv(csvFile, book, base);
-    return book.results.length > 0 ? 0 : 1;
+    if (csvFile !== undefined) writeCsv(csvFile, grading, base);
+    return grading.book.results.length > 0 ? 0 : 1;
   });
+}
+
+function droppedKeys({ tasks }: Worksheet, option: string | undefined): readonly string[] {
+  const keys = [...new Set(option?.split(',').map((key) => key.trim()))];
+  const unknown = keys.find((key) => !tasks.some((task) => task.key === key));
+  if (unknown !== undefined) throw new UsageError(`--drop ${unknown}: the questions are ${tasks.map(({ key }) => key).join(', ')}.`);
+  if (keys.length > 0 && keys.length === tasks.length) throw new UsageError('--drop: at least one question must count.');
+  return keys;
+}
+
+interface Choices extends ListChoices {
+  readonly dropped: readonly string[];
+  readonly prefer: string | undefined;
+}
+
+function gradingOf(sheet: Worksheet, entries: readonly Entry[], choices: Choices, listBytes: Uint8Array | undefined): Grading {
+  const { dropped, prefer, column } = choices;
+  const typedIds = entries.flatMap((entry) => (entry.kind === 'marked' ? entry.student : []));
+  try {
+    const list = listBytes === undefined || typedIds.length === 0 ? undefined : readClassList(listBytes, typedIds, choices);
+    const byRule = new Gradebook(sheet, entries, { dropped }, list);
+    const book = prefer === undefined ? byRule : new Gradebook(sheet, entries, { dropped, preferred: preferredIn(byRule, prefer) }, list);
+    return { book, ...(list && { returned: { list, ...fillList(list, book, column) } }) };
+  } catch (error) {
+    if (!(error instanceof ClassListError)) throw error;
+    throw new UsageError(plainOf(`--gradebook: ${listProblemText(WORDS, error.problem)}${OPTION_FOR[error.problem.code] ?? ''}`, ' '));
+  }
+}
+
+/** Each name is the end of the path of one conflicting result. */
+function preferredIn({ results }: Gradebook, option: string): readonly string[] {
+  const versions = results.flatMap((result) => result.conflict?.map(({ source }) => ({ result, source })) ?? []);
+  const chosen = option.split(',').map((name) => {
+    const [only, ...others] = versions.filter(({ source }) => source.endsWith(name.trim()));
+    if (only === undefined) throw new UsageError(`--prefer ${name}: no conflicting result has this name.`);
+    if (others.length > 0) throw new UsageError(`--prefer ${name}: several conflicting results have this name. Give more of the path.`);
+    return only;
+  });
+  if (new Set(chosen.map(({ result }) => result)).size < chosen.length) throw new UsageError('--prefer names two results of one student.');
+  return chosen.map(({ source }) => source);
+}
+
+async function classListAt(path: string): Promise<Uint8Array> {
+  try {
+    const { files, skipped } = await openInput(await sourcesOfPaths([path]));
+    const [[file, ...others], [problem]] = [files, skipped];
+    if (file === undefined && problem !== undefined) throw new InputError(problem.path, problem);
+    if (file === undefined || others.length > 0) throw new UsageError(`--gradebook ${path}: one CSV file is needed.`);
+    return await file.readBytes(HOMEWORK_LIMITS.textBytes);
+  } catch (error) {
+    throw error instanceof InputError ? new UsageError(`--gradebook: ${INPUT_WORDS.en.problem(error.problem)}`) : error;
+  }
 }
 
 /** `linkName` names an argument that is a link, which is too long to print. */
 async function* receivedAt(argument: string, linkName: string): AsyncGenerator<Received> {
   if (argument.includes('homework=') && !existsSync(argument)) return yield* receivedInText(linkName, argument);
   try {
-    yield* receivedIn(await openInput(await sourcesOfPaths([argument])));
+    yield* receivedIn(await sourcesOfPaths([argument], { limits: { files: HOMEWORK_LIMITS.files } }));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     yield { source: argument, ok: false, unreadable: error.problem };
@@ -92,7 +180,7 @@ async function assignmentAt(argument: string): Promise<Assignment> {
   const [only] = found;
   if (only === undefined || found.length > 1) throw new UsageError('The first argument must be one assignment.');
   if ('unreadable' in only) throw new UsageError(INPUT_WORDS.en.problem(only.unreadable));
-  if (!only.ok) throw new UsageError(WORDS.cannotOpen(only.source, problemText(WORDS, only.problem)));
+  if (!only.ok) throw new UsageError(WORDS.cannotOpen(only.source, rejectionText('en', rejectionOf(only))));
   if (isResult(only.document)) throw new UsageError(`${only.source} is a result. The assignment comes first.`);
   return only.document;
 }
@@ -111,11 +199,12 @@ async function checkReplaceable(path: string, inputs: readonly string[]): Promis
   const refusal = (reason: string) =>
     new UsageError(`--csv ${path}: this file ${reason} and is not replaced. Name another file after --csv.`);
   for await (const received of receivedAt(path, path)) {
-    if ('unreadable' in received) throw refusal('cannot be checked for results');
     if (received.ok) throw refusal(isResult(received.document) ? 'holds a result' : 'holds an assignment');
-    if (received.problem.code !== 'not-homework') throw refusal('may hold a damaged assignment or result');
+    if (!('problem' in received)) throw refusal('cannot be checked for results');
+    if (!['not-homework', 'worksheet'].includes(received.problem.code)) throw refusal('may hold a damaged assignment or result');
   }
-  if (inputs.some((input) => isWithin(path, input)) && !TABLE_START.test(readFileSync(path, 'utf8'))) throw refusal('is one of the inputs');
+  if (inputs.some((input) => isWithin(path, input)) && !GRADES_START.test(readFileSync(path, 'utf8')))
+    throw refusal('is one of the inputs');
 }
 
 /** Returns true if `input` is the file at `path` under any name, or a folder that contains it. */
@@ -126,73 +215,12 @@ function isWithin(path: string, input: string): boolean {
   return file.dev === other.dev && file.ino === other.ino;
 }
 
-function writeCsv(path: string, book: Gradebook, base: string): void {
+function writeCsv(path: string, { book, returned }: Grading, base: string): void {
   if (book.results.length === 0) throw new CommandError(`${path} is not written, because no result was graded.`);
+  if (returned?.filled === 0) throw new CommandError(`${path} is not written, because no result belongs to a student of the class list.`);
   try {
-    writeFileSync(path, gradesCsv(book, base));
+    writeFileSync(path, returned?.bytes ?? gradesCsv(book, base, WORDS));
   } catch (error) {
     throw new CommandError(`${path} cannot be written: ${messageOf(error)}`);
   }
-}
-
-function summaryOf(book: Gradebook, base: string): object {
-  const { assignment, tasks } = book.sheet;
-  return {
-    title: assignment.title,
-    maximum: tasks.length,
-    questions: tasks.map((task) => ({ key: task.key, type: task.type, title: taskTitle(WORDS, task), answers: book.answersTo(task) })),
-    results: book.results.map(({ marks, ...result }) => ({
-      ...result,
-      marks: marks.map(({ fragment, ...mark }, at) => ({ key: tasks[at]?.key, ...mark, ...(fragment && { link: base + fragment }) })),
-    })),
-    rejected: book.rejected.map((rejection) => ({
-      source: rejection.source,
-      kind: rejection.kind,
-      reason: rejectionText('en', rejection),
-    })),
-  };
-}
-
-function rejectedLines({ rejected }: Gradebook): readonly string[] {
-  return rejected.map((rejection) => `  ${rejection.kind}: ${rejection.source}: ${rejectionText('en', rejection)}`);
-}
-
-function reportOf(book: Gradebook, base: string): readonly string[] {
-  const { results, rejected } = book;
-  const { tasks, assignment } = book.sheet;
-  const rows = [
-    ['Student', 'Score', ...tasks.map(({ key }) => key), 'Name'],
-    ...results.map(({ student, name, score, claimed, marks }) => [
-      student,
-      `${score}/${tasks.length}`,
-      ...marks.map(({ verdict }) => SYMBOLS[verdict]),
-      claimed === undefined ? name : `${name} (${WORDS.grade.claimed(claimed)})`.trim(),
-    ]),
-  ];
-  const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
-  const table = rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
-  const chart = tasks.flatMap((task) => [
-    `  ${task.key} ${taskTitle(WORDS, task)}`,
-    ...book.answersTo(task).map(({ answer, verdict, count }) => {
-      const bar = '█'.repeat(Math.round((BAR_WIDTH * count) / results.length)).padEnd(BAR_WIDTH);
-      return `    ${bar} ${`${count}`.padStart(4)}  ${SYMBOLS[verdict]} ${answer || WORDS.grade.verdicts[verdict]}`;
-    }),
-  ]);
-  const solutions = results.flatMap(({ student, marks }) =>
-    tasks.flatMap(({ type, key }, at) =>
-      type === 'challenge' && marks[at]?.fragment ? [`  ${student} ${key} ${base}${marks[at].fragment}`] : [],
-    ),
-  );
-  const part = (title: string, lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : [title, ...lines, '']);
-  return [
-    ...(results.length === 0 ? [] : [...part(assignment.title || WORDS.untitled, table), ...part(WORDS.grade.chart, chart)]),
-    ...part('Solutions', solutions),
-    ...part(WORDS.grade.rejected, rejectedLines(book)),
-    WORDS.grade.summary(results.length, rejected.length),
-  ];
 }

@@ -1,5 +1,5 @@
 /** One file of an input, with the ways to read it. */
-import { type Content, type Context, piecesOf, readRange, seekable } from './content.ts';
+import { type Content, type Context, concat, piecesOf, readRange, seekable } from './content.ts';
 import { type FileKind, kindOf } from './kind.ts';
 import { type InputCause, InputError, type InputProblem, isEarlyEnd } from './problem.ts';
 import { baseName } from './source.ts';
@@ -46,6 +46,8 @@ export interface InputFile {
   lines(options?: ReadOptions): AsyncIterable<readonly string[]>;
   /** The whole text of a file of at most `limit` bytes. */
   readText(limit: number): Promise<string>;
+  /** All bytes of a file of at most `limit` bytes. */
+  readBytes(limit: number): Promise<Uint8Array>;
   /** Reads in place if the file is not compressed. Otherwise it is unpacked into memory once, within `memoryBytes`. */
   randomAccess(): Promise<RandomAccess>;
 }
@@ -96,6 +98,11 @@ export function inputFile(path: string, content: Content, head: Uint8Array, cont
       let whole = '';
       for await (const piece of decode(limited(limit), encoding ?? 'utf-8', reporter(undefined))) whole += piece;
       return whole;
+    },
+    async readBytes(limit) {
+      const pieces: Uint8Array[] = [];
+      for await (const piece of limited(limit)) pieces.push(piece);
+      return concat(pieces);
     },
     async randomAccess() {
       inMemory ??= seekable(path, content, context);

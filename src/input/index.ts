@@ -24,8 +24,8 @@
  */
 export type { InputFile, RandomAccess, ReadOptions } from './file.ts';
 export type { FileKind } from './kind.ts';
-export { type Input, type InputOptions, type InputProgress, openInput } from './open.ts';
+export { type ExpandedInput, type Input, type InputOptions, type InputProgress, openInput } from './open.ts';
 export { INPUT_LIMITS, type InputCause, InputError, type InputLimits, type InputProblem } from './problem.ts';
 export { type Drop, type Source, sourceOf, sourcesOfDrop, sourcesOfFiles } from './source.ts';
 export { INPUT_WORDS, type InputWords } from './text/index.ts';
-export type { Encoding } from './text.ts';
+export { decodeAnyText, type Encoding, encodingOf, latin1Text } from './text.ts';

@@ -22,6 +22,23 @@ export interface InputOptions {
   /** Called at each read of a source, in `openInput` and later. It runs from 0 to `total` once for each pass over the files. */
   readonly onProgress?: (progress: InputProgress) => void;
   readonly limits?: Partial<InputLimits>;
+  /** Chooses the archives inside an archive that are returned unopened, so that one of them cannot use up the limits of the rest. */
+  readonly isSeparate?: (path: string) => boolean;
+  /** Lists the parts of an office document, which otherwise is one binary file. */
+  readonly opensOffice?: boolean;
+}
+
+export interface SeparateArchive {
+  readonly path: string;
+  /** Expands the archive with limits of its own. Rejects as `openInput` does. */
+  open(options?: Pick<InputOptions, 'isSeparate'>): Promise<ExpandedInput>;
+}
+
+export interface ExpandedInput extends Input {
+  /** The archives that `isSeparate` chose. */
+  readonly archives: readonly SeparateArchive[];
+  /** The paths of archives that hold nothing but folders and system files. */
+  readonly emptyArchives: readonly string[];
 }
 
 export interface Input {
@@ -35,9 +52,10 @@ export interface Input {
 const ENTRIES_PER_FILE = 4;
 
 /** Rejects with an `InputError` only if the input as a whole is over a limit (`too-many`, `unpacks-too-large`). */
-export async function openInput(sources: readonly Source[], { signal, onProgress, limits }: InputOptions = {}): Promise<Input> {
-  const context: Context = { limits: { ...INPUT_LIMITS, ...limits }, signal, cursors: new Map(), unpackedBytes: 0, memoryBytes: 0 };
-  const expansion = new Expansion(context);
+export async function openInput(sources: readonly Source[], options: InputOptions = {}): Promise<ExpandedInput> {
+  const expansion = new Expansion(options);
+  const { context } = expansion;
+  const { onProgress } = options;
   const total = sources.reduce((sum, source) => sum + ('blob' in source ? source.blob.size : 0), 0);
   let offset = 0;
   for (const source of sources) {
@@ -51,20 +69,29 @@ export async function openInput(sources: readonly Source[], { signal, onProgress
     const content = sourceContent(path, source.blob, context, (position) => onProgress?.({ path, done: start + position, total }));
     await expansion.addSource(path, content, source.isNamed === true);
   }
-  return { files: expansion.files, skipped: expansion.skipped };
+  return expansion.input;
 }
 
 class Expansion {
-  readonly files: InputFile[] = [];
-  readonly skipped: InputProblem[] = [];
-  private readonly context: Context;
+  readonly context: Context;
+  private readonly files: InputFile[] = [];
+  private readonly skipped: InputProblem[] = [];
+  private readonly archives: SeparateArchive[] = [];
+  private readonly emptyArchives: string[] = [];
+  private readonly options: InputOptions;
   private readonly systemPaths = new Set<string>();
   private entries = 0;
   /** The source that is being expanded. */
   private root = '';
 
-  constructor(context: Context) {
-    this.context = context;
+  constructor(options: InputOptions) {
+    const { limits, signal } = options;
+    this.options = options;
+    this.context = { limits: { ...INPUT_LIMITS, ...limits }, signal, cursors: new Map(), unpackedBytes: 0, memoryBytes: 0 };
+  }
+
+  get input(): ExpandedInput {
+    return { files: this.files, skipped: this.skipped, archives: this.archives, emptyArchives: this.emptyArchives };
   }
 
   skip(path: string, cause: InputCause): void {
@@ -103,25 +130,48 @@ class Expansion {
     const head = (await readRange(content, 0, HEAD_BYTES, true)).slice();
     const format = unsupportedFormat(head);
     if (format !== undefined) return this.skip(path, { code: 'unsupported', format });
-    if (depth >= nesting && (isGzip(head) || isTarHeader(head) || isZip(head)))
-      return this.skip(path, { code: 'too-deep', limit: nesting });
+    const isArchive = isGzip(head) || isTarHeader(head) || isZip(head);
+    if (isArchive && depth >= nesting) return this.skip(path, { code: 'too-deep', limit: nesting });
+    if (isArchive && path !== this.root && this.options.isSeparate?.(path)) return this.separate(path, content, depth);
     if (isGzip(head)) return this.expand(path, gzipContent(path, content, context), depth + 1);
     if (isTarHeader(head)) return this.addEntries(path, tarEntries(path, content), depth + 1);
-    const entries = isZip(head) ? await zipEntries(path, await seekable(path, content, context), context) : undefined;
+    const entries = isZip(head) ? await this.entriesOfZip(path, content, depth) : undefined;
     if (entries !== undefined) return this.addEntries(path, entries, depth + 1);
     if (this.files.length >= files) throw new InputError(this.root, { code: 'too-many', limit: files });
     this.files.push(inputFile(path, content, head, context));
   }
 
+  private separate(path: string, content: Content, depth: number): void {
+    const open: SeparateArchive['open'] = async (options) => {
+      const inner = new Expansion({ ...this.options, isSeparate: options?.isSeparate ?? (() => false) });
+      inner.root = path;
+      await inner.add(path, async () => content, depth);
+      return inner.input;
+    };
+    this.archives.push({ path, open });
+  }
+
+  private async entriesOfZip(path: string, content: Content, depth: number): Promise<readonly ArchiveEntry[] | undefined> {
+    const { context, options } = this;
+    // The entries of an outermost zip are read independently, so with separate limits one large entry must not refuse the others.
+    const isUnlimited = depth === 0 && options.isSeparate !== undefined;
+    const charged = isUnlimited ? { ...context, limits: { ...context.limits, unpackedBytes: Number.POSITIVE_INFINITY } } : context;
+    return zipEntries(path, await seekable(path, content, context), charged, options.opensOffice === true);
+  }
+
   private async addEntries(archive: string, entries: AsyncIterable<ArchiveEntry> | Iterable<ArchiveEntry>, depth: number): Promise<void> {
     const limit = this.context.limits.files;
+    let isEmpty = true;
     for await (const entry of entries) {
-      this.entries += 1;
-      if (this.entries > limit * ENTRIES_PER_FILE) throw new InputError(this.root, { code: 'too-many', limit });
       const name = entry.name.replace(/^(?:\.?\/)+/, '');
+      // A system folder such as node_modules is skipped as a whole, so its entries do not count.
+      if (!name.split('/').slice(0, -1).some(isSystemName)) this.entries += 1;
+      if (this.entries + this.systemPaths.size > limit * ENTRIES_PER_FILE) throw new InputError(this.root, { code: 'too-many', limit });
       if ('isFolder' in entry || this.skipsSystemFile(`${archive}/`, name)) continue;
+      isEmpty = false;
       if ('cause' in entry) this.skip(`${archive}/${name}`, entry.cause);
       else await this.add(`${archive}/${name}`, entry.open, depth);
     }
+    if (isEmpty) this.emptyArchives.push(archive);
   }
 }

@@ -1,4 +1,4 @@
-/** Decodes UTF-8 and UTF-16 in pieces. Other encodings are reported, never guessed. */
+/** Decodes UTF-8 and UTF-16 in pieces. Other encodings are reported; only `decodeAnyText` guesses. */
 import { concat, hasMagic, NO_BYTES } from './content.ts';
 import type { InputCause } from './problem.ts';
 
@@ -35,6 +35,24 @@ function unmarkedUtf16(head: Uint8Array): Encoding | undefined {
 /** Decodes leniently, for recognising a file. */
 export function previewText(head: Uint8Array, encoding: Encoding): string {
   return new TextDecoder(encoding).decode(head);
+}
+
+/** One character for each byte. */
+export function latin1Text(bytes: Uint8Array): string {
+  const CHUNK = 8_192;
+  let text = '';
+  for (let at = 0; at < bytes.length; at += CHUNK) text += String.fromCharCode(...bytes.subarray(at, at + CHUNK));
+  return text;
+}
+
+/** For text in which only ASCII must be exact. What is not valid Unicode is read as GBK if it looks like it, and otherwise as Latin-1. */
+export function decodeAnyText(bytes: Uint8Array, encoding: Encoding = 'utf-8'): string {
+  try {
+    return new TextDecoder(encoding, { fatal: encoding === 'utf-8' }).decode(bytes);
+  } catch {
+    const latin1 = latin1Text(bytes);
+    return /[\x80-\xff]/.test(latin1.replace(/[\xa1-\xf7][\xa1-\xfe]/g, '')) ? latin1 : new TextDecoder('gbk').decode(bytes);
+  }
 }
 
 /** Decodes the pieces and drops byte order marks at their start. After `report` returns, invalid bytes become U+FFFD. */

@@ -36,13 +36,18 @@ export function isZip(head: Uint8Array): boolean {
   return hasMagic(head, 'PK\x03\x04') || hasMagic(head, 'PK\x05\x06');
 }
 
-/** Returns undefined for an office document, which is a zip archive only technically. */
-export async function zipEntries(path: string, archive: Archive, context: Context): Promise<readonly ArchiveEntry[] | undefined> {
+/** Returns undefined for an office document, which is a zip archive only technically, unless `opensOffice` is set. */
+export async function zipEntries(
+  path: string,
+  archive: Archive,
+  context: Context,
+  opensOffice: boolean,
+): Promise<readonly ArchiveEntry[] | undefined> {
   const records = await readDirectory(path, archive).catch((error: unknown) => {
     // A DataView throws RangeError where a record points outside the archive.
     throw error instanceof RangeError ? new InputError(path, { code: 'damaged' }) : error;
   });
-  if (records.some(({ name }) => name === '[Content_Types].xml' || name === 'META-INF/manifest.xml')) return undefined;
+  if (!opensOffice && records.some(({ name }) => name === '[Content_Types].xml' || name === 'META-INF/manifest.xml')) return undefined;
   const unpacked = records.reduce((sum, { method, size }) => sum + (method === DEFLATED ? size : 0), 0);
   chargeUnpacked(path, unpacked, context);
   return records.map((record) => {

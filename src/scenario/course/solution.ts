@@ -54,7 +54,9 @@ export function judgeSolution(challenge: Challenge, solution: Scenario, lastFram
   const acts = attemptOf(challenge, solution);
   const { file, start = 0 } = challenge;
   if (acts === undefined || file.course.reached === undefined) return { type: 'other-setup' };
-  const last = Math.min(LIMITS.frames, lastFrame ?? (acts.at(-1)?.after ?? start) + FRAMES_AFTER_LAST_COMMAND);
+  // Nothing after a forbidden command can change the verdict.
+  const forbiddenAt = acts.find(({ command }) => !allowsCommand(file.course, command))?.after ?? LIMITS.frames;
+  const last = Math.min(LIMITS.frames, forbiddenAt, lastFrame ?? (acts.at(-1)?.after ?? start) + FRAMES_AFTER_LAST_COMMAND);
   const run = new LocalRun(challenge.scenario.cluster, challenge.scenario.seed, options);
   const watch = new GoalWatch(file.course.reached, start);
   let reached: FrameNumber | undefined;

@@ -7,7 +7,7 @@ import { ASSIGNMENT, type Assignment, HOMEWORK_LIMITS, RESULT, type Result } fro
 export type HomeworkDocument = Assignment | Result;
 
 export type DocumentProblem =
-  | { readonly code: 'not-homework' | 'not-json' | 'cut-off' | 'too-large' | 'later-version' }
+  | { readonly code: 'not-homework' | 'not-json' | 'cut-off' | 'too-large' | 'later-version' | 'too-many-links' | 'worksheet' }
   | { readonly code: 'bad-field' | 'unknown-field'; readonly field: string }
   | { readonly code: 'over-limit'; readonly field: string; readonly limit: number };
 
@@ -48,8 +48,16 @@ export async function documentFragment(document: HomeworkDocument): Promise<stri
 /** Reads one JSON document, or every link in a text such as a mail or the export of a course system. Returns at least one item. */
 export function readDocuments(text: string): readonly ReadDocument[] {
   if (text.trimStart().startsWith('{')) return [readJson(text)];
-  const links = [...text.matchAll(LINKED)].map(([, lines = '']) => readWrapped(lines.split(LINE_BREAK)));
-  if (links.length === 0) return [failed({ code: 'not-homework' })];
+  const links = readLinks(text);
+  return links.length === 0 ? [failed({ code: 'not-homework' })] : links;
+}
+
+export function readLinks(text: string): readonly ReadDocument[] {
+  const links: ReturnType<typeof readWrapped>[] = [];
+  for (const [, lines = ''] of text.matchAll(LINKED)) {
+    if (links.length >= 2 * HOMEWORK_LIMITS.results) return [failed({ code: 'too-many-links' })];
+    links.push(readWrapped(lines.split(LINE_BREAK)));
+  }
   // A mail's HTML has each link twice, as the address and as its text. Different results begin alike, so incomplete links are all kept.
   return [...new Map(links.map(({ payload, read }, position) => [payload ?? position, read])).values()];
 }
@@ -73,7 +81,7 @@ export function readPayload(payload: string): ReadDocument {
   return failed({ code: text.problem.code === 'too-large' ? 'too-large' : 'cut-off' });
 }
 
-function readJson(text: string): ReadDocument {
+export function readJson(text: string): ReadDocument {
   if (text.length > HOMEWORK_LIMITS.document) return failed({ code: 'too-large' });
   let raw: unknown;
   try {

@@ -13,6 +13,16 @@ export const HOMEWORK_LIMITS = {
   /** UTF-16 units of an assignment or a result. */
   document: 1_000_000,
   results: 5_000,
+  /** Files in the folders that are graded at once. Each archive has the limits of `INPUT_LIMITS`. */
+  files: 200_000,
+  /** Bytes of a text file or a class list. An export of a course system can hold the links of a whole class. */
+  textBytes: 16 * 1_048_576,
+  /** Bytes of an office document or a mail, which can hold pictures. */
+  containerBytes: 64 * 1_048_576,
+  /** The student's commands in one solution. */
+  solutionCommands: 500,
+  /** A solution that adds more nodes than this must reach its goal in proportionally fewer events. */
+  solutionNodes: 2,
   printedVariants: 100,
 } as const;
 

@@ -1,33 +1,34 @@
-/** Collects graded results, and lists those that cannot be counted. It keeps marks and links, never runs. */
-import type { InputProblem } from '#input';
-import { plainOf } from '#scenario';
-import { type DocumentProblem, fingerprintOf, isResult, studentKey } from './documents.ts';
+/** The grades of a class. Every entry becomes a result, is merged into one, or is listed; the order of the entries does not matter. */
+import type { ClassList, ListedStudent } from './class-list.ts';
+import { studentKey } from './documents.ts';
+import type { Entry, Rejection } from './entry.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
-import type { Received } from './intake.ts';
-import { choiceLabel, type Mark, marksOf, scoreOf } from './marks.ts';
+import { choiceLabel, type Mark, OVER_BUDGET } from './marks.ts';
+import { compareText, type Merged, type MergeRules, mergeResults } from './merge.ts';
+import { groupBy, Roster } from './roster.ts';
+import type { Submitter } from './submitter.ts';
 import type { Task, Worksheet } from './worksheet.ts';
 
-export interface GradedResult {
-  /** The file that it came from. */
-  readonly source: string;
-  readonly student: string;
-  readonly name: string;
-  readonly score: number;
-  /** The score that the result states, if that differs from the replayed one. */
-  readonly claimed?: number;
-  /** One mark per task of the worksheet. */
-  readonly marks: readonly Mark[];
+export interface GradedResult extends Merged {
+  readonly submitter?: Submitter;
 }
 
-export type Rejection = { readonly source: string } & (
-  | { readonly kind: 'damaged'; readonly problem: DocumentProblem }
-  | { readonly kind: 'unreadable'; readonly problem: InputProblem }
-  /** `first`: the file that counts. `score`: what this one would have got. */
-  | { readonly kind: 'duplicate'; readonly student: string; readonly first: string; readonly score: number; readonly isSame: boolean }
-  | { readonly kind: 'foreign'; readonly student: string; readonly title: string }
-  | { readonly kind: 'other-assignment'; readonly title: string }
-  | { readonly kind: 'too-many' }
+export type Decisions = Partial<Omit<MergeRules, 'tasks'>>;
+
+/** Something about a graded result that the lecturer should check. */
+export type Note = { readonly result: GradedResult } & (
+  | { readonly kind: 'conflict' | 'merged' | 'shared-id' | 'not-listed' | 'ambiguous-row' }
+  /** The typed id is not the submitter's. `owner`: the student of the list who has it. */
+  | { readonly kind: 'other-id'; readonly owner: string | undefined }
+  | { readonly kind: 'over-budget'; readonly key: string }
 );
+
+export interface MissingStudent {
+  readonly id: string;
+  readonly name: string;
+  /** `noResult`: their files are among the rejected ones. `unassigned`: a result fits their row, but not unambiguously. */
+  readonly reason: 'nothing' | 'noResult' | 'unassigned';
+}
 
 /** One bar of the chart. An empty `answer` stands for all answers with that verdict. */
 export interface AnswerCount {
@@ -36,65 +37,101 @@ export interface AnswerCount {
   readonly count: number;
 }
 
+/** Sorts by student id, with numbers in numeric order. */
+function orderOf({ student, submitter }: GradedResult): string {
+  const key = studentKey(student);
+  return `${key.replace(/\d+/g, (digits) => digits.padStart(HOMEWORK_LIMITS.text, '0'))} ${key} ${submitter?.id ?? ''}`;
+}
+
 export class Gradebook {
   readonly sheet: Worksheet;
-  readonly rejected: Rejection[] = [];
-  readonly #byStudent = new Map<string, GradedResult>();
+  readonly dropped: readonly string[];
+  /** The number of questions that count. */
+  readonly maximum: number;
+  readonly results: readonly GradedResult[];
+  /** Sorted by source. */
+  readonly rejected: readonly Rejection[];
+  /** The copies of the assignment itself that no student handed in. */
+  readonly assignmentFiles: readonly string[];
+  readonly notes: readonly Note[];
+  /** The students of the class list who have a result. */
+  readonly listed = new Map<ListedStudent, GradedResult>();
+  /** The other students of the class list. */
+  readonly missing: readonly MissingStudent[];
 
-  constructor(sheet: Worksheet) {
+  constructor(sheet: Worksheet, entries: readonly Entry[], { dropped = [], preferred = [] }: Decisions = {}, list?: ClassList) {
+    const { tasks } = sheet;
+    const roster = new Roster(list);
+    const students = roster
+      .groupsOf(entries.filter((entry) => entry.kind === 'marked'))
+      .map(({ submitter, submissions }) => {
+        const { result: merged, unused } = mergeResults(submissions, { tasks, dropped, preferred });
+        const result: GradedResult = { ...merged, ...(submitter && { submitter }) };
+        return { result, unused, submissions, order: orderOf(result) };
+      })
+      .sort((a, b) => compareText(a.order, b.order));
+    const excess = students.splice(HOMEWORK_LIMITS.results).flatMap(({ submissions }) => submissions);
+    const isOwnCopy = ({ kind, source }: Entry): boolean => kind === 'assignment' && roster.submitterOf(source) === undefined;
     this.sheet = sheet;
+    this.dropped = dropped;
+    this.maximum = tasks.filter(({ key }) => !dropped.includes(key)).length;
+    this.results = students.map(({ result }) => result);
+    this.assignmentFiles = entries.filter(isOwnCopy).map(({ source }) => source);
+    this.rejected = [
+      ...entries.filter((entry) => entry.kind !== 'marked').filter((entry) => !isOwnCopy(entry)),
+      ...students.flatMap(({ unused }) => unused),
+      ...excess.map(({ source }): Rejection => ({ source, kind: 'too-many' })),
+    ].sort((a, b) => compareText(a.source, b.source));
+    this.notes = [...this.#resultNotes(), ...(list === undefined ? [] : this.#assignRows(roster))];
+    this.missing = this.#missingOf(list?.students ?? [], roster);
   }
 
-  /** Sorted by student id, with numbers in numeric order. */
-  get results(): readonly GradedResult[] {
-    const padded = (key: string): string => key.replace(/\d+/g, (digits) => digits.padStart(HOMEWORK_LIMITS.text, '0'));
-    const keyed = [...this.#byStudent].map(([key, result]) => ({ order: `${padded(key)} ${key}`, result }));
-    return keyed.sort((a, b) => (a.order < b.order ? -1 : 1)).map(({ result }) => result);
-  }
-
-  /** Grades a result. Only the first result added for each student id counts. The assignment's own file is skipped. */
-  async add(received: Received): Promise<void> {
-    const rejection = await this.#grade(received);
-    if (rejection !== undefined) this.rejected.push(rejection);
-  }
-
-  async #grade(received: Received): Promise<Rejection | undefined> {
-    const { source } = received;
-    if ('unreadable' in received) return { source, kind: 'unreadable', problem: received.unreadable };
-    if (!received.ok) return { source, kind: 'damaged', problem: received.problem };
-    const { document } = received;
-    const title = plainOf(document.title, ' ');
-    if (!isResult(document))
-      return fingerprintOf(document) === this.sheet.fingerprint ? undefined : { source, kind: 'other-assignment', title };
-    const student = plainOf(document.student, ' ').trim();
-    if (document.assignment !== this.sheet.fingerprint) return { source, kind: 'foreign', student, title };
-    const unknown = Object.keys({ ...document.answers, ...document.solutions }).find(
-      (key) => !this.sheet.tasks.some((task) => task.key === key),
+  #missingOf(students: readonly ListedStudent[], roster: Roster): readonly MissingStudent[] {
+    const rejectedRows = this.rejected.flatMap((each) =>
+      roster.rowsOf(roster.submitterOf(each.source), 'student' in each ? each.student : ''),
     );
-    if (unknown !== undefined) return { source, kind: 'damaged', problem: { code: 'bad-field', field: `answers.${unknown.slice(0, 20)}` } };
-    if (this.#byStudent.size >= HOMEWORK_LIMITS.results) return { source, kind: 'too-many' };
-    const marks = await marksOf(this.sheet, document);
-    const score = scoreOf(marks);
-    const first = this.#byStudent.get(studentKey(student));
-    if (first !== undefined) {
-      return {
-        source,
-        kind: 'duplicate',
-        student,
-        first: first.source,
-        score,
-        isSame: JSON.stringify(first.marks) === JSON.stringify(marks),
-      };
-    }
-    const claim = document.score !== undefined && document.score !== score && { claimed: document.score };
-    this.#byStudent.set(studentKey(student), { source, student, name: plainOf(document.name, ' ').trim(), score, ...claim, marks });
-    return undefined;
+    const [withFiles, claimed] = [
+      new Set(rejectedRows),
+      new Set(this.results.flatMap((each) => roster.rowsOf(each.submitter, each.student))),
+    ];
+    const reasonOf = (student: ListedStudent) => (claimed.has(student) ? 'unassigned' : withFiles.has(student) ? 'noResult' : 'nothing');
+    return students.filter((each) => !this.listed.has(each)).map((each) => ({ id: each.id, name: each.name, reason: reasonOf(each) }));
+  }
+
+  #resultNotes(): readonly Note[] {
+    const byTyped = groupBy(this.results, ({ student }) => studentKey(student));
+    return this.results.flatMap((result) => {
+      const notes: Note[] = [];
+      if (result.conflict !== undefined) notes.push({ result, kind: 'conflict' });
+      if (result.merged !== undefined) notes.push({ result, kind: 'merged' });
+      if (byTyped.get(studentKey(result.student))?.length !== 1) notes.push({ result, kind: 'shared-id' });
+      for (const [at, { key, type }] of this.sheet.tasks.entries()) {
+        if (type === 'challenge' && result.marks[at]?.answer === OVER_BUDGET) notes.push({ result, kind: 'over-budget', key });
+      }
+      return notes;
+    });
+  }
+
+  /** Fills `listed`, and returns the notes about results that do not fit the list. */
+  #assignRows(roster: Roster): readonly Note[] {
+    const rowsOf = ({ submitter, student }: GradedResult) => roster.rowsOf(submitter, student);
+    const claims = groupBy(this.results, (result) => (rowsOf(result).length === 1 ? rowsOf(result)[0] : undefined));
+    // A worksheet may have no column with the ids that students type. Then an unknown id is no disagreement.
+    const hasTypedIds = 2 * this.results.filter(({ student }) => roster.withTypedId(student).length > 0).length >= this.results.length;
+    return this.results.flatMap((result): readonly Note[] => {
+      const [row, ...others] = rowsOf(result);
+      if (row === undefined) return [{ result, kind: 'not-listed' }];
+      if (others.length > 0 || roster.rightfulOf(row, claims.get(row) ?? []) !== result) return [{ result, kind: 'ambiguous-row' }];
+      this.listed.set(row, result);
+      const owners = roster.withTypedId(result.student);
+      return owners.includes(row) || (owners.length === 0 && !hasTypedIds) ? [] : [{ result, kind: 'other-id', owner: owners[0]?.name }];
+    });
   }
 
   /** The chart of one task. A lesson's question has a bar per choice. Variants differ, so other tasks have one per verdict. */
   answersTo(task: Task): readonly AnswerCount[] {
     const index = this.sheet.tasks.indexOf(task);
-    const marks = [...this.#byStudent.values()].flatMap((result) => result.marks[index] ?? []);
+    const marks = this.results.flatMap((result) => result.marks[index] ?? []);
     const choices = task.type === 'choice' ? task.question.choices : [];
     const labels = choices.map(choiceLabel);
     const byChoice = choices.map((choice): AnswerCount => {

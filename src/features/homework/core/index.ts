@@ -1,12 +1,17 @@
-/** Homework without a screen: its formats, generated questions and grading. */
+/** Homework without a screen: its formats, generated questions and grading. `intake.ts` is imported directly, because its parsers are large. */
+
+export type { ClassList, ListChoices, ListProblem } from './class-list.ts';
+export { ClassListError, readClassList } from './class-list.ts';
 export type { DocumentProblem, HomeworkDocument, ReadDocument } from './documents.ts';
 export { documentFragment, fingerprintOf, isResult, readDocuments, readPayload, studentKey, writeDocument } from './documents.ts';
+export type { Entry, Received, Rejection } from './entry.ts';
+export { entryOf, rejectionOf } from './entry.ts';
+export type { FilledList } from './fill-list.ts';
+export { fillList, scoreColumns } from './fill-list.ts';
 export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
 export { HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES } from './format.ts';
-export type { AnswerCount, GradedResult, Rejection } from './gradebook.ts';
+export type { AnswerCount, Decisions, GradedResult, MissingStudent, Note } from './gradebook.ts';
 export { Gradebook } from './gradebook.ts';
-export type { Received } from './intake.ts';
-export { receivedIn, receivedInText } from './intake.ts';
 export type { LogQuestion, QuestionSpec } from './log-question.ts';
 export { FATES, generateQuestion, nodesAnswer, POSSIBILITIES, seriesOf } from './log-question.ts';
 export type { Mark } from './marks.ts';

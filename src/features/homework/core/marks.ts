@@ -1,7 +1,7 @@
 /** Marks one result by replaying it against the assignment. The student's page and the lecturer's grading both use it. */
-import { type Choice, encodeLink, fromCompact, judgeSolution, presetScenario, type Scenario } from '#scenario';
-import { DEFAULT_SETUP } from '#sim';
-import type { Result } from './format.ts';
+import { attemptOf, type Choice, type CourseRun, encodeLink, fromCompact, judgeSolution, presetScenario, type Scenario } from '#scenario';
+import { DEFAULT_SETUP, LIMITS } from '#sim';
+import { HOMEWORK_LIMITS, type Result } from './format.ts';
 import type { LogQuestion } from './log-question.ts';
 import { type Task, variantOf, type Worksheet } from './worksheet.ts';
 
@@ -14,6 +14,9 @@ export interface Mark {
   /** The fragment of a link that shows the solution, or the student's variant. */
   readonly fragment?: string;
 }
+
+/** The answer of a solution that is too expensive to replay. */
+export const OVER_BUDGET = 'over-budget';
 
 const UNANSWERED: Mark = { verdict: 'unanswered', answer: '' };
 
@@ -44,6 +47,15 @@ export async function markOf(sheet: Worksheet, task: Task, { student, answers, s
   return { verdict: verdictOf(answer === question.answer), answer, fragment };
 }
 
+/** Decided before the replay, whose cost grows with its commands, and with its events times its nodes. */
+function isOverBudget(challenge: CourseRun, solution: Scenario, frame: number): boolean {
+  const own = (attemptOf(challenge, solution) ?? []).filter(({ after }) => after < frame);
+  const { voters, learners } = challenge.scenario.cluster;
+  const added = own.filter(({ command }) => command.type === 'add-machine').length;
+  const budget = LIMITS.frames * (voters + learners + HOMEWORK_LIMITS.solutionNodes);
+  return own.length > HOMEWORK_LIMITS.solutionCommands || Math.min(frame, LIMITS.frames) * (voters + learners + added) > budget;
+}
+
 async function markSolution(
   { source, run, options }: Task & { type: 'challenge' },
   solution: Result['solutions'][string] | undefined,
@@ -51,6 +63,7 @@ async function markSolution(
   if (solution === undefined) return UNANSWERED;
   const read = fromCompact(solution.scenario);
   if (!read.ok) return { verdict: 'wrong', answer: 'damaged' };
+  if (isOverBudget(run, read.value, solution.frame)) return { verdict: 'wrong', answer: OVER_BUDGET };
   const judged = judgeSolution(run, read.value, solution.frame, options);
   if (judged.type === 'other-setup') return { verdict: 'wrong', answer: judged.type };
   const isSolved = judged.type === 'solved';

@@ -1,69 +1,43 @@
 /** The lecturer's grading view: takes results, replays them with progress, and shows the outcome. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { openInput, sourcesOfFiles } from '#input';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { sourcesOfFiles } from '#input';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
-import { Gradebook, type Received, receivedInText, type Worksheet } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';
-import { AnswerChart, Rejections, ResultsTable } from './grades.tsx';
+import { ClassListCard } from './class-list.tsx';
+import { AnswerChart, Notes, Rejections, ResultsTable } from './grades.tsx';
+import { cancelReading, useMarking, useReading } from './grading-host.ts';
 import styles from './homework.module.css';
-import { openInputFiles, receive, reportInputError } from './opening.ts';
+import { openSources, reportInputError } from './opening.ts';
+import { outcomeOf } from './outcome.ts';
 import { useView } from './route.ts';
 import { fileName } from './share-document.tsx';
-import { notify, useHomework } from './state.ts';
+import { type GradingChoices, useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
-
-/** Milliseconds of grading after which the page gets to draw. */
-const SLICE = 50;
-
-interface Grading {
-  readonly book: Gradebook;
-  readonly of: readonly Received[];
-  readonly done: number;
-}
-
-function useGrading(sheet: Worksheet | undefined, received: readonly Received[]): Grading | undefined {
-  const [grading, setGrading] = useState<Grading>();
-  useEffect(() => {
-    if (sheet === undefined || received.length === 0) return undefined;
-    let isCurrent = true;
-    const grade = async (): Promise<void> => {
-      const book = new Gradebook(sheet);
-      let sliceEnd = 0;
-      for (const [done, each] of received.entries()) {
-        if (performance.now() > sliceEnd) {
-          setGrading({ book, of: received, done });
-          await new Promise((resolve) => setTimeout(resolve));
-          sliceEnd = performance.now() + SLICE;
-        }
-        if (!isCurrent) return;
-        await book.add(each);
-      }
-      if (isCurrent) setGrading({ book, of: received, done: received.length });
-    };
-    grade().catch((error: unknown) => notify(() => String(error)));
-    return () => {
-      isCurrent = false;
-    };
-  }, [sheet, received]);
-  return grading?.book.sheet === sheet && grading?.of === received ? grading : undefined;
-}
 
 export function Grade(): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   const { assignment } = useView();
-  const { received } = useHomework();
+  const { received, choices: stored } = useHomework();
   const sheet = useWorksheet(assignment);
-  const grading = useGrading(sheet, received);
+  const { entries, done, isStopped, setStopped } = useMarking(sheet, received);
+  const choices = stored.fingerprint === sheet?.fingerprint ? stored : undefined;
+  const outcome = useMemo(
+    () => sheet && entries && outcomeOf(sheet, received, entries, choices ?? {}),
+    [sheet, received, entries, choices],
+  );
+  const choose = (change: GradingChoices): void =>
+    useHomework.setState({ choices: { ...choices, ...change, fingerprint: sheet?.fingerprint ?? '' } });
   // A result that is opened later, by itself, then finds its assignment.
   useEffect(() => assignment && homework.keepHandedOut(assignment), [assignment]);
-  const book = grading?.done === received.length ? grading.book : undefined;
+  const book = outcome?.book;
+  const isUnfinished = sheet !== undefined && done < received.length;
   const title = assignment?.title || all.untitled;
   return (
     <>
@@ -72,32 +46,50 @@ export function Grade(): ReactNode {
         <Intake />
         <div className={styles.row}>
           <p role="status" className={styles.grow}>
-            {sheet !== undefined && words.against(title, sheet.tasks.length)}{' '}
+            {sheet !== undefined && words.against(title, book?.maximum ?? sheet.tasks.length)}{' '}
             <strong>
               {assignment === undefined && received.length > 0 && `${words.waiting(received.length)} ${words.noAssignment}`}
-              {grading !== undefined && book === undefined && words.progress(grading.done + 1, received.length)}
+              {isUnfinished && (isStopped ? words.stopped(done, received.length) : words.progress(done + 1, received.length))}
               {book !== undefined && words.summary(book.results.length, book.rejected.length)}
-            </strong>
+            </strong>{' '}
+            {book?.assignmentFiles.map(words.assignmentFile).join(' ')}
           </p>
-          {received.length > 0 && <Button onClick={() => useHomework.setState({ received: [] })}>{words.clear}</Button>}
+          {isUnfinished && <Button onClick={() => setStopped(!isStopped)}>{isStopped ? words.resume : words.cancel}</Button>}
+          {received.length > 0 && <Button onClick={() => useHomework.setState({ received: [], choices: {} })}>{words.clear}</Button>}
           {book !== undefined && book.results.length > 0 && (
-            <Button kind="strong" onClick={() => save(fileName([title, 'grades'], 'csv'), gradesCsv(book, pageAddress()), 'text/csv')}>
+            <Button
+              {...(outcome?.filled === undefined && { kind: 'strong' })}
+              onClick={() => save(fileName([title, 'grades'], 'csv'), gradesCsv(book, pageAddress(), all), 'text/csv')}
+            >
               {words.csv}
             </Button>
           )}
         </div>
-        {grading !== undefined && book === undefined && (
-          <progress aria-label={all.views.grade} value={grading.done} max={received.length} />
-        )}
+        {isUnfinished && <progress aria-label={all.views.grade} value={done} max={received.length} />}
       </section>
+      {outcome !== undefined && outcome.tables.length > 0 && <ClassListCard outcome={outcome} choices={choices ?? {}} onChoose={choose} />}
+      {book !== undefined && book.notes.length > 0 && <Notes book={book} preferred={choices?.preferred ?? []} onChoose={choose} />}
       {book !== undefined && book.rejected.length > 0 && <Rejections book={book} />}
       {book !== undefined && book.results.length > 0 && (
         <>
           <ResultsTable book={book} />
-          <AnswerChart book={book} />
+          <AnswerChart book={book} onChoose={choose} />
         </>
       )}
     </>
+  );
+}
+
+/** The progress of reading files, on any homework screen. */
+export function Reading(): ReactNode {
+  const { grade: words } = useWords(HOMEWORK_WORDS).homework;
+  const found = useReading();
+  if (found === undefined) return null;
+  return (
+    <div className={styles.row}>
+      <p className={styles.grow}>{words.reading(found)}</p>
+      <Button onClick={cancelReading}>{words.cancel}</Button>
+    </div>
   );
 }
 
@@ -106,7 +98,7 @@ function Intake(): ReactNode {
   const picker = useRef<HTMLInputElement>(null);
   const [links, setLinks] = useState('');
   const addLinks = (): void => {
-    void receive(receivedInText(pasted, links));
+    void openSources(sourcesOfFiles([new File([links], pasted)]));
     setLinks('');
   };
   return (
@@ -121,7 +113,7 @@ function Intake(): ReactNode {
           const sources = sourcesOfFiles([...(currentTarget.files ?? [])]);
           // The same files may be picked again.
           currentTarget.value = '';
-          openInput(sources).then(openInputFiles).catch(reportInputError);
+          openSources(sources).catch(reportInputError);
         }}
       />
       <textarea

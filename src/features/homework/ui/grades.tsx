@@ -4,9 +4,9 @@ import type { ReactNode } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useText } from '#ui/session-context.tsx';
-import type { Gradebook, Mark } from '../core/index.ts';
+import type { Decisions, Gradebook, Mark } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { rejectionText, taskTitle } from '../view/index.ts';
+import { noteText, rejectionText, studentName, taskTitle } from '../view/index.ts';
 import styles from './grades.module.css';
 import shared from './homework.module.css';
 
@@ -14,9 +14,13 @@ interface BookProps {
   readonly book: Gradebook;
 }
 
+interface DecisionProps extends BookProps {
+  readonly onChoose: (decisions: Decisions) => void;
+}
+
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '–' } as const;
 
-export function ResultsTable({ book: { sheet, results } }: BookProps): ReactNode {
+export function ResultsTable({ book: { sheet, results, maximum, dropped } }: BookProps): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   return (
@@ -32,20 +36,21 @@ export function ResultsTable({ book: { sheet, results } }: BookProps): ReactNode
               <th scope="col">{words.score}</th>
               {sheet.tasks.map((task) => (
                 <th key={task.key} scope="col" title={taskTitle(all, task)}>
-                  {task.key}
+                  {dropped.includes(task.key) ? <s>{task.key}</s> : task.key}
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {results.map(({ student, name, score, claimed, marks, source }) => (
-              <tr key={student}>
+            {results.map(({ student, name, submitter, score, claimed, marks, source, conflict }) => (
+              <tr key={source}>
                 <th scope="row" title={source}>
                   {student}
                 </th>
-                <td>{name}</td>
+                <td>{submitter?.name || name}</td>
                 <td>
-                  {score}/{sheet.tasks.length} {claimed !== undefined && <small>{words.claimed(claimed)}</small>}
+                  {score}/{maximum} {claimed !== undefined && <small>{words.claimed(claimed)}</small>}
+                  {conflict !== undefined && <small> {all.notes.title}</small>}
                 </td>
                 {sheet.tasks.map(({ key }, at) => (
                   <MarkCell key={key} mark={marks[at] as Mark} />
@@ -79,10 +84,13 @@ function MarkCell({ mark: { verdict, answer, commands, fragment } }: { readonly 
   );
 }
 
-export function AnswerChart({ book }: BookProps): ReactNode {
+export function AnswerChart({ book, onChoose }: DecisionProps): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   const total = book.results.length;
+  const { dropped, maximum } = book;
+  const toggle = (key: string): void =>
+    onChoose({ dropped: dropped.includes(key) ? dropped.filter((each) => each !== key) : [...dropped, key] });
   return (
     <section className={shared.card} aria-label={words.chart}>
       <h2>{words.chart}</h2>
@@ -101,9 +109,53 @@ export function AnswerChart({ book }: BookProps): ReactNode {
                 <span className="number">{count}</span>
               </div>
             ))}
+            <label className={styles.counts}>
+              <input
+                type="checkbox"
+                checked={!dropped.includes(task.key)}
+                disabled={maximum === 1 && !dropped.includes(task.key)}
+                onChange={() => toggle(task.key)}
+              />
+              {words.counts}
+            </label>
           </figure>
         ))}
       </div>
+    </section>
+  );
+}
+
+export function Notes({ book, preferred, onChoose }: DecisionProps & { readonly preferred: readonly string[] }): ReactNode {
+  const all = useWords(HOMEWORK_WORDS).homework;
+  const { notes: words } = all;
+  return (
+    <section className={shared.card} aria-label={words.title}>
+      <h2>{words.title}</h2>
+      <ul className={styles.rejected}>
+        {book.notes.map((note) => {
+          const { source, student, conflict = [] } = note.result;
+          const others = preferred.filter((each) => !conflict.some((version) => version.source === each));
+          return (
+            <li key={`${conflict[0]?.source ?? source} ${note.kind} ${'key' in note && note.key}`}>
+              <strong>{words.who(studentName(note.result), student)}</strong> {noteText(all, note)}
+              {note.kind === 'conflict' && (
+                <div className={shared.row}>
+                  <label className={shared.field}>
+                    {words.choose}
+                    <select value={source} onChange={({ target }) => onChoose({ preferred: [...others, target.value] })}>
+                      {conflict.map((version) => (
+                        <option key={version.source} value={version.source}>
+                          {words.version(version.source, version.student, version.score)}
+                        </option>
+                      ))}
+                    </select>
+                  </label>
+                </div>
+              )}
+            </li>
+          );
+        })}
+      </ul>
     </section>
   );
 }

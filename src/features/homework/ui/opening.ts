@@ -15,11 +15,12 @@ import {
   isResult,
   readDocuments,
   readPayload,
-  receivedIn,
+  rejectionOf,
   sectionOf,
   writeDocument,
 } from '../core/index.ts';
-import { problemText } from '../view/index.ts';
+import { problemText, rejectionText } from '../view/index.ts';
+import { readSources } from './grading-host.ts';
 import { linkedDocument, showView, VIEWS, viewOf } from './route.ts';
 import { notify, setDraft, useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
@@ -31,21 +32,51 @@ export function reportInputError(error: unknown): void {
   notify(() => inputWords().problem(error.problem));
 }
 
+/** Returns the files if they can be listed within the common limits. Grading has limits for each submission instead. */
+export async function listedFiles(sources: readonly Source[]): Promise<Input | undefined> {
+  try {
+    return await openInput(sources);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
 /** While an assignment is being composed, lesson files become its items. */
-export async function openInputFiles(input: Input): Promise<void> {
-  const { files, skipped } = input;
-  const areLessons = files.length > 0 && skipped.every(({ code }) => code === 'system') && files.every(({ kind }) => kind === 'scenario');
-  if (areLessons && viewOf().view === 'compose') {
+export async function openSources(sources: readonly Source[]): Promise<void> {
+  const { files = [], skipped = [] } = (viewOf().view === 'compose' && (await listedFiles(sources))) || {};
+  if (files.length > 0 && skipped.every(({ code }) => code === 'system') && files.every(({ kind }) => kind === 'scenario')) {
     for (const file of files) if (!(await addLesson(await file.readText(3 * FILE_LIMIT)))) return;
     return;
   }
-  const received: Received[] = [];
-  for await (const each of receivedIn(input)) received.push(each);
-  await receive(received);
+  const { screen } = currentRoute();
+  const received = await readSources(sources);
+  if (received === undefined) return;
+  // The user may have left meanwhile. The files then wait in Grade.
+  if (currentRoute().screen === screen) await receive(received);
+  else keepReceived(received);
+}
+
+/** Adds to the files to grade. Two with one name are numbered, so that the lecturer can tell them apart. */
+function keepReceived(added: readonly Received[]): readonly Received[] {
+  const received = [...useHomework.getState().received];
+  const counts = new Map<string, number>();
+  const taken = new Set(received.map(({ source }) => source));
+  for (const each of added) {
+    let { source } = each;
+    while (taken.has(source)) {
+      counts.set(each.source, (counts.get(each.source) ?? 1) + 1);
+      source = `${each.source} [${counts.get(each.source)}]`;
+    }
+    taken.add(source);
+    received.push({ ...each, source });
+  }
+  useHomework.setState({ received, notice: undefined });
+  return received;
 }
 
 /** One assignment opens for answering. Everything else goes to grading. `result`: the payload, if a result came as a link. */
-export async function receive(added: readonly Received[], result?: string): Promise<void> {
+async function receive(added: readonly Received[], result?: string): Promise<void> {
   const { view, assignment } = viewOf();
   const { received: earlier } = useHomework.getState();
   // A screen that only brought the files is not worth a history entry.
@@ -54,13 +85,14 @@ export async function receive(added: readonly Received[], result?: string): Prom
   if (only?.ok && !isResult(only.document)) return showView(view === 'grade' ? 'grade' : 'solve', only.document, { replace });
   if (only?.ok === false && view !== 'grade') {
     return notify((words) =>
-      'unreadable' in only ? inputWords().problem(only.unreadable) : words.cannotOpen(only.source, problemText(words, only.problem)),
+      'unreadable' in only
+        ? inputWords().problem(only.unreadable)
+        : words.cannotOpen(only.source, rejectionText(currentCatalogue().language, rejectionOf(only))),
     );
   }
-  const received = [...earlier, ...added];
-  useHomework.setState({ received, notice: undefined });
+  const received = keepReceived(added);
   // Once results are shown, more files never switch the assignment.
-  const graded = (earlier.length > 0 || result !== undefined) && assignment !== undefined ? assignment : bestAssignment(received);
+  const graded = (earlier.some(({ ok }) => ok) || result !== undefined) && assignment !== undefined ? assignment : bestAssignment(received);
   return showView('grade', graded, { replace, result: result ?? currentRoute().parameters.result });
 }
 
@@ -75,7 +107,7 @@ export async function openRoute(route: Route, linkName: string): Promise<void> {
   notify(undefined);
   const request = route.data as Request | undefined;
   if (typeof request === 'string') return void (await addLesson(request));
-  if (request !== undefined && 'sources' in request) return openInput(request.sources).then(openInputFiles).catch(reportInputError);
+  if (request !== undefined && 'sources' in request) return openSources(request.sources).catch(reportInputError);
   if (request !== undefined) return openFormerView(request.formerView);
   const read = linkedDocument(route);
   if (read?.ok === false) return notify((words) => words.cannotOpen(linkName, problemText(words, read.problem)));

@@ -1,7 +1,7 @@
 /** The homework screens. They take files that are dropped anywhere on them. */
 
 import { type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
-import { type Input, openInput, sourcesOfDrop } from '#input';
+import { type Source, sourcesOfDrop } from '#input';
 import { type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
@@ -9,11 +9,12 @@ import { useWords } from '#ui/feature-text.ts';
 import { isBackup, restoreWork } from '#ui/files/restore-work.ts';
 import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import { useText } from '#ui/session-context.tsx';
+import { HOMEWORK_LIMITS } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { Compose } from './compose.tsx';
-import { Grade } from './grade.tsx';
+import { Grade, Reading } from './grade.tsx';
 import styles from './homework.module.css';
-import { openInputFiles, openRoute, reportInputError } from './opening.ts';
+import { listedFiles, openRoute, openSources, reportInputError } from './opening.ts';
 import { Print } from './print.tsx';
 import { showView, useView } from './route.ts';
 import { Solve } from './solve.tsx';
@@ -25,17 +26,17 @@ const LECTURER_VIEWS = ['compose', 'grade', 'print'] as const;
 function useDroppedFiles(): readonly [(event: DragEvent) => void, string] {
   const text = useText();
   const [restored, setRestored] = useState('');
-  const open = (input: Input): Promise<void> => {
-    const [file, ...others] = input.files;
+  const open = async (sources: readonly Source[]): Promise<void> => {
     setRestored('');
-    if (file === undefined || others.length > 0 || !isBackup(file)) return openInputFiles(input);
+    const [file, ...others] = (sources.length === 1 && (await listedFiles(sources))?.files) || [];
+    if (file === undefined || others.length > 0 || !isBackup(file)) return openSources(sources);
     notify(undefined);
     return restoreWork(file, text, (sentence, isBad) => (isBad ? notify(() => sentence) : setRestored(sentence)));
   };
   const takeFiles = (event: DragEvent): void => {
     if (!event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();
-    if (event.type === 'drop') sourcesOfDrop(event.dataTransfer).then(openInput).then(open).catch(reportInputError);
+    if (event.type === 'drop') sourcesOfDrop(event.dataTransfer, HOMEWORK_LIMITS.files).then(open).catch(reportInputError);
   };
   return [takeFiles, restored];
 }
@@ -75,6 +76,7 @@ export function HomeworkScreen(): ReactNode {
       </div>
       <div className={styles.page} data-view={view}>
         {restored !== '' && <p role="status">{restored}</p>}
+        <Reading />
         {view === 'compose' && <Compose />}
         {view === 'grade' && <Grade />}
         {view === 'print' && <Print />}

@@ -1,6 +1,8 @@
 /** The grades as a table for a spreadsheet. */
 import { BYTE_ORDER_MARK, csvRow } from '#view/export';
 import type { Gradebook } from '../core/index.ts';
+import type { HomeworkWords } from '../text/index.ts';
+import { noteText } from './sentences.ts';
 
 /** Text that a spreadsheet reads back unchanged. It would turn 007, 1E5, 3-4, MAR1, TRUE and 12 digits into something else. */
 const PLAIN_NUMBER = /^[1-9]\d{0,10}$/;
@@ -11,8 +13,11 @@ function asText(text: string): string {
   return CONVERTED.test(text) && !PLAIN_NUMBER.test(text) ? `'${text}` : text;
 }
 
-/** One row per student, 1 or 0 per question and an empty cell for no answer. `base`: the page's address, for links to solutions. */
-export function gradesCsv({ sheet: { tasks }, results }: Gradebook, base: string): string {
+/**
+ * One row per student, 1 or 0 per question and an empty cell for no answer. `base`: the page's address, for links to solutions.
+ * The last column, `note`, exists only if there is something to check.
+ */
+export function gradesCsv({ sheet: { tasks }, results, maximum, notes }: Gradebook, base: string, words: HomeworkWords): string {
   const challenges = tasks.flatMap(({ type, key }, index) => (type === 'challenge' ? [{ key, index }] : []));
   const header = [
     'student',
@@ -22,15 +27,18 @@ export function gradesCsv({ sheet: { tasks }, results }: Gradebook, base: string
     ...tasks.map(({ key }) => `Q${key}`),
     ...challenges.map(({ key }) => `Q${key} solution`),
     'file',
+    ...(notes.length === 0 ? [] : ['note']),
   ];
-  const rows = results.map(({ student, name, score, marks, source }) => [
+  const noteCell = (at: number): string => notes.flatMap((note) => (note.result === results[at] ? noteText(words, note) : [])).join(' ');
+  const rows = results.map(({ student, name, score, marks, source }, at) => [
     asText(student),
     asText(name),
     score,
-    tasks.length,
+    maximum,
     ...marks.map(({ verdict }) => ({ right: 1, wrong: 0, unanswered: '' })[verdict]),
     ...challenges.map(({ index }) => marks[index]?.fragment?.replace(/^/, () => base)),
     source,
+    ...(notes.length === 0 ? [] : [noteCell(at)]),
   ]);
   return `${BYTE_ORDER_MARK}${[header, ...rows].map(csvRow).join('\r\n')}\r\n`;
 }

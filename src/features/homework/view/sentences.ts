@@ -1,7 +1,7 @@
 /** The sentences of homework that the page, the printed sheets and the command line share. */
 import { INPUT_WORDS } from '#input';
 import type { Language } from '#view/text';
-import type { DocumentProblem, LogQuestion, Rejection, Section, Task } from '../core/index.ts';
+import type { DocumentProblem, GradedResult, ListProblem, LogQuestion, Note, Rejection, Section, Task } from '../core/index.ts';
 import { FATES, HOMEWORK_LIMITS, POSSIBILITIES, reasonsOf, repairSteps } from '../core/index.ts';
 import { HOMEWORK_WORDS, type HomeworkWords } from '../text/index.ts';
 
@@ -26,15 +26,64 @@ export function rejectionText(language: Language, rejection: Rejection): string 
     case 'unreadable':
       return INPUT_WORDS[language].problem(rejection.problem);
     case 'duplicate': {
-      const { student, first, score, isSame } = rejection;
-      return isSame ? words.grade.copyOf(student, first) : words.grade.duplicate(student, first, score);
+      const { student, first, score, relation } = rejection;
+      const { copyOf, containedIn, duplicate } = words.grade;
+      return { same: copyOf, contained: containedIn, conflict: duplicate }[relation](student, first, score);
     }
+    case 'not-searched':
+      return words.grade.notSearched[rejection.format];
+    case 'failed':
+      return words.grade.failed(rejection.detail);
+    case 'assignment':
+      return words.grade.notResult;
     case 'foreign':
       return words.grade.foreign(rejection.student, rejection.title || words.untitled);
     case 'other-assignment':
       return words.grade.otherAssignment(rejection.title || words.untitled);
     case 'too-many':
       return words.grade.tooMany(HOMEWORK_LIMITS.results);
+  }
+}
+
+/** The name in the course system comes before the typed one. */
+export function studentName({ submitter, name }: GradedResult): string {
+  return submitter?.name || name;
+}
+
+export function noteText({ notes: words }: HomeworkWords, note: Note): string {
+  const { source, student, merged = [], conflict = [] } = note.result;
+  switch (note.kind) {
+    case 'conflict':
+      return words.conflict(conflict.length, source);
+    case 'merged':
+      return words.merged([source, ...merged]);
+    case 'shared-id':
+      return words.sharedId;
+    case 'other-id':
+      return words.otherId(student, note.owner ?? '');
+    case 'not-listed':
+      return words.notListed;
+    case 'ambiguous-row':
+      return words.ambiguousRow;
+    case 'over-budget':
+      return words.overBudget(note.key);
+  }
+}
+
+export function listProblemText({ classList: words }: HomeworkWords, problem: ListProblem): string {
+  switch (problem.code) {
+    case 'bad-quotes':
+      return words.badQuotes(problem.row);
+    case 'ambiguous-ids':
+      return words.ambiguousIds(problem.columns);
+    case 'unknown-column':
+      return words.unknownColumn(problem.column);
+    case 'column-exists':
+      return words.columnExists(problem.column);
+    case 'protected-column':
+      return words.protectedColumn(problem.column);
+    default:
+      return words.problems[problem.code];
   }
 }
 

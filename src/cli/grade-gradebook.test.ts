@@ -1,0 +1,125 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { SAMPLE, sheetOf } from '#features/homework/core/homework.testkit.ts';
+import { documentFragment, emptyResult, writeDocument } from '#features/homework/core/index.ts';
+import { flotilla, folderWith } from './cli.testkit.ts';
+
+const change = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe', link: '?tab=own-raft' };
+const ASSIGNMENT = { ...SAMPLE, items: [change, change, change] };
+const sheet = await sheetOf(ASSIGNMENT);
+
+function resultOf(student, score) {
+  const answers = Object.fromEntries([1, 2, 3].map((item) => [`${item}.1`, item <= score ? 'unsafe' : 'harmless']));
+  return { ...emptyResult(sheet, student, '=1+1'), answers };
+}
+
+/** `results`: the typed id and the score, by file name. `written` has one character for each byte. */
+async function fill(list, results, ...options) {
+  const files = Object.entries(results).map(([name, [student, score]]) => [`in/${name}`, writeDocument(resultOf(student, score))]);
+  const bytes = typeof list === 'string' ? Buffer.from(list, 'latin1') : list;
+  const folder = folderWith({ 'a.json': writeDocument(ASSIGNMENT), 'in/list.csv': bytes, ...Object.fromEntries(files) });
+  const [out, ...paths] = ['out.csv', 'in/list.csv', 'a.json', 'in'].map((name) => join(folder, name));
+  const outcome = await flotilla(['grade', '--csv', out, ...options, '--gradebook', ...paths]);
+  return { ...outcome, written: existsSync(out) ? readFileSync(out, 'latin1') : undefined };
+}
+
+const CANVAS = [
+  '\xef\xbb\xbfStudent,ID,SIS User ID,SIS Login ID,Section,Quiz (77),Current Score',
+  ',,,,,Manual Posting,',
+  '    Points Possible,,,,,10.00,(read only)',
+  '"Lovelace, Ada",101,007,ada,A,,50.00',
+  '"Byron, Bob",102,008,bob,A,4.00,40.00',
+  '"Doe, Cy",103,009,cy,A,EX,',
+  '"Roe, Di",104,010,di,A,,',
+];
+const CANVAS_RESULTS = { 'lovelaceada_101_5_r.json': ['007', 3], 'byronbob_LATE_102_6_r.json': ['007', 1], 'mailed.json': ['DI', 2] };
+
+test('Canvas gets a new column with its points possible, by the user id in the file names', async () => {
+  const { written, out } = await fill(`${CANVAS.join('\n')}\n`, CANVAS_RESULTS);
+  expect(written).toBe(CANVAS.map((row, at) => `${row},${['Week 3', '', 3, 3, 1, '', 2][at]}\n`).join(''));
+  expect(out).toContain('byronbob (007): The typed id 007 belongs to Lovelace, Ada. The score goes to the submitter.');
+  expect(out).toContain('Doe, Cy (103): no submission found');
+  expect(out).toContain('3 results graded, 0 not counted.');
+});
+
+test('--column fills an existing Canvas column, scaled to its points, and leaves other cells', async () => {
+  const { written } = await fill(CANVAS.join('\r\n'), CANVAS_RESULTS, '--column', 'Quiz');
+  expect(written).toBe(CANVAS.join('\r\n').replace('ada,A,', 'ada,A,10').replace('4.00', '3.33').replace('di,A,', 'di,A,6.67'));
+});
+
+const moodle = (grades, text = '') =>
+  [
+    'ID,"Vollst\xc3\xa4ndiger Name",E-Mail-Adresse,Status,Bewertung,Bestwertung,"Bewertung kann ge\xc3\xa4ndert werden","Zuletzt (Abgabe)",Texteingabe,"Zuletzt (Bewertung)"',
+    `Teilnehmer/in11,Ada,ada@example.org,Abgegeben,${grades[0]},"100,00",Ja,"Montag, 5. Mai 2025, 10:12",,-`,
+    `Teilnehmer/in12,Bob,bob@example.org,"Keine Abgabe",${grades[1]},"100,00",Ja,-,${text},-`,
+    '',
+  ].join('\n');
+
+test('a translated Moodle worksheet is matched by participant, and scaled to its maximum', async () => {
+  const { written, out } = await fill(moodle(['', '"5,00"']), { 'Ada_11_assignsubmission_file/r.json': ['s1', 2] });
+  expect(written).toBe(moodle(['"66,67"', '"5,00"']));
+  expect(out).not.toContain('To check');
+});
+
+test("a result in a worksheet's online text belongs to its row", async () => {
+  const text = `"<p>${await documentFragment(resultOf('s2', 3))}</p>"`;
+  expect((await fill(moodle(['', ''], text), {})).written).toBe(moodle(['', '100'], text));
+});
+
+test.each([
+  ['a legacy encoding', 'Name;Nr\r\nZo\xeb;007\r\n"B;""b""";008\r\n', 'Name;Nr;Week 3\r\nZo\xeb;007;2\r\n"B;""b""";008;\r\n'],
+  ['a title and mixed line ends', 'Course\n\nName\tId\r\n"A\nB"\t7\rC\t8', 'Course\n\nName\tId\tWeek 3\r\n"A\nB"\t7\t2\rC\t8\t'],
+  ['no headings', '006\n007\n', '006,\n007,2\n'],
+  ['one column', 'id\n007\n', 'id,Week 3\n007,2\n'],
+  ['short rows', 'Id,Name,Group\n007,Ada\n', 'Id,Name,Group,Week 3\n007,Ada,,2\n'],
+])('a class list with %s keeps its bytes', async (_name, list, expected) => {
+  expect((await fill(list, { 'r.json': ['007', 2] })).written).toBe(expected);
+});
+
+test('a class list in UTF-16 stays in UTF-16', async () => {
+  const { written } = await fill(Buffer.from('\ufeff姓名\t学号\r\n张伟\t007\r\n', 'utf16le'), { 'r.json': ['007', 2] });
+  expect(Buffer.from(written, 'latin1').toString('utf16le')).toBe('\ufeff姓名\t学号\tWeek 3\r\n张伟\t007\t2\r\n');
+});
+
+test("in a plain list, the archive's name decides between two who typed one id", async () => {
+  const results = { 'Ada Byron_1_assignsubmission_file/r': ['007', 1], 'Cy Doe_2_assignsubmission_file/r': ['007', 3] };
+  const { written, out } = await fill('Name,Id\n"Byron, Ada",007\n"Doe, Cy",008\n', results);
+  expect(written).toBe('Name,Id,Week 3\n"Byron, Ada",007,1\n"Doe, Cy",008,\n');
+  expect(out).toMatch(/Cy Doe \(007\): .*The score is not filled in\./);
+});
+
+test('an ambiguous id column is asked for', async () => {
+  const list = 'Seat,Id\n1,2\n2,1\n';
+  expect(await fill(list, { r: ['1', 3] })).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining('Seat, Id. Choose one. Use --id-column.'),
+  });
+  expect((await fill(list, { r: ['1', 3] }, '--id-column', 'id')).written).toBe('Seat,Id,Week 3\n1,2,\n2,1,3\n');
+});
+
+test.each([
+  ['Name,Id\nAda,1\n', [], 'No column of student ids'],
+  ['Name,Id\n"Ada,007\n', [], 'Row 2 has a quotation mark'],
+  ['Name,Id,Week 3\nAda,007,1\n', [], 'already has the column “Week 3”'],
+  ['Name,Id\nAda,007\n', ['--column', 'Id'], 'identifies students'],
+  ['Name,Id\nAda,007\n', ['--column', 'Quiz'], 'no column “Quiz”'],
+  ['Name,Id\nAda,007\n', ['--drop', '4.1'], 'the questions are 1.1, 2.1, 3.1'],
+  ['Name,Id\nAda,007\n', ['--prefer', 'r'], 'no conflicting result'],
+  [CANVAS.join('\n'), ['--column', 'Current Score'], 'read-only'],
+  [moodle(['', '']).replaceAll('100,00', 'gut\nschlecht'), [], 'graded with a scale'],
+  [moodle(['', '']), [], 'no result belongs to a student'],
+])('nothing is written, and the cause is named (%#)', async (list, options, cause) => {
+  expect(await fill(list, { r: ['007', 3] }, ...options)).toMatchObject({ written: undefined, errors: expect.stringContaining(cause) });
+});
+
+test('--prefer and --drop change the score', async () => {
+  const scoreWith = async (...options) => (await fill('Id\n007\n', { first: ['007', 1], second: ['007', 3] }, ...options)).written.at(-2);
+  expect([await scoreWith(), await scoreWith('--prefer', 'first'), await scoreWith('--drop', '1.1')]).toEqual(['3', '1', '2']);
+});
+
+test('--csv does not replace the gradebook', async () => {
+  const folder = folderWith({ 'a.json': writeDocument(ASSIGNMENT), 'list.csv': 'Id\n007\n', r: writeDocument(resultOf('007', 1)) });
+  const [list, ...paths] = ['list.csv', 'a.json', 'r'].map((name) => join(folder, name));
+  expect((await flotilla(['grade', '--gradebook', list, '--csv', list, ...paths])).errors).toContain('is one of the inputs');
+});

@@ -1,0 +1,113 @@
+/** The output of `flotilla grade`: the report and its JSON form. */
+import type { ClassList, FilledList, Gradebook, Note } from '#features/homework/core/index.ts';
+import { HOMEWORK_WORDS } from '#features/homework/text/index.ts';
+import { noteText, rejectionText, studentName, taskTitle } from '#features/homework/view/index.ts';
+
+export interface Grading {
+  readonly book: Gradebook;
+  /** The class list with its scores. */
+  readonly returned?: FilledList & { readonly list: ClassList };
+}
+
+const { homework: WORDS } = HOMEWORK_WORDS.en;
+const BAR_WIDTH = 20;
+const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '-' } as const;
+
+export function summaryOf({ book, returned }: Grading, base: string): object {
+  const { assignment, tasks } = book.sheet;
+  return {
+    title: assignment.title,
+    maximum: book.maximum,
+    questions: tasks.map((task) => ({ key: task.key, type: task.type, title: taskTitle(WORDS, task), answers: book.answersTo(task) })),
+    results: book.results.map(({ marks, ...result }) => ({
+      ...result,
+      marks: marks.map(({ fragment, ...mark }, at) => ({ key: tasks[at]?.key, ...mark, ...(fragment && { link: base + fragment }) })),
+    })),
+    rejected: book.rejected.map((rejection) => ({
+      source: rejection.source,
+      kind: rejection.kind,
+      reason: rejectionText('en', rejection),
+    })),
+    dropped: book.dropped,
+    assignmentFiles: book.assignmentFiles,
+    notes: book.notes.map((note) => ({
+      student: note.result.student,
+      source: note.result.source,
+      kind: note.kind,
+      text: noteText(WORDS, note),
+    })),
+    ...(returned && {
+      gradebook: {
+        system: returned.list.system,
+        column: returned.column,
+        outOf: returned.outOf,
+        filled: [...book.listed].map(([{ id, name }, { score }]) => ({ id, name, score })),
+        missing: book.missing,
+      },
+    }),
+  };
+}
+
+const part = (title: string, lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : [title, ...lines, '']);
+
+/** Everything but the scores. */
+export function remarksOf({ book, returned }: Grading): readonly string[] {
+  const { grade, notes, classList } = WORDS;
+  const noteLine = (note: Note): string => `  ${notes.who(studentName(note.result), note.result.student)}: ${noteText(WORDS, note)}`;
+  const filled = ({ list, filled, column, outOf }: NonNullable<Grading['returned']>): string =>
+    classList.filled(classList.systems[list.system], filled, list.students.length, column, outOf);
+  return [
+    ...part(
+      grade.rejected,
+      book.rejected.map((each) => `  ${each.kind}: ${each.source}: ${rejectionText('en', each)}`),
+    ),
+    ...part(notes.title, book.notes.map(noteLine)),
+    ...part(
+      classList.missing,
+      book.missing.map(({ id, name, reason }) => `  ${notes.who(name, id)}: ${classList[reason]}`),
+    ),
+    ...book.assignmentFiles.map(grade.assignmentFile),
+    ...(book.dropped.length === 0 ? [] : [grade.dropped(book.dropped)]),
+    ...(returned === undefined ? [] : [filled(returned)]),
+  ];
+}
+
+export function reportOf(grading: Grading, base: string): readonly string[] {
+  const { book } = grading;
+  const { results, rejected } = book;
+  const { tasks, assignment } = book.sheet;
+  const rows = [
+    ['Student', 'Score', ...tasks.map(({ key }) => key), 'Name'],
+    ...results.map(({ student, name, score, claimed, marks }) => [
+      student,
+      `${score}/${book.maximum}`,
+      ...marks.map(({ verdict }) => SYMBOLS[verdict]),
+      claimed === undefined ? name : `${name} (${WORDS.grade.claimed(claimed)})`.trim(),
+    ]),
+  ];
+  const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0))) ?? [];
+  const table = rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
+      .join('  ')
+      .trimEnd(),
+  );
+  const chart = tasks.flatMap((task) => [
+    `  ${task.key} ${taskTitle(WORDS, task)}`,
+    ...book.answersTo(task).map(({ answer, verdict, count }) => {
+      const bar = '█'.repeat(Math.round((BAR_WIDTH * count) / results.length)).padEnd(BAR_WIDTH);
+      return `    ${bar} ${`${count}`.padStart(4)}  ${SYMBOLS[verdict]} ${answer || WORDS.grade.verdicts[verdict]}`;
+    }),
+  ]);
+  const solutions = results.flatMap(({ student, marks }) =>
+    tasks.flatMap(({ type, key }, at) =>
+      type === 'challenge' && marks[at]?.fragment ? [`  ${student} ${key} ${base}${marks[at].fragment}`] : [],
+    ),
+  );
+  return [
+    ...(results.length === 0 ? [] : [...part(assignment.title || WORDS.untitled, table), ...part(WORDS.grade.chart, chart)]),
+    ...part('Solutions', solutions),
+    ...remarksOf(grading),
+    WORDS.grade.summary(results.length, rejected.length),
+  ];
+}

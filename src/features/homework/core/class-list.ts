@@ -1,0 +1,193 @@
+/** Recognises a Canvas gradebook, a Moodle grading worksheet or another class list, and finds its students. */
+import { studentKey } from './documents.ts';
+import { type Cell, readTable, type Table, type TableProblem } from './table.ts';
+
+export type ListProblem =
+  | TableProblem
+  | { readonly code: 'no-ids' | 'moodle-scale' | 'moodle-column' }
+  | { readonly code: 'ambiguous-ids'; readonly columns: readonly string[] }
+  | { readonly code: 'unknown-column' | 'column-exists' | 'protected-column'; readonly column: string };
+
+export class ClassListError extends Error {
+  readonly problem: ListProblem;
+
+  constructor(problem: ListProblem) {
+    super(problem.code);
+    this.problem = problem;
+  }
+}
+
+/** Columns are named by their heading, or by their number from 1. */
+export interface ListChoices {
+  /** The column with the ids that students type. */
+  readonly idColumn?: string | undefined;
+  /** The existing column that gets the scores. */
+  readonly column?: string | undefined;
+}
+
+type Row = readonly Cell[];
+
+export interface ListedStudent {
+  readonly row: Row;
+  /** Canvas's user id or Moodle's participant number; in another list, the id as it is written. */
+  readonly id: string;
+  readonly name: string;
+}
+
+export interface ClassList {
+  readonly system: 'canvas' | 'moodle' | 'other';
+  readonly table: Table;
+  /** Absent if the list has no headings. */
+  readonly header: Row | undefined;
+  readonly students: readonly ListedStudent[];
+  /** The columns in which typed ids are looked up. */
+  readonly idColumns: readonly number[];
+  /** The columns before this one describe the student. */
+  readonly firstScoreColumn: number;
+  /** Canvas's row "Points Possible". */
+  readonly points?: Row | undefined;
+}
+
+export const textAt = (row: Row | undefined, column: number): string => row?.[column]?.text ?? '';
+
+const filledCells = (row: Row): number => row.filter(({ text }) => text !== '').length;
+const range = (from: number, to: number): readonly number[] => Array.from({ length: Math.max(0, to - from) }, (_, at) => from + at);
+
+/** Spreadsheets keep an id as text with `'007` or `="007"`. */
+const idKey = (text: string): string => studentKey(text.replace(/^'|^="(.*)"$/, '$1'));
+/** Spreadsheets drop the leading zeros of a number, and some add decimals. */
+const numberKey = (key: string): string => /^0*(\d+)(?:[.,]0+)?$/.exec(key)?.[1] ?? key;
+
+/** Returns a function that finds the items with a typed id. Leading zeros are ignored only if no id matches exactly. */
+export function idIndex<T>(items: readonly T[], idsOf: (item: T) => readonly string[]): (typed: string) => readonly T[] {
+  const [exact, loose] = [new Map<string, Set<T>>(), new Map<string, Set<T>>()];
+  for (const item of items) {
+    for (const key of idsOf(item).map(idKey).filter(Boolean)) {
+      exact.set(key, (exact.get(key) ?? new Set<T>()).add(item));
+      loose.set(numberKey(key), (loose.get(numberKey(key)) ?? new Set<T>()).add(item));
+    }
+  }
+  return (typed) => [...(exact.get(idKey(typed)) ?? loose.get(numberKey(idKey(typed))) ?? [])];
+}
+
+/** Finds a column by its heading, by its heading without the id that Canvas appends, or by its number. */
+export function columnNamed(header: Row, name: string): number | undefined {
+  const wanted = studentKey(name);
+  const headings = header.map(({ text }) => studentKey(text));
+  const candidates = [headings, headings.map((text) => text.replace(/\(\d+\)$/, '')), headings.map((_, at) => `${at + 1}`)];
+  const matches = candidates.find((names) => names.includes(wanted)) ?? [];
+  return matches.filter((each) => each === wanted).length === 1 ? matches.indexOf(wanted) : undefined;
+}
+
+export function requireColumn(header: Row, name: string): number {
+  const column = columnNamed(header, name);
+  if (column === undefined) throw new ClassListError({ code: 'unknown-column', column: name });
+  return column;
+}
+
+/** `typedIds`: the ids in the results, by which the id column of a plain list is found. Throws ClassListError. */
+export function readClassList(bytes: Uint8Array, typedIds: readonly string[], { idColumn }: ListChoices = {}): ClassList {
+  const table = readTable(bytes);
+  if ('code' in table) throw new ClassListError(table);
+  const exported = canvasList(table) ?? moodleList(table);
+  if (exported === undefined) return plainList(table, typedIds, idColumn);
+  if (exported.system === 'moodle' && textAt(exported.students[0]?.row, exported.firstScoreColumn + 1).includes('\n'))
+    throw new ClassListError({ code: 'moodle-scale' });
+  return idColumn === undefined ? exported : { ...exported, idColumns: [requireColumn(exported.header ?? [], idColumn)] };
+}
+
+/** The rows of a Moodle worksheet, or none for another file. */
+export function moodleRows(
+  bytes: Uint8Array,
+): readonly { readonly id: string; readonly name: string; readonly cells: readonly string[] }[] {
+  const table = readTable(bytes);
+  const students = 'code' in table ? [] : (moodleList(table)?.students ?? []);
+  return students.map(({ id, name, row }) => ({ id, name, cells: row.map(({ text }) => text) }));
+}
+
+/** Follows `header?` and `check_for_non_student_row` in Canvas's lib/gradebook_importer.rb. */
+function canvasList(table: Table): ClassList | undefined {
+  const headings = (row: Row): string => row.map(({ text }) => text).join('|');
+  const at = table.rows.findIndex((row) => /^(?:Student|LastName\|FirstName)\|ID\|(?:.*\|)?Section(?:\||$)/i.test(headings(row)));
+  const header = table.rows[at];
+  if (header === undefined) return undefined;
+  const [id, section] = [requireColumn(header, 'ID'), header.findIndex(({ text }) => /^Section$/i.test(text))];
+  const rows = table.rows.slice(at + 1);
+  const students = rows
+    .filter((row) => /^\d/.test(textAt(row, id)))
+    .map((row) => ({
+      row,
+      id: numberKey(textAt(row, id)),
+      name: range(0, id)
+        .map((column) => textAt(row, column))
+        .join(', '),
+    }));
+  const points = rows.find((row) => /Points Possible/i.test(textAt(row, 0)));
+  // Canvas's own id is not one that students know, and a typed id could equal it by coincidence.
+  return { system: 'canvas', table, header, students, idColumns: range(id + 1, section), firstScoreColumn: section + 1, points };
+}
+
+const PARTICIPANT = /^(\p{L}\D+?)\s*(\d+)$/u;
+const NUMBER = /^\d+(?:[.,]\d+)?$/;
+
+/**
+ * Headings are translated, so the columns are found by their order in mod/assign/gradingtable.php: "Participant N", the student's
+ * details, the status, the grade, the maximum or the scale, whether the grade can be changed, and the times of the last changes.
+ */
+function moodleList(table: Table): ClassList | undefined {
+  const wide = table.rows.filter((row) => filledCells(row) >= 5);
+  const rows = wide.filter((row) => PARTICIPANT.test(textAt(row, 0)));
+  const [first] = rows;
+  const header = first && wide[wide.indexOf(first) - 1];
+  if (first === undefined || header === undefined) return undefined;
+  if (new Set(rows.map((row) => PARTICIPANT.exec(textAt(row, 0))?.[1])).size > 1) return undefined;
+  const all = (column: number, pattern: RegExp): boolean => rows.every((row) => pattern.test(textAt(row, column)));
+  const maximum = range(3, header.length).findLast(
+    (column) =>
+      rows.every((row) => textAt(row, column) === textAt(first, column)) &&
+      (all(column, /\n/) || (all(column, NUMBER) && all(column - 1, /^[\d.,-]*$/))) &&
+      all(column + 1, /^\D+$/) &&
+      range(column + 2, header.length).some((later) => all(later, /^'?-$|\d\d?\s?[:：.h时時]\s?\d\d/)),
+  );
+  if (maximum === undefined) return undefined;
+  // With hidden identities, the status follows the participant directly.
+  const students = rows.map((row) => ({ row, id: PARTICIPANT.exec(textAt(row, 0))?.[2] ?? '', name: textAt(row, maximum > 3 ? 1 : 0) }));
+  return { system: 'moodle', table, header, students, idColumns: range(2, maximum - 2), firstScoreColumn: maximum - 1 };
+}
+
+function plainList(table: Table, typedIds: readonly string[], chosen: string | undefined): ClassList {
+  const rows = table.rows.filter((row) => filledCells(row) > 0);
+  const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
+  const typed = [...new Set(typedIds.map(studentKey))];
+  const matches = range(0, width).map((column) => {
+    const find = idIndex(rows, (row) => [textAt(row, column)]);
+    return typed.map((id) => find(id)[0]);
+  });
+  const counts = matches.map((found) => found.filter(Boolean).length);
+  const best = counts.indexOf(Math.max(...counts));
+  const matched = matches[best]?.filter((row) => row !== undefined) ?? [];
+  if (matched.length === 0) throw new ClassListError({ code: 'no-ids' });
+  // Title rows have fewer cells than a student's row.
+  const cells = Math.max(...matched.map(filledCells));
+  const firstMatch = rows.findIndex((row) => matched.includes(row));
+  const shape = (row: Row): string => idKey(textAt(row, best)).replace(/\d+/g, '0');
+  const isHeading = (row: Row): boolean =>
+    textAt(row, best) !== '' && !(/0/.test(shape(row)) && matched.some((each) => shape(each) === shape(row)));
+  const above = rows.slice(0, firstMatch).filter(isHeading);
+  const header = above.find((row) => filledCells(row) >= cells) ?? above.find((row) => filledCells(row) > 1);
+  const rivals = range(0, width).filter(
+    (column) => 2 * (counts[column] ?? 0) >= matched.length && matches[column]?.some((row, at) => row && row !== matches[best]?.[at]),
+  );
+  if (chosen === undefined && rivals.length > 0) {
+    const columns = [best, ...rivals].sort((a, b) => a - b).map((column) => textAt(header, column) || `${column + 1}`);
+    throw new ClassListError({ code: 'ambiguous-ids', columns });
+  }
+  const id = chosen === undefined ? best : requireColumn(header ?? matched[0] ?? [], chosen);
+  if (counts[id] === 0) throw new ClassListError({ code: 'no-ids' });
+  const nameOf = (row: Row): string => row.find(({ text }, column) => column !== id && /\p{L}/u.test(text))?.text ?? '';
+  const students = rows
+    .slice(header === undefined ? 0 : rows.indexOf(header) + 1)
+    .filter((row) => textAt(row, id) !== '' && textAt(row, id) !== textAt(header, id))
+    .map((row) => ({ row, id: textAt(row, id), name: nameOf(row) }));
+  return { system: 'other', table, header, students, idColumns: [id], firstScoreColumn: 0 };
+}

@@ -1,0 +1,79 @@
+/** Turns one received file or link into its marks, or into the reason why it has none. It keeps marks and links, never runs. */
+import type { InputProblem } from '#input';
+import { plainOf } from '#scenario';
+import { type DocumentProblem, fingerprintOf, isResult, type ReadDocument } from './documents.ts';
+import { type Mark, marksOf, scoreOf } from './marks.ts';
+import type { Worksheet } from './worksheet.ts';
+
+type UnsearchedFormat = 'pdf' | 'picture' | 'binary';
+
+/** `source` is the file's path, followed by a number if the file has several links. `table`: the bytes of a possible class list. */
+export type Received = { readonly source: string; readonly table?: Uint8Array } & (
+  | ReadDocument
+  | { readonly ok: false; readonly unreadable: InputProblem }
+  | { readonly ok: false; readonly notSearched: UnsearchedFormat }
+  | { readonly ok: false; readonly failure: string }
+);
+
+export type Rejection = { readonly source: string } & (
+  | { readonly kind: 'damaged'; readonly problem: DocumentProblem }
+  | { readonly kind: 'unreadable'; readonly problem: InputProblem }
+  | { readonly kind: 'not-searched'; readonly format: UnsearchedFormat }
+  /** Reading or replaying threw an error. */
+  | { readonly kind: 'failed'; readonly detail: string }
+  /** `first`: the file that counts. `score`: what this one would have got. */
+  | {
+      readonly kind: 'duplicate';
+      readonly student: string;
+      readonly first: string;
+      readonly score: number;
+      readonly relation: 'same' | 'contained' | 'conflict';
+    }
+  | { readonly kind: 'foreign'; readonly student: string; readonly title: string }
+  | { readonly kind: 'other-assignment'; readonly title: string }
+  /** The assignment itself. */
+  | { readonly kind: 'assignment' }
+  | { readonly kind: 'too-many' }
+);
+
+export interface Submission {
+  readonly kind: 'marked';
+  readonly source: string;
+  /** The id that the student typed. */
+  readonly student: string;
+  readonly name: string;
+  /** The score that the result states, if that differs from the replayed one. */
+  readonly claimed?: number;
+  /** One mark per task of the worksheet. */
+  readonly marks: readonly Mark[];
+}
+
+export type Entry = Submission | Rejection;
+
+export function rejectionOf(received: Received & { readonly ok: false }): Rejection {
+  const { source } = received;
+  if ('unreadable' in received) return { source, kind: 'unreadable', problem: received.unreadable };
+  if ('notSearched' in received) return { source, kind: 'not-searched', format: received.notSearched };
+  if ('failure' in received) return { source, kind: 'failed', detail: received.failure };
+  return { source, kind: 'damaged', problem: received.problem };
+}
+
+/** Never throws, so that one result cannot stop the others. */
+export async function entryOf(sheet: Worksheet, received: Received): Promise<Entry> {
+  if (!received.ok) return rejectionOf(received);
+  const { source, document } = received;
+  const title = plainOf(document.title, ' ');
+  if (!isResult(document))
+    return fingerprintOf(document) === sheet.fingerprint ? { source, kind: 'assignment' } : { source, kind: 'other-assignment', title };
+  const student = plainOf(document.student, ' ').trim();
+  if (document.assignment !== sheet.fingerprint) return { source, kind: 'foreign', student, title };
+  const unknown = Object.keys({ ...document.answers, ...document.solutions }).find((key) => !sheet.tasks.some((task) => task.key === key));
+  if (unknown !== undefined) return { source, kind: 'damaged', problem: { code: 'bad-field', field: `answers.${unknown.slice(0, 20)}` } };
+  try {
+    const marks = await marksOf(sheet, document);
+    const claim = document.score !== undefined && document.score !== scoreOf(marks) && { claimed: document.score };
+    return { kind: 'marked', source, student, name: plainOf(document.name, ' ').trim(), ...claim, marks };
+  } catch (error) {
+    return { source, kind: 'failed', detail: String(error) };
+  }
+}

@@ -1,0 +1,31 @@
+/** Applies the lecturer's choices and the class list to the finished marks. */
+import type { ClassList, Entry, FilledList, ListProblem, Received, Worksheet } from '../core/index.ts';
+import { ClassListError, fillList, Gradebook, readClassList } from '../core/index.ts';
+import type { GradingChoices } from './state.ts';
+
+export interface Outcome {
+  readonly book: Gradebook;
+  /** The sources of the files that may be the class list, and of the one in use. */
+  readonly tables: readonly string[];
+  readonly table: string | undefined;
+  readonly list?: ClassList | undefined;
+  readonly filled?: FilledList;
+  readonly problem?: ListProblem;
+}
+
+export function outcomeOf(sheet: Worksheet, received: readonly Received[], entries: readonly Entry[], choices: GradingChoices): Outcome {
+  const candidates = received.filter(({ table }) => table !== undefined);
+  const used = candidates.findLast(({ source }) => source === (choices.list ?? source));
+  const files = { tables: candidates.map(({ source }) => source), table: used?.source };
+  const submitted = entries.filter((_, at) => received[at] !== used);
+  const typedIds = entries.flatMap((entry) => (entry.kind === 'marked' ? entry.student : []));
+  let list: ClassList | undefined;
+  try {
+    list = used?.table === undefined || typedIds.length === 0 ? undefined : readClassList(used.table, typedIds, choices);
+    const book = new Gradebook(sheet, submitted, choices, list);
+    return { ...files, book, ...(list && { list, filled: fillList(list, book, choices.column) }) };
+  } catch (error) {
+    if (!(error instanceof ClassListError)) throw error;
+    return { ...files, book: new Gradebook(sheet, submitted, choices, list), list, problem: error.problem };
+  }
+}
