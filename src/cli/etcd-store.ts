@@ -1,6 +1,7 @@
 /** The parts of `flotilla wal` that read an etcd member's store: from a snapshot file, a database, a directory or an archive. */
 import {
   bytesOfText,
+  defaultRevision,
   FileError,
   type KeyPage,
   listKeys,
@@ -66,7 +67,7 @@ export async function printKeys(paths: readonly string[], options: KeyOptions, t
   const uncertain = opened.limitation === undefined ? log?.writes.find(({ entry }) => entry.index > committed) : undefined;
   if (uncertain !== undefined)
     warnings.push(`The log does not show that the entries from ${uncertain.entry.index} on were committed. They are included.`);
-  const { prefix, limit, json, revision = store.revision } = options;
+  const { prefix, limit, json, revision = defaultRevision(store) } = options;
   if (revision < store.oldestRevision || revision > store.revision) {
     throw new CommandError(`--rev ${revision}: ${WORDS.storeFiles.badRevision(store.oldestRevision, store.revision)}`);
   }

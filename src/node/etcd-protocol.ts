@@ -43,6 +43,8 @@ export interface DataIdentity {
   /** Names the history that the log belongs to: the cluster ID, extended by a restore or by --force-new-cluster. */
   readonly lineage: string;
   readonly member: string;
+  /** Identifies the backup that the directory was restored from. */
+  readonly backup?: string | undefined;
 }
 
 /** The open ports of an etcd process, and what it tells a peer that connects. */
@@ -52,6 +54,10 @@ export interface Listener {
   readonly life: number;
   readonly urls: { readonly client: readonly string[]; readonly peer: readonly string[] };
   readonly ports: { readonly client: readonly number[]; readonly peer: readonly number[] };
+  /** The URLs that it listens on. A connection to another of its machine's addresses is refused. */
+  readonly bound?: { readonly client: readonly string[]; readonly peer: readonly string[] };
+  /** Its client URLs were given as IP addresses without a loopback one, so even its own machine cannot reach it as localhost. */
+  readonly excludesLocalhost?: boolean;
   /** The client ports are served only after the member has published its name through the log. */
   readonly isServing: boolean;
   /** Undefined while the process waits for discovery. */
@@ -78,6 +84,8 @@ export interface ClusterInfo {
 export interface PeerMessage extends Message {
   /** The headers of a Raft message, as in etcd's transport. `to` is undefined if the sender does not know the receiver's member ID. */
   readonly headers?: { readonly lineage: string; readonly from: string; readonly to: string | undefined };
+  /** No peer can connect to the sender, so this message needs a connection that the sender has opened. */
+  readonly isFromUnreachable?: true;
   /** The message is for the machine's shell, which answers even if no etcd process runs. */
   readonly isForShell?: true;
 }

@@ -17,6 +17,8 @@ interface Cluster {
   readonly monitors: Monitors;
   /** The member ID of each data directory that has belonged to the cluster. */
   readonly directories: Map<string, string>;
+  /** The backups that its members were restored from. */
+  readonly backups: Set<string>;
   /** The last view of each machine that has given up its data directory of this cluster. */
   readonly departed: Map<NodeId, NodeView>;
 }
@@ -49,9 +51,11 @@ export class Clusters {
     const hasMoved = output.host !== undefined && output.host.data?.directory !== this.current[after.id]?.directory;
     if (hasMoved) this.move(before, output.host?.data);
     const isShellEvent = before.health !== 'up' && input.type !== 'start' && input.type !== 'disk';
-    const monitors = this.current[after.id]?.cluster.monitors;
-    if (monitors === undefined || isShellEvent) return NO_FINDINGS;
-    return monitors.check(hasMoved ? unborn(after.id) : before, after, input, output);
+    const cluster = this.current[after.id]?.cluster;
+    if (cluster === undefined || isShellEvent) return NO_FINDINGS;
+    const findings = cluster.monitors.check(hasMoved ? unborn(after.id) : before, after, input, output);
+    // Raft gives equal tables only to members that start from equal ones.
+    return cluster.backups.size > 1 ? findings.filter(({ property }) => property !== 'same-table') : findings;
   }
 
   private move(before: NodeView, data: DataIdentity | undefined): void {
@@ -64,12 +68,13 @@ export class Clusters {
   }
 
   /** A second data directory for the same member means that its cluster is being founded again. */
-  private clusterOf({ directory, lineage, member }: DataIdentity): Cluster {
+  private clusterOf({ directory, lineage, member, backup }: DataIdentity): Cluster {
     const known = this.clusters.find(({ directories }) => directories.has(directory));
     if (known !== undefined) return known;
     const latest = this.clusters.findLast((cluster) => cluster.lineage === lineage);
     const cluster = latest === undefined || [...latest.directories.values()].includes(member) ? this.found(lineage) : latest;
     cluster.directories.set(directory, member);
+    if (backup !== undefined) cluster.backups.add(backup);
     return cluster;
   }
 
@@ -77,7 +82,7 @@ export class Clusters {
     const number = this.clusters.length + 1;
     const departed = new Map<NodeId, NodeView>();
     const viewOf: ViewOf = (node) => (this.numberOf(node) === number ? this.viewOf(node) : departed.get(node));
-    const cluster = { number, lineage, monitors: new Monitors(this.setup, viewOf), directories: new Map(), departed };
+    const cluster = { number, lineage, monitors: new Monitors(this.setup, viewOf), directories: new Map(), backups: new Set<string>(), departed };
     this.clusters.push(cluster);
     return cluster;
   }

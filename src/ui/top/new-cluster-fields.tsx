@@ -1,6 +1,6 @@
 /** The fields of a new cluster. */
 import { useId } from 'react';
-import { type ClusterSetup, LIMITS } from '#sim';
+import { type ClusterSetup, LIMITS, NEW_CLUSTER } from '#sim';
 import { useText } from '../session-context.tsx';
 import styles from './new-cluster-dialog.module.css';
 
@@ -22,6 +22,14 @@ const TICK = 1_000;
 const SECOND = 1_000_000;
 const MOST_REVISIONS = 1_000_000;
 const ETCD_DEFAULTS = { quotaBytes: 0, compactionRetention: 0, compactionRevisions: 0, manualStart: false } as const;
+
+/** Returns the timing and the Raft options of etcd 3.6, or else those of a cluster without etcd. */
+function raftDefaults(isEtcd: boolean): Partial<ClusterSetup> {
+  const { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads } = NEW_CLUSTER;
+  return isEtcd
+    ? { tick: 1_000, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, leaseReads: false }
+    : { tick, electionTick, heartbeatTick, preVote, checkQuorum, leaseReads };
+}
 
 interface FieldsProps {
   readonly chosen: ClusterSetup;
@@ -68,7 +76,12 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
         high={MOST_SNAPSHOT_EVERY}
         onChange={(entries) => choose({ snapshotEvery: entries })}
       />
-      <Option label={words.etcd} hint={words.etcdMeans} value={etcd} onChange={(on) => choose({ etcd: on, ...ETCD_DEFAULTS })} />
+      <Option
+        label={words.etcd}
+        hint={words.etcdMeans}
+        value={etcd}
+        onChange={(on) => choose({ etcd: on, ...ETCD_DEFAULTS, ...raftDefaults(on) })}
+      />
       {etcd && <EtcdFields chosen={chosen} choose={choose} />}
       <Segment value={segmentBytes} onChange={(bytes) => choose({ segmentBytes: bytes })} />
       <Retries chosen={chosen} choose={choose} />

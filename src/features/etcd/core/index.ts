@@ -21,7 +21,7 @@ export { realDirectory, startCommands } from './real/directory.ts';
 export type { FileProblem } from './real/files.ts';
 export { FileError } from './real/files.ts';
 export type { KeyPage, KeyQuery, ListedKey, RealStore } from './real/listing.ts';
-export { listKeys } from './real/listing.ts';
+export { defaultRevision, listKeys } from './real/listing.ts';
 export type { RealEntry, RealLog, RealState } from './real/log.ts';
 export { isSegment, joined, readRealLog } from './real/log.ts';
 export type { MemberFiles, Stage } from './real/member-files.ts';

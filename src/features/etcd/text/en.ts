@@ -129,7 +129,8 @@ export const REAL_LOG_EN = {
   noChange: 'This entry changes no keys.',
   uncommitted: 'The log does not show that this entry was committed. It takes effect only if a later leader had it.',
   refused: (why: string) => `The request was rejected: ${why}`,
-  hasRights: 'This cluster has users and roles. Flotilla ignores them, so writes that were denied appear as successful.',
+  hasRights:
+    'This cluster has users and roles. Flotilla ignores them, so writes that were denied appear as successful when it replays the log. If authentication is on, the database’s own revision is shown first.',
 
   asked: {
     leader: 'No-op: a new leader starts its term',

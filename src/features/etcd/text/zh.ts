@@ -116,7 +116,8 @@ export const REAL_LOG_ZH: Words<typeof REAL_LOG_EN> = {
   noChange: '该条目不修改任何键。',
   uncommitted: '日志未表明该条目已提交。只有之后的领导者持有它，它才会生效。',
   refused: (why) => `请求被拒绝：${why}`,
-  hasRights: '该集群配置了用户和角色。Flotilla 不检查权限，因此被拒绝的写入也会显示为成功。',
+  hasRights:
+    '该集群配置了用户和角色。Flotilla 不检查权限，因此重放日志时，被拒绝的写入也会显示为成功。如果启用了认证，会先显示数据库自身的版本。',
 
   asked: {
     leader: '空操作：新领导者开始任期',

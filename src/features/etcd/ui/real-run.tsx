@@ -34,6 +34,11 @@ function partAround({ steps }: Log, place: number): Part {
   return { from, to: Math.min(steps.length, from + MOST_FRAMES), at };
 }
 
+/** The entry to show first: the last one, or with authentication on the last one that the database has applied. */
+function firstIndex({ database, limitation }: OpenedSources): number {
+  return database?.isAuthEnabled && limitation === undefined ? database.consistentIndex : Number.POSITIVE_INFINITY;
+}
+
 interface RealRunProps {
   readonly files: OpenedSources;
   readonly log: Log;
@@ -42,7 +47,7 @@ interface RealRunProps {
 export function RealRun({ files, log }: RealRunProps): ReactNode {
   const { realLog: words } = useWords(ETCD_WORDS);
   const index = useOpenedLog((state) => state.index);
-  const [part, setPart] = useState(() => partAround(log, (index ?? Number.POSITIVE_INFINITY) - (log.steps[0]?.index ?? 1)));
+  const [part, setPart] = useState(() => partAround(log, (index ?? firstIndex(files)) - (log.steps[0]?.index ?? 1)));
   const recording = useMemo((): Recording | undefined => {
     const { name, setup, frames } = recordingOf(words, log, part);
     const [origin, ...others] = frames;

@@ -6,7 +6,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession, useSessionState, useShownTime, useText } from '#ui/session-context.tsx';
 import { failureText } from '#view/narrate';
 import { ETCD_WORDS } from '../text/index.ts';
-import { bytesText, cellLabel, leftOf, readAt, storeScene, type Write } from '../view/index.ts';
+import { bytesText, cellLabel, leftOf, readAt, storeHistoryOf, storeScene, type Write } from '../view/index.ts';
 import styles from './etcd.module.css';
 import { LostWrites } from './lost-writes.tsx';
 import { Read, Revisions } from './revisions.tsx';
@@ -39,7 +39,7 @@ export function Store({ node, isBrief }: StoreProps) {
 function Running({ node, server, isBrief }: StoreProps & { readonly server: Server }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const session = useSession();
-  const cluster = useEtcdHistory().clusters.get(node.cluster ?? 0);
+  const cluster = storeHistoryOf(useEtcdHistory(), node);
   const writes = cluster?.writes ?? NO_WRITES;
   const frame = useFrame();
   const nodes = frame.nodes.filter((each) => each.cluster === node.cluster);

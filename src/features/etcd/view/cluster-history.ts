@@ -30,14 +30,21 @@ export class ClusterHistory {
   private readonly revisions = new Map<Index, number>();
   /** The frame in which each revision was acknowledged. */
   private readonly acknowledged = new Map<number, FrameNumber>();
+  private firstState: Uint8Array | undefined;
   private origin:
     | (Pick<Recovered, 'by' | 'revision'> & { readonly old: ClusterHistory | undefined; has(write: Write): boolean })
     | undefined;
+
+  /** Whether `recover` was given this state. */
+  startsFrom({ state }: Recovered): boolean {
+    return state.length === this.firstState?.length && this.firstState.every((byte, i) => byte === state[i]);
+  }
 
   /** Starts from the state of a backup, or of one member of the cluster `old`. */
   recover({ by, revision, state }: Recovered, old: ClusterHistory | undefined, frame: FrameNumber): void {
     const { store } = this.replica;
     this.replica.restore(state);
+    this.firstState = state;
     const kept = new Map<number, Change[]>();
     for (const change of store.changesFrom(0)) kept.set(change.main, [...(kept.get(change.main) ?? []), change]);
     for (const changes of kept.values()) this.gathered.push({ entry: undefined, changes });

@@ -4,7 +4,7 @@ export { type Address, addressOf, clientWay, type Try, typedLast } from './clien
 export type { Recovery, Write } from './cluster-history.ts';
 export { foundingCommands, SIZES } from './founding.ts';
 export type { EtcdHistory, Told } from './history.ts';
-export { extendEtcdHistory } from './history.ts';
+export { extendEtcdHistory, storeHistoryOf } from './history.ts';
 export { lastActiveMember, shownMembers } from './panes.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';
 export type { NamedLog, RealMember } from './recording.ts';

@@ -21,7 +21,7 @@ export const NEW_CLUSTER_EN = {
   bytes: (bytes: number) => `${bytes / 1_024} KiB`,
   clientRetries: 'Client retries',
   etcd: 'Run etcd on each node',
-  etcdMeans: 'Each node runs an etcd server and accepts etcdctl commands.',
+  etcdMeans: 'Each node runs an etcd server and accepts etcdctl commands. Sets etcd 3.6’s timing, PreVote and CheckQuorum.',
   retention: 'Auto-compaction, seconds kept',
   retentionMeans: 'etcd’s periodic mode. 0: off.',
   revisions: 'Auto-compaction, revisions kept',

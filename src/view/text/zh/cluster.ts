@@ -24,7 +24,7 @@ export const NEW_CLUSTER_ZH: Words<typeof NEW_CLUSTER_EN> = {
   bytes: (bytes) => `${bytes / 1_024} KiB`,
   clientRetries: '客户端重试次数',
   etcd: '在每个节点上运行 etcd',
-  etcdMeans: '每个节点运行 etcd 服务器，并接受 etcdctl 命令。',
+  etcdMeans: '每个节点运行 etcd 服务器，并接受 etcdctl 命令。同时采用 etcd 3.6 的时间参数、PreVote 和 CheckQuorum。',
   retention: '自动压缩：保留秒数',
   retentionMeans: '即 etcd 的 periodic 模式。0 表示关闭。',
   revisions: '自动压缩：保留修订版本数',

@@ -21,6 +21,13 @@ export interface DataInfo extends Membership, DataIdentity {
 /** Leases are only copied here, so their shortest TTL does not matter. */
 export const emptyReplica = (): Replica => new Replica({ shortestTtl: 1 });
 
+/** A restored lineage ends with the checksum of its backup. etcd does not compare backups, so members with different ones form one cluster. */
+const CHECKSUM = /@[\da-f-]+/;
+
+export const historyOf = (lineage: string): string => lineage.replace(CHECKSUM, '@');
+
+export const backupOf = (lineage: string): string | undefined => CHECKSUM.exec(lineage)?.[0];
+
 export interface Restore {
   readonly replica: Replica;
   readonly membership: Membership;
@@ -30,7 +37,7 @@ export interface Restore {
   readonly unique: string;
 }
 
-/** Returns a disk with the restored data directory. All members that restore the same backup with the same flags form one cluster. */
+/** Returns a disk with the restored data directory. All members that restore with the same flags form one cluster, whichever backup each has. */
 export function restoredDirectory(config: NodeConfig, { replica, membership, bump, unique }: Restore): Disk {
   const { store } = replica;
   const { revision } = store;
@@ -64,7 +71,9 @@ export function forcedDirectory(config: NodeConfig, disk: Disk, old: DataInfo, s
   }
   const { members, removed, highestNode } = replica.members.image();
   const fresh = memberOf({ id: old.member, node: config.id, name: settings.name, peerUrls: settings.peerUrls });
-  const own = { ...(members.find(({ id }) => id === fresh.id) ?? fresh), isLearner: false };
+  const own = members.find(({ id }) => id === fresh.id) ?? fresh;
+  // etcd removes all other members and does not promote this one.
+  if (own.isLearner) throw new StartError('panic: removed all voters');
   const gone = [...removed, ...members.map(({ id }) => id)].filter((id) => id !== own.id);
   replica.members.restore({ members: [own], removed: gone, highestNode });
   replica.applied += 1;

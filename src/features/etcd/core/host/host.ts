@@ -17,13 +17,13 @@ import { loadSnapshot } from '#wal';
 import type { Client } from '../client/client.ts';
 import { hostOf, isLoopback, listenerAt, nodeAt, type Port, portOf } from '../member/addresses.ts';
 import { Calls } from '../member/calls.ts';
-import { EtcdMember } from '../member/member.ts';
+import { type Addresses, EtcdMember } from '../member/member.ts';
 import { Terminal } from '../member/terminal.ts';
 import { type Task, waitFor } from '../server/task.ts';
 import type { World } from '../shell/world.ts';
 import { StartError } from './bootstrap.ts';
 import { Connections } from './connections.ts';
-import { APPLIED_FILE, type DataInfo, INFO_FILE } from './data-directory.ts';
+import { APPLIED_FILE, backupOf, type DataInfo, historyOf, INFO_FILE } from './data-directory.ts';
 import { Files, readJson, writeJson } from './files.ts';
 import { Launcher } from './launcher.ts';
 import { RemoteFiles } from './remote-files.ts';
@@ -283,14 +283,14 @@ export class EtcdHost implements Host, World {
     return {
       wakeIn: this.wakeIn(),
       listener: listener === reported ? undefined : (listener ?? null),
-      data: info && { directory: info.directory, lineage: info.lineage, member: info.member },
+      data: info && { directory: info.directory, lineage: historyOf(info.lineage), member: info.member, backup: backupOf(info.lineage) },
       wantsStart: this.requested !== undefined || this.wantsRetry,
     };
   }
 }
 
-/** A process is reached at the URLs that it advertises, and at those that it listens on, unless they are local to its machine. */
-function addressesOf(node: NodeId, settings: Settings): Pick<Listener, 'node' | 'urls' | 'ports'> {
+/** The URLs that a process advertises or listens on lead to its machine, unless they are local. It accepts only those that it listens on. */
+function addressesOf(node: NodeId, settings: Settings): Addresses {
   const { clientUrls, peerUrls, listenClientUrls, listenPeerUrls } = settings;
   const reachable = (advertised: readonly string[], listened: readonly string[]) => [
     ...new Set([...advertised, ...listened.filter((url) => !isLoopback(hostOf(url)))]),
@@ -299,5 +299,7 @@ function addressesOf(node: NodeId, settings: Settings): Pick<Listener, 'node' | 
     node,
     urls: { client: reachable(clientUrls, listenClientUrls), peer: reachable(peerUrls, listenPeerUrls) },
     ports: { client: listenClientUrls.map(portOf), peer: listenPeerUrls.map(portOf) },
+    bound: { client: listenClientUrls, peer: listenPeerUrls },
+    excludesLocalhost: settings.excludesLocalhost === true,
   };
 }

@@ -20,6 +20,8 @@ export interface Identity {
   readonly clientUrls: readonly string[];
   readonly listenPeerUrls: readonly string[];
   readonly listenClientUrls: readonly string[];
+  /** See `Listener.excludesLocalhost`. */
+  readonly excludesLocalhost?: true | undefined;
 }
 
 /** Each setting that is absent comes from the cluster's options. Times are in milliseconds. */

@@ -53,13 +53,39 @@ export function isLoopback(host: string): boolean {
   return ['localhost', '127.0.0.1', '0.0.0.0', '[::1]'].includes(host);
 }
 
+export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '[::]';
+
+export const isIp = (host: string): boolean => /^[\d.]+$|^\[/.test(host);
+
+/** Whether a process that listens on `url` gets a connection to `address` at its machine. A name stands for any address of the machine but loopback. */
+function isListeningAt(url: string, address: string): boolean {
+  const [bound, dialed] = [hostOf(url), hostOf(address)];
+  if (portOf(url) !== portOf(address)) return false;
+  if (isWildcard(bound) || bound === dialed) return true;
+  if (isLoopback(bound) || isLoopback(dialed)) return isLoopback(bound) && isLoopback(dialed);
+  return !isIp(bound) || !isIp(dialed);
+}
+
+/** Whether the process accepts a connection to this address. Its own machine reaches it as localhost unless its flags exclude that. */
+export function acceptsAt(
+  listener: Pick<Listener, 'node' | 'ports' | 'bound' | 'excludesLocalhost'>,
+  address: string,
+  port: Port,
+  from?: NodeId,
+): boolean {
+  const { node, ports, bound, excludesLocalhost } = listener;
+  if (!ports[port].includes(portOf(address))) return false;
+  if (node === from && isLoopback(hostOf(address)) && !(port === 'client' && excludesLocalhost)) return true;
+  return bound?.[port].some((url) => isListeningAt(url, address)) ?? true;
+}
+
 /**
  * The process that a connection from the machine `own` reaches. Besides its machine's name, a process has the addresses that it advertises.
  * That includes loopback addresses, so that the single-host clusters of etcd's guides can be spread over the machines.
  */
 export function listenerAt(listeners: readonly Listener[], address: string, port: Port, own: NodeId): Listener | undefined {
   const [host, number] = [hostOf(address), portOf(address)];
-  const open = listeners.filter(({ ports }) => ports[port].includes(number));
+  const open = listeners.filter((listener) => acceptsAt(listener, address, port, own));
   const machine = isLoopback(host) ? own : machineNamed(host);
   const isAdvertised = (url: string) => portOf(url) === number && (hostOf(url) === host || (isLoopback(host) && isLoopback(hostOf(url))));
   return open.find(({ node }) => node === machine) ?? open.find(({ urls }) => urls[port].some(isAdvertised));

@@ -39,11 +39,13 @@ const CONTEXT_BYTES = 8;
 
 type ClientApplied = ReturnType<StateMachine['apply']>;
 
+export type Addresses = Omit<Listener, 'life' | 'isServing' | 'cluster'>;
+
 interface MemberParts {
   readonly config: NodeConfig;
   readonly settings: Settings;
   readonly info: DataInfo;
-  readonly addresses: Pick<Listener, 'node' | 'urls' | 'ports'>;
+  readonly addresses: Addresses;
   readonly raw: RawNode;
   /** Differs between all starts of all members. */
   readonly seed: number;

@@ -5,13 +5,21 @@
 import type { ClusterInfo, Listener, PeerMessage } from '#node';
 import type { Message, MessageType, NodeId } from '#raft';
 import { textOfBytes } from '../bytes.ts';
-import type { DataInfo } from '../host/data-directory.ts';
+import { type DataInfo, historyOf } from '../host/data-directory.ts';
 import type { Server } from '../server/server.ts';
+import { acceptsAt } from './addresses.ts';
 
 /** These go to a member of the sender's own configuration. All others go to whoever the sender has heard from on that machine. */
 const TO_CONFIGURED: ReadonlySet<MessageType> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap', 'MsgVote', 'MsgPreVote', 'MsgTimeoutNow']);
 
 type Ports = Omit<Listener, 'isServing' | 'cluster'>;
+
+/** Whether peers can connect to a process at the URLs that its cluster lists for it. */
+function isReachable(listener: Listener): boolean {
+  const { cluster } = listener;
+  const own = cluster?.members.find(({ id }) => id === cluster.member);
+  return own?.peerUrls.some((url) => acceptsAt(listener, url, 'peer')) ?? true;
+}
 
 export class Transport {
   /** In a joint configuration, removed members are still needed for the old quorum. */
@@ -23,10 +31,11 @@ export class Transport {
   private readonly heard = new Map<NodeId, string>();
   private known: { readonly version: number; readonly isJoint: boolean; readonly cluster: ClusterInfo } | undefined;
   private published: Listener | undefined;
+  private checked: { readonly listener: Listener; readonly isReachable: boolean } | undefined;
 
   constructor(server: Server, info: DataInfo, ports: Ports) {
     this.server = server;
-    this.info = info;
+    this.info = { ...info, lineage: historyOf(info.lineage) };
     this.ports = ports;
   }
 
@@ -39,6 +48,13 @@ export class Transport {
     return this.published;
   }
 
+  /** Two members exchange messages if either can connect to the other. Only a snapshot needs a connection to its receiver. */
+  private get isReachable(): boolean {
+    const { listener } = this;
+    if (this.checked?.listener !== listener) this.checked = { listener, isReachable: isReachable(listener) };
+    return this.checked.isReachable;
+  }
+
   get hasAppliedRemoval(): boolean {
     return this.cluster.removed.includes(this.info.member);
   }
@@ -49,11 +65,17 @@ export class Transport {
     return cluster !== undefined && `${cluster.lineage}/`.startsWith(`${lineage}/`) && cluster.removed.includes(member);
   }
 
-  isPeer({ cluster }: Listener): boolean {
-    return cluster?.lineage === this.info.lineage && !this.cluster.removed.includes(cluster.member);
+  isPeer(listener: Listener): boolean {
+    const { cluster } = listener;
+    return (
+      cluster?.lineage === this.info.lineage &&
+      !this.cluster.removed.includes(cluster.member) &&
+      (this.isReachable || isReachable(listener))
+    );
   }
 
-  accepts({ headers, from, type }: PeerMessage): boolean {
+  accepts({ headers, from, type, isFromUnreachable }: PeerMessage): boolean {
+    if ((isFromUnreachable || type === 'MsgSnap') && !this.isReachable) return false;
     const { lineage, member } = this.info;
     if (headers?.lineage !== lineage || (headers.to ?? member) !== member || this.cluster.removed.includes(headers.from)) return false;
     // A forwarded request names its origin, which need not be its sender.
@@ -64,7 +86,8 @@ export class Transport {
   addressed(message: Message): PeerMessage {
     const heard = TO_CONFIGURED.has(message.type) ? undefined : this.heard.get(message.to);
     const to = heard ?? this.cluster.members.find(({ node }) => node === message.to)?.id;
-    return { ...message, headers: { lineage: this.info.lineage, from: this.info.member, to } };
+    const addressed = { ...message, headers: { lineage: this.info.lineage, from: this.info.member, to } };
+    return this.isReachable ? addressed : { ...addressed, isFromUnreachable: true };
   }
 
   private get cluster(): ClusterInfo {

@@ -13,11 +13,18 @@ export interface RealStore {
   /** In revision order. */
   readonly changes: readonly Change[];
   readonly revision: Revision;
+  /** With authentication on, the database's own revision. */
+  readonly certainRevision?: Revision | undefined;
   /** Earlier revisions cannot be read. */
   readonly oldestRevision: Revision;
   /** At `revision`. */
   readonly leases: readonly StoredLease[];
   readonly alarms: readonly AlarmMember[];
+}
+
+/** The revision to show first. Replay does not check permissions, so with authentication only the database's own revisions are certain. */
+export function defaultRevision({ revision, certainRevision = revision }: RealStore): Revision {
+  return Math.min(revision, certainRevision);
 }
 
 export interface KeyQuery {

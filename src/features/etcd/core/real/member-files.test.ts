@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { Random } from '#raft';
 import { memoryFile } from './bbolt.testkit.ts';
 import type { ReadableFile } from './files.ts';
-import { listKeys } from './listing.ts';
+import { defaultRevision, listKeys } from './listing.ts';
 import { isSegment } from './log.ts';
 import { type MemberFiles, openMemberFiles } from './member-files.ts';
 import { eventually, RealMember, skipsRealEtcd, temporaryFolder } from './real-etcd.testkit.ts';
@@ -175,4 +175,18 @@ test.skipIf(skipsRealEtcd)('a member whose old segments were purged', SLOW, asyn
   const last = log.filter(isSegment).slice(-1);
   expect(await openMemberFiles(last)).toMatchObject({ limitation: 'middle', store: undefined });
   expect(await openMemberFiles([...outdated, ...last])).toMatchObject({ limitation: 'gap', store: { changes: [] } });
+});
+
+test.skipIf(skipsRealEtcd)('with authentication on, writes that were denied are not shown by default', SLOW, async () => {
+  const member = await RealMember.create('guarded');
+  await member.start();
+  const steps = ['put city Oslo', 'user add root:secret', 'user add guest:secret', 'user grant-role root root', 'auth enable'];
+  for (const step of steps) await member.etcdctl(step.split(' '));
+  expect((await member.etcdctl(['--user=guest:secret', 'del', 'city'])).stderr).toContain('permission denied');
+  await member.stop('SIGTERM');
+  const opened = await openMemberFiles(filesAt(member.dataDir));
+  expect(await stateOf(opened)).toMatchObject({ keys: [] });
+  expect(await stateOf(opened, defaultRevision(opened.store ?? expect.unreachable()))).toMatchObject({
+    keys: [expect.stringContaining('Oslo')],
+  });
 });

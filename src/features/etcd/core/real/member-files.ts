@@ -142,6 +142,7 @@ function storeAfter({ isWhole, steps, writes, leases, alarms }: RealRun, databas
     database: base,
     changes: writes.flatMap(({ changes }) => changes),
     revision: steps.at(-1)?.revision ?? 1,
+    certainRevision: database?.isAuthEnabled ? database.revision : undefined,
     oldestRevision: Math.max(1, base?.compacted ?? 1),
     leases,
     alarms,

@@ -2,7 +2,7 @@
 import type { NodeConfig } from '#node';
 import { normalPath } from '../../host/files.ts';
 import type { Bootstrap, Identity, InitialMember, Settings, Tuning } from '../../host/settings.ts';
-import { TOKEN } from '../../member/addresses.ts';
+import { hostOf, isIp, isLoopback, isWildcard, TOKEN } from '../../member/addresses.ts';
 import { durationOf, type FlagKind, problemWith } from '../etcdctl/flags.ts';
 import { problemWithUrl } from '../etcdctl/members.ts';
 import { UsageError } from '../options.ts';
@@ -123,8 +123,12 @@ export function identityOf(given: Given, last: Identity): Identity {
     clientUrls: clientUrls ?? last.clientUrls,
     listenPeerUrls: urls('listen-peer-urls') ?? peerUrls ?? last.listenPeerUrls,
     listenClientUrls: urls('listen-client-urls') ?? clientUrls ?? last.listenClientUrls,
+    excludesLocalhost:
+      clientUrls === undefined ? last.excludesLocalhost : urls('listen-client-urls')?.map(hostOf).every(isRemoteIp) || undefined,
   };
 }
+
+const isRemoteIp = (host: string): boolean => isIp(host) && !isLoopback(host) && !isWildcard(host);
 
 function urlsOf(list: string, flag: string): readonly string[] {
   return list.split(',').map((each) => {

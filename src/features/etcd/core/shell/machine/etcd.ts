@@ -4,10 +4,12 @@ import { bytesOfText } from '../../bytes.ts';
 import { StartError } from '../../host/bootstrap.ts';
 import type { EtcdHost } from '../../host/host.ts';
 import type { Settings } from '../../host/settings.ts';
+import { hostOf, machineNamed } from '../../member/addresses.ts';
 import { VERSION } from '../../server/config.ts';
 import type { Task } from '../../server/task.ts';
 import { optionsOf, UsageError } from '../options.ts';
 import type { Process } from '../world.ts';
+import { clusterNotes, failureNotes, listenNotes } from './differences.ts';
 import { discover } from './discovery.ts';
 import { ETCD_FLAGS, readEtcdLine, settingsOf } from './etcd-flags.ts';
 
@@ -29,16 +31,22 @@ export function* etcd(process: Process, host: EtcdHost): Task<number> {
   const settings = settingsOf(given, host.launcher.settings, host.config);
   checkDiscoveryFlags(given);
   for (const name of ignored) process.stderr.writeLine(`etcd: --${name} is not simulated and has no effect`);
+  const note = (notes: readonly string[]) => {
+    for (const text of notes) process.stderr.writeLine(`etcd: note: ${text}`);
+  };
+  note(listenNotes(given, settings));
   try {
     const hasData = host.files.hasLog(settings.dataDir);
     const unused = BOOTSTRAP_FLAGS.find((name) => hasData && given.has(name));
     if (unused !== undefined) print(`etcd: ${settings.dataDir} already holds a member, so --${unused} is not used`);
     const discovered = given.has('discovery-token') && !hasData ? yield* discover(process, host, settings, given) : settings;
     print(`etcd: ${yield* start(host, discovered)}`);
+    if (host.member !== undefined) note(clusterNotes(host, host.member.listener));
     return 0;
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     process.stderr.writeLine(bytesOfText(`etcd: ${error.message}`));
+    note(failureNotes(error.message));
     return 1;
   }
 }
@@ -54,7 +62,7 @@ function checkDiscoveryFlags(given: ReadonlyMap<string, string>): void {
 
 /** A running member is stopped only if the new one can be expected to start. Returns the line to print. */
 function* start(host: EtcdHost, settings: Settings): Task<string> {
-  const problem = host.problemWith(settings) ?? addressInUse(host, settings);
+  const problem = host.problemWith(settings) ?? addressInUse(host, settings) ?? foreignAddress(host, settings);
   if (problem !== undefined) throw new StartError(problem);
   const member = yield* host.start(settings);
   if (member === undefined) throw new StartError(failureText(host.failure));
@@ -68,6 +76,11 @@ function* start(host: EtcdHost, settings: Settings): Task<string> {
 function addressInUse({ connections }: EtcdHost, { peerUrls }: Settings): string | undefined {
   const other = connections.listeners.find(({ urls }) => urls.peer.some((url) => peerUrls.includes(url)));
   return other && `${peerUrls.join(',')}: address already in use by n${other.node}`;
+}
+
+function foreignAddress({ config }: EtcdHost, { listenPeerUrls, listenClientUrls }: Settings): string | undefined {
+  const url = [...listenPeerUrls, ...listenClientUrls].find((each) => (machineNamed(hostOf(each)) ?? config.id) !== config.id);
+  return url && `listen tcp ${url.replace('http://', '')}: bind: cannot assign requested address`;
 }
 
 function failureText(failure: NodeFailure | undefined): string {

@@ -100,6 +100,8 @@ function restore(cli: Cli, host: EtcdHost, file: string): void {
   const membership = found(config.id, name, bootstrap);
   if (files.kindOf(dataDir) !== undefined) throw new Failure(EXIT.error, `data-dir "${dataDir}" not empty or could not be read`);
   const { replica } = open(host, file);
+  if (flags.is('skip-hash-check'))
+    cli.process.stderr.writeLine('etcdutl: note: --skip-hash-check has no effect here; the backup was checked');
   const unique = `${config.id}-${time}-${dataDir}`;
   files.createDataDirectory(dataDir, restoredDirectory(config, { replica, membership, bump, unique }));
   cli.line(bytesOfText(`etcdutl: restored ${file} at revision ${replica.store.revision} into the data directory ${dataDir}`));
