@@ -22,6 +22,10 @@ export interface HostInput {
   readonly machines: number;
   /** The etcd processes that this machine can connect to; undefined if unchanged. */
   readonly listeners: readonly Listener[] | undefined;
+  /** The machines that the network separates from this one. Given together with `listeners`. */
+  readonly separated?: readonly NodeId[] | undefined;
+  /** The processes that have closed their connections to this machine since its last input, and when. A paused machine notices none. */
+  readonly closed?: readonly { readonly node: NodeId; readonly time: number }[] | undefined;
 }
 
 /** An etcd machine's report after every input. Its terminal runs until the machine crashes, with or without an etcd process. */
@@ -34,6 +38,17 @@ export interface HostOutput {
   readonly data: DataIdentity | undefined;
   /** The machine asks for a `start` input. */
   readonly wantsStart: boolean;
+  /** The lines that its etcd process has logged in this event; undefined if there are none. */
+  readonly logged?: readonly LoggedLine[] | undefined;
+}
+
+/** A line of an etcd member's log. */
+export interface LoggedLine {
+  /** Virtual time, if a real process would have written the line before this event. */
+  readonly time?: number;
+  readonly level: 'info' | 'warn' | 'fatal' | 'panic';
+  readonly message: string;
+  readonly fields: Readonly<Record<string, string | boolean | readonly string[]>>;
 }
 
 /** Identifies a data directory, and the member that it belongs to. IDs are hexadecimal. */

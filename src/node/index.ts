@@ -19,6 +19,7 @@ export type {
   HostInput,
   HostOutput,
   Listener,
+  LoggedLine,
   PeerMessage,
   ServerView,
   TerminalOp,

@@ -12,6 +12,7 @@ export class EtcdHosts {
   private readonly listeners: (Listener | undefined)[] = [];
   /** The machines that have been told the current listeners. */
   private readonly informed = new Set<NodeId>();
+  private readonly closed = new Map<NodeId, NonNullable<HostInput['closed']>>();
   private links: readonly LinkView[] | undefined;
 
   constructor(network: Network, machines: readonly Machine[]) {
@@ -24,23 +25,33 @@ export class EtcdHosts {
     this.links = this.network.changedLinks;
     const listeners = this.informed.has(machine.id) ? undefined : this.reachableFrom(machine.id);
     this.informed.add(machine.id);
-    return { ticks: machine.takeHostTicks(), time, machines: this.machines.length, listeners };
+    const separated = listeners && this.machines.flatMap(({ id }) => (id === machine.id || this.isOpen(machine.id, id) ? [] : [id]));
+    const closed = this.closed.get(machine.id);
+    this.closed.delete(machine.id);
+    return { closed, ticks: machine.takeHostTicks(), time, machines: this.machines.length, listeners, separated };
   }
 
   /** `host` is undefined after a crash. */
-  settle(machine: Machine, host: HostOutput | undefined): void {
+  settle(machine: Machine, host: HostOutput | undefined, time: VirtualTime): void {
     const { id } = machine;
     machine.hasShell = host !== undefined;
     const listener = host === undefined ? null : host.listener;
     if (host === undefined) this.informed.delete(id);
     if (listener === undefined || (listener === null && this.listeners[id] === undefined)) return;
+    for (const other of listener === null ? this.machines : []) {
+      if (other.view.health === 'up' && !other.view.paused && this.isOpen(id, other.id))
+        this.closed.set(other.id, [...(this.closed.get(other.id) ?? []), { node: id, time }]);
+    }
     this.listeners[id] = listener ?? undefined;
     this.informed.clear();
   }
 
   /** A connection needs both directions of a link. */
+  private isOpen(node: NodeId, other: NodeId): boolean {
+    return other !== node && !this.network.on(node, other).cut && !this.network.on(other, node).cut;
+  }
+
   private reachableFrom(node: NodeId): readonly Listener[] {
-    const isOpen = (other: NodeId) => other !== node && !this.network.on(node, other).cut && !this.network.on(other, node).cut;
-    return this.listeners.flatMap((listener) => (listener !== undefined && isOpen(listener.node) ? [listener] : []));
+    return this.listeners.flatMap((listener) => (listener !== undefined && this.isOpen(node, listener.node) ? [listener] : []));
   }
 }

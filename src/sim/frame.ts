@@ -10,6 +10,7 @@ import type {
   ClientResult,
   DurableView,
   HandlerCall,
+  LoggedLine,
   MemberView,
   NodeFailure,
   NodeHealth,
@@ -313,6 +314,8 @@ export interface Frame {
   readonly facts: readonly AnyFact[];
   /** The calls of the node's Raft program in this event. Absent if the node runs none, or was not asked. */
   readonly handled?: readonly HandlerCall[];
+  /** The lines that the node's etcd process has logged in this event. They are not part of the hash. */
+  readonly logged?: readonly LoggedLine[];
   /** All so far; the run stops at the first. */
   readonly violations: readonly Violation[];
   /** Of this frame and all before it; equal hashes = equal runs. */

@@ -217,6 +217,7 @@ export class Simulation implements World {
     };
     this.made += 1;
     frame.hash = hashFrame(this.frame.hash, event, output, frame, this.made);
+    if (output?.host?.logged !== undefined) return { ...frame, logged: output.host.logged };
     return output?.handled === undefined ? frame : { ...frame, handled: output.handled };
   }
 
@@ -380,7 +381,7 @@ export class Simulation implements World {
     if (starts) machine.ticksGiven = machine.ticksAt(time);
     if (input?.type === 'stored' && input.outcome === 'failed') machine.suffer({ failNextFlush: false });
     if (output.node.health !== 'up') this.agenda.stop(machine, time);
-    this.etcd?.hosts.settle(machine, output.host);
+    this.etcd?.hosts.settle(machine, output.host, time);
     this.schedule(machine, output, time, incarnation, event.event);
     machine.view = foldNode(machine.view, output.node, time, incarnation, machine.diskWork);
     this.countKept(output, machine.view);

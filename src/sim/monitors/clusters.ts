@@ -82,7 +82,14 @@ export class Clusters {
     const number = this.clusters.length + 1;
     const departed = new Map<NodeId, NodeView>();
     const viewOf: ViewOf = (node) => (this.numberOf(node) === number ? this.viewOf(node) : departed.get(node));
-    const cluster = { number, lineage, monitors: new Monitors(this.setup, viewOf), directories: new Map(), backups: new Set<string>(), departed };
+    const cluster = {
+      number,
+      lineage,
+      monitors: new Monitors(this.setup, viewOf),
+      directories: new Map(),
+      backups: new Set<string>(),
+      departed,
+    };
     this.clusters.push(cluster);
     return cluster;
   }

@@ -29,6 +29,14 @@ export const ETCD_EN = {
   interruptMeans: 'Interrupt the running command',
   exit: (code: string) => `exit code ${code}`,
   restart: 'The node crashed, and its commands ended.',
+  memberLog: {
+    toggle: 'Log',
+    title: (id: number) => `Server log of n${id}`,
+    analyse: 'Analyse these logs',
+    failed: 'Log analysis could not be loaded. Check the connection and reload the page.',
+    empty: (id: number) => `No etcd has run on n${id} yet.`,
+    older: (count: number) => `${count === 1 ? 'One older line is' : `${count} older lines are`} not shown. The analysis reads all.`,
+  },
 
   store: (id: number, revision: number) => `Store of n${id} at revision ${revision}`,
   noStore: (id: number) => `No etcd runs on n${id}, so it has no store to show. Its terminal still works.`,

@@ -27,6 +27,14 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   interruptMeans: '中断正在运行的命令',
   exit: (code) => `退出码 ${code}`,
   restart: '机器已宕机，其上的命令随之结束。',
+  memberLog: {
+    toggle: '日志',
+    title: (id) => `n${id} 的服务器日志`,
+    analyse: '分析这些日志',
+    failed: '无法加载日志分析。请检查网络连接并重新加载页面。',
+    empty: (id) => `n${id} 上还没有运行过 etcd。`,
+    older: (count) => `有 ${count} 行较早的日志未显示。分析会读取全部日志。`,
+  },
 
   store: (id, revision) => `n${id} 的存储，修订版本 ${revision}`,
   noStore: (id) => `n${id} 上没有运行 etcd，因此没有可显示的存储。它的终端仍然可用。`,

@@ -1,5 +1,5 @@
 /** The terminals of the active members, a prompt, and the store of the chosen member. The etcd view and the etcd panel both show it. */
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import type { NodeId } from '#raft';
 import { type Frame, leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
@@ -7,6 +7,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
 import { lastActiveMember, shownMembers, type Told } from '../view/index.ts';
+import { MemberLog } from './member-log.tsx';
 import { Prompt } from './prompt.tsx';
 import { Store } from './store.tsx';
 import { Terminal, type TerminalStatus } from './terminal.tsx';
@@ -32,7 +33,8 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
   const [box, { width }] = useBox();
   const chosen = chosenMember(frame, member, told);
   const id = chosen?.id ?? 1;
-  const most = Math.min(PANES.most, Math.floor(width / PANES.width));
+  const [showsLog, setShowsLog] = useState(false);
+  const most = showsLog ? 1 : Math.min(PANES.most, Math.floor(width / PANES.width));
   const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
   const run = (node: NodeId, line: string) => {
     onChoose(node);
@@ -40,7 +42,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
   };
   return (
     <section className={styles.container} aria-label={words.workbench}>
-      <div className={styles.workbench}>
+      <div className={styles.workbench} data-log={showsLog}>
         <div ref={box} className={styles.terminals}>
           <div className={styles.panes}>
             {shown.map((node) => (
@@ -54,13 +56,25 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
                 onRun={run}
               />
             ))}
+            {showsLog && <MemberLog node={id} />}
           </div>
           <div className={styles.controls}>
-            <MemberChoice frame={frame} chosen={id} onChoose={onChoose} />
+            <div className={styles.choices}>
+              <MemberChoice frame={frame} chosen={id} onChoose={onChoose} />
+              <button
+                type="button"
+                data-low=""
+                aria-pressed={showsLog}
+                title={words.memberLog.title(id)}
+                onClick={() => setShowsLog(!showsLog)}
+              >
+                {words.memberLog.toggle}
+              </button>
+            </div>
             <Prompt node={id} told={told} until={until} onRun={run} onEdit={() => onChoose(id)} />
           </div>
         </div>
-        {chosen !== undefined && <Store node={chosen} isBrief={shown.length > 1} />}
+        {chosen !== undefined && !showsLog && <Store node={chosen} isBrief={shown.length > 1} />}
       </div>
     </section>
   );

@@ -15,6 +15,7 @@ import { clusterRecovered, endpointTried } from '#node';
 import type { Message, NodeId, RawNode } from '#raft';
 import { loadSnapshot } from '#wal';
 import type { Client } from '../client/client.ts';
+import { MachineLog } from '../log/machine-log.ts';
 import { hostOf, isLoopback, listenerAt, nodeAt, type Port, portOf } from '../member/addresses.ts';
 import { Calls } from '../member/calls.ts';
 import { type Addresses, EtcdMember } from '../member/member.ts';
@@ -50,6 +51,10 @@ export class EtcdHost implements Host, World {
   readonly remoteFiles: RemoteFiles;
   readonly connections = new Connections();
   readonly calls: Calls;
+  readonly log = new MachineLog();
+  /** The machines that the network separates from this one. */
+  separated: readonly NodeId[] = [];
+  closed: HostInput['closed'];
   /** The running process. */
   member: EtcdMember | undefined;
   failure: NodeFailure | undefined;
@@ -98,11 +103,13 @@ export class EtcdHost implements Host, World {
     return Math.floor((ticks * this.options.tick) / 1_000);
   }
 
-  pass({ ticks, time, machines, listeners }: HostInput): void {
+  pass({ ticks, time, machines, listeners, separated = [], closed }: HostInput): void {
+    this.closed = closed;
     this.ticks += ticks;
     this.time = time;
     this.machines = machines;
     if (listeners === undefined) return;
+    this.separated = separated;
     for (const node of this.connections.update(listeners, this.now)) this.calls.forget(node);
     this.member?.checkRemoval();
   }
@@ -182,6 +189,13 @@ export class EtcdHost implements Host, World {
     }
   }
 
+  /** Logs a start that fails at once. While a process runs, its log is not interrupted. */
+  logRefusal(settings: Settings, problem: string): void {
+    if (this.member !== undefined) return;
+    this.log.starting(settings, this.config, this.files.hasLog(settings.dataDir));
+    this.log.ended({ code: 'cannot-join', etcd: problem });
+  }
+
   /** Ends the process, a wait for discovery, and retries. False if there was none of them. */
   *stop(): Task<boolean> {
     const wasActive = this.listener !== undefined || this.isRetrying;
@@ -227,6 +241,7 @@ export class EtcdHost implements Host, World {
     this.waiting = undefined;
     this.wantsRetry = false;
     this.isRetrying = false;
+    this.log.starting(settings, config, this.files.hasLog(settings.dataDir));
     try {
       const planned = launcher.plan(settings, this.connections.listeners, unique);
       const info = launcher.launch(settings, planned, unique);
@@ -262,6 +277,7 @@ export class EtcdHost implements Host, World {
   }
 
   detach(failure: NodeFailure | undefined): void {
+    this.log.ended(failure);
     this.member = undefined;
     this.isStopping = false;
     this.failure = failure;
@@ -285,6 +301,7 @@ export class EtcdHost implements Host, World {
       listener: listener === reported ? undefined : (listener ?? null),
       data: info && { directory: info.directory, lineage: historyOf(info.lineage), member: info.member, backup: backupOf(info.lineage) },
       wantsStart: this.requested !== undefined || this.wantsRetry,
+      logged: this.log.take(),
     };
   }
 }

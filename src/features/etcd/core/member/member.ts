@@ -19,6 +19,7 @@ import { type Bytes, bytesOfText, textOfBytes } from '../bytes.ts';
 import type { DataInfo } from '../host/data-directory.ts';
 import type { EtcdHost } from '../host/host.ts';
 import { type Settings, serverDefaults } from '../host/settings.ts';
+import { ProcessLog } from '../log/process-log.ts';
 import { encodeContext } from '../replica/members.ts';
 import { contextOf, type Peers, Server } from '../server/server.ts';
 import type { Task } from '../server/task.ts';
@@ -57,6 +58,7 @@ export class EtcdMember implements Application, Peers {
   private readonly data: DataInfo;
   private readonly transport: Transport;
   private readonly shown: Shown;
+  private readonly log: ProcessLog;
   /** The host's tick at the start of this process. */
   private readonly firstTick: number;
   private exitAt = Number.POSITIVE_INFINITY;
@@ -76,6 +78,7 @@ export class EtcdMember implements Application, Peers {
     this.server = new Server({ ...serverDefaults(config), ...settings.server, ...identity }, raw, this, 0, seed);
     this.transport = new Transport(this.server, info, { ...addresses, life: seed });
     this.shown = new Shown(this.server, config.electionTick);
+    this.log = new ProcessLog(host, this, config, settings, info);
     // A scenario's founding learners are in the configuration at index 0 only, so no entry adds them.
     for (const nodeId of info.initial.learners) this.applyWithoutEntry({ type: 'ConfChangeAddLearnerNode', nodeId });
   }
@@ -115,9 +118,10 @@ export class EtcdMember implements Application, Peers {
     return timers;
   }
 
-  /** Counts what the node has reported in this event. */
+  /** Counts and logs what the node has reported in this event. */
   observe(facts: readonly AnyFact[]): void {
     for (const fact of facts) this.server.metrics.observe(fact, this.host.time);
+    this.log.observe(facts);
   }
 
   // Membership.
@@ -163,7 +167,11 @@ export class EtcdMember implements Application, Peers {
   }
 
   accepts(message: PeerMessage): boolean {
-    return this.transport.accepts(message);
+    if (this.transport.accepts(message)) return true;
+    // A lineage begins with the cluster ID.
+    const [cluster = this.data.clusterId] = message.headers?.lineage.split(/[@/]/) ?? [];
+    if (cluster !== this.data.clusterId) this.log.mismatch(message.headers?.from ?? '', cluster);
+    return false;
   }
 
   addressed(message: Message): PeerMessage {

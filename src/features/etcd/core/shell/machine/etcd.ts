@@ -63,7 +63,10 @@ function checkDiscoveryFlags(given: ReadonlyMap<string, string>): void {
 /** A running member is stopped only if the new one can be expected to start. Returns the line to print. */
 function* start(host: EtcdHost, settings: Settings): Task<string> {
   const problem = host.problemWith(settings) ?? addressInUse(host, settings) ?? foreignAddress(host, settings);
-  if (problem !== undefined) throw new StartError(problem);
+  if (problem !== undefined) {
+    host.logRefusal(settings, problem);
+    throw new StartError(problem);
+  }
   const member = yield* host.start(settings);
   if (member === undefined) throw new StartError(failureText(host.failure));
   member.checkRemoval();
