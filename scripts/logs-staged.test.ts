@@ -120,6 +120,15 @@ test.each(['removed', 'text-removed', 'removed-and-started'])(
   },
 );
 
+test('a member that was restored alone is told from a restored cluster, and its panic is explained', () => {
+  const incident = staged('one-restored');
+  const restore = ({ findings }: Report) => findings.find(({ code }) => code === 'cluster-restored');
+  const made = report(incident.files);
+  expect(restore(made)).toMatchObject({ isOver: false, others: [expect.any(String), expect.any(String)] });
+  expect(made.unexplained.filter(({ level }) => level === 'fatal')).toEqual([]);
+  expect(restore(report(repaired(incident)))?.isOver).toBe(true);
+});
+
 test('a line of an unknown error, added anywhere to any recording, appears in the report', () => {
   const random = new Random(57);
   for (const { name, files } of ALL.filter((each) => !each.name.startsWith('wrapped'))) {
@@ -169,7 +178,7 @@ test('a leader is elected after the transfer that caused it, although Raft’s l
 
 test('the command prints the unexplained lines as text and as JSON', async () => {
   const folder = join(STAGED_FOLDER, 'restored');
-  expect((await logs(folder)).out).toMatch(/No finding explains \d+ warnings and errors.*\n +\w+, m\d, \d+×, [\d:.– ]+: \w/);
+  expect((await logs(folder)).out).toMatch(/No finding explains \d+ warnings.*\n +\w+, m\d, \d+×, [\d:.– ]+: \w/);
   expect(JSON.parse((await logs('--json', folder)).out).unexplained[0]).toMatchObject({
     member: expect.stringMatching(/^m\d$/),
     evidence: {},

@@ -20,7 +20,7 @@ test('the log of a member stands beside its terminal, and the analysis finds the
   await prompt.fill('pkill etcd; etcd --listen-peer-urls http://n2:2380');
   await prompt.press('Enter');
   await expect(log).toContainText('fatal discovery failed');
-  await expectNoViolation(page);
+  await expectNoViolation(page, ['light', 'dark'], 'a member’s log');
 
   await log.getByRole('button', { name: 'Analyse these logs' }).click();
   await expect(page.getByText(/n1 could not start at .*its listen address is not one of its host/)).toBeVisible();

@@ -25,7 +25,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await expect(report.locator('[aria-current]')).toContainText('lost TCP streaming connection');
 
   await expect(report.getByText('Shown by the log lines.')).toBeVisible();
-  await expect(report.getByRole('row', { name: /^m2\.log 13 13 m2 2026-12-17 12:00:00/ })).toBeVisible();
+  await expect(report.getByRole('row', { name: /^m2\.log 13 12 m2 2026-12-17 12:00:00/ })).toBeVisible();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await report.getByRole('button', { name: 'Copy as Markdown' }).click();
   await expect(report.getByRole('button', { name: 'Copied as Markdown' })).toBeVisible();

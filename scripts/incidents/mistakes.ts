@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addAgain, EXISTING, type Kind, loseTwo, REPLACE, restoreDifferently, startsInVain } from './steps.ts';
+import { addAgain, EXISTING, type Kind, loseTwo, REPLACE, restoreDifferently, save, startsInVain } from './steps.ts';
 
 export const MISTAKES: Readonly<Record<string, Kind>> = {
   'forced-beside-old': {
@@ -64,6 +64,20 @@ export const MISTAKES: Readonly<Record<string, Kind>> = {
       for (let i = 0; i < 8; i++) await cluster.write(member);
       await member.stop('SIGTERM');
       rmSync(join(member.dataDir, 'member/snap/db'));
+      await startsInVain(cluster, member);
+      return { about: [member], repair: () => cluster.replace(member, leader) };
+    },
+  },
+  'one-restored': {
+    story: 'One follower is restored from a backup, while the others keep running.',
+    cause: 'member-data-lost',
+    advice: REPLACE,
+    async stage(cluster) {
+      const [leader, member] = await cluster.start(3);
+      const snapshot = await save(cluster, leader, 'backup.db');
+      await cluster.write(member);
+      await member.stop('SIGTERM');
+      await member.restore(snapshot, cluster.members);
       await startsInVain(cluster, member);
       return { about: [member], repair: () => cluster.replace(member, leader) };
     },

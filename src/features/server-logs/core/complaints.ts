@@ -63,9 +63,9 @@ export class Complaints {
 
   /** Counts a line that states no fact. Returns whether it is a slow request, which the analysis uses. */
   add(line: OpenLine, level: Level, at: Micros, number: number): boolean {
-    const isSlow = line.title === SLOW_REQUEST || line.title.endsWith(TEXT_SLOW_REQUEST);
-    const took = isSlow ? timeTaken(line) : 0;
-    const group = took > 0 ? (isRead(line) ? SLOW_READ : SLOW_WRITE) : this.groupOf(line, level);
+    const signed = timeTaken(line);
+    const took = Math.abs(signed);
+    const group = signed < 0 ? SLOW_READ : signed > 0 ? SLOW_WRITE : this.groupOf(line, level);
     const tally = this.#tallies.get(group);
     if (tally === undefined) {
       const by = line.memberId === undefined ? undefined : copyOf(line.memberId);
@@ -97,20 +97,32 @@ function fieldOf({ fields }: OpenLine, name: string): string | undefined {
   return fields.includes(`"${name}":`) ? fieldsOf(fields).text(name) : undefined;
 }
 
-/** Slow requests are the commonest lines of all, so the usual forms of their duration are read without a pattern. */
-function timeTaken(line: OpenLine): Micros {
-  const { fields, title } = line;
-  if (title !== SLOW_REQUEST) return durationOf(title.slice(title.lastIndexOf('(')));
-  if (typeof fields !== 'string') return durationOf(fields?.text('took'));
-  const from = fields.indexOf('"took":"', 80) + 8;
-  const end = from < 8 ? -1 : fields.indexOf('"', from);
-  if (end < 0) return durationOf(fieldOf(line, 'took'));
-  const isMilliseconds = fields.charCodeAt(end - 2) === 109;
-  const value = Number(fields.slice(from, end - (isMilliseconds ? 2 : 1)));
-  return Number.isNaN(value) ? durationOf(fields.slice(from, end)) : Math.round(value * (isMilliseconds ? MILLISECOND : SECOND));
+/**
+ * Returns how long a slow request took, negative for a read, or 0 for any other line. These are the commonest lines of all, so their
+ * usual forms are read without patterns, and searched by letters that are rarer than quotes.
+ */
+function timeTaken({ fields, title }: OpenLine): Micros {
+  if (title !== SLOW_REQUEST) {
+    if (!title.endsWith(TEXT_SLOW_REQUEST)) return 0;
+    return durationAt(title, title.lastIndexOf('(') + 1) * (title.startsWith('read-only') ? -1 : 1);
+  }
+  if (typeof fields !== 'string') return durationOf(fields?.text('took')) * (fields?.text('prefix')?.startsWith('read-only') ? -1 : 1);
+  const key = fields.indexOf('k":"');
+  if (key < 0) return 0;
+  return durationAt(fields, key + 4) * (fields.startsWith('read-only', fields.indexOf('x":"', key) + 4) ? -1 : 1);
 }
 
-function isRead({ fields, title }: OpenLine): boolean {
-  if (typeof fields === 'string') return fields.includes('"prefix":"read-only');
-  return (fields?.text('prefix') ?? title).startsWith('read-only');
+function durationAt(text: string, from: number): Micros {
+  let value = 0;
+  let scale = 0;
+  let at = from;
+  for (let code = text.charCodeAt(at); code === 46 || (code >= 48 && code <= 57); code = text.charCodeAt(++at)) {
+    if (code === 46) scale = 1;
+    else {
+      value = 10 * value + code - 48;
+      scale *= 10;
+    }
+  }
+  const unit = text.charCodeAt(at) === 115 ? SECOND : text.charCodeAt(at) === 109 && text.charCodeAt(at + 1) === 115 ? MILLISECOND : 0;
+  return unit === 0 ? durationOf(/^[^")]{0,40}/.exec(text.slice(from))?.[0]) : Math.round((value * unit) / (scale || 1));
 }

@@ -21,7 +21,7 @@ export interface EndState {
 /** The member's files cannot be used again. */
 const DAMAGE = new Set<Code>(['data-inconsistent', 'wal-corrupt', 'database-damaged', 'member-data-lost', 'state-went-back']);
 /** The member may run and serve although the fault remains. */
-const LATENT = new Set<Code>(['data-inconsistent', 'state-went-back']);
+const LATENT = new Set<Code>(['data-inconsistent', 'state-went-back', 'cluster-restored']);
 const OF_MEMBERS = new Set<Code>([...DAMAGE, 'disk-error', 'start-failed', 'member-removed', 'cluster-id-mismatch']);
 
 const lastLineOf = ({ from, proof }: Finding): Micros => Math.max(from, largest(proof.map(untilOf)));
@@ -46,7 +46,9 @@ export function isOver(run: ObservedRun, finding: Finding): boolean {
   const isDisarmed = (alarm: string) => written(run, 'disarmed').some(({ fact }) => fact.alarm === alarm && fact.at >= lastLineOf(finding));
   if (code === 'no-space') return isDisarmed('NOSPACE');
   if (code === 'quorum-lost') return finding.to !== undefined && leaderAt(run, endOfLogs(run)) !== undefined;
-  return OF_MEMBERS.has(code) && members.length > 0 && members.every((member) => isRepaired(run, finding, member));
+  // A restore is a fault only if other members kept their data.
+  const isFault = OF_MEMBERS.has(code) || (code === 'cluster-restored' && (finding.others?.length ?? 0) > 0);
+  return isFault && members.length > 0 && members.every((member) => isRepaired(run, finding, member));
 }
 
 export function endStateOf(run: ObservedRun, findings: readonly Finding[]): EndState {

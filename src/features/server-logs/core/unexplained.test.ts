@@ -111,5 +111,10 @@ test('slow requests are told by their number, kind and longest duration', () => 
   expect(findingText(LOGS_WORDS.en, main, clockOf(made)).says).toMatch(
     /^Reads were slow on m1 from .*: 3 requests took too long, up to 63 s\.$/,
   );
+  const text = (took: string) =>
+    `2026-12-17 12:00:01.000000 W | etcdserver: request "put:<key:(a) >" with result "size:4" took too long (${took}) to execute`;
+  expect(report(text('1.25s'), text('130.5ms')).findings).toMatchObject([{ count: 2, span: 1_250_000, detail: 'writes' }]);
+  const compact = zap(1, 'apply request took too long', { took: '1m2.5s', prefix: 'read-only range ' }).replace('info', 'warn');
+  expect(report(line('info', 0, 'fine'), compact, '').findings).toMatchObject([{ span: 62_500_000, detail: 'reads' }]);
   expect(report(slow('150ms', 1))).toMatchObject({ findings: [], unexplained: [{ count: 1 }] });
 });

@@ -4,7 +4,7 @@ import { type Code, type Finding, isAlive, livesOf, pendingVoters, settledAt, vo
 import { type Complaint, countOf, type Fact, type FactOf, type Level, type Place, untilOf } from './facts.ts';
 import type { Member } from './members.ts';
 import type { ReadLogs } from './reader.ts';
-import type { ObservedRun } from './run.ts';
+import { type ObservedRun, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
 
 export interface Unexplained extends Complaint {
@@ -44,6 +44,8 @@ const ROUTINE = new Set<Fact['type']>(['boot', 'link-made', 'known', 'added', 'r
 /** These findings interpret the fatal errors among their evidence. Others only take them as the end of a process. */
 const OF_FATAL = new Set<Code>(['data-inconsistent', 'wal-corrupt', 'database-damaged', 'disk-error', 'member-data-lost', 'start-failed']);
 
+const placeOf = ({ file, line }: Place): string => `${file} ${line}`;
+
 function complaintOf(fact: Fact): Complaint | undefined {
   if (fact.type === 'fatal') return { level: fact.complaint?.level ?? 'fatal', message: fact.reason };
   return ROUTINE.has(fact.type) ? undefined : fact.complaint;
@@ -66,8 +68,10 @@ export function unexplainedOf(logs: ReadLogs, run: ObservedRun, findings: readon
   for (const { code, reason, proof } of findings) {
     for (const fact of proof) if (fact.type !== 'fatal' || OF_FATAL.has(code) || reason === fact.reason) evidence.add(fact);
   }
+  // zap logs a panic of Raft as one line, which states both its cause and the end of the process.
+  const panics = new Set(written(run, 'out-of-range').flatMap(({ fact }) => (evidence.has(fact) ? placeOf(fact) : [])));
   const isExplained = (member: Member | undefined, fact: Fact): boolean => {
-    if (evidence.has(fact)) return true;
+    if (evidence.has(fact) || (fact.type === 'fatal' && panics.has(placeOf(fact)))) return true;
     const isLink = fact.type === 'link-lost' || fact.type === 'link-failed';
     const peer = isLink ? run.members.of(fact.peer) : undefined;
     const concerns = ({ members, others = [] }: Finding) =>
@@ -83,7 +87,6 @@ export function unexplainedOf(logs: ReadLogs, run: ObservedRun, findings: readon
       if (complaint !== undefined && !isExplained(member, fact)) table.add(member?.label, complaint, fact);
     }
   };
-  const placeOf = ({ file, line }: Place) => `${file} ${line}`;
   const claimed = new Set(run.members.all.flatMap(({ warnings }) => warnings.map(placeOf)));
   for (const member of run.members.all) {
     add(member, member.facts);

@@ -62,8 +62,8 @@ export const SERVER_LOGS_EN = {
     columns: ['Level', 'Member', 'Count', 'First and last', 'Message'] as readonly string[],
     levels: { warning: 'warning', error: 'error', fatal: 'fatal' },
     unlisted: '(other messages, or text that a link does not hold)',
-    count: (lines: number, errors: number) =>
-      `No finding explains ${count(lines, 'warning or error', 'warnings and errors')}${errors === 0 ? '' : `, of which ${errors.toLocaleString('en')} ${errors === 1 ? 'is an error' : 'are errors'}`}.`,
+    count: (warnings: number, errors: number) =>
+      `No finding explains ${[warnings > 0 && count(warnings, 'warning', 'warnings'), errors > 0 && count(errors, 'error', 'errors')].filter(Boolean).join(' and ')}.`,
     cut: (lines: number) =>
       `${count(lines, 'line is', 'lines are')} cut off, so this report may be incomplete. Export the logs again, for example with journalctl --no-pager.`,
   },

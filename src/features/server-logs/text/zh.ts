@@ -57,7 +57,8 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     columns: ['级别', '成员', '次数', '首次和末次', '消息'],
     levels: { warning: '警告', error: '错误', fatal: '致命' },
     unlisted: '（其他消息，或链接中未包含的文本）',
-    count: (lines, errors) => `有 ${lines} 条警告或错误未得到解释${errors === 0 ? '' : `，其中 ${errors} 条是错误`}。`,
+    count: (warnings, errors) =>
+      `有 ${[warnings > 0 && `${warnings} 条警告`, errors > 0 && `${errors} 条错误`].filter(Boolean).join('和 ')}未得到解释。`,
     cut: (lines) => `有 ${lines} 行被截断，因此报告可能不完整。请重新导出日志，例如使用 journalctl --no-pager。`,
   },
 

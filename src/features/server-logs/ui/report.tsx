@@ -1,5 +1,5 @@
 /** The report of an incident: the cause and what to do, the timeline, the lines that prove it, and all that happened. */
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -116,6 +116,12 @@ function CopyButton({ report }: { readonly report: Report }) {
   );
 }
 
+/** Advice puts commands between backticks. */
+function withCommands(advice: string): ReactNode {
+  // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence never move.
+  return advice.split(/`((?:etcd|ss )[^`]*)`/).map((piece, i) => (i % 2 === 0 ? piece : <code key={i}>{piece}</code>));
+}
+
 interface FindingProps {
   readonly finding: ReportedFinding;
   readonly report: Report;
@@ -132,7 +138,7 @@ function Finding({ finding, report, isMain = false }: FindingProps) {
           <WithMoments text={says} at={finding.from} line={finding.proof[0]} report={report} />
         </p>
       )}
-      {advice !== undefined && <p className={styles.advice}>{advice}</p>}
+      {advice !== undefined && <p className={styles.advice}>{withCommands(advice)}</p>}
       <p className={own.basis} data-certainty={finding.certainty}>
         {basis}
       </p>

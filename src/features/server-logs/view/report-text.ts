@@ -30,7 +30,7 @@ const cutLines = ({ accounts }: Report): number => accounts.reduce((sum, { cut }
 export function caveats({ serverLogs: { unexplained: words } }: IncidentText, report: Report): readonly string[] {
   const linesOf = (rows: Report['unexplained']) => rows.reduce((sum, { count }) => sum + count, 0);
   const [lines, errors] = [linesOf(report.unexplained), linesOf(report.unexplained.filter(({ level }) => level !== 'warning'))];
-  return [...(lines > 0 ? [words.count(lines, errors)] : []), ...(cutLines(report) > 0 ? [words.cut(cutLines(report))] : [])];
+  return [...(lines > 0 ? [words.count(lines - errors, errors)] : []), ...(cutLines(report) > 0 ? [words.cut(cutLines(report))] : [])];
 }
 
 /** One row for each unexplained message: its level, member, count, first and last time, and text. */

@@ -11,7 +11,7 @@ import { fieldsIn, logfmtPairs, openEnvelope, type Pair } from './pairs.ts';
 import { readPrefix } from './prefix.ts';
 import { groupIn } from './programs.ts';
 import { RAFT_BEGINNING, raftStatement, type Spoken } from './raft-lines.ts';
-import { endOf, isLastWords, levelOf } from './values.ts';
+import { endOf, isLastWords } from './values.ts';
 import { type Fields, fieldsOf, memberIdIn, zapMessage } from './zap.ts';
 
 const NOTHING: readonly Spoken[] = [];
@@ -48,11 +48,15 @@ const KNOWN_MESSAGE = new RegExp(['(?<![\\w.-])(?:', [RAFT_BEGINNING, ...BEGINNI
 export function readZap(line: OpenLine, text: string, isEtcd = false): readonly Spoken[] | undefined {
   const message = zapMessage(line, text);
   if (message === undefined) return undefined;
-  // The commonest line of all names no member.
-  if (message !== SLOW_REQUEST) line.memberId = memberIdIn(text);
+  // The commonest line of all names no member, and states no fact.
+  const isSlowRequest = message === SLOW_REQUEST;
+  if (!isSlowRequest) line.memberId = memberIdIn(text);
   line.kind = isEtcd || line.memberId !== undefined || ETCD_CALLER.test(text) ? 'etcd' : 'log';
   line.message = text;
-  return recordStatements(line, message, text);
+  if (!isSlowRequest) return recordStatements(line, message, text);
+  line.title = SLOW_REQUEST;
+  line.fields = text;
+  return NOTHING;
 }
 
 /** `fields` are those of the enclosing structure; they apply if the text is only a message. */
@@ -165,7 +169,7 @@ function readAfterHeader(line: OpenLine, text: string, level: string): readonly 
   const message = withoutCutWord(line, text.slice(origin.length));
   line.message = message;
   line.title = message;
-  line.level = level === 'I' ? undefined : levelOf(level);
+  line.level = level === 'W' ? 'warning' : level === 'E' ? 'error' : undefined;
   const raft = raftStatement(message);
   line.kind = origin !== '' || raft !== undefined ? 'etcd' : 'log';
   return raft === undefined ? textStatements(message, level === 'C') : [raft];

@@ -161,10 +161,10 @@ export function shortened(text: string): string {
   return text.length <= MAX_TEXT ? text : `${text.slice(0, MAX_TEXT / 2 - 2)} … ${text.slice(1 - MAX_TEXT / 2)}`;
 }
 
-/** Reads a level's name or first letter. Fatal levels are noted separately. */
+/** Reads a level's name. Fatal levels are noted separately. */
 export function levelOf(word: string | undefined): Level | undefined {
   if (word === undefined) return undefined;
-  return /^w(?:arn(?:ing)?)?$/i.test(word) ? 'warning' : /^e(?:rr(?:or)?)?$/i.test(word) ? 'error' : undefined;
+  return /^warn(?:ing)?$/i.test(word) ? 'warning' : /^err(?:or)?$/i.test(word) ? 'error' : undefined;
 }
 
 /** The last words of a process that ends itself. */
