@@ -108,6 +108,8 @@ test.each([
   ['Name,Id\nAda,007\n', ['--prefer', 'r'], 'no conflicting result'],
   [CANVAS.join('\n'), ['--column', 'Current Score'], 'read-only'],
   [moodle(['', '']).replaceAll('100,00', 'gut\nschlecht'), [], 'graded with a scale'],
+  [moodle(['', '']).replace('ada@example.org', '007').replace('"100,00"', 'n/a'), [], 'Export it again'],
+  [CANVAS.join('\n').replace('Student,ID', 'ID,Student'), [], 'Export it again'],
   [moodle(['', '']), [], 'no result belongs to a student'],
 ])('nothing is written, and the cause is named (%#)', async (list, options, cause) => {
   expect(await fill(list, { r: ['007', 3] }, ...options)).toMatchObject({ written: undefined, errors: expect.stringContaining(cause) });

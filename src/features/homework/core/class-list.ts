@@ -4,7 +4,7 @@ import { type Cell, readTable, type Table, type TableProblem } from './table.ts'
 
 export type ListProblem =
   | TableProblem
-  | { readonly code: 'no-ids' | 'moodle-scale' | 'moodle-column' }
+  | { readonly code: 'no-ids' | 'altered-export' | 'moodle-scale' | 'moodle-column' }
   | { readonly code: 'ambiguous-ids'; readonly columns: readonly string[] }
   | { readonly code: 'unknown-column' | 'column-exists' | 'protected-column'; readonly column: string };
 
@@ -90,7 +90,11 @@ export function readClassList(bytes: Uint8Array, typedIds: readonly string[], { 
   const table = readTable(bytes);
   if ('code' in table) throw new ClassListError(table);
   const exported = canvasList(table) ?? moodleList(table);
-  if (exported === undefined) return plainList(table, typedIds, idColumn);
+  if (exported === undefined) {
+    const list = plainList(table, typedIds, idColumn);
+    if (isAlteredExport(list)) throw new ClassListError({ code: 'altered-export' });
+    return list;
+  }
   if (exported.system === 'moodle' && textAt(exported.students[0]?.row, exported.firstScoreColumn + 1).includes('\n'))
     throw new ClassListError({ code: 'moodle-scale' });
   return idColumn === undefined ? exported : { ...exported, idColumns: [requireColumn(exported.header ?? [], idColumn)] };
@@ -128,6 +132,8 @@ function canvasList(table: Table): ClassList | undefined {
 }
 
 const PARTICIPANT = /^(\p{L}\D+?)\s*(\d+)$/u;
+/** A time of day, or Moodle's dash for none. */
+const TIME = /^'?-$|\d\d?\s?[:：.h时時]\s?\d\d/;
 const NUMBER = /^\d+(?:[.,]\d+)?$/;
 
 /**
@@ -147,12 +153,25 @@ function moodleList(table: Table): ClassList | undefined {
       rows.every((row) => textAt(row, column) === textAt(first, column)) &&
       (all(column, /\n/) || (all(column, NUMBER) && all(column - 1, /^[\d.,-]*$/))) &&
       all(column + 1, /^\D+$/) &&
-      range(column + 2, header.length).some((later) => all(later, /^'?-$|\d\d?\s?[:：.h时時]\s?\d\d/)),
+      range(column + 2, header.length).some((later) => all(later, TIME)),
   );
   if (maximum === undefined) return undefined;
   // With hidden identities, the status follows the participant directly.
   const students = rows.map((row) => ({ row, id: PARTICIPANT.exec(textAt(row, 0))?.[2] ?? '', name: textAt(row, maximum > 3 ? 1 : 0) }));
   return { system: 'moodle', table, header, students, idColumns: range(2, maximum - 2), firstScoreColumn: maximum - 1 };
+}
+
+/** An export with moved columns or a changed maximum must not pass as a plain list: its scores would not be scaled or imported. */
+function isAlteredExport({ table, header = [], students, idColumns }: ClassList): boolean {
+  const headings = header.map(({ text }) => text);
+  const hasPoints = table.rows.some((row) => row.some(({ text }) => text === 'Points Possible'));
+  if (headings.includes('ID') && headings.includes('Section') && (hasPoints || headings.includes('SIS Login ID'))) return true;
+  const columns = range(0, header.length).filter((column) => !idColumns.includes(column));
+  const cells = columns.map((column) => students.map(({ row }) => textAt(row, column)));
+  const areParticipants = (texts: readonly string[]): boolean =>
+    new Set(texts).size === texts.length && texts.every((text) => PARTICIPANT.test(text) && text.replace(/\d+$/, '') === texts[0]?.replace(/\d+$/, ''));
+  const areTimes = (texts: readonly string[]): boolean => texts.every((text) => TIME.test(text) && !NUMBER.test(text));
+  return header.length >= 7 && cells.some(areParticipants) && cells.some(areTimes);
 }
 
 function plainList(table: Table, typedIds: readonly string[], chosen: string | undefined): ClassList {

@@ -220,6 +220,7 @@ export const HOMEWORK_EN = {
     problems: {
       'not-csv': 'It is not a CSV file. Export or save it as CSV.',
       'no-ids': 'No column of student ids has an id from the results, and it is not laid out as Canvas or Moodle export it.',
+      'altered-export': 'It looks like an export of Canvas or Moodle whose columns or maximum grade were changed. Export it again.',
       'moodle-scale': 'This Moodle assignment is graded with a scale. Set its grade type to points, and download the worksheet again.',
       'moodle-column': 'A Moodle worksheet has one grade column, so no other can be chosen.',
     },
