@@ -195,3 +195,29 @@ test('a Canvas gradebook comes back with the scores that the lecturer decided', 
     gradebook.map((row, at) => `${row},${['Week 3', 19, 18, '', ''][at]}`).join('\n'),
   );
 });
+
+test('a result continues the work on another device, as a link and as a file', async ({ page, browser }) => {
+  const [assignmentLink] = golden('links-v1.txt')
+    .split('\n')
+    .map((line) => line.replace(/^[^#]*/, './'));
+  await page.goto(assignmentLink);
+  const assignmentUrl = page.url();
+  const begun = { ...JSON.parse(golden('result-v1.json')), answers: { '1.1': '1' } };
+  const chooseResult = (on: Page, result: object) =>
+    on
+      .locator('main form input[type="file"]')
+      .setInputFiles({ name: 'r.json', mimeType: 'text/plain', buffer: Buffer.from(JSON.stringify(result)) });
+  await chooseResult(page, begun);
+  await expect(region(page, 'Hand in')).toContainText('Your score: 2 of 20.');
+
+  const phone = await openOnPhone(browser, await shownLink(page));
+  await button(phone, 'Continue this work').tap();
+  await expect(phone.getByText('Open the link or the file of “Week 3” to continue.')).toBeVisible();
+  await phone.goto(assignmentUrl);
+  await expect(phone.getByText('Ada, student s1234')).toBeVisible();
+  await expect(region(phone, 'Hand in')).toContainText('Your score: 2 of 20.');
+  await button(phone, 'Change student').tap();
+  await chooseResult(phone, { ...begun, answers: { '1.1': '2', '3.1': '2 3' } });
+  await expect(phone.getByText('already had other answers')).toBeVisible();
+  await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 20.');
+});

@@ -169,7 +169,8 @@ function isAlteredExport({ table, header = [], students, idColumns }: ClassList)
   const columns = range(0, header.length).filter((column) => !idColumns.includes(column));
   const cells = columns.map((column) => students.map(({ row }) => textAt(row, column)));
   const areParticipants = (texts: readonly string[]): boolean =>
-    new Set(texts).size === texts.length && texts.every((text) => PARTICIPANT.test(text) && text.replace(/\d+$/, '') === texts[0]?.replace(/\d+$/, ''));
+    new Set(texts).size === texts.length &&
+    texts.every((text) => PARTICIPANT.test(text) && text.replace(/\d+$/, '') === texts[0]?.replace(/\d+$/, ''));
   const areTimes = (texts: readonly string[]): boolean => texts.every((text) => TIME.test(text) && !NUMBER.test(text));
   return header.length >= 7 && cells.some(areParticipants) && cells.some(areTimes);
 }

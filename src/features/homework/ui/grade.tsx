@@ -6,9 +6,11 @@ import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
+import { isResult } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';
 import { ClassListCard } from './class-list.tsx';
+import { ContinueOffer } from './continue-work.tsx';
 import { AnswerChart, Notes, Rejections, ResultsTable } from './grades.tsx';
 import { cancelReading, useMarking, useReading } from './grading-host.ts';
 import styles from './homework.module.css';
@@ -39,8 +41,10 @@ export function Grade(): ReactNode {
   const book = outcome?.book;
   const isUnfinished = sheet !== undefined && done < received.length;
   const title = assignment?.title || all.untitled;
+  const [only, ...others] = received.flatMap((each) => (each.ok && isResult(each.document) ? [{ ...each, result: each.document }] : []));
   return (
     <>
+      {only !== undefined && others.length === 0 && <ContinueOffer key={only.source} result={only.result} assignment={assignment} />}
       <section className={styles.card} aria-label={all.views.grade}>
         <p>{words.about}</p>
         <Intake />

@@ -24,6 +24,7 @@ import { readSources } from './grading-host.ts';
 import { linkedDocument, showView, VIEWS, viewOf } from './route.ts';
 import { notify, setDraft, useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
+import { continueWork } from './work.ts';
 
 const inputWords = (): (typeof INPUT_WORDS)[Language] => INPUT_WORDS[currentCatalogue().language];
 
@@ -75,7 +76,10 @@ function keepReceived(added: readonly Received[]): readonly Received[] {
   return received;
 }
 
-/** One assignment opens for answering. Everything else goes to grading. `result`: the payload, if a result came as a link. */
+/**
+ * One assignment opens for answering, and one result of the assignment being answered is continued. Everything else goes to grading.
+ * `result`: the payload, if a result came as a link.
+ */
 async function receive(added: readonly Received[], result?: string): Promise<void> {
   const { view, assignment } = viewOf();
   const { received: earlier } = useHomework.getState();
@@ -83,6 +87,14 @@ async function receive(added: readonly Received[], result?: string): Promise<voi
   const replace = view === 'grade' || (view === 'solve' && assignment === undefined);
   const only = added.length === 1 ? added[0] : undefined;
   if (only?.ok && !isResult(only.document)) return showView(view === 'grade' ? 'grade' : 'solve', only.document, { replace });
+  if (
+    only?.ok &&
+    isResult(only.document) &&
+    view === 'solve' &&
+    assignment !== undefined &&
+    only.document.assignment === fingerprintOf(assignment)
+  )
+    return notify(continueWork(only.document) ? undefined : ({ solve }) => solve.keptOwn);
   if (only?.ok === false && view !== 'grade') {
     return notify((words) =>
       'unreadable' in only

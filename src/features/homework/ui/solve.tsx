@@ -12,6 +12,7 @@ import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts'
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
+import { ChooseResult } from './continue-work.tsx';
 import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
 import { showView } from './route.ts';
@@ -99,7 +100,9 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
           <p>
             <strong>{words.score(scoreOf(marked.marks), sheet.tasks.length)}</strong> {open > 0 && words.open(open)}
           </p>
-          <p>{words.handInAbout}</p>
+          <p>
+            {words.handInAbout} {words.moveOn}
+          </p>
           <ShareDocument document={withScore(work)} readLatest={() => withScore(homework.latestResult(work))} />
         </section>
       )}
@@ -162,6 +165,7 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
           {words.begin}
         </Button>
       </div>
+      <ChooseResult />
     </form>
   );
 }

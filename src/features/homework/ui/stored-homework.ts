@@ -153,6 +153,13 @@ export class StoredHomework {
     this.#changeResult(empty, (result) => ({ ...result, student: empty.student, name: empty.name || result.name }));
   }
 
+  /** Adds a result from another device. Returns false if it contradicts answers that are stored here, which stay. */
+  adopt({ score: _score, ...incoming }: Result): boolean {
+    const { answers } = this.latestResult(incoming);
+    this.#changeResult(incoming, (stored) => RESULT.merge(stored, incoming, stored).value);
+    return Object.entries(incoming.answers).every(([key, answer]) => (answers[key] ?? answer) === answer);
+  }
+
   /** The first answer to a question counts. */
   recordAnswer(shown: Result, key: string, answer: string): void {
     this.#changeResult(shown, (result) => ({ ...result, answers: { [key]: answer, ...result.answers } }));

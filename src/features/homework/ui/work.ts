@@ -26,6 +26,14 @@ export function beginWork(sheet: Worksheet, student: string, name: string): void
   useStudents.setState({ [sheet.fingerprint]: empty });
 }
 
+/** Continues a result from another device. Returns false if it contradicts answers that are stored here. */
+export function continueWork(result: Result): boolean {
+  const isConsistent = homework.adopt(result);
+  const { score: _score, ...student } = result;
+  useStudents.setState({ [result.assignment]: { ...student, answers: {}, solutions: {} } });
+  return isConsistent;
+}
+
 export function changeStudent({ fingerprint }: Worksheet): void {
   useStudents.setState({ [fingerprint]: null });
 }

@@ -1,0 +1,62 @@
+/** The two ways in which a student's own result continues the work on another device. */
+import { type ReactNode, useRef, useState } from 'react';
+import { sourcesOfFiles } from '#input';
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { type Assignment, fingerprintOf, type Result } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
+import styles from './homework.module.css';
+import { openSources, reportInputError } from './opening.ts';
+import { showView } from './route.ts';
+import { useHomework } from './state.ts';
+import { continueWork } from './work.ts';
+
+interface ContinueOfferProps {
+  readonly result: Result;
+  readonly assignment: Assignment | undefined;
+}
+
+/** A result that is opened by itself may be the student's own. It does not contain its assignment, which may have to be opened again. */
+export function ContinueOffer({ result, assignment }: ContinueOfferProps): ReactNode {
+  const { solve: words, untitled } = useWords(HOMEWORK_WORDS).homework;
+  const [adopted, setAdopted] = useState<{ readonly isConsistent: boolean }>();
+  const isKnown = assignment !== undefined && fingerprintOf(assignment) === result.assignment;
+  const resume = (): void => {
+    const isConsistent = continueWork(result);
+    // The student sees a contradiction before leaving this screen.
+    if (!isKnown || (!isConsistent && adopted === undefined)) setAdopted({ isConsistent });
+    else void showView('solve', assignment).then(() => useHomework.setState({ received: [] }));
+  };
+  return (
+    <div className={styles.card}>
+      <div className={styles.row}>
+        <p className={styles.grow} aria-live="polite">
+          {adopted === undefined ? words.isYours(result.student) : !isKnown && words.needsAssignment(result.title || untitled)}{' '}
+          {adopted?.isConsistent === false && words.keptOwn}
+        </p>
+        {(adopted === undefined || isKnown) && <Button onClick={resume}>{words.resume}</Button>}
+      </div>
+    </div>
+  );
+}
+
+export function ChooseResult(): ReactNode {
+  const { solve: words } = useWords(HOMEWORK_WORDS).homework;
+  const picker = useRef<HTMLInputElement>(null);
+  return (
+    <div className={styles.row}>
+      <p className={styles.grow}>{words.elsewhere}</p>
+      <Button onClick={() => picker.current?.click()}>{words.chooseResult}</Button>
+      <input
+        ref={picker}
+        type="file"
+        hidden
+        onChange={({ currentTarget }) => {
+          const sources = sourcesOfFiles([...(currentTarget.files ?? [])]);
+          currentTarget.value = '';
+          if (sources.length > 0) openSources(sources).catch(reportInputError);
+        }}
+      />
+    </div>
+  );
+}
