@@ -221,3 +221,19 @@ test('a result continues the work on another device, as a link and as a file', a
   await expect(phone.getByText('already had other answers')).toBeVisible();
   await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 20.');
 });
+
+test('a local address is named, and the address for students replaces it in every shared link', async ({ page }) => {
+  await page.goto(
+    golden('links-v1.txt')
+      .split('\n')[0]
+      .replace(/^[^#]*/, './'),
+  );
+  await button(page, 'Edit a copy').click();
+  await page.getByText('This address opens only on this computer.').click();
+  await page.getByRole('textbox', { name: 'Address for students' }).fill('https://example.org/lab');
+  expect(await shownLink(page)).toMatch(/^https:\/\/example\.org\/lab\/#/);
+  await expectNoViolation(page, ['light'], 'the address for students', 'main');
+  await page.goto('./?layout=lab#calm-election');
+  await page.getByRole('button', { name: /^Share/ }).click();
+  await expect(page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(/^https:\/\/example\.org\/lab\/#/);
+});

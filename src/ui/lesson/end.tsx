@@ -3,11 +3,13 @@
 import { useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { navigate } from '#page/route.ts';
+import { linkForStudents } from '#page/student-address.ts';
 import type { CourseId } from '#scenario';
 import { reportRefusal } from '#session';
 import { Button } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
 import { copyText } from '../share/copy.ts';
+import { LocalAddress } from '../share/local-address.tsx';
 import { scenarioWords } from '../state/library.ts';
 import { leaveLesson, openLesson } from '../state/open-lesson.ts';
 import { Announcer } from '../text/announcer.tsx';
@@ -86,8 +88,13 @@ function CopyLink({ of }: { readonly of: CourseId }) {
   const [isCopied, setCopied] = useState(false);
   const link = new URL(lessonLink(of), currentUrl()).href;
   const copy = async () => {
-    if (await copyText(link)) setCopied(true);
+    if (await copyText(linkForStudents(link))) setCopied(true);
     else reportRefusal('no-clipboard');
   };
-  return <Button onClick={() => void copy()}>{isCopied ? words.copied : words.copy}</Button>;
+  return (
+    <>
+      <Button onClick={() => void copy()}>{isCopied ? words.copied : words.copy}</Button>
+      {isCopied && <LocalAddress />}
+    </>
+  );
 }

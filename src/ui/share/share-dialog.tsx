@@ -1,4 +1,5 @@
 /** All ways to give this very moment to somebody else. */
+
 import { Suspense, useEffect, useRef, useState } from 'react';
 import { sourcesOfFiles } from '#input';
 import { FRAGMENT_LIMIT } from '#scenario';
@@ -12,6 +13,7 @@ import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
 import { copyText } from './copy.ts';
 import { EmbedCode } from './embed-code.tsx';
+import { LocalAddress } from './local-address.tsx';
 import { isTooLong, LONG_LINK } from './moment.ts';
 import { openSources } from './open-file.ts';
 import styles from './share.module.css';
@@ -70,6 +72,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
         </Button>
         <Button onClick={() => openDialog('export')}>{exports.open}</Button>
       </div>
+      <LocalAddress />
       <DownloadHint />
       {more === 'qr' && (
         <Suspense>

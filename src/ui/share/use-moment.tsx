@@ -1,5 +1,7 @@
 /** The link of this moment, copied as soon as it is known and whenever the way in which it opens is chosen anew. */
+
 import { type ReactNode, useEffect, useState } from 'react';
+import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { type CourseId, PRESETS } from '#scenario';
 import { type Language, languageFor } from '#view/text';
 import { useLanguageChoice } from '../language/language.ts';
@@ -44,6 +46,7 @@ export function useMoment(): Moment {
   // In a preview or a homework, the commands are not meant for the readers of the link.
   const hasAttempt = open?.kind === 'challenges' && open.host === undefined;
   const withAttempt = hasAttempt && chosen.attempt;
+  const published = studentAddress.use();
   const [link, setLink] = useState('');
   const [said, say] = useState<Said | null>(null);
   useEffect(() => {
@@ -56,8 +59,8 @@ export function useMoment(): Moment {
         ...(chosen.names && { names }),
       };
       const preview = chosen.preview ? previewPage(session.scenario().name, lang) : '';
-      const pending =
-        lesson !== null ? lessonAddress(session, lesson, view, withAttempt) : momentAddress(session, view, chosen.notes, preview);
+      const own = lesson !== null ? lessonAddress(session, lesson, view, withAttempt) : momentAddress(session, view, chosen.notes, preview);
+      const pending = own.then((address) => linkForStudents(address, published));
       const copying = copyText(pending);
       const address = await pending;
       if (wanted) setLink(address);
@@ -68,7 +71,7 @@ export function useMoment(): Moment {
     return () => {
       wanted = false;
     };
-  }, [session, chosen, layout, tab, lang, names, lesson, withAttempt]);
+  }, [session, chosen, layout, tab, lang, names, lesson, withAttempt, published]);
   const choose = (part: Part) => setChosen((now) => ({ ...now, [part]: !now[part] }));
   const options = <Options chosen={chosen} offered={offered} hasAttempt={hasAttempt} onChoose={choose} />;
   return { link, lesson, said, say, options };

@@ -2,10 +2,12 @@
 
 import { useState } from 'react';
 import { currentUrl } from '#page/address.ts';
+import { linkForStudents } from '#page/student-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
 import { copyText } from '#ui/share/copy.ts';
+import { LocalAddress } from '#ui/share/local-address.tsx';
 import { joined, type RealLog } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { linkOf } from './log-link.ts';
@@ -16,7 +18,7 @@ export function LogWays({ log, index, hasDatabase }: { readonly log: RealLog; re
   const [said, setSaid] = useState('');
   const copy = async () => {
     const link = await linkOf(log, index);
-    const isCopied = link !== undefined && (await copyText(new URL(link, new URL('.', currentUrl())).href));
+    const isCopied = link !== undefined && (await copyText(linkForStudents(new URL(link, new URL('.', currentUrl())).href)));
     const copied = hasDatabase ? storeFiles.linkWithoutDatabase : words.copied;
     setSaid(link === undefined ? words.tooLong : isCopied ? copied : words.notCopied);
   };
@@ -29,6 +31,7 @@ export function LogWays({ log, index, hasDatabase }: { readonly log: RealLog; re
       <span role="status">{said}</span>
       <Button onClick={() => void copy()}>{words.copyLink}</Button>
       <Button onClick={() => void keep()}>{words.save}</Button>
+      {said !== '' && <LocalAddress />}
     </div>
   );
 }

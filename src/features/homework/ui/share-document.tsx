@@ -2,11 +2,13 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { pageAddress } from '#page/address.ts';
+import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { DownloadHint } from '#ui/files/download-hint.tsx';
 import { save } from '#ui/picture/save.ts';
 import { copyText } from '#ui/share/copy.ts';
+import { LocalAddress } from '#ui/share/local-address.tsx';
 import { LONG_LINK } from '#ui/share/moment.ts';
 import { documentFragment, type HomeworkDocument, isResult, writeDocument } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
@@ -36,12 +38,13 @@ export function ShareDocument({ document, readLatest = () => document, onShare }
       isCurrent = false;
     };
   }, [document]);
-  const { link = '', isCopied = undefined } = made?.of === document ? made : {};
+  const { link: own = '', isCopied = undefined } = made?.of === document ? made : {};
+  const link = linkForStudents(own, studentAddress.use());
   const copy = async (): Promise<void> => {
     onShare?.();
     const latest = readLatest();
-    const latestLink = latest === document ? link : pageAddress() + (await documentFragment(latest));
-    setMade({ of: latest, link: latestLink, isCopied: await copyText(latestLink) });
+    const latestLink = latest === document ? own : pageAddress() + (await documentFragment(latest));
+    setMade({ of: latest, link: latestLink, isCopied: await copyText(linkForStudents(latestLink)) });
   };
   const download = (): void => {
     onShare?.();
@@ -70,6 +73,7 @@ export function ShareDocument({ document, readLatest = () => document, onShare }
       <p role="status" className={styles.hint}>
         {isCopied !== undefined && (isCopied ? words.copied : words.byHand)} {link.length > LONG_LINK && longLink}
       </p>
+      <LocalAddress />
       <DownloadHint />
     </>
   );

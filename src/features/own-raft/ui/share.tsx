@@ -1,5 +1,7 @@
 /** Copies a link to the open run, with or without the source that made it, and saves the editor's code as a file. */
+
 import { useState } from 'react';
+import { linkForStudents } from '#page/student-address.ts';
 import { encodeLink, FRAGMENT_LIMIT, type Scenario, SOURCE_LIMIT } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
@@ -7,6 +9,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
 import { copyText } from '#ui/share/copy.ts';
+import { LocalAddress } from '#ui/share/local-address.tsx';
 import { addressOf } from '#ui/share/moment.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import styles from './panel.module.css';
@@ -29,7 +32,7 @@ export function Share() {
     const scenario = withSource(session.portableScenario(), included);
     const fragment = await encodeLink({ scenario, step: session.store.getState().cursor }, () => undefined);
     if (fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT) return setResult({ of: setup, text: words.tooLong });
-    const link = addressOf(fragment, {});
+    const link = linkForStudents(addressOf(fragment, {}));
     if (await copyText(link)) setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode });
     else setResult({ of: setup, text: words.copyByHand, link });
   };
@@ -54,6 +57,7 @@ export function Share() {
         {shown?.text}
       </span>
       {shown?.link && <input readOnly aria-label={words.copyLink} value={shown.link} onFocus={({ target }) => target.select()} />}
+      {shown !== undefined && <LocalAddress />}
     </div>
   );
 }

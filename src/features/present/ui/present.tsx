@@ -2,6 +2,7 @@
 
 import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
+import { isLocalAddress, linkForStudents } from '#page/student-address.ts';
 import { languageOfAddress } from '#ui/language/language.ts';
 import { namingParameter } from '#ui/language/message-naming.ts';
 import { stepReached } from '#ui/lesson/progress.ts';
@@ -49,6 +50,7 @@ export function Present() {
 const READABLE = 240;
 
 function MomentCode() {
+  const { card } = useText().present;
   const session = useSession();
   const [link, setLink] = useState('');
   const cursor = useSessionState((state) => state.cursor);
@@ -57,27 +59,31 @@ function MomentCode() {
     let wanted = true;
     const lang = languageOfAddress();
     void momentAddress(session, { ...(lang && { lang }), ...namingParameter() }).then((address) => {
-      if (wanted) setLink(address);
+      if (wanted) setLink(linkForStudents(address));
     });
     return () => {
       wanted = false;
     };
   }, [session, cursor]);
-  return <Code link={link}>{link.length <= READABLE ? link : ''}</Code>;
+  return (
+    <Code link={link}>
+      {link.length <= READABLE ? link : ''}
+      {link !== '' && isLocalAddress(new URL(link)) && <small>{card.localLink}</small>}
+    </Code>
+  );
 }
 
 /** With it every phone is a voting card. */
 function CardCode() {
   const { card } = useText().present;
   const lang = languageOfAddress();
-  const url = currentUrl();
+  const url = new URL(linkForStudents(currentUrl().href));
   url.search = new URLSearchParams({ ...(lang && { lang }), card: '' }).toString().replace(/=$/, '');
   url.hash = '';
-  const isOwnMachine = /^(localhost|127\..*|\[::1\])$/.test(url.hostname);
   return (
     <Code link={url.href} title={card.offer}>
       {url.href}
-      {isOwnMachine && <small>{card.ownMachine}</small>}
+      {isLocalAddress(url) && <small>{card.ownMachine}</small>}
     </Code>
   );
 }

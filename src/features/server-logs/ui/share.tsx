@@ -2,10 +2,12 @@
 
 import { useEffect, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
+import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { encodeLink, openingScenario, presetScenario } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { copyText } from '#ui/share/copy.ts';
+import { LocalAddress } from '#ui/share/local-address.tsx';
 import { LONG_LINK } from '#ui/share/moment.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { share, useIncident } from './incident.ts';
@@ -17,7 +19,8 @@ export function Share() {
   const [isNeutral, setNeutral] = useState(true);
   const [isCopied, setCopied] = useState<boolean>();
   const shared = useIncident((state) => state.shared);
-  const [link, setLink] = useState('');
+  const [ownLink, setLink] = useState('');
+  const link = linkForStudents(ownLink, studentAddress.use());
   useEffect(() => share(isNeutral), [isNeutral]);
   useEffect(() => {
     setCopied(undefined);
@@ -50,6 +53,7 @@ export function Share() {
         {isCopied !== undefined && (isCopied ? text.share.copied : text.share.copyByHand)}{' '}
         {link.length > LONG_LINK && words.long(link.length)}
       </p>
+      <LocalAddress />
     </div>
   );
 }

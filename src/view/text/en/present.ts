@@ -33,6 +33,7 @@ export const PRESENT_EN = {
     choose: 'Tap your answer.',
     hold: 'Hold up your phone. Tap to change your answer.',
     offer: 'Vote with your phone',
+    localLink: 'This address works only on this computer. Set an address for students in Share.',
     ownMachine: 'This address works only on this computer. Use a show of hands instead.',
   },
 

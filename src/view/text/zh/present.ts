@@ -36,6 +36,7 @@ export const PRESENT_ZH: Words<typeof PRESENT_EN> = {
     choose: '请点选答案。',
     hold: '请举起手机。再次点击可重新选择。',
     offer: '用手机投票',
+    localLink: '该地址只能在本机打开。请在“分享”中设置供学生访问的地址。',
     ownMachine: '该地址只能在本机打开。请改用举手表决。',
   },
 
