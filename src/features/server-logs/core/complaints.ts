@@ -41,7 +41,7 @@ export class Complaints {
 
   /** Returns the group of the line. Its message is that of the group's first line. */
   groupOf(line: OpenLine, level: Level): Complaint {
-    const error = fieldOf(line, 'error');
+    const error = errorOf(line);
     const text = error === undefined ? line.title : `${line.title}: ${error}`;
     const cached = this.#cache.get(text);
     if (cached?.level === level) return cached;
@@ -92,9 +92,9 @@ export class Complaints {
   }
 }
 
-function fieldOf({ fields }: OpenLine, name: string): string | undefined {
-  if (typeof fields !== 'string') return fields?.text(name);
-  return fields.includes(`"${name}":`) ? fieldsOf(fields).text(name) : undefined;
+function errorOf({ fields, fieldsStart }: OpenLine): string | undefined {
+  if (typeof fields !== 'string') return fields?.text('error');
+  return fields.includes('error":', fieldsStart) ? fieldsOf(fields).text('error') : undefined;
 }
 
 /**

@@ -43,6 +43,8 @@ export class OpenLine {
   title = '';
   /** The record's fields, or the compact JSON that holds them. */
   fields: Fields | string | undefined;
+  /** Where the fields begin in compact JSON: zap writes them after the message. */
+  fieldsStart = 0;
   /** `etcd`: only etcd or its Raft library writes such a line. `log`: it has the form of a log record, which other programs share. */
   kind: 'etcd' | 'log' | undefined;
   /** The record's `local-member-id`. */
@@ -78,6 +80,7 @@ export class OpenLine {
     this.isCut = false;
     this.title = '';
     this.fields = undefined;
+    this.fieldsStart = 0;
     this.kind = undefined;
     this.memberId = undefined;
     this.group = undefined;

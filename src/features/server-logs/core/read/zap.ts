@@ -26,6 +26,7 @@ export function zapMessage(line: OpenLine, text: string): string | undefined {
   line.level = letter === 119 ? 'warning' : letter === 101 || (letter === 100 && text.charCodeAt(11) === 112) ? 'error' : undefined;
   line.isCut = text.charCodeAt(text.length - 1) !== 125 && !isClosed(text);
   const end = endOfString(text, from + 7);
+  line.fieldsStart = end;
   return end < text.length ? text.slice(from + 7, end) : wholeWords(text.slice(from + 7));
 }
 
