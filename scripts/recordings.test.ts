@@ -24,7 +24,7 @@ const LOCATIONS = [
 ];
 
 /** Debian's standard locations, loopback, documentation addresses, the placeholder host of the journal conversion, and a name that cannot resolve. */
-const NEUTRAL = /^(?:\/usr\/bin\/etcd|\/var\/lib\/etcd\/m\d[\w./-]*|127\.0\.0\.1|192\.0\.2\.\d+|host-1|m1\.\.invalid)$/;
+const NEUTRAL = /^(?:\/usr\/bin\/etcd|\/var\/lib\/etcd\/m\d[\w./-]*|127\.0\.0\.1|127\.1|192\.0\.2\.\d+|host-1|m1\.\.invalid)$/;
 /** Go import paths in stack traces look like domain names. */
 const GO_IMPORTS = /(?:go\.etcd\.io|go\.uber\.org|google\.golang\.org|golang\.org)\//g;
 

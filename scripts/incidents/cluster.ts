@@ -87,6 +87,12 @@ export class Member {
     this.#process?.kill(signal);
   }
 
+  /** Makes every write beyond this offset of a file fail, until the process ends. */
+  async limitFileSize(bytes: number): Promise<void> {
+    const printed = await output('/usr/bin/prlimit', [`--pid=${this.#process?.pid}`, `--fsize=${bytes}`]);
+    if (printed === undefined) throw new Error('prlimit failed');
+  }
+
   async stop(signal: 'SIGTERM' | 'SIGKILL' = 'SIGKILL'): Promise<void> {
     this.signal(signal);
     await this.exited();

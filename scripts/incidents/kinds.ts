@@ -10,17 +10,18 @@ import {
   addAgain,
   addSecond,
   base64,
+  damageDatabase,
   damageWal,
   EXISTING,
   FORCE,
   type Kind,
   loseTwo,
-  overwrite,
   REPLACE,
   restoreDifferently,
   save,
   startsInVain,
 } from './steps.ts';
+import { STORAGE } from './storage.ts';
 
 export const KINDS: Readonly<Record<string, Kind>> = {
   healthy: {
@@ -50,6 +51,17 @@ export const KINDS: Readonly<Record<string, Kind>> = {
       await once(other, 'listening');
       await startsInVain(cluster, member);
       return { about: [member], repair: () => new Promise((resolve) => other.close(resolve)).then(() => member.start([member])) };
+    },
+  },
+  'listen-address': {
+    story: 'A follower is restarted with an incomplete IP address in --listen-peer-urls.',
+    cause: 'start-failed',
+    advice: 'with the IP addresses of the host',
+    async stage(cluster) {
+      const [, member] = await cluster.start(3);
+      await member.stop('SIGTERM');
+      await startsInVain(cluster, member, { 'listen-peer-urls': `http://127.1:${member.peerPort}` });
+      return { about: [member], repair: async () => member.start(cluster.members) };
     },
   },
   'directory-unusable': {
@@ -308,9 +320,7 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await cluster.start(3);
-      await member.stop();
-      overwrite(join(member.dataDir, 'member/snap/db'), 0, 8_192);
-      await startsInVain(cluster, member);
+      await damageDatabase(cluster, member);
       return { about: [member], repair: () => cluster.replace(member, leader) };
     },
   },
@@ -367,4 +377,5 @@ export const KINDS: Readonly<Record<string, Kind>> = {
     },
   },
   ...MISTAKES,
+  ...STORAGE,
 };

@@ -46,6 +46,13 @@ export async function damageWal(cluster: Cluster, member: Member): Promise<void>
   await startsInVain(cluster, member);
 }
 
+/** Overwrites both meta pages of the database. */
+export async function damageDatabase(cluster: Cluster, member: Member): Promise<void> {
+  await member.stop();
+  overwrite(join(member.dataDir, 'member/snap/db'), 0, 8_192);
+  await startsInVain(cluster, member);
+}
+
 export async function save(cluster: Cluster, at: Member, name: string): Promise<string> {
   await at.ctl('snapshot', 'save', join(cluster.folder, name));
   return join(cluster.folder, name);

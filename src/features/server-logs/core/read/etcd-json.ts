@@ -43,6 +43,9 @@ const failed: Rule = (fields) => {
   return peer === undefined ? undefined : linkFailed(peer, fields.text('error') ?? '', fields.text('address'));
 };
 
+/** etcd exits after such a line, although its level is not fatal. */
+const exits: Rule = (fields) => (fields.text('error') === undefined ? undefined : endOf(fields.text('error') ?? ''));
+
 const started: Rule = (fields) => {
   const preVote = fields.text('pre-vote');
   const version = fields.text('etcd-version');
@@ -84,7 +87,8 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['starting an etcd server', started],
   ['received signal; shutting down', () => ({ type: 'signal' })],
   ['closing etcd server', () => ({ type: 'closing' })],
-  ['server error', (fields) => (fields.text('error') === undefined ? undefined : endOf(fields.text('error') ?? ''))],
+  ['server error', exits],
+  ['failed to verify flags', exits],
   ['published local member to cluster through raft', (fields) => published(fields.text('local-member-attributes'))],
   [
     'added member',

@@ -68,6 +68,7 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
     /\d{1,10} at revision \d{1,19} from member ([0-9a-f]{1,16}), expected hash/y,
     ([, peer = '']) => ({ type: 'inconsistent', peer }),
   ],
+  ['error verifying flags, ', /(.+?)(?:\. See 'etcd --help'\.)?$/y, ([, error = '']) => endOf(error)],
   ['failed resolving host ', /.*/y, () => ({ type: 'unresolved' })],
   ['forcing restart of member ', /[0-9a-f]{1,16} in cluster/y, () => [{ type: 'boot', sign: 'member' }, { type: 'forced' }]],
   ['applying raft message exceeded backend quota', /.*/y, () => ({ type: 'no-space' })],

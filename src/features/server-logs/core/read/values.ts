@@ -124,8 +124,8 @@ export const WAL_DAMAGE =
 export const DATABASE_DAMAGE =
   /failed to recover v3 backend|recovering backend from snapshot error|failed to find database snapshot file|does not match with snapshot|of the backend is missing|invalid database|checksum error|file size too small|freepages: failed|already freed|invalid page type|invalid freelist page|[Pp]age expected to be|cannot find rev|failed to find revision pair/;
 
-/** Matches the errors that the operating system reports when a disk fails or is full. */
-export const DISK_FAILURE = /input\/output error|read-only file system|no space left on device/;
+/** Matches the errors that the operating system reports when a disk fails or is full, or a file reaches its size limit. */
+export const DISK_FAILURE = /input\/output error|read-only file system|no space left on device|file too large/;
 
 export const ALREADY_BOOTSTRAPPED = /has already been bootstrapped/;
 

@@ -45,6 +45,7 @@ export interface Said {
 
 /** As operating systems say it. */
 export const FULL = 'no space left on device';
+export const TOO_LARGE = 'file too large';
 
 export const after = (words: string, value: string) => (value === '' ? '' : `${words}${value}`);
 /** Behind the first one of several. */
@@ -131,7 +132,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'disk-error': {
     says: ({ who, at, reason = '' }) =>
-      `The disk of ${subject(who, 'a member')} ${reason === FULL ? 'was full' : 'failed'} at ${at}, and the member stopped, as it should.`,
+      `The disk of ${subject(who, 'a member')} ${reason === FULL ? 'was full' : reason === TOO_LARGE ? 'rejected a write (file too large)' : 'failed'} at ${at}, and the member stopped, as it should.`,
     advice: (told) => (told.reason === FULL ? 'Free disk space, then restart the member.' : REPAIRS.disk(told)),
   },
   'member-data-lost': {

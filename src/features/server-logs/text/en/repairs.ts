@@ -12,7 +12,7 @@ const ADD_AGAIN = 'Add the other members again one at a time, each with an empty
 function rebuild({ end }: Told): string {
   const intact = [...end.running, ...end.stopped];
   if (intact.length === 0) {
-    return 'keep a copy of all data directories, and restore the cluster with `etcdutl snapshot restore`. An intact member/snap/db is newer than any backup, and can be restored with --skip-hash-check; otherwise use the latest backup.';
+    return 'keep a copy of all data directories. If only member/snap/db is damaged and its folder has no .snap file, move it away and start the member: etcd rebuilds it from the WAL. Otherwise restore all members from one file into new data directories, with `etcdutl snapshot restore` (etcdctl in 3.4) and each member’s --name, --initial-cluster and --initial-advertise-peer-urls. An intact member/snap/db is newer than any backup, and can be restored with --skip-hash-check. If there is none, restore the latest backup; later writes are lost.';
   }
   const source =
     intact.length === 1
@@ -62,7 +62,7 @@ export const REPAIRS_EN = {
   quorum,
   damaged: (told: Told) => `First check the disk, and that --data-dir names the right directory. ${replace(told)}`,
   disk: (told: Told) =>
-    `Check the disk and its file system, then restart the member. The rest applies only if its data is lost. ${replace(told)}`,
+    `Check the disk, its file system and the limits of the process, then restart the member. The rest applies only if its data is lost. ${replace(told)}`,
   lost: (told: Told) =>
     `First check --data-dir and its mount. If the current data still exists, start the member with it. The rest applies only if it is gone. ${replace(told)}`,
   wentBack: (told: Told) =>
@@ -76,7 +76,7 @@ export const REPAIRS_EN = {
   start: ({ detail }: Told) =>
     (detail && STARTS[detail]) ?? 'Check the member’s flags and its host for what the error names. Do not delete its data.',
   space: () =>
-    'Check `etcdctl alarm list` and the size in `etcdctl endpoint status`. If old revisions are not needed, run `etcdctl compact`, then `etcdctl defrag` on each member, then `etcdctl alarm disarm`. If they are, raise --quota-backend-bytes before you disarm the alarm.',
+    'Check `etcdctl alarm list` and the size in `etcdctl endpoint status`. If old revisions are not needed, run `etcdctl compact`, then `etcdctl defrag` on each member, then `etcdctl alarm disarm`. If they are, raise --quota-backend-bytes on every member, restart the members one at a time, and then disarm the alarm.',
   forced: ({ who, others }: Told) =>
     others === ''
       ? `Check with \`etcdctl member list\` which members the cluster has now, and remove --force-new-cluster from the flags of ${who}. ${ADD_AGAIN}`

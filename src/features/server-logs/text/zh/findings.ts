@@ -1,6 +1,6 @@
 /** Chinese: what happened to a real cluster, by the code of the diagnosis. */
 import type { Detail, TlsProblem } from '../../core/index.ts';
-import { FULL, type Said, type Told } from '../en/findings.ts';
+import { FULL, type Said, TOO_LARGE, type Told } from '../en/findings.ts';
 import { REPAIRS_ZH as REPAIRS } from './repairs.ts';
 
 export const after = (words: string, value: string, end = '') => (value === '' ? '' : `${words}${value}${end}`);
@@ -77,7 +77,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: REPAIRS.damaged,
   },
   'disk-error': {
-    says: ({ who, at, reason }) => `${subject(who)}的磁盘在 ${at} ${reason === FULL ? '已满' : '出错'}，该成员按预期停止。`,
+    says: ({ who, at, reason }) =>
+      `${subject(who)}的磁盘在 ${at} ${reason === FULL ? '已满' : reason === TOO_LARGE ? '拒绝了一次写入（文件过大）' : '出错'}，该成员按预期停止。`,
     advice: (told) => (told.reason === FULL ? '腾出磁盘空间，然后重新启动该成员。' : REPAIRS.disk(told)),
   },
   'member-data-lost': {

@@ -12,7 +12,7 @@ const ADD_AGAIN = '逐个重新添加其他成员，每个都使用空数据目�
 function rebuild({ end }: Told): string {
   const intact = [...end.running, ...end.stopped];
   if (intact.length === 0) {
-    return '请备份所有数据目录，再用 `etcdutl snapshot restore` 恢复集群。完好的 member/snap/db 比任何备份都新，可以加 --skip-hash-check 恢复；否则使用最新的备份。';
+    return '请备份所有数据目录。如果只有 member/snap/db 损坏，且其目录中没有 .snap 文件，将它移走后启动该成员：etcd 会根据 WAL 重建它。否则，用 `etcdutl snapshot restore`（3.4 中为 etcdctl）从同一个文件把所有成员恢复到新的数据目录，并指定各成员的 --name、--initial-cluster 和 --initial-advertise-peer-urls。完好的 member/snap/db 比任何备份都新，可以加 --skip-hash-check 恢复。如果没有，则恢复最新的备份；之后的写入会丢失。';
   }
   const source =
     intact.length === 1 ? ` ${list(intact)} ` : `剩余成员（事先用 \`etcdctl endpoint status\` 比较 ${list(intact)}）中 Raft 索引最高的那个`;
@@ -55,7 +55,7 @@ const STARTS: Readonly<Partial<Record<Detail, string>>> = {
 export const REPAIRS_ZH: Readonly<Record<keyof typeof REPAIRS_EN, (told: Told) => string>> = {
   quorum,
   damaged: (told) => `先检查磁盘，并确认 --data-dir 指向正确的目录。${replace(told)}`,
-  disk: (told) => `检查磁盘及其文件系统，然后重新启动该成员。以下内容仅在数据已丢失时适用。${replace(told)}`,
+  disk: (told) => `检查磁盘、文件系统和进程的资源限制，然后重新启动该成员。以下内容仅在数据已丢失时适用。${replace(told)}`,
   lost: (told) => `先检查 --data-dir 及其挂载。如果最新的数据仍在，用它启动该成员。以下内容仅在数据已丢失时适用。${replace(told)}`,
   wentBack: (told) => `先用 \`etcdctl endpoint hashkv --cluster\` 比较各成员。不得使用数据目录的旧副本。${replace(told)}`,
   inconsistent: (told) =>
@@ -66,7 +66,7 @@ export const REPAIRS_ZH: Readonly<Record<keyof typeof REPAIRS_EN, (told: Told) =
     `用 \`etcdctl member list\` 确认它已不是成员。如果它应当是成员，且多数派${end.quorum === 'lost' ? '已恢复运行' : '正在运行'}，用 \`etcdctl member add\` 添加它，并${JOIN}。`,
   start: ({ detail }) => (detail && STARTS[detail]) ?? '根据错误信息检查该成员的参数和主机。不要删除它的数据。',
   space: () =>
-    '检查 `etcdctl alarm list` 以及 `etcdctl endpoint status` 中的大小。如果不需要旧版本，先运行 `etcdctl compact`，再对每个成员运行 `etcdctl defrag`，最后运行 `etcdctl alarm disarm`。如果需要，先调高 --quota-backend-bytes，再解除告警。',
+    '检查 `etcdctl alarm list` 以及 `etcdctl endpoint status` 中的大小。如果不需要旧版本，先运行 `etcdctl compact`，再对每个成员运行 `etcdctl defrag`，最后运行 `etcdctl alarm disarm`。如果需要，先调高每个成员的 --quota-backend-bytes，逐个重启成员，再解除告警。',
   forced: ({ who, others }) =>
     others === ''
       ? `用 \`etcdctl member list\` 检查集群现在有哪些成员，并从 ${who} 的参数中去掉 --force-new-cluster。${ADD_AGAIN}`
