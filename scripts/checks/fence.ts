@@ -71,6 +71,7 @@ const RIGHTS: readonly Rights[] = [
     of: /^features\/own-raft\/sandbox\//,
     may: ['#node', '#scenario', 'sucrase', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   },
+  { of: /^features\/homework\/grading-worker\.ts$/, may: ['#programs'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#page/', '#ui/', '#scenario', 'react'] },
   {
@@ -93,7 +94,6 @@ const RIGHTS: readonly Rights[] = [
   { of: /^main\.tsx$/, may: ['#page/', '#programs', '#session', '#scenario', 'react', 'react-dom/client'] },
   { of: /^page-features\.ts$/, may: ['#features', '#programs'] },
   { of: /^worker\.ts$/, may: ['#wal', '#programs', 'comlink'] },
-  { of: /^grading-worker\.ts$/, may: ['#features/', '#programs'] },
   { of: /^search-worker\.ts$/, may: ['#programs'] },
 ];
 

@@ -1,9 +1,10 @@
 /** The entry of the worker that reads and replays homework submissions. The page ends it to cancel. */
-import { entryOf } from '#features/homework/core/entry.ts';
-import type { MarkRequest, ReadRequest } from '#features/homework/core/grading-protocol.ts';
-import { receivedIn } from '#features/homework/core/intake.ts';
-import { worksheetOf } from '#features/homework/core/worksheet.ts';
+
 import { fetchProgram } from '#programs';
+import { entryOf } from './core/entry.ts';
+import type { MarkRequest, ReadRequest } from './core/grading-protocol.ts';
+import { receivedIn } from './core/intake.ts';
+import { worksheetOf } from './core/worksheet.ts';
 
 async function serve(request: ReadRequest | MarkRequest): Promise<void> {
   if ('sources' in request) {
