@@ -1,5 +1,5 @@
 /** One tooltip for the page: whatever is pointed at, touched or in focus and has a meaning says it at once, beside itself. */
-import { useLayoutEffect, useRef } from 'react';
+import { Suspense, useLayoutEffect, useRef } from 'react';
 import { type Tip, tipOf } from '#view/tips';
 import { magnified } from '../controls/magnified.ts';
 import { useSession, useSetup, useText } from '../session-context.tsx';
@@ -9,7 +9,8 @@ import styles from './tips.module.css';
 
 export function Tips() {
   const asked = useAsked();
-  return asked === undefined ? null : <OpenTip key={asked.turn} element={asked.element} />;
+  // A tip waits for the full catalogue; the stage that contains it must not.
+  return <Suspense>{asked !== undefined && <OpenTip key={asked.turn} element={asked.element} />}</Suspense>;
 }
 
 /** Milliseconds between two looks at an element that stands still in a paused page. */
