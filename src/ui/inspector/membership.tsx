@@ -28,6 +28,7 @@ export function Membership() {
     <section>
       <h3 className={styles.subtitle}>{members.title}</h3>
       {leader === undefined ? <p className={styles.hint}>{members.noLeader}</p> : <Configuration conf={leader.conf} />}
+      {leader !== undefined && picks.length === 0 && <p className={styles.hint}>{members.pickFirst}</p>}
       <div className={styles.actions}>
         <CommandButton command={{ type: 'add-machine' }}>{members.addMachine}</CommandButton>
         <CommandButton command={change('ConfChangeAddNode')}>{members.toVoters}</CommandButton>

@@ -98,6 +98,7 @@ function CardItem({ card, index, outline, tools }: CardItemProps) {
       <div className={styles.cardHead}>
         <button type="button" aria-expanded={open !== undefined} onClick={() => (open ? tools.close() : void tools.edit(index))}>
           <strong>{question?.text ?? (name || words.newScene(number))}</strong>
+          {question !== undefined && name !== '' && <small>{name}</small>}
           <small>{answer === undefined ? words.sceneAt(scene.frame) : words.questionAt(scene.frame, answer)}</small>
         </button>
         {([-1, 1] as const).map((direction) => (

@@ -211,7 +211,7 @@ export const SERVER_LOGS_EN = {
     link: 'Link to this report',
     long: (length: number) => `${length.toLocaleString('en')} characters: some email and chat apps truncate links this long.`,
     tooLong: 'Too many events for a link. Open only the hours around the incident.',
-    noText: 'This report was opened from a link, which does not contain the log lines.',
+    noText: 'This report was read from the page’s address, which does not contain the log lines. Open the log files to see them.',
   },
 
   replay: {

@@ -191,7 +191,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     link: '此报告的链接',
     long: (length) => `${length} 个字符：有些邮件和聊天程序会截断这么长的链接。`,
     tooLong: '事件太多，无法放入链接。请只打开事故前后几小时的日志。',
-    noText: '此报告来自链接，其中没有日志原文。',
+    noText: '此报告读取自页面地址，其中没有日志原文。打开日志文件即可查看。',
   },
 
   replay: {
