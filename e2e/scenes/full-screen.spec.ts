@@ -22,10 +22,11 @@ for (const hasKeyboardLock of [true, false]) {
       if (!hasKeyboardLock) await context.addInitScript(() => Object.defineProperty(navigator, 'keyboard', { value: undefined }));
       const page = await context.newPage();
       await new ClusterPage(page).open('#figure-7', 'learn');
-      const xdotool = (...args) => execFileSync(XDOTOOL, args, { env });
+      // A synchronous call that waits forever would also stop the test's own timeout.
+      const xdotool = (...args) => execFileSync(XDOTOOL, args, { env, timeout: 30_000 });
       // A new window has its focus in the address bar, so the page is clicked, at its left edge.
       const focus = () => {
-        const window = `${xdotool('search', '--sync', '--onlyvisible', '--name', '^Flotilla')}`.split('\n')[0];
+        const window = `${xdotool('search', '--sync', '--onlyvisible', '--name', '^(Present · )?Flotilla')}`.split('\n')[0];
         xdotool('windowactivate', '--sync', window, 'mousemove', '--window', window, '8', '600', 'click', '1');
       };
       const press = (key) => xdotool('key', key);
