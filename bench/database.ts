@@ -42,7 +42,7 @@ export async function measureOpening(
   page.setDefaultTimeout(600_000);
   await page.goto(`${address}?layout=lab#etcd-put`);
   await page.locator('[data-settled="true"]').waitFor();
-  await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
+  await page.evaluate(() => location.assign('#etcd-files'));
   const input = page.getByLabel('Choose files…');
   await input.waitFor({ state: 'attached' });
   const pid = await processOf(browser);

@@ -1,6 +1,6 @@
 /** Plays the built page at a fixed speed, with a fixed time step, and measures the CPU time of its main thread. */
 import type { Browser, Page } from 'playwright';
-import { SPEEDS } from '#ui/timeline/speeds.ts';
+import { SPEEDS } from '#ui/time/speeds.ts';
 
 export interface PlaybackCost {
   /** Milliseconds of main-thread CPU time for each animation frame: script, style, layout and paint. Waiting for a core does not count. */
@@ -33,11 +33,16 @@ export async function openAtSpeed(browser: Browser, url: string, speed: number):
   await page.addInitScript(fixTimeStep, 1_000 / FRAMES_PER_SECOND);
   await page.goto(url);
   await page.waitForSelector('[data-settled="true"]');
-  const toConstant = page.getByTitle('Click for constant speed');
+  // Builds before the time row's menus have these controls in sight.
+  const menu = page.locator('[data-menu="speed"]');
+  const hasMenu = (await menu.count()) > 0;
+  if (hasMenu) await menu.click();
+  const toConstant = page.getByTitle('Click for constant speed').or(page.getByRole('button', { name: 'Play at constant speed' }));
   if (await toConstant.isVisible()) await toConstant.dispatchEvent('click');
   const slider = page.getByRole('slider', { name: 'Speed', exact: true });
   await slider.fill(`${position}`);
   await slider.blur();
+  if (hasMenu) await menu.click();
   await page.waitForFunction(
     (quiet) => {
       const fetched = performance.getEntriesByType('resource').map((each) => (each as PerformanceResourceTiming).responseEnd);

@@ -53,6 +53,7 @@ test('elect, propose, partition, heal, share: by keyboard alone', async ({ page 
   await cluster.pause();
 
   // Partition: X picks nodes; the leader is put on the other side.
+  await page.keyboard.press('Alt+2');
   await page.keyboard.press('x');
   await page.getByRole('checkbox', { name: `Select node ${leader}` }).focus();
   await page.keyboard.press('Space');
@@ -125,6 +126,6 @@ test('in colours forced by a dark system all can be told, though light was chose
     await standsOut(page.locator('[data-node][data-acting="true"] > circle'), 'stroke', 'Canvas'),
     'whose event it is',
   ).toBeGreaterThan(3);
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   expect(await standsOut(cluster.button('Send'), 'color', 'background-color'), 'the button to press').toBeGreaterThan(4.5);
 });

@@ -77,14 +77,14 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   const lesson = lessonOf(page);
   await lesson.getByRole('button', { name: /^Node 3, / }).click();
   await lesson.getByRole('button', { name: 'Why?' }).click();
-  await expect(page.getByRole('tab', { name: 'Why' })).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('tabpanel', { name: /^Why/ })).toBeVisible();
   await lesson.getByRole('button', { name: 'No, three are enough' }).click();
   await lesson.getByRole('button', { name: 'Continue' }).click();
   await expect(lesson).toContainText('Crash the leader.');
   await page.reload();
   await expect(lesson).toContainText('Crash the leader.');
   await lesson.getByRole('button', { name: 'Leave the lesson' }).click();
-  await cluster.button('Back to the lesson').last().click();
+  await cluster.button('Back to the lesson').click();
   await expect(lesson).toContainText('Crash the leader.');
   await cluster.settled();
   await nodeOf(page, 3).click({ button: 'right' });
@@ -94,7 +94,7 @@ test('who reloads or leaves comes back to the same step; commands count on the p
   await nodeOf(page, 1).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
   await expect(lesson).toBeHidden();
-  await cluster.button('Back to the lesson').last().click();
+  await cluster.button('Back to the lesson').click();
   await expect(lesson).toContainText('Which node will be the next leader?');
 
   // Practice: one question after another; what has been done is kept, until it is forgotten.
@@ -159,10 +159,10 @@ test.describe('with a screen reader on a phone', () => {
     await page.getByRole('tab', { name: 'Events', exact: true }).evaluate((tab: HTMLElement) => tab.click());
     await expect(page.getByRole('tabpanel')).toContainText('hidden until you answer');
     // The diagram ends at the question, before the second term begins.
-    await page.getByRole('tab', { name: 'Space-time' }).evaluate((tab: HTMLElement) => tab.click());
-    await expect(page.getByRole('tabpanel')).toContainText('t1');
-    await expect(page.getByRole('tabpanel')).not.toContainText(/t2|term 2/);
-    await page.getByRole('tab', { name: 'Text' }).evaluate((tab: HTMLElement) => tab.click());
+    await page.locator('[data-view-name="space-time"]').evaluate((button: HTMLElement) => button.click());
+    await expect(page.locator('[data-part="main-view"]')).toContainText('t1');
+    await expect(page.locator('[data-part="main-view"]')).not.toContainText(/t2|term 2/);
+    await page.getByRole('tab', { name: 'Inspector' }).evaluate((tab: HTMLElement) => tab.click());
     await lessonOf(page).getByRole('button', { name: 'Two' }).focus();
     await press('Enter');
     await expect(spoken).toContainText('Correct. Node 2 is still the leader for term 1, and node 5 has been elected for term 2.');
@@ -303,8 +303,11 @@ test('challenge 6 says which part of its goal is unmet, counts the time, and off
     await expect(challenge).toContainText(`Commands: ${i + 1}`);
   }
   await expect(challenge).toContainText('Crashing its followers stops commits, but does not make it step down.');
-  for (const act of ['write', 'partition', 'restart']) await expect(page.locator(`[data-act="${act}"]`)).toBeDisabled();
-  await expect(page.locator('[data-wanted="true"]')).toHaveCount(0);
+  for (const act of ['write', 'isolate', 'restart']) await expect(page.locator(`[data-act="${act}"]`)).toBeDisabled();
+  await expect(page.locator('[data-act][data-kind="strong"]')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Draw a partition' })).toBeDisabled();
+  await page.keyboard.press('Escape');
   // Restarting is forbidden, so the menu, the palette and the key all refuse it.
   await nodeOf(page, 1).click({ button: 'right' });
   await expect(page.getByRole('menuitem', { name: /^Restart/ })).toBeDisabled();

@@ -52,11 +52,11 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
     await cluster.open('#follower-far-behind?step=230');
     await expect(page.getByRole('gridcell', { name: 'Entries 1 to 4 are compacted, the last of term 1' })).toHaveCount(4);
     await cluster.button('Why not committed?').click();
-    await expect(page.getByRole('heading', { name: 'Entry 10 of term 1', exact: true })).toBeVisible();
+    await expect(page.getByRole('tabpanel', { name: /^Why/ })).toContainText(/entry 10/i);
   });
   await test.step('the leader’s table shows a snapshot on its way, and lights the edge that an event took', async () => {
     await cluster.open('#follower-far-behind?step=374');
-    await page.getByRole('tab', { name: 'Leader' }).click();
+    await cluster.show('leader');
     const belief = page.getByRole('region', { name: 'Follower progress at node 2' });
     const row = belief.getByRole('row').filter({ hasText: 'snapshot 12' });
     await expect(row).toContainText(/sending, \d+ %/);
@@ -66,7 +66,7 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
   });
   await test.step('a term is selected where it stands, and what belongs to it lights up on the stage and in the log', async () => {
     await cluster.open('#minority-partition?step=150');
-    await page.getByRole('tab', { name: 'Cluster' }).click();
+    await cluster.show('cluster');
     await cluster.button('term 2').first().click();
     await expect(page.getByRole('heading', { name: 'term 2' })).toBeVisible();
     await expect(page.getByText('4 → 5')).toBeVisible();

@@ -1,8 +1,9 @@
 /** The Events panel renders only the visible rows, so its scroll position and its rows must agree. */
+import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';
 
 test('the Events panel follows the current event, and can be scrolled away from it', async ({ page }) => {
-  await page.goto('./?layout=lab#twenty-five?step=300');
+  await page.goto('./?layout=lab&tab=events#twenty-five?step=300');
   await page.waitForSelector('[data-settled="true"]');
   const events = page.getByRole('region', { name: 'Events', exact: true });
   const current = events.locator('[aria-current="step"]');
@@ -21,7 +22,7 @@ test('the Events panel follows the current event, and can be scrolled away from 
   }
 
   // Beyond the end of the known run, the list grows with every event.
-  await page.getByRole('button', { name: 'Go to the latest step' }).click();
+  await new ClusterPage(page).inTimeMenu('Go to the latest step');
   const root = page.locator('[data-frame]');
   const head = Number(await root.getAttribute('data-head'));
   await events.getByRole('checkbox').check();

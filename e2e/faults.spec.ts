@@ -5,7 +5,7 @@ import { expect, type Locator, test } from './support/test.ts';
 
 /** The panel of the node that is selected. */
 async function select(cluster: ClusterPage, node: number): Promise<void> {
-  await cluster.node(node).click();
+  await cluster.node(node).locator('> g[data-role]').first().click();
   await expect(cluster.page.getByRole('heading', { name: new RegExp(`^Node ${node}, `) })).toBeVisible();
 }
 
@@ -121,13 +121,13 @@ test('every fault of a running machine is made and ended from the page, and what
   await select(cluster, 2);
 
   // The next entry is the next flush.
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   await press(cluster, 'Send');
   await cluster.faster();
   await cluster.button('Play').click();
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped.*fsync failed$/);
   await cluster.pause();
-  await page.getByRole('tab', { name: 'Details' }).click();
+  await cluster.show('details');
   await expect(page.getByText(/^An fsync has failed\. It is unknown which writes reached the disk/)).toBeVisible();
 });
 
@@ -166,12 +166,12 @@ test('a node whose log is damaged says on the stage and in its panel which recor
   await press(cluster, 'Restart');
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped.*record \d+ corrupt at byte \d+$/);
   const refusal = /^Record \d+.*\.wal at byte \d+, .*\. Starting without it could lose acknowledged entries, so the node stays down\.$/;
-  for (const told of [page.getByRole('region', { name: 'What just happened' }), page.getByRole('tabpanel', { name: 'Details' })]) {
+  for (const told of [page.getByRole('region', { name: 'What just happened' }), page.getByRole('tabpanel', { name: 'Inspector' })]) {
     await expect(told.getByText(refusal)).toBeVisible();
   }
   await expect(page.getByText(/^etcd reports: /)).toBeVisible();
 
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   await cluster.button('Send').click();
   await cluster.settled();
   await cluster.faster();
@@ -202,7 +202,7 @@ test('a violation after a disk has lied is labelled as expected, with whose disk
 test('a request that was asked twice is shown as answered from the table of sessions', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#exactly-once?step=70');
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   await expect(page.getByText('no response yet; attempt 2 of 6, at node 2')).toBeVisible();
   await page.keyboard.press('End');
   await cluster.settled();
@@ -230,10 +230,10 @@ test('a new cluster with asynchronous storage writes shows what waits in its two
   await cluster.pause();
   const leader = await cluster.leaderId();
   await select(cluster, leader);
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   await cluster.button('Send').click();
   await cluster.settled();
-  await page.getByRole('tab', { name: 'Details' }).click();
+  await cluster.show('details');
   await expect(page.getByText(/^entr(y|ies) \d.* pending, done in [\d.]+ ms$/)).toBeVisible();
   await expect(page.getByText('Apply thread')).toBeVisible();
 });

@@ -27,7 +27,10 @@ test('scenarios stand in chapters, are found by everyday words, and one opens wi
   await page.keyboard.press('a');
   await page.keyboard.type('joint consensus');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Scenario: Joint consensus' })).toContainText('Two members are replaced at once.');
+  await expect(page.getByRole('button', { name: 'Scenario: Joint consensus' })).toHaveAttribute(
+    'title',
+    /Two members are replaced at once/,
+  );
   await expect(page.getByText('1 s shows 20 ms')).toBeVisible();
   await cluster.settled();
   await cluster.button('Start').click();
@@ -71,7 +74,7 @@ const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
   ['tutorial', /^Help/],
   ['lesson', /^Help/],
   ['slow motion', /^Slower/],
-  ['quorum', /^Panel: Partitions/],
+  ['quorum', /^Panel: Partition groups/],
   ['presenter', /^Present/],
   ['present', /^Present/],
   ['pause node', /^Node \d: Pause/],
@@ -103,39 +106,6 @@ test('the palette knows everyday words', async ({ page }) => {
   }
   expect(missing).toEqual([]);
 });
-
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 1440, height: 900 },
-  { width: 390, height: 844 },
-]) {
-  test(`every panel is two presses away at ${viewport.width}x${viewport.height}, and no tab is cut`, async ({ page }) => {
-    await page.setViewportSize(viewport);
-    const cluster = new ClusterPage(page);
-    await cluster.open();
-    for (const name of ['Disk', 'Rules', 'Client']) {
-      await cluster.button('Panels').first().click();
-      await page
-        .getByRole('dialog', { name: 'Panels' })
-        .getByRole('button', { name: new RegExp(`^${name}`) })
-        .click();
-      const tab = page.getByRole('tab', { name, exact: true });
-      await expect(tab).toHaveAttribute('aria-selected', 'true');
-      await expect(tab).toBeInViewport({ ratio: 1 });
-    }
-    const cut = await page.getByRole('tablist').evaluateAll((lists) =>
-      lists.flatMap((list) => {
-        const box = list.getBoundingClientRect();
-        return [...list.children].flatMap((tab) => {
-          const { top, bottom, right } = tab.getBoundingClientRect();
-          const shown = bottom > box.top + 1 && top < box.bottom - 1;
-          return shown && (right > box.right + 1 || top < box.top - 1 || bottom > box.bottom + 1) ? [tab.textContent] : [];
-        });
-      }),
-    );
-    expect(cut).toEqual([]);
-  });
-}
 
 test('a new cluster runs as etcd does at one press', async ({ page }) => {
   const cluster = new ClusterPage(page);

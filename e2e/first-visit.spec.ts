@@ -142,9 +142,9 @@ test('the stage does not wait for the full catalogue, and a panel that needs it 
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.playToLeader();
-  await page.getByRole('tab', { name: 'Disk', exact: true }).click();
-  const alert = page.getByRole('tabpanel', { name: 'Disk', exact: true }).getByRole('alert');
+  await cluster.show('leader');
+  const alert = page.getByRole('tabpanel').getByRole('alert');
   await expect(alert).toContainText('could not be loaded');
   await page.unroute(catalogue);
-  await expect(page.getByRole('button', { name: 'Download data directory' })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole('region', { name: /^Follower progress/ })).toBeVisible({ timeout: 30_000 });
 });

@@ -6,7 +6,7 @@ import { expect, type Page, test } from './support/test.ts';
 async function asTheNetwork(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(await momentOfPreset('calm-election', votesFly));
-  await page.getByRole('tab', { name: 'Network' }).click();
+  await cluster.show('network');
   await expect(page.getByRole('checkbox', { name: /^Hold all messages/ })).toBeVisible();
   return cluster;
 }

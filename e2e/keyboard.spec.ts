@@ -71,7 +71,8 @@ test('every key of the map does what the map says', async ({ page }) => {
     await press('-');
     await expect(speed).toHaveText(before ?? '');
     await press('F2');
-    await expect(page.getByRole('button', { name: /bookmark|mark/i, pressed: true }).first()).toBeVisible();
+    await expect((await cluster.menu('time')).getByRole('button', { name: 'Remove this bookmark' })).toBeVisible();
+    await page.keyboard.press('Escape');
     await press('F2');
     for (const key of ['b', 'Shift+B']) {
       await press(key);
@@ -132,7 +133,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     await page.goto('about:blank');
     await cluster.open('#calm-election?step=60');
     await press('j');
-    await expect(page.getByRole('tab', { name: 'Details', selected: true })).toBeVisible();
+    await expect(page.getByRole('tabpanel').getByRole('button', { name: 'Drop', exact: true })).toBeVisible();
     await press('Shift+J');
     for (const [key, done] of [
       ['l', /is held/],
@@ -159,11 +160,11 @@ test('every key of the map does what the map says', async ({ page }) => {
 
   await test.step('page', async () => {
     await press('w');
-    await expect(page.getByRole('tab', { name: 'Why', selected: true })).toBeVisible();
+    await expect(page.getByRole('tabpanel', { name: /^Why/ })).toBeVisible();
     await page.keyboard.press('Escape');
     await press('Shift+W');
     await page.keyboard.press('Escape');
-    await page.getByRole('tab', { name: 'Events' }).click();
+    await cluster.show('events');
     const heartbeats = page.getByRole('checkbox', { name: 'Heartbeats' });
     const on = await heartbeats.isChecked();
     await page.keyboard.press('h');
@@ -178,26 +179,18 @@ test('every key of the map does what the map says', async ({ page }) => {
     await press('i');
     await expect(page.getByRole('region', { name: /^Inside node/ })).toHaveCount(0);
     await page.keyboard.press('Alt+l');
-    await expect(page.locator('[data-layout="debug"]')).toBeVisible();
-    await page.keyboard.press('Alt+4');
-    await expect(page.getByRole('region', { name: 'Space-time diagram' })).toHaveCount(0);
+    await expect(page.getByRole('checkbox', { name: 'More detail' })).not.toBeChecked();
     await page.keyboard.press('Alt+4');
     await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
     await page.keyboard.press('Alt+Shift+L');
-    await expect(page.locator('[data-layout="lab"]')).toBeVisible();
-    for (const [part, inIt] of [
-      ['Alt+1', page.getByRole('tab', { name: 'Events' })],
-      ['Alt+3', page.getByRole('region', { name: 'Logs' })],
-    ] as const) {
-      await page.keyboard.press(part);
-      await expect(inIt).toHaveCount(0);
-      await page.keyboard.press(part);
-      await expect(inIt).toBeVisible();
-    }
+    await expect(page.getByRole('region', { name: 'Space-time diagram' })).toHaveCount(0);
+    await expect(page.getByRole('checkbox', { name: 'More detail' })).toBeChecked();
     await page.keyboard.press('Alt+2');
-    await expect(page.getByRole('tab', { name: 'Details' })).toHaveCount(0);
-    await page.keyboard.press('Alt+2');
-    await expect(page.getByRole('tab', { name: 'Details' })).toBeVisible();
+    await expect(page.getByRole('tab', { name: 'Inspector', selected: true })).toBeVisible();
+    await page.keyboard.press('Alt+1');
+    await expect(page.getByRole('tab', { name: 'Events', selected: true })).toBeVisible();
+    await page.keyboard.press('Alt+3');
+    await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
     await page.keyboard.press('Escape');
@@ -240,7 +233,7 @@ test('the palette finds every command and does it', async ({ page }) => {
   await openPalette(page);
   await page.keyboard.type('panel text');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('tab', { name: 'Text', selected: true })).toBeVisible();
+  await expect(page.getByRole('tabpanel', { name: 'Text' })).toBeVisible();
 
   await openPalette(page);
   await page.keyboard.type('no such thing');

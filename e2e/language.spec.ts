@@ -50,7 +50,7 @@ test.describe('a browser that prefers Chinese', () => {
     await expect(page.getByText(/^完成/).first()).toBeVisible();
     await cluster.pause();
 
-    await page.getByRole('tab', { name: '集群' }).click();
+    await cluster.show('cluster');
     await page.getByRole('checkbox', { name: `选择节点 ${leader}` }).check();
     await cluster.button('隔离所选节点').click();
     await cluster.settled();
@@ -112,7 +112,7 @@ test('a person changes the language in place: nothing else changes, and the choi
   const before = [await english.frame(), await english.hash(), await english.leaderId()];
   expect(asked.filter((url) => /\/zh-[^/]*js$/.test(url))).toHaveLength(0);
 
-  await page.getByRole('button', { name: /^View/ }).click();
+  await page.getByRole('button', { name: 'Settings and help' }).click();
   await page.getByRole('group', { name: 'Language · 语言' }).getByRole('button', { name: '中文' }).click();
   const chinese = new ChinesePage(page);
   await expect(chinese.leader()).toBeVisible();
@@ -127,7 +127,7 @@ test('a person changes the language in place: nothing else changes, and the choi
   await chinese.settled();
   await expect(chinese.leader()).toBeVisible();
 
-  await page.getByRole('button', { name: /^视图/ }).click();
+  await page.getByRole('button', { name: '设置与帮助' }).click();
   await page.getByRole('button', { name: 'English' }).click();
   await expect(english.leader()).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
@@ -138,7 +138,7 @@ test('words that cannot be fetched leave the page as it was, and come by a butto
   const words = /assets\/zh-[^/]*\.js/;
   await page.route(words, (route) => route.abort());
   await english.open();
-  await page.getByRole('button', { name: /^View/ }).click();
+  await page.getByRole('button', { name: 'Settings and help' }).click();
   await page.getByRole('button', { name: '中文' }).click();
   const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
   await expect(said).toBeVisible();

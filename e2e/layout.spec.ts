@@ -154,7 +154,7 @@ test('while a run plays, the stage stays where it is, whatever is said, opened o
   await cluster.playToLeader();
   // Selecting opens details; a link that cannot be read brings a notice.
   await cluster.leader().click();
-  await expect(page.getByRole('tab', { name: 'Details', selected: true })).toBeVisible();
+  await expect(cluster.button('Write to this node')).toBeVisible();
   expect(await stage.boundingBox()).toEqual(before);
   await page.evaluate(() => {
     location.hash = '#v1/broken';
@@ -166,23 +166,94 @@ test('while a run plays, the stage stays where it is, whatever is said, opened o
   expect(sizes).toHaveLength(1);
 });
 
-test('a first visit is in Simple; Alt L goes on to Lab and Debug, and the choice is remembered in this browser alone', async ({ page }) => {
+test('More detail is off at first and is remembered, and a lesson does not turn it off for good', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  const face = page.getByRole('button', { name: /^View: / });
-  await expect(face).toHaveAccessibleName('View: Simple');
-  await expect(page.getByRole('region', { name: 'Events' })).toHaveCount(0);
-  await page.keyboard.press('Alt+l');
-  await expect(face).toHaveAccessibleName('View: Lab');
-  await expect(page.getByRole('region', { name: 'Events' })).toBeVisible();
+  const moreDetail = page.getByRole('checkbox', { name: 'More detail' });
+  await expect(moreDetail).not.toBeChecked();
+  await moreDetail.check();
   expect(await cluster.share()).not.toContain('layout');
-
-  await face.click();
-  await page.getByRole('button', { name: /^Debug/ }).click();
-  await page.keyboard.press('Escape');
+  await cluster.button('Learn').click();
+  await page.getByRole('link', { name: /Leader election/ }).click();
+  await cluster.button('Leave the lesson').click();
   await page.reload();
-  await cluster.settled();
-  await expect(face).toHaveAccessibleName('View: Debug');
+  await expect(moreDetail).toBeChecked();
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await expect(page.getByRole('region', { name: 'Events' })).toBeVisible();
+  await expect(page.getByRole('tabpanel', { name: 'Inspector' })).toBeVisible();
+});
+
+test('the first screen has at most 30 controls outside the picture, and shows each follower’s progress', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=60', 'remembered');
+  const controls = page.locator(
+    ':is(button, a, input, select, summary):visible:not([data-part="picture"] *, [data-part="logs"] *, #transport [data-type])',
+  );
+  expect(await controls.count()).toBeLessThanOrEqual(30);
+  await expect(page.getByRole('gridcell', { name: /nextIndex \d+, matchIndex \d+/ })).toHaveCount(4);
+});
+
+const heading = (name: string | RegExp) => (page: Page) => page.getByRole('tabpanel').getByRole('heading', { name }).first();
+const tool = (name: string | RegExp) => (page: Page) => page.getByRole('tabpanel', { name });
+
+/** Where each value of `tab` from the earlier releases leads. */
+const PLACES: Record<string, (page: Page) => Locator> = {
+  logs: (page) => page.getByRole('grid', { name: /^Logs/ }),
+  leader: heading(/^Follower progress/),
+  details: tool('Inspector'),
+  disk: (page) => page.getByRole('button', { name: 'Download data directory' }),
+  client: (page) => page.getByRole('textbox', { name: 'Key' }),
+  calls: tool('Calls'),
+  legend: heading('Legend'),
+  cluster: (page) => page.getByRole('checkbox', { name: 'Select node 1' }),
+  why: heading(/^Why/),
+  events: (page) => page.getByRole('region', { name: 'Events' }),
+  network: (page) => page.getByRole('checkbox', { name: /^Hold/ }),
+  groups: (page) => page.getByRole('radiogroup', { name: 'Side of node 1' }),
+  time: heading('Breakpoints'),
+  rules: tool('Rules'),
+  'space-time': (page) => page.getByRole('button', { name: 'Space-time view', pressed: true }),
+  text: (page) => page.getByRole('article', { name: 'State as text' }),
+  etcd: (page) => page.getByRole('button', { name: 'Open an etcd cluster' }),
+  regions: tool('Regions'),
+  'inside-node': (page) => page.getByRole('button', { name: 'Inside view', pressed: true }),
+  'own-raft': (page) => page.getByRole('textbox', { name: 'Code of your Raft' }),
+  'server-logs': (page) => page.getByText('Drop log files here'),
+};
+
+for (const query of ['', 'layout=debug&', 'embed=1&layout=lab&']) {
+  test(`every old value of tab arrives at its new place in ?${query}`, async ({ page }) => {
+    for (const [position, [tab, place]] of Object.entries(PLACES).entries()) {
+      // Each link has its own step, or the tab would restore the view that the last one chose.
+      await page.goto(`./?${query}tab=${tab}#leader-crash?step=${40 + position}`);
+      await expect(place(page), tab).toBeVisible();
+    }
+  });
+}
+
+test('the inspector follows the selection, and a message shows the fields of Figure 2', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=113', 'remembered');
+  const inspector = page.getByRole('tabpanel');
+  await cluster.show('events');
+  await cluster.button(/^AppendEntries from node 4 to node 1/).focus();
+  await page.keyboard.press('Enter');
+  await expect(inspector.locator('dl').first()).toHaveText(/term2leaderId4prevLogIndex3prevLogTerm1entries2 no-opleaderCommit2/);
+  await cluster.node(5).click();
+  await cluster.button('Write to this node').click();
+  await page.locator('[data-mark="client"]').click();
+  await expect(page.getByRole('tabpanel', { name: 'Client' }).getByRole('listitem').first()).toContainText(/node 5/);
+  await cluster.button('Back to Inspector').click();
+  await page.keyboard.press('Escape');
+  await expect(inspector.getByRole('heading', { name: 'Legend' })).toBeVisible();
+});
+
+test('Isolate gives its place and its focus to Heal', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=60');
+  await cluster.button('Isolate the leader').press('Enter');
+  await expect(cluster.button('Heal')).toBeFocused();
 });
 
 test('a link carries the layout only when asked to', async ({ page, browser }) => {
@@ -193,86 +264,26 @@ test('a link carries the layout only when asked to', async ({ page, browser }) =
   const link = page.getByRole('textbox', { name: 'Link' });
   await expect(link).toHaveValue(/#/);
   expect(await link.inputValue()).not.toContain('layout');
-  await page.getByRole('checkbox', { name: 'Opens in the Lab layout' }).check();
+  await page.getByRole('checkbox', { name: 'Opens with More detail' }).check();
   await expect(link).toHaveValue(/\?layout=lab#/);
 
   const context = await browser.newContext();
   const other = await context.newPage();
   await other.goto(await link.inputValue());
-  await expect(other.getByRole('button', { name: 'View: Lab' })).toBeVisible();
+  await expect(other.getByRole('checkbox', { name: 'More detail' })).toBeChecked();
   await context.close();
 });
 
-test('parts fold by key and are resized by keys and by hand; both are kept', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open('', 'remembered');
-  await page.keyboard.press('Alt+l');
-  const events = page.getByRole('region', { name: 'Events' });
-  await expect(events).toBeVisible();
-  await page.keyboard.press('Alt+1');
-  await expect(events).toHaveCount(0);
-  // What is folded is a row of icons; C opens the client there.
-  await page.getByRole('navigation', { name: 'Actions and events' }).getByRole('button', { name: 'Events' }).click();
-  await expect(events).toBeVisible();
-
-  const edge = page.getByRole('separator', { name: 'Width of the state panels' });
-  const width = async () => Number(await edge.getAttribute('aria-valuenow'));
-  await expect.poll(width).toBeGreaterThan(300);
-  const first = await width();
-  await edge.focus();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
-  await expect.poll(width).toBe(first - 32);
-  const box = await edge.boundingBox();
-  if (box === null) throw new Error('the separator is not drawn');
-  await page.mouse.move(box.x + 5, box.y + 100);
-  await page.mouse.down();
-  await page.mouse.move(box.x - 45, box.y + 120, { steps: 5 });
-  await page.mouse.up();
-  await expect.poll(width).toBe(first + 18);
-  await page.reload();
-  await cluster.settled();
-  await expect.poll(width).toBe(first + 18);
-  await edge.dblclick();
-  await expect.poll(width).toBe(first);
-});
-
-test('a panel is pinned over the tabs, so that two show', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await cluster.button('Unpin Logs').click();
-  await expect(page.getByRole('tab', { name: 'Logs', exact: true })).toBeVisible();
-  await page.getByRole('tab', { name: 'Cluster' }).click();
-  await cluster.button('Pin Cluster above the tabs').click();
-  await page.getByRole('tab', { name: 'Logs', exact: true }).click();
-  await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
-  await expect(page.getByRole('checkbox', { name: 'Select node 1' })).toBeVisible();
-});
-
-test('between 900 and 1200 pixels the left place is icons, and opens over the stage without moving it', async ({ page }) => {
-  await page.setViewportSize({ width: 1024, height: 768 });
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  const stage = page.getByRole('region', { name: 'Cluster', exact: true });
-  const before = await stage.boundingBox();
-  await page.getByRole('navigation', { name: 'Actions and events' }).getByRole('button', { name: 'Events' }).click();
-  await expect(page.getByRole('region', { name: 'Events' })).toBeVisible();
-  expect(await stage.boundingBox()).toEqual(before);
-  await page.keyboard.press('Alt+1');
-  await expect(page.getByRole('region', { name: 'Events' })).toHaveCount(0);
-});
-
-test('on a phone all is on one screen', async ({ page }) => {
+test('on a phone the cluster, five logs, the narration and the time row are on one screen', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   for (const moment of ['', await momentOfPreset('calm-election', votesFly)]) {
     if (moment !== '') await cluster.follow(moment);
-    const parts = await boxesOf(
-      page,
-      'main > header, [data-part="stage"], [data-part="sentence"], section[aria-label="Playback"], [data-part="sheet"]',
-    );
-    expect(parts).toHaveLength(5);
+    const parts = await boxesOf(page, 'main > header, [data-part="stage"], [data-part="sentence"], section[aria-label="Playback"]');
+    expect(parts).toHaveLength(4);
+    await expect(page.getByRole('rowheader')).toHaveCount(5);
+    for (const row of await page.getByRole('rowheader').all()) await expect(row).toBeInViewport({ ratio: 1 });
     const screen: Box = { name: 'screen', left: 0, top: 0, right: 390, bottom: 844 };
     expect(outside([...parts, ...(await partsOfNodes(page))], screen)).toEqual([]);
     expect(overlapping(parts)).toEqual([]);
@@ -365,7 +376,7 @@ test('who asks for less motion sees nothing move, whatever is done', async ({ pa
         .getAnimations()
         .map((each) => `${each.constructor.name} of ${(each.effect as KeyframeEffect | null)?.target?.tagName}`);
     });
-  for (const key of ['ArrowRight', 'ArrowLeft', '1', 'k', 'Alt+2', 'Alt+2', 'w', 'Alt+l', '?']) {
+  for (const key of ['ArrowRight', 'ArrowLeft', '1', 'k', 'Alt+1', 'Alt+2', 'w', 'Alt+l', '?']) {
     await page.keyboard.press(key);
     expect(await moving(), key).toEqual([]);
     await cluster.settled();

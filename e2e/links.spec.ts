@@ -108,17 +108,17 @@ test('what is let fall on the page is opened as what it is, or told why not', as
 test('a link may open in a layout, at a panel and in a language, which is not remembered', async ({ page, browser }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=30', 'debug');
-  await page.getByRole('tab', { name: 'Leader' }).click();
+  await cluster.show('rules');
   await cluster.button('Share').click();
-  await page.getByRole('checkbox', { name: /Opens in the Debug layout/ }).check();
-  await page.getByRole('checkbox', { name: 'Opens with the Leader panel' }).check();
+  await page.getByRole('checkbox', { name: /Opens with More detail and the space-time/ }).check();
+  await page.getByRole('checkbox', { name: 'Opens with the Rules panel' }).check();
   await page.getByRole('checkbox', { name: /^Opens in English/ }).check();
   const field = page.getByRole('textbox', { name: 'Link' });
-  await expect(field).toHaveValue(/\?layout=debug&tab=leader&lang=en#/);
+  await expect(field).toHaveValue(/\?layout=debug&tab=rules&lang=en#/);
   const other = await (await browser.newContext()).newPage();
   await other.goto((await field.inputValue()).replace('lang=en', 'lang=zh'));
   await expect(other.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(other.getByRole('tab', { name: '领导者', selected: true })).toBeVisible();
+  await expect(other.getByRole('tabpanel', { name: '规则' })).toBeVisible();
   expect(await other.evaluate(() => localStorage.getItem('flotilla/language'))).toBeNull();
 });
 

@@ -6,7 +6,7 @@ test('a machine is added, becomes a voter, takes over the lead and takes a snaps
   await cluster.open();
   await cluster.elect();
 
-  await page.getByRole('tab', { name: 'Cluster' }).click();
+  await cluster.show('cluster');
   await cluster.button('Add a node').click();
   await expect(cluster.node(6)).toBeVisible();
   await cluster.settled();
@@ -36,7 +36,7 @@ test('the disk of a node shows its records, and the bytes of one with their mean
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.elect();
-  await page.getByRole('tab', { name: 'Disk' }).click();
+  await cluster.show('disk');
   const disk = page.getByRole('region', { name: /^Disk of node \d$/ });
   await expect(disk.getByText('wal/0000000000000000-0000000000000000.wal')).toBeVisible();
   await disk.getByRole('button', { name: 'state' }).first().click();

@@ -11,7 +11,7 @@ test('the View menu and the command palette switch message names, and the choice
   await cluster.open(VOTES);
   await expect(message(page, 'RequestVote')).toHaveCount(1);
 
-  await cluster.button(/^View/).click();
+  await cluster.menu('settings');
   await cluster.button('etcd (MsgVote)').click();
   await expect(message(page, 'MsgVote')).toHaveCount(1);
   await page.reload();

@@ -27,7 +27,7 @@ const MARKERS = {
   create: (page: Page) => page.getByRole('textbox', { name: 'Title of the lesson' }),
   assignment: (page: Page) => page.getByRole('button', { name: 'Add questions' }),
   homework: (page: Page) => page.getByRole('heading', { name: 'Week 3' }).and(page.locator('[aria-label="Homework"] > div:first-child *')),
-  result: (page: Page) => page.getByRole('row', { name: /s1234/ }),
+  result: (page: Page) => page.getByText('Add the file or the link of your assignment too.'),
   code: (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' }),
   report: (page: Page) => page.getByRole('button', { name: 'Show step by step' }),
   recording: (page: Page) => page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' }),
@@ -127,6 +127,17 @@ test('a lesson takes one history entry, and the run from before it comes back', 
   await expectOnly(page, 'learn', 'Back');
   await page.goBack();
   await expectOnly(page, 'preset', 'Back again');
+  await click(page, 'Learn');
+  await expectOnly(page, 'learn', 'Learn after a lesson was left');
+});
+
+test('Back in Code returns to the previous program', async ({ page }) => {
+  await page.goto('./#?screen=code&exercise=own');
+  const program = page.getByRole('combobox', { name: 'Program' });
+  await program.selectOption('paper');
+  await expect(page).toHaveURL(/exercise=paper/);
+  await page.goBack();
+  await expect(program).toHaveValue('own');
 });
 
 test('a command survives a visit to another screen, by the header and by Back', async ({ page }) => {

@@ -81,7 +81,7 @@ test('three lassos make three groups, each with its name and what it can do', as
 test('a line across the stage cuts what it crosses, in one act that undo takes back and a link brings along', async ({ page, browser }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await cluster.button('Partition').click();
+  await cluster.partition('Draw a partition');
   await expect(page.getByText('Draw a loop around nodes to isolate them, or a line across links to cut them.')).toBeVisible();
   await stroke(page, await lineDown(cluster));
   await cluster.settled();
@@ -110,13 +110,13 @@ test('one way, a line cuts only what crosses it from its left; Escape puts the t
   await page.keyboard.press('x');
   await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Escape');
-  await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'false');
+  await expect(cluster.button('Partition')).toHaveAttribute('aria-expanded', 'false');
 });
 
 test('the table of groups parts the nodes by keyboard alone, in one act', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('tab', { name: 'Partitions' }).click();
+  await cluster.show('groups');
   const row = (id: number) => page.getByRole('radiogroup', { name: `Side of node ${id}` });
   const before = await cluster.frame();
   await row(1).focus();
@@ -137,15 +137,25 @@ test('the table of groups parts the nodes by keyboard alone, in one act', async 
   expect(await cluster.frame()).toBe(before + 1);
   await expect(row(3)).toBeFocused();
   await expect(row(3).getByRole('radio', { name: 'Side B' })).toBeChecked();
-  await expect(page.getByRole('row', { name: /^Node 3/ }).first()).toContainText('2 of 5');
-  await expect(page.getByRole('row', { name: /^Node 4/ }).first()).toContainText('3 of 5 ✓');
+  await expect(
+    page
+      .getByRole('tabpanel')
+      .getByRole('row', { name: /^Node 3/ })
+      .first(),
+  ).toContainText('2 of 5');
+  await expect(
+    page
+      .getByRole('tabpanel')
+      .getByRole('row', { name: /^Node 4/ })
+      .first(),
+  ).toContainText('3 of 5 ✓');
 });
 
-test('every shape is one press away, and the sentence says what comes of it', async ({ page }) => {
+test('every shape is in the Partition menu, and the sentence says what comes of it', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('tab', { name: 'Partitions' }).click();
-  const shape = (name: string) => page.getByRole('tabpanel').getByRole('button', { name, exact: true });
+  await cluster.button('Partition').click();
+  const shape = (name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
   await expect(shape('Isolate the leader')).toBeDisabled();
   await expect(cluster.button('Ring: only neighbours are linked')).toBeEnabled();
   await page.keyboard.press('Escape');
@@ -168,12 +178,12 @@ test('every shape is one press away, and the sentence says what comes of it', as
     ],
   ] as const;
   for (const [name, what, so] of shapes) {
-    await shape(name).click();
+    await cluster.partition(name);
     await cluster.settled();
     await expect(told(page), name).toContainText(what);
     await expect(told(page), name).toContainText(so);
   }
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Heal all' }).first().click();
+  await cluster.partition('Heal all');
   await expect(told(page)).toContainText('The network heals.');
 });
 
@@ -264,6 +274,7 @@ test.describe('with a finger', () => {
     const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', spots: readonly Spot[]) =>
       touch.send('Input.dispatchTouchEvent', { type, touchPoints: spots.map(({ x, y }) => ({ x, y })) });
     await cluster.button('Partition').tap();
+    await cluster.button('Draw a partition').tap();
     const line = await lineDown(cluster);
     const [first, ...rest] = line;
     if (first === undefined) throw new Error('a line has points');
@@ -286,11 +297,11 @@ test('groups, inboxes and menus are within reach of assistive technology', async
   await cluster.open();
   await cluster.elect();
   const look = (state: string) => expectNoViolation(page, ['light'], state);
-  await page.getByRole('tab', { name: 'Partitions' }).click();
-  await cluster.button('Leader in the minority').click();
+  await cluster.show('groups');
+  await cluster.partition('Leader in the minority');
   await cluster.settled();
   await look('groups');
-  await page.getByRole('tab', { name: 'Network' }).click();
+  await cluster.show('network');
   const ask = page.getByRole('button', { name: /^What if/ });
   for (let i = 0; i < 20 && (await ask.count()) === 0; i++) {
     await cluster.button('Next event').click();
@@ -312,17 +323,17 @@ test('the panel says why a majority cannot commit, and a partition names the cra
   const leader = await cluster.leaderId();
   const forecast = page.getByRole('region', { name: 'If nothing else changes' });
   for (let i = 0; i < 12; i++) await cluster.button('Next event').click();
-  await page.getByRole('tab', { name: 'Partitions' }).click();
-  await cluster.button('Leader can send but not receive').click();
+  await cluster.show('groups');
+  await cluster.partition('Leader can send but not receive');
   await expect(forecast).toContainText(
     `4 of 5: cannot commit. Node ${leader} cannot commit, but its heartbeats keep these nodes from starting an election.`,
   );
 
-  await cluster.button('Leader in the majority').click();
+  await cluster.partition('Leader in the majority');
   await expect(forecast).toContainText('3 of 5: can elect and commit.');
   await cluster.node(leader).focus();
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: /^Crash/ }).click();
-  await page.getByRole('tab', { name: 'Partitions' }).click();
+  await cluster.show('groups');
   await expect(forecast).toContainText(`2 of 5: cannot commit. Node ${leader} is down.`);
 });

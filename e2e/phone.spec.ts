@@ -7,7 +7,6 @@ test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true
 test('elect, propose, partition, heal, crash and recover, go back, share: by touch alone', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
-  const tab = (name: string) => page.getByRole('tab', { name, exact: true });
   const panel = page.getByRole('tabpanel');
   /** Plays until it is so, and pauses. */
   const playUntil = async (holds: () => Promise<void>) => {
@@ -19,6 +18,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   const shows = (node: Locator, name: RegExp) => () => expect(node).toHaveAccessibleName(name);
 
   await cluster.button('Play').tap();
+  await cluster.button(/^step /).tap();
   for (let i = 0; i < 2; i += 1) await cluster.button('Faster').tap();
   await expect(cluster.leader()).toBeVisible();
   await cluster.button('Pause').tap();
@@ -26,19 +26,18 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   const leader = await cluster.leaderId();
 
   await cluster.node(leader).tap();
-  await tab('Client').tap();
-  await cluster.button('Send').tap();
+  await cluster.button('Write to this node').tap();
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
-  await tab('Partitions').tap();
-  await panel.getByRole('button', { name: 'Isolate the leader' }).tap();
+  await cluster.button('Partition').tap();
+  await page.getByRole('dialog').getByRole('button', { name: 'Isolate the leader' }).tap();
   const next = page.getByRole('button', { name: new RegExp(`^Node [^${leader}], leader, `) });
   await playUntil(() => expect(next).toBeVisible());
-  await panel.getByRole('button', { name: 'Heal all' }).first().tap();
+  await cluster.button('Partition').tap();
+  await cluster.button('Heal all').tap();
   await playUntil(shows(cluster.node(leader), /follower/));
 
   await cluster.node(leader).tap();
-  await tab('Details').tap();
   await panel.getByRole('button', { name: 'Crash', exact: true }).first().tap();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
   await panel.getByRole('button', { name: 'Restart', exact: true }).tap();

@@ -6,7 +6,7 @@ import { expect, test } from './support/test.ts';
 async function open(page: Page, fragment = ''): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(fragment);
-  await page.getByRole('tab', { name: 'Rules', exact: true }).click();
+  await cluster.show('rules');
   await expect(page.getByRole('heading', { name: 'Rules', exact: true })).toBeVisible();
   return cluster;
 }
@@ -77,7 +77,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   }
   expect(await theirs.hash()).toBe(await cluster.hash());
 
-  await cluster.button('Undo').click();
+  await cluster.inTimeMenu('Undo');
   await expect(banner(page)).toHaveCount(0);
   await cluster.settled();
   expect(await cluster.hash()).toBe(sound);
@@ -88,12 +88,12 @@ test('a real bug opens from its rule, and mending the rule makes it harmless', a
   await rule(page, 'One vote per term').getByRole('button', { name: 'Watch: Double vote' }).click();
   await expect(banner(page)).toContainText('One vote per term');
   await cluster.settled();
-  await page.getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'violation' });
+  await (await cluster.menu('time')).getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'violation' });
   await cluster.button('Next violation').click();
   await expect(page.getByRole('button', { name: /^Violated: One vote per term/ })).toBeVisible();
   await page.getByRole('button', { name: 'Restore all rules' }).click();
   await expect(banner(page)).toHaveCount(0);
-  await expect(page.getByRole('button', { name: /^Safe / })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^No violation/ })).toBeVisible();
 });
 
 test('an easy mutant is found, made small and opened one step before it shows', async ({ page }) => {
@@ -106,7 +106,7 @@ test('an easy mutant is found, made small and opened one step before it shows', 
   await expect(page.getByText(/^Next: “.+” will be violated\./)).toBeVisible();
   await expect(banner(page)).toContainText('One vote per term');
   await cluster.settled();
-  await expect(page.getByRole('button', { name: /^Safe / })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^No violation/ })).toBeVisible();
   const before = await cluster.frame();
   await page.getByRole('button', { name: 'Step forward', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Violated: / })).toBeVisible();
@@ -127,8 +127,8 @@ test('the page plays and answers while a search is running, and cancelling it is
   const shown = await cluster.frame();
   await expect.poll(() => cluster.frame()).toBeGreaterThan(shown + 10);
   await expect(page.getByRole('progressbar', { name: 'Searching' })).toBeVisible();
-  await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
-  await page.getByRole('tab', { name: 'Rules', exact: true }).click();
+  await cluster.show('cluster');
+  await cluster.show('rules');
   await expect(page.getByRole('progressbar', { name: 'Searching' })).toBeVisible();
   await cluster.button('Pause').click();
   await cluster.settled();

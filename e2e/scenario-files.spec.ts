@@ -19,6 +19,11 @@ async function openFiles(page: Page, fragment: string): Promise<ClusterPage> {
   return cluster;
 }
 
+async function write(page: Page, text: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
 async function showFiles(cluster: ClusterPage): Promise<void> {
   await cluster.button('Share').click();
   await cluster.button('Files and export…').click();
@@ -61,7 +66,8 @@ test('a run is downloaded as a file, and opened again at the same step with the 
 
 test('a file that people write is played, its expectations are answered, and undo goes back', async ({ page }) => {
   const cluster = await openFiles(page, '#calm-election');
-  await editor(page).fill(
+  await write(
+    page,
     [
       'scenario: <b>Two leaders?</b>',
       'seed: 2',
@@ -87,7 +93,7 @@ test('a file that people write is played, its expectations are answered, and und
 
 test('mistakes are told with their lines while one types, and lead to their place', async ({ page }) => {
   const cluster = await openFiles(page, '#calm-election');
-  await editor(page).fill('scenario: x\nsteps:\n  crash odl\n  when trem > 2: heal-all');
+  await write(page, 'scenario: x\nsteps:\n  crash odl\n  when trem > 2: heal-all');
   await expect(part(page).getByText('2 lines have errors.')).toBeVisible();
   await expect(cluster.button('Play and open')).toBeDisabled();
   await expectNoViolation(page, ['light'], 'mistakes');
@@ -107,7 +113,7 @@ test('mistakes are told with their lines while one types, and lead to their plac
 
 test('a step that waits in vain, a file that is none and one that is too large are sentences', async ({ page }) => {
   const cluster = await openFiles(page, '#calm-election');
-  await editor(page).fill('scenario: x\nsteps:\n  drop MsgSnap');
+  await write(page, 'scenario: x\nsteps:\n  drop MsgSnap');
   await cluster.button('Play and open').click();
   await expect(part(page).getByText('Line 3: No MsgSnap is in flight at this moment.')).toBeVisible();
 

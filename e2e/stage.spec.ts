@@ -73,6 +73,7 @@ test('a sentence in the event list leads back to its frame', async ({ page }) =>
   await cluster.open();
   await cluster.elect();
   await page.keyboard.press('Home');
+  await cluster.show('events');
   await page.getByRole('button', { name: 'Node 3 starts as a follower.' }).click();
   expect(await cluster.frame()).toBe(3);
   await expect(page.getByRole('region', { name: 'What just happened' })).toContainText('Node 3 starts as a follower.');
@@ -81,7 +82,7 @@ test('a sentence in the event list leads back to its frame', async ({ page }) =>
 test('a client reads what it wrote, and is told why when nobody leads', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   await cluster.button('Send').click();
   await expect(page.getByText(/^rejected: dropped by the node/)).toBeVisible();
 
@@ -184,7 +185,7 @@ test('a sector says how many of its followers have the leader’s last entry', a
 
 test('the Leader table shows its last column', async ({ page }) => {
   await new ClusterPage(page).open('#follower-far-behind?step=374');
-  await page.getByRole('tab', { name: 'Leader' }).click();
+  await new ClusterPage(page).show('leader');
   const panel = page.getByRole('region', { name: 'Follower progress at node 2' });
   await expect(panel.getByRole('button', { name: 'Why not sending?' })).toBeVisible();
   for (const width of [1366, 1280]) {

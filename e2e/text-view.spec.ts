@@ -9,7 +9,7 @@ const spoken = (page: Page) => page.getByRole('region', { name: 'What just happe
 async function listening(page: Page, fragment = '#calm-election?step=5'): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(fragment);
-  await page.getByRole('tab', { name: 'Text' }).click();
+  await cluster.show('text');
   await expect(view(page)).toBeVisible();
   // The arrows would go from tab to tab.
   await page.keyboard.press('Escape');

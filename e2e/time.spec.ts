@@ -10,13 +10,13 @@ async function open(page: Page, fragment = ''): Promise<ClusterPage> {
 }
 
 async function showTime(page: Page): Promise<void> {
-  await page.getByRole('tab', { name: 'Time', exact: true }).click();
+  await new ClusterPage(page).show('time');
   await expect(page.getByRole('heading', { name: 'Breakpoints' })).toBeVisible();
 }
 
 test('a step of a chosen kind goes forward, makes what is missing, and its backward twin finds the same step', async ({ page }) => {
   const cluster = await open(page);
-  await page.getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'role change' });
+  await (await cluster.menu('time')).getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'role change' });
   await cluster.button('Next role change').click();
   await cluster.settled();
   const first = await cluster.frame();
@@ -31,6 +31,7 @@ test('a step of a chosen kind goes forward, makes what is missing, and its backw
 
   await page.reload();
   await cluster.settled();
+  await cluster.menu('time');
   await expect(cluster.button('Next role change')).toBeVisible();
 });
 
@@ -58,26 +59,26 @@ test('steps of a kind: by keys, in vain, and about an entry', async ({ page }) =
   });
   await test.step('a kind about an entry waits until one is selected, then stops where that entry is applied', async () => {
     const cluster = await open(page, '#leader-crash?step=159');
-    await page.getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'application of the entry' });
+    await (await cluster.menu('time')).getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'application of the entry' });
     await expect(cluster.button('Previous application of the entry')).toBeDisabled();
     await page
       .getByRole('gridcell', { name: /^Entry 1, term 1, applied/ })
       .first()
       .click();
-    await cluster.button('Previous application of the entry').click();
+    await cluster.inTimeMenu('Previous application of the entry');
     await cluster.settled();
     await expect(page.getByRole('gridcell', { name: /^Entry 1, term 1, applied/ }).first()).toBeVisible();
     const applied = await cluster.frame();
     expect(applied).toBeLessThan(159);
     await cluster.button('Previous event').click();
     await cluster.settled();
-    await cluster.button('Next application of the entry').click();
+    await cluster.inTimeMenu('Next application of the entry');
     await cluster.settled();
     expect(await cluster.frame()).toBe(applied);
   });
   await test.step('what never happened before is said, and a search that does not end can be stopped', async () => {
     const cluster = await open(page, '#calm-election?step=60');
-    await page.getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'violation' });
+    await (await cluster.menu('time')).getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'violation' });
     await cluster.button('Previous violation').click();
     await expect(page.getByRole('alert')).toContainText('No violation before this step.');
     await cluster.button('Next violation').click();
@@ -183,7 +184,7 @@ test('bookmarks and branches', async ({ page }) => {
     await expect(cluster.root).toHaveAttribute('data-head', String(old));
     await cluster.settled();
     await expect(page.getByRole('list', { name: 'Branches' })).toContainText('crash');
-    await cluster.button('Undo').click();
+    await cluster.inTimeMenu('Undo');
     await expect(cluster.root).toHaveAttribute('data-head', '41');
   });
   await test.step('going to a bookmark that the run has not come to yet makes the run', async () => {
@@ -196,7 +197,8 @@ test('bookmarks and branches', async ({ page }) => {
   await test.step('a bookmark is set, named, found again after a reload, and taken away', async () => {
     const cluster = await open(page, '#leader-crash?step=60');
     await page.keyboard.press('F2');
-    await expect(cluster.button('Remove this bookmark')).toHaveAttribute('aria-pressed', 'true');
+    await cluster.menu('time');
+    await expect(cluster.button('Remove this bookmark')).toBeVisible();
     await showTime(page);
     await page.getByLabel('Name', { exact: true }).fill('the write');
     await cluster.button('Bookmark step 60').click();
@@ -210,7 +212,8 @@ test('bookmarks and branches', async ({ page }) => {
     await cluster.settled();
     expect(await cluster.frame()).toBe(60);
     await cluster.button('Remove the bookmark of step 60').click();
-    await expect(cluster.button('Bookmark this step')).toHaveAttribute('aria-pressed', 'false');
+    await cluster.menu('time');
+    await expect(cluster.button('Bookmark this step')).toBeVisible();
   });
 });
 
@@ -221,6 +224,7 @@ test('speed says what one second shows, from a thousandth to ten times real time
   await expect(page.getByText('1 s shows 50 ms')).toBeVisible();
   for (let i = 0; i < 12; i += 1) await page.keyboard.press('+');
   await expect(page.getByText('1 s shows 10 s')).toBeVisible();
+  await cluster.menu('speed');
   await expect(cluster.button('Faster')).toBeDisabled();
   for (let i = 0; i < 14; i += 1) await page.keyboard.press('-');
   await expect(page.getByText('1 s shows 1 ms')).toBeVisible();

@@ -89,7 +89,7 @@ test.describe('a finger', () => {
     await cluster.open('#minority-partition?step=90', 'remembered');
     await page.getByRole('listitem').filter({ hasText: 'on disk' }).tap();
     await expect(tip(page)).toContainText(/^on disk.*survives a crash/);
-    await cluster.node(5).tap();
+    await cluster.node(5).locator('circle').first().tap({ force: true });
     await expect(tip(page)).toContainText(/^Node 5: leader/);
     await cluster.button('Next event').tap();
     await expect(tip(page)).toHaveCount(0);

@@ -40,7 +40,7 @@ const PICTURES: readonly Picture[] = [
     name: 'snapshot',
     layout: 'lab',
     moment: () => momentOfPreset('follower-far-behind', followerInSnapshot),
-    act: (cluster) => cluster.page.getByRole('tab', { name: 'Leader' }).click(),
+    act: (cluster) => cluster.show('leader'),
   },
   {
     name: 'disk',
@@ -48,7 +48,7 @@ const PICTURES: readonly Picture[] = [
     moment: () => momentOfPreset('leader-crash', oneCrashed),
     act: async (cluster) => {
       await cluster.node(2).click();
-      await cluster.page.getByRole('tab', { name: 'Disk' }).click();
+      await cluster.show('disk');
     },
   },
   {
@@ -56,8 +56,7 @@ const PICTURES: readonly Picture[] = [
     layout: 'debug',
     moment: () => momentOfPreset('minority-partition', twoLeadersApart),
     act: async (cluster) => {
-      if (await cluster.page.getByRole('tab', { name: 'Space-time' }).isVisible())
-        await cluster.page.getByRole('tab', { name: 'Space-time' }).click();
+      if (cluster.isNarrow()) await cluster.button('Space-time view').click();
     },
   },
   { name: 'many-nodes', layout: 'lab', moment: () => momentOf(clusterOf(25), ({ nodes }) => nodes.some(({ commit }) => commit > 0)) },

@@ -159,7 +159,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     await cluster.node(leader).press('Enter');
     await cluster.button('Isolate').click();
     await cluster.settled();
-    await page.getByRole('tab', { name: 'Client' }).click();
+    await new ClusterPage(page).show('client');
     await page.getByText('get', { exact: true }).click();
     await cluster.button('Send').click();
     await cluster.settled();

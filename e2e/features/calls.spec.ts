@@ -5,7 +5,7 @@ import { expect, test } from '../support/test.ts';
 test('a history that no order explains is called so, with the call and the reason; every call leads to its step', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#unasked-read?step=80');
-  await page.getByRole('tab', { name: 'Client', exact: true }).click();
+  await cluster.show('client');
   await page.getByRole('button', { name: 'Client history: is it linearizable?' }).click();
   const history = page.getByRole('region', { name: 'Client history' });
   const verdict = history.getByRole('status');
@@ -18,7 +18,7 @@ test('a history that no order explains is called so, with the call and the reaso
   await read.click();
   await cluster.settled();
   expect(await cluster.frame()).toBe(67);
-  await expect(page.getByRole('tab', { name: 'Calls', exact: true })).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('tabpanel', { name: 'Calls' })).toBeVisible();
 
   await read.focus();
   await page.keyboard.press('ArrowDown');
@@ -35,10 +35,10 @@ test('a history that no order explains is called so, with the call and the reaso
   await expect(history.getByRole('row', { name: /^The first call that cannot be linearized\. client 1 get x step 67/ })).toBeVisible();
 
   // The same calls under sound rules are answered otherwise, and checked anew.
-  await page.getByRole('tab', { name: 'Rules', exact: true }).click();
+  await cluster.show('rules');
   await page.getByRole('button', { name: 'Restore all rules' }).click();
   await cluster.settled();
-  await page.getByRole('tab', { name: 'Calls', exact: true }).click();
+  await cluster.show('calls');
   await expect(verdict).toContainText('Linearizable');
   await expect(verdict).not.toContainText('Not linearizable');
   await expect(calls.getByRole('button', { name: /^put x = 1, by client 3: .+ Position 1 in the linearization\.$/ })).toBeVisible();

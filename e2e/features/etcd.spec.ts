@@ -71,6 +71,7 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
   await expect(workbenchOf(page).getByRole('row', { name: 'other' })).toContainText('1');
   await test.step('the terminal shows its newest line, but stays where it is scrolled to while nothing is printed', async () => {
     const { log } = terminals;
+    await page.setViewportSize({ width: 1280, height: 600 });
     await expect(log.getByText('OK', { exact: true })).toBeInViewport();
     // The box scrolls from its end.
     const top = await log.evaluate((box) => {
@@ -163,7 +164,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
 test('a snapshot file and the directory of a restored member show their keys', async ({ page }) => {
   const recorded = 'src/features/etcd/core/real/recorded-restored';
   await openCluster(page);
-  await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
+  await new ClusterPage(page).show('etcd');
   await panelOf(page).getByRole('button', { name: 'Open the files of a real etcd' }).click();
   await page.getByLabel('Choose files…').setInputFiles(`${recorded}/backup.db`);
   const snapshot = page.getByRole('main', { name: 'Snapshot of a real etcd' });
@@ -190,7 +191,7 @@ test('a table keeps one line per row and scrolls sideways; the panel has the ter
     scrolls: box.scrollWidth > box.clientWidth,
   }));
   expect(table).toEqual({ lines: 7, scrolls: true });
-  await page.getByRole('tab', { name: 'etcd', exact: true }).last().click();
+  await new ClusterPage(page).show('etcd');
   await expect(panelOf(page)).toContainText('Export to a real etcd');
   await expect(workbenchOf(page)).toHaveCount(1);
   await expect(panelOf(page).getByRole('log')).toHaveCount(0);
@@ -235,7 +236,7 @@ test.describe('on a phone', () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const cluster = new ClusterPage(page);
     await cluster.open('#etcd-put?step=300', 'learn');
-    for (let i = 0; i < 2; i += 1) await cluster.button('Faster').tap();
+    await cluster.faster(2);
     await page.getByRole('textbox', { name: /^Command on n/ }).fill('etcdctl put fruit apple');
     await workbenchOf(page).getByRole('button', { name: 'Run' }).tap();
     await new Terminals(page).prints('etcdctl put fruit apple', 'OK');

@@ -17,7 +17,7 @@ test('a write is followed through thirteen steps on three nodes, and told in wor
   await cluster.node(leader).dblclick();
   await expect(inside(page, leader)).toBeVisible();
   await expect(steps(page)).toContainText('Step 1 of 13');
-  await page.getByRole('tab', { name: 'Text' }).click();
+  await cluster.show('text');
   const text = page.getByRole('article', { name: 'State as text' }).getByRole('region', { name: 'Inside node' });
   await expect(text.getByRole('listitem')).toHaveCount(7);
   // The arrows would go from tab to tab.

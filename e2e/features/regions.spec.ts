@@ -24,9 +24,9 @@ const SIXTEEN: Scenario = {
 const overview = (page: Page) => page.getByRole('region', { name: 'All regions by node' });
 const segment = (page: Page, name: RegExp) => overview(page).getByRole('list', { name: 'Key range' }).getByRole('button', { name });
 
-/** Opens the Regions panel through the list of all panels. */
+/** Opens the Regions panel from Tools. */
 async function openPanel(page: Page, press = (what: Locator) => what.click()): Promise<void> {
-  await press(page.getByRole('button', { name: 'Panels', exact: true }).last());
+  await press(page.getByRole('button', { name: 'Tools', exact: true }));
   await press(page.getByRole('dialog').getByRole('button', { name: /^Regions/ }));
 }
 
@@ -85,7 +85,7 @@ test('a region that is chosen, by mouse or by keyboard, is what the whole page s
   await expectNoViolation(page, ['light', 'dark', 'high contrast'], 'regions');
 
   // Whoever is asked and whatever is shown: the key says which region it is.
-  await page.getByRole('tab', { name: 'Client', exact: true }).click();
+  await cluster.show('client');
   await page.getByRole('textbox', { name: 'Key', exact: true }).fill('cat');
   await cluster.button('Send').click();
   await cluster.settled();
@@ -107,7 +107,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
   await cluster.pause();
   await region(page, /^Region 3/).click();
   await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, term 6, /);
-  await cluster.button('Undo').click();
+  await cluster.inTimeMenu('Undo');
   await cluster.settled();
   await expect(region(page, /./)).toHaveCount(2);
   await expect(region(page, /^Region 1/)).toBeChecked();
@@ -123,7 +123,7 @@ test('a region is split on the page: the new one has a leader of its own, and un
 async function leadSplitAndMove(page: Page, cluster: ClusterPage, press: (what: Locator) => Promise<void>): Promise<void> {
   await cluster.open('#region-epochs?step=62&view=cluster');
   await press(cluster.node(2));
-  await press(page.getByRole('tab', { name: 'Details' }));
+  await press(page.getByRole('tab', { name: 'Inspector' }));
   await press(cluster.button('Transfer leadership here'));
   await cluster.settled();
   for (const key of '+++') await page.keyboard.press(key);

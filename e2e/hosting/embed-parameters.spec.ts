@@ -17,8 +17,8 @@ const CASES = [
   ['&lang=zh#leader-crash', [role('button', '开始')], []],
   ['&lesson=lessons/04-log', [view('logs'), role('button', 'Start')], [role('slider', /./)]],
   ['&layout=learn#leader-crash?step=30', [role('button', 'Write a value'), role('grid', /^Logs/)], []],
-  ['&layout=lab&tab=leader#leader-crash?step=30', [role('tab', 'Leader'), view('cluster')], []],
-  ['&layout=debug#leader-crash?step=30', [role('tablist', /./), view('cluster')], []],
+  ['&layout=lab&tab=leader#leader-crash?step=30', [role('region', /^Follower progress/), view('cluster')], []],
+  ['&layout=debug#leader-crash?step=30', [role('button', 'Write a value'), view('cluster')], []],
 ];
 
 for (const viewport of [

@@ -9,7 +9,7 @@ test.use({ savesData: false });
 const ASSETS = join(resolve(import.meta.dirname, '../..', process.env.E2E_DIST ?? 'dist'), 'assets');
 
 /**
- * Every file that the build has made for later: all but what the page names itself, workers, the languages not read here, what writes films, and
+ * Every file that the build has made for later: all but what the page names itself, other pages, workers, the languages not read here, what writes films, and
  * what only clusters of another kind need (many Raft groups, etcd servers and their logs, Raft programs and their sandbox).
  */
 async function laterParts(page: Page): Promise<readonly string[]> {
@@ -17,7 +17,7 @@ async function laterParts(page: Page): Promise<readonly string[]> {
   return readdirSync(ASSETS).filter(
     (file) =>
       /\.(js|css)$/.test(file) &&
-      !/^(worker|search-worker|history-worker|zh|worker-room|src|multi-raft-engine|machine|program|raft|log-link|algorithm|emscripten|ffi|module)-|-worker-/.test(
+      !/^(embed-app|speaker-app|worker|search-worker|history-worker|zh|worker-room|src|multi-raft-engine|machine|program|raft|log-link|algorithm|emscripten|ffi|module)-|-worker-/.test(
         file,
       ) &&
       !html.includes(file),
@@ -38,10 +38,12 @@ test('each part that comes later is refused once: the run goes on, and the secon
   await cluster.playToLeader();
   await expect.poll(() => parts.filter((file) => (asked.get(file) ?? 0) < 2), { ...OFTEN, timeout: 40_000 }).toEqual([]);
   await expect(cluster.leader()).toBeVisible();
-  for (const name of ['Why', 'Disk', 'Space-time']) {
-    await page.getByRole('tab', { name, exact: true }).click();
-    await expect(page.getByRole('tabpanel', { name, exact: true })).not.toBeEmpty();
-  }
+  await cluster.show('why');
+  await expect(page.locator('#why-heading')).toBeVisible();
+  await cluster.show('disk');
+  await expect(cluster.button('Download data directory')).toBeVisible();
+  await cluster.button('Space-time view').click();
+  await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
   await expect(page.getByText('could not be loaded')).toBeHidden();
 });
 
@@ -73,12 +75,17 @@ test('without a network a panel says so in its place, the run goes on, and a but
   await page.route('**/assets/*', (route) => (/(index|runtime)-[^/]*$/.test(route.request().url()) ? route.continue() : route.abort()));
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('tab', { name: 'Disk', exact: true }).click();
+  await cluster.show('rules');
   const said = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
   await expect(said.first()).toBeVisible();
   await cluster.button('Play').click();
   await expect(cluster.leader()).toBeVisible();
   await page.unroute('**/assets/*');
   await said.first().getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByRole('button', { name: 'Download data directory' })).toBeVisible();
+  await expect(
+    page
+      .getByRole('tabpanel')
+      .getByRole('button', { name: /counterexample/i })
+      .first(),
+  ).toBeVisible();
 });

@@ -20,7 +20,10 @@ const PROMISES = {
   '#figure-7?step=352&view=cluster': run('Figure 7', 352, 'cluster'),
   '?view=logs#figure-8': run('Figure 8', undefined, 'logs'),
   '?layout=lab&tab=leader#leader-crash?seed=7&step=120': (page: Page) =>
-    page.locator('[data-frame="120"]').getByRole('tabpanel', { name: 'Leader' }),
+    page
+      .locator('[data-frame="120"]')
+      .getByRole('tabpanel', { name: 'Inspector' })
+      .getByRole('heading', { name: /^Node \d/ }),
   '?view=cluster&layout=learn#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
   '?view=cluster&layout=debug#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
   '?layout=lab#twenty-five?step=60': run('', 60),

@@ -20,6 +20,7 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
   context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   await page.goto(`${site.url}?lang=zh#leader-crash`);
   await new ClusterPage(page).settled();
+  await new ClusterPage(page).menu('settings');
   await page.getByRole('button', { name: '帮助', exact: true }).click();
   await (await openManual(page, '使用手册')).close();
 
@@ -29,7 +30,7 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${site.url}?lang=en#leader-crash`);
   await new ClusterPage(page).settled();
-  await page.getByRole('button', { name: 'View', exact: true }).click();
+  await page.getByRole('button', { name: 'Settings and help', exact: true }).click();
   await page.getByRole('button', { name: 'Dark', exact: true }).click();
   await page.getByRole('button', { name: 'Help', exact: true }).click();
   const manual = await openManual(page, 'Open the manual');

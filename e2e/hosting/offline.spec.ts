@@ -74,10 +74,12 @@ test('after one visit the page opens without a network, elects a leader on its w
   expect(await storedFiles(page)).toEqual(expect.arrayContaining(assets.map((file) => `assets/${file}`)));
   await cluster.elect();
   expect(page.workers().length).toBeGreaterThanOrEqual(5);
-  for (const name of ['Why', 'Disk', 'Space-time']) {
-    await page.getByRole('tab', { name, exact: true }).click();
-    await expect(page.getByRole('tabpanel', { name, exact: true })).not.toBeEmpty();
-  }
+  await cluster.show('why');
+  await expect(page.locator('#why-heading')).toBeVisible();
+  await cluster.show('disk');
+  await expect(cluster.button('Download data directory')).toBeVisible();
+  await cluster.button('Space-time view').click();
+  await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toBeVisible();
   // Lessons were never opened before, either.

@@ -123,7 +123,7 @@ test('150 hostile labels stand on the page as text, as names, keys, values and b
   page.on('popup', (popup) => noticed.push(`a window at ${popup.url()}`));
   const cluster = new ClusterPage(page);
   await cluster.open();
-  await page.getByRole('tab', { name: 'Events' }).click();
+  await cluster.show('events');
   const markup = () => page.evaluate((kinds) => document.querySelectorAll(`#root :is(${kinds})`).length, MARKUP);
   const unseen = (labels: readonly string[]) =>
     page.evaluate((texts) => texts.filter((text) => !document.body.textContent.includes(text)), labels);
@@ -132,14 +132,14 @@ test('150 hostile labels stand on the page as text, as names, keys, values and b
     const labels = LABELS.slice(at, at + AT_ONCE);
     await cluster.follow(await linkOf(labels));
     await expect.poll(() => unseen(labels)).toEqual([]);
-    await page.getByRole('tab', { name: 'Time', exact: true }).click();
+    await cluster.show('time');
     await expect(page.getByRole('heading', { name: 'Bookmarks' })).toBeVisible();
     // What stands behind a bar is the bookmark's note.
     const marks = labels.flatMap((label) => label.slice(0, BOOKMARK_LENGTH).split('|', 2));
     await expect.poll(() => unseen(marks.map((mark) => mark.trim()))).toEqual([]);
     usual ??= await markup();
     expect(await markup()).toBe(usual);
-    await page.getByRole('tab', { name: 'Events' }).click();
+    await cluster.show('events');
   }
   expect(noticed).toEqual([]);
   expect(await page.evaluate(() => Reflect.has(globalThis, 'hostile'))).toBe(false);

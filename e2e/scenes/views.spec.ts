@@ -107,8 +107,10 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     const cluster = new ClusterPage(page);
     await cluster.open('#calm-election?step=60', 'learn');
-    await cluster.button('Partition').click();
+    await cluster.partition('Draw a partition');
     await expect(page.getByText(/^Draw a loop/)).toBeVisible();
+    // The pointer would otherwise rest on the control that the menu covered, and show its tooltip.
+    await page.mouse.move(0, 0);
     await hasNoFaults(page);
     await page.keyboard.press('Escape');
     await cluster.follow('#calm-election?step=60&view=ring');

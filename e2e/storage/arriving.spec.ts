@@ -66,7 +66,7 @@ test('a changed link opens, and one that cannot be read stays in the address bar
   await page.goto('./?layout=lab&amp;tab=leader#Leader-%0D%0Acrash%3Fseed%3D7%26amp%3Bstep%3D60）。');
   await cluster.settled();
   expect(await cluster.frame()).toBe(60);
-  await expect(page.getByRole('tab', { name: 'Leader', selected: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: /^Follower progress/ })).toBeVisible();
   await expect(page).toHaveURL(/\?layout=lab&tab=leader#leader-crash\?seed=7&step=60$/);
 
   await page.goto('./#v9/newer?step=60');

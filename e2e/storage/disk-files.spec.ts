@@ -17,12 +17,12 @@ async function openDisk(page: Page, fragment = ''): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(fragment);
   if (fragment === '') await cluster.elect();
-  await page.getByRole('tab', { name: 'Disk' }).click();
+  await cluster.show('disk');
   return cluster;
 }
 
 async function show(page: Page, node: number): Promise<void> {
-  await page.getByRole('combobox', { name: 'Node' }).selectOption(`${node}`);
+  await new ClusterPage(page).node(node).click();
 }
 
 /** Steps until every entry is on the disk shown, and gives what is there: what is only cached goes with a crash. */
@@ -75,7 +75,7 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   await cluster.node(node).click();
   await page.keyboard.press('k');
   await cluster.settled();
-  await page.getByRole('tab', { name: 'Disk' }).click();
+  await cluster.show('disk');
   await choose(cluster, 'Load a directory…', unpacked);
   await expect(said(page)).toContainText(`Loaded one file as the disk of node ${node}.`);
   await cluster.settled();
@@ -103,7 +103,7 @@ test('the disk of another node is loaded, and the node refuses to start, with th
   await cluster.node(2).click();
   await page.keyboard.press('k');
   await cluster.settled();
-  await page.getByRole('tab', { name: 'Disk' }).click();
+  await cluster.show('disk');
   await show(page, 2);
   await choose(cluster, 'Load files or an archive…', join(folder, 'node-1.tar'));
   await expect(said(page)).toContainText('as the disk of node 2.');
@@ -118,7 +118,7 @@ test('what is no disk is refused with a sentence, and nothing changes', async ({
   await cluster.node(3).click();
   await page.keyboard.press('k');
   await cluster.settled();
-  await page.getByRole('tab', { name: 'Disk' }).click();
+  await cluster.show('disk');
   await show(page, 3);
   const hash = await cluster.hash();
   const name = '0000000000000000-0000000000000000.wal';
@@ -160,7 +160,7 @@ test('by keyboard: the buttons of the disk are reached and pressed', async ({ pa
   await cluster.leader().first().click();
   await page.keyboard.press('k');
   await cluster.settled();
-  await page.getByRole('tab', { name: 'Disk' }).click();
+  await cluster.show('disk');
   await cluster.button('Download data directory').focus();
   await page.keyboard.press('Tab');
   await expect(cluster.button('Load a directory…')).toBeFocused();

@@ -37,7 +37,7 @@ test('every node is a worker of its own over a database of its own, and a restar
   const databases = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name ?? ''));
   expect(databases.filter((name) => name.startsWith('flotilla/'))).toHaveLength(5);
 
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   await page.getByRole('textbox', { name: 'Key', exact: true }).fill('lighthouse');
   await page.getByRole('textbox', { name: 'Value', exact: true }).fill('amber');
   await cluster.button('Send').click();

@@ -44,7 +44,7 @@ for (const [release, previousTerm] of [
   test(`the run, its marks, the layout and the key bindings of ${release} come back`, async ({ page }) => {
     const { tab, cluster } = await restore(page, release, 0);
     expect(await cluster.head()).toBe(JSON.parse(tab.sessionStorage['flotilla/session'] ?? '').head);
-    // Lab, with the left panel opened.
+    await expect(page.getByRole('checkbox', { name: 'More detail' })).toBeChecked();
     await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
     await expect(page.getByRole('tab', { name: 'Events' })).toBeVisible();
     await page.getByRole('button', { name: 'Share' }).click();
@@ -97,7 +97,7 @@ for (const release of ['4f67b71', 'ff16131']) {
     const { page, cluster, rebuilt } = await reopen(stored.indexedDB);
     await expect(rebuilt).toHaveCount(0);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await page.getByRole('tab', { name: '时间', exact: true }).click();
+    await cluster.show('time');
     await cluster.button(/^切换到分支/).click();
     await expect(cluster.root).toHaveAttribute('data-head', String(stored.branchHead));
   });
@@ -135,6 +135,7 @@ test('the settings, the key bindings and the course progress of c46ae4a2 come ba
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'debug');
   await expect(page.getByText(/^Message: MsgVote from node 3/).first()).toBeAttached();
+  await new ClusterPage(page).menu('settings');
   await page.getByRole('button', { name: 'Help', exact: true }).click();
   await expect(page.getByRole('dialog').getByRole('checkbox')).not.toBeChecked();
   await page.getByRole('button', { name: 'Change shortcuts' }).click();

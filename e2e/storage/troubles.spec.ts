@@ -120,7 +120,7 @@ test('a storage that becomes full in the middle of a run: people are told, and t
   const head = await cluster.head();
   expect(await fill(page)).toBeGreaterThan(1_000_000);
   await expect(page.getByText(FULL)).toHaveCount(0);
-  await page.getByRole('tab', { name: 'Client' }).click();
+  await cluster.show('client');
   await page.getByRole('textbox', { name: 'Key', exact: true }).fill('tide');
   await page.getByRole('textbox', { name: 'Value', exact: true }).fill('high');
   await cluster.button('Play').click();

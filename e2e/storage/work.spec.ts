@@ -136,7 +136,7 @@ test('a tab follows the theme of another, but not its layout', async ({ page, co
   await expect(page.locator('[data-layout]')).toHaveAttribute('data-layout', 'learn');
   const other = await openTab(context, './');
   await expect(other.locator('[data-layout]')).toBeVisible();
-  for (const command of ['Layout: Debug', 'Colours: Dark']) {
+  for (const command of ['Space-time under the cluster', 'Colours: Dark']) {
     await other.keyboard.press('ControlOrMeta+k');
     await other.getByRole('dialog').getByRole('combobox').fill(command);
     await other.getByRole('option', { name: command }).click();

@@ -82,6 +82,49 @@ export class ClusterPage {
     return this.page.getByRole('button', { name, exact: typeof name === 'string' });
   }
 
+  isNarrow(): boolean {
+    return (this.page.viewportSize()?.width ?? 0) < 900;
+  }
+
+  /** Opens a menu of the header or the time row, unless it is open. */
+  async menu(name: 'tools' | 'settings' | 'time' | 'speed'): Promise<Locator> {
+    const button = this.page.locator(`[data-menu="${name}"]`);
+    if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
+    return this.page.getByRole('dialog');
+  }
+
+  /** Chooses an item of the time row's menu, such as Undo. */
+  async inTimeMenu(name: string): Promise<void> {
+    await (await this.menu('time')).getByRole('button', { name, exact: true }).click();
+  }
+
+  /** Chooses an item of the Partition menu. */
+  async partition(name: string): Promise<void> {
+    await this.button('Partition').click();
+    await this.page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+  }
+
+  /** Shows a place of the side panel by clicking, in either language. `name` is its value of the page parameter `tab`. */
+  async show(name: string): Promise<void> {
+    const { page } = this;
+    if (!['details', 'events', 'network', 'cluster', 'leader', 'disk'].includes(name)) {
+      return (await this.menu('tools')).locator(`[data-tool="${name}"]`).click();
+    }
+    const hasSelectedNode = (await page.locator('[data-mark="node"][aria-pressed="true"]').count()) > 0;
+    if (name === 'leader' || (name === 'disk' && !hasSelectedNode))
+      await page.locator('[data-mark="node"][data-role="leader"] > g[data-role]').first().click();
+    if (name === 'cluster') await page.keyboard.press('Escape');
+    if ((await page.locator('[data-part="side"]').count()) === 0) await page.locator('[data-opens-side]').click();
+    const isEvents = name === 'events' || name === 'network';
+    const tab = page.locator(`[role="tab"][data-pane="${isEvents ? 'events' : 'inspector'}"]`);
+    if (!isEvents && (await tab.getAttribute('aria-selected')) === 'false') await tab.click();
+    if ((await tab.count()) > 0) await tab.click();
+    if (isEvents) await page.locator('[data-filter="flights"]').setChecked(name === 'network');
+    if (name !== 'cluster' && name !== 'disk') return;
+    const section = page.locator(`[data-section="${name}"]`);
+    if ((await section.getAttribute('open')) === null) await section.locator('summary').first().click();
+  }
+
   /** Steps to the first commit, so that there is a leader: the same frame each time, however busy the machine is. */
   async elect(): Promise<void> {
     await this.page.keyboard.press('}');
@@ -98,8 +141,10 @@ export class ClusterPage {
   }
 
   /** For what takes long at the speed a page begins with: ten times as much of the run in a second. */
-  async faster(): Promise<void> {
-    for (let i = 0; i < 3; i += 1) await this.button('Faster').click();
+  async faster(times = 3): Promise<void> {
+    await this.menu(this.isNarrow() ? 'time' : 'speed');
+    for (let i = 0; i < times; i += 1) await this.button('Faster').click();
+    await this.page.keyboard.press('Escape');
   }
 
   async pause(): Promise<void> {
@@ -111,6 +156,7 @@ export class ClusterPage {
 
   /** Opens Help, waits until it has the text, and closes it. The offline copy, whose state it shows, can take long on a busy machine. */
   async expectInHelp(text: string | RegExp): Promise<void> {
+    await this.menu('settings');
     await this.button('Help').click();
     await expect(this.page.getByRole('dialog')).toContainText(text, { timeout: 60_000 });
     await this.page.keyboard.press('Escape');

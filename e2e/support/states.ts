@@ -82,7 +82,7 @@ export async function lookAtTheStage(page: Page, text: Catalogue, look: Look): P
   await page.keyboard.press('Escape');
   await walk.cluster.follow(await momentOfPreset('lying-disk', ({ violations }) => violations.length > 0));
   await look('a broken property', page);
-  await page.keyboard.press('Alt+l');
+  await page.keyboard.press('Alt+4');
   await walk.cluster.follow(await momentOfPreset('minority-partition', twoLeadersApart));
   await look('two leaders apart', page);
 }
@@ -96,22 +96,20 @@ export async function lookAtThePanels(page: Page, text: Catalogue, look: Look): 
   await page.keyboard.press('k');
   await page.keyboard.press('w');
   await page.keyboard.press('F2');
-  for (const tab of await page.getByRole('tab').all()) {
-    await tab.click();
-    // A panel that comes for the first time leaves the one before it in its place, unseen.
-    for (const panel of await page.getByRole('tabpanel').all()) await expect(panel).toHaveText(/\S/, { useInnerText: true });
-    const name = (await tab.textContent()) ?? '';
+  const tools = ['client', 'why', 'rules', 'groups', 'time', 'text', 'calls', 'etcd', 'inside-node', 'regions'];
+  for (const name of ['details', 'disk', 'leader', 'cluster', 'events', 'network', ...tools]) {
+    await walk.cluster.show(name);
+    await expect(page.getByRole('tabpanel').locator('[tabindex="0"]').first()).toHaveText(/\S/, { useInnerText: true });
     await look(`the panel ${name}`, page, PANEL);
-    if (name === text.layout.tabs['space-time']) {
-      await walk.cluster.button(text.spaceTime.list).click();
-      await look('space-time as a list', page, PANEL);
-      await walk.cluster.button(text.spaceTime.diagram).click();
-    }
-    if (name === text.layout.tabs.rules) {
+    if (name === 'rules') {
       await walk.cluster.button(text.rulebook.search.title).click();
       await look('the search for a counterexample', page, PANEL);
     }
   }
+  await page.keyboard.press('Alt+3');
+  await walk.cluster.button(text.views.named(text.layout.tabs['space-time'])).click();
+  await walk.cluster.button(text.spaceTime.list).click();
+  await look('space-time as a list', page, '[data-part="main-view"]');
 }
 
 /** Every menu, dialog and window over the page. */
@@ -119,14 +117,16 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   const walk = new Walk(page, text, look);
   const { screen, layout, exports, newCluster, time, comparing, palette, keys } = text;
   const library = saying((name) => `${screen.top.scenario}: ${name}`);
-  const all = Object.keys(screen.property).length;
   await walk.open('#leader-crash?step=60', 'lab');
   await walk.menu(library, 'the library');
+  await walk.menu(layout.menus.tools, 'the tools');
+  await walk.menu(layout.menus.settings, 'the settings');
+  await walk.menu(layout.menus.partition, 'the partitions');
   await walk.menu(
-    saying((rest) => layout.view.title + rest),
-    'the view menu',
+    saying((rest) => `${screen.transport.step} ${rest}`),
+    'the time menu',
   );
-  await walk.menu(screen.top.safe(all, all), 'the safety properties');
+  await walk.menu(screen.top.safe, 'the safety properties');
   await walk.cluster.button(screen.top.share).click();
   await page.getByText(text.share.embed, { exact: true }).click();
   await walk.cluster.button(text.share.qr).click();
@@ -151,7 +151,7 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   await page.keyboard.press('1');
   await page.keyboard.press('k');
   await walk.cluster.settled();
-  await page.getByRole('tab', { name: layout.tabs.time, exact: true }).click();
+  await walk.cluster.show('time');
   await walk.cluster.button(saying(time.branches.compareOf)).click();
   await walk.dialog(comparing.title, 'two futures compared');
 }

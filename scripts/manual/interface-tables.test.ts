@@ -2,9 +2,10 @@
 import '#testkit/page-features';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ALL_FEATURES, FEATURES } from '#features';
+import { ALL_FEATURES } from '#features';
 import { COURSE, decodeLink, preparePresets, presetScenario, RUN_PARAMETERS, VIEW_NAMES } from '#scenario';
 import { SCREENS } from '#ui/screens/screen-list.ts';
+import { TAB_NAMES } from '#ui/tabs.ts';
 import { ACTION_IDS, SHORTCUTS } from '../../src/ui/actions/shortcuts.ts';
 import { written } from '../../src/ui/keys/chord.ts';
 import { embedHtml } from '../../src/ui/share/embed-html.ts';
@@ -64,12 +65,11 @@ function valuesOf(path: string, firstColumn: string, parameter: string): readonl
 
 test('the table lists the values of each page parameter', () => {
   const values = (parameter: string): readonly string[] => valuesOf(INTERFACE, 'Page parameter', parameter);
-  const tabs = matchesIn('src/ui/tabs.ts', /^ {2}'?([\w-]+)'?: '(?:left|right)',$/gm);
-  const features = [...FEATURES.map(({ id }) => id), ...SCREENS.flatMap(({ tab }) => tab ?? [])];
-  expect(values('tab').toSorted()).toEqual(sortedSet([...tabs, ...features]));
+  const ofScreens = SCREENS.flatMap(({ tab }) => tab ?? []);
+  expect(values('tab').toSorted()).toEqual(sortedSet([...TAB_NAMES, ...ofScreens]));
   expect(values('view')).toEqual(VIEW_NAMES);
   expect(values('names')).toEqual(MESSAGE_NAMINGS);
-  expect(values('layout')).toEqual(matchesIn('src/ui/layout/layout.ts', /const LAYOUTS = \[(.*)\]/g)[0]?.match(/\w+/g));
+  expect(values('layout')).toEqual(matchesIn('src/ui/state/layout.ts', /const LAYOUTS = \[(.*)\]/g)[0]?.match(/\w+/g));
   const lessons = values('lesson').filter((id) => !id.startsWith('practice/'));
   expect(COURSE.map(({ kind, id }) => `${kind}/${id}`)).toEqual(expect.arrayContaining(lessons));
 });

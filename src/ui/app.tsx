@@ -7,7 +7,6 @@ import type { Session } from '#session';
 import styles from './app.module.css';
 import type { FeatureScreen } from './feature.ts';
 import { ShortcutListener } from './keys/shortcut-listener.ts';
-import { useLayout } from './layout/layout.ts';
 import { Workspace } from './layout/workspace.tsx';
 import { loadRestSoon } from './loading/lazy.ts';
 import { Overlays } from './overlays/overlays.tsx';
@@ -15,6 +14,7 @@ import { ScreenBody } from './screens/screen-body.tsx';
 import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
 import { useFirstPageText, useSession } from './session-context.tsx';
 import { Shell } from './shell.tsx';
+import { useMoreDetail } from './state/layout.ts';
 import { useLesson } from './state/open-lesson.ts';
 import './styles/print.css';
 import { OfflineNotice } from './text/offline-notice.tsx';
@@ -42,8 +42,7 @@ function OpenScreen(): ReactNode {
 
 function StageScreen({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const { open: lesson } = useLesson();
-  const isSimple = useLayout(({ name }) => name === 'learn');
-  const isLessonPaced = isSimple && lesson !== null && lesson.kind !== 'challenges';
+  const isLessonPaced = lesson !== null && lesson.kind !== 'challenges';
   const body = <ScreenBody screen={screen} />;
   return (
     <Workspace
@@ -95,7 +94,7 @@ function useFirstPicture(session: Session): void {
 
 /** Plays the opening election on a first visit in the Simple layout, unless the user prefers reduced motion. */
 function useAutoplay(session: Session): void {
-  const isSimple = useLayout(({ name }) => name === 'learn');
+  const isSimple = !useMoreDetail();
   const isFirst = useStore(session.store, (state) => state.isFirst && state.status === 'ready');
   const hasBegun = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the first picture starts to play.

@@ -62,8 +62,8 @@ export interface ScreenFeature {
   readonly opensFiles?: Label;
   /** Files that start with such a text go to the feature's `takeFiles` before any other kind of file is tried. */
   readonly claimsText?: RegExp;
-  /** A button on the first screen. It opens the named preset, or else the feature's first screen or its panel. */
-  readonly entry?: { readonly title: Label; readonly preset?: string };
+  /** A button above the list of scenarios, and with a preset also an item of Tools. It opens the named preset, or else the feature's first screen or its panel. */
+  readonly entry?: { readonly title: Label; readonly about?: Label; readonly preset?: string };
   /** The kinds of work that it stores, for downloading and restoring all work. */
   readonly work?: () => Promise<readonly AnyWorkKind[]>;
   /** A dialog that `openDialog` opens by this name. */
@@ -79,9 +79,11 @@ export interface Feature<Id extends string = string> extends ScreenFeature {
   readonly title: Label;
   /** A path in a square of 20. */
   readonly icon: string;
-  /** Where its panel stands: left for acting and for what happened, right for state. */
+  /** What its panel shows, for the Tools menu. */
+  readonly about?: Label;
+  /** Marks a feature that has a panel, which opens from Tools in place of the inspector. Both values have the same effect. */
   readonly dock: 'left' | 'right';
-  /** Things are selected in its panel, so details do not come to the front of it. */
+  /** Things are selected in its panel, so a selection does not close it. */
   readonly selects?: true;
   /** A cluster option: runs that have it draw the screen's `OnStage` over the ring. */
   readonly option?: string;

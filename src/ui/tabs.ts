@@ -1,112 +1,96 @@
-/** The panels that share places on the screen, and which of them shows in each place. A panel is put in by one line in layout/panels.tsx. */
-
+/**
+ * What the side panel shows: the inspector of the selection, a tool in its place, or Events.
+ * `openTab` takes the values of the page parameter `tab`, each of which names a place on the screen.
+ */
 import { create } from 'zustand';
-import { pageParameter } from '#page/address.ts';
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
 import type { Feature } from './feature.ts';
 import { type FeatureId, features } from './installed-features.ts';
 
-/** Two places hold panels: the left one for acting and for what happened, the right one for state. */
-export const DOCKS = ['left', 'right'] as const;
-export type Dock = (typeof DOCKS)[number];
+/** The page's own tools, in the order of the Tools menu. Each replaces the inspector until it is closed. */
+const PAGE_TOOLS = ['client', 'why', 'rules', 'groups', 'time', 'text'] as const;
 
-const PAGE_TABS = {
-  events: 'left',
-  why: 'left',
-  client: 'left',
-  groups: 'left',
-  network: 'left',
-  time: 'left',
-  logs: 'right',
-  cluster: 'right',
-  details: 'right',
-  leader: 'right',
-  'space-time': 'right',
-  disk: 'right',
-  text: 'right',
-  legend: 'right',
-  rules: 'right',
-} as const satisfies Record<string, Dock>;
+/** The other places. `layout/follow-tabs.ts` opens those that depend on the run. */
+const PLACES = ['events', 'network', 'details', 'legend', 'cluster', 'leader', 'disk', 'logs', 'space-time'] as const;
 
-export type TabName = keyof typeof PAGE_TABS | FeatureId;
+export type ToolName = (typeof PAGE_TOOLS)[number] | FeatureId;
+export type TabName = ToolName | (typeof PLACES)[number];
+export type PageTool = (typeof PAGE_TOOLS)[number];
 
-export const TABS = { ...PAGE_TABS, ...Object.fromEntries(features().list.map(({ id, dock }) => [id, dock])) } as Readonly<
-  Record<TabName, Dock>
->;
+export const TOOL_NAMES: readonly ToolName[] = [...PAGE_TOOLS, ...features().list.map(({ id }) => id)];
+export const TAB_NAMES: readonly TabName[] = [...PLACES, ...TOOL_NAMES];
 
-export const TAB_NAMES = Object.keys(TABS) as readonly TabName[];
+export interface SidePanelState {
+  readonly pane: 'inspector' | 'events';
+  readonly tool: ToolName | null;
+  /** Events lists the messages in flight instead. */
+  readonly showsFlights: boolean;
+  /** The user has opened the panel. That matters where it is not always shown, as on a phone. */
+  readonly isOpened: boolean;
+  /** Whether a node's inspector shows its files. */
+  readonly showsDisk: boolean;
+  /** Whether the inspector shows the table of nodes. Undefined follows More detail. */
+  readonly showsNodes: boolean | undefined;
+  /** The place that was opened last; a new object for each request. */
+  readonly request: { readonly tab: TabName } | null;
+}
+
+const store = create<SidePanelState>(() => ({
+  pane: 'inspector',
+  tool: null,
+  showsFlights: false,
+  isOpened: false,
+  showsDisk: false,
+  showsNodes: undefined,
+  request: null,
+}));
+
+export const useSidePanel: <T>(selector: (state: SidePanelState) => T) => T = store;
+export const sidePanel: () => SidePanelState = store.getState;
+export const changeSidePanel: (changes: Partial<SidePanelState>) => void = store.setState;
+
+/** Shows a place, also where the side panel is closed. */
+export function openTab(tab: TabName): void {
+  store.setState({ ...changesFor(tab), request: { tab } });
+}
+
+function changesFor(tab: TabName): Partial<SidePanelState> {
+  if (tab === 'logs' || tab === 'space-time') return { isOpened: false };
+  if (tab === 'events' || tab === 'network') return { isOpened: true, pane: 'events', showsFlights: tab === 'network' };
+  return {
+    isOpened: true,
+    pane: 'inspector',
+    tool: TOOL_NAMES.find((name) => name === tab) ?? null,
+    ...(tab === 'disk' && { showsDisk: true }),
+    ...((tab === 'cluster' || tab === 'legend') && { showsNodes: tab === 'cluster' }),
+  };
+}
+
+/** Returns the panel to the inspector, and hides it where it is not always shown. */
+export function closeSidePanel(): void {
+  store.setState({ isOpened: false, pane: 'inspector', tool: null });
+}
+
+/** The value of `tab` that opens what the panel shows now. */
+export function shownTab(): TabName {
+  const { pane, tool, showsFlights, request } = store.getState();
+  if (pane === 'events') return showsFlights ? 'network' : 'events';
+  return tool ?? PLACES.slice(2).find((place) => place === request?.tab) ?? 'details';
+}
+
+export function featureOf(tab: TabName): Feature | undefined {
+  return features().list.find(({ id }) => id === tab);
+}
+
+type PageTab = Exclude<TabName, FeatureId>;
 
 export function tabTitle({ layout, language }: FirstPageCatalogue, tab: TabName): string {
-  const feature: Feature | undefined = features().list.find(({ id }) => id === tab);
-  return feature?.title[language] ?? layout.tabs[tab as keyof typeof PAGE_TABS];
+  return featureOf(tab)?.title[language] ?? layout.tabs[tab as PageTab];
 }
 
-/** With a line about what it shows; its words come later than the page. */
+/** The title of a place, and a line about what it shows. */
 export function panelWords(text: Catalogue, tab: TabName): { readonly title: string; readonly about: string } {
-  const feature: Feature | undefined = features().list.find(({ id }) => id === tab);
-  const about =
-    feature === undefined ? text.top.panels[tab as keyof typeof PAGE_TABS] : (feature.forClients ?? feature.opensFiles)?.[text.language];
+  const feature = featureOf(tab);
+  const about = feature === undefined ? text.top.panels[tab as PageTab] : (feature.about ?? feature.forClients)?.[text.language];
   return { title: tabTitle(text, tab), about: about ?? '' };
-}
-
-interface Tabs {
-  readonly left: TabName;
-  readonly right: TabName;
-  /** The one opened last, for screens that have a single place for all. */
-  readonly last: TabName;
-}
-
-const FIRST: Tabs = { left: 'events', right: 'cluster', last: 'logs' };
-const store = create<Tabs>(() => FIRST);
-
-/** `all`: every panel in one place. */
-export function useTab(dock: Dock | 'all'): TabName {
-  return store((state) => state[dock === 'all' ? 'last' : dock]);
-}
-
-/** Puts a panel in front, also where its place is folded away. */
-export function openTab(tab: TabName): void {
-  chooseTab(tab);
-  for (const listener of listeners) listener(tab);
-}
-
-/** Puts a panel in front of the others of its place, and leaves the place as it is. */
-export function chooseTab(tab: TabName): void {
-  store.setState({ [TABS[tab]]: tab, last: tab });
-}
-
-export function tabIcon(tab: TabName): { readonly name: keyof typeof PAGE_TABS } | { readonly path: string } {
-  const feature = features().list.find(({ id }) => id === tab);
-  return feature === undefined ? { name: tab as keyof typeof PAGE_TABS } : { path: feature.icon };
-}
-
-/** Things are selected in the panel that is in front of this dock, so nothing takes its place for them. */
-export function isSelectedIn(): boolean {
-  return isInFront('space-time') || features().list.some((feature: Feature) => feature.selects && isInFront(feature.id as FeatureId));
-}
-
-const listeners = new Set<(tab: TabName) => void>();
-
-export function onOpenTab(listener: (tab: TabName) => void): void {
-  listeners.add(listener);
-}
-
-export function lastTab(): TabName {
-  return store.getState().last;
-}
-
-/** True where it is the panel that shows, of those that share its place. */
-export function isInFront(tab: TabName): boolean {
-  const { [TABS[tab]]: front } = store.getState();
-  return front === tab;
-}
-
-/** The panel that the page parameter `tab` names. */
-export function tabInAddress(): TabName | undefined {
-  const tab = pageParameter('tab') ?? '';
-  return isTab(tab) ? tab : undefined;
-}
-
-function isTab(name: string): name is TabName {
-  return Object.hasOwn(TABS, name);
 }

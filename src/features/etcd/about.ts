@@ -5,7 +5,8 @@ const ICON = 'M3 4.500h14v11H3zM5.500 8l2.500 2-2.500 2M10 12.500h4';
 
 export const ETCD = {
   id: 'etcd',
-  title: { en: 'etcd', zh: 'etcd' },
+  title: { en: 'etcd tools', zh: 'etcd 工具' },
+  about: { en: 'Bootstrap a cluster, and exchange data with a real etcd', zh: '引导集群，并与真实的 etcd 交换数据' },
   icon: ICON,
   opensFiles: { en: 'Open etcd files', zh: '打开 etcd 文件' },
   screens: [
@@ -22,6 +23,10 @@ export const ETCD = {
   selects: true,
   option: 'etcd',
   view: { name: 'etcd', title: { en: 'etcd', zh: 'etcd' }, icon: ICON, withLogs: true },
-  entry: { title: { en: 'etcd', zh: 'etcd' }, preset: 'etcd-put' },
+  entry: {
+    title: { en: 'etcd', zh: 'etcd' },
+    about: { en: 'A cluster of etcd servers, each with a terminal', zh: '由 etcd 服务器组成的集群，每个节点都有终端' },
+    preset: 'etcd-put',
+  },
   forClients: { en: 'Run etcdctl and view the store', zh: '运行 etcdctl 并查看存储' },
 } as const satisfies Feature;

@@ -1,7 +1,7 @@
 /** Assignments: answering, composing, grading and printing. */
 import type { FeatureScreen, ScreenFeature } from '#ui/feature.ts';
 
-const load: FeatureScreen['load'] = async () => (await import('./ui/screen.tsx')).HomeworkScreen;
+const load: FeatureScreen['load'] = async () => (await import('./ui/index.tsx')).HomeworkScreen;
 
 /** In all of these screens, the parameter `homework` holds the assignment. */
 export const HOMEWORK = {

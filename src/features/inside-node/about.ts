@@ -4,6 +4,7 @@ import type { Feature } from '#ui/feature.ts';
 export const INSIDE_NODE = {
   id: 'inside-node',
   title: { en: 'Source', zh: '源代码' },
+  about: { en: 'Where each part of a node is in the source code', zh: '节点的各个部分在源代码中的位置' },
   icon: 'M7 5 2 10l5 5M13 5l5 5-5 5',
   dock: 'right',
   view: {

@@ -19,11 +19,13 @@ async function electedCluster() {
 }
 
 test('the ids that stored key bindings name still exist', () => {
+  // Keys with Alt could never be changed, so no stored binding names the actions of the former layouts.
   const released =
     `play next previous nextOfKind previousOfKind nextDelivery previousDelivery nextTerm previousTerm nextCommit previousCommit
     start end goTo slower faster breakpoint breakpoints bookmark fork compare undo redo node crash timeout freeze transfer snapshot client lasso
-    healAll nextMessage previousMessage drop duplicate hold why whyNot views heartbeats fit inside scenarios present layouts layoutsBack left
-    right pinned below palette help deselect`.split(/\s+/);
+    healAll nextMessage previousMessage drop duplicate hold why whyNot views heartbeats fit inside scenarios present palette help deselect`.split(
+      /\s+/,
+    );
   expect(ACTION_IDS).toEqual(expect.arrayContaining(released));
 });
 

@@ -1,6 +1,8 @@
 /** The actions on one node: the selected node, or the node of a menu. */
+
 import { type Command, type Frame, leaderOf, type NodeView, nodeOf } from '#sim';
 import { isolateCommand, machineIn } from '#view/network';
+import { writeCommand } from '#view/story';
 import type { Action, ActionContext, Shortcut } from './action.ts';
 
 export const NODE_ACTIONS = {
@@ -54,6 +56,19 @@ export const NODE_ACTIONS = {
   client: { label: ({ actions }) => actions.client, key: 'c', run: ({ page }) => page.showTab('client', '#client-key') },
 } satisfies Record<string, Shortcut>;
 
+export const WRITE: Action = {
+  label: ({ network }) => network.menu.write,
+  command: (context) => {
+    const machine = machineOf(context);
+    return machine?.health === 'up'
+      ? writeCommand(
+          machine.id,
+          context.session.scenario().acts.map(({ command }) => command),
+        )
+      : undefined;
+  },
+};
+
 export const ISOLATE: Action = {
   label: ({ network }) => network.menu.isolate,
   command: ({ frame, node }) => (node === undefined ? undefined : isolateCommand(frame, node)),
@@ -80,7 +95,7 @@ const SHOW_DETAILS: Action = {
 /** The menu of a node, in sections. */
 export const NODE_MENU: readonly (readonly Action[])[] = [
   [NODE_ACTIONS.crash, NODE_ACTIONS.freeze],
-  [NODE_ACTIONS.timeout, NODE_ACTIONS.transfer, NODE_ACTIONS.snapshot],
+  [WRITE, NODE_ACTIONS.timeout, NODE_ACTIONS.transfer, NODE_ACTIONS.snapshot],
   [ISOLATE, RECONNECT],
   [SHOW_DETAILS, { label: ({ views }) => views.lookInside, run: ({ session, node = 1, page }) => page.lookInside(session, node) }],
 ];

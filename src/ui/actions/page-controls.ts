@@ -1,9 +1,10 @@
 /** The functions through which actions change the page. */
-export { togglePart, turnLayout } from '../layout/layout.ts';
+
 export { toggleDrawingTool } from '../stage/network/drawing-tool.ts';
 export { leaveInside, lookInside, nodeInside, nodeToLookInto, walkInside } from '../stage/zoom/inside.ts';
 export { fit } from '../stage/zoom/zoom.ts';
 export { toggleHeartbeats } from '../state/heartbeats.ts';
+export { toggleDiagramBelow, toggleMoreDetail } from '../state/layout.ts';
 export { openDialog } from '../state/page-dialogs.ts';
 export { present } from '../state/presenting.ts';
 export { openTab } from '../tabs.ts';

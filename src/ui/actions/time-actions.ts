@@ -2,7 +2,7 @@
 import type { Session } from '#session';
 import type { StepKind } from '#view/time';
 import { addBreakpointHere, toggleBookmark } from '../time/marking.ts';
-import { nearestSpeed, SPEEDS, TEMPOS } from '../timeline/speeds.ts';
+import { nearestSpeed, SPEEDS, TEMPOS } from '../time/speeds.ts';
 import type { ActionContext, Shortcut } from './action.ts';
 
 export const TIME_ACTIONS = {

@@ -1,6 +1,6 @@
 /** A button that opens a small panel under it. Escape, a click elsewhere, or leaving it with the keyboard closes it. */
-import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { type ComponentProps, createContext, type ReactNode, useContext, useEffect, useId, useRef, useState } from 'react';
+import { Icon } from './icon.tsx';
 import styles from './menu.module.css';
 
 interface MenuProps {
@@ -11,11 +11,33 @@ interface MenuProps {
   readonly align?: 'start' | 'end';
   /** The panel's name for screen readers. */
   readonly title: string;
-  readonly onOpen?: () => void;
-  readonly children: (close: () => void) => ReactNode;
+  /** The panel opens above the button. */
+  readonly opensUp?: boolean;
+  /** Shows an arrow after the face. */
+  readonly hasArrow?: boolean;
+  /** Names the menu in any language, for tests. */
+  readonly name?: string;
+  readonly children: ReactNode;
 }
 
-export function Menu({ label, face, tone, align = 'start', title, onOpen, children }: MenuProps) {
+const CloseContext = createContext<() => void>(() => {});
+
+/** Returns a function that closes the surrounding menu, and gives the focus back to its button. */
+export function useCloseMenu(): () => void {
+  return useContext(CloseContext);
+}
+
+export function Menu({
+  label,
+  face,
+  tone,
+  align = 'start',
+  title,
+  opensUp = false,
+  hasArrow = false,
+  name,
+  children,
+}: MenuProps): ReactNode {
   const [open, setOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
@@ -30,7 +52,7 @@ export function Menu({ label, face, tone, align = 'start', title, onOpen, childr
     };
     document.addEventListener('pointerdown', leave);
     document.addEventListener('focusin', leave);
-    root.current?.querySelector<HTMLElement>('[data-first], [role="dialog"] button, [role="dialog"] input')?.focus();
+    root.current?.querySelector<HTMLElement>('[data-first], [role="dialog"] button:enabled, [role="dialog"] input')?.focus();
     return () => {
       document.removeEventListener('pointerdown', leave);
       document.removeEventListener('focusin', leave);
@@ -56,18 +78,53 @@ export function Menu({ label, face, tone, align = 'start', title, onOpen, childr
         title={label}
         aria-haspopup="dialog"
         aria-expanded={open}
-        onClick={() => {
-          if (!open) onOpen?.();
-          setOpen(!open);
-        }}
+        data-menu={name}
+        onClick={() => setOpen(!open)}
       >
         {face}
+        {hasArrow && <Icon name="down" size={14} />}
       </button>
       {open && (
-        <div className={styles.panel} role="dialog" aria-label={title} data-align={align}>
-          {children(close)}
+        <div className={styles.panel} role="dialog" aria-label={title} data-align={align} data-up={opensUp}>
+          <CloseContext value={close}>{children}</CloseContext>
         </div>
       )}
     </div>
+  );
+}
+
+interface MenuItemProps extends Omit<ComponentProps<'button'>, 'onClick' | 'children'> {
+  readonly title: string;
+  /** A second line. */
+  readonly about?: string | undefined;
+  readonly icon?: ReactNode;
+  /** The key that does the same. */
+  readonly shortcut?: string;
+  readonly onClick: () => void;
+}
+
+/** A row of a menu. Choosing it closes the menu. */
+export function MenuItem({ title, about = '', icon, shortcut = '', onClick, ...rest }: MenuItemProps): ReactNode {
+  const close = useCloseMenu();
+  const id = useId();
+  return (
+    <button
+      type="button"
+      className={styles.item}
+      aria-labelledby={id}
+      aria-describedby={about === '' ? undefined : `${id}-about`}
+      onClick={() => {
+        close();
+        onClick();
+      }}
+      {...rest}
+    >
+      {icon}
+      <span>
+        <span id={id}>{title}</span>
+        {about !== '' && <small id={`${id}-about`}>{about}</small>}
+      </span>
+      {shortcut !== '' && <kbd>{shortcut}</kbd>}
+    </button>
   );
 }

@@ -1,49 +1,26 @@
 /** A node's disk: files, records, what is durable and what only the page cache holds; bytes on demand, with their meaning. */
 
-import { Fragment, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
+import type { NodeId } from '#raft';
 import type { DiskPicture, FilePicture, RecordPicture } from '#session';
-import { leaderOf, nodeOf } from '#sim';
+import { nodeOf } from '#sim';
 import { batchText, pendingWrites } from '#view/inspector';
 import { entryText } from '#view/narrate';
-import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
-import { runState } from '../state/run-state.ts';
+import { useFrame, useSessionState, useText } from '../session-context.tsx';
 import { DiskFiles } from './disk-files.tsx';
 import styles from './disk-panel.module.css';
 import { useDiskPicture } from './disk-picture.ts';
-import { StorageThreads } from './storage-threads.tsx';
 
-/** The node whose disk the user has chosen; 0 follows the selection. */
-const shownDisk = runState({ chosen: 0 });
-
-export function DiskPanel() {
+export function DiskPanel({ node }: { readonly node: NodeId }): ReactNode {
   const { disk } = useText();
   const frame = useFrame();
-  const selection = useSessionState((state) => state.selection);
   const playing = useSessionState((state) => state.playing);
-  const session = useSession();
-  const { chosen } = shownDisk.useValue();
-  const setChosen = (node: number) => shownDisk.set(session, { chosen: node });
-  const selected = selection?.type === 'node' || selection?.type === 'entry' ? selection.node : 0;
-  const node = Math.min(frame.nodes.length, chosen || selected || (leaderOf(frame)?.id ?? 1));
   const picture = useDiskPicture(node);
   const shown = nodeOf(frame.nodes, node);
   return (
     <section aria-label={disk.of(node)}>
-      <div className={styles.head}>
-        <label>
-          {disk.node}{' '}
-          <select value={node} onChange={(event) => setChosen(Number(event.currentTarget.value))}>
-            {frame.nodes.map(({ id }) => (
-              <option key={id} value={id}>
-                {id}
-              </option>
-            ))}
-          </select>
-        </label>
-        {playing && <span className={styles.hint}>{disk.whilePaused}</span>}
-      </div>
+      {playing && <p className={styles.hint}>{disk.whilePaused}</p>}
       <DiskFiles node={node} />
-      {shown !== undefined && <StorageThreads node={shown} frame={frame} />}
       {shown?.incarnation === 0 && <p className={styles.hint}>{disk.never}</p>}
       {picture !== undefined && <Disk picture={picture} />}
     </section>

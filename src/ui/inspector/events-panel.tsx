@@ -25,7 +25,7 @@ export function EventsPanel() {
   return (
     <section className={styles.panel} aria-label={screen.events.title}>
       <header className={styles.head}>
-        <h2>{screen.events.title}</h2>
+        <h2 className="hidden-text">{screen.events.title}</h2>
         {(logs === undefined || logs.hasIndexes) && (
           <label className={styles.toggle}>
             <input type="checkbox" checked={heartbeats} onChange={(event) => setHeartbeats(event.target.checked)} />

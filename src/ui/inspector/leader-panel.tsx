@@ -1,4 +1,7 @@
 /** What each leader believes of its followers: Probe, Replicate or Snapshot, match, next, what is in flight, and how states change. */
+
+import type { ReactNode } from 'react';
+import type { NodeId } from '#raft';
 import type { ProgressRow, ProgressTable } from '#view/inspector';
 import { leadersOf, progressTable } from '#view/inspector';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
@@ -8,25 +11,25 @@ import { WhyNotButton } from '../why/why-not-button.tsx';
 import styles from './panels.module.css';
 import { ProgressMachine } from './progress-machine.tsx';
 import { ProgressRail } from './progress-rail.tsx';
+import { useScrollOnRequest } from './scroll-on-request.ts';
 
-export function LeaderPanel() {
-  const { followerProgress } = useText();
+/** Renders nothing unless the node is a leader. */
+export function FollowerProgress({ node }: { readonly node: NodeId }): ReactNode {
   const setup = useSetup();
   const [frame, previous] = useShownFrame();
-  const tables = leadersOf(frame)
-    .map((node) => progressTable(frame, node, previous, setup))
-    .filter((table) => table !== undefined);
-  if (tables.length === 0) return <p className={styles.nothing}>{followerProgress.none}</p>;
-  return tables.map((table) => <LeaderTable key={table.leader.id} table={table} />);
+  const leader = leadersOf(frame).find(({ id }) => id === node);
+  const table = leader && progressTable(frame, leader, previous, setup);
+  return table && <LeaderTable table={table} />;
 }
 
 function LeaderTable({ table }: { readonly table: ProgressTable }) {
   const { followerProgress: words, stage } = useText();
   const { columns } = words;
+  const section = useScrollOnRequest('leader');
   const title = words.of(table.leader.id);
   return (
-    <section className={styles.belief} data-stale={table.stale || table.cutOff} aria-label={title}>
-      <h3 className={styles.title}>{title}</h3>
+    <section ref={section} className={styles.belief} data-stale={table.stale || table.cutOff} aria-label={title}>
+      <h4 className={styles.subtitle}>{title}</h4>
       {table.stale && <p className={styles.hint}>{words.stale}</p>}
       {table.cutOff && <p className={styles.hint}>{stage.progress.cutOff}</p>}
       <table className={styles.table}>

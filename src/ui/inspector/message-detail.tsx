@@ -1,11 +1,17 @@
 /** One message in flight: its fields, and what a person may do to it. */
 
+import type { ReactNode } from 'react';
+import type { Entry } from '#raft';
 import type { Flight, Frame } from '#sim';
+import { termLook } from '#view/frame';
+import { type MessageField, messageFields } from '#view/inspector';
+import { cellText } from '#view/log';
 import { CommandButton } from '../actions/buttons.tsx';
+import { useMessageNaming } from '../language/message-naming.ts';
 import { AskWhatIf } from '../network/ask-what-if.tsx';
-import { useText } from '../session-context.tsx';
+import { useSetup, useText } from '../session-context.tsx';
+import { useMoreDetail } from '../state/layout.ts';
 import { KindChip } from '../text/kind-chip.tsx';
-import { TermChip } from '../text/term-chip.tsx';
 import { Fact } from './cluster-panel.tsx';
 import styles from './panels.module.css';
 
@@ -22,35 +28,73 @@ export function MessageDetail({ flight, frame }: MessageDetailProps) {
   const words = screen.details;
   const fields = network.message;
   const { message } = flight;
-  const last = message.entries.at(-1);
+  const naming = useMessageNaming();
+  const isEtcd = useSetup().algorithm === undefined;
+  const showsRaw = useMoreDetail() && isEtcd;
   return (
     <>
       <h3 className={styles.title}>
         <KindChip type={message.type} />
         {words.direction(message.from, message.to)}
       </h3>
+      <Fields fields={messageFields(message, naming, isEtcd)} />
       <MessageActions flight={flight} />
       <AskWhatIf flight={flight} />
       <dl className={styles.facts}>
-        <Fact name={fields.term}>{message.term === 0 ? message.term : <TermChip term={message.term} />}</Fact>
-        {(message.index > 0 || message.logTerm > 0) && (
-          <Fact name={fields.index}>{message.logTerm > 0 ? words.entryId(message.index, message.logTerm) : message.index}</Fact>
-        )}
-        {last !== undefined && (
-          <Fact name={fields.entries}>{message.entries.length === 1 ? last.index : `${message.entries[0]?.index}–${last.index}`}</Fact>
-        )}
-        {(message.type === 'MsgApp' || message.commit > 0) && <Fact name={fields.commit}>{message.commit}</Fact>}
-        {message.reject && <Fact name={fields.reject}>{screen.yes}</Fact>}
-        {message.reject && message.rejectHint > 0 && <Fact name={fields.hint}>{message.rejectHint}</Fact>}
-        {message.snapshot !== undefined && (
-          <Fact name={fields.snapshot}>{words.entryId(message.snapshot.metadata.index, message.snapshot.metadata.term)}</Fact>
-        )}
         <Fact name={fields.sent}>{fields.at(screen.millis(flight.sentAt), flight.sentIn)}</Fact>
         {flight.status === 'flying' && <Fact name={fields.due}>{fields.inTime(screen.millis(Math.max(0, flight.due - frame.time)))}</Fact>}
         {flight.status !== 'flying' && (
           <Fact name={fields.status}>{flight.lostBy === undefined ? screen.status[flight.status] : words.lostBy[flight.lostBy]}</Fact>
         )}
       </dl>
+      {showsRaw && (
+        <>
+          <h4 className={styles.subtitle}>{fields.raw}</h4>
+          <Fields fields={messageFields(message, 'raw', isEtcd)} />
+        </>
+      )}
+    </>
+  );
+}
+
+function Fields({ fields }: { readonly fields: readonly MessageField[] }): ReactNode {
+  return (
+    <dl className={`${styles.facts} ${styles.fields}`} translate="no">
+      {fields.map(([name, value]) => (
+        <Fact key={name} name={name}>
+          {typeof value === 'object' ? <Entries entries={value} /> : `${value}`}
+        </Fact>
+      ))}
+    </dl>
+  );
+}
+
+/** The most entries that are drawn, and the most letters of each command. */
+const ENTRIES_SHOWN = 24;
+const LETTERS = 12;
+
+function Entries({ entries }: { readonly entries: readonly Entry[] }): ReactNode {
+  const text = useText();
+  const { message: words } = text.network;
+  if (entries.length === 0) return words.noEntries;
+  return (
+    <>
+      <ol className={styles.entries}>
+        {entries.slice(0, ENTRIES_SHOWN).map((entry, position) => {
+          const { slot } = termLook(entry.term);
+          return (
+            <li
+              // biome-ignore lint/suspicious/noArrayIndexKey: the entries of a proposal have no index yet.
+              key={position}
+              title={text.screen.details.entryId(entry.index, entry.term)}
+              style={{ background: `var(--term-${slot})`, color: `var(--term-${slot}-ink)` }}
+            >
+              <strong>{entry.term}</strong> {cellText(text, entry, LETTERS)}
+            </li>
+          );
+        })}
+      </ol>
+      {entries.length > ENTRIES_SHOWN && words.moreEntries(entries.length - ENTRIES_SHOWN)}
     </>
   );
 }

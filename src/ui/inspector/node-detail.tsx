@@ -1,27 +1,34 @@
 /** One node: what it knows, what its disk holds, its key-value store, its links. */
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Frame, NodeView } from '#sim';
 import { isThere, lastIdOf } from '#sim';
 import { roleOf, timeoutMillis, timerMillis } from '#view/frame';
 import { machineIn } from '#view/network';
 import { linkPairs } from '#view/stage';
 import { ActionButton, CommandButton } from '../actions/buttons.tsx';
-import { ISOLATE, NODE_ACTIONS } from '../actions/node-actions.ts';
+import { ISOLATE, NODE_ACTIONS, WRITE } from '../actions/node-actions.ts';
 import { Button } from '../controls/button.tsx';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { lazy } from '../loading/lazy.ts';
 import { useSession, useSetup, useShownTime, useText } from '../session-context.tsx';
+import { lookInside } from '../stage/zoom/inside.ts';
 import { useCanGive } from '../state/allowed-commands.ts';
+import { changeSidePanel, useSidePanel } from '../tabs.ts';
 import { TermChip } from '../text/term-chip.tsx';
 import { WhyNotButton } from '../why/why-not-button.tsx';
 import { Fact } from './cluster-panel.tsx';
 import { CrashMenu } from './crash-menu.tsx';
+import { FollowerProgress } from './leader-panel.tsx';
 import faultStyles from './node-faults.module.css';
 import { NodeFaults } from './node-faults.tsx';
 import { InForce, LastStart, NoticedHere, Stopped } from './node-faults-state.tsx';
 import styles from './panels.module.css';
+import { useScrollOnRequest } from './scroll-on-request.ts';
 import { StorageThreads } from './storage-threads.tsx';
+
+const DiskPanel = lazy(async () => (await import('./disk-panel.tsx')).DiskPanel);
 
 interface NodeDetailProps {
   readonly node: NodeView;
@@ -43,6 +50,7 @@ export function NodeDetail({ node, frame }: NodeDetailProps) {
       {node.state !== 'StateLeader' && <WhyNotButton question={{ type: 'not-leader', node: node.id }} />}
       <InForce node={node} frame={frame} />
       <NodeState node={node} frame={frame} />
+      <FollowerProgress node={node.id} />
       <h4 className={styles.subtitle}>{words.disk}</h4>
       <dl className={styles.facts}>
         <Fact name={words.diskLast}>{words.entryId(node.durable.last.index, node.durable.last.term)}</Fact>
@@ -53,11 +61,33 @@ export function NodeDetail({ node, frame }: NodeDetailProps) {
         )}
       </dl>
       <StorageThreads node={node} frame={frame} />
+      <EtcdOnly>
+        <DiskSection node={node} />
+      </EtcdOnly>
       <NoticedHere node={node} frame={frame} />
       <LastStart node={node} frame={frame} />
       <Values node={node} />
       <NodeLinks node={node} frame={frame} />
     </>
+  );
+}
+
+/** The node's files and records. Reading them replays the run, so they are shown only on request. */
+function DiskSection({ node }: Pick<NodeDetailProps, 'node'>): ReactNode {
+  const { side } = useText().layout;
+  const showsDisk = useSidePanel((state) => state.showsDisk);
+  const section = useScrollOnRequest<HTMLDetailsElement>('disk');
+  return (
+    <details
+      ref={section}
+      className={styles.section}
+      open={showsDisk}
+      data-section="disk"
+      onToggle={({ currentTarget }) => changeSidePanel({ showsDisk: currentTarget.open })}
+    >
+      <summary>{side.files}</summary>
+      {showsDisk && <DiskPanel node={node.id} />}
+    </details>
   );
 }
 
@@ -88,7 +118,7 @@ type Opened = 'crash' | 'faults' | undefined;
 
 function NodeActions({ node, frame }: NodeDetailProps) {
   const session = useSession();
-  const { screen, faults } = useText();
+  const { screen, faults, network, views } = useText();
   const { act } = screen;
   const [opened, setOpened] = useState<Opened>(undefined);
   const id = node.id;
@@ -104,6 +134,9 @@ function NodeActions({ node, frame }: NodeDetailProps) {
   return (
     <>
       <div className={styles.actions}>
+        <ActionButton action={WRITE} node={id}>
+          {network.menu.write}
+        </ActionButton>
         {up ? (
           <span className={faultStyles.split}>
             <ActionButton action={NODE_ACTIONS.crash} node={id}>
@@ -143,6 +176,7 @@ function NodeActions({ node, frame }: NodeDetailProps) {
           {act.isolate}
         </ActionButton>
         <EtcdOnly>
+          <Button onClick={() => lookInside(session, id)}>{views.lookInside}</Button>
           <Button aria-expanded={opened === 'faults'} onClick={() => toggle('faults')}>
             {faults.menu.show} <Icon name="down" size={16} />
           </Button>

@@ -18,7 +18,7 @@ test('letters with and without Shift are two keys, signs are one, whatever is he
   expect(bound(pressed('}', { shiftKey: true }))?.act).toBe('nextCommit');
   expect(bound(pressed(']', { ctrlKey: true, altKey: true, code: 'Digit9' }))?.act, 'AltGr').toBe('nextTerm');
   expect(bound(pressed('[', { altKey: true, code: 'Digit5' }))?.act, 'Option').toBe('previousTerm');
-  expect(bound(pressed('¬', { altKey: true, code: 'KeyL' }))?.act).toBe('layouts');
+  expect(bound(pressed('¬', { altKey: true, code: 'KeyL' }))?.act).toBe('moreDetail');
   expect(bound(pressed('ArrowLeft', { altKey: true, code: 'ArrowLeft' })), "the browser's way back").toBeUndefined();
   expect(bound(pressed('Home', { shiftKey: true }))?.act).toBe('start');
   expect(bound(pressed('ArrowLeft', { shiftKey: true }))?.act).toBe('previousDelivery');

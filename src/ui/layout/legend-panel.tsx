@@ -17,7 +17,7 @@ export function LegendPanel() {
   const { layout, screen, stage } = useFirstPageText();
   const { legend } = layout;
   return (
-    <section className={styles.legend} aria-label={legend.title}>
+    <section aria-label={legend.title}>
       <h2>{legend.title}</h2>
       <dl className={styles.rows}>
         {ROLES.map((role) => (

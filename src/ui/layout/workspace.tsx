@@ -1,90 +1,142 @@
-/** The frame of the page and of embeds: the stage with its caption and panels, between a header and a footer. */
+/** The frame of the laboratory and of embeds: the stage with its caption and the side panel, between a header and a footer. */
 
-import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
-import { useShallow } from 'zustand/react/shallow';
+import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { currentRoute, LAB, navigate, useRoute } from '#page/route.ts';
-import type { Session } from '#session';
-import { currentView } from '../current-view.ts';
+import { useView } from '../current-view.ts';
 import { type FeatureId, features } from '../installed-features.ts';
+import { lazy } from '../loading/lazy.ts';
 import { MayWait } from '../loading/not-loaded.tsx';
-import { useSession, useSetup } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
+import { useIsNarrow, useIsWide, useLayoutName } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
-import { chooseTab, isSelectedIn, lastTab, openTab } from '../tabs.ts';
-import { Columns, Middle, Sheet } from './columns.tsx';
-import { isOpen, openInLearn, setLayout, sizeStyle, useLayout } from './layout.ts';
+import { changeSidePanel, openTab, sidePanel, useSidePanel } from '../tabs.ts';
+import { Caption } from '../views/caption.tsx';
+import { Stage } from '../views/stage.tsx';
+import { StageBar } from '../views/stage-bar.tsx';
+import { mainView } from '../views/view-list.ts';
+import { useFollowTabs } from './follow-tabs.ts';
 import { useMarks } from './page-marks.ts';
+import { Events, Side } from './side.tsx';
 import styles from './workspace.module.css';
+
+const SpaceTime = lazy(async () => (await import('../space-time/space-time.tsx')).SpaceTime);
 
 interface WorkspaceProps {
   readonly header: ReactNode;
   readonly footer: ReactNode;
-  /** `bare`: the stage and its caption without panels. `hidden`: nothing but the children, which cover the screen. */
+  /** `bare`: the stage and its caption alone. `hidden`: nothing but the children, which cover the screen. */
   readonly mode: 'panels' | 'bare' | 'hidden';
   /** Settings of an embed: its label, its height in pixels, and the controls that readers get. */
   readonly embed?: { readonly label: string; readonly height: number | undefined; readonly controls: readonly string[] };
-  /** A panel beside the stage in the Simple layout. The usual panels then appear only when one is opened. */
+  /** The body of a screen beside the stage. The side panel then appears only when it is opened. */
   readonly aside?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function Workspace({ header, footer, mode, embed, aside, children }: WorkspaceProps) {
+export function Workspace({ header, footer, mode, embed, aside, children }: WorkspaceProps): ReactNode {
   const session = useSession();
-  useDetailsOnSelect(session);
+  useFollowTabs(session);
   useFeatureOfRun(mode === 'panels');
   const root = useMarks(session);
   const { open: lesson } = useLesson();
+  const layout = useLayoutName();
+  const isNarrow = useIsNarrow();
   useEffect(() => {
-    if (lesson !== null) setLayout('learn');
-  }, [lesson]);
-  useSimpleLayoutBeside(aside !== undefined);
-  const name = useLayout((state) => state.name);
-  const shape = useLayout((state) => state.shape);
-  useEffect(() => session.setPlay({ byMeaning: name === 'learn' }), [session, name]);
-  const sizes: CSSProperties = useLayout(useShallow(sizeStyle));
-  const isShown = mode !== 'hidden';
-  const hasAside = isShown && aside !== undefined;
-  const hasPanels = useLayout((state) => !hasAside || isOpen(state, 'right'));
+    // A lesson sets its own pace.
+    if (lesson === null || lesson.kind === 'challenges') session.setPlay({ byMeaning: layout === 'learn' });
+  }, [session, layout, lesson]);
+  const parts = useParts(mode === 'panels', aside !== undefined);
+  const withCommands = mode === 'panels' && (lesson === null || lesson.kind === 'challenges');
   return (
     <main
       ref={root}
       className={mode === 'bare' ? styles.bare : styles.app}
-      style={embed?.height === undefined ? sizes : { ...sizes, height: embed.height, minHeight: 0 }}
+      style={embed?.height === undefined ? undefined : { height: embed.height, minHeight: 0 }}
       aria-label={embed?.label}
-      data-shape={shape}
-      data-layout={name}
+      data-narrow={isNarrow}
+      data-layout={layout}
       data-lesson={lesson?.kind}
       data-mode={mode}
-      data-aside={hasAside || undefined}
-      data-panels={hasPanels}
+      data-aside={aside !== undefined || undefined}
+      data-panels={parts.hasSide}
       data-controls={embed?.controls.join(' ')}
     >
-      <MayWait>{isShown && header}</MayWait>
-      <MayWait>
-        {mode === 'bare' ? (
-          <Middle hasPanels={false} hasBar={embed?.controls.length !== 0} />
-        ) : (
-          isShown && <Columns hasPanels={hasPanels} />
-        )}
-      </MayWait>
-      <MayWait>{isShown && footer}</MayWait>
-      <MayWait>{mode === 'panels' && shape === 'narrow' && !hasAside && <Sheet />}</MayWait>
-      <MayWait>{hasAside && aside}</MayWait>
+      {mode !== 'hidden' && (
+        <>
+          <MayWait>{header}</MayWait>
+          <MayWait>
+            <div className={styles.middle} data-part="middle">
+              <ViewHeading />
+              <Stage
+                bar={
+                  embed?.controls.length !== 0 || mode === 'panels' ? (
+                    <StageBar withCommands={withCommands} opensSide={mode === 'panels' && !parts.hasSide} />
+                  ) : undefined
+                }
+                withLogs={!parts.hasSide}
+              />
+              <Caption tells={layout === 'learn' ? 'story' : 'events'} />
+              {parts.hasDiagram && (
+                <div className={styles.below} data-part="below">
+                  <Suspense>
+                    <SpaceTime />
+                  </Suspense>
+                </div>
+              )}
+            </div>
+          </MayWait>
+          <MayWait>
+            {parts.hasSide && <Side hasLogs={parts.hasSideLogs} hasEvents={!parts.hasEventsColumn} canClose={parts.canCloseSide} />}
+          </MayWait>
+          {parts.hasEventsColumn && (
+            <div className={styles.events} data-part="events" data-paper="no">
+              <Events />
+            </div>
+          )}
+          <MayWait>{footer}</MayWait>
+          <MayWait>{aside}</MayWait>
+        </>
+      )}
       {children}
     </main>
   );
 }
 
-/** A screen beside the stage needs the Simple layout. Choosing another layout returns to the laboratory. */
-function useSimpleLayoutBeside(hasAside: boolean): void {
-  const isSimple = useLayout(({ name }) => name === 'learn');
-  const wasShown = useRef(false);
-  useLayoutEffect(() => {
-    if (hasAside && !isSimple) {
-      if (wasShown.current) navigate(LAB);
-      else setLayout('learn');
-    }
-    wasShown.current = hasAside && isSimple;
-  }, [hasAside, isSimple]);
+/** Names the stage in the page's outline. */
+function ViewHeading(): ReactNode {
+  const text = useFirstPageText();
+  return <h2 className="hidden-text">{text.views.named(mainView(useView().name).title(text))}</h2>;
+}
+
+interface Parts {
+  readonly hasSide: boolean;
+  readonly canCloseSide: boolean;
+  readonly hasSideLogs: boolean;
+  readonly hasEventsColumn: boolean;
+  readonly hasDiagram: boolean;
+}
+
+/** Decides which parts stand around the stage. Views other than the cluster need the width, so the side panel waits until it is opened. */
+function useParts(hasPanels: boolean, hasAside: boolean): Parts {
+  const layout = useLayoutName();
+  const view = useView().name;
+  const isOpened = useSidePanel((state) => state.isOpened);
+  const [isNarrow, isWide] = [useIsNarrow(), useIsWide()];
+  const previousView = useRef(view);
+  useEffect(() => {
+    // On a phone, each view begins with the whole stage.
+    if (isNarrow && view !== previousView.current && sidePanel().tool === null) changeSidePanel({ isOpened: false });
+    previousView.current = view;
+  }, [view, isNarrow]);
+  const hasRoom = hasPanels && !isNarrow && !hasAside;
+  const isSidePermanent = hasRoom && (view === 'cluster' || layout !== 'learn');
+  return {
+    hasSide: isSidePermanent || (hasPanels && isOpened),
+    canCloseSide: !isSidePermanent,
+    hasSideLogs: !isNarrow && view !== 'logs',
+    hasEventsColumn: hasRoom && isWide && layout !== 'learn',
+    hasDiagram: hasRoom && layout === 'debug' && view !== 'space-time',
+  };
 }
 
 /** Opens a feature when a run that belongs to it arrives in the laboratory, unless the user went there on purpose. */
@@ -103,19 +155,4 @@ function useFeatureOfRun(hasPanels: boolean): void {
       else navigate({ screen: screen.name }, { replace: true });
     });
   }, [session, setup, route, hasPanels]);
-}
-
-/** Shows the details of a selection. The Simple layout opens its panel for as long as something is selected. */
-function useDetailsOnSelect(session: Session): void {
-  useEffect(
-    () =>
-      session.store.subscribe(({ selection }, before) => {
-        if (selection === before.selection) return;
-        // Events are selected in the space-time diagram to see their causes, which needs its full width.
-        if (selection?.type === 'event' && currentView(session).name === 'space-time') return;
-        if (selection !== null && !isSelectedIn()) chooseTab('details');
-        if (selection !== null || lastTab() === 'details') openInLearn(selection !== null);
-      }),
-    [session],
-  );
 }

@@ -3,11 +3,10 @@ import { useEffect, useRef } from 'react';
 import type { NodeId } from '#raft';
 import { formatView, type LessonStep, type Point, parseView } from '#scenario';
 import { setLessonView } from '../current-view.ts';
-import { openInLearn, useLayout } from '../layout/layout.ts';
 import { useSession } from '../session-context.tsx';
 import { leadInside } from '../stage/zoom/inside.ts';
 import { setAsking } from '../state/open-lesson.ts';
-import { chooseTab, lastTab, openTab } from '../tabs.ts';
+import { closeSidePanel, openTab } from '../tabs.ts';
 import { endViewChoice } from '../views/follow-scenes.ts';
 import './mark.css';
 
@@ -17,6 +16,7 @@ export function useGuess(node: NodeId | undefined): void {
 
 /** A ring around the node or the link, the logs or the panel that a step speaks of. */
 export function usePoint(point: Point | undefined): void {
+  const session = useSession();
   const place = typeof point === 'object' ? point : undefined;
   const link = place !== undefined && 'link' in place ? `[data-link="${[...place.link].sort((a, b) => a - b).join('-')}"]` : undefined;
   const panel = place !== undefined && 'panel' in place ? place.panel : undefined;
@@ -24,8 +24,11 @@ export function usePoint(point: Point | undefined): void {
   useEffect(() => {
     if (panel === undefined) return undefined;
     openTab(panel);
-    return () => openInLearn(false);
-  }, [panel]);
+    return () => {
+      closeSidePanel();
+      session.select(null);
+    };
+  }, [session, panel]);
   useOnPage('point', panel !== undefined ? 'panel' : point === 'log' ? 'log' : '');
 }
 
@@ -71,18 +74,9 @@ function useMark(name: 'guess' | 'point', selector: string | undefined): void {
   }, [name, selector]);
 }
 
-/** What has not been explained yet. A phone, which has one place for all panels, shows the legend instead of the logs. */
+/** Hides what has not been explained yet. */
 export function useHidden(hidden: readonly string[]): void {
   useOnPage('hide', hidden.join(' '));
-  const isLogHidden = hidden.includes('logs');
-  const narrow = useLayout(({ shape }) => shape === 'narrow');
-  useEffect(() => {
-    if (!isLogHidden || !narrow || lastTab() !== 'logs') return undefined;
-    chooseTab('legend');
-    return () => {
-      if (lastTab() === 'legend') chooseTab('logs');
-    };
-  }, [isLogHidden, narrow]);
 }
 
 export function useOnPage(name: 'hide' | 'lesson' | 'point', value: string): void {

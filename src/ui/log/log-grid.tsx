@@ -10,7 +10,6 @@ import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentC
 import { useView } from '../current-view.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
-import { usePlainWords } from '../state/wording.ts';
 import { FOLD_FROM } from './columns.ts';
 import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
@@ -46,7 +45,6 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
     lastIndex: axis.last,
     commandLetters: recentCommandLetters(text, frame),
     labelLetters: Math.max(0, ...(useSetup().given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2))),
-    wantsFlags: !usePlainWords(),
   });
   const { column, names, snapshots, stats, width } = geometry;
   const columns = axisColumns(
@@ -102,7 +100,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
       {pointed !== undefined && <span className={styles.pointed} style={{ left: names + snapshots + columnOf(axis, pointed) * column }} />}
       <QuorumLine frame={frame} axis={axis} geometry={geometry} view={view} />
       {axis.columns === 0 && !axis.snapshots && view.width > 240 && (
-        <p className={styles.empty} style={{ width: Math.min(320, (place === 'main' ? width - stats : view.width) - names - 12) }}>
+        <p className={styles.empty} style={{ width: Math.min(320, (place === 'main' ? width : view.width) - stats - names - 12) }}>
           {screen.log.empty}
         </p>
       )}

@@ -1,4 +1,4 @@
-/** The parts of a log row that only the main view shows: the node's commit index, the leader's progress entry, and the AppendEntries check. */
+/** A log row's figures and marks: the node's commit index, the leader's progress entry, and the AppendEntries check. */
 import type { NodeView } from '#sim';
 import { type AppendCheck, columnOf, type LogAxis, type LogGeometry } from '#view/log';
 import { useFirstPageText } from '../session-context.tsx';
@@ -15,7 +15,7 @@ interface LogProgressProps {
 
 export function LogProgress({ node, leader, check, axis, geometry }: LogProgressProps) {
   const { logs: words } = useFirstPageText().views;
-  const { names, snapshots, column, isCompact } = geometry;
+  const { names, snapshots, column, isCompact, hasMarks } = geometry;
   const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
   const leftOf = (index: number) => names + snapshots + (index > axis.last ? axis.columns : columnOf(axis, index)) * column;
   const hasColumn = (index: number) => index === axis.last + 1 || axis.spans.some(({ from, to }) => from <= index && index <= to);
@@ -25,8 +25,10 @@ export function LogProgress({ node, leader, check, axis, geometry }: LogProgress
   ].join('; ');
   return (
     <>
-      {progress !== undefined && <span className={styles.match} style={{ width: (columnOf(axis, progress.match) + 1) * column }} />}
-      {progress !== undefined && hasColumn(progress.next) && <NextSign className={styles.next} left={leftOf(progress.next)} />}
+      {hasMarks && progress !== undefined && (
+        <span className={styles.match} style={{ width: (columnOf(axis, progress.match) + 1) * column }} />
+      )}
+      {hasMarks && progress !== undefined && hasColumn(progress.next) && <NextSign className={styles.next} left={leftOf(progress.next)} />}
       {check !== undefined && hasColumn(check.prevLogIndex) && (
         <span
           className={styles.check}

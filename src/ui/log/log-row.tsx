@@ -6,7 +6,6 @@ import type { NodeView } from '#sim';
 import type { Lit } from '#view/frame';
 import { isLit, roleOf } from '#view/frame';
 import type { AppendCheck, LogAxis, LogGeometry, LogRow } from '#view/log';
-import { columnOf } from '#view/log';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
@@ -71,7 +70,6 @@ export function LogRowView({ gridId, row, place, axis, geometry, lit, isBroken, 
         />
       ))}
       {row.last < seenFrom && node.log.length > 0 && <Earlier last={row.last} />}
-      {geometry.showsFlags && <Flags node={node} axis={axis} geometry={geometry} last={row.last} />}
       {geometry.stats > 0 && <LogProgress node={node} leader={leader} check={check} axis={axis} geometry={geometry} />}
     </div>
   );
@@ -130,37 +128,4 @@ function Snapshot({ node, isCompact }: { readonly node: NodeView; readonly isCom
       {index > 0 && <span className={styles.band}>{isCompact ? `…${index}` : log.snapshot(index, term)}</span>}
     </span>
   );
-}
-
-interface FlagsProps {
-  readonly node: NodeView;
-  readonly axis: LogAxis;
-  readonly geometry: LogGeometry;
-  readonly last: number;
-}
-
-const FLAGS = ['stable', 'commit', 'applied'] as const;
-
-/** S, C and A under the index they stand at; those that fall together stack in that order. The row's header says them in words. */
-function Flags({ node, axis, geometry, last }: FlagsProps) {
-  const { markers } = useFirstPageText().screen.log;
-  const at = new Map<number, (typeof FLAGS)[number][]>();
-  for (const flag of FLAGS) {
-    const column = columnOf(axis, Math.min(node[flag], last));
-    if (column >= 0) at.set(column, [...(at.get(column) ?? []), flag]);
-  }
-  return [...at].map(([column, flags]) => (
-    <span
-      key={column}
-      className={styles.flags}
-      aria-hidden="true"
-      style={{ left: geometry.names + geometry.snapshots + column * geometry.column }}
-    >
-      {flags.map((flag) => (
-        <i key={flag} data-mark={flag}>
-          {markers[flag]}
-        </i>
-      ))}
-    </span>
-  ));
 }

@@ -17,7 +17,6 @@ const DIALOGS = {
   compare: dialog(async () => (await import('../time/compare-any.tsx')).CompareAny),
   scenarios: dialog(async () => (await import('../top/gallery.tsx')).Gallery),
   cluster: dialog(async () => (await import('../top/new-cluster-dialog.tsx')).NewClusterDialog),
-  panels: dialog(async () => (await import('../top/panels-dialog.tsx')).PanelsDialog),
   share: dialog(async () => (await import('../share/share-dialog.tsx')).ShareDialog),
 } satisfies Record<Exclude<PageDialog, 'export'>, unknown>;
 

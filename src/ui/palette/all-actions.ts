@@ -12,7 +12,6 @@ import { openExampleLogs } from '../given/open-logs.ts';
 import { LOGS_EDITOR_WORDS } from '../given/text/index.ts';
 import { LANGUAGE_CHOICES, setLanguage } from '../language/language.ts';
 import { setMessageNaming } from '../language/message-naming.ts';
-import { LAYOUTS, setLayout } from '../layout/layout.ts';
 import { SCREENS } from '../screens/screen-list.ts';
 import { listedScenarios } from '../state/library.ts';
 import { openDialog } from '../state/page-dialogs.ts';
@@ -62,7 +61,6 @@ const GENERAL_ACTIONS: readonly Action[] = [
           },
         ],
   ),
-  { label: ({ top }) => top.command.panels, run: () => openDialog('panels') },
   { label: ({ newCluster }) => newCluster.open, keywords: ({ newCluster }) => newCluster.openMeans, run: () => openDialog('cluster') },
   {
     label: ({ language }) => LOGS_EDITOR_WORDS[language].logsEditor.name,
@@ -85,13 +83,6 @@ const GENERAL_ACTIONS: readonly Action[] = [
 ];
 
 const SETTINGS: readonly Action[] = [
-  ...LAYOUTS.map(
-    (name): Action => ({
-      label: ({ palette, layout }) => palette.layout(layout.view.names[name]),
-      keywords: ({ layout }) => layout.view.means[name],
-      run: () => setLayout(name),
-    }),
-  ),
   ...THEMES.map(
     (theme): Action => ({ label: ({ palette, layout }) => palette.theme(layout.view.themes[theme]), run: () => setTheme(theme) }),
   ),

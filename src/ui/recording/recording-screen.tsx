@@ -96,7 +96,7 @@ function Position(): ReactNode {
   useRecordingKeys(useSession());
   return (
     <div className={styles.steps}>
-      <Steps />
+      <Steps withEnds />
       <span className="number">
         {transport.step} {cursor}/{head}
       </span>

@@ -21,7 +21,7 @@ export function RulebookPanel() {
     <>
       <SearchSection />
       <section className={styles.section} aria-labelledby="rulebook-title">
-        <h3 id="rulebook-title" className={styles.title}>
+        <h3 id="rulebook-title" className="hidden-text">
           {words.title}
         </h3>
         <p className={styles.hint}>{words.intro}</p>

@@ -5,11 +5,11 @@ import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { type CourseId, PRESETS } from '#scenario';
 import { type Language, languageFor } from '#view/text';
 import { useLanguageChoice } from '../language/language.ts';
-import { useLayout } from '../layout/layout.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useLayoutName } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { playableDraft } from '../state/playable-draft.ts';
-import { lastTab, tabTitle } from '../tabs.ts';
+import { shownTab, tabTitle } from '../tabs.ts';
 import { copyText } from './copy.ts';
 import { lessonAddress } from './lesson-address.ts';
 import { momentAddress, previewPage } from './moment.ts';
@@ -34,10 +34,10 @@ type Part = keyof typeof NOTHING;
 
 export function useMoment(): Moment {
   const session = useSession();
-  const layout = useLayout((state) => state.name);
+  const layout = useLayoutName();
   const lang = useLanguage();
   const names = useMessageNaming();
-  const tab = lastTab();
+  const tab = shownTab();
   const [chosen, setChosen] = useState(NOTHING);
   const { open } = useLesson();
   const [playable] = useState(playableDraft.current);
@@ -88,7 +88,7 @@ interface OptionsProps {
 function Options({ chosen, offered, hasAttempt, onChoose }: OptionsProps) {
   const text = useText();
   const { layout: words, share } = text;
-  const layout = useLayout((state) => state.name);
+  const layout = useLayoutName();
   const lang = useLanguage();
   const naming = useMessageNaming();
   const hasNotes = useSessionState((state) => state.bookmarks.some(({ note }) => note !== undefined));
@@ -99,8 +99,8 @@ function Options({ chosen, offered, hasAttempt, onChoose }: OptionsProps) {
     ...(hasAttempt && !isRun ? ([['attempt', share.attempt]] as const) : []),
     ...(isRun
       ? ([
-          ['layout', words.view.inLink(words.view.names[layout])],
-          ['tab', share.panel(tabTitle(text, lastTab()))],
+          ['layout', words.view.inLink[layout]],
+          ['tab', share.panel(tabTitle(text, shownTab()))],
         ] as const)
       : []),
     ['lang', share.language(words.language.names[lang])],

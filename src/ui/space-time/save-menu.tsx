@@ -5,12 +5,10 @@ import { stamped } from '#view/drawing';
 import { stampOf } from '#view/rulebook';
 import type { SpaceTimePlan } from '#view/space-time';
 import { mermaidText, placeAt, spaceTimeDrawing, spaceTimeScene } from '#view/space-time';
-import { Button } from '../controls/button.tsx';
-import { Menu } from '../controls/menu.tsx';
+import { Menu, MenuItem } from '../controls/menu.tsx';
 import { drawingPicture } from '../picture/drawing-picture.ts';
 import { save } from '../picture/save.ts';
 import { useSetup, useText } from '../session-context.tsx';
-import styles from './space-time.module.css';
 
 interface SaveMenuProps {
   readonly plan: SpaceTimePlan;
@@ -41,26 +39,8 @@ export function SaveMenu({ plan, scroller }: SaveMenuProps) {
   };
   return (
     <Menu face={spaceTime.save} title={spaceTime.saveTitle} align="end">
-      {(close) => (
-        <div className={styles.choice}>
-          <Button
-            onClick={() => {
-              picture();
-              close();
-            }}
-          >
-            {spaceTime.svg}
-          </Button>
-          <Button
-            onClick={() => {
-              diagram();
-              close();
-            }}
-          >
-            {spaceTime.mermaid}
-          </Button>
-        </div>
-      )}
+      <MenuItem title={spaceTime.svg} onClick={picture} />
+      <MenuItem title={spaceTime.mermaid} onClick={diagram} />
     </Menu>
   );
 }

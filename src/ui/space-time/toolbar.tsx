@@ -3,7 +3,7 @@ import type { RefObject } from 'react';
 import type { AxisMode, SpaceTimePlan } from '#view/space-time';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { Menu } from '../controls/menu.tsx';
+import { Menu, useCloseMenu } from '../controls/menu.tsx';
 import { useSession, useText } from '../session-context.tsx';
 import { useHeartbeats } from '../state/heartbeats.ts';
 import { setOptions, useOptions, zoomBy } from './options.ts';
@@ -32,7 +32,7 @@ export function Toolbar({ plan, scroller }: ToolbarProps) {
   return (
     <div className={styles.toolbar} data-needs-page data-paper="no">
       <Menu face={face} label={`${spaceTime.axisTitle}: ${spaceTime.axis[mode]}`} title={spaceTime.axisTitle}>
-        {(close) => <AxisChoice close={close} />}
+        <AxisChoice />
       </Menu>
       <Button kind="icon" label={spaceTime.wider} onClick={() => zoomBy(session, -1)}>
         <Icon name="minus" />
@@ -79,7 +79,8 @@ export function Toolbar({ plan, scroller }: ToolbarProps) {
   );
 }
 
-function AxisChoice({ close }: { readonly close: () => void }) {
+function AxisChoice() {
+  const close = useCloseMenu();
   const { spaceTime } = useText();
   const session = useSession();
   const { mode } = useOptions();

@@ -2,12 +2,9 @@
 import type { Session } from '#session';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { isolateCommand } from '#view/network';
-import { isDown, type StageAct } from '#view/story';
+import { isDown, type StageAct, writeCommand } from '#view/story';
 import { dropDrawingTool, toggleDrawingTool } from '../stage/network/drawing-tool.ts';
 import type { ChallengeRule } from '../state/open-lesson.ts';
-
-/** Values that nobody takes for a term or an index. */
-const FIRST_VALUE = 7;
 
 /** The command of an act now; undefined when it can do nothing, or is not one command. */
 export function commandOf(act: StageAct, frame: Frame, done: readonly Command[]): Command | undefined {
@@ -15,8 +12,7 @@ export function commandOf(act: StageAct, frame: Frame, done: readonly Command[])
   switch (act) {
     case 'write': {
       const asked = leader ?? frame.nodes.find(({ health }) => health === 'up');
-      const value = `${FIRST_VALUE + done.filter(({ type }) => type === 'request').length}`;
-      return asked && { type: 'request', node: asked.id, op: { type: 'put', key: 'x', value } };
+      return asked && writeCommand(asked.id, done);
     }
     case 'crash':
       return leader && { type: 'crash', node: leader.id };

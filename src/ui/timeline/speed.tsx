@@ -2,7 +2,7 @@
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
-import { nearestSpeed, SPEEDS, TEMPOS } from './speeds.ts';
+import { nearestSpeed, SPEEDS, TEMPOS } from '../time/speeds.ts';
 import styles from './transport.module.css';
 
 export function Speed() {
@@ -14,7 +14,7 @@ export function Speed() {
     const next = all[to];
     if (next !== undefined) change(next);
   };
-  const shows = byMeaning ? transport.tempo(value) : transport.shows(transport.micros(value));
+  const shows = useSpeedText();
   return (
     <div className={styles.speed}>
       <Button kind="icon" label={transport.slower} disabled={place === 0} onClick={() => go(place - 1)}>
@@ -34,16 +34,17 @@ export function Speed() {
       <Button kind="icon" label={transport.faster} disabled={place === all.length - 1} onClick={() => go(place + 1)}>
         <Icon name="plus" />
       </Button>
-      <button
-        type="button"
-        className={styles.shows}
-        title={byMeaning ? transport.toConstant : transport.toMeaning}
-        onClick={() => session.setPlay({ byMeaning: !byMeaning })}
-      >
-        {shows}
-      </button>
+      <Button className={styles.mode} onClick={() => session.setPlay({ byMeaning: !byMeaning })}>
+        {byMeaning ? transport.toConstant : transport.toMeaning}
+      </Button>
     </div>
   );
+}
+
+export function useSpeedText(): string {
+  const { transport } = useFirstPageText().screen;
+  const { byMeaning, value } = useChoice();
+  return byMeaning ? transport.tempo(value) : transport.shows(transport.micros(value));
 }
 
 function useChoice() {

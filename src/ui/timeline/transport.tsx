@@ -1,51 +1,40 @@
-/** The bar at the bottom: where we are in time, and how to move. Always visible. */
+/** The time row: back, play and forward, the timeline, and the menus for the step and the speed. */
+import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useFrame, useSession, useSessionState, useShownTime } from '../session-context.tsx';
-import { openDialog } from '../state/page-dialogs.ts';
-import { toggleBookmark } from '../time/marking.ts';
+import { Menu } from '../controls/menu.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useIsNarrow } from '../state/layout.ts';
 import { Scrubber } from './scrubber.tsx';
-import { Speed } from './speed.tsx';
-import { StepByKind } from './step-by-kind.tsx';
+import { Speed, useSpeedText } from './speed.tsx';
+import { TimeMenu } from './time-menu.tsx';
 import styles from './transport.module.css';
 
-export function Transport() {
+export function Transport(): ReactNode {
   const { screen } = useFirstPageText();
+  const isNarrow = useIsNarrow();
   return (
-    <section className={styles.transport} aria-label={screen.transport.label} id="transport">
+    <section className={styles.transport} aria-label={screen.transport.label} id="transport" data-paper="no">
+      <Steps />
       <Scrubber />
-      <div className={styles.row}>
-        <Undo />
-        <Position />
-        <Steps />
-        <div className={styles.kinds}>
-          <StepByKind />
-        </div>
-        <Speed />
-      </div>
+      <TimeMenu withSpeed={isNarrow} />
+      {!isNarrow && <SpeedMenu />}
     </section>
   );
 }
 
-function Undo() {
-  const session = useSession();
+function SpeedMenu(): ReactNode {
   const { transport } = useFirstPageText().screen;
-  const canUndo = useSessionState((state) => state.canUndo);
-  const canRedo = useSessionState((state) => state.canRedo);
+  const face = <span className={styles.speedFace}>{useSpeedText()}</span>;
   return (
-    <div className={styles.undo}>
-      <Button kind="icon" label={transport.undo} disabled={!canUndo} onClick={() => void session.undo()}>
-        <Icon name="undo" />
-      </Button>
-      <Button kind="icon" label={transport.redo} disabled={!canRedo} onClick={() => void session.redo()}>
-        <Icon name="redo" />
-      </Button>
-    </div>
+    <Menu title={transport.speed} name="speed" align="end" tone="bare" opensUp hasArrow face={face}>
+      <Speed />
+    </Menu>
   );
 }
 
-/** Back and on, and play: of any run. */
-export function Steps() {
+/** The buttons that step and play. `withEnds` adds those for the first and the latest step. */
+export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): ReactNode {
   const session = useSession();
   const { transport } = useFirstPageText().screen;
   const playing = useSessionState((state) => state.playing);
@@ -53,9 +42,11 @@ export function Steps() {
   const atEnd = useSessionState((state) => state.cursor === state.head);
   return (
     <div className={styles.steps}>
-      <Button kind="icon" className={styles.far} label={transport.restart} disabled={atStart} onClick={() => session.seek(0)}>
-        <Icon name="start" size={20} />
-      </Button>
+      {withEnds && (
+        <Button kind="icon" label={transport.restart} disabled={atStart} onClick={() => session.seek(0)}>
+          <Icon name="start" size={20} />
+        </Button>
+      )}
       <Button kind="icon" label={transport.previous} disabled={atStart} onClick={() => session.previous()}>
         <Icon name="previous" size={20} />
       </Button>
@@ -70,57 +61,11 @@ export function Steps() {
       <Button kind="icon" label={transport.next} onClick={() => void session.next()}>
         <Icon name="next" size={20} />
       </Button>
-      <Button
-        kind="icon"
-        className={styles.far}
-        label={transport.end}
-        disabled={atEnd}
-        onClick={() => session.seek(session.store.getState().head)}
-      >
-        <Icon name="end" size={20} />
-      </Button>
+      {withEnds && (
+        <Button kind="icon" label={transport.end} disabled={atEnd} onClick={() => session.seek(session.store.getState().head)}>
+          <Icon name="end" size={20} />
+        </Button>
+      )}
     </div>
-  );
-}
-
-/** Marks the step shown, or takes its mark away. */
-function Star() {
-  const session = useSession();
-  const { bookmarks } = useFirstPageText().time;
-  const marked = useSessionState((state) => state.bookmarks.some(({ frame }) => frame === state.cursor));
-  return (
-    <Button
-      kind="icon"
-      className={styles.star}
-      label={marked ? bookmarks.unmark : bookmarks.mark}
-      aria-pressed={marked}
-      onClick={() => toggleBookmark(session)}
-    >
-      <Icon name="star" />
-    </Button>
-  );
-}
-
-function Position() {
-  const { screen, time } = useFirstPageText();
-  const frame = useFrame();
-  const looking = useSessionState((state) => state.lookingFor);
-  const head = useSessionState((state) => state.head);
-  const busy = useSessionState((state) => state.status !== 'ready');
-  const atEnd = frame.number === head;
-  const now = useShownTime(frame);
-  return (
-    <p className={styles.position}>
-      <span className={styles.time}>{screen.millis(now)}</span>
-      <button type="button" className={styles.step} title={screen.transport.goTo} onClick={() => openDialog('goto')}>
-        <span className={styles.stepWord}>{screen.transport.step} </span>
-        <span className="number">{frame.number}</span>
-        <span className="number">/{head}</span>
-      </button>
-      <Star />
-      <span className={styles.live} data-live={atEnd}>
-        {looking !== null ? time.lookingFor(looking) : busy ? screen.busy : atEnd ? screen.transport.live : screen.transport.past}
-      </span>
-    </p>
   );
 }

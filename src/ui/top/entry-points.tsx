@@ -1,4 +1,4 @@
-/** The buttons that lead to the features: in the top bar where it has room, and at the top of the scenario list. */
+/** The buttons that lead to the features: at the top of the scenario list. */
 
 import { LAB, navigate } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
@@ -8,12 +8,11 @@ import { openFeature } from '../screens/screen-list.ts';
 import { useFirstPageText, useSession } from '../session-context.tsx';
 
 interface EntryPointsProps {
-  readonly kind: 'plain' | 'quiet';
   /** Called before a feature opens. */
   readonly onOpen?: () => void;
 }
 
-export function EntryPoints({ kind, onOpen }: EntryPointsProps) {
+export function EntryPoints({ onOpen }: EntryPointsProps) {
   const session = useSession();
   const language = useFirstPageText().language;
   return features().all.map((feature) => {
@@ -26,7 +25,7 @@ export function EntryPoints({ kind, onOpen }: EntryPointsProps) {
       void session.openPreset(entry.preset);
     };
     return (
-      <Button key={id} kind={kind} onClick={open}>
+      <Button key={id} onClick={open}>
         <Icon path={icon} size={16} />
         {entry.title[language]}
       </Button>

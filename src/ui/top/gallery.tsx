@@ -79,7 +79,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
           <Icon name="course" size={16} />
           {screenNamed('learn').title[text.language]}
         </Button>
-        <EntryPoints kind="quiet" onOpen={onClose} />
+        <EntryPoints onOpen={onClose} />
         {features().all.map(
           (feature) =>
             feature.opensFiles &&

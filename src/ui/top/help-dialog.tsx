@@ -26,7 +26,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
       <h3>{help.tryThis}</h3>
       <TryThis onDone={onClose} />
       <p>
-        <EntryPoints kind="plain" onOpen={onClose} />
+        <EntryPoints onOpen={onClose} />
       </p>
       <h3>{keys.title}</h3>
       <p className={styles.note}>{keys.note}</p>

@@ -1,13 +1,16 @@
 /** What each safety property means, those that are broken first. */
+
 import type { PropertyName, Violation } from '#sim';
 import { expectedText } from '#view/narrate';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { useCloseMenu } from '../controls/menu.tsx';
 import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
 import { checkedProperties } from './checked-properties.ts';
 import styles from './top-bar.module.css';
 
-export function SafetyList({ onShown }: { readonly onShown: () => void }) {
+export function SafetyList() {
+  const onShown = useCloseMenu();
   const text = useText();
   const { top } = text;
   const { violations } = useFrame();

@@ -1,4 +1,4 @@
-/** What is open, in a word and a sentence; pressed, it gives the choice of all scenarios. */
+/** What is open, by its title; pressed, it gives the choice of all scenarios. */
 import { Icon } from '../controls/icon.tsx';
 import { useFirstPageText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
@@ -18,10 +18,7 @@ export function ScenarioButton() {
       title={summary === '' ? label : summary}
       onClick={() => openDialog('scenarios')}
     >
-      <span>
-        <strong>{title}</strong>
-        {summary !== '' && <small>{summary}</small>}
-      </span>
+      <strong>{title}</strong>
       <Icon name="down" size={16} />
     </button>
   );

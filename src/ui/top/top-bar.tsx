@@ -1,73 +1,66 @@
 /** The header of every screen: where the user is, the way back, the other screens, and the page's own tools. */
 import type { ReactNode } from 'react';
-import { LAB, navigate, useRoute } from '#page/route.ts';
+import { LAB, navigate } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import type { FeatureScreen } from '../feature.ts';
-import { useLayout } from '../layout/layout.ts';
 import { LAB_SCREEN, LESSON_SCREEN, screenNamed } from '../screens/screen-list.ts';
 import { useFirstPageText } from '../session-context.tsx';
-import { openLesson, useLesson } from '../state/open-lesson.ts';
+import { useIsNarrow } from '../state/layout.ts';
 import { openDialog } from '../state/page-dialogs.ts';
 import { present } from '../state/presenting.ts';
-import { EntryPoints } from './entry-points.tsx';
 import { SafetyMenu } from './safety-menu.tsx';
 import { ScenarioButton } from './scenario-button.tsx';
-import { Seed } from './seed.tsx';
+import { SettingsMenu } from './settings-menu.tsx';
+import { ToolsMenu } from './tools-menu.tsx';
 import styles from './top-bar.module.css';
-import { ViewMenu } from './view-menu.tsx';
 
 export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNode {
-  const { screen: words, views, language } = useFirstPageText();
-  const narrow = useLayout((state) => state.shape === 'narrow');
-  const isSimple = useLayout((state) => state.name === 'learn');
+  const { screen: words, language } = useFirstPageText();
+  const isNarrow = useIsNarrow();
   // In the laboratory and in a lesson, the scenario's name is the title.
   const hasTitle = screen !== LAB_SCREEN && screen !== LESSON_SCREEN;
   const Name = hasTitle ? 'p' : 'h1';
-  const teach = screenNamed('teach').title[language];
   return (
     <header className={styles.bar}>
-      {!(narrow && hasTitle) && (
-        <Name className={styles.name}>
+      {!(isNarrow && hasTitle) && (
+        <Name className={isNarrow ? 'hidden-text' : styles.name}>
           <Sail />
           {words.name}
         </Name>
       )}
       {hasTitle && <Title screen={screen} />}
-      {(!hasTitle || (screen.acceptsNewRun && !narrow)) && <ScenarioButton />}
-      {!screen.showsRun && <span className={styles.space} />}
-      {!(narrow && hasTitle) && <LearnButton />}
-      {!narrow && (
-        <Button className={styles.course} label={teach} data-paper="no" onClick={() => navigate({ screen: 'teach' })}>
-          <Icon name="pencil" />
-          <span className={styles.createWord}>{teach}</span>
-        </Button>
-      )}
-      {screen.place === undefined && (
-        <nav className={styles.entries} aria-label={views.entries.label} data-paper="no" data-simple={isSimple || !screen.showsRun}>
-          <EntryPoints kind="plain" />
-        </nav>
-      )}
-      {screen.showsRun && !narrow && !isSimple && <Seed />}
-      {screen.showsRun && <span className={styles.space} />}
+      {(!hasTitle || (screen.acceptsNewRun && !isNarrow)) && <ScenarioButton />}
+      {(hasTitle || isNarrow) && <span className={styles.space} />}
+      <div className={styles.tools} data-paper="no">
+        {!(isNarrow && hasTitle) && <LearnButton />}
+        {!isNarrow && (
+          <Button kind="plain" onClick={() => navigate({ screen: 'teach' })}>
+            {screenNamed('teach').title[language]}
+          </Button>
+        )}
+        <ToolsMenu screen={screen} />
+      </div>
+      {!hasTitle && !isNarrow && <span className={styles.space} />}
       {screen.showsRun && <SafetyMenu />}
       <div className={styles.tools} data-paper="no">
-        {screen.showsRun && !narrow && (
+        {screen.showsRun && !isNarrow && (
           <Button kind="plain" onClick={present}>
-            <Icon name="present" size={20} />
             {words.top.present}
           </Button>
         )}
-        <ViewMenu hasRun={screen.showsRun} />
         {screen.showsRun && (
-          <Button label={words.top.share} title={words.top.shareTitle} aria-haspopup="dialog" onClick={() => openDialog('share')}>
-            <Icon name="share" />
-            <span className={styles.word}>{words.top.share}</span>
+          <Button
+            kind={isNarrow ? 'icon' : 'quiet'}
+            label={words.top.share}
+            title={words.top.shareTitle}
+            aria-haspopup="dialog"
+            onClick={() => openDialog('share')}
+          >
+            {isNarrow ? <Icon name="share" /> : words.top.share}
           </Button>
         )}
-        <Button kind="icon" className={styles.help} label={words.top.help} onClick={() => openDialog('help')}>
-          <Icon name="help" size={20} />
-        </Button>
+        <SettingsMenu hasRun={screen.showsRun} />
       </div>
     </header>
   );
@@ -87,7 +80,7 @@ function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
         data-paper="no"
         onClick={() => navigate({ screen: parent.name })}
       >
-        <Icon path="M12.500 4.500 7 10l5.500 5.500" />
+        <Icon name="left" />
         <span className={styles.word}>{parentTitle}</span>
       </Button>
       <h1 className={styles.title}>{screen.title[language]}</h1>
@@ -95,22 +88,11 @@ function Title({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   );
 }
 
-/** Opens Learn. In the laboratory, it returns to a lesson that was left. */
 function LearnButton(): ReactNode {
-  const { screen: words, language } = useFirstPageText();
-  const { left } = useLesson();
-  const resumed = useRoute().screen === LAB.screen ? left : null;
-  const learn = screenNamed('learn').title[language];
-  const label = resumed === null ? learn : words.top.backToLesson;
+  const { language } = useFirstPageText();
   return (
-    <Button
-      className={styles.course}
-      label={label}
-      onClick={() => (resumed === null ? navigate({ screen: 'learn' }) : openLesson(resumed))}
-    >
-      <Icon name="course" />
-      <span className={styles.word}>{label}</span>
-      <span className={styles.short}>{learn}</span>
+    <Button kind="plain" className={styles.course} onClick={() => navigate({ screen: 'learn' })}>
+      {screenNamed('learn').title[language]}
     </Button>
   );
 }

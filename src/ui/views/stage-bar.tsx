@@ -1,73 +1,73 @@
 /** The row above the stage: the view switch, and the one-click commands. */
-import { useEffect } from 'react';
+
+import { type ReactNode, useEffect } from 'react';
 import { actText, isDown, type StageAct, suggestion } from '#view/story';
+import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { MayWait } from '../loading/not-loaded.tsx';
 import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import { dropDrawingTool, toggleOneWay, useDrawingTool } from '../stage/network/drawing-tool.ts';
-import { networkIconPath } from '../stage/network/network-icon.tsx';
+import { useMoreDetail } from '../state/layout.ts';
 import { useChallengeRule } from '../state/open-lesson.ts';
 import { commandsOf, doAct, isPossible } from '../story/acts.ts';
+import { openTab } from '../tabs.ts';
+import { PartitionMenu } from './partition-menu.tsx';
 import styles from './stage-bar.module.css';
 import { ViewSwitch } from './view-switch.tsx';
 
-/** Paths in a square of 20. */
-const ICONS: Readonly<Record<StageAct, string>> = {
-  write: 'm4 16 .8-3.600L13.500 3.700l2.800 2.800L7.600 15.200zM11.500 5.700l2.800 2.800',
-  crash: 'M11 2.500 5 11h4.500L8.500 17.500 15 9h-4.500z',
-  isolate:
-    'M8 8h4v4H8zM7 3.200a7.500 7.500 0 0 1 6 0M16.800 7a7.500 7.500 0 0 1 0 6M13 16.800a7.500 7.500 0 0 1-6 0M3.200 13a7.500 7.500 0 0 1 0-6',
-  partition: networkIconPath('scissors'),
-  heal: networkIconPath('heal'),
-  restart: 'M10 3v6M6.200 5.500a5.800 5.800 0 1 0 7.600 0',
-};
+interface StageBarProps {
+  readonly withCommands: boolean;
+  /** The side panel is hidden, so the bar has a button that opens it. */
+  readonly opensSide: boolean;
+}
 
-/** `simple`: commands with labels that start playback, as in the Simple layout. `full`: as in Lab and Debug. */
-export function StageBar({ commands }: { readonly commands: 'none' | 'simple' | 'full' }) {
+export function StageBar({ withCommands, opensSide }: StageBarProps): ReactNode {
+  const { tabs } = useFirstPageText().layout;
   return (
     <div className={styles.bar} data-part="stage-bar" data-paper="no">
       <ViewSwitch />
-      {commands !== 'none' && <Commands isSimple={commands === 'simple'} />}
+      {withCommands && <Commands />}
+      {opensSide && (
+        <Button kind="icon" className={styles.side} label={tabs.details} data-opens-side="" onClick={() => openTab('details')}>
+          <Icon name="details" size={20} />
+        </Button>
+      )}
     </div>
   );
 }
 
-function Commands({ isSimple }: { readonly isSimple: boolean }) {
+function Commands(): ReactNode {
   const session = useSession();
   const { story } = useFirstPageText();
   const { armed } = useDrawingTool();
+  // With More detail, the user steps through the effect of a command.
+  const playsOn = !useMoreDetail();
   const hasDownNode = useSessionState(({ cursor }) => session.frame(cursor).nodes.some(isDown));
-  const canHeal = useSessionState(({ cursor }) => session.frame(cursor).links.some(({ cut }) => cut || !isSimple));
-  // The row is aligned at its end, so a command that appears moves no other: a double click never gives two commands.
-  const commands: readonly StageAct[] = [
-    ...(hasDownNode ? (['restart'] as const) : []),
-    ...(canHeal && !isSimple ? (['heal'] as const) : []),
-    'write',
-    'crash',
-    'isolate',
-    canHeal && isSimple ? 'heal' : 'partition',
-  ];
+  const canHeal = useSessionState(({ cursor }) => session.frame(cursor).links.some(({ cut }) => cut));
+  // The row is aligned at its end, so a command that appears moves no other. Heal takes the place of Isolate, and keeps its focus.
+  const commands: readonly StageAct[] = [...(hasDownNode ? (['restart'] as const) : []), 'write', 'crash', canHeal ? 'heal' : 'isolate'];
   return (
-    <div className={styles.commands} role="toolbar" aria-label={story.acts.label} data-words={isSimple} data-drawing={armed}>
+    <div className={styles.commands} role="toolbar" aria-label={story.acts.label} data-drawing={armed}>
       <p className={styles.hint} role="status">
         <MayWait>{armed && <DrawingHint />}</MayWait>
       </p>
       <MayWait>{armed && <OneWayButton />}</MayWait>
       {(armed ? (['partition'] as const) : commands).map((command) => (
-        <CommandButton key={command} command={command} isPressed={command === 'partition' ? armed : undefined} playsOn={isSimple} />
+        <StageCommand key={command === 'heal' ? 'isolate' : command} command={command} isPressed={armed || undefined} playsOn={playsOn} />
       ))}
+      {!armed && <PartitionMenu />}
     </div>
   );
 }
 
-interface CommandButtonProps {
+interface StageCommandProps {
   readonly command: StageAct;
   readonly isPressed: boolean | undefined;
   /** Starts playback after the command, to show its effect. */
   readonly playsOn: boolean;
 }
 
-function CommandButton({ command, isPressed, playsOn }: CommandButtonProps) {
+function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
   const session = useSession();
   const text = useFirstPageText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
@@ -81,20 +81,19 @@ function CommandButton({ command, isPressed, playsOn }: CommandButtonProps) {
       rule === null && telling.calm && suggestion(text, session.frame(cursor), commandsOf(session), session.setup()).act === command,
   );
   return (
-    <button
-      type="button"
+    <Button
       className={styles.command}
       disabled={!isEnabled}
       aria-label={label}
       title={command === 'partition' || command === 'heal' ? text.views.commandKeys[command] : label}
       aria-pressed={isPressed}
       data-act={command}
-      data-wanted={isSuggested && isPressed !== true}
-      onClick={() => doAct(session, command, playsOn)}
+      kind={isSuggested && isPressed !== true ? 'strong' : 'quiet'}
+      // The second click of a double click would undo Isolate with Heal.
+      onClick={({ detail }) => (detail < 2 || command === 'write') && doAct(session, command, playsOn)}
     >
-      <Icon path={ICONS[command]} size={16} />
-      <span>{label}</span>
-    </button>
+      {label}
+    </Button>
   );
 }
 
@@ -115,16 +114,14 @@ function OneWayButton() {
   const session = useSession();
   const { oneWay } = useDrawingTool();
   return (
-    <button
-      type="button"
+    <Button
       className={styles.command}
       aria-label={draw.oneWay}
       aria-pressed={oneWay}
       title={draw.oneWayHint}
       onClick={() => toggleOneWay(session)}
     >
-      <Icon path={networkIconPath('one-way')} size={16} />
-      <span>{draw.oneWay}</span>
-    </button>
+      {draw.oneWay}
+    </Button>
   );
 }

@@ -20,7 +20,7 @@ export interface MainView {
 }
 
 const BUILT_IN: readonly MainView[] = [
-  { name: 'cluster', title: ({ layout }) => layout.tabs.cluster, icon: { name: 'cluster' }, withLogs: true },
+  { name: 'cluster', title: ({ views }) => views.cluster, icon: { name: 'cluster' }, withLogs: true },
   { name: 'logs', title: ({ layout }) => layout.tabs.logs, icon: { name: 'logs' }, Body: LogsView, withLogs: false },
   {
     name: 'space-time',

@@ -2,11 +2,11 @@
 import type { ViewName } from '#scenario';
 import type { Session } from '#session';
 import { Icon } from '../controls/icon.tsx';
+import styles from '../controls/segmented.module.css';
 import { chooseView, currentView, useView } from '../current-view.ts';
 import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { lookInside, nodeToLookInto } from '../stage/zoom/inside.ts';
 import { availableViews } from './view-list.ts';
-import styles from './view-switch.module.css';
 
 export function switchView(session: Session, name: ViewName): void {
   if (name === 'inside') lookInside(session, nodeToLookInto(session));
@@ -23,9 +23,11 @@ export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean
   const session = useSession();
   const text = useFirstPageText();
   const current = useView().name;
+  // Inside opens from a node or from Tools. A presentation has neither.
+  const views = availableViews(useSetup()).filter(({ name }) => name !== 'inside' || name === current || iconsOnly);
   return (
-    <fieldset className={styles.switch} data-icons={iconsOnly} data-paper="no" aria-label={text.views.label}>
-      {availableViews(useSetup()).map(({ name, title, icon }) => (
+    <fieldset className={styles.segmented} data-icons={iconsOnly} data-paper="no" aria-label={text.views.label}>
+      {views.map(({ name, title, icon }) => (
         <button
           key={name}
           type="button"

@@ -16,6 +16,7 @@ export {
   SLOW_MICROS,
   STALE_RECORDS,
 } from './faults.ts';
+export { type MessageField, messageFields } from './message-fields.ts';
 export type { ProgressEdge, ProgressRow, ProgressState, ProgressTable } from './progress.ts';
 export { leadersOf, progressTable } from './progress.ts';
 export type { StorageThreads, Waiting } from './storage-threads.ts';

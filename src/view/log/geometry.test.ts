@@ -8,7 +8,6 @@ const content = (columns, rows, more = {}) => ({
   highestTerm: 8,
   lastIndex: columns,
   commandLetters: 3,
-  wantsFlags: false,
   ...more,
 });
 
@@ -51,4 +50,9 @@ test('cells grow to hold a long command where there is room', () => {
   const long = { commandLetters: 'city=Berlin'.length };
   expect(logGeometry('main', { width: 1000, height: 400 }, content(4, 3, long)).letters).toBeGreaterThanOrEqual(11);
   expect(logGeometry('side', { width: 170, height: 160 }, content(20, 3, long)).letters).toBeGreaterThanOrEqual(11);
+});
+
+test('beside the stage the progress columns are shown, on a phone too, but not under the inset', () => {
+  const statsAt = (place, width) => logGeometry(place, { width, height: 200 }, content(4, 5)).stats > 0;
+  expect([statsAt('panel', 340), statsAt('side', 390), statsAt('side', 290)]).toEqual([true, true, false]);
 });

@@ -11,8 +11,6 @@ export interface LogContent {
   readonly lastIndex: number;
   /** The length of the longest recent command. */
   readonly commandLetters: number;
-  /** The letters S, C and A are wanted under the cells. */
-  readonly wantsFlags: boolean;
   /** The length of the longest label of a row, with its parentheses. Absent: no row has one. */
   readonly labelLetters?: number;
 }
@@ -33,7 +31,8 @@ export interface LogGeometry {
   /** How many letters of a command fit into a cell. */
   readonly letters: number;
   readonly fontSize: number;
-  readonly showsFlags: boolean;
+  /** The rows have room for the marks of matchIndex and nextIndex under their cells. */
+  readonly hasMarks: boolean;
   /** Column titles and snapshots are abbreviated. */
   readonly isCompact: boolean;
   /** From index 10 on, every n-th index has a label. */
@@ -53,20 +52,23 @@ const HEADER_AND_FOOTER = 40;
 /** The main view leaves room for this many entries, so that a short log does not move as it grows. */
 const RESERVED_COLUMNS = 5;
 
-const WIDE = { names: 58, snapshots: 88, stats: 236 };
-const COMPACT = { names: 44, snapshots: 46, stats: 160 };
+/** `sideStats` is the width of next, match and the progress state beside the stage. */
+const WIDE = { names: 58, snapshots: 88, stats: 236, sideStats: 146 };
+const COMPACT = { names: 44, snapshots: 46, stats: 160, sideStats: 120 };
+/** A narrower grid, such as the one under the inset, has no room for those columns. */
+const SIDE_STATS_FROM = 330;
 
 const digitsOf = (value: number): number => String(value).length;
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
 
 export function logGeometry(place: LogPlace, box: { readonly width: number; readonly height: number }, content: LogContent): LogGeometry {
   const isMain = place === 'main';
-  const fixedWidths = ({ names, snapshots, stats }: typeof WIDE) => ({
+  const fixedWidths = ({ names, snapshots, stats, sideStats }: typeof WIDE) => ({
     names: names + (content.labelLetters ? content.labelLetters * LETTER + 4 : 0),
     snapshots: content.hasSnapshots ? snapshots : 0,
-    stats: isMain ? stats : 0,
+    stats: isMain ? stats : box.width >= SIDE_STATS_FROM && content.columns > 0 ? sideStats : 0,
   });
-  const freeWidth = ({ names, snapshots, stats }: typeof WIDE) => box.width - names - snapshots - stats - 4;
+  const freeWidth = ({ names, snapshots, stats }: ReturnType<typeof fixedWidths>) => box.width - names - snapshots - stats - 4;
   const isCompact = freeWidth(fixedWidths(WIDE)) < Math.max(4, content.columns) * (isMain ? 30 : COMMAND_COLUMN);
   const fixed = fixedWidths(isCompact ? COMPACT : WIDE);
   const free = freeWidth(fixed);
@@ -78,8 +80,7 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
   // A small grid that cannot hold the whole log anyway shows the last entries with their commands.
   const column = isMain || needed * narrowest <= free ? clamp(free / needed, narrowest, widest) : widest;
   const columns = isMain ? Math.max(needed, Math.min(RESERVED_COLUMNS, Math.floor(free / column))) : needed;
-  const showsFlags = !isMain && content.wantsFlags && column >= 28 && content.rows < 8;
-  const rail = isMain ? 10 : showsFlags ? 17 : 4;
+  const rail = isMain ? 10 : 4;
   const tallest = isMain ? clamp(column * 0.9, 34, 56) + rail : (content.rows < 8 || place === 'side' ? 34 : 19) + rail;
   const row = place === 'panel' ? tallest : clamp((box.height - HEADER_AND_FOOTER) / content.rows, isMain ? 22 : 18, tallest);
   const cell = row - (row < 28 ? Math.min(rail, isMain ? 7 : 3) : rail);
@@ -95,7 +96,7 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
     showsCommands: column >= COMMAND_COLUMN && (!isOneLine || column >= ONE_LINE_COLUMN),
     letters: Math.max(6, Math.floor((12 * room) / (LETTER * fontSize))),
     fontSize,
-    showsFlags: showsFlags && row - cell === rail,
+    hasMarks: isMain,
     isCompact,
     labelEvery: [1, 2, 5, 10].find((every) => every * column >= digitsOf(content.lastIndex) * DIGIT + 2) ?? 10,
   };

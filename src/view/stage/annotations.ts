@@ -100,6 +100,11 @@ function withWalls(layout: StageLayout, space: Space, walls: readonly Wall[]): S
         roomy.takeDisc({ x: from.x + ((to.x - from.x) * k) / count, y: from.y + ((to.y - from.y) * k) / count }, BRICK / 2 + 2);
     });
   }
+  // A plate that touches the corner of a node's square looks attached to the node.
+  for (const [at, place] of layout.terse ? [] : layout.places.entries()) {
+    const size = 2 * extentOf(layout, at + 1);
+    roomy.take({ ...place, width: size, height: size });
+  }
   roomy.take({ ...clientPlace(layout), width: 64, height: PLATE_HEIGHT });
   return roomy;
 }

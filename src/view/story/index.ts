@@ -3,3 +3,4 @@ export { lineAsked } from './asked.ts';
 export { headline } from './headline.ts';
 export type { StageAct, Suggestion } from './suggest.ts';
 export { actText, isDown, stateText, suggestion } from './suggest.ts';
+export { writeCommand } from './write-command.ts';

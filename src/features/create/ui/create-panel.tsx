@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { SidePanel } from '#ui/screens/side-panel.tsx';
+import { ScreenAside } from '#ui/screens/screen-aside.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 import { DraftEditor } from './draft-editor.tsx';
@@ -19,8 +19,8 @@ export function CreatePanel(): ReactNode {
   }, [source]);
   const hasDraft = useMemo(() => drafts.read(draft) !== undefined, [draft]);
   return (
-    <SidePanel label={words.label} className={styles.panel}>
+    <ScreenAside label={words.label} className={styles.panel}>
       {hasDraft ? <DraftEditor key={draft} id={draft} /> : source === undefined && <p role="alert">{words.noDraft}</p>}
-    </SidePanel>
+    </ScreenAside>
   );
 }

@@ -38,8 +38,9 @@ async function pictureOf(id: FeatureId): Promise<ComponentType<TakeProps>> {
   return Picture;
 }
 
-export function viewTitle({ layout, language }: Catalogue, name: ViewName): string {
-  if (name === 'cluster' || name === 'logs' || name === 'space-time') return layout.tabs[name];
+export function viewTitle({ layout, views, language }: Catalogue, name: ViewName): string {
+  if (name === 'cluster') return views.cluster;
+  if (name === 'logs' || name === 'space-time') return layout.tabs[name];
   return features().list.find(({ view }) => view?.name === name)?.view?.title[language] ?? name;
 }
 

@@ -1,7 +1,9 @@
-/** Opens assignments and results that are dropped on the page. */
 import type { Source } from '#input';
 import { navigate } from '#page/route.ts';
 
+export { HomeworkScreen } from './screen.tsx';
+
+/** Opens assignments and results that are dropped on the page. */
 export async function takeFiles(sources: readonly Source[]): Promise<boolean> {
   navigate({ screen: 'homework', data: { sources } });
   return true;

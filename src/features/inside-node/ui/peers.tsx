@@ -4,7 +4,6 @@ import { useSession } from '#ui/session-context.tsx';
 import { pill } from '#ui/stage/flight/flight-shape.ts';
 import { NodeShape } from '#ui/stage/node/node-shape.tsx';
 import { lookInside } from '#ui/stage/zoom/inside.ts';
-import { usePlainWords } from '#ui/state/wording.ts';
 import { messageGlyph, messageKind, messageShape, roleOf } from '#view/frame';
 import { messageWords } from '#view/stage';
 import { INSIDE_WORDS } from '../text/index.ts';
@@ -73,7 +72,7 @@ const widthOf = (label: string): number => [...label].reduce((sum, character) =>
 /** `room`: pixels between the transport and the peers. A label that would cover them is shortened, or left out. */
 function Message({ travelling: { flight, at }, room }: { readonly travelling: Travelling; readonly room: number }) {
   const text = useWords(INSIDE_WORDS);
-  const labels = [...(usePlainWords() ? [messageWords(flight.message, text)] : []), messageGlyph(flight.message)];
+  const labels = [messageWords(flight.message, text), messageGlyph(flight.message)];
   const said = labels.find((label) => widthOf(label) <= room + OVERHANG) ?? '';
   const width = widthOf(said);
   return (

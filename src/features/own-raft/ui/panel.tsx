@@ -1,14 +1,14 @@
 /** The Code screen: Run and Check, their result, and either the editor or the calls of the step. */
 
 import { type ReactNode, Suspense, useEffect, useRef } from 'react';
-import { setRouteParameters, useRoute } from '#page/route.ts';
+import { navigate, setRouteParameters, useRoute } from '#page/route.ts';
 import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { StoredWork } from '#ui/files/stored-work.tsx';
 import { lazy } from '#ui/loading/lazy.ts';
-import { SidePanel } from '#ui/screens/side-panel.tsx';
+import { ScreenAside } from '#ui/screens/screen-aside.tsx';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
 import { handlerName } from '#view/narrate';
 import { ruleChangeOf } from '../core/paper/changes.ts';
@@ -63,7 +63,7 @@ export function CodeScreen(): ReactNode {
   // After a pass, the recorded failure is that of older code.
   const isOutdated = attempt?.hasPassed === true && setup.code?.recording !== undefined && sourceOfRun(setup) !== undefined;
   return (
-    <SidePanel label={words.name}>
+    <ScreenAside label={words.name}>
       <Toolbar />
       {exercise !== undefined && !isKnown(exercise) && (
         <p className={styles.status} role="alert" data-tone="bad">
@@ -92,7 +92,7 @@ export function CodeScreen(): ReactNode {
       )}
       <Share />
       <StoredWork />
-    </SidePanel>
+    </ScreenAside>
   );
 }
 
@@ -110,6 +110,12 @@ function useProgramInRoute(exercise: string | undefined): void {
     if (now !== previous.current || exercise === undefined) setRouteParameters({ exercise: isKnown(now) ? now : undefined });
     previous.current = now;
   }, [selected, exercise]);
+}
+
+/** Adds a history entry, so that Back returns to the previous program. */
+function openProgram(id: string): void {
+  if (isKnown(id)) navigate({ screen: 'code', parameters: { exercise: id } });
+  select(id);
 }
 
 function isKnown(id: string): boolean {
@@ -146,7 +152,7 @@ function Toolbar() {
   );
   return (
     <div className={styles.row}>
-      <select aria-label={words.program} value={selected} onChange={({ target }) => select(target.value)}>
+      <select aria-label={words.program} value={selected} onChange={({ target }) => openProgram(target.value)}>
         {[OWN, ...EXERCISE_IDS].map(option)}
         <optgroup label={paper.questions}>{[PAPER, ...RULE_CHANGES.map(({ id }) => id)].map(option)}</optgroup>
         {others.map(option)}

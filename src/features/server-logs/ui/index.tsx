@@ -2,8 +2,8 @@
 import { type ReactNode, useEffect } from 'react';
 import { setRouteParameters, useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { ScreenAside } from '#ui/screens/screen-aside.tsx';
 import { ScreenPage } from '#ui/screens/screen-page.tsx';
-import { SidePanel } from '#ui/screens/side-panel.tsx';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, noFindingText } from '../view/index.ts';
@@ -60,7 +60,7 @@ export function ReplayScreen(): ReactNode {
   const report = useReport();
   const [main] = report?.findings ?? [];
   return (
-    <SidePanel label={text.serverLogs.title} isNarrow>
+    <ScreenAside label={text.serverLogs.title} isNarrow>
       <div className={styles.panel}>
         {report === undefined ? (
           <Intake />
@@ -69,6 +69,6 @@ export function ReplayScreen(): ReactNode {
         )}
         {report?.replay !== undefined && <Replayed report={report} replay={report.replay} />}
       </div>
-    </SidePanel>
+    </ScreenAside>
   );
 }

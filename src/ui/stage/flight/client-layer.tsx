@@ -1,9 +1,11 @@
 /** The client: its plate, the nodes that it has tried, and its requests and responses. It is shown while it waits for a response. */
+
 import { useCallback } from 'react';
 import { commandText } from '#view/log';
 import type { ClientLeg, LinkCurve, StageLayout } from '#view/stage';
 import { DISC, extentOf, placeOf } from '#view/stage';
 import type { FirstPageCatalogue } from '#view/text';
+import { openTab } from '../../tabs.ts';
 import { useClientRoute } from '../labels/client-route.ts';
 import type { Annotated } from '../labels/use-annotations.ts';
 import styles from './client-layer.module.css';
@@ -40,7 +42,13 @@ export function ClientPlate({ annotated: { places, client: wordings } }: Pick<Cl
   const name = wordings[wording] ?? '';
   return (
     <g {...(route && { role: 'img', 'aria-label': route.description, 'data-tip': route.description })}>
-      <g transform={`translate(${x} ${y})`} data-mark={route ? undefined : 'client'}>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the key C and the Tools menu open the client too. */}
+      <g
+        className={styles.client}
+        transform={`translate(${x} ${y})`}
+        data-mark={route ? undefined : 'client'}
+        onClick={() => openTab('client')}
+      >
         <rect className={styles.plate} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
         {name === '' ? (
           <path className={styles.icon} d={ICON} />

@@ -1,14 +1,11 @@
 /** One message in flight: a pill with its label where there is room, else a sign. Pointing at it or selecting it shows its full label. */
 
 import { memo, useCallback, useState } from 'react';
-import type { Message } from '#raft';
 import type { Flight } from '#sim';
 import { messageGlyph, messageKind, messageShape } from '#view/frame';
 import type { QueuePlace, StageLayout } from '#view/stage';
 import { linkCurve, messageWords, PILL_HEIGHT, pillWidth } from '#view/stage';
-import type { FirstPageCatalogue } from '#view/text';
 import { useFirstPageText } from '../../session-context.tsx';
-import { usePlainWords } from '../../state/wording.ts';
 import styles from './flight-mark.module.css';
 import { degreesOf } from './flight-shape.ts';
 import { Pill, Sign } from './message-body.tsx';
@@ -41,11 +38,10 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
   const { tripKey, flight, layout, overtakes, selected, arrived, register, onSelect } = props;
   const { message, status } = flight;
   const text = useFirstPageText();
-  const plain = usePlainWords();
   const [isHovered, setHovered] = useState(false);
   const [leaves] = useState(props.sentNow);
   const isOpen = isHovered && !layout.isInset;
-  const words = isOpen ? flightWords(text, message, plain, 'open') : props.words;
+  const words = isOpen ? messageWords(message, text, true) : props.words;
   const [kind, shape] = [messageKind(message.type), messageShape(message.type)];
   const degrees = degreesOf(linkCurve(layout, message.from, message.to));
   const isBackwards = Math.abs(degrees) > 90;
@@ -111,12 +107,4 @@ function useMessageName({ message, status }: Flight, { place, of, overtakes }: Q
   if (overtakes) parts.push(stage.message.overtakes);
   if (screen.status[status] !== '') parts.push(screen.status[status]);
   return parts.join(', ');
-}
-
-/** `terse`: the stage has no room for names and fields. `open`: the message is hovered or selected, so its code starts with its name. */
-export function flightWords(text: FirstPageCatalogue, message: Message, plain: boolean, length: 'terse' | 'usual' | 'open'): string {
-  if (plain) return messageWords(message, text, length !== 'terse');
-  const [code = '', ...fields] = messageGlyph(message).split(' ');
-  if (length === 'terse') return code;
-  return [length === 'open' && messageShape(message.type) !== 'reply' ? text.messageName(message.type) : code, ...fields].join(' ');
 }

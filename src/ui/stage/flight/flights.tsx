@@ -13,6 +13,7 @@ import {
   delayOf,
   flightQueues,
   flightTrip,
+  messageWords,
   PILL_HEIGHT,
   pillWidth,
   queuePlace,
@@ -20,10 +21,9 @@ import {
 import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
 import { useHighlight } from '../../state/highlight.ts';
-import { usePlainWords } from '../../state/wording.ts';
 import { useCauses } from './causes.ts';
 import { CallMark, callWords } from './client-layer.tsx';
-import { FlightMark, flightWords, MARK_ROOM } from './flight-mark.tsx';
+import { FlightMark, MARK_ROOM } from './flight-mark.tsx';
 import { useTraffic } from './use-traffic.ts';
 
 interface FlightsProps {
@@ -95,15 +95,14 @@ export function Flights({ frame, withMessages, walls, layout, space, client, onS
 /** Returns a message's label; undefined if it is always a sign, as in the inset and for heartbeats. */
 function useWordsOf({ isInset, terse }: StageLayout): (flight: Flight, isSelected: boolean) => string | undefined {
   const text = useFirstPageText();
-  const plain = usePlainWords();
   const [heartbeats] = useHeartbeats();
   return useMemo(() => {
     const known = new WeakMap<Message, string>();
     return ({ message }, isSelected) => {
       if (isInset) return undefined;
-      if (isSelected) return flightWords(text, message, plain, 'open');
+      if (isSelected) return messageWords(message, text, true);
       if (!heartbeats && messageKind(message.type) === 'heartbeat') return undefined;
-      return known.get(message) ?? known.set(message, flightWords(text, message, plain, terse ? 'terse' : 'usual')).get(message);
+      return known.get(message) ?? known.set(message, messageWords(message, text, !terse)).get(message);
     };
-  }, [text, plain, heartbeats, isInset, terse]);
+  }, [text, heartbeats, isInset, terse]);
 }

@@ -8,7 +8,7 @@ test('a removed node is labelled as not a member, also in a presentation', () =>
   const { file } = readScenarioFile(PRESETS.find(({ id }) => id === 'joint-consensus').text);
   const { scenario, frames } = runScenarioFile(file);
   const { nodes } = frames.at(-1);
-  const wording = { text: EN, setup: scenario.cluster, plain: true, few: true };
+  const wording = { text: EN, setup: scenario.cluster, few: true };
   const labelled = nodes.filter((node) =>
     nodeLines(wording, { node, role: roleOf(node), crashed: false, news: {} }, 'full').facts.includes('not a member'),
   );

@@ -1,9 +1,9 @@
 /**
- * The words beside a node: its role, and the facts that matter now. With codes these are its commit index and its vote; in plain
- * words only what the logs do not show. A presentation omits whatever is the same on every node.
+ * The words beside a node: its role, and the facts that matter now. It omits what the logs show.
+ * A presentation omits whatever is the same on every node.
  */
 import type { ClusterSetup, NodeView } from '#sim';
-import { isThere, lastIndexOf } from '#sim';
+import { isThere } from '#sim';
 import type { NodeNews, Role, VoteCount } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import type { Standing } from '#view/network';
@@ -26,7 +26,6 @@ export interface NodeModel {
 export interface Wording {
   readonly text: FirstPageCatalogue;
   readonly setup: ClusterSetup;
-  readonly plain: boolean;
   readonly few: boolean;
 }
 
@@ -56,8 +55,8 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
   return { title, facts, isNews, isImportant: role !== 'follower' || node.paused, cells };
 }
 
-function wordsOf({ text, setup, plain, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
-  const { node, role, votes, news, standing } = model;
+function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
+  const { node, role, votes, standing } = model;
   const { screen, stage } = text;
   if (standing !== undefined) {
     if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.staleShort] : [] };
@@ -72,11 +71,7 @@ function wordsOf({ text, setup, plain, few }: Wording, model: NodeModel): Pick<N
   if (few) return only(trouble);
   const vote = node.vote !== 0 && role !== 'leader' ? screen.stage.votedFor(node.vote) : undefined;
   // Once there is a leader, the votes no longer matter.
-  if (plain) return only(trouble, node.lead === 0 && node.health === 'up' ? vote : undefined);
-  // Server logs do not include the commit index; traces do.
-  const isKnown = setup.logs === undefined || setup.logs.hasIndexes === true;
-  const commit = node.failure === undefined && isKnown ? screen.stage.commitOf(node.commit, lastIndexOf(node.log)) : undefined;
-  return only(trouble, commit, news.drew === undefined ? vote : stage.node.drew(news.drew));
+  return only(trouble, node.lead === 0 && node.health === 'up' ? vote : undefined);
 }
 
 /** Whether the configuration that the node has applied leaves it out. A node that has none yet does not know. */

@@ -1,54 +1,42 @@
-/** English: the names of panels, layouts and themes, what moves them, and the legend. */
+/** English: the names of the screen's parts, its menus, the themes, and the legend. */
 
 export const LAYOUT_EN = {
-  /** Short: they stand side by side on tabs. */
   tabs: {
     events: 'Events',
-    why: 'Why',
+    why: 'Why and why not',
     client: 'Client',
-    groups: 'Partitions',
-    network: 'Network',
-    time: 'Time',
+    groups: 'Partition groups',
+    network: 'In flight',
+    time: 'Breakpoints and branches',
     logs: 'Logs',
-    cluster: 'Cluster',
-    details: 'Details',
-    leader: 'Leader',
+    cluster: 'Nodes and options',
+    details: 'Inspector',
+    leader: 'Follower progress',
     'space-time': 'Space-time',
     disk: 'Disk',
     text: 'Text',
     legend: 'Legend',
     rules: 'Rules',
   },
-  /** What a row of tabs is called for those who cannot see where it stands. */
-  docks: { left: 'Actions and events', right: 'State', all: 'Panels' },
-  parts: { left: 'Actions and events', right: 'State', pinned: 'Pinned panel', below: 'Space-time' },
-  sizeOf: {
-    left: 'Width of actions and events',
-    right: 'Width of the state panels',
-    pinned: 'Height of the pinned panel',
-    below: 'Height of the space-time diagram',
-    sheet: 'Height of the panels',
+  side: {
+    label: 'Inspector and events',
+    close: 'Close the inspector',
+    moreDetail: 'More detail',
+    diagramBelow: 'Space-time under the cluster',
+    files: 'Files and records',
   },
+  menus: { tools: 'Tools', settings: 'Settings and help', partition: 'Partition', draw: 'Draw a partition', time: 'Time' },
   /** Beside the sentence. */
   ask: { button: 'Why?', title: 'Why did this happen? (W)' },
-  hide: (part: string) => `Hide: ${part}`,
-  pin: (panel: string) => `Pin ${panel} above the tabs`,
-  unpin: (panel: string) => `Unpin ${panel}`,
 
   view: {
-    title: 'View',
-    face: (layout: string) => `View: ${layout}`,
-    layout: 'Layout',
-    names: { learn: 'Simple', lab: 'Lab', debug: 'Debug' },
-    means: {
-      learn: 'The cluster, narration and logs.',
-      lab: 'All controls and panels.',
-      debug: 'Events and messages over time, next to the state.',
-    },
-    parts: 'Panels',
     theme: 'Colours',
     themes: { system: 'System', light: 'Light', dark: 'Dark', contrast: 'High contrast' },
-    inLink: (layout: string) => `Opens in the ${layout} layout`,
+    inLink: {
+      learn: 'Opens without More detail',
+      lab: 'Opens with More detail',
+      debug: 'Opens with More detail and the space-time diagram',
+    },
   },
 
   /** A language is called by its own name, and the word for it stands in both. */

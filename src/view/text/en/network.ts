@@ -16,13 +16,9 @@ const groupName = (place: number): string => GROUP_NAMES[place] ?? `${place + 1}
 export const NETWORK_EN = {
   /** Details of the selected message. */
   message: {
-    term: 'Term',
-    index: 'Index',
-    entries: 'Entries',
-    commit: 'Commit index',
-    reject: 'Rejected',
-    hint: 'Rejection hint',
-    snapshot: 'Snapshot',
+    noEntries: 'none',
+    moreEntries: (count: number) => `and ${count} more`,
+    raw: 'All fields of etcd’s message',
     sent: 'Sent',
     due: 'Arrives',
     status: 'Status',
@@ -77,7 +73,6 @@ export const NETWORK_EN = {
 
   /** The Partitions panel: common topologies, and the table that assigns nodes to sides. */
   shapes: {
-    title: 'Common partitions',
     name: {
       'isolate-leader': 'Isolate the leader',
       'leader-in-minority': 'Leader in the minority',
@@ -109,6 +104,7 @@ export const NETWORK_EN = {
 
   /** Menus on the stage. */
   menu: {
+    write: 'Write to this node',
     node: (id: NodeId) => `Node ${id}`,
     link: (a: NodeId, b: NodeId) => `Link ${a} – ${b}`,
     open: 'Show details',

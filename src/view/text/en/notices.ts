@@ -18,9 +18,9 @@ export const NOTICES_EN = {
   },
   'recorded-run': {
     text: () => 'This run is a recording of a program, so it cannot be changed.',
-    wayOn: 'To experiment, run code in the panel “Your Raft”.',
+    wayOn: 'To experiment, run a program under Tools, Code.',
   },
-  'recording-end': { text: () => 'The recording ends here.', wayOn: 'To go further, run code in the panel “Your Raft”.' },
+  'recording-end': { text: () => 'The recording ends here.', wayOn: 'To go further, run a program under Tools, Code.' },
   'link.too-long': { text: () => 'This link is too long.', wayOn: START },
   'link.unknown-preset': { text: () => 'This link refers to an unknown scenario.', wayOn: START },
   'link.unknown-version': { text: () => 'This link was made by a newer version of Flotilla.', wayOn: START },

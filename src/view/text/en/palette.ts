@@ -5,7 +5,6 @@ export const PALETTE_EN = {
   nothing: 'No matching command',
   count: (count: number): string => (count === 1 ? '1 command' : `${count} commands`),
   panel: (name: string): string => `Panel: ${name}`,
-  layout: (name: string): string => `Layout: ${name}`,
   theme: (name: string): string => `Colours: ${name}`,
   scenario: (name: string): string => `Scenario: ${name}`,
 };

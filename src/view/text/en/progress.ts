@@ -3,7 +3,6 @@ import type { Index, NodeId } from '#raft';
 
 export const PROGRESS_EN = {
   of: (id: NodeId) => `Follower progress at node ${id}`,
-  none: 'There is no leader. Once one is elected, its followers’ progress is shown here.',
   stale: 'Stale leader: a higher term has another leader.',
   columns: { node: 'Node', state: 'State', match: 'Match', next: 'Next', rail: 'Log', inflight: 'In flight' },
   state: { StateProbe: 'Probe', StateReplicate: 'Replicate', StateSnapshot: 'Snapshot' },

@@ -387,7 +387,7 @@ export const RULEBOOK_EN = {
   banner: {
     title: 'Rules broken on purpose:',
     one: (rule: string, does: string) => `${rule} (${does})`,
-    show: 'Rulebook',
+    show: 'Show the rules',
     /** In a picture. */
     stamp: (list: string) => `Rules broken on purpose: ${list}`,
   },

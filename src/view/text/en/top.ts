@@ -27,7 +27,7 @@ export const TOP_EN = {
     network: 'Messages in flight to each node',
     time: 'Bookmarks, breakpoints and branches',
     logs: 'The log entries of every node',
-    cluster: 'All nodes in a table, and membership changes',
+    cluster: 'All nodes in a table, membership changes and the cluster’s options',
     details: 'The selected node, message or entry',
     leader: 'Replication progress of each follower',
     'space-time': 'Messages between nodes as a diagram over time',
@@ -39,7 +39,6 @@ export const TOP_EN = {
 
   /** Commands that have no key. */
   command: {
-    panels: 'All panels',
     addNode: 'Add a node',
     node: (id: NodeId, act: string) => `Node ${id}: ${act}`,
     addVoter: 'Add as a voter',

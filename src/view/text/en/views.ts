@@ -11,6 +11,7 @@ export const VIEWS_EN = {
   fullScreen: 'Full screen (F)',
   isolate: 'Isolate the leader',
   commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
+  cluster: 'Cluster',
   lookInside: 'Look inside',
   logs: {
     columns: { commit: 'commit', next: 'next', match: 'match', state: 'state' },

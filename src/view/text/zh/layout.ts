@@ -1,4 +1,4 @@
-/** Chinese: the names of panels, layouts and themes, what moves them, and the legend. */
+/** Chinese: the names of the screen's parts, its menus, the themes, and the legend. */
 
 import type { Words } from '../catalogue.ts';
 import type { LAYOUT_EN } from '../en/layout.ts';
@@ -6,45 +6,29 @@ import type { LAYOUT_EN } from '../en/layout.ts';
 export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
   tabs: {
     events: '事件',
-    why: '为什么',
+    why: '为什么与为什么不',
     client: '客户端',
-    groups: '分区',
-    network: '网络',
-    time: '时间',
+    groups: '分区分组',
+    network: '传输中',
+    time: '断点与分支',
     logs: '日志',
-    cluster: '集群',
-    details: '详情',
-    leader: '领导者',
+    cluster: '节点与选项',
+    details: '检查器',
+    leader: '跟随者进度',
     'space-time': '时空图',
     disk: '磁盘',
     legend: '图例',
     rules: '规则',
     text: '文本',
   },
-  docks: { left: '操作与事件', right: '状态', all: '面板' },
-  parts: { left: '操作与事件', right: '状态', pinned: '固定的面板', below: '时空图' },
-  sizeOf: {
-    left: '“操作与事件”的宽度',
-    right: '“状态”的宽度',
-    pinned: '固定面板的高度',
-    below: '时空图的高度',
-    sheet: '面板的高度',
-  },
+  side: { label: '检查器与事件', close: '关闭检查器', moreDetail: '更多细节', diagramBelow: '在集群下方显示时空图', files: '文件与记录' },
+  menus: { tools: '工具', settings: '设置与帮助', partition: '分区', draw: '绘制分区', time: '时间' },
   ask: { button: '为什么？', title: '为什么会这样？（W）' },
-  hide: (part) => `收起：${part}`,
-  pin: (panel) => `将“${panel}”固定在标签页上方`,
-  unpin: (panel) => `取消固定“${panel}”`,
 
   view: {
-    title: '视图',
-    face: (layout) => `视图：${layout}`,
-    layout: '布局',
-    names: { learn: '简洁', lab: '实验', debug: '调试' },
-    means: { learn: '集群、解说和日志。', lab: '全部控件和面板。', debug: '按时间排列的事件和消息，以及状态。' },
-    parts: '面板',
     theme: '配色',
     themes: { system: '跟随系统', light: '浅色', dark: '深色', contrast: '高对比度' },
-    inLink: (layout) => `以“${layout}”布局打开`,
+    inLink: { learn: '打开时不显示更多细节', lab: '打开时显示更多细节', debug: '打开时显示更多细节和时空图' },
   },
 
   language: { title: '语言 · Language', names: { system: '跟随浏览器', en: 'English', zh: '中文' } },

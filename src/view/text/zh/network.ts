@@ -61,13 +61,9 @@ const SAYS: Words<typeof NETWORK_EN>['says'] = {
 export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
   /** Details of the selected message. */
   message: {
-    term: '任期',
-    index: '索引',
-    entries: '条目',
-    commit: '提交索引',
-    reject: '拒绝',
-    hint: '拒绝提示',
-    snapshot: '快照',
+    noEntries: '无',
+    moreEntries: (count) => `另有 ${count} 条`,
+    raw: 'etcd 消息的全部字段',
     sent: '发出',
     due: '到达',
     status: '状态',
@@ -117,7 +113,6 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
   },
 
   shapes: {
-    title: '常见网络分区',
     name: {
       'isolate-leader': '隔离领导者',
       'leader-in-minority': '领导者在少数派',
@@ -148,6 +143,7 @@ export const NETWORK_ZH: Words<typeof NETWORK_EN> = {
   },
 
   menu: {
+    write: '向此节点写入',
     node: (id) => `节点 ${id}`,
     link: (a, b) => `链路 ${a} – ${b}`,
     open: '显示详情',

@@ -11,8 +11,8 @@ const PLAY_ON = '点击播放以继续。';
 export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   ...TIME_NOTICES_ZH,
   forbidden: { text: () => '这里不能使用此命令。', wayOn: '挑战禁止使用它，或集群的算法不支持它。' },
-  'recorded-run': { text: () => '这次运行是程序的录制，因此不能更改。', wayOn: '要做实验，请在“你的 Raft”面板中运行代码。' },
-  'recording-end': { text: () => '录制到此结束。', wayOn: '要继续，请在“你的 Raft”面板中运行代码。' },
+  'recorded-run': { text: () => '这次运行是程序的录制，因此不能更改。', wayOn: '要做实验，请在“工具”的“代码”页面中运行程序。' },
+  'recording-end': { text: () => '录制到此结束。', wayOn: '要继续，请在“工具”的“代码”页面中运行程序。' },
   'link.too-long': { text: () => '此链接过长。', wayOn: START },
   'link.unknown-preset': { text: () => '此链接指向未知的场景。', wayOn: START },
   'link.unknown-version': { text: () => '此链接由更高版本的 Flotilla 生成。', wayOn: START },

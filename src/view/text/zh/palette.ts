@@ -8,7 +8,6 @@ export const PALETTE_ZH: Words<typeof PALETTE_EN> = {
   nothing: '没有匹配的命令',
   count: (count) => `${count} 个命令`,
   panel: (name) => `面板：${name}`,
-  layout: (name) => `布局：${name}`,
   theme: (name) => `配色：${name}`,
   scenario: (name) => `场景：${name}`,
 };

@@ -4,7 +4,6 @@ import type { PROGRESS_EN } from '../en/progress.ts';
 
 export const PROGRESS_ZH: Words<typeof PROGRESS_EN> = {
   of: (id) => `节点 ${id} 记录的跟随者进度`,
-  none: '当前没有领导者。选出领导者后，这里会显示各跟随者的复制进度。',
   stale: '过期的领导者：更高的任期已有其他领导者。',
   columns: { node: '节点', state: '状态', match: 'Match', next: 'Next', rail: '日志', inflight: '传输中' },
   state: { StateProbe: 'Probe', StateReplicate: 'Replicate', StateSnapshot: 'Snapshot' },

@@ -330,7 +330,7 @@ export const RULEBOOK_ZH: Rulebook = {
   banner: {
     title: '故意破坏的规则：',
     one: (rule, does) => `${rule}（${does}）`,
-    show: '规则手册',
+    show: '查看规则',
     stamp: (all) => `故意破坏的规则：${all}`,
   },
   search: SEARCH,

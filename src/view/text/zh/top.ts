@@ -35,7 +35,6 @@ export const TOP_ZH: Words<typeof TOP_EN> = {
     rules: 'Raft 的安全规则；破坏一条即可看到它的作用',
   },
   command: {
-    panels: '全部面板',
     addNode: '添加节点',
     node: (id, act) => `节点 ${id}：${act}`,
     addVoter: '添加为投票成员',

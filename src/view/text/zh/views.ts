@@ -11,6 +11,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   fullScreen: '全屏（F）',
   isolate: '隔离领导者',
   commandKeys: { partition: '分区（X）：圈住节点，或画线切断链路', heal: '恢复所有链路（Shift X）' },
+  cluster: '集群',
   lookInside: '查看内部',
   logs: {
     columns: { commit: '提交', next: 'next', match: 'match', state: '状态' },

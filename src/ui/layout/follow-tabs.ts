@@ -1,0 +1,70 @@
+/** Keeps the side panel and the run in step: the inspector follows the selection, and some places select something or change the view. */
+import { useEffect } from 'react';
+import { pageParameter } from '#page/address.ts';
+import { isViewAvailable, type ViewName } from '#scenario';
+import type { Selection, Session } from '#session';
+import { leaderOf } from '#sim';
+import { currentView } from '../current-view.ts';
+import { changeSidePanel, featureOf, openTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
+import { switchView } from '../views/view-switch.tsx';
+
+const LINKED_TAB = TAB_NAMES.find((tab) => tab === pageParameter('tab'));
+if (LINKED_TAB !== undefined) openTab(LINKED_TAB);
+const LINKED_REQUEST = sidePanel().request;
+
+const handled = new WeakSet<object>();
+
+export function useFollowTabs(session: Session): void {
+  const request = useSidePanel((state) => state.request);
+  useEffect(() => {
+    if (request === null || handled.has(request)) return;
+    handled.add(request);
+    void session.settled().then(() => {
+      if (sidePanel().request !== request) return;
+      // In a link, the name of a feature also means its view.
+      const view = request === LINKED_REQUEST ? featureOf(request.tab)?.view?.name : undefined;
+      if (view !== undefined && isViewAvailable(view, session.setup())) showView(session, view);
+      showInRun(session, request.tab);
+    });
+  }, [session, request]);
+  useEffect(
+    () =>
+      session.store.subscribe(({ selection }, before) => {
+        if (selection !== before.selection) followSelection(session, selection);
+      }),
+    [session],
+  );
+}
+
+/** A view that the link or the user has chosen stays. */
+function showView(session: Session, name: ViewName): void {
+  if (session.store.getState().view === null) switchView(session, name);
+}
+
+function showInRun(session: Session, tab: TabName): void {
+  const { selection, cursor } = session.store.getState();
+  const leader = leaderOf(session.frame(cursor))?.id;
+  const selected = selection?.type === 'node' || selection?.type === 'entry' ? selection.node : undefined;
+  if (tab === 'space-time') switchView(session, tab);
+  if (tab === 'leader') session.select({ type: 'node', node: leader ?? selected ?? 1 });
+  if (tab === 'disk') session.select({ type: 'node', node: selected ?? leader ?? 1 });
+  if (tab !== 'legend' && tab !== 'cluster') return;
+  session.select(null);
+  changeSidePanel({ isOpened: true });
+}
+
+function followSelection(session: Session, selection: Selection | null): void {
+  const { pane, tool } = sidePanel();
+  if (selection === null) {
+    if (pane === 'inspector' && tool === null) changeSidePanel({ isOpened: false });
+  } else if (!staysOnSelection(session, selection)) changeSidePanel({ isOpened: true, pane: 'inspector', tool: null });
+}
+
+/** Returns true if the selection was probably made in what the panel shows, or is needed there. */
+function staysOnSelection(session: Session, { type }: Selection): boolean {
+  const { pane, tool, showsFlights, isOpened } = sidePanel();
+  // Events are selected in the space-time diagram to see their causes, which needs its full width.
+  if (type === 'event' && (pane === 'events' || tool === 'why' || (!isOpened && currentView(session).name === 'space-time'))) return true;
+  if (pane === 'events') return showsFlights && type === 'message';
+  return tool !== null && (['rules', 'text', 'time'].includes(tool) || featureOf(tool)?.selects === true);
+}

@@ -1,0 +1,204 @@
+/** The column beside the stage: the logs, and under them the inspector or Events. On a phone it is a sheet without the logs. */
+import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { Button } from '../controls/button.tsx';
+import { Icon } from '../controls/icon.tsx';
+import segmented from '../controls/segmented.module.css';
+import { useView } from '../current-view.ts';
+import { features } from '../installed-features.ts';
+import { lazy } from '../loading/lazy.ts';
+import { LogPanel } from '../log/log-panel.tsx';
+import { Throttled, useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
+import { useLesson } from '../state/open-lesson.ts';
+import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
+import { LegendPanel } from './legend-panel.tsx';
+import styles from './side.module.css';
+import { Tool } from './tools.tsx';
+
+const DetailsPanel = lazy(async () => (await import('../inspector/details-panel.tsx')).DetailsPanel);
+const ClusterPanel = lazy(async () => (await import('../inspector/cluster-panel.tsx')).ClusterPanel);
+const EventsPanel = lazy(async () => (await import('../inspector/events-panel.tsx')).EventsPanel);
+const InboxPanel = lazy(async () => (await import('../network/inbox-panel.tsx')).InboxPanel);
+
+type Pane = SidePanelState['pane'];
+
+interface SideProps {
+  readonly hasLogs: boolean;
+  /** False if Events has a column of its own. */
+  readonly hasEvents: boolean;
+  /** The panel is shown only because the user has opened it. */
+  readonly canClose: boolean;
+}
+
+export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
+  const text = useFirstPageText();
+  const session = useSession();
+  const pane = useSidePanel((state) => (hasEvents ? state.pane : 'inspector'));
+  const tool = useSidePanel((state) => state.tool);
+  const close = (): void => {
+    closeSidePanel();
+    session.select(null);
+  };
+  return (
+    <div className={styles.side} data-part="side">
+      {hasLogs && (
+        <div className={styles.logs} data-part="logs">
+          <Throttled>
+            <LogPanel />
+          </Throttled>
+        </div>
+      )}
+      <div className={styles.head} data-paper="no">
+        <PaneTabs panes={hasEvents ? ['inspector', 'events'] : ['inspector']} current={pane} />
+        <MoreDetail />
+        {canClose && (
+          <Button kind="icon" label={text.layout.side.close} onClick={close}>
+            <Icon name="close" size={16} />
+          </Button>
+        )}
+      </div>
+      <div
+        id="side-pane"
+        className={styles.pane}
+        role="tabpanel"
+        aria-label={tabTitle(text, pane === 'events' ? 'events' : (tool ?? 'details'))}
+        data-paper="no"
+      >
+        {pane === 'events' ? <Events /> : <Inspector />}
+      </div>
+    </div>
+  );
+}
+
+function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonly current: Pane }): ReactNode {
+  const text = useFirstPageText();
+  const move = (event: KeyboardEvent<HTMLElement>): void => {
+    if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
+    // After a click, the arrow keys keep stepping through the run.
+    if (!(event.target as HTMLElement).matches(':focus-visible')) return;
+    event.preventDefault();
+    const other = event.currentTarget.querySelector<HTMLElement>('[aria-selected="false"]');
+    other?.click();
+    other?.focus();
+  };
+  return (
+    <div className={segmented.segmented} role="tablist" aria-label={text.layout.side.label} onKeyDown={move}>
+      {panes.map((pane) => (
+        <button
+          key={pane}
+          type="button"
+          role="tab"
+          aria-selected={pane === current}
+          aria-controls="side-pane"
+          tabIndex={pane === current ? 0 : -1}
+          data-pane={pane}
+          onClick={() => changeSidePanel({ pane, isOpened: true, ...(pane === current && pane === 'inspector' && { tool: null }) })}
+        >
+          {tabTitle(text, pane === 'events' ? 'events' : 'details')}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function MoreDetail(): ReactNode {
+  const { side } = useFirstPageText().layout;
+  const isOn = useMoreDetail();
+  const isInLesson = useLesson().open !== null;
+  return (
+    <label className={styles.check} hidden={isInLesson}>
+      <input type="checkbox" checked={isOn} onChange={toggleMoreDetail} />
+      {side.moreDetail}
+    </label>
+  );
+}
+
+/** The open tool, else the selection, else the cluster as a whole. */
+function Inspector(): ReactNode {
+  const text = useFirstPageText();
+  const tool = useSidePanel((state) => state.tool);
+  const hasSelection = useSessionState(({ selection }) => selection !== null);
+  const box = useRef<HTMLDivElement>(null);
+  const request = useSidePanel((state) => state.request);
+  // The control that opened a tool is often gone, and the focus with it.
+  useEffect(() => {
+    if (request !== null && document.activeElement === document.body && navigator.userActivation?.isActive)
+      box.current?.focus({ preventScroll: true });
+  }, [request]);
+  return (
+    <>
+      {tool !== null && (
+        <div className={styles.toolHead}>
+          <Button kind="icon" label={text.screen.top.backTo(tabTitle(text, 'details'))} onClick={() => openTab('details')}>
+            <Icon name="left" />
+          </Button>
+          <strong>{tabTitle(text, tool)}</strong>
+        </div>
+      )}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
+      <div key={tool ?? `${hasSelection}`} ref={box} className={styles.body} tabIndex={0}>
+        {tool !== null ? <Tool name={tool} /> : <Throttled>{hasSelection ? <DetailsPanel /> : <Overview />}</Throttled>}
+      </div>
+    </>
+  );
+}
+
+/** What the inspector shows without a selection: the legend or the panel of the view's feature, and the table of nodes. */
+function Overview(): ReactNode {
+  const text = useFirstPageText();
+  const view = useView().name;
+  const isDetailed = useMoreDetail();
+  const showsNodes = useSidePanel((state) => state.showsNodes) ?? isDetailed;
+  const feature = features().list.find((each) => each.view?.name === view);
+  return (
+    <>
+      <details className={styles.nodes} open={showsNodes} data-section="cluster">
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button. */}
+        <summary
+          onClick={(event) => {
+            event.preventDefault();
+            changeSidePanel({ showsNodes: !showsNodes });
+          }}
+        >
+          {tabTitle(text, 'cluster')}
+        </summary>
+        {showsNodes && <ClusterPanel />}
+      </details>
+      {feature === undefined ? <LegendPanel /> : <Tool name={feature.id} />}
+    </>
+  );
+}
+
+/** The events of the run, or the messages that are in flight now. */
+export function Events(): ReactNode {
+  const text = useFirstPageText();
+  const showsFlights = useSidePanel((state) => state.showsFlights);
+  const filter = (
+    <label className={styles.check}>
+      <input
+        type="checkbox"
+        checked={showsFlights}
+        data-filter="flights"
+        onChange={() => changeSidePanel({ showsFlights: !showsFlights })}
+      />
+      {tabTitle(text, 'network')}
+    </label>
+  );
+  return (
+    <div className={styles.events} data-flights={showsFlights}>
+      {filter}
+      <Suspense>
+        {showsFlights ? (
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+          <div className={styles.body} tabIndex={0}>
+            <InboxPanel />
+          </div>
+        ) : (
+          <Throttled>
+            <EventsPanel />
+          </Throttled>
+        )}
+      </Suspense>
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** The components of the tools that open in place of the inspector. Each is fetched when it is first opened. */
+import { type ComponentType, type ReactNode, Suspense } from 'react';
+import { EtcdOnly } from '../controls/etcd-only.tsx';
+import { features } from '../installed-features.ts';
+import { lazy } from '../loading/lazy.ts';
+import { useSetup } from '../session-context.tsx';
+import type { PageTool, ToolName } from '../tabs.ts';
+
+const RulebookPanel = lazy(async () => (await import('../rulebook/rulebook-panel.tsx')).RulebookPanel);
+const PaperRules = lazy(async () => (await features().fetchScreen('own-raft')).Rules ?? Rulebook);
+
+function Rulebook(): ReactNode {
+  return (
+    <EtcdOnly isPanel>
+      <RulebookPanel />
+    </EtcdOnly>
+  );
+}
+
+/** A changed program has other rules than those listed, so it gets none. */
+function Rules(): ReactNode {
+  const { algorithm, code } = useSetup();
+  return algorithm === 'paper' && code === undefined ? <PaperRules /> : <Rulebook />;
+}
+
+const PAGE_TOOLS: Readonly<Record<PageTool, ComponentType>> = {
+  client: lazy(async () => (await import('../inspector/client-panel.tsx')).ClientPanel),
+  why: lazy(async () => (await import('../why/why-panel.tsx')).WhyPanel),
+  rules: Rules,
+  groups: lazy(async () => (await import('../network/groups-panel.tsx')).GroupsPanel),
+  time: lazy(async () => (await import('../time/time-panel.tsx')).TimePanel),
+  text: lazy(async () => (await import('../text-view/text-panel.tsx')).TextPanel),
+};
+
+const TOOLS: Readonly<Record<string, ComponentType>> = {
+  ...PAGE_TOOLS,
+  ...Object.fromEntries(features().list.map(({ id }) => [id, lazy(async () => (await features().fetchScreen(id)).Panel ?? (() => null))])),
+};
+
+export function Tool({ name }: { readonly name: ToolName }): ReactNode {
+  const Body = TOOLS[name];
+  return <Suspense>{Body !== undefined && <Body />}</Suspense>;
+}

@@ -1,0 +1,65 @@
+/** How much the laboratory shows, and how much room the window has for it. */
+import { useSyncExternalStore } from 'react';
+import { create } from 'zustand';
+import { pageParameter } from '#page/address.ts';
+import { json, preference } from '#page/storage.ts';
+import { useLesson } from './open-lesson.ts';
+
+/** The values of the page parameter `layout`. `lab` turns on More detail, and `debug` also the space-time diagram under the ring. */
+export const LAYOUTS = ['learn', 'lab', 'debug'] as const;
+export type LayoutName = (typeof LAYOUTS)[number];
+
+const KEY = 'flotilla/layout';
+
+/** Earlier releases also stored the places and sizes of their panels. Those fields are kept, but have no effect. */
+const stored = preference<{ readonly name?: unknown }>(
+  KEY,
+  json((found) => (typeof found === 'object' && found !== null ? found : undefined)),
+  {},
+);
+
+const layoutNamed = (name: unknown): LayoutName | undefined => LAYOUTS.find((each) => each === name);
+
+/** Each tab starts with the stored layout and then keeps its own, so that a change in one does not rearrange another. */
+const useLayoutStore = create<LayoutName>(() => layoutNamed(pageParameter('layout')) ?? layoutNamed(stored.get().name) ?? 'learn');
+
+/** A lesson always has the default layout, and leaves the user's choice as it is. */
+export function useLayoutName(): LayoutName {
+  const name = useLayoutStore();
+  return useLesson().open === null ? name : 'learn';
+}
+
+export function useMoreDetail(): boolean {
+  return useLayoutName() !== 'learn';
+}
+
+function setLayout(name: LayoutName): void {
+  useLayoutStore.setState(name, true);
+  stored.update((value) => ({ ...value, name }));
+}
+
+export function toggleMoreDetail(): void {
+  setLayout(useLayoutStore.getState() === 'learn' ? 'lab' : 'learn');
+}
+
+/** Showing the diagram also turns on More detail. */
+export function toggleDiagramBelow(): void {
+  setLayout(useLayoutStore.getState() === 'debug' ? 'lab' : 'debug');
+}
+
+function mediaQuery(query: string): () => boolean {
+  const list = matchMedia(query);
+  const subscribe = (listener: () => void): (() => void) => {
+    list.addEventListener('change', listener);
+    return () => list.removeEventListener('change', listener);
+  };
+  return function useMatches() {
+    return useSyncExternalStore(subscribe, () => list.matches);
+  };
+}
+
+/** A phone or an upright tablet: one column, with the inspector as a sheet. */
+export const useIsNarrow = mediaQuery('(max-width: 899px)');
+
+/** There is room for Events in a column of its own. */
+export const useIsWide = mediaQuery('(min-width: 1600px)');

@@ -1,0 +1,86 @@
+/** The Tools menu: the other screens and kinds of cluster, and the tools that open in place of the inspector. */
+import type { ReactNode } from 'react';
+import { LAB, navigate } from '#page/route.ts';
+import { Icon } from '../controls/icon.tsx';
+import { Menu, MenuItem } from '../controls/menu.tsx';
+import type { FeatureScreen } from '../feature.ts';
+import { features } from '../installed-features.ts';
+import { LAB_SCREEN, SCREENS } from '../screens/screen-list.ts';
+import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
+import { toggleDiagramBelow, useIsNarrow } from '../state/layout.ts';
+import { present } from '../state/presenting.ts';
+import { openTab, panelWords, TOOL_NAMES, tabTitle } from '../tabs.ts';
+import { switchView } from '../views/view-switch.tsx';
+import styles from './top-bar.module.css';
+
+/** The screens that have a button of their own in a wide header. */
+const IN_HEADER = ['learn', 'teach'];
+
+export function ToolsMenu({ screen }: { readonly screen: FeatureScreen }): ReactNode {
+  const text = useFirstPageText();
+  const isNarrow = useIsNarrow();
+  const { tools } = text.layout.menus;
+  return (
+    <Menu
+      title={tools}
+      name="tools"
+      tone="bare"
+      align={screen === LAB_SCREEN ? 'start' : 'end'}
+      {...(isNarrow ? { label: tools, face: <Icon name="menu" size={20} /> } : { face: tools, hasArrow: true })}
+    >
+      <div className={styles.toolColumns}>
+        <Destinations hasRun={screen.showsRun} />
+        {screen.showsRun && <RunTools />}
+      </div>
+    </Menu>
+  );
+}
+
+function Destinations({ hasRun }: { readonly hasRun: boolean }): ReactNode {
+  const text = useFirstPageText();
+  const language = text.language;
+  const session = useSession();
+  const isNarrow = useIsNarrow();
+  const screens = SCREENS.filter(
+    ({ name, listedAs, parent }) =>
+      listedAs !== undefined && parent === undefined && name !== LAB.screen && (isNarrow || !IN_HEADER.includes(name)),
+  );
+  const openPreset = (preset: string): void => {
+    navigate(LAB);
+    void session.openPreset(preset);
+  };
+  return (
+    <div>
+      {isNarrow && hasRun && <MenuItem title={text.screen.top.present} onClick={present} />}
+      {screens.map(({ name, title, listedAs }) => (
+        <MenuItem key={name} title={title[language]} about={listedAs?.[language]} onClick={() => navigate({ screen: name })} />
+      ))}
+      {features().all.map(
+        ({ id, entry: { title, about, preset } = {} }) =>
+          title && preset && <MenuItem key={id} title={title[language]} about={about?.[language]} onClick={() => openPreset(preset)} />,
+      )}
+    </div>
+  );
+}
+
+function RunTools(): ReactNode {
+  const fullText = useTextIfLoaded();
+  const text = useFirstPageText();
+  const session = useSession();
+  const isNarrow = useIsNarrow();
+  return (
+    <div>
+      {TOOL_NAMES.map((name) => (
+        <MenuItem
+          key={name}
+          title={tabTitle(text, name)}
+          about={fullText && panelWords(fullText, name).about}
+          data-tool={name}
+          onClick={() => openTab(name)}
+        />
+      ))}
+      <MenuItem title={text.views.lookInside} onClick={() => switchView(session, 'inside')} />
+      {!isNarrow && <MenuItem title={text.layout.side.diagramBelow} onClick={toggleDiagramBelow} />}
+    </div>
+  );
+}
