@@ -28,6 +28,7 @@ export function MemberLog({ node }: { readonly node: NodeId }): ReactNode {
   };
   return (
     <section className={styles.terminal} aria-label={words.title(node)}>
+      <p className={styles.title}>{words.title(node)}</p>
       <button
         type="button"
         className={`${styles.fold} ${styles.analyse}`}

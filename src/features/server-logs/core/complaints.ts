@@ -1,6 +1,6 @@
 /** Groups the warnings and errors of one stream by their message, in bounded memory. */
 import { factOf } from './fact-line.ts';
-import type { Complaint, Fact, Level, MemberId, Place } from './facts.ts';
+import type { Complaint, Fact, Level, MemberId, Place, SideEffect } from './facts.ts';
 import type { OpenLine } from './read/open-line.ts';
 import { SLOW_REQUEST } from './read/record.ts';
 import { copyOf, durationOf, shortened } from './read/values.ts';
@@ -31,6 +31,12 @@ interface Tally {
 const SLOW_READ: Complaint = { level: 'warning', message: SLOW_REQUEST };
 const SLOW_WRITE: Complaint = { level: 'warning', message: SLOW_REQUEST };
 const TEXT_SLOW_REQUEST = ') to execute';
+
+const SIDE_EFFECTS: readonly (readonly [SideEffect, RegExp])[] = [
+  ['closing', /^(?:closed|stopped) TCP streaming connection with remote peer|^failed to find remote peer in cluster/],
+  ['refused', /^failed to get version: .*connection refused/],
+  ['bootstrapped', /^failed to start etcd: .*has already been bootstrapped/],
+];
 
 export class Complaints {
   readonly #groups = new Map<string, Complaint>();
@@ -86,7 +92,11 @@ export class Complaints {
     return [...this.#tallies].map(([complaint, { at, until, line, count, took, by, isWrapperTime }]) => {
       const offset = isWrapperTime ? wrapperOffset : 0;
       const slow = took > 0 && { took, isRead: complaint === SLOW_READ };
-      const fact = factOf({ type: 'warning', ...slow }, { at: at + offset, precision: 1, file, line, by });
+      const sideEffect = SIDE_EFFECTS.find(([, pattern]) => pattern.test(complaint.message))?.[0];
+      const fact = factOf(
+        { type: 'warning', ...slow, ...(sideEffect && { sideEffect }) },
+        { at: at + offset, precision: 1, file, line, by },
+      );
       return Object.assign(fact, { complaint }, count > 1 && { count, until: until + offset });
     });
   }

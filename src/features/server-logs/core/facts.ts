@@ -28,6 +28,9 @@ export type TlsProblem = 'expired' | 'authority' | 'name' | 'usage' | 'plaintext
 /** The levels above `info`. A panic counts as fatal. */
 export type Level = 'warning' | 'error' | 'fatal';
 
+/** Warnings that accompany the end of a process: its connections close, it refuses new ones, or it repeats its fatal error. */
+export type SideEffect = 'closing' | 'refused' | 'bootstrapped';
+
 /** The level and the text of a line that reports a problem. A link does not hold the text. */
 export interface Complaint {
   readonly level: Level;
@@ -125,7 +128,7 @@ export type Statement =
   | { readonly type: 'inconsistent'; readonly peer?: MemberId }
   | { readonly type: 'disarmed'; readonly alarm: 'NOSPACE' | 'CORRUPT' }
   /** All lines of a stream with one message that states none of the other facts. `took`: the longest of these slow requests. */
-  | { readonly type: 'warning'; readonly took?: Micros; readonly isRead?: boolean }
+  | { readonly type: 'warning'; readonly took?: Micros; readonly isRead?: boolean; readonly sideEffect?: SideEffect }
   // 6.5840: what its tests do to the network
   | { readonly type: 'network'; readonly connected: boolean };
 

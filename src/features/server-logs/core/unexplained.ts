@@ -62,6 +62,18 @@ function isExpected(run: ObservedRun, member: Member, fact: FactOf<'link-lost' |
   return isRemoved || !isAlive(run, peer, fact.at) || (run.voters.length > 1 && pendingVoters(run, fact.at).has(peer));
 }
 
+/** Whether a group of lines follows from the end of a process, which the events list. Only its first and last time are known. */
+function followsFromEnd(run: ObservedRun, fact: FactOf<'warning'>): boolean {
+  const { sideEffect } = fact;
+  if (sideEffect === undefined) return false;
+  const times = [fact.at, untilOf(fact)];
+  const logged = run.members.all.filter((member) => livesOf(run, member).length > 0);
+  if (sideEffect === 'refused') return times.every((at) => logged.some((member) => !isAlive(run, member, at)));
+  const lives = logged.flatMap((member) => livesOf(run, member));
+  const ends = lives.flatMap(({ to, how }) => (sideEffect === 'closing' || how === 'refused' ? (to ?? []) : []));
+  return times.every((at) => ends.some((end) => at > end - SECOND && at < end + 5 * SECOND));
+}
+
 export function unexplainedOf(logs: ReadLogs, run: ObservedRun, findings: readonly Finding[]): readonly Unexplained[] {
   const settled = settledAt(run);
   const evidence = new Set<Fact>();
@@ -72,6 +84,7 @@ export function unexplainedOf(logs: ReadLogs, run: ObservedRun, findings: readon
   const panics = new Set(written(run, 'out-of-range').flatMap(({ fact }) => (evidence.has(fact) ? placeOf(fact) : [])));
   const isExplained = (member: Member | undefined, fact: Fact): boolean => {
     if (evidence.has(fact) || (fact.type === 'fatal' && panics.has(placeOf(fact)))) return true;
+    if (fact.type === 'warning' && followsFromEnd(run, fact)) return true;
     const isLink = fact.type === 'link-lost' || fact.type === 'link-failed';
     const peer = isLink ? run.members.of(fact.peer) : undefined;
     const concerns = ({ members, others = [] }: Finding) =>

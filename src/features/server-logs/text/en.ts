@@ -42,7 +42,7 @@ export const SERVER_LOGS_EN = {
       `Likely, but not shown. ${logs === 0 ? 'A longer part of all members’ logs, or the system log of the host,' : `${logOf(who, logs)} for that time`} would decide it.`,
     unknown: (who: string, logs: number) =>
       `The cause is not shown. ${logs === 0 ? 'The system logs of the hosts' : logOf(who, logs)} may show it.`,
-    over: 'This fault had ended by the end of the logs, and needs no repair. Confirm with `etcdctl endpoint health --cluster`.',
+    over: 'This fault had ended by the end of the logs. Confirm with `etcdctl endpoint health --cluster` that every member you expect is listed and healthy.',
     changeNothing: 'Change nothing yet: these lines are not enough. Open the complete log of this member first.',
   },
 
@@ -125,10 +125,11 @@ export const SERVER_LOGS_EN = {
 
   event: {
     elected: (who: string, term: number, votes: string) => `${who} became leader in term ${term}${after(', with votes from ', votes)}.`,
-    'no-leader': (lasted: string) => (lasted === '' ? 'No leader until the end of the logs.' : `No leader for ${lasted}.`),
+    'no-leader': (lasted: string) =>
+      lasted === '' ? 'Until the end of the logs, no leader is followed by a majority.' : `No leader for ${lasted}.`,
     'saw-no-leader': (who: string, lasted: string) =>
       `${who} saw no leader ${lasted === '' ? 'until the end of its log' : `for ${lasted}`}.`,
-    replaced: (who: string) => `${who} lost its leadership to another member at once.`,
+    replaced: (who: string) => `${who} was replaced as leader.`,
     started: (who: string) => `${who} started.`,
     ended: {
       killed: (who: string) => `${who} ended without a final log line: it crashed or was killed.`,

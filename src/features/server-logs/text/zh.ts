@@ -37,7 +37,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     shown: (who) => `日志已证实。${after('', who, ' 的日志可以说明原因。')}`,
     likely: (who) => `很可能如此，但尚未证实。${who === '' ? '所有成员更长时间的日志或主机的系统日志' : `${who} 当时的日志`}可以确定。`,
     unknown: (who) => `日志没有显示原因。${who === '' ? '各主机的系统日志' : `${who} 的日志`}或许可以说明。`,
-    over: '日志结束时该故障已经结束，无需修复。可用 `etcdctl endpoint health --cluster` 确认。',
+    over: '日志结束时该故障已经结束。请用 `etcdctl endpoint health --cluster` 确认应有的成员都在列表中且状态正常。',
     changeNothing: '先不要做任何更改：这些日志还不够。请先打开该成员的完整日志。',
   },
 
@@ -113,9 +113,9 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
 
   event: {
     elected: (who, term, votes) => `${who} 在任期 ${term} 成为领导者${after('，投票者：', votes)}。`,
-    'no-leader': (lasted) => (lasted === '' ? '直到日志结束都没有领导者。' : `没有领导者，持续 ${lasted}。`),
+    'no-leader': (lasted) => (lasted === '' ? '直到日志结束，都没有得到多数派跟随的领导者。' : `没有领导者，持续 ${lasted}。`),
     'saw-no-leader': (who, lasted) => `${who} ${lasted === '' ? '直到其日志结束都' : `有 ${lasted} `}没有看到领导者。`,
-    replaced: (who) => `${who} 的领导权立即转到另一个成员。`,
+    replaced: (who) => `${who} 的领导者身份被另一个成员取代。`,
     started: (who) => `${who} 启动。`,
     ended: {
       killed: (who) => `${who} 没有留下最后的日志就结束了：崩溃或被终止。`,

@@ -33,23 +33,37 @@ interface WithMomentsProps {
 /** A number and its unit stay on one line. */
 const UNIT = /(\d) (?=(?:ms|s|min|h)\b)/g;
 
+/** Keeps each command-line flag on one line: a browser would break it at its hyphens. */
+export function withWholeFlags(text: string): ReactNode {
+  return text.split(/(--[a-z][a-z-]*)/).map((piece, i) =>
+    i % 2 === 0 ? (
+      piece
+    ) : (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence never move.
+      <span key={i} className={styles.whole}>
+        {piece}
+      </span>
+    ),
+  );
+}
+
 export function WithMoments({ text, at, line, report }: WithMomentsProps) {
   const time = clockOf(report)(at);
   const [before = '', ...after] = text.split(time);
-  if (after.length === 0) return text;
+  if (after.length === 0) return withWholeFlags(text);
   const rest = after.join(time);
   // A comma does not begin a line.
   const mark = /^[,;.，；。]/.exec(rest)?.[0] ?? '';
   return (
     <>
-      {before}
+      {withWholeFlags(before)}
       <span className={styles.whole}>
         <MomentButton at={at} line={line}>
           {time}
         </MomentButton>
         {mark}
       </span>
-      {rest.slice(mark.length).replace(UNIT, '$1\u00a0')}
+      {withWholeFlags(rest.slice(mark.length).replace(UNIT, '$1\u00a0'))}
     </>
   );
 }

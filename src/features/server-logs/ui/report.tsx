@@ -1,5 +1,5 @@
 /** The report of an incident: the cause and what to do, the timeline, the lines that prove it, and all that happened. */
-import { type ReactNode, useEffect, useState } from 'react';
+import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -10,7 +10,7 @@ import { caveats, clockNotes, clockOf, dateText, eventText, findingText, markdow
 import { Accounts } from './accounts.tsx';
 import { Evidence } from './evidence.tsx';
 import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
-import { MomentButton, WithMoments } from './moment.tsx';
+import { MomentButton, WithMoments, withWholeFlags } from './moment.tsx';
 import { PlayButton } from './replay.tsx';
 import own from './report.module.css';
 import styles from './server-logs.module.css';
@@ -118,8 +118,11 @@ function CopyButton({ report }: { readonly report: Report }) {
 
 /** Advice puts commands between backticks. */
 function withCommands(advice: string): ReactNode {
-  // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence never move.
-  return advice.split(/`((?:etcd|ss )[^`]*)`/).map((piece, i) => (i % 2 === 0 ? piece : <code key={i}>{piece}</code>));
+  return advice.split(/`((?:etcd|ss )[^`]*)`/).map((piece, i) => {
+    const Part = i % 2 === 0 ? Fragment : 'code';
+    // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence never move.
+    return <Part key={i}>{withWholeFlags(piece)}</Part>;
+  });
 }
 
 interface FindingProps {

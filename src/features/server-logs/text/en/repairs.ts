@@ -5,7 +5,7 @@ import type { Told } from './findings.ts';
 const list = (names: readonly string[]): string => names.join(', ');
 const STATUS = '`etcdctl endpoint status --cluster`';
 const JOIN = 'start it with an empty data directory and --initial-cluster-state=existing';
-const REPLACE = `stop the member, keep a copy of its data directory, remove it with \`etcdctl member remove\`, add it again, and ${JOIN}`;
+const REPLACE = `stop the affected member, keep a copy of its data directory, remove it with \`etcdctl member remove\`, add it again, and ${JOIN}`;
 const ADD_AGAIN = 'Add the other members again one at a time, each with an empty data directory; never start them with their old data.';
 
 /** The last resort when a majority cannot come back. */

@@ -6,7 +6,7 @@ import type { REPAIRS_EN } from '../en/repairs.ts';
 const list = (names: readonly string[]): string => names.join('、');
 const STATUS = '`etcdctl endpoint status --cluster`';
 const JOIN = '以空数据目录和 --initial-cluster-state=existing 启动它';
-const REPLACE = `请停止该成员，备份其数据目录，用 \`etcdctl member remove\` 移除它，再重新添加，并${JOIN}`;
+const REPLACE = `请停止受影响的成员，备份其数据目录，用 \`etcdctl member remove\` 移除它，再重新添加，并${JOIN}`;
 const ADD_AGAIN = '逐个重新添加其他成员，每个都使用空数据目录；切勿用旧数据启动它们。';
 
 function rebuild({ end }: Told): string {
