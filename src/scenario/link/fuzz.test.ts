@@ -4,6 +4,7 @@
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import { deflateRawSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { Random } from '#raft';
@@ -62,6 +63,8 @@ async function heldToTime<T>(input: string, read: (input: string) => T | Promise
     times.push(millis);
     if (Math.min(...times) <= SLOW) return result as T;
     if (times.length > AGAIN) throw new Error(`${Math.round(Math.min(...times))} ms at best for ${JSON.stringify(input.slice(0, 2_000))}`);
+    // The processor time includes the garbage collector's threads, and one collection can outlast several immediate attempts.
+    await setTimeout(1_000);
   }
 }
 
