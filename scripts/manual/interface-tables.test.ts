@@ -10,6 +10,7 @@ import { ACTION_IDS, SHORTCUTS } from '../../src/ui/actions/shortcuts.ts';
 import { written } from '../../src/ui/keys/chord.ts';
 import { embedHtml } from '../../src/ui/share/embed-html.ts';
 import { ACTIONS_EN } from '../../src/view/text/en/keys.ts';
+import { EN } from '../../src/view/text/en.ts';
 import { MESSAGE_NAMINGS } from '../../src/view/text/message-names.ts';
 import { readPage, tokensOfType } from './markdown.ts';
 import { codeIn, matchesIn, rowsOf, sortedSet } from './tables.testkit.ts';
@@ -26,7 +27,7 @@ test('the tables list every shortcut with its action', () => {
   const documented = rowsOf(INTERFACE, 'Key').map(([keys, action]) => [action?.text.split(';')[0], keys?.code]);
   const bound = ACTION_IDS.map((action) => {
     const others = SHORTCUTS[action].otherKeys ?? [];
-    return [ACTIONS_EN[action], [SHORTCUTS[action].key, ...others].map(written)];
+    return [ACTIONS_EN[action] ?? SHORTCUTS[action].label(EN), [SHORTCUTS[action].key, ...others].map(written)];
   });
   expect(Object.fromEntries(documented)).toEqual(Object.fromEntries(bound));
 });
