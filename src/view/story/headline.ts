@@ -115,7 +115,8 @@ const commandLine = (line: string): string =>
 
 function printed({ story }: FirstPageCatalogue, { frame, node }: Happening, frameAt: (number: FrameNumber) => Frame): string {
   const fact = frameAt(frame).facts.find(({ type }) => type === 'Printed');
-  return fact?.type === 'Printed' ? story.headline.printed(node, oneLine(fact.text)) : '';
+  if (fact?.type !== 'Printed') return '';
+  return fact.text.startsWith('+-') ? story.headline.printedTable(node) : story.headline.printed(node, oneLine(fact.text));
 }
 
 type Simple = Exclude<

@@ -40,6 +40,10 @@ test('long options do not push a command out of its headline', () => {
   expect(typed.slice(0, 2).map(({ told }) => told(EN))).toEqual(['At node 3: etcdctl … put city Berlin', 'At node 3: etcdctl … get city']);
 });
 
+test('a table is named in its headline, not quoted by its border', () => {
+  expect(momentsOf('etcd-move-leader').map(({ told }) => told(EN))).toContain('Node 2 responds with a table');
+});
+
 test.each(PRESETS.map(({ id }) => id))('%s: every headline is short, in both languages', (id) => {
   for (const { told } of momentsOf(id)) {
     expect(told(EN)).not.toMatch(/undefined|NaN/);

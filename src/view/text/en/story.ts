@@ -41,6 +41,7 @@ export const STORY_EN = {
     write: (what: string, node: NodeId) => `A client writes ${what} to node ${node}`,
     typed: (node: NodeId, line: string) => `At node ${node}: ${line}`,
     printed: (node: NodeId, line: string) => `Node ${node} responds: ${line}`,
+    printedTable: (node: NodeId) => `Node ${node} responds with a table`,
     commit: (what: string, have: number, of: number) => `${what} is committed: on ${have} of ${of} nodes`,
     restart: (node: NodeId) => `Node ${node} restarts from its disk`,
     repair: (ids: readonly NodeId[]) => nodes(ids, 'overwrites a conflicting entry', 'overwrite a conflicting entry'),

@@ -66,6 +66,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     compaction: '日志压缩为快照',
     typed: (node, line) => `在节点 ${node} 执行：${line}`,
     printed: (node, line) => `节点 ${node} 响应：${line}`,
+    printedTable: (node) => `节点 ${node} 以表格响应`,
     writes: (committed) => (committed > 0 ? `客户端写入：已提交 ${committed} 个` : '客户端继续写入'),
     noMajority: (term) => `任期 ${term}：仍未选出领导者`,
   },
