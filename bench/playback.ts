@@ -41,8 +41,9 @@ export async function openAtSpeed(browser: Browser, url: string, speed: number):
   if (await toConstant.isVisible()) await toConstant.dispatchEvent('click');
   const slider = page.getByRole('slider', { name: 'Speed', exact: true });
   await slider.fill(`${position}`);
-  await slider.blur();
   if (hasMenu) await menu.click();
+  // Space must start playback, not press the focused control.
+  await (hasMenu ? menu : slider).blur();
   await page.waitForFunction(
     (quiet) => {
       const fetched = performance.getEntriesByType('resource').map((each) => (each as PerformanceResourceTiming).responseEnd);

@@ -138,20 +138,17 @@ function journeys(engine: Engine): void {
     await journey.hurry();
     const first = await journey.playUntil(/^Node \d+, leader, /);
     await journey.press(String(first));
-    await journey.click('tab', /^Client$/);
-    await journey.click('button', /^Send$/);
+    await journey.click('button', /^Write a value$/);
     await journey.stepUntil('}', new RegExp(`^Node ${first}, .* 2 committed`));
 
-    await journey.click('tab', /^Partitions$/);
     await journey.click('button', /^Isolate the leader$/);
     const second = await journey.stepUntil('}', new RegExp(`^Node [^${first}], leader, `));
-    await journey.click('button', /^Heal all$/);
+    await journey.click('button', /^Heal$/);
     await journey.playUntil(new RegExp(`^Node ${first}, follower, `));
 
     await journey.press(String(second));
     await journey.press('k');
     await journey.sees('button', new RegExp(`^Node ${second}, .*(crashed|down|off)`));
-    await journey.click('tab', /^Details$/);
     await journey.click('button', /^Restart$/);
     await journey.sees('button', new RegExp(`^Node ${second}, follower, `));
     await journey.settled();
