@@ -36,7 +36,7 @@ await build({
     ssrEmitAssets: true,
     outDir: 'lib',
     target: 'node20',
-    minify: false,
+    minify: true,
     sourcemap: 'hidden',
     rolldownOptions: {
       input: {
