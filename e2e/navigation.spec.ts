@@ -15,7 +15,7 @@ const click = (page: Page, name: string | RegExp) =>
     .click();
 const lesson = (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true });
 
-/** What identifies each screen. A test finds the expected one, and none of the others. */
+/** The locator that identifies each screen. A test finds the expected one, and none of the others. */
 const MARKERS = {
   preset: (page: Page) => page.locator('[data-frame="30"][data-mode="panels"]').getByRole('button', { name: 'Scenario: Leader crash' }),
   run: (page: Page) => page.getByRole('button', { name: 'Scenario: My run' }),

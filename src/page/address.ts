@@ -33,7 +33,7 @@ export function reloadPage(): void {
 export interface HistoryEntry {
   /** With its `#`; empty if there is none. */
   readonly fragment: string;
-  /** What the page stored with the entry. Null if the user typed, pasted or followed its address. */
+  /** The state that the page stored with the entry. Null if the user typed, pasted or followed its address. */
   readonly state: unknown;
 }
 

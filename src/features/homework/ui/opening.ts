@@ -108,7 +108,7 @@ async function receive(added: readonly Received[], result?: string): Promise<voi
   return showView('grade', graded, { replace, result: result ?? currentRoute().parameters.result });
 }
 
-/** What another screen, or an earlier release, passes as the route's `data`. */
+/** The value that another screen, or an earlier release, passes as the route's `data`. */
 type Request = string | { readonly sources: readonly Source[] } | { readonly formerView: string };
 
 /** The payloads of the result links that are among the received documents. */

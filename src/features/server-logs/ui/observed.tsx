@@ -88,7 +88,7 @@ function useMomentInRoute(session: RecordedSession, observed: ObservedFrames, at
   }, [session, observed]);
 }
 
-/** What the frame's line says, and the line itself. */
+/** Shows the log line of the frame and its explanation. */
 function Caption({ report, observed }: Pick<ScreenProps, 'report' | 'observed'>): ReactNode {
   const text = useWords(LOGS_WORDS);
   const { stage } = text.serverLogs;

@@ -3,7 +3,7 @@
 import type { Change, Detail, EndState, TlsProblem } from '../../core/index.ts';
 import { REPAIRS_EN as REPAIRS } from './repairs.ts';
 
-/** What a sentence may name. Texts are empty and numbers 0 where the lines do not tell. */
+/** The values that a sentence may name. Texts are empty and numbers 0 where the lines do not tell. */
 export interface Told {
   /** Whom it is about: `m1`, or `m1 and m2`. */
   readonly who: string;
@@ -17,7 +17,7 @@ export interface Told {
   readonly lasted: string;
   readonly span: string;
   readonly count: number;
-  /** What was done to the members. */
+  /** The change that was made to the members. */
   readonly how: Change;
   /** No leader was lost for it. */
   readonly isHarmless: boolean;
@@ -31,7 +31,7 @@ export interface Told {
   readonly hasUnexplained: boolean;
   /** See `Finding.others`. */
   readonly others: string;
-  /** What the process has written of its end; undefined: nothing. */
+  /** The reason that the process logged for its exit, if any. */
   readonly reason: string | undefined;
   /** Whose missing log would tell more. */
   readonly wouldTell: string;
@@ -39,7 +39,7 @@ export interface Told {
 
 export interface Said {
   readonly says: (told: Told) => string;
-  /** What to do; absent: nothing. */
+  /** The recommended action, if any. */
   readonly advice?: string | ((told: Told) => string);
 }
 
