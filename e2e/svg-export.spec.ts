@@ -17,8 +17,9 @@ const NOT_PORTABLE = /var\(|color\(|color-mix|rgba?\(|foreignObject|pathLength|p
 test.use({ viewport: { width: 1366, height: 768 }, deviceScaleFactor: SCALE, actionTimeout: 30_000 });
 
 test.beforeEach(() => {
-  const isMissing = spawnSync('rsvg-convert', ['--version']).error !== undefined;
-  const message = 'rsvg-convert is not installed (Debian: librsvg2-bin).';
+  const lacksFont = ['Inter', 'JetBrains Mono'].some((family) => spawnSync('fc-list', ['--quiet', family]).status !== 0);
+  const isMissing = lacksFont || spawnSync('rsvg-convert', ['--version']).error !== undefined;
+  const message = 'rsvg-convert or a font is not installed (Debian: librsvg2-bin, fonts-inter, fonts-jetbrains-mono).';
   if (isMissing && process.env.CI) throw new Error(message);
   if (isMissing) console.log(`Skipped: ${message}`);
   // biome-ignore lint/suspicious/noSkippedTests: skipped only outside CI, on a machine without the renderer.

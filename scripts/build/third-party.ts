@@ -1,6 +1,6 @@
-/** Writes THIRD-PARTY.txt into a build: the licence of every package whose code the bundler included. */
+/** Writes THIRD-PARTY.txt into a build: the licence of every package whose code or fonts the bundler included. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
 export const NOTICES = 'THIRD-PARTY.txt';
@@ -35,7 +35,10 @@ export function thirdParty(): { readonly main: Plugin; readonly workers: () => P
     main: {
       name: 'third-party',
       renderChunk,
-      generateBundle() {
+      generateBundle(_options, bundle) {
+        // Fonts are assets, not modules.
+        for (const file of Object.values(bundle))
+          if (file.type === 'asset') for (const name of file.originalFileNames) modules.add(resolve(name));
         this.emitFile({ type: 'asset', fileName: NOTICES, source: notices(modules) });
       },
     },

@@ -53,6 +53,8 @@ const RIGHTS: readonly Rights[] = [
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
   { of: /^features\/export\/ui\/film\.ts$/, may: ['#session', '#sim', '#ui/', 'mediabunny'] },
+  { of: /^ui\/controls\/anchored\.ts$/, may: ['react', '@floating-ui/dom'] },
+  { of: /^ui\/picture\/embedded-fonts\.ts$/, may: ['@fontsource-variable/'] },
   { of: /^ui\/editor\//, may: [...UI, ...EDITOR] },
   // Through the layer's index, the worker would carry the simulator and every preset.
   { of: /^ui\/given\/history-worker\.ts$/, may: ['#scenario/possible', '#sim'] },

@@ -1,6 +1,8 @@
 /** What every page with a run has around its screen: a last word when it fails, its words, its session, its colours. */
+
 import { type ReactNode, Suspense } from 'react';
 import type { Session } from '#session';
+import { useKeepFocus } from './controls/keep-focus.ts';
 import { LanguageMissing } from './loading/not-loaded.tsx';
 import { SessionContext, WithWords } from './session-context.tsx';
 import './styles/base.css';
@@ -8,6 +10,7 @@ import './styles/tokens.css';
 import { FailureBoundary } from './text/failure.tsx';
 
 export function Shell({ session, children }: { readonly session: Session; readonly children: ReactNode }) {
+  useKeepFocus();
   return (
     <FailureBoundary>
       <WithWords>

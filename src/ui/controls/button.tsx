@@ -1,24 +1,19 @@
-/** A button: quiet by default, `strong` for the one thing to press, `icon` for a drawing alone (then `label` is its name). */
+/** The buttons of the kit. */
 import type { ComponentProps, ReactNode } from 'react';
 import styles from './button.module.css';
 
-interface ButtonProps extends Omit<ComponentProps<'button'>, 'children'> {
+interface ButtonProps extends ComponentProps<'button'> {
+  /** `quiet` has a border, `plain` has none, and `strong` is the main action. `icon` is a plain button that shows only an icon. */
   readonly kind?: 'quiet' | 'plain' | 'strong' | 'icon';
-  readonly label?: string;
-  readonly children?: ReactNode;
+  /** The accessible name and tooltip, where the content does not give them. */
+  readonly label?: string | undefined;
 }
 
-export function Button({ kind = 'quiet', label, className, children, ...rest }: ButtonProps) {
-  return (
-    <button
-      type="button"
-      className={className === undefined ? styles.button : `${styles.button} ${className}`}
-      data-kind={kind}
-      aria-label={label}
-      title={label}
-      {...rest}
-    >
-      {children}
-    </button>
-  );
+export function Button({ kind = 'quiet', label, className = '', ...rest }: ButtonProps): ReactNode {
+  return <button type="button" className={`${styles.button} ${className}`} data-kind={kind} aria-label={label} title={label} {...rest} />;
+}
+
+/** A button inside a sentence, which looks like a link. */
+export function TextButton({ className = '', ...rest }: ComponentProps<'button'>): ReactNode {
+  return <button type="button" className={`${styles.text} ${className}`} {...rest} />;
 }

@@ -1,5 +1,19 @@
 /** A button that opens a small panel under it. Escape, a click elsewhere, or leaving it with the keyboard closes it. */
-import { type ComponentProps, createContext, type ReactNode, useContext, useEffect, useId, useRef, useState } from 'react';
+
+import {
+  type ComponentProps,
+  createContext,
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  useContext,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from 'react';
+import { useAnchored } from './anchored.ts';
+import { Button } from './button.tsx';
 import { Icon } from './icon.tsx';
 import styles from './menu.module.css';
 
@@ -7,7 +21,8 @@ interface MenuProps {
   /** Accessible name of the button, when its face does not say it all. */
   readonly label?: string;
   readonly face: ReactNode;
-  readonly tone?: string;
+  /** `bare` has no border; `good` and `violation` show a verdict. */
+  readonly tone?: 'bare' | 'good' | 'violation';
   readonly align?: 'start' | 'end';
   /** The panel's name for screen readers. */
   readonly title: string;
@@ -52,7 +67,6 @@ export function Menu({
     };
     document.addEventListener('pointerdown', leave);
     document.addEventListener('focusin', leave);
-    root.current?.querySelector<HTMLElement>('[data-first], [role="dialog"] button:enabled, [role="dialog"] input')?.focus();
     return () => {
       document.removeEventListener('pointerdown', leave);
       document.removeEventListener('focusin', leave);
@@ -69,28 +83,53 @@ export function Menu({
         close();
       }}
     >
-      <button
+      <Button
         ref={button}
-        type="button"
+        kind={tone === undefined ? 'quiet' : 'plain'}
         className={styles.face}
-        data-tone={tone}
-        aria-label={label}
-        title={label}
+        label={label}
         aria-haspopup="dialog"
         aria-expanded={open}
+        data-tone={tone}
         data-menu={name}
         onClick={() => setOpen(!open)}
       >
         {face}
         {hasArrow && <Icon name="down" size={14} />}
-      </button>
+      </Button>
       {open && (
-        <div className={styles.panel} role="dialog" aria-label={title} data-align={align} data-up={opensUp}>
+        <Panel title={title} anchor={button} placement={`${opensUp ? 'top' : 'bottom'}-${align}`}>
           <CloseContext value={close}>{children}</CloseContext>
-        </div>
+        </Panel>
       )}
     </div>
   );
+}
+
+interface PanelProps {
+  readonly title: string;
+  readonly anchor: RefObject<HTMLElement | null>;
+  readonly placement: `${'top' | 'bottom'}-${'start' | 'end'}`;
+  readonly children: ReactNode;
+}
+
+function Panel({ title, anchor, placement, children }: PanelProps): ReactNode {
+  const panel = useRef<HTMLDivElement>(null);
+  useAnchored(panel, () => anchor.current, placement);
+  useEffect(() => panel.current?.querySelector<HTMLElement>('[data-first], button:enabled, input')?.focus({ preventScroll: true }), []);
+  return (
+    <div ref={panel} className={styles.panel} role="dialog" aria-label={title} popover="manual" onKeyDown={moveFocus}>
+      {children}
+    </div>
+  );
+}
+
+/** The up and down arrows move between the buttons of a menu. Other fields need these keys themselves. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  if ((event.key !== 'ArrowDown' && event.key !== 'ArrowUp') || !(event.target instanceof HTMLButtonElement)) return;
+  event.preventDefault();
+  const buttons = [...event.currentTarget.querySelectorAll<HTMLButtonElement>('button:enabled')];
+  buttons.at((buttons.indexOf(event.target) + (event.key === 'ArrowDown' ? 1 : -1)) % buttons.length)?.focus();
 }
 
 interface MenuItemProps extends Omit<ComponentProps<'button'>, 'onClick' | 'children'> {

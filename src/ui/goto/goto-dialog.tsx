@@ -1,25 +1,21 @@
 /** "Go to": a step, a term, an index or a time is typed, and told where it leads before anybody goes. Fetched when first asked for. */
+
 import { type FormEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { GOAL_EXAMPLES, GOAL_KINDS, GOAL_LENGTH, type GoalKind, placeOfGoal, readGoal } from '#view/time';
 import { Button } from '../controls/button.tsx';
-import frame from '../controls/dialog.module.css';
-import { Icon } from '../controls/icon.tsx';
+import { Dialog } from '../controls/dialog.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './goto-dialog.module.css';
 import { Preview } from './preview.tsx';
 
 export function GotoDialog({ onClose }: { readonly onClose: () => void }) {
   const session = useSession();
-  const { goto: words, screen } = useText();
-  const dialog = useRef<HTMLDialogElement>(null);
+  const { goto: words } = useText();
   const [typed, setTyped] = useState('');
   const [kind, setKind] = useState<GoalKind>('step');
   const head = useSessionState((state) => state.head);
   const field = useRef<HTMLInputElement>(null);
-  useEffect(() => {
-    dialog.current?.showModal();
-    field.current?.focus();
-  }, []);
+  useEffect(() => field.current?.focus(), []);
   useEffect(() => session.pause(), [session]);
   const read = useMemo(() => readGoal(typed, kind), [typed, kind]);
   // A long run is looked through from its beginning: typing does not wait for that.
@@ -29,28 +25,15 @@ export function GotoDialog({ onClose }: { readonly onClose: () => void }) {
     event.preventDefault();
     const found = typeof read === 'string' ? read : placeOfGoal(read, (n) => session.frame(n), head);
     if (typeof found === 'string' || found.type === 'nowhere') return;
-    dialog.current?.close();
+    onClose();
     if (found.type !== 'ahead') return session.seek(found.frame);
     const { value } = found.goal;
     if (found.goal.kind === 'step') void session.runTo(value);
     else void session.runUntil({ name: 'time', happens: (_previous, { time }) => time >= value, within: Number.POSITIVE_INFINITY });
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself; the click is on the ground behind it.
-    <dialog
-      ref={dialog}
-      className={`${frame.dialog} ${styles.dialog}`}
-      aria-labelledby="goto-title"
-      onClose={onClose}
-      onClick={(event) => event.target === dialog.current && dialog.current?.close()}
-    >
-      <form className={frame.body} noValidate onSubmit={go}>
-        <header className={frame.head}>
-          <h2 id="goto-title">{words.title}</h2>
-          <Button kind="icon" label={screen.close} onClick={() => dialog.current?.close()}>
-            <Icon name="close" />
-          </Button>
-        </header>
+    <Dialog title={words.title} className={styles.dialog} onClose={onClose}>
+      <form noValidate onSubmit={go}>
         <div className={styles.line}>
           <input
             ref={field}
@@ -77,7 +60,7 @@ export function GotoDialog({ onClose }: { readonly onClose: () => void }) {
           <Preview place={place} goal={goal} />
         </div>
       </form>
-    </dialog>
+    </Dialog>
   );
 }
 

@@ -8,6 +8,7 @@ import { leaderOf } from '#sim';
 import type { ClientOp } from '#view/narrate';
 import { opText, resultText } from '#view/narrate';
 import { Button } from '../controls/button.tsx';
+import { Segmented } from '../controls/segmented.tsx';
 import type { Feature } from '../feature.ts';
 import { type FeatureId, features } from '../installed-features.ts';
 import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
@@ -46,15 +47,13 @@ function ClientForm({ frame }: { readonly frame: Frame }) {
   };
   return (
     <form className={styles.client} onSubmit={send} aria-label={client.title}>
-      <fieldset className={styles.ops}>
-        <legend className="hidden-text">{client.op}</legend>
-        {OPS.map((op) => (
-          <label key={op} className={styles.op} data-chosen={type === op}>
-            <input className="hidden-text" type="radio" name="op" value={op} checked={type === op} onChange={() => setType(op)} />
-            {client.ops[op]}
-          </label>
-        ))}
-      </fieldset>
+      <Segmented
+        className={styles.ops}
+        label={client.op}
+        segments={OPS.map((op) => ({ value: op, content: client.ops[op] }))}
+        chosen={type}
+        onChoose={setType}
+      />
       <TextField label={client.key} value={key} onChange={setKey} required id="client-key" />
       {type === 'cas' && <TextField label={client.expect} hint={client.expectHint} value={expect} onChange={setExpect} />}
       {(type === 'put' || type === 'cas') && <TextField label={client.value} value={value} onChange={setValue} />}

@@ -6,6 +6,7 @@ import type { DiskPicture, FilePicture, RecordPicture } from '#session';
 import { nodeOf } from '#sim';
 import { batchText, pendingWrites } from '#view/inspector';
 import { entryText } from '#view/narrate';
+import { TextButton } from '../controls/button.tsx';
 import { useFrame, useSessionState, useText } from '../session-context.tsx';
 import { DiskFiles } from './disk-files.tsx';
 import styles from './disk-panel.module.css';
@@ -111,9 +112,9 @@ function RecordRow({ record, open, onToggle }: RecordRowProps) {
     <tr data-durable={record.durable}>
       <td className={styles.offset}>{record.offset}</td>
       <td>
-        <button type="button" className={styles.record} aria-expanded={open} onClick={onToggle}>
+        <TextButton aria-expanded={open} onClick={onToggle}>
           {disk.record[record.content.type]}
-        </button>
+        </TextButton>
       </td>
       <td className={styles.says}>
         <Says record={record} />

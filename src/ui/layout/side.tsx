@@ -1,8 +1,8 @@
 /** The column beside the stage: the logs, and under them the inspector or Events. On a phone it is a sheet without the logs. */
-import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import segmented from '../controls/segmented.module.css';
+import { Segmented } from '../controls/segmented.tsx';
 import { useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
@@ -72,32 +72,18 @@ export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
 
 function PaneTabs({ panes, current }: { readonly panes: readonly Pane[]; readonly current: Pane }): ReactNode {
   const text = useFirstPageText();
-  const move = (event: KeyboardEvent<HTMLElement>): void => {
-    if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
-    // After a click, the arrow keys keep stepping through the run.
-    if (!(event.target as HTMLElement).matches(':focus-visible')) return;
-    event.preventDefault();
-    const other = event.currentTarget.querySelector<HTMLElement>('[aria-selected="false"]');
-    other?.click();
-    other?.focus();
-  };
   return (
-    <div className={segmented.segmented} role="tablist" aria-label={text.layout.side.label} onKeyDown={move}>
-      {panes.map((pane) => (
-        <button
-          key={pane}
-          type="button"
-          role="tab"
-          aria-selected={pane === current}
-          aria-controls="side-pane"
-          tabIndex={pane === current ? 0 : -1}
-          data-pane={pane}
-          onClick={() => changeSidePanel({ pane, isOpened: true, ...(pane === current && pane === 'inspector' && { tool: null }) })}
-        >
-          {tabTitle(text, pane === 'events' ? 'events' : 'details')}
-        </button>
-      ))}
-    </div>
+    <Segmented
+      label={text.layout.side.label}
+      panel="side-pane"
+      segments={panes.map((pane) => ({
+        value: pane,
+        content: tabTitle(text, pane === 'events' ? 'events' : 'details'),
+        'data-pane': pane,
+      }))}
+      chosen={current}
+      onChoose={(pane) => changeSidePanel({ pane, isOpened: true, ...(pane === current && pane === 'inspector' && { tool: null }) })}
+    />
   );
 }
 

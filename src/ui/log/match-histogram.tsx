@@ -1,6 +1,8 @@
 /** Of very many nodes: how many have how much of the leader's log, as bars, with a line at its commit index and a list of who lags. */
+
 import type { Frame } from '#sim';
 import { matchHistogram } from '#view/log';
+import { TextButton } from '../controls/button.tsx';
 import { useBox } from '../controls/use-box.ts';
 import { useFirstPageText, useSession } from '../session-context.tsx';
 import styles from './match-histogram.module.css';
@@ -53,9 +55,9 @@ export function MatchHistogram({ frame }: { readonly frame: Frame }) {
         <p className={styles.laggards}>
           {words.laggards}{' '}
           {laggards.slice(0, 8).map(({ id, match }) => (
-            <button key={id} type="button" className={styles.laggard} onClick={() => session.select({ type: 'node', node: id })}>
+            <TextButton data-low="" key={id} onClick={() => session.select({ type: 'node', node: id })}>
               {words.laggard(id, match)}
-            </button>
+            </TextButton>
           ))}
           {laggards.length > 8 && words.more(laggards.length - 8)}
         </p>

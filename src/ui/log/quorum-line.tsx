@@ -2,9 +2,11 @@
  * The line after the last index that is stored on a majority of the voters. It is a fact about the cluster that no single node need know,
  * and it does not mean committed (section 5.4.2): the gap to the highest commit index is shaded.
  */
+
 import { entryAt, type Frame, leaderOf } from '#sim';
 import { columnOf, type LogAxis, type LogGeometry, majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
+import { TextButton } from '../controls/button.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { askWhyNot } from '../why/asking.ts';
@@ -59,8 +61,7 @@ function WhyNotCommitted({ frame, index, commit }: { readonly frame: Frame; read
   const entry = holder === undefined ? undefined : entryAt(holder.log, commit + 1);
   if (holder === undefined || entry === undefined) return null;
   return (
-    <button
-      type="button"
+    <TextButton
       className={styles.whyNot}
       data-low=""
       data-needs-page=""
@@ -72,6 +73,6 @@ function WhyNotCommitted({ frame, index, commit }: { readonly frame: Frame; read
       }}
     >
       {log.whyNot}
-    </button>
+    </TextButton>
   );
 }

@@ -2,6 +2,7 @@
 
 import type { Flight, MessageId } from '#sim';
 import { messageSentence } from '#view/network';
+import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
 import { KindChip } from '../text/kind-chip.tsx';
@@ -56,15 +57,13 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
   const canGive = useCanGive();
   const waiting = status === 'waiting';
   const act = (word: string, command: Parameters<typeof session.act>[0], disabled = false) => (
-    <button
-      type="button"
-      className={styles.act}
+    <Button
       disabled={disabled || !canGive(command)}
       aria-label={words.actOn(word, messageName(message.type), message.from, message.to)}
       onClick={() => void session.act(command)}
     >
       {word}
-    </button>
+    </Button>
   );
   return (
     <div className={styles.acts}>
@@ -73,15 +72,13 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
       {act(words.drop, { type: 'drop', message: id })}
       {act(words.duplicate, { type: 'duplicate', message: id })}
       {act(words.delay, { type: 'delay', message: id, micros: DELAY }, waiting)}
-      <button
-        type="button"
-        className={styles.act}
+      <Button
         aria-expanded={asked}
         aria-label={words.actOn(whatIf.ask, messageName(message.type), message.from, message.to)}
         onClick={() => onAsk(asked ? 0 : id)}
       >
         {whatIf.ask}
-      </button>
+      </Button>
     </div>
   );
 }

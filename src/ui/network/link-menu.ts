@@ -4,9 +4,9 @@ import type { NodeId } from '#raft';
 import type { Command, Frame } from '#sim';
 import { dropOnly, FILTER_TYPES, mannerOf } from '#view/network';
 import { linkOf } from '#view/stage';
+import type { MenuItem } from '../controls/context-menu.tsx';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
-import type { MenuItem } from './context-menu.tsx';
 
 /** Microseconds: a good network, one between continents, one that is worse than an election timeout. */
 const LATENCIES = [1_000, 8_000, 40_000, 120_000, 400_000] as const;

@@ -3,8 +3,8 @@ import type { NodeId } from '#raft';
 import { isEnabled, runAction } from '../actions/action.ts';
 import { useActionContext } from '../actions/context.ts';
 import { NODE_MENU } from '../actions/node-actions.ts';
+import type { MenuItem } from '../controls/context-menu.tsx';
 import { useText } from '../session-context.tsx';
-import type { MenuItem } from './context-menu.tsx';
 
 export function useNodeMenu(id: NodeId): { readonly title: string; readonly items: readonly MenuItem[] } {
   const text = useText();

@@ -1,7 +1,7 @@
 /** The menu of a node or of a link on the stage. */
 import type { NodeId } from '#raft';
+import { ContextMenu } from '../controls/context-menu.tsx';
 import { useFrame } from '../session-context.tsx';
-import { ContextMenu } from './context-menu.tsx';
 import { useLinkMenu } from './link-menu.ts';
 import { useNodeMenu } from './node-menu.ts';
 

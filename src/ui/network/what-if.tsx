@@ -1,7 +1,9 @@
 /** What would happen if a message were delivered now, as a copy of the run answers; asked anew when another frame is shown. */
+
 import { useEffect, useState } from 'react';
 import type { Flight, Frame } from '#sim';
 import { type WhatIf as Outcome, whatIf } from '#view/narrate';
+import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useText } from '../session-context.tsx';
 import styles from './what-if.module.css';
 
@@ -25,9 +27,9 @@ export function WhatIf({ flight, onClose }: WhatIfProps) {
       ) : (
         <Told outcome={outcome} />
       )}
-      <button type="button" className={styles.close} onClick={onClose}>
+      <Button kind="plain" className={styles.close} onClick={onClose}>
         {words.close}
-      </button>
+      </Button>
     </section>
   );
 }

@@ -1,5 +1,7 @@
 /** The command palette. Its text field is part of the first page, so that nothing typed is lost while the list of actions loads. */
+
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import frame from '../controls/dialog.module.css';
 import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import styles from './palette.module.css';
@@ -39,7 +41,7 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactNod
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself; the click is on the backdrop.
     <dialog
       ref={dialog}
-      className={styles.dialog}
+      className={`${frame.dialog} ${styles.dialog}`}
       aria-label={palette.title}
       onClose={onClose}
       onClick={(event) => event.target === dialog.current && dialog.current?.close()}

@@ -50,7 +50,10 @@ export async function pngOf(picture: Picture): Promise<Blob | undefined> {
 /** Draws the picture as large as fits the canvas, without distortion. Returns false when the browser cannot. */
 export async function draw({ svg, width, height, background }: Picture, canvas: HTMLCanvasElement): Promise<boolean> {
   const context = canvas.getContext('2d');
-  const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+  // Without a connection, the picture uses the system's fonts.
+  const { FONT_STYLE } = await import('./embedded-fonts.ts').catch(() => ({ FONT_STYLE: '' }));
+  const withFonts = svg.replace(/<\/svg>$/, `${FONT_STYLE}</svg>`);
+  const address = URL.createObjectURL(new Blob([withFonts], { type: 'image/svg+xml' }));
   const image = new Image();
   try {
     image.src = address;

@@ -1,6 +1,8 @@
 /** What a person has to do for a counterexample, one act after another, each a way to its step; while that run is the one that is open. */
+
 import type { Scenario } from '#scenario';
 import { actText } from '#view/time';
+import { TextButton } from '../controls/button.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './rulebook.module.css';
 
@@ -19,9 +21,7 @@ export function ActList({ scenario: { seed, acts } }: { readonly scenario: Scena
         {acts.map(({ after, command }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: an act is its place in the list.
           <li key={i}>
-            <button type="button" className={styles.jump} onClick={() => session.seek(after + 1)}>
-              {text.screen.events.row(after + 1)}
-            </button>{' '}
+            <TextButton onClick={() => session.seek(after + 1)}>{text.screen.events.row(after + 1)}</TextButton>{' '}
             {actText(text, command, session.frame(after))}
           </li>
         ))}

@@ -1,9 +1,11 @@
 /** One rule: what it says, where it comes from, what it did in this run up to the step shown, and its broken forms with a switch each. */
+
 import { startTransition, useOptimistic } from 'react';
 import type { BreakId } from '#raft';
 import { realBugOf } from '#scenario';
 import type { CountReport } from '#session';
 import { bugReports, type Happenings, REGION_EXAMPLES, type RulebookEntry, switchBreak, upTo } from '#view/rulebook';
+import { TextButton } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { scenarioWords } from '../state/library.ts';
@@ -80,9 +82,7 @@ function Form({ id, broken }: { readonly id: BreakId; readonly broken: readonly 
         {preset !== undefined && (
           <>
             {' '}
-            <button type="button" className={styles.jump} onClick={() => void openBroken(session, preset, id)}>
-              {words.seeIt(scenarioWords(text, preset).title)}
-            </button>
+            <TextButton onClick={() => void openBroken(session, preset, id)}>{words.seeIt(scenarioWords(text, preset).title)}</TextButton>
           </>
         )}
       </p>
@@ -131,14 +131,9 @@ function Happened({ rule, of, step, say, means }: HappenedProps) {
   return (
     <>
       {say(count)}{' '}
-      <button
-        type="button"
-        className={styles.jump}
-        aria-label={words.showStep(last, words.rule[rule].title)}
-        onClick={() => session.seek(last)}
-      >
+      <TextButton aria-label={words.showStep(last, words.rule[rule].title)} onClick={() => session.seek(last)}>
         {words.lastRefused(last)}
-      </button>
+      </TextButton>
       {means === undefined ? words.end : words.meansNo(means)}
     </>
   );

@@ -6,7 +6,7 @@ import { pathBetween } from '#view/frame';
 import { narrate } from '#view/narrate';
 import type { Cone, SpaceTimePlan } from '#view/space-time';
 import { shortPath } from '#view/space-time';
-import { Button } from '../controls/button.tsx';
+import { Button, TextButton } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
 import type { Comparison, Pointed } from './pointed.ts';
 import styles from './space-time.module.css';
@@ -78,9 +78,7 @@ function Answer({ plan, compared }: { readonly plan: SpaceTimePlan; readonly com
         {[a, ...short.map((step) => step.to)].map((frame, i) => (
           <li key={frame}>
             {i > 0 && <span title={spaceTime.cause[short[i - 1]?.kind ?? 'machine']}>{short[i - 1]?.kind === 'machine' ? '→' : '⇢'}</span>}
-            <button type="button" className={styles.jump} onClick={() => session.seek(frame)}>
-              {frame}
-            </button>
+            <TextButton onClick={() => session.seek(frame)}>{frame}</TextButton>
           </li>
         ))}
       </ol>

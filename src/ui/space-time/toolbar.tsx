@@ -56,18 +56,11 @@ export function Toolbar({ plan, scroller }: ToolbarProps) {
           />
         </svg>
       </Button>
-      <Button
-        kind="icon"
-        className={styles.toggle}
-        label={spaceTime.follow}
-        aria-pressed={follow}
-        onClick={() => setOptions(session, { follow: !follow })}
-      >
+      <Button kind="icon" label={spaceTime.follow} aria-pressed={follow} onClick={() => setOptions(session, { follow: !follow })}>
         <Icon name="pin" />
       </Button>
       <Button
         kind="icon"
-        className={styles.toggle}
         label={list ? spaceTime.diagram : spaceTime.list}
         aria-pressed={list}
         onClick={() => setOptions(session, { list: !list })}

@@ -4,6 +4,16 @@ import { expect, test } from 'vitest';
 
 const SRC = join(import.meta.dirname, '../..');
 
+test('style sheets take their type sizes from the five tokens', () => {
+  const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));
+  const fixed = files.flatMap((file) => {
+    const sizes = readFileSync(join(SRC, file), 'utf8').matchAll(/(?:font-size:|font:(?: \d{3})?|--size-\w+:) [\d.]+(?:px|r?em|%)/g);
+    return [...sizes].map(([size]) => `${file.replaceAll('\\', '/')} ${size}`);
+  });
+  const tokens = ['small: 12', 'text: 14', 'title: 16', 'lead: 20', 'headline: 26'];
+  expect(fixed).toEqual(tokens.map((token) => `ui/styles/tokens.css --size-${token}px`));
+});
+
 /** One of them made the browser look through half the page for each element that came or went: six milliseconds a frame. */
 test('only what has a class of its own is styled by what it holds', () => {
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'));

@@ -1,11 +1,10 @@
 /** Compares this run with one of its other futures, the latest first; without any it says how one begins. */
-import { useEffect, useRef, useState } from 'react';
+
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { Branch } from '#session';
 import { actText } from '#view/time';
-import { Button } from '../controls/button.tsx';
-import frame from '../controls/dialog.module.css';
-import { Icon } from '../controls/icon.tsx';
+import { Dialog } from '../controls/dialog.tsx';
 import { useSession, useText } from '../session-context.tsx';
 import { CompareDialog } from './compare-dialog.tsx';
 
@@ -49,29 +48,12 @@ function Choice({ list, chosen, onChoose }: ChoiceProps) {
 }
 
 function NoFuture({ onClose }: { readonly onClose: () => void }) {
-  const { comparing, keys, screen } = useText();
-  const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => dialog.current?.showModal(), []);
+  const { comparing, keys } = useText();
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself; the click is on the ground behind it.
-    <dialog
-      ref={dialog}
-      className={frame.dialog}
-      aria-labelledby="compare-title"
-      onClose={onClose}
-      onClick={(event) => event.target === dialog.current && dialog.current?.close()}
-    >
-      <div className={frame.body}>
-        <header className={frame.head}>
-          <h2 id="compare-title">{comparing.title}</h2>
-          <Button kind="icon" label={screen.close} onClick={() => dialog.current?.close()}>
-            <Icon name="close" />
-          </Button>
-        </header>
-        <p>
-          <strong>{keys.compare.none}</strong> {keys.compare.how}
-        </p>
-      </div>
-    </dialog>
+    <Dialog title={comparing.title} onClose={onClose}>
+      <p>
+        <strong>{keys.compare.none}</strong> {keys.compare.how}
+      </p>
+    </Dialog>
   );
 }

@@ -1,11 +1,11 @@
 /** Two futures side by side, aligned where they part; a slider moves both to the same moment. */
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import type { Branch } from '#session';
 import type { Frame, VirtualTime } from '#sim';
 import { compareFrames, numberAtTime } from '#view/time';
-import { Button } from '../controls/button.tsx';
 import frameStyles from '../controls/dialog.module.css';
-import { Icon } from '../controls/icon.tsx';
+import { Dialog } from '../controls/dialog.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './compare-dialog.module.css';
 import { CompareTable } from './compare-table.tsx';
@@ -19,34 +19,17 @@ interface CompareDialogProps {
 
 export function CompareDialog({ branch, onClose, children }: CompareDialogProps) {
   const { comparing: words, screen } = useText();
-  const dialog = useRef<HTMLDialogElement>(null);
   const theirs = useFrames(branch);
-  useEffect(() => dialog.current?.showModal(), []);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a dialog by itself; the click is on the ground behind it.
-    <dialog
-      ref={dialog}
-      className={frameStyles.dialog}
-      aria-labelledby="compare-title"
-      onClose={onClose}
-      onClick={(event) => event.target === dialog.current && dialog.current?.close()}
-    >
-      <div className={frameStyles.body}>
-        <header className={frameStyles.head}>
-          <h2 id="compare-title">{words.title}</h2>
-          <Button kind="icon" label={screen.close} onClick={() => dialog.current?.close()}>
-            <Icon name="close" />
-          </Button>
-        </header>
-        {children}
-        <p className={frameStyles.note}>{words.shared(branch.parted)}</p>
-        {theirs === undefined ? (
-          <p role="status">{screen.busy}</p>
-        ) : (
-          <SideBySide key={branch.parted} parted={branch.parted} theirs={theirs} />
-        )}
-      </div>
-    </dialog>
+    <Dialog title={words.title} onClose={onClose}>
+      {children}
+      <p className={frameStyles.note}>{words.shared(branch.parted)}</p>
+      {theirs === undefined ? (
+        <p role="status">{screen.busy}</p>
+      ) : (
+        <SideBySide key={branch.parted} parted={branch.parted} theirs={theirs} />
+      )}
+    </Dialog>
   );
 }
 

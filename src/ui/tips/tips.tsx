@@ -1,8 +1,8 @@
 /** One tooltip for the page: whatever is pointed at, touched or in focus and has a meaning says it at once, beside itself. */
-import { Suspense, useLayoutEffect, useRef } from 'react';
+import { Suspense, useEffect, useRef, useState } from 'react';
 import { type Tip, tipOf } from '#view/tips';
-import { magnified } from '../controls/magnified.ts';
-import { useSession, useSetup, useText } from '../session-context.tsx';
+import { useAnchored } from '../controls/anchored.ts';
+import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import { useAsked } from './asked.ts';
 import styles from './tips.module.css';
@@ -13,35 +13,22 @@ export function Tips() {
   return <Suspense>{asked !== undefined && <OpenTip key={asked.turn} element={asked.element} />}</Suspense>;
 }
 
-/** Milliseconds between two looks at an element that stands still in a paused page. */
-const AT_REST = 100;
+/** Milliseconds between two checks of whether the element is still in the page. */
+const CHECK_EVERY = 100;
 
 function OpenTip({ element }: { readonly element: Element }) {
   const box = useRef<HTMLDivElement>(null);
   const tip = useTip(element);
-  const session = useSession();
-  useLayoutEffect(() => {
-    const own = box.current;
-    if (own === null) return;
-    own.showPopover?.();
-    let handle = 0;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    // What is in flight moves on.
-    const follow = () => {
-      own.hidden ||= !element.isConnected;
-      const before = own.style.translate;
-      place(own, element);
-      if (session.store.getState().playing || own.style.translate !== before) handle = requestAnimationFrame(follow);
-      else timer = setTimeout(follow, AT_REST);
-    };
-    follow();
-    return () => {
-      cancelAnimationFrame(handle);
-      clearTimeout(timer);
-    };
-  }, [element, session]);
+  const [isGone, setGone] = useState(false);
+  // A message moves during playback, and glides to its place after a step.
+  const isPlaying = useSessionState(({ playing }) => playing);
+  useAnchored(box, () => element, 'top', isPlaying || element.hasAttribute('data-message'));
+  useEffect(() => {
+    const timer = setInterval(() => setGone(!element.isConnected), CHECK_EVERY);
+    return () => clearInterval(timer);
+  }, [element]);
   return (
-    <div ref={box} className={styles.tip} id="tip" role="tooltip" popover="manual" hidden={tip === undefined}>
+    <div ref={box} className={styles.tip} id="tip" role="tooltip" popover="manual" hidden={tip === undefined || isGone}>
       {tip?.title !== undefined && <strong className={styles.title}>{tip.title}</strong>}
       {tip?.text}
     </div>
@@ -59,18 +46,4 @@ function useTip(element: Element): Partial<Tip> | undefined {
   if (mark === null) return { text: TEXTS.map((name) => element.getAttribute(name)).find((each) => each !== null) ?? '' };
   const node = element.closest<HTMLElement>('[data-node], [data-of]')?.dataset;
   return tipOf(mark, Number(node?.node ?? node?.of ?? 0), { frame, setup, now: session.now(), text });
-}
-
-/** Pixels between the tip and what it explains, and to the edge of the window. */
-const GAP = 8;
-
-/** Above what it explains, or below where there is no room: never over it. */
-function place(own: HTMLElement, element: Element): void {
-  const of = element.getBoundingClientRect();
-  const { width, height } = own.getBoundingClientRect();
-  const above = of.top - GAP - height;
-  const top = above >= GAP ? above : of.bottom + GAP;
-  const left = Math.max(GAP, Math.min(innerWidth - width - GAP, of.left + of.width / 2 - width / 2));
-  const scale = magnified(own);
-  own.style.translate = `${(left / scale).toFixed(1)}px ${(top / scale).toFixed(1)}px`;
 }

@@ -4,9 +4,6 @@ import { type ClusterSetup, LIMITS, NEW_CLUSTER } from '#sim';
 import { useText } from '../session-context.tsx';
 import styles from './new-cluster-dialog.module.css';
 
-/** More than this many of each is a link's affair; the picture is clear up to here. */
-const MOST_VOTERS = 9;
-const MOST_LEARNERS = 4;
 const MOST_RETRIES = 9;
 const MOST_SNAPSHOT_EVERY = 10_000;
 const SEGMENTS = [1_024, 4_096, 16_384, 65_536] as const;
@@ -41,12 +38,12 @@ export function ClusterFields({ chosen, choose }: FieldsProps) {
   const { voters, learners, preVote, checkQuorum, leaseReads, asyncStorageWrites, snapshotEvery, segmentBytes, etcd } = chosen;
   return (
     <>
-      <Count label={words.voters} value={voters} low={1} high={MOST_VOTERS} onChange={(count) => choose({ voters: count })} />
+      <Count label={words.voters} value={voters} low={1} high={LIMITS.machines} onChange={(count) => choose({ voters: count })} />
       <Count
         label={words.learners}
         hint={words.learnersMean}
         value={learners}
-        high={MOST_LEARNERS}
+        high={Math.max(0, LIMITS.machines - (voters || 1))}
         onChange={(count) => choose({ learners: count })}
       />
       <Times chosen={chosen} choose={choose} />
@@ -94,7 +91,7 @@ export function PaperFields({ chosen, choose }: FieldsProps) {
   const { newCluster: words } = useText();
   return (
     <>
-      <Count label={words.voters} value={chosen.voters} low={1} high={MOST_VOTERS} onChange={(voters) => choose({ voters })} />
+      <Count label={words.voters} value={chosen.voters} low={1} high={LIMITS.machines} onChange={(voters) => choose({ voters })} />
       <Times chosen={chosen} choose={choose} />
       <Retries chosen={chosen} choose={choose} />
     </>

@@ -1,13 +1,16 @@
 /** The settings of the page, and the ways to Help and to the command palette. */
+
 import type { ReactNode } from 'react';
-import { Icon, type IconName } from '../controls/icon.tsx';
+import { MESSAGE_NAMINGS } from '#view/text';
+import { Icon } from '../controls/icon.tsx';
 import { Menu, MenuItem } from '../controls/menu.tsx';
+import { Segmented } from '../controls/segmented.tsx';
 import { setTheme, THEMES, useTheme } from '../controls/theme.ts';
 import { useWrittenKey } from '../keys/bindings.ts';
+import { LANGUAGE_CHOICES, setLanguage, useLanguageChoice } from '../language/language.ts';
+import { setMessageNaming, useMessageNaming } from '../language/message-naming.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
-import { LanguageChoice } from './language-choice.tsx';
-import { MessageNamesChoice } from './message-names-choice.tsx';
 import { Seed } from './seed.tsx';
 import styles from './settings-menu.module.css';
 
@@ -27,31 +30,45 @@ export function SettingsMenu({ hasRun }: { readonly hasRun: boolean }): ReactNod
       {hasRun && <MenuItem title={palette.title} shortcut={keyOf('palette')} onClick={() => openDialog('palette')} />}
       <hr />
       <div className={styles.view}>
-        <Themes />
-        <MessageNamesChoice />
-        <LanguageChoice />
+        <Choices />
         {hasRun && <Seed />}
       </div>
     </Menu>
   );
 }
 
-const THEME_ICONS = { system: 'system', light: 'sun', dark: 'moon', contrast: 'contrast' } as const satisfies Record<string, IconName>;
-
-function Themes() {
-  const { view } = useFirstPageText().layout;
-  const now = useTheme();
+function Choices(): ReactNode {
+  const { view, messageNames, language } = useFirstPageText().layout;
   return (
-    <fieldset className={styles.group}>
-      <legend>{view.theme}</legend>
-      <div className={styles.themes}>
-        {THEMES.map((theme) => (
-          <button key={theme} type="button" className={styles.theme} aria-pressed={theme === now} onClick={() => setTheme(theme)}>
-            <Icon name={THEME_ICONS[theme]} size={20} />
-            {view.themes[theme]}
-          </button>
-        ))}
-      </div>
-    </fieldset>
+    <>
+      <p aria-hidden="true">{view.theme}</p>
+      <Segmented
+        label={view.theme}
+        data-wraps=""
+        segments={THEMES.map((value) => ({ value, content: view.themes[value] }))}
+        chosen={useTheme()}
+        onChoose={setTheme}
+      />
+      <p aria-hidden="true">{messageNames.title}</p>
+      <Segmented
+        label={messageNames.title}
+        data-wraps=""
+        segments={MESSAGE_NAMINGS.map((value) => ({ value, content: messageNames.names[value] }))}
+        chosen={useMessageNaming()}
+        onChoose={setMessageNaming}
+      />
+      <p aria-hidden="true">{language.title}</p>
+      <Segmented
+        label={language.title}
+        data-wraps=""
+        segments={LANGUAGE_CHOICES.map((value) => ({
+          value,
+          content: language.names[value],
+          lang: value === 'system' ? undefined : value,
+        }))}
+        chosen={useLanguageChoice()}
+        onChoose={setLanguage}
+      />
+    </>
   );
 }

@@ -2,7 +2,7 @@
 import type { ViewName } from '#scenario';
 import type { Session } from '#session';
 import { Icon } from '../controls/icon.tsx';
-import styles from '../controls/segmented.module.css';
+import { Segmented } from '../controls/segmented.tsx';
 import { chooseView, currentView, useView } from '../current-view.ts';
 import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { lookInside, nodeToLookInto } from '../stage/zoom/inside.ts';
@@ -26,20 +26,19 @@ export function ViewSwitch({ iconsOnly = false }: { readonly iconsOnly?: boolean
   // Inside opens from a node or from Tools. A presentation has neither.
   const views = availableViews(useSetup()).filter(({ name }) => name !== 'inside' || name === current || iconsOnly);
   return (
-    <fieldset className={styles.segmented} data-icons={iconsOnly} data-paper="no" aria-label={text.views.label}>
-      {views.map(({ name, title, icon }) => (
-        <button
-          key={name}
-          type="button"
-          aria-label={text.views.named(title(text))}
-          title={text.views.hint(title(text))}
-          aria-pressed={name === current}
-          data-view-name={name}
-          onClick={() => name !== current && switchView(session, name)}
-        >
-          {iconsOnly ? <Icon {...icon} size={22} /> : title(text)}
-        </button>
-      ))}
-    </fieldset>
+    <Segmented
+      label={text.views.label}
+      data-icons={iconsOnly}
+      data-paper="no"
+      segments={views.map(({ name, title, icon }) => ({
+        value: name,
+        content: iconsOnly ? <Icon {...icon} size={22} /> : title(text),
+        title: text.views.hint(title(text)),
+        'aria-label': text.views.named(title(text)),
+        'data-view-name': name,
+      }))}
+      chosen={current}
+      onChoose={(name) => name !== current && switchView(session, name)}
+    />
   );
 }

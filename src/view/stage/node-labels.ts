@@ -63,7 +63,7 @@ function sizeOf({ title, fact, cells }: Wording, isNews: boolean): Size {
   const factWidth = (isNews ? textWidth : codeWidth)(fact ?? '', 12);
   const lines = Number(title !== undefined) + Number(fact !== undefined);
   return {
-    width: Math.max(textWidth(title ?? '', 13), factWidth, cells * STRIP.pitch),
+    width: Math.max(textWidth(title ?? '', 14), factWidth, cells * STRIP.pitch),
     height: lines * WORDS.line + (cells > 0 ? STRIP.pitch + 2 : 0),
   };
 }

@@ -1,13 +1,13 @@
-/** Upper estimates of text widths in pixels. They follow DejaVu Sans Bold, the widest of the fonts that the page may get. */
+/** Upper estimates of text widths in pixels. They follow the bundled fonts, Inter SemiBold and JetBrains Mono. */
 
 const CJK_FROM = '\u2e80';
 
 function emOf(character: string): number {
   if (character >= CJK_FROM) return 1;
-  if (" iIjl.,:;'’·|/".includes(character)) return 0.38;
-  if ('ftr()-!'.includes(character)) return 0.5;
-  if ('mwMW%…'.includes(character)) return 1.1;
-  return /[a-z0-9]/.test(character) ? 0.71 : 0.85;
+  if (" iIjl.,:;'’·|".includes(character)) return 0.3;
+  if ('ftr()/!'.includes(character)) return 0.42;
+  if ('mwMW%…→'.includes(character)) return 1.02;
+  return /[a-z]/.test(character) ? 0.61 : /[0-9-]/.test(character) ? 0.66 : 0.76;
 }
 
 export function textWidth(text: string, fontSize: number): number {

@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import type { CallRecord } from '#sim';
-import { Button } from '#ui/controls/button.tsx';
+import { Button, TextButton } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { opText } from '#view/narrate';
 import { CALLS_WORDS } from '../text/index.ts';
@@ -59,9 +59,7 @@ function Rows({ calls, verdicts }: CallTableProps) {
                 <bdi>{opText(text, call.op)}</bdi>
               </td>
               <td>
-                <button type="button" className={styles.jump} onClick={() => goTo(record)}>
-                  {table.step(call.askedIn, text.screen.millis(call.askedAt))}
-                </button>
+                <TextButton onClick={() => goTo(record)}>{table.step(call.askedIn, text.screen.millis(call.askedAt))}</TextButton>
               </td>
               <td>
                 <bdi>{answerText(text, record)}</bdi>

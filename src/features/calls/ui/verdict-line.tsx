@@ -58,13 +58,12 @@ export function KeyChoice({ lines, chosen, onChoose }: KeyChoiceProps) {
   return (
     <fieldset className={styles.keys}>
       <legend className="hidden-text">{words.keys}</legend>
-      <button type="button" className={styles.key} aria-pressed={chosen === undefined} onClick={() => onChoose(undefined)}>
+      <Button className={styles.key} aria-pressed={chosen === undefined} onClick={() => onChoose(undefined)}>
         {words.allKeys}
-      </button>
+      </Button>
       {lines.map(({ key, verdict }) => (
-        <button
+        <Button
           key={key}
-          type="button"
           className={styles.key}
           data-verdict={verdict.verdict}
           aria-label={words.key(key, words.verdict[verdict.verdict])}
@@ -73,7 +72,7 @@ export function KeyChoice({ lines, chosen, onChoose }: KeyChoiceProps) {
         >
           <Icon name={ICONS[verdict.verdict]} size={13} />
           <bdi>{key}</bdi>
-        </button>
+        </Button>
       ))}
     </fieldset>
   );

@@ -1,6 +1,6 @@
 /** The row under the picture: a sentence for the small step shown, and controls to go through the steps of the event. */
 import type { Frame } from '#sim';
-import { Button } from '#ui/controls/button.tsx';
+import { Button, TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
@@ -69,9 +69,9 @@ function ThereButton({ frame: { event } }: { readonly frame: Frame }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   if (event.type === 'origin' || event.node === 0) return null;
   return (
-    <button type="button" data-low="" data-paper="no" className={styles.there} onClick={() => lookInside(session, event.node)}>
+    <TextButton data-low="" data-paper="no" onClick={() => lookInside(session, event.node)}>
       {words.goThere(event.node)}
-    </button>
+    </TextButton>
   );
 }
 

@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { isEmbedded } from '#page/address.ts';
 import { leaderOf, nodeOf } from '#sim';
+import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
@@ -77,12 +78,12 @@ function Buttons({ hasWords }: { readonly hasWords: boolean }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   return (
     <div className={styles.buttons} data-needs-page="">
-      <button type="button" data-low="" title={words.source.title} aria-label={words.source.choose} onClick={() => openTab(INSIDE_NODE.id)}>
+      <Button data-low="" title={words.source.title} aria-label={words.source.choose} onClick={() => openTab(INSIDE_NODE.id)}>
         {hasWords ? words.source.choose : <Icon path={INSIDE_NODE.icon} />}
-      </button>
-      <button type="button" data-low="" title={words.outHint} aria-label={words.out} onClick={() => leaveInside(session)}>
+      </Button>
+      <Button data-low="" title={words.outHint} aria-label={words.out} onClick={() => leaveInside(session)}>
         {hasWords ? words.out : <Icon name="close" />}
-      </button>
+      </Button>
     </div>
   );
 }

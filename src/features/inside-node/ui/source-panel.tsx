@@ -1,5 +1,7 @@
 /** Where each part of a node is in the source of four projects; the parts of the step shown are lit. */
+
 import { create } from 'zustand';
+import { Segmented } from '#ui/controls/segmented.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useInside } from '#ui/stage/zoom/inside.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
@@ -20,14 +22,13 @@ export function SourcePanel() {
   const place = (where: string) => (where === LIBRARY ? source.library : where || source.none);
   return (
     <section className={styles.source} aria-label={source.title}>
-      {/* biome-ignore lint/a11y/useSemanticElements: a row of buttons is no form's fieldset. */}
-      <div className={styles.projects} role="group" aria-label={source.choose}>
-        {PROJECTS.map((each) => (
-          <button key={each} type="button" aria-pressed={each === project} onClick={() => useProject.setState({ project: each })}>
-            {source.projects[each]}
-          </button>
-        ))}
-      </div>
+      <Segmented
+        label={source.choose}
+        data-wraps=""
+        segments={PROJECTS.map((value) => ({ value, content: source.projects[value] }))}
+        chosen={project}
+        onChoose={(value) => useProject.setState({ project: value })}
+      />
       <dl>
         {SOURCE_ROWS.map((row) => (
           <div key={row} data-lit={lit.includes(row)}>

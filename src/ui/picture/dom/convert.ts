@@ -8,7 +8,6 @@
 import { magnified } from '../../controls/magnified.ts';
 import { svgElement } from '../elements.ts';
 import { borderBox, borderWidths, boxShapes } from './boxes.ts';
-import { namedFamily } from './fonts.ts';
 import { grown, inset, type Rect, resolveLength } from './geometry.ts';
 import { inlineSvgShapes } from './inline-svg.ts';
 import { withPseudoElements } from './pseudo-elements.ts';
@@ -63,7 +62,7 @@ export function convertElement(root: HTMLElement, omitted: string): Conversion {
     layers: [],
   };
   withPseudoElements(root, () => convertChildren(root, getComputedStyle(root), context));
-  const content = svgElement('g', { 'font-family': namedFamily(fontFamily) }, [sheet.definitions, ...stacked([], context)]);
+  const content = svgElement('g', { 'font-family': fontFamily }, [sheet.definitions, ...stacked([], context)]);
   content.setAttributeNS(XML, 'xml:space', 'preserve');
   return { content, width, height };
 }

@@ -1,6 +1,8 @@
 /** Nearer, farther, all: the buttons, and the wheel over the stage. */
 
 import { useEffect } from 'react';
+import { Button } from '../../controls/button.tsx';
+import { Icon } from '../../controls/icon.tsx';
 import { magnified } from '../../controls/magnified.ts';
 import { useFirstPageText, useSession } from '../../session-context.tsx';
 import { fit, panBy, useLook, ZOOM, zoomBy } from './zoom.ts';
@@ -20,36 +22,15 @@ export function ZoomButtons({ size }: { readonly size: Size }) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: three buttons are no form's fieldset.
     <div className={styles.zoom} role="group" aria-label={words.label} data-paper="no">
-      <button
-        type="button"
-        className={styles.button}
-        title={words.in}
-        aria-label={words.in}
-        disabled={zoom >= ZOOM.most}
-        onClick={() => zoomBy(session, ZOOM.step, top, size)}
-      >
-        +
-      </button>
-      <button
-        type="button"
-        className={styles.button}
-        title={words.out}
-        aria-label={words.out}
-        disabled={zoom <= ZOOM.least}
-        onClick={() => zoomBy(session, 1 / ZOOM.step, top, size)}
-      >
-        −
-      </button>
-      <button
-        type="button"
-        className={styles.button}
-        title={words.fit}
-        aria-label={words.fit}
-        disabled={zoom === 1}
-        onClick={() => fit(session)}
-      >
-        ⤢
-      </button>
+      <Button kind="icon" label={words.in} disabled={zoom >= ZOOM.most} onClick={() => zoomBy(session, ZOOM.step, top, size)}>
+        <Icon name="plus" />
+      </Button>
+      <Button kind="icon" label={words.out} disabled={zoom <= ZOOM.least} onClick={() => zoomBy(session, 1 / ZOOM.step, top, size)}>
+        <Icon name="minus" />
+      </Button>
+      <Button kind="icon" label={words.fit} disabled={zoom === 1} onClick={() => fit(session)}>
+        <Icon name="fit" />
+      </Button>
     </div>
   );
 }

@@ -2,9 +2,9 @@
  * A menu at a point of the screen, as ARIA means it: focus goes in, arrows walk, letters jump, right and left open and close a choice,
  * Enter does it, Escape, Tab or a press elsewhere closes it and gives the focus back.
  */
-import { type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { magnified } from '../controls/magnified.ts';
-import styles from './context-menu.module.css';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { useAnchored } from './anchored.ts';
+import styles from './menu.module.css';
 
 export type MenuItem =
   | { readonly type: 'act'; readonly label: string; readonly disabled: boolean; readonly run: () => void }
@@ -35,9 +35,6 @@ interface ContextMenuProps {
   readonly onClose: () => void;
 }
 
-/** Room (pixels) between the menu and the edge of the window. */
-const EDGE = 8;
-
 export function ContextMenu({ title, x, y, items, origin, onClose }: ContextMenuProps) {
   const root = useRef<HTMLDivElement>(null);
   const [unfolded, setUnfolded] = useState('');
@@ -45,7 +42,8 @@ export function ContextMenu({ title, x, y, items, origin, onClose }: ContextMenu
     onClose();
     origin.focus();
   };
-  usePlace(root, x, y, unfolded);
+  useAnchored(root, () => ({ getBoundingClientRect: () => new DOMRect(x, y, 0, 0) }), 'right-start');
+  useEffect(() => root.current?.querySelector('button')?.focus({ preventScroll: true }), []);
   useCloseOutside(root, onClose);
   const press = (event: KeyboardEvent<HTMLDivElement>) => {
     event.stopPropagation();
@@ -59,13 +57,13 @@ export function ContextMenu({ title, x, y, items, origin, onClose }: ContextMenu
     walk.focus();
   };
   return (
-    <div ref={root} className={styles.menu} role="menu" tabIndex={-1} aria-label={title} onKeyDown={press}>
+    <div ref={root} className={styles.panel} popover="manual" role="menu" tabIndex={-1} aria-label={title} onKeyDown={press}>
       <p className={styles.title} aria-hidden="true">
         {title}
       </p>
       {items.map((item) =>
         item.type === 'rule' ? (
-          <hr key={item.key} className={styles.rule} />
+          <hr key={item.key} />
         ) : item.type === 'choice' ? (
           <Choice
             key={item.label}
@@ -168,22 +166,6 @@ function walkTo(root: HTMLElement | null, key: string): HTMLElement | undefined 
   if (key.length !== 1 || key === ' ') return undefined;
   const after = [...items.slice(here + 1), ...items.slice(0, here + 1)];
   return after.find((item) => item.textContent?.toLowerCase().startsWith(key.toLowerCase()));
-}
-
-/** At the point, but inside the window; written past React, since it is known only once it has been laid out. */
-function usePlace(root: React.RefObject<HTMLElement | null>, x: number, y: number, unfolded: string): void {
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what unfolds changes the height.
-  useLayoutEffect(() => {
-    const menu = root.current;
-    if (menu === null) return;
-    const { width, height } = menu.getBoundingClientRect();
-    const scale = magnified(menu);
-    menu.style.left = `${Math.max(EDGE, Math.min(x, innerWidth - width - EDGE)) / scale}px`;
-    menu.style.top = `${Math.max(EDGE, Math.min(y, innerHeight - height - EDGE)) / scale}px`;
-  }, [root, x, y, unfolded]);
-  useEffect(() => {
-    root.current?.querySelector<HTMLElement>('button')?.focus();
-  }, [root]);
 }
 
 function useCloseOutside(root: React.RefObject<HTMLElement | null>, onClose: () => void): void {

@@ -1,0 +1,44 @@
+/** Keeps the keyboard's place when the control that was just used is removed or disabled. */
+import { useEffect } from 'react';
+
+const FOCUSABLE = 'button:enabled, a[href], input:enabled, select:enabled, textarea:enabled, summary, [tabindex="0"]';
+
+/** Milliseconds after a key at which the focus is checked. A command or a screen may take a while to appear. */
+const CHECKS = [0, 150, 500, 1_500];
+
+export function useKeepFocus(): void {
+  useEffect(() => {
+    let timers: ReturnType<typeof setTimeout>[] = [];
+    const stop = (): void => timers.forEach(clearTimeout);
+    const watch = (event: KeyboardEvent): void => {
+      if (event.key !== 'Enter' && event.key !== ' ') return;
+      stop();
+      const [control, ...ancestors] = event.composedPath().filter((target) => target instanceof Element);
+      const check = (): void => {
+        const isLost = control !== undefined && (!control.isConnected || control.matches(':disabled'));
+        if (isLost && (document.activeElement === document.body || document.activeElement === control)) focusNear(ancestors);
+      };
+      timers = CHECKS.map((delay) => setTimeout(check, delay));
+    };
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    // Enter presses a button when the key goes down, and Space when it comes up.
+    document.addEventListener('keydown', watch, options);
+    document.addEventListener('keyup', (event) => event.key === ' ' && watch(event), options);
+    document.addEventListener('pointerdown', stop, options);
+    return () => {
+      listening.abort();
+      stop();
+    };
+  }, []);
+}
+
+/** Focuses the first control inside the nearest ancestor that still has one. */
+function focusNear(ancestors: readonly Element[]): void {
+  for (const ancestor of ancestors.filter(({ isConnected }) => isConnected)) {
+    for (const candidate of ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)) {
+      candidate.focus({ preventScroll: true });
+      if (document.activeElement === candidate) return;
+    }
+  }
+}
