@@ -23,7 +23,6 @@ async function open(page: Page, base = './'): Promise<ClusterPage> {
 }
 
 async function write(page: Page, source: string): Promise<void> {
-  await button(page, 'Code').click();
   await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(source);
 }
@@ -62,7 +61,6 @@ test('edit, Check, step to the mistake, share, fix and pass', async ({ page, bro
   await expect(verdict(fresh.page)).toContainText(`departs from Figure 2 in step ${mistake}`, SLOW);
   await button(fresh.page, 'Go to the mistake').click();
   await expect.poll(() => fresh.hash()).toBe(await cluster.hash());
-  await button(fresh.page, 'Code').click();
   await expect(editor(fresh.page)).toContainText('Begin here');
   expect(fresh.page.workers()).toEqual([]);
 
@@ -99,7 +97,6 @@ test('typed keys go to the editor, the draft survives a reload, and a link with 
   expect([await cluster.frame(), await cluster.head()]).toEqual([frame, frame]);
   await page.goto(link);
   await expect(verdict(page)).toBeVisible(SLOW);
-  await button(page, 'Code').click();
   await expect(editor(page)).toContainText('Raft as in Figure 2');
   expect(page.workers()).toEqual([]);
   await page.reload();

@@ -27,6 +27,11 @@ interface ActionProperties {
   readonly menuLabel?: (text: Catalogue, context: ActionContext) => string;
   /** Further words by which the palette finds the action. */
   readonly keywords?: (text: Catalogue) => string;
+  /**
+   * What the action's key does on the screen of a recording: it works, or a notice says that a recording cannot do that. The default is
+   * the notice for an action that changes the run, and nothing for any other.
+   */
+  readonly inRecording?: 'works' | 'refused';
 }
 
 /** Gives a command to the cluster. */

@@ -17,8 +17,15 @@ export const NETWORK_ACTIONS = {
     key: 'Shift x',
     command: ({ frame }) => (frame.links.length > 0 ? { type: 'heal-all' } : undefined),
   },
-  nextMessage: { label: ({ actions }) => actions.nextMessage, key: 'j', applies: hasFlights, run: (context) => selectMessage(context, 1) },
+  nextMessage: {
+    inRecording: 'works',
+    label: ({ actions }) => actions.nextMessage,
+    key: 'j',
+    applies: hasFlights,
+    run: (context) => selectMessage(context, 1),
+  },
   previousMessage: {
+    inRecording: 'works',
     label: ({ actions }) => actions.previousMessage,
     key: 'Shift j',
     applies: hasFlights,

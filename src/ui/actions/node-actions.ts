@@ -6,7 +6,12 @@ import { writeCommand } from '#view/story';
 import type { Action, ActionContext, Shortcut } from './action.ts';
 
 export const NODE_ACTIONS = {
-  node: { label: ({ actions }) => actions.node, key: '1', run: ({ session }) => session.select({ type: 'node', node: 1 }) },
+  node: {
+    inRecording: 'works',
+    label: ({ actions }) => actions.node,
+    key: '1',
+    run: ({ session }) => session.select({ type: 'node', node: 1 }),
+  },
   crash: {
     label: ({ actions }) => actions.crash,
     key: 'k',
@@ -53,7 +58,12 @@ export const NODE_ACTIONS = {
     run: ({ session, page }) =>
       page.nodeInside(session) > 0 ? page.leaveInside(session) : page.lookInside(session, page.nodeToLookInto(session)),
   },
-  client: { label: ({ actions }) => actions.client, key: 'c', run: ({ page }) => page.showTab('client', '#client-key') },
+  client: {
+    inRecording: 'refused',
+    label: ({ actions }) => actions.client,
+    key: 'c',
+    run: ({ page }) => page.showTab('client', '#client-key'),
+  },
 } satisfies Record<string, Shortcut>;
 
 export const WRITE: Action = {

@@ -2,11 +2,16 @@
 import type { ActionContext, Shortcut } from './action.ts';
 
 export const PAGE_ACTIONS = {
-  why: { label: ({ actions }) => actions.why, key: 'w', run: ({ session, page }) => page.askWhy(session) },
-  whyNot: { label: ({ actions }) => actions.whyNot, key: 'Shift w', run: ({ session, page }) => page.askWhyNot(session) },
+  why: { inRecording: 'refused', label: ({ actions }) => actions.why, key: 'w', run: ({ session, page }) => page.askWhy(session) },
+  whyNot: {
+    inRecording: 'refused',
+    label: ({ actions }) => actions.whyNot,
+    key: 'Shift w',
+    run: ({ session, page }) => page.askWhyNot(session),
+  },
   views: { label: ({ actions }) => actions.views, key: 'v', run: ({ session, page }) => page.switchToNextView(session) },
   heartbeats: { label: ({ actions }) => actions.heartbeats, key: 'h', run: ({ session, page }) => page.toggleHeartbeats(session) },
-  fit: { label: ({ actions }) => actions.fit, key: '0', run: ({ session, page }) => page.fit(session) },
+  fit: { inRecording: 'works', label: ({ actions }) => actions.fit, key: '0', run: ({ session, page }) => page.fit(session) },
   scenarios: { label: ({ actions }) => actions.scenarios, key: 'a', run: ({ page }) => page.openDialog('scenarios') },
   // F5 is the start button of a presenter remote.
   present: { label: ({ actions }) => actions.present, key: 'p', otherKeys: ['F5'], run: ({ page }) => page.present() },
@@ -22,7 +27,7 @@ export const PAGE_ACTIONS = {
   },
   palette: { label: ({ actions }) => actions.palette, key: 'Ctrl k', run: ({ page }) => page.openDialog('palette') },
   help: { label: ({ actions, top }) => `${top.help.title}: ${actions.help}`, key: '?', run: ({ page }) => page.openDialog('help') },
-  deselect: { label: ({ actions }) => actions.deselect, key: 'Escape', run: deselect },
+  deselect: { inRecording: 'works', label: ({ actions }) => actions.deselect, key: 'Escape', run: deselect },
 } satisfies Record<string, Shortcut>;
 
 function deselect({ session, page }: ActionContext): void {

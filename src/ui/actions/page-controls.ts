@@ -1,5 +1,6 @@
 /** The functions through which actions change the page. */
 
+export { switchToNextView } from '../main-view/view-switch.tsx';
 export { toggleDrawingTool } from '../stage/network/drawing-tool.ts';
 export { leaveInside, lookInside, nodeInside, nodeToLookInto, walkInside } from '../stage/zoom/inside.ts';
 export { fit } from '../stage/zoom/zoom.ts';
@@ -9,6 +10,5 @@ export { openDialog } from '../state/page-dialogs.ts';
 export { present } from '../state/presenting.ts';
 export { openTab } from '../tabs.ts';
 export { chosenKind, stepBy } from '../time/step-kind.ts';
-export { switchToNextView } from '../views/view-switch.tsx';
 export { askWhy, askWhyNot } from '../why/asking.ts';
 export { showTab } from './show-tab.ts';

@@ -6,14 +6,16 @@ import { nearestSpeed, SPEEDS, TEMPOS } from '../time/speeds.ts';
 import type { ActionContext, Shortcut } from './action.ts';
 
 export const TIME_ACTIONS = {
-  play: { label: ({ actions }) => actions.play, key: 'Space', run: togglePlay },
+  play: { inRecording: 'works', label: ({ actions }) => actions.play, key: 'Space', run: togglePlay },
   next: {
+    inRecording: 'works',
     label: ({ actions }) => actions.next,
     key: 'ArrowRight',
     otherKeys: ['.'],
     run: ({ session, page }) => page.walkInside(session, 1) || session.next(),
   },
   previous: {
+    inRecording: 'works',
     label: ({ actions }) => actions.previous,
     key: 'ArrowLeft',
     otherKeys: [','],
@@ -21,17 +23,33 @@ export const TIME_ACTIONS = {
   },
   nextOfKind: { label: ({ actions }) => actions.nextOfKind, key: '>', run: step('chosen', 'forward') },
   previousOfKind: { label: ({ actions }) => actions.previousOfKind, key: '<', run: step('chosen', 'back') },
-  nextDelivery: { label: ({ actions }) => actions.nextDelivery, key: 'Shift ArrowRight', run: step('delivery', 'forward') },
-  previousDelivery: { label: ({ actions }) => actions.previousDelivery, key: 'Shift ArrowLeft', run: step('delivery', 'back') },
-  nextTerm: { label: ({ actions }) => actions.nextTerm, key: ']', run: step('term', 'forward') },
-  previousTerm: { label: ({ actions }) => actions.previousTerm, key: '[', run: step('term', 'back') },
+  nextDelivery: {
+    inRecording: 'works',
+    label: ({ actions }) => actions.nextDelivery,
+    key: 'Shift ArrowRight',
+    run: step('delivery', 'forward'),
+  },
+  previousDelivery: {
+    inRecording: 'works',
+    label: ({ actions }) => actions.previousDelivery,
+    key: 'Shift ArrowLeft',
+    run: step('delivery', 'back'),
+  },
+  nextTerm: { inRecording: 'works', label: ({ actions }) => actions.nextTerm, key: ']', run: step('term', 'forward') },
+  previousTerm: { inRecording: 'works', label: ({ actions }) => actions.previousTerm, key: '[', run: step('term', 'back') },
   nextCommit: { label: ({ actions }) => actions.nextCommit, key: '}', run: step('commit', 'forward') },
   previousCommit: { label: ({ actions }) => actions.previousCommit, key: '{', run: step('commit', 'back') },
-  start: { label: ({ actions }) => actions.start, key: 'Home', run: ({ session }) => session.seek(0) },
-  end: { label: ({ actions }) => actions.end, key: 'End', run: ({ session, state }) => session.seek(state.head) },
+  start: { inRecording: 'works', label: ({ actions }) => actions.start, key: 'Home', run: ({ session }) => session.seek(0) },
+  end: { inRecording: 'works', label: ({ actions }) => actions.end, key: 'End', run: ({ session, state }) => session.seek(state.head) },
   goTo: { label: ({ actions }) => actions.goTo, key: 'g', run: ({ page }) => page.openDialog('goto') },
-  slower: { label: ({ actions }) => actions.slower, key: '-', run: ({ session }) => changeSpeed(session, -1) },
-  faster: { label: ({ actions }) => actions.faster, key: '+', otherKeys: ['='], run: ({ session }) => changeSpeed(session, 1) },
+  slower: { inRecording: 'works', label: ({ actions }) => actions.slower, key: '-', run: ({ session }) => changeSpeed(session, -1) },
+  faster: {
+    inRecording: 'works',
+    label: ({ actions }) => actions.faster,
+    key: '+',
+    otherKeys: ['='],
+    run: ({ session }) => changeSpeed(session, 1),
+  },
   breakpoint: {
     label: ({ actions }) => actions.breakpoint,
     key: 'b',
@@ -43,7 +61,12 @@ export const TIME_ACTIONS = {
   breakpoints: { label: ({ actions }) => actions.breakpoints, key: 'Shift b', run: showBreakpoints },
   bookmark: { label: ({ actions }) => actions.bookmark, key: 'F2', run: ({ session }) => toggleBookmark(session) },
   fork: { label: ({ actions }) => actions.fork, key: 'f', changesRun: true, run: ({ session }) => session.fork() },
-  compare: { label: ({ actions }) => actions.compare, key: 'Shift f', run: ({ page }) => page.openDialog('compare') },
+  compare: {
+    inRecording: 'refused',
+    label: ({ actions }) => actions.compare,
+    key: 'Shift f',
+    run: ({ page }) => page.openDialog('compare'),
+  },
   undo: {
     label: ({ actions }) => actions.undo,
     key: 'Ctrl z',

@@ -5,8 +5,8 @@ import { isViewAvailable, type ViewName } from '#scenario';
 import type { Selection, Session } from '#session';
 import { leaderOf } from '#sim';
 import { currentView } from '../current-view.ts';
+import { switchView } from '../main-view/view-switch.tsx';
 import { changeSidePanel, featureOf, openTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
-import { switchView } from '../views/view-switch.tsx';
 
 const LINKED_TAB = TAB_NAMES.find((tab) => tab === pageParameter('tab'));
 if (LINKED_TAB !== undefined) openTab(LINKED_TAB);

@@ -1,135 +1,133 @@
-/** What the shapes and signs of the stage and of the logs mean: for those who see them for the first time. */
+/** Explains the marks of the current view. Rare marks are listed only while they are on the screen, after the common ones. */
 import type { ReactNode } from 'react';
-import type { Role } from '#view/frame';
+import type { MessageType } from '#raft';
+import { type MessageKind, messageKind, messageShape, type Role, roleOf } from '#view/frame';
 import { arcPath } from '#view/stage';
-import { useFirstPageText } from '../session-context.tsx';
+import { MARK_PATHS } from '#view/timeline';
+import { useView } from '../current-view.ts';
+import { lazy } from '../loading/lazy.ts';
+import { useFirstPageText, useFrame, useSetup } from '../session-context.tsx';
 import { MessageSample, Pill, Sign } from '../stage/flight/message-body.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
-import { useHeartbeats } from '../state/heartbeats.ts';
+import { useLayoutName } from '../state/layout.ts';
+import { useAllMarks } from '../timeline/scrubber-marks.ts';
 import styles from './legend-panel.module.css';
+import { LegendRow, TermSample } from './legend-row.tsx';
 
-const ROLES = ['follower', 'candidate', 'leader', 'down'] as const satisfies readonly Role[];
+const DiagramRows = lazy(async () => (await import('../space-time/legend-rows.tsx')).DiagramRows);
 
-/** What stands in the sample of an entry, and on that of its copy. */
-const WRITTEN = 'x=7';
-
-export function LegendPanel() {
-  const { layout, screen, stage } = useFirstPageText();
-  const { legend } = layout;
+export function LegendPanel(): ReactNode {
+  const { legend } = useFirstPageText().layout;
+  const view = useView().name;
+  const hasDiagram = useLayoutName() === 'debug' || view === 'space-time';
   return (
     <section aria-label={legend.title}>
       <h2>{legend.title}</h2>
       <dl className={styles.rows}>
-        {ROLES.map((role) => (
-          <Row key={role} name={screen.role[role]} means={legend.role[role]}>
-            <Picture>
-              <NodeShape role={role} radius={9} />
-            </Picture>
-          </Row>
-        ))}
-        <Row name={legend.timer} means={legend.timerMeans}>
-          <Picture>
-            <circle className={styles.track} r="9" />
-            <path className={styles.timer} d={arcPath(9, 0.6)} />
-          </Picture>
-        </Row>
-        <MessageRows />
-        <Row name={legend.entry} means={legend.entryMeans}>
-          <Cell>
-            <small>1</small>
-            {WRITTEN}
-          </Cell>
-        </Row>
-        <Row name="" means={legend.noop}>
-          <Cell>{stage.cell.empty}</Cell>
-        </Row>
-        <Row name="" means={legend.config}>
-          <Cell>{stage.cell.config}</Cell>
-        </Row>
+        {view === 'space-time' && <DiagramRows />}
+        {view === 'logs' && <LogRows />}
+        <NodeRows isLarge={view === 'cluster'} />
+        {view === 'cluster' && <MessageRows />}
+        {view !== 'logs' && <LogRows />}
+        {hasDiagram && view !== 'space-time' && <DiagramRows />}
+        <TimelineRows />
       </dl>
     </section>
   );
 }
 
-/** Messages are drawn by the ring's own components. */
-function MessageRows() {
-  const { layout, ring, stage, messageName } = useFirstPageText();
-  const { kind } = layout.legend;
-  const [hasHeartbeatLabels] = useHeartbeats();
+const COMMON_ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
+
+function NodeRows({ isLarge }: { readonly isLarge: boolean }): ReactNode {
+  const { layout, screen } = useFirstPageText();
+  const { legend } = layout;
+  const { nodes } = useFrame();
   return (
     <>
-      <Row name={messageName('MsgVote')} means={kind.vote}>
-        <Picture>
-          <MessageSample kind="vote">
-            <Pill words={stage.says.vote} shape="request" />
-          </MessageSample>
-        </Picture>
-      </Row>
-      <Row name={messageName('MsgApp')} means={kind.append}>
-        <Picture>
-          <MessageSample kind="append">
-            <Pill words={WRITTEN} shape="request" />
-          </MessageSample>
-        </Picture>
-      </Row>
-      <Row name={messageName('MsgHeartbeat')} means={kind.heartbeat}>
-        <Picture>
-          <MessageSample kind="heartbeat">
-            {hasHeartbeatLabels ? <Pill words="♥" shape="request" /> : <Sign shape="request" isHeartbeat />}
-          </MessageSample>
-        </Picture>
-      </Row>
-      <Row name={ring.legend.reply} means={ring.legend.replyMeans}>
-        <Picture>
-          <MessageSample kind="append" x={-7}>
-            <Pill words={stage.says.ok} shape="reply" />
-          </MessageSample>
-          <MessageSample kind="heartbeat" x={23}>
-            <Sign shape="reply" isHeartbeat />
-          </MessageSample>
-        </Picture>
-      </Row>
-      <Row name={ring.legend.sign} means={ring.legend.signMeans}>
-        <Picture>
-          <MessageSample kind="append" x={-9}>
-            <Sign shape="request" />
-          </MessageSample>
-          <MessageSample kind="append" x={9}>
-            <Sign shape="reply" />
-          </MessageSample>
-        </Picture>
-      </Row>
+      {[...new Set([...COMMON_ROLES, ...nodes.map(roleOf).filter((role) => role !== 'off')])].map((role) => (
+        <LegendRow key={role} name={screen.role[role]} means={legend.role[role as keyof typeof legend.role]}>
+          <NodeShape role={role} radius={9} />
+        </LegendRow>
+      ))}
+      <LegendRow name={legend.timer} means={legend.timerMeans}>
+        <circle className={styles.track} r="9" />
+        <path className={styles.timer} d={arcPath(9, 0.6)} />
+        <path className={styles.mark} d="M0 5.500v7" />
+      </LegendRow>
+      <LegendRow name={legend.votes} means={legend.votesMeans}>
+        {[-13, 0, 13].map((x) => (
+          <circle key={x} className={styles.vote} cx={x} r="4.500" data-granted={x < 13} />
+        ))}
+      </LegendRow>
+      {(!isLarge || nodes.length > 7) && (
+        <LegendRow name={screen.term(1)} means={legend.shortTerm}>
+          <TermSample>t1</TermSample>
+        </LegendRow>
+      )}
     </>
   );
 }
 
-interface RowProps {
-  /** Empty: the sign is its own name. */
-  readonly name: string;
-  readonly means: string;
-  readonly children: ReactNode;
-}
-
-function Row({ name, means, children }: RowProps) {
+/** Messages are drawn by the ring's own components. */
+function MessageRows(): ReactNode {
+  const { layout, ring, stage, messageName } = useFirstPageText();
+  const { flights } = useFrame();
+  const common: readonly MessageType[] = ['MsgVote', 'MsgApp', ...(useSetup().algorithm === undefined ? (['MsgHeartbeat'] as const) : [])];
+  const requests = flights.map(({ message }) => message.type).filter((type) => messageShape(type) !== 'reply');
+  const sample = (kind: MessageKind, sign: ReactNode): ReactNode => <MessageSample kind={kind}>{sign}</MessageSample>;
   return (
-    <div className={styles.row}>
-      <dt>
-        {children}
-        {name}
-      </dt>{' '}
-      <dd>{means}</dd>
-    </div>
+    <>
+      {[...new Set([...common, ...requests])].map((type) => (
+        <LegendRow key={type} name={messageName(type)} means={layout.legend.kind[messageKind(type)]}>
+          {sample(messageKind(type), <Sign shape={messageShape(type)} isHeartbeat={type === 'MsgHeartbeat'} />)}
+        </LegendRow>
+      ))}
+      <LegendRow name={ring.legend.reply} means={ring.legend.replyMeans}>
+        {sample('append', <Pill words={stage.says.success} shape="reply" />)}
+      </LegendRow>
+      <LegendRow name={ring.legend.reply} means={ring.legend.signMeans}>
+        {sample('append', <Sign shape="reply" />)}
+      </LegendRow>
+      {flights.some(({ status }) => status === 'lost') && (
+        <LegendRow name={ring.legend.lost} means={ring.legend.lostMeans}>
+          <path className={styles.mark} d="M-4-4 4 4M4-4-4 4" />
+        </LegendRow>
+      )}
+    </>
   );
 }
 
-function Picture({ children }: { readonly children: ReactNode }) {
+function LogRows(): ReactNode {
+  const { layout, stage, views } = useFirstPageText();
+  const { legend } = layout;
+  const isEtcd = useSetup().algorithm === undefined;
   return (
-    <svg className={styles.picture} width="60" height="22" viewBox="-30 -11 60 22" aria-hidden="true">
-      {children}
-    </svg>
+    <>
+      <LegendRow name={legend.entry} means={legend.entryMeans}>
+        <TermSample>1 x=7</TermSample>
+      </LegendRow>
+      {isEtcd && (
+        <LegendRow name={stage.cell.empty} means={legend.noop}>
+          <TermSample>{stage.cell.empty}</TermSample>
+        </LegendRow>
+      )}
+      <LegendRow name={`${views.logs.columns.next}, ${views.logs.columns.match}`} means={legend.progress}>
+        {null}
+      </LegendRow>
+      {isEtcd && (
+        <LegendRow name={views.logs.columns.state} means={legend.progressState}>
+          {null}
+        </LegendRow>
+      )}
+    </>
   );
 }
 
-function Cell({ children }: { readonly children: ReactNode }) {
-  return <span className={styles.cell}>{children}</span>;
+function TimelineRows(): ReactNode {
+  const { legend } = useFirstPageText().layout;
+  return [...new Set(useAllMarks().map(({ type }) => type))].map((type) => (
+    <LegendRow key={type} name={legend.marks[type]} means={legend.onTimeline}>
+      <path className={styles.mark} d={MARK_PATHS[type].d} data-solid={MARK_PATHS[type].solid} />
+    </LegendRow>
+  ));
 }

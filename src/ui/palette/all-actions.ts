@@ -7,6 +7,7 @@ import { type Catalogue, MESSAGE_NAMINGS } from '#view/text';
 import type { Action } from '../actions/action.ts';
 import { MEMBERSHIP_ACTIONS, NODE_MENU } from '../actions/node-actions.ts';
 import { ACTION_IDS, type ActionId, SHORTCUTS } from '../actions/shortcuts.ts';
+import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
 import { setTheme, THEMES } from '../controls/theme.ts';
 import { openExampleLogs } from '../given/open-logs.ts';
 import { LOGS_EDITOR_WORDS } from '../given/text/index.ts';
@@ -50,6 +51,7 @@ export function allActions(text: Catalogue, frame: Frame): readonly ListedAction
 }
 
 const GENERAL_ACTIONS: readonly Action[] = [
+  ...(['write', 'crash', 'isolate', 'restart'] as const).map((id) => STAGE_ACTIONS[id]),
   ...SCREENS.flatMap(({ name, title, listedAs }): Action[] =>
     listedAs === undefined
       ? []

@@ -77,7 +77,7 @@ interface VisibleLabelsProps extends Pick<DiagramProps, 'plan' | 'cone' | 'scrol
 function VisibleLabels({ plan, scene, cone, scroller, seen }: VisibleLabelsProps) {
   const cursor = useSessionState((state) => state.cursor);
   const range = useVisibleRange(scroller, plan.down, seen);
-  return <Labels labels={visibleLabels(plan, scene, cursor, range)} cone={cone} />;
+  return <Labels labels={visibleLabels(plan, scene, cursor, range, cone)} cone={cone} />;
 }
 
 interface PictureProps extends Omit<DiagramProps, 'size' | 'scroller'> {

@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
+import { messageLabel } from '#view/frame';
 import type { AxisIndex, LaneChoice, SpaceTimePlan } from '#view/space-time';
 import { chooseLanes, EMPTY_AXIS, extendAxis, extendSpaceTime, leastAcross, nothingDrawn } from '#view/space-time';
 import { extendRunIndex } from '#view/timeline';
@@ -48,7 +49,8 @@ function useIndexes() {
 /** `room`: pixels across that there are; lanes that need more get it, and scroll. */
 export function usePlan(down: boolean, room: number): SpaceTimePlan {
   const session = useSession();
-  const { spaceTime } = useText();
+  const text = useText();
+  const { spaceTime } = text;
   const { index, run, last } = useIndexes();
   const hidesFuture = last !== undefined;
   const { tick } = useSetup().logs ?? spaceTime;
@@ -61,7 +63,7 @@ export function usePlan(down: boolean, room: number): SpaceTimePlan {
     [session, heartbeats, index, run],
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: where things stand depends on all of these, and on nothing else.
-  const drawn = useMemo(nothingDrawn, [mode, zoom, choice, down, across, heartbeats, last]);
+  const drawn = useMemo(nothingDrawn, [mode, zoom, choice, down, across, heartbeats, last, text]);
   return useMemo(
     () => ({
       index,
@@ -73,11 +75,12 @@ export function usePlan(down: boolean, room: number): SpaceTimePlan {
       across,
       heartbeats,
       gapText: spaceTime.gap,
+      messageLabel: (message) => messageLabel(message, text),
       millis: tick,
       drawn,
       hidesFuture,
     }),
-    [session, spaceTime, tick, index, run, axisIndex, mode, zoom, choice, down, across, heartbeats, drawn, hidesFuture],
+    [session, text, spaceTime, tick, index, run, axisIndex, mode, zoom, choice, down, across, heartbeats, drawn, hidesFuture],
   );
 }
 

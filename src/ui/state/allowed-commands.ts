@@ -17,10 +17,12 @@ export function useCanGive(): (command: Command | undefined) => boolean {
   return (command) => isWritable && command !== undefined && isAllowed(command, setup, rule);
 }
 
-/** Gives a command, or shows a notice if it is not allowed. For keys and gestures, which cannot look disabled. */
-export function giveCommand(session: Session, command: Command): void {
-  if (isAllowed(command, session.setup(), challengeRule())) void session.act(command);
+/** Gives commands as one step, or shows a notice if one is not allowed. Resolves to whether they were given. */
+export async function giveCommand(session: Session, command: Command, ...others: readonly Command[]): Promise<boolean> {
+  const areAllowed = [command, ...others].every((each) => isAllowed(each, session.setup(), challengeRule()));
+  if (areAllowed) await session.act(command, ...others);
   else reportForbidden(session);
+  return areAllowed;
 }
 
 export function reportForbidden(session: Session): void {

@@ -2,6 +2,7 @@
 
 import { memo, useMemo } from 'react';
 import { termLook } from '#view/frame';
+import { textWidth } from '#view/stage';
 import type { LanePath, RunIndex } from '#view/timeline';
 import { CALL_ROWS, callPaths, FAULT_ROWS, faultPaths, frameScale, ROLE_ROWS, ROW, rolePaths } from '#view/timeline';
 import { useFirstPageText } from '../session-context.tsx';
@@ -92,10 +93,9 @@ function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: 
                 color: `var(--term-${look.slot}-ink)`,
               }}
             >
-              {(to - from) * width > 7 + 7.5 * `t${piece.term}`.length &&
-                piece.term > 0 &&
+              {piece.term > 0 &&
                 piece.term !== tape[i - 1]?.term &&
-                `t${piece.term}`}
+                [screen.term(piece.term), `${piece.term}`].find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
             </span>
           );
         })}

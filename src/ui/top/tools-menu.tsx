@@ -5,12 +5,12 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import type { FeatureScreen } from '../feature.ts';
 import { features } from '../installed-features.ts';
+import { switchView } from '../main-view/view-switch.tsx';
 import { LAB_SCREEN, SCREENS } from '../screens/screen-list.ts';
 import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
 import { toggleDiagramBelow, useIsNarrow } from '../state/layout.ts';
 import { present } from '../state/presenting.ts';
 import { openTab, panelWords, TOOL_NAMES, tabTitle } from '../tabs.ts';
-import { switchView } from '../views/view-switch.tsx';
 import styles from './top-bar.module.css';
 
 /** The screens that have a button of their own in a wide header. */

@@ -1,12 +1,13 @@
 /** The Partition menu of the stage: drawing a partition, the common shapes, and the way to the table of groups. */
 
 import { type ReactNode, Suspense } from 'react';
+import { isEnabled, runAction } from '../actions/action.ts';
+import { useActionContext } from '../actions/context.ts';
+import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import { lazy } from '../loading/lazy.ts';
 import { MayWait } from '../loading/not-loaded.tsx';
-import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
-import { toggleDrawingTool } from '../stage/network/drawing-tool.ts';
-import { useCanGive } from '../state/allowed-commands.ts';
+import { useFirstPageText, useText } from '../session-context.tsx';
 import { openTab, panelWords } from '../tabs.ts';
 
 const PartitionShapes = lazy(async () => (await import('../network/partition-shapes.tsx')).PartitionShapes);
@@ -24,17 +25,15 @@ export function PartitionMenu(): ReactNode {
 
 function Items(): ReactNode {
   const text = useText();
-  const session = useSession();
-  const canGive = useCanGive();
-  const hasPeers = useSessionState(({ cursor }) => session.frame(cursor).nodes.length > 1);
+  const context = useActionContext();
   const { draw } = text.layout.menus;
   return (
     <>
       <MenuItem
         title={draw}
         about={text.network.draw.hint}
-        disabled={!hasPeers || !canGive({ type: 'partition', groups: [] })}
-        onClick={() => toggleDrawingTool(session)}
+        disabled={!isEnabled(STAGE_ACTIONS.partition, context)}
+        onClick={() => runAction(STAGE_ACTIONS.partition, context)}
       />
       <Suspense>
         <PartitionShapes />

@@ -2,18 +2,21 @@
 
 import { type ReactNode, useEffect } from 'react';
 import { actText, isDown, type StageAct, suggestion } from '#view/story';
+import { isEnabled } from '../actions/action.ts';
+import { actionContext } from '../actions/context.ts';
+import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { MayWait } from '../loading/not-loaded.tsx';
+import { ViewSwitch } from '../main-view/view-switch.tsx';
 import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import { dropDrawingTool, toggleOneWay, useDrawingTool } from '../stage/network/drawing-tool.ts';
-import { useMoreDetail } from '../state/layout.ts';
+import { useIsNarrow, useMoreDetail } from '../state/layout.ts';
 import { useChallengeRule } from '../state/open-lesson.ts';
-import { commandsOf, doAct, isPossible } from '../story/acts.ts';
+import { commandsOf, doAct } from '../story/acts.ts';
 import { openTab } from '../tabs.ts';
 import { PartitionMenu } from './partition-menu.tsx';
 import styles from './stage-bar.module.css';
-import { ViewSwitch } from './view-switch.tsx';
 
 interface StageBarProps {
   readonly withCommands: boolean;
@@ -71,10 +74,9 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
   const session = useSession();
   const text = useFirstPageText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
+  const isNarrow = useIsNarrow();
   const rule = useChallengeRule();
-  const isEnabled = useSessionState(
-    ({ status, access, cursor }) => status !== 'opening' && access === 'write' && isPossible(command, session.frame(cursor), rule),
-  );
+  const canRun = useSessionState(({ status }) => status !== 'opening' && isEnabled(STAGE_ACTIONS[command], actionContext(session)));
   // A challenge has its own goal, so no command is suggested during one.
   const isSuggested = useSessionState(
     ({ telling, cursor }) =>
@@ -83,7 +85,7 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
   return (
     <Button
       className={styles.command}
-      disabled={!isEnabled}
+      disabled={!canRun}
       aria-label={label}
       title={command === 'partition' || command === 'heal' ? text.views.commandKeys[command] : label}
       aria-pressed={isPressed}
@@ -92,7 +94,7 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
       // The second click of a double click would undo Isolate with Heal.
       onClick={({ detail }) => (detail < 2 || command === 'write') && doAct(session, command, playsOn)}
     >
-      {label}
+      {isNarrow ? text.views.shortActs[command] : label}
     </Button>
   );
 }

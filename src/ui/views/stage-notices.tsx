@@ -1,11 +1,11 @@
 /** The notices of the stage. Each takes a row above the picture. */
 import { useState } from 'react';
+import { availableViews } from '../main-view/view-list.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { NoticeBar, NoticeRow } from '../text/notice-bar.tsx';
 import { OfflineNotice } from '../text/offline-notice.tsx';
 import { StorageNotice } from '../text/storage-notice.tsx';
 import { useRejectedViewParameter } from './follow-scenes.ts';
-import { availableViews } from './view-list.ts';
 
 /** Notices about the browser are not for an audience. */
 export function StageNotices({ isPresented }: { readonly isPresented: boolean }) {

@@ -7,6 +7,7 @@ import { type ReactNode, Suspense } from 'react';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { SideLogs } from '../log/log-panel.tsx';
+import { mainView } from '../main-view/view-list.ts';
 import { useSetup } from '../session-context.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { InsideGestures } from '../stage/zoom/ways-in.ts';
@@ -15,7 +16,6 @@ import { usePaper } from './print.ts';
 import { RegionBar } from './region-bar.tsx';
 import styles from './stage.module.css';
 import { StageNotices } from './stage-notices.tsx';
-import { mainView } from './view-list.ts';
 
 // Playing a preset's scenes needs the presets and the parser of scenario files.
 const SceneLoader = lazy(async () => (await import('../story/scene-loader.tsx')).SceneLoader, 'nowhere');

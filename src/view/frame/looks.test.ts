@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { MESSAGE_TYPES, message } from '#raft';
 import { settledRun } from '#testkit/sim/run';
-import { messageGlyph, messageKind, messageShape, roleOf, TERM_SLOTS, termLook } from './looks.ts';
+import { EN } from '../text/index.ts';
+import { messageKind, messageShape, roleOf, TERM_SLOTS, termLook } from './looks.ts';
+import { messageLabel } from './message-label.ts';
 
 test('neighbouring terms never look alike, nor do terms a cycle apart', () => {
   for (let term = 1; term <= 40; term++) {
@@ -19,17 +21,10 @@ test('a node that is down is shown as down, whatever it was', () => {
   expect(role()).toBe('down');
 });
 
-test('every message type has a kind, a shape and a glyph', () => {
+test('every message type has a kind, a shape and a label', () => {
   for (const type of MESSAGE_TYPES) {
     expect(messageKind(type)).toMatch(/^\w+$/);
     expect(messageShape(type)).toMatch(/^(request|reply|box)$/);
-    expect(messageGlyph(message(type, { term: 3, index: 9, commit: 6 })).length).toBeGreaterThan(0);
+    expect(messageLabel(message(type, {}), EN).length).toBeGreaterThan(0);
   }
-});
-
-test('a glyph says what matters most', () => {
-  expect(messageGlyph(message('MsgVote', { term: 5 }))).toBe('V t5 (0,t0)');
-  expect(messageGlyph(message('MsgAppResp', { reject: true, index: 12, rejectHint: 8 }))).toBe('NO 12→8');
-  expect(messageGlyph(message('MsgAppResp', { index: 9 }))).toBe('OK 9');
-  expect(messageGlyph(message('MsgVoteResp', { reject: true }))).toBe('V ✗');
 });

@@ -76,17 +76,17 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
   // The main view has one more column, for a nextIndex after the last entry.
   const needed = Math.max(1, content.columns + (isMain ? 1 : 0));
   const forCommand = clamp(content.commandLetters * LETTER + 6, 48, Math.max(48, Math.floor(free)));
-  const widest = isMain ? Math.max(forCommand, clamp(free / RESERVED_COLUMNS, ONE_LINE_COLUMN, 92)) : forCommand;
+  const widest = isMain ? Math.max(forCommand, clamp(free / RESERVED_COLUMNS, ONE_LINE_COLUMN, 132)) : forCommand;
   // A small grid that cannot hold the whole log anyway shows the last entries with their commands.
   const column = isMain || needed * narrowest <= free ? clamp(free / needed, narrowest, widest) : widest;
   const columns = isMain ? Math.max(needed, Math.min(RESERVED_COLUMNS, Math.floor(free / column))) : needed;
   const rail = isMain ? 10 : 4;
-  const tallest = isMain ? clamp(column * 0.9, 34, 56) + rail : (content.rows < 8 || place === 'side' ? 34 : 19) + rail;
+  const tallest = isMain ? clamp(column * 0.9, 34, 84) + rail : (content.rows < 8 || place === 'side' ? 34 : 19) + rail;
   const row = place === 'panel' ? tallest : clamp((box.height - HEADER_AND_FOOTER) / content.rows, isMain ? 22 : 18, tallest);
   const cell = row - (row < 28 ? Math.min(rail, isMain ? 7 : 3) : rail);
   const isOneLine = cell < COMMAND_CELL;
   const room = column - 4 - (isOneLine ? 14 : 0);
-  const fontSize = clamp(Math.min(cell * 0.36, (12 * room) / (LETTER * Math.max(6, content.commandLetters))), 12, 17);
+  const fontSize = clamp(Math.min(cell * 0.36, (12 * room) / (LETTER * Math.max(6, content.commandLetters))), 12, 20);
   return {
     ...fixed,
     column,

@@ -1,10 +1,13 @@
 /** The diagram for a file: its picture, and the text of a Mermaid sequence diagram. */
+import type { Message } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
 import type { Drawing } from '../drawing/drawing.ts';
 import { layer } from '../drawing/drawing.ts';
 import type { Shape } from '../drawing/shapes.ts';
 import { word } from '../drawing/shapes.ts';
-import { messageGlyph, messageShape } from '../frame/looks.ts';
+import { messageShape } from '../frame/looks.ts';
+import { messageLabel } from '../frame/message-label.ts';
+import { cellText } from '../log/cell-text.ts';
 import { narrate } from '../narrate/narrate.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { SpaceTimePlan, SpaceTimeScene } from './scene.ts';
@@ -62,11 +65,11 @@ export function mermaidText(
   for (const { flight, end } of storiesBetween(index, range.from, range.to)) {
     if (end !== 'lost' || (!range.heartbeats && flight.message.type.startsWith('MsgHeartbeat'))) continue;
     const { from, to } = flight.message;
-    lost.set(flight.sentIn, [...(lost.get(flight.sentIn) ?? []), `  N${from}-xN${to}: ${label(messageGlyph(flight.message))}`]);
+    lost.set(flight.sentIn, [...(lost.get(flight.sentIn) ?? []), `  N${from}-xN${to}: ${label(described(flight.message, text))}`]);
   }
   for (let number = Math.max(1, range.from); number <= range.to; number++) {
     const frame = frameAt(number);
-    lines.push(...arrival(frame, range.heartbeats), ...(lost.get(number) ?? []));
+    lines.push(...arrival(frame, range.heartbeats, text), ...(lost.get(number) ?? []));
     const kind = index.dots[number];
     const lane = laneOf(frame);
     if (kind === undefined || !(NOTED.has(kind) || (kind === 'act' && lane === 0))) continue;
@@ -77,13 +80,23 @@ export function mermaidText(
   return `${lines.join('\n')}\n`;
 }
 
-function arrival({ event }: Frame, heartbeats: boolean): readonly string[] {
+function arrival({ event }: Frame, heartbeats: boolean, text: Catalogue): readonly string[] {
   if (event.type !== 'deliver') return [];
   const { message } = event.flight;
   if (!heartbeats && message.type.startsWith('MsgHeartbeat')) return [];
   const line = messageShape(message.type) === 'reply' ? '-->>' : '->>';
-  return [`  N${message.from}${line}N${message.to}: ${label(messageGlyph(message))}`];
+  return [`  N${message.from}${line}N${message.to}: ${label(described(message, text))}`];
 }
+
+/** A text diagram has no colours and no tooltips, so a reply also has its name, and each message its term and entries. */
+function described(message: Message, text: Catalogue): string {
+  const words = new Set([text.messageName(message.type), messageLabel(message, text)]);
+  const term = message.term > 0 ? [text.screen.term(message.term)] : [];
+  const entries = message.entries.slice(0, MAX_ENTRIES).map((entry) => cellText(text, entry));
+  return [...words, ...term, ...entries, ...(message.entries.length > MAX_ENTRIES ? ['…'] : [])].join(', ');
+}
+
+const MAX_ENTRIES = 3;
 
 /** Signs that end a line or a label there, or begin a directive or a comment (`%%`). */
 function label(text: string): string {

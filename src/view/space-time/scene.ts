@@ -2,12 +2,12 @@
  * The space-time diagram between two positions of its axis, as pieces to draw: bands of terms, lanes that show roles, partitions, pauses,
  * messages, and dots. Nothing outside the window is looked at, so a long run costs no more than a short one.
  */
-import type { NodeId, Term } from '#raft';
+import type { Message, NodeId, Term } from '#raft';
 import type { Frame, FrameNumber, MessageId, VirtualTime } from '#sim';
 import { type Box, rectangle, widthOf } from '../drawing/drawing.ts';
 import type { Shape, WordShape } from '../drawing/shapes.ts';
 import { filled, stroke, word } from '../drawing/shapes.ts';
-import { messageGlyph, messageKind, messageShape, termLook } from '../frame/looks.ts';
+import { messageKind, messageShape, termLook } from '../frame/looks.ts';
 import type { FaultSpan, Lanes, RolePiece } from '../timeline/lanes.ts';
 import { placeAtMost } from '../timeline/run-index.ts';
 import type { Axis, AxisGap } from './axis.ts';
@@ -34,6 +34,7 @@ export interface SpaceTimePlan {
   readonly heartbeats: boolean;
   /** Words for a pause: its length, and the heartbeats in it. */
   readonly gapText: (micros: VirtualTime, heartbeats: number) => string;
+  readonly messageLabel: (message: Message) => string;
   readonly millis: (time: VirtualTime) => string;
   /** What was drawn before on this plan, to be the same objects again; anew when anything but the run has changed. */
   readonly drawn: Drawn;
@@ -136,22 +137,28 @@ export function spaceTimeScene(plan: SpaceTimePlan, from: number, to: number): S
   const end = plan.hidesFuture ? Math.min(to, framePosition(plan.axis, plan.index.last)) : to;
   const ground = joined([...faultParts(plan, pen, from, end), ...laneParts(plan, pen, from, end)]);
   const notes = joined(gaps.map((gap) => gapPart(plan, pen, gap)));
-  const texts = [...notes.texts, ...tickTexts(plan, pen, first, last), ...ground.texts, ...arrows.map(messageText)];
+  const texts = [...notes.texts, ...tickTexts(plan, pen, first, last), ...ground.texts, ...labelled(plan, arrows).map(messageText)];
   const labels = placeLabels(texts, boxesOf(dots), { down: plan.down, from, to, across: plan.across });
   return { ground: ground.shapes, arrows, dots, notes: notes.shapes, labels };
 }
 
 /**
  * Returns the labels to draw while `current` is the current frame and the axis is visible between `from` and `to`. The message that the
- * frame delivers comes first, then those that it sends.
+ * frame delivers comes first, then one of those that it sends. `pointed`: the sending and the arrivals of what the user points at.
  */
 export function visibleLabels(
-  { down, across }: SpaceTimePlan,
+  plan: SpaceTimePlan,
   { arrows, dots, labels }: SpaceTimeScene,
   current: FrameNumber,
   [from, to]: readonly [number, number],
+  pointed?: Pick<ArrowItem, 'from' | 'to'>,
 ): readonly DiagramLabel[] {
-  const preferred = [...arrows.filter((arrow) => arrow.to.includes(current)), ...arrows.filter((arrow) => arrow.from === current)];
+  const { down, across } = plan;
+  const isPointed = (arrow: ArrowItem): boolean =>
+    pointed !== undefined &&
+    (arrow.to.some((frame) => pointed.to.includes(frame)) || (arrow.from === pointed.from && pointed.to.join() === arrow.to.join()));
+  const sent = labelled(plan, arrows).filter((arrow) => arrow.from === current);
+  const preferred = [...new Set([...arrows.filter(isPointed), ...arrows.filter((arrow) => arrow.to.includes(current)), ...sent])];
   return preferLabels(labels, preferred.map(messageText), boxesOf(dots), { down, from, to, across });
 }
 
@@ -162,6 +169,20 @@ export function labelShapes({ candidate, shape, box: { x, y, width, height } }: 
 
 function boxesOf(dots: readonly DotItem[]): readonly Box[] {
   return dots.map((dot) => dot.box);
+}
+
+/** From this zoom on, every message may have a label. */
+const ALL_LABELS_FROM = 1.9;
+
+/** Returns the arrows that get a label: one for each broadcast, and one for each kind of reply that a node gets about one entry. */
+function labelled(plan: SpaceTimePlan, arrows: readonly ArrowItem[]): readonly ArrowItem[] {
+  if (plan.axis.zoom >= ALL_LABELS_FROM) return arrows;
+  const seen = new Set<string>();
+  return arrows.filter(({ from, story, labelPositions }) => {
+    const { type, to, term, index, reject } = story.flight.message;
+    const group = messageShape(type) === 'reply' ? `${type} ${to} ${term} ${index} ${reject}` : `${type} ${from}`;
+    return labelPositions.length > 0 && !seen.has(group) && seen.add(group);
+  });
 }
 
 function messageText(arrow: ArrowItem): DiagramText {
@@ -384,7 +405,7 @@ function labelPositions(
 ): readonly WordShape[] {
   const crossed = Math.max(1, Math.round(Math.abs(b - a) / pitchOf(plan)));
   const fromSender = [0.5, 0.3, 0.7].flatMap((offset) => Array.from({ length: crossed }, (_, lane) => (lane + offset) / crossed));
-  const text = count > 1 ? `${messageGlyph(message)} ×${count}` : messageGlyph(message);
+  const text = count > 1 ? `${plan.messageLabel(message)} ×${count}` : plan.messageLabel(message);
   const ink = `message-${messageKind(message.type)}`;
   return fromSender.map((fraction) => {
     const part = messageShape(message.type) === 'reply' ? fraction : 1 - fraction;

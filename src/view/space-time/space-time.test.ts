@@ -1,8 +1,10 @@
 /** The diagram on real runs: every message ends somewhere, events are where their time is, and the window holds what it must. */
+
 import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { run, settledRun, until } from '#testkit/sim/run';
 import { pathBetween } from '../frame/causality.ts';
+import { messageLabel } from '../frame/message-label.ts';
 import { EN } from '../text/en.ts';
 import type { Lanes } from '../timeline/lanes.ts';
 import { addToLanes, emptyLanes } from '../timeline/lanes.ts';
@@ -40,6 +42,7 @@ function planOf(frames: readonly Frame[], more: Partial<Omit<SpaceTimePlan, 'axi
     across: 600,
     heartbeats: false,
     gapText: EN.spaceTime.gap,
+    messageLabel: (message) => messageLabel(message, EN),
     millis: EN.spaceTime.tick,
     drawn: nothingDrawn(),
     ...more,
@@ -399,7 +402,7 @@ test('the Mermaid text tells votes, entries, losses and who wins, in the order o
   const { index, frameAt } = planOf(frames);
   const text = mermaidText(index, frameAt, { from: 0, to: frames.length - 1, heartbeats: false }, EN);
   expect(text.startsWith('sequenceDiagram\n  participant N1 as Node 1\n')).toBe(true);
-  expect(text).toMatch(new RegExp(`N${leader}->>N\\d: V t1`));
+  expect(text).toMatch(new RegExp(`N${leader}->>N\\d: RequestVote, term 1`));
   expect(text).toMatch(new RegExp(`N\\d-->>N${leader}: V ✓`));
   expect(text).toMatch(new RegExp(`N${leader}-xN\\d: A `));
   expect(text).toContain(`Note over N1,N5: ${cut}: `);

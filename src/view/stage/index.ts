@@ -34,7 +34,6 @@ export {
 } from './layout.ts';
 export type { LogClass, Sector, StageLevel } from './level.ts';
 export { FOCUS_ABOVE, FOCUS_MOST, focusOf, hubOf, levelOf, sectorsOf, upToDateCounts } from './level.ts';
-export { messageWords } from './message-words.ts';
 export type { Campaign, NodeLines, NodeWordsPlace } from './node-labels.ts';
 export { aroundNode, nodeSpace, placeNodeWords } from './node-labels.ts';
 export type { Detail } from './node-size.ts';

@@ -29,7 +29,7 @@ export interface StageLayout {
   readonly words: 'beside' | 'under';
   /** The ring is drawn small beside another view, without words. */
   readonly isInset?: true;
-  /** The stage is small: messages have short labels, and badges lie outside the ring. */
+  /** The stage is small: badges lie outside the ring. */
   readonly terse: boolean;
   /** Radius of most nodes' shapes. */
   readonly radius: number;

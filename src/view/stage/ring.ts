@@ -10,7 +10,7 @@ import { ringPoint } from './ring-point.ts';
 const LIMITS = { full: { side: 330, nodes: 7 }, medium: { side: 200, nodes: 15 } };
 /** The least space between neighbours; large nodes need it for a candidate's votes. */
 const GAP: Record<Detail, number> = { full: 16, medium: 11, small: 2, tiny: 0, dot: 0 };
-/** Below this shorter side, messages use short labels. */
+/** Below this shorter side, badges lie outside the ring. */
 const TERSE_BELOW = 362;
 /** Limits of the ring's width relative to its height. A low stage needs a flat ring. */
 const ASPECT = { narrowest: 0.9, widest: 1.6, low: 7, lowBelow: 200 };

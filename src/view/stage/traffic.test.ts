@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
 import { messageKind } from '../frame/looks.ts';
+import { messageLabel } from '../frame/message-label.ts';
 import { EN } from '../text/index.ts';
 import type { StageLayout } from './layout.ts';
 import { SIGN } from './message-spots.ts';
-import { messageWords } from './message-words.ts';
 import { nodeSpace } from './node-labels.ts';
 import { collisions, INSETS, intersect, layoutFor, range, STAGES } from './stages.testkit.ts';
 import type { MessagePose, Pace } from './traffic.ts';
@@ -26,7 +26,7 @@ function busyFrames(voters: number): readonly Frame[] {
 function tripsOf(layout: StageLayout, { flights }: Frame): readonly Trip[] {
   return flights.map((flight) => {
     const isSign = layout.isInset || messageKind(flight.message.type) === 'heartbeat';
-    const label = isSign ? undefined : { width: pillWidth(messageWords(flight.message, EN, !layout.terse)), height: PILL_HEIGHT };
+    const label = isSign ? undefined : { width: pillWidth(messageLabel(flight.message, EN)), height: PILL_HEIGHT };
     return flightTrip(layout, flight, { walls: [], label, isSelected: false, hasArrived: false, delay: 0 });
   });
 }

@@ -8,14 +8,14 @@ import { extentOf, linkCurve, placeOf, wayBetween } from './layout.ts';
 import type { Traveller } from './message-spots.ts';
 import { SIGN, spanOn } from './message-spots.ts';
 import type { Area, Size } from './space.ts';
-import { codeWidth } from './text-width.ts';
+import { textWidth } from './text-width.ts';
 import type { Wall } from './walls.ts';
 import { wallPart } from './walls.ts';
 
 export const PILL_HEIGHT = 20;
 
 export function pillWidth(words: string): number {
-  return Math.max(PILL_HEIGHT + 6, codeWidth(words, 12) + 15);
+  return Math.max(PILL_HEIGHT + 6, textWidth(words, 12) + 15);
 }
 
 export interface Trip extends Pick<Traveller, 'key' | 'lane' | 'curve' | 'label' | 'isSelected'> {

@@ -3,9 +3,9 @@ import { MESSAGE_TYPES } from '#raft';
 import { framesOfActs, preparePresets, presetScenario } from '#scenario';
 import { DEFAULT_SETUP, LocalRun, SENT_TYPES } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { messageLabel } from '../frame/message-label.ts';
 import { factSentences } from '../narrate/facts.ts';
 import { narrate } from '../narrate/narrate.ts';
-import { messageWords } from '../stage/message-words.ts';
 import { flightTip } from '../tips/marks.ts';
 import { type Catalogue, noticeText } from './catalogue.ts';
 import { EN } from './en.ts';
@@ -76,6 +76,9 @@ test('a label on the ring shows the name where it fits', () => {
   const run = new LocalRun(DEFAULT_SETUP, 11);
   while (run.head.flights.length === 0) run.step();
   const { message } = run.head.flights[0] ?? expect.unreachable();
-  expect([messageWords(message, EN, true), messageWords(message, ETCD, true)]).toEqual(['RequestVote', 'MsgVote']);
-  expect(messageWords(message, EN, false)).toBe('vote?');
+  expect([messageLabel(message, EN), messageLabel(message, ETCD)]).toEqual(['RequestVote', 'MsgVote']);
+  const replies = (['MsgVoteResp', 'MsgAppResp'] as const).flatMap((type) =>
+    [false, true].map((reject) => messageLabel({ type, reject }, EN)),
+  );
+  expect(replies).toEqual(['granted', 'denied', 'success', 'rejected']);
 });

@@ -7,6 +7,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { latinKey } from '#ui/controls/latin-key.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { completionsOf } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { type Told, terminalAt, withoutPrompt } from '../view/index.ts';
@@ -28,7 +29,8 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   const { parts, running, isReading } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
   const job = running.at(-1);
   const isRunning = job !== undefined;
-  const onInterrupt = () => isRunning && void session.act({ type: 'interrupt', node, job }).then(() => session.play());
+  const onInterrupt = () =>
+    isRunning && void giveCommand(session, { type: 'interrupt', node, job }).then((isGiven) => isGiven && session.play());
   const [line, setText] = useState('');
   const setLine = (text: string) => {
     if (line === '' && text !== '') onEdit();

@@ -1,10 +1,12 @@
 /** The terminals of the active members, a prompt, and the store of the chosen member. The etcd view and the etcd panel both show it. */
+
 import { useMemo, useState } from 'react';
 import type { NodeId } from '#raft';
 import { type Frame, leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { lastActiveMember, shownMembers, type Told } from '../view/index.ts';
 import { MemberLog } from './member-log.tsx';
@@ -38,7 +40,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
   const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
   const run = (node: NodeId, line: string) => {
     onChoose(node);
-    void session.act({ type: 'run', node, line }).then(() => session.play());
+    void giveCommand(session, { type: 'run', node, line }).then((isGiven) => isGiven && session.play());
   };
   return (
     <section className={styles.container} aria-label={words.workbench}>

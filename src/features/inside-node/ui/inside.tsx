@@ -9,6 +9,7 @@ import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import { leaveInside, useInside, useLed } from '#ui/stage/zoom/inside.ts';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { openTab } from '#ui/tabs.ts';
 import { roleOf } from '#view/frame';
 import { INSIDE_NODE } from '../about.ts';
@@ -186,7 +187,11 @@ function Client({ scene, node }: { readonly scene: InsideScene; readonly node: n
   const write = () => {
     const frame = session.frame(session.store.getState().cursor);
     const count = session.scenario().acts.filter(({ command }) => command.type === 'request').length;
-    void session.act({ type: 'request', node: node || (leaderOf(frame)?.id ?? 1), op: { type: 'put', key: 'x', value: `${count + 1}` } });
+    void giveCommand(session, {
+      type: 'request',
+      node: node || (leaderOf(frame)?.id ?? 1),
+      op: { type: 'put', key: 'x', value: `${count + 1}` },
+    });
   };
   return (
     <div className={styles.client} style={{ left: client.x, top: client.y - 20, width: client.width }}>

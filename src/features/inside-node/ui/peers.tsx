@@ -4,8 +4,7 @@ import { useSession } from '#ui/session-context.tsx';
 import { pill } from '#ui/stage/flight/flight-shape.ts';
 import { NodeShape } from '#ui/stage/node/node-shape.tsx';
 import { lookInside } from '#ui/stage/zoom/inside.ts';
-import { messageGlyph, messageKind, messageShape, roleOf } from '#view/frame';
-import { messageWords } from '#view/stage';
+import { messageKind, messageLabel, messageShape, roleOf } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
 import type { InsideScene, Travelling } from '../view/index.ts';
 import styles from './inside.module.css';
@@ -39,7 +38,7 @@ export function Peers({ scene, turn }: { readonly scene: InsideScene; readonly t
             }}
           >
             <NodeShape role={role} radius={places.radius} paused={node.paused} />
-            <text className={styles.peerId} data-role={role} dy="0.36em" fontSize={places.radius < 15 ? 12 : 17}>
+            <text className={styles.peerId} data-role={role} dy="0.36em" fontSize={places.radius < 15 ? 12 : 16}>
               {node.id}
             </text>
             {places.hasRoles && (
@@ -69,11 +68,11 @@ const OVERHANG = 8;
 /** Returns the width of a message's pill in pixels. Chinese characters are wider than Latin ones. */
 const widthOf = (label: string): number => [...label].reduce((sum, character) => sum + (character > '\u2e7f' ? 12 : 7), 18);
 
-/** `room`: pixels between the transport and the peers. A label that would cover them is shortened, or left out. */
+/** `room`: pixels between the transport and the peers. A label that would cover them is left out. */
 function Message({ travelling: { flight, at }, room }: { readonly travelling: Travelling; readonly room: number }) {
   const text = useWords(INSIDE_WORDS);
-  const labels = [messageWords(flight.message, text), messageGlyph(flight.message)];
-  const said = labels.find((label) => widthOf(label) <= room + OVERHANG) ?? '';
+  const label = messageLabel(flight.message, text);
+  const said = widthOf(label) <= room + OVERHANG ? label : '';
   const width = widthOf(said);
   return (
     <g className={styles.message} data-kind={messageKind(flight.message.type)} style={{ transform: `translate(${at.x}px, ${at.y}px)` }}>

@@ -1,5 +1,5 @@
 /** What goes along the way of a small step, in a few letters. */
-import { messageGlyph } from '#view/frame';
+import { messageLabel } from '#view/frame';
 import type { SmallStep } from '../core/index.ts';
 import type { InsideText } from '../text/index.ts';
 
@@ -10,7 +10,7 @@ export function loadOf({ kind, from, to, flights }: SmallStep, text: InsideText)
     case 'propose':
       return text.inside.loads.request;
     case 'arrive':
-      return flights[0] === undefined ? '' : messageGlyph(flights[0].message);
+      return flights[0] === undefined ? '' : messageLabel(flights[0].message, text);
     case 'append':
     case 'write':
     case 'apply':

@@ -35,7 +35,7 @@ export const OWN_EN = {
     run: 'Run',
     check: 'Check',
     cancel: 'Cancel',
-    views: { code: 'Code', step: 'Handler' },
+    handler: 'Handler',
     starting: 'Starting…',
     cancelled: 'Cancelled.',
     status: (stage: string, progress: string): string => `${stage}: ${progress}`,

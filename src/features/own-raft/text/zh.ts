@@ -37,7 +37,7 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     run: '运行',
     check: '检查',
     cancel: '取消',
-    views: { code: '代码', step: '处理函数' },
+    handler: '处理函数',
     starting: '正在启动…',
     cancelled: '已取消。',
     status: (stage, progress) => `${stage}：${progress}`,

@@ -1,4 +1,4 @@
-/** The Code screen: Run and Check, their result, and either the editor or the calls of the step. */
+/** The Code screen: Run and Check, their result, the calls of the step, and the editor. */
 
 import { type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { navigate, setRouteParameters, useRoute } from '#page/route.ts';
@@ -47,7 +47,7 @@ export function CodeScreen(): ReactNode {
   const { panel: words } = useWords(OWN_WORDS).own;
   const { exercise } = useRoute().parameters;
   const setup = useSetup();
-  const { view, attempt } = useWorkbench();
+  const { attempt } = useWorkbench();
   const source = useSelectedSource();
   const verdict = useVerdict();
   const mistake = useMistake(verdict);
@@ -63,7 +63,7 @@ export function CodeScreen(): ReactNode {
   // After a pass, the recorded failure is that of older code.
   const isOutdated = attempt?.hasPassed === true && setup.code?.recording !== undefined && sourceOfRun(setup) !== undefined;
   return (
-    <ScreenAside label={words.name}>
+    <ScreenAside label={words.name} className={styles.screen}>
       <Toolbar />
       {exercise !== undefined && !isKnown(exercise) && (
         <p className={styles.status} role="alert" data-tone="bad">
@@ -77,19 +77,21 @@ export function CodeScreen(): ReactNode {
         </p>
       )}
       <AttemptStatus isEdited={isEdited} />
-      {verdict && mistake && !isOutdated && (
-        <VerdictCard verdict={verdict} frame={mistake} onShowCode={line === undefined ? undefined : () => showLine(line)} />
-      )}
-      <div className={styles.code} hidden={view !== 'code'}>
+      <div className={styles.result}>
+        {verdict && mistake && !isOutdated && (
+          <VerdictCard verdict={verdict} frame={mistake} onShowCode={line === undefined ? undefined : () => showLine(line)} />
+        )}
+        {(setup.code !== undefined || setup.algorithm !== undefined) && (
+          <Throttled>
+            <Step mistake={verdict && !isStall(verdict) ? mistake : undefined} />
+          </Throttled>
+        )}
+      </div>
+      <div className={styles.code}>
         <Suspense>
           <Editor faultyLine={faultyLine} />
         </Suspense>
       </div>
-      {view === 'step' && (
-        <Throttled>
-          <Step mistake={verdict && !isStall(verdict) ? mistake : undefined} />
-        </Throttled>
-      )}
       <Share />
       <StoredWork />
     </ScreenAside>
@@ -134,7 +136,7 @@ function Toolbar() {
   const session = useSession();
   const { own, language } = useWords(OWN_WORDS);
   const { panel: words, exercises, paper } = own;
-  const { selected, linked, view, attempt } = useWorkbench();
+  const { selected, linked, attempt } = useWorkbench();
   const { sources } = usePrograms();
   const others = Object.keys({ ...sources, ...linked }).filter((id) => id.startsWith('link-') || copyOf(id) !== undefined);
   const titleOf = (id: string): string => {
@@ -161,13 +163,6 @@ function Toolbar() {
       <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session))}>
         {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
       </Button>
-      <span className={styles.views}>
-        {(['code', 'step'] as const).map((each) => (
-          <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => useWorkbench.setState({ view: each })}>
-            {words.views[each]}
-          </Button>
-        ))}
-      </span>
     </div>
   );
 }
@@ -204,7 +199,8 @@ function Step({ mistake }: { readonly mistake: Frame | undefined }) {
   const isRecorded = useSetup().code?.recording !== undefined;
   const frame = mistake?.number === current.number + 1 ? mistake : current;
   return (
-    <section className={styles.step} aria-label={words.views.step}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+    <section className={styles.step} aria-label={words.handler} tabIndex={0}>
       <p className={styles.status}>{frame === current ? words.step(frame.number) : words.nextStep(frame.number)}</p>
       <CallView frame={frame} />
       {isRecorded && (

@@ -45,7 +45,6 @@ interface Workbench {
   readonly selected: string;
   /** The code that links have brought, by id. */
   readonly linked: Readonly<Record<string, string>>;
-  readonly view: 'code' | 'step';
   readonly attempt: Attempt | undefined;
   /** The line that the editor should move to; a new object for each request. */
   readonly target: { readonly line: number } | undefined;
@@ -56,7 +55,6 @@ export const programs = new StoredPrograms(workStore);
 export const useWorkbench = create<Workbench>(() => ({
   selected: firstSelected(),
   linked: {},
-  view: 'code',
   attempt: undefined,
   target: undefined,
 }));
@@ -93,11 +91,11 @@ export function edit(source: string): void {
 export function select(id: string): void {
   cancel();
   programs.select(id);
-  useWorkbench.setState({ selected: id, view: 'code', attempt: undefined, target: undefined });
+  useWorkbench.setState({ selected: id, attempt: undefined, target: undefined });
 }
 
 export function showLine(line: number): void {
-  useWorkbench.setState({ view: 'code', target: { line } });
+  useWorkbench.setState({ target: { line } });
 }
 
 function digestOf(source: string): number {
@@ -125,7 +123,6 @@ export function followRun({ algorithm, code }: ClusterSetup): void {
       attempt: undefined,
     }));
   }
-  if (verdict !== undefined) useWorkbench.setState({ view: 'step' });
 }
 
 export function cancel(): void {

@@ -1,8 +1,10 @@
 /** How heartbeats of all regions travel, and the packets and messages that this makes. */
+
 import { useMemo } from 'react';
 import type { Frame, HeartbeatWay } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { sentByAll } from '../view/index.ts';
 import styles from './regions.module.css';
@@ -15,7 +17,7 @@ export function Heartbeats({ frame }: { readonly frame: Frame }) {
   const { heartbeats } = useSetup();
   const { way, packets, messages } = useMemo(() => sentByAll(traffic, frame, heartbeats), [traffic, frame, heartbeats]);
   const { support } = frame;
-  const choose = (chosen: string) => void session.act({ type: 'heartbeats', way: chosen as HeartbeatWay });
+  const choose = (chosen: string) => void giveCommand(session, { type: 'heartbeats', way: chosen as HeartbeatWay });
   return (
     <section className={styles.shared} aria-label={words.heartbeats}>
       <h3>

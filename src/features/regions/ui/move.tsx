@@ -1,10 +1,12 @@
 /** A member moves to another node, step by step: each step is a button, and the one that is next says what it does. */
+
 import { useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { MOVE_STEPS, nextOfMove, type Region } from '../view/index.ts';
 import styles from './regions.module.css';
@@ -35,7 +37,7 @@ export function Move({ region: { region, members }, own }: { readonly region: Re
   );
   const go = () => {
     setChosen([from, to]);
-    if (next?.command !== undefined) void session.act(next.command);
+    if (next?.command !== undefined) void giveCommand(session, next.command);
   };
   return (
     <section className={styles.move} aria-label={words.move(region)}>

@@ -1,8 +1,10 @@
 /** A packet on its way: the messages in it, of whichever regions, and what a person may do to all of them at once. */
+
 import type { Command, Flight } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import type { Bundle } from '../view/index.ts';
 import styles from './regions.module.css';
@@ -53,7 +55,7 @@ export function PacketActs({ bundle: { messages } }: { readonly bundle: Bundle }
   const isHeld = held.length > 0;
   const doToAll = (command: (flight: Flight) => Command, all = there) => {
     const [first, ...others] = all.map(({ region, flight }) => ({ ...command(flight), region }));
-    if (first !== undefined) void session.act(first, ...others);
+    if (first !== undefined) void giveCommand(session, first, ...others);
   };
   return (
     <fieldset className={styles.packetActs} disabled={there.length === 0}>

@@ -1,10 +1,12 @@
 /** Placement: what it hears of nodes, what it is doing and why, and why it does no more. */
+
 import { useId } from 'react';
 import type { NodeId } from '#raft';
 import type { Ended, Frame, Operator, PlacementReach, PlacementRules, PlacementView, Scheduler } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { wouldStop } from '../view/index.ts';
 import styles from './placement.module.css';
@@ -20,7 +22,7 @@ export function Placement({ frame, placement }: { readonly frame: Frame; readonl
           {words.reach}{' '}
           <select
             value={reach}
-            onChange={({ currentTarget: { value } }) => void session.act({ type: 'placement', reach: value as PlacementReach })}
+            onChange={({ currentTarget: { value } }) => void giveCommand(session, { type: 'placement', reach: value as PlacementReach })}
           >
             {Object.entries(words.reaches).map(([each, name]) => (
               <option key={each} value={each}>
@@ -60,7 +62,7 @@ function Nodes({ frame, placement: { machines, rules } }: { readonly frame: Fram
   const { placement: words } = useWords(REGIONS_WORDS);
   const leaving = machines.filter(({ isLeaving }) => isLeaving).map(({ node }) => node);
   const empty = (node: NodeId, on: boolean) =>
-    void session.act({
+    void giveCommand(session, {
       type: 'placement',
       leaving: on ? [...leaving, node].sort((a, b) => a - b) : leaving.filter((each) => each !== node),
     });
@@ -102,7 +104,7 @@ function Nodes({ frame, placement: { machines, rules } }: { readonly frame: Fram
           })}
         </tbody>
       </table>
-      <Button onClick={() => void session.act({ type: 'add-machine' })}>{words.join}</Button>
+      <Button onClick={() => void giveCommand(session, { type: 'add-machine' })}>{words.join}</Button>
     </>
   );
 }

@@ -1,8 +1,10 @@
 /** A region is split by hand: its leader writes the new border into the log, and every member applies it there. */
+
 import { type FormEvent, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
+import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import type { Region } from '../view/index.ts';
 import styles from './regions.module.css';
@@ -15,7 +17,7 @@ export function Split({ region: { region, from, to, leader } }: { readonly regio
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setTyped(undefined);
-    void session.act({ type: 'split', node: leader, key });
+    void giveCommand(session, { type: 'split', node: leader, key });
   };
   return (
     <form className={styles.split} onSubmit={submit}>

@@ -2,9 +2,9 @@
 
 import { memo, useCallback, useState } from 'react';
 import type { Flight } from '#sim';
-import { messageGlyph, messageKind, messageShape } from '#view/frame';
+import { messageKind, messageLabel, messageShape } from '#view/frame';
 import type { QueuePlace, StageLayout } from '#view/stage';
-import { linkCurve, messageWords, PILL_HEIGHT, pillWidth } from '#view/stage';
+import { linkCurve, PILL_HEIGHT, pillWidth } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
 import styles from './flight-mark.module.css';
 import { degreesOf } from './flight-shape.ts';
@@ -41,7 +41,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
   const [isHovered, setHovered] = useState(false);
   const [leaves] = useState(props.sentNow);
   const isOpen = isHovered && !layout.isInset;
-  const words = isOpen ? messageWords(message, text, true) : props.words;
+  const words = isOpen ? messageLabel(message, text) : props.words;
   const [kind, shape] = [messageKind(message.type), messageShape(message.type)];
   const degrees = degreesOf(linkCurve(layout, message.from, message.to));
   const isBackwards = Math.abs(degrees) > 90;
@@ -101,8 +101,10 @@ const CROSS = 'M-4-4 4 4M4-4-4 4';
 
 /** All that the picture says of it, its state last. */
 function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
-  const { screen, stage, messageName } = useFirstPageText();
-  const parts = [screen.stage.messageName(messageName(message.type), message.from, message.to, ''), messageGlyph(message)];
+  const text = useFirstPageText();
+  const { screen, stage, messageName } = text;
+  const [name, label] = [messageName(message.type), messageLabel(message, text)];
+  const parts = [screen.stage.messageName(name, message.from, message.to, ''), ...(label === name ? [] : [label])];
   if (of > 1) parts.push(stage.message.place(place, of));
   if (overtakes) parts.push(stage.message.overtakes);
   if (screen.status[status] !== '') parts.push(screen.status[status]);

@@ -1,9 +1,8 @@
 /** The messages in flight as buttons, with the one that has just arrived, and the client's requests and responses. */
 
 import { useMemo } from 'react';
-import type { Message } from '#raft';
 import type { Flight, Frame } from '#sim';
-import { messageKind } from '#view/frame';
+import { messageKind, messageLabel } from '#view/frame';
 import type { Area, Size, Space, StageLayout, Wall } from '#view/stage';
 import {
   arrivedFlight,
@@ -13,7 +12,6 @@ import {
   delayOf,
   flightQueues,
   flightTrip,
-  messageWords,
   PILL_HEIGHT,
   pillWidth,
   queuePlace,
@@ -93,16 +91,9 @@ export function Flights({ frame, withMessages, walls, layout, space, client, onS
 }
 
 /** Returns a message's label; undefined if it is always a sign, as in the inset and for heartbeats. */
-function useWordsOf({ isInset, terse }: StageLayout): (flight: Flight, isSelected: boolean) => string | undefined {
+function useWordsOf({ isInset }: StageLayout): (flight: Flight, isSelected: boolean) => string | undefined {
   const text = useFirstPageText();
   const [heartbeats] = useHeartbeats();
-  return useMemo(() => {
-    const known = new WeakMap<Message, string>();
-    return ({ message }, isSelected) => {
-      if (isInset) return undefined;
-      if (isSelected) return messageWords(message, text, true);
-      if (!heartbeats && messageKind(message.type) === 'heartbeat') return undefined;
-      return known.get(message) ?? known.set(message, messageWords(message, text, !terse)).get(message);
-    };
-  }, [text, heartbeats, isInset, terse]);
+  return ({ message }, isSelected) =>
+    isInset || (!isSelected && !heartbeats && messageKind(message.type) === 'heartbeat') ? undefined : messageLabel(message, text);
 }

@@ -73,7 +73,7 @@ export function useDrawing(layout: StageLayout, frame: Frame, onClick: () => voi
         if (!wasLine) return onClick();
         const result = means(all, event.altKey);
         const command = result === undefined ? undefined : drawingCommand(frame, result);
-        if (command !== undefined) giveCommand(session, command);
+        if (command !== undefined) void giveCommand(session, command);
       },
       onPointerCancel: () => void finish(),
     },

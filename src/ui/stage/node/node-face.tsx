@@ -1,19 +1,19 @@
-/** The text on a node: its number, its term, and the letter of its role. */
+/** The text on a node: its number and its term. */
 import type { MouseEvent } from 'react';
 import type { NodeView } from '#sim';
 import type { Role } from '#view/frame';
 import { termLook } from '#view/frame';
 import type { Detail } from '#view/stage';
-import { NODE_SIZE } from '#view/stage';
+import { NODE_SIZE, textWidth } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
 import styles from './node-mark.module.css';
 
-/** Vertical positions of the number and the term chip, the chip's height, the width of one of its characters, and how many fit. */
+/** Vertical positions of the number and the term chip, the chip's height, and the widest text that fits into it. */
 const FACE = {
-  full: { number: -9, term: 13, height: 17, character: 8.6, characters: 6 },
-  medium: { number: -8, term: 10, height: 15, character: 7.3, characters: 4 },
-  small: { number: -0.5, term: 15, height: 13, character: 7.3, characters: 3 },
-  tiny: { number: 0, term: 9.5, height: 4, character: 0, characters: 0 },
+  full: { number: -9, term: 14, height: 17, room: 58 },
+  medium: { number: -8, term: 10, height: 15, room: 40 },
+  small: { number: -0.5, term: 15, height: 13, room: 23 },
+  tiny: { number: 0, term: 9.5, height: 4, room: 0 },
 } as const;
 
 interface NodeFaceProps {
@@ -27,15 +27,20 @@ interface NodeFaceProps {
 }
 
 export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFaceProps) {
-  const { stage } = useFirstPageText();
+  const { screen, stage } = useFirstPageText();
   const face = FACE[detail];
   const { radius } = NODE_SIZE[detail];
   const isLarge = detail === 'full' || detail === 'medium';
   // The centre of a triangle is lower than that of the other shapes.
   const shift = role === 'learner' && isLarge ? radius * 0.18 : 0;
-  const labels = [...(termBefore === undefined ? [] : [stage.node.learned(termBefore, node.term)]), `t${node.term}`, `${node.term}`];
-  const term = labels.find((label) => label.length <= face.characters);
-  const width = term === undefined ? 12 : 6 + term.length * face.character;
+  const labels = [
+    ...(termBefore === undefined ? [] : [stage.node.learned(termBefore, node.term)]),
+    screen.term(node.term),
+    `t${node.term}`,
+    `${node.term}`,
+  ];
+  const term = labels.find((label) => textWidth(label, 12) <= face.room);
+  const width = term === undefined ? 12 : 6 + textWidth(term, 12);
   const { slot, striped } = termLook(node.term);
   const selectTerm = (event: MouseEvent) => {
     if (onTerm === undefined) return;
@@ -66,22 +71,6 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
       <text className={styles.id} y={shift + face.number} dy="0.35em">
         {node.id}
       </text>
-      {isLarge && <RoleLetter role={role} radius={radius} />}
     </>
-  );
-}
-
-const LETTER_RADIUS = 8;
-
-/** F, C, P, L or N: repeats the role for users who cannot tell shapes or colours apart. It leaves the end of the timer free. */
-function RoleLetter({ role, radius }: { readonly role: Role; readonly radius: number }) {
-  const { roleLetter } = useFirstPageText().stage;
-  return (
-    <g transform={`translate(${(radius * 0.95).toFixed(1)} ${(-radius * 0.55).toFixed(1)})`}>
-      <circle className={styles.letterGround} r={LETTER_RADIUS} />
-      <text className={styles.letter} dy="0.36em">
-        {roleLetter[role]}
-      </text>
-    </g>
   );
 }

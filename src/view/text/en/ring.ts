@@ -16,8 +16,9 @@ export const RING_EN = {
   following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
   legend: {
     reply: 'reply',
-    replyMeans: 'answers a request or a heartbeat',
-    sign: 'message',
+    replyMeans: 'shows its answer',
+    lost: 'lost',
+    lostMeans: 'will not arrive',
     signMeans: 'with no room for its label',
   },
 };

@@ -13,6 +13,23 @@ export const SPACE_TIME_EN = {
   label: 'Space-time diagram',
   events: 'Events by time and node',
   hint: 'Arrow keys move along a lane and along messages; Enter goes to an event; Shift+Enter compares with it.',
+  legend: {
+    arrows: { request: 'request', reply: 'reply', lost: 'lost message' },
+    dots: {
+      election: 'starts an election',
+      leader: 'becomes the leader',
+      append: 'appends entries',
+      flush: 'completes a disk write',
+      commit: 'commits',
+      apply: 'applies entries',
+      deliver: 'handles a message or a timer',
+      client: 'gets a client’s request',
+      crash: 'crashes',
+      restart: 'starts',
+      freeze: 'is paused',
+      act: 'a command to the network',
+    },
+  },
   view: 'View',
   axis: {
     elide: 'Time, without idle periods',

@@ -1,6 +1,5 @@
 /** English: what the picture of the cluster, the logs and the leader's table say beside the words that all panels share. */
 import type { Index, NodeId, Term } from '#raft';
-import type { Role } from '../../frame/looks.ts';
 import type { EdgeReason, ProgressState } from '../../inspector/progress.ts';
 import type { LogClass } from '../../stage/level.ts';
 
@@ -22,16 +21,6 @@ const CLASS: Record<LogClass, string> = {
 };
 
 export const STAGE_EN = {
-  roleLetter: {
-    follower: 'F',
-    candidate: 'C',
-    'pre-candidate': 'P',
-    leader: 'L',
-    learner: 'N',
-    off: '–',
-    down: '×',
-    stopped: '!',
-  } satisfies Record<Role, string>,
   node: {
     learned: (before: Term, now: Term) => `t${before}→${now}`,
     learnedName: (before: Term, now: Term) => `just updated its term from ${before} to ${now}`,
@@ -46,18 +35,8 @@ export const STAGE_EN = {
     quorumClock: (left: number) => `quorum check in ${left} ms`,
     timerName: (millis: number) => `election timeout in ${millis} ms`,
   },
-  /** On a message, where the picture speaks in plain words: a few letters. */
-  says: {
-    vote: 'vote?',
-    preVote: 'pre-vote?',
-    yes: 'yes',
-    no: 'no',
-    ok: 'ok',
-    commit: (index: Index) => `commit ${index}`,
-    snapshot: 'snapshot',
-    timeoutNow: 'take over',
-    read: 'read?',
-  },
+  /** The labels of replies, and of the answers to a client. */
+  says: { granted: 'granted', denied: 'denied', success: 'success', rejected: 'rejected', ok: 'ok', no: 'no' },
   leader: {
     of: (term: Term) => `leader of term ${term}`,
     stale: 'stale, can’t commit',

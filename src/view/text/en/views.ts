@@ -10,6 +10,8 @@ export const VIEWS_EN = {
   startHint: 'Play to the next scene',
   fullScreen: 'Full screen (F)',
   isolate: 'Isolate the leader',
+  restartCrashed: 'Restart a crashed node',
+  shortActs: { write: 'Write', crash: 'Crash', isolate: 'Isolate', partition: 'Partition', heal: 'Heal', restart: 'Restart' },
   commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
   cluster: 'Cluster',
   lookInside: 'Look inside',

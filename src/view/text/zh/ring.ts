@@ -15,8 +15,9 @@ export const RING_ZH: Catalogue['ring'] = {
   following: (count, upToDate) => `×${count} 跟随中，${upToDate} 个已同步`,
   legend: {
     reply: '响应',
-    replyMeans: '答复请求或心跳',
-    sign: '消息',
+    replyMeans: '显示答复的结果',
+    lost: '丢失',
+    lostMeans: '不会到达',
     signMeans: '空间不足，省略标签',
   },
 };

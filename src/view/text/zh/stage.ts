@@ -18,7 +18,6 @@ const CLASS: Record<LogClass, string> = {
 };
 
 export const STAGE_ZH: Words<typeof STAGE_EN> = {
-  roleLetter: { follower: 'F', candidate: 'C', 'pre-candidate': 'P', leader: 'L', learner: 'N', off: '–', down: '×', stopped: '!' },
   node: {
     learned: (before, now) => `t${before}→${now}`,
     learnedName: (before, now) => `任期刚从 ${before} 更新为 ${now}`,
@@ -32,17 +31,7 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     quorumClock: (left) => `${left} ms 后检查多数派`,
     timerName: (millis) => `${millis} ms 后选举超时`,
   },
-  says: {
-    vote: '投票？',
-    preVote: '预投票？',
-    yes: '同意',
-    no: '拒绝',
-    ok: '确认',
-    commit: (index) => `提交 ${index}`,
-    snapshot: '快照',
-    timeoutNow: '接任',
-    read: '读？',
-  },
+  says: { granted: '同意', denied: '拒绝', success: '成功', rejected: '失败', ok: '确认', no: '拒绝' },
   leader: {
     of: (term) => `任期 ${term} 的领导者`,
     stale: '已过期，无法提交',

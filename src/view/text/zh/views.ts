@@ -10,6 +10,8 @@ export const VIEWS_ZH: Catalogue['views'] = {
   startHint: '播放到下一个场景',
   fullScreen: '全屏（F）',
   isolate: '隔离领导者',
+  restartCrashed: '重启一个宕机的节点',
+  shortActs: { write: '写入', crash: '宕机', isolate: '隔离', partition: '分区', heal: '恢复', restart: '重启' },
   commandKeys: { partition: '分区（X）：圈住节点，或画线切断链路', heal: '恢复所有链路（Shift X）' },
   cluster: '集群',
   lookInside: '查看内部',

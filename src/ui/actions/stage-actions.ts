@@ -1,0 +1,36 @@
+/** The one-click commands above the stage. They choose their node themselves. */
+import type { NodeId } from '#raft';
+import { type Command, type Frame, leaderOf } from '#sim';
+import { isolateCommand } from '#view/network';
+import { isDown, type StageAct, writeCommand } from '#view/story';
+import type { Action, ActionContext } from './action.ts';
+import { NETWORK_ACTIONS } from './network-actions.ts';
+
+export const STAGE_ACTIONS = {
+  write: {
+    label: ({ story }) => story.acts.write,
+    command: ({ frame, session }) => {
+      const asked = leaderOf(frame) ?? frame.nodes.find(({ health }) => health === 'up');
+      const earlier = session.scenario().acts.map(({ command }) => command);
+      return asked && writeCommand(asked.id, earlier);
+    },
+  },
+  crash: { label: ({ story }) => story.acts.crash, command: onLeader((node) => ({ type: 'crash', node })) },
+  isolate: { label: ({ views }) => views.isolate, command: onLeader((node, frame) => isolateCommand(frame, node)) },
+  restart: {
+    label: ({ views }) => views.restartCrashed,
+    command: ({ frame }) => {
+      const down = frame.nodes.find(isDown);
+      return down && { type: 'restart', node: down.id };
+    },
+  },
+  partition: NETWORK_ACTIONS.lasso,
+  heal: NETWORK_ACTIONS.healAll,
+} satisfies Record<StageAct, Action>;
+
+function onLeader(make: (leader: NodeId, frame: Frame) => Command | undefined): (context: ActionContext) => Command | undefined {
+  return ({ frame }) => {
+    const leader = leaderOf(frame);
+    return leader && make(leader.id, frame);
+  };
+}
