@@ -1,4 +1,5 @@
 /** Nothing for axe to complain about and nothing too small to read, wherever one looks; and the main journey without a mouse. */
+import { readFileSync } from 'node:fs';
 import { EN } from '#view/text';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
@@ -10,7 +11,7 @@ import { expect, type Locator, test } from './support/test.ts';
 /** In one language: colours know none, and view/text/zh.test.ts holds that no name is missing in the other. */
 const look: Look = async (state, page, part) => {
   await expectNoViolation(page, ['light', 'dark'], state, part);
-  await expect.poll(() => smallTexts(page), `${state}: smaller than 12 pixels`).toEqual([]);
+  await expect.poll(() => smallTexts(page), `${state}: too small`).toEqual([]);
 };
 
 test('axe finds nothing to complain about on the stage', async ({ page }) => {
@@ -26,6 +27,17 @@ test('axe finds nothing to complain about in the panels', async ({ page }) => {
 test('axe finds nothing to complain about in menus, dialogs and other windows', { tag: '@windows' }, async ({ page }) => {
   await lookAtTheDialogs(page, EN, look);
   await lookElsewhere(page, EN, look);
+});
+
+test('axe finds nothing to complain about on any screen, and no text is too small', async ({ page }) => {
+  const screens = new Set(readFileSync(new URL('../docs/interface.md', import.meta.url), 'utf8').match(/(?<=`#\?screen=)[a-z-]+(?=`)/g));
+  expect([...screens]).toEqual(expect.arrayContaining(['learn', 'teach', 'code']));
+  for (const screen of screens) {
+    await page.goto(`./#?screen=${screen}`);
+    await expect(page.getByRole('main')).toContainText(/\w/);
+    await page.waitForLoadState('networkidle');
+    await look(`the screen ${screen}`, page);
+  }
 });
 
 test('elect, propose, partition, heal, share: by keyboard alone', async ({ page }) => {

@@ -21,12 +21,12 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
     await page.keyboard.press('ArrowRight');
     await expect(page.getByRole('img', { name: 'Node 4’s vote for node 2, on disk' })).toBeVisible();
   });
-  await test.step('messages tell their kind and the field that matters, and their place where they queue', async () => {
+  await test.step('messages tell their type and a reply’s answer, and their place where they queue', async () => {
     await cluster.open('#split-vote?step=10');
-    await expect(cluster.button('RequestVote from node 1 to node 2, V t1 (0,t0)')).toHaveCount(1);
+    await expect(cluster.button('RequestVote from node 1 to node 2')).toHaveCount(1);
     await cluster.open('#follower-far-behind?step=230');
-    await expect(cluster.button(/^AppendEntries reply from node 5 to node 2, OK \d+, 2nd of \d in flight on this link$/)).toHaveCount(1);
-    await expect(cluster.button(/^AppendEntries from node 2 to node \d, A 12 c9/)).not.toHaveCount(0);
+    await expect(cluster.button(/^AppendEntries reply from node 5 to node 2, success, 2nd of \d in flight on this link$/)).toHaveCount(1);
+    await expect(cluster.button(/^AppendEntries from node 2 to node \d/)).not.toHaveCount(0);
   });
   await test.step('the log is a grid: rows in node order, every cell with its state in words, gaps and overwritten entries too', async () => {
     await cluster.open('#minority-partition?step=132');

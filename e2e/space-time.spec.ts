@@ -238,7 +238,9 @@ for (const { name, size, address, hasToolbar } of PLACES) {
     const cluster = new SpaceTimePage(page);
     await expect(cluster.event(/^Step 150: /)).toHaveAttribute('aria-current', 'step');
     await expect(cluster.event(/^Lane of node \d/)).toHaveCount(5);
-    await expect(cluster.diagram.getByText('A 2 c1').last()).toBeInViewport({ ratio: 1 });
+    await expect(cluster.diagram.getByText('AppendEntries', { exact: true }).and(page.locator('[class*="_word_"]')).last()).toBeInViewport({
+      ratio: 1,
+    });
     await expect.poll(() => layoutFaults(cluster.diagram)).toEqual([]);
     await expect(cluster.diagram.getByRole('button', { name: 'Zoom in' })).toHaveCount(hasToolbar ? 1 : 0);
     expect(await page.evaluate(() => document.scrollingElement?.scrollHeight)).toBeLessThanOrEqual(size.height);

@@ -30,6 +30,7 @@ const SIZES = [
   { width: 1280, height: 720 },
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
+  { width: 1920, height: 1080 },
 ];
 const PLACES = ['page', 'present', 'embed'] as const;
 const FILES = [...PRESETS.map((preset) => ({ ...preset, kind: 'preset' })), ...COURSE.filter(({ kind }) => kind !== 'challenges')];

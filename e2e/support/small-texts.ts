@@ -1,6 +1,6 @@
 import type { Page } from 'playwright/test';
 
-/** What is written smaller than 12 pixels on the screen; SVG may scale its letters. */
+/** Returns the texts that are smaller than 12 pixels on the screen, and the sentences outside pictures and code that are smaller than 14. */
 export function smallTexts(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -12,7 +12,9 @@ export function smallTexts(page: Page): Promise<readonly string[]> {
       // Of letters that stand on end, too.
       const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
       const scale = matrix === null ? 1 : Math.hypot(matrix.c, matrix.d);
-      if (size * scale < 11.99) small.push(`${text.textContent} ${size * scale}`);
+      const isSentence =
+        /(\S+\s+){5}.*[.?]\s*$/.test(text.textContent) && element.closest('svg, pre, code, [data-part="picture"]') === null;
+      if (size * scale < (isSentence ? 14 : 12) - 0.01) small.push(`${text.textContent} ${size * scale}`);
     }
     return small;
   });

@@ -18,6 +18,8 @@ import { smallestChange } from './smallest-change.ts';
 export interface CodeEditorHandle {
   /** Focuses the editor and moves the cursor. Lines and columns count from 1. */
   readonly goTo: (line: number, column?: number) => void;
+  /** Scrolls a line to the top, without taking the focus. */
+  readonly reveal: (line: number) => void;
 }
 
 export interface CodeEditorProps {
@@ -88,9 +90,23 @@ export function CodeEditor({ value, onChange, label, extensions = NO_EXTENSIONS,
     if (changes) editor.dispatch({ changes, annotations: fromProps.of(true) });
   }, [value]);
 
-  useImperativeHandle(ref, () => ({ goTo: (line, column = 1) => view.current && moveCursor(view.current, line, column) }), []);
+  useImperativeHandle(
+    ref,
+    () => ({
+      goTo: (line, column = 1) => view.current && moveCursor(view.current, line, column),
+      reveal: (line) => view.current && scrollToLine(view.current, line),
+    }),
+    [],
+  );
 
   return <div ref={host} className={`${styles.editor} ${className}`} data-code-editor="" translate="no" />;
+}
+
+function scrollToLine(view: EditorView, line: number): void {
+  const { doc } = view.state;
+  const { from } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+  // `scrollIntoView` would scroll the page too.
+  view.requestMeasure({ read: () => view.lineBlockAt(from).top, write: (top) => view.scrollDOM.scrollTo({ top }) });
 }
 
 function moveCursor(view: EditorView, line: number, column: number): void {

@@ -26,7 +26,7 @@ export function LegendPanel(): ReactNode {
       <dl className={styles.rows}>
         {view === 'space-time' && <DiagramRows />}
         {view === 'logs' && <LogRows />}
-        <NodeRows isLarge={view === 'cluster'} />
+        <NodeRows />
         {view === 'cluster' && <MessageRows />}
         {view !== 'logs' && <LogRows />}
         {hasDiagram && view !== 'space-time' && <DiagramRows />}
@@ -38,7 +38,7 @@ export function LegendPanel(): ReactNode {
 
 const COMMON_ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
 
-function NodeRows({ isLarge }: { readonly isLarge: boolean }): ReactNode {
+function NodeRows(): ReactNode {
   const { layout, screen } = useFirstPageText();
   const { legend } = layout;
   const { nodes } = useFrame();
@@ -59,11 +59,9 @@ function NodeRows({ isLarge }: { readonly isLarge: boolean }): ReactNode {
           <circle key={x} className={styles.vote} cx={x} r="4.500" data-granted={x < 13} />
         ))}
       </LegendRow>
-      {(!isLarge || nodes.length > 7) && (
-        <LegendRow name={screen.term(1)} means={legend.shortTerm}>
-          <TermSample>t1</TermSample>
-        </LegendRow>
-      )}
+      <LegendRow name={screen.term(1)} means={legend.shortTerm}>
+        <TermSample>t1</TermSample>
+      </LegendRow>
     </>
   );
 }

@@ -24,7 +24,7 @@ function lineMark(line: number | undefined) {
 }
 
 /** `faultyLine`: the line of a syntax error or an exception. */
-export function Editor({ faultyLine }: { readonly faultyLine: number | undefined }) {
+export function Editor({ faultyLine, shownLine }: Record<'faultyLine' | 'shownLine', number | undefined>) {
   const { own } = useWords(OWN_WORDS);
   const source = useSelectedSource();
   const id = useWorkbench(({ selected }) => selected);
@@ -36,6 +36,9 @@ export function Editor({ faultyLine }: { readonly faultyLine: number | undefined
     handle.current?.goTo(target.line);
     useWorkbench.setState({ target: undefined });
   }, [target]);
+  useEffect(() => {
+    if (shownLine !== undefined) handle.current?.reveal(shownLine);
+  }, [shownLine]);
   // The key gives each program an undo history of its own.
   return (
     <CodeEditor

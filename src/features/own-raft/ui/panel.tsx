@@ -89,7 +89,7 @@ export function CodeScreen(): ReactNode {
       </div>
       <div className={styles.code}>
         <Suspense>
-          <Editor faultyLine={faultyLine} />
+          <Editor faultyLine={faultyLine} shownLine={isSourceOfRun && !isOutdated ? line : undefined} />
         </Suspense>
       </div>
       <Share />

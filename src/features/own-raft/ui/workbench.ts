@@ -113,7 +113,7 @@ const followed = new WeakSet<object>();
 export function followRun({ algorithm, code }: ClusterSetup): void {
   if (code === undefined || followed.has(code)) return;
   followed.add(code);
-  const { source, verdict } = code;
+  const { source } = code;
   if (source !== undefined) {
     const id = `link-${digestOf(source).toString(36)}${algorithm === 'paper' ? `-${PAPER}` : ''}`;
     cancel();

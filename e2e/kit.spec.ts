@@ -1,0 +1,110 @@
+/** The fonts, menus and focus handling that all screens share, and the room that the tools get. */
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, test } from './support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('the page draws its first picture without the fonts, and then uses the bundled ones', async ({ page }) => {
+  let release;
+  const held = new Promise((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/*.woff2', (route) => held.then(() => route.continue()));
+  await page.goto('./#leader-crash?step=60', { waitUntil: 'commit' });
+  await expect(new ClusterPage(page).leader()).toBeVisible();
+  release();
+  await expect
+    .poll(() => page.evaluate(() => [...document.fonts].map(({ family, status }) => `${family} ${status}`.replaceAll('"', ''))))
+    .toEqual(['Inter loaded', 'JetBrains Mono loaded']);
+});
+
+for (const viewport of [
+  { width: 390, height: 844 },
+  { width: 1280, height: 720 },
+  { width: 2560, height: 1440 },
+]) {
+  test(`every menu opens beside its button and inside a window of ${viewport.width} pixels`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await new ClusterPage(page).open('#leader-crash?step=60', 'learn');
+    const buttons = await page.locator('button[aria-haspopup="dialog"][aria-expanded]').all();
+    expect(buttons.length).toBeGreaterThanOrEqual(5);
+    for (const button of buttons) {
+      await button.click();
+      await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
+      await expect(async () => {
+        const [face, menu] = [await button.boundingBox(), await page.getByRole('dialog').boundingBox()];
+        expect(Math.max(menu.y - face.y - face.height, face.y - menu.y - menu.height)).toBeCloseTo(8, -0.5);
+      }).toPass({ timeout: 5_000 });
+      await page.keyboard.press('Escape');
+      await expect(button).toBeFocused();
+    }
+  });
+}
+
+test('the focus stays in the page when the pressed control is disabled or removed', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=60');
+  for (const name of ['Crash the leader', /^Restart node/, 'Learn', 'Back to Laboratory']) {
+    await cluster.button(name).press('Enter');
+    await expect.poll(() => page.evaluate(() => document.activeElement.matches('body, :disabled')), `${name}`).toBe(false);
+  }
+});
+
+test('a message has one label in the ring and in the diagram, and the legend follows the view', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=113', 'lab');
+  const legend = page.getByRole('region', { name: 'Legend' });
+  await expect(page.locator('[data-message] text').getByText('AppendEntries').first()).toBeVisible();
+  await expect(legend).toContainText(/crashed.*RequestVote.*AppendEntries/);
+  await expect(legend).not.toContainText('completes a disk write');
+  await cluster.button('Space-time view').click();
+  await expect(legend).toContainText('completes a disk write');
+  const labels = page.locator('[data-part="main-view"] text').filter({ hasText: /^[a-z]{3}/i });
+  await expect(
+    labels
+      .getByText('AppendEntries')
+      .or(labels.filter({ hasText: 'AppendEntries' }))
+      .first(),
+  ).toBeVisible();
+  for (const label of await labels.allTextContents())
+    expect(label).toMatch(/^(RequestVote|AppendEntries|granted|denied|success|rejected)$/);
+});
+
+test('Code shows the failing handler, its call and its state together, and no green verdict', async ({ page }) => {
+  await page.goto('./#?screen=code&exercise=two-votes');
+  await page.getByRole('button', { name: 'Check', exact: true }).click();
+  const handler = page.getByRole('region', { name: 'Handler', exact: true });
+  await expect(handler).toContainText('onRequestVote', { timeout: 120_000 });
+  await expect(handler.getByRole('table')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: 'Go to the mistake' })).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.cm-line').filter({ hasText: /^\s*onRequestVote\(/ })).toBeInViewport();
+  await expect(page.getByText('No violation')).toHaveCount(0);
+});
+
+test('an etcd terminal is at least 80 characters wide', async ({ page }) => {
+  await new ClusterPage(page).open('#etcd-put?step=300', 'learn');
+  const columns = await page
+    .locator('[data-command]')
+    .first()
+    .evaluate((line) => {
+      const context = document.createElement('canvas').getContext('2d');
+      const { fontSize, fontFamily } = getComputedStyle(line);
+      context.font = `${fontSize} ${fontFamily}`;
+      return line.clientWidth / context.measureText('0').width;
+    });
+  expect(columns).toBeGreaterThanOrEqual(80);
+});
+
+test('New cluster accepts 25 voters, and refuses more nodes than a scenario may have', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.button(/^Scenario: /).click();
+  await cluster.button(/^New cluster/).click();
+  const voters = page.getByRole('spinbutton', { name: 'Voters' });
+  await voters.fill('102');
+  await voters.press('Enter');
+  expect(await voters.evaluate((input) => input.validationMessage)).toContain('101');
+  await voters.fill('25');
+  await voters.press('Enter');
+  await expect(page.locator('[data-mark="node"]')).toHaveCount(25);
+});
