@@ -1,5 +1,4 @@
 /** Nothing for axe to complain about and nothing too small to read, wherever one looks; and the main journey without a mouse. */
-import { readFileSync } from 'node:fs';
 import { EN } from '#view/text';
 import { expectNoViolation } from './support/axe.ts';
 import { ClusterPage } from './support/cluster-page.ts';
@@ -30,10 +29,8 @@ test('axe finds nothing to complain about in menus, dialogs and other windows', 
 });
 
 test('axe finds nothing to complain about on any screen, and no text is too small', async ({ page }) => {
-  const screens = new Set(readFileSync(new URL('../docs/interface.md', import.meta.url), 'utf8').match(/(?<=`#\?screen=)[a-z-]+(?=`)/g));
-  expect([...screens]).toEqual(expect.arrayContaining(['learn', 'teach', 'code']));
-  for (const screen of screens) {
-    await page.goto(`./#?screen=${screen}`);
+  for (const screen of ['learn', 'teach', 'assignment', 'grade', 'print', 'log-analysis', 'etcd-files', '?screen=code', '?lesson=lessons/04-log']) {
+    await page.goto(`./#${screen}`);
     await expect(page.getByRole('main')).toContainText(/\w/);
     await page.waitForLoadState('networkidle');
     await look(`the screen ${screen}`, page);

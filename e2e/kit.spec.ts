@@ -5,8 +5,8 @@ import { expect, test } from './support/test.ts';
 test.use({ viewport: { width: 1366, height: 768 } });
 
 test('the page draws its first picture without the fonts, and then uses the bundled ones', async ({ page }) => {
-  let release;
-  const held = new Promise((resolve) => {
+  let release = () => {};
+  const held = new Promise<void>((resolve) => {
     release = resolve;
   });
   await page.route('**/*.woff2', (route) => held.then(() => route.continue()));

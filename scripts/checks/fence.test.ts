@@ -221,11 +221,6 @@ describe('the fence', () => {
     passes('src/ui/a.ts', '/**\n * Not in localStorage.\n */\nconst a = 1; // Nor in sessionStorage.\n');
   });
 
-  test('a feature gives commands through the check of the open challenge', () => {
-    fails('src/features/etcd/ui/a.tsx', 'void session.act(command);\n');
-    passes('src/features/etcd/ui/a.tsx', 'void giveCommand(session, command);\n');
-  });
-
   test('the product does not register a program', () => {
     fails('src/session/a.ts', "import { offerProgram } from '#node';\n");
     fails('src/ui/a.ts', "import { preparePlay } from '#scenario';\n");

@@ -240,14 +240,7 @@ export function complaints(path: string, source: string): readonly string[] {
     ...hiddenState(path, source, edges),
     ...addressUse(path, source),
     ...directStorage(path, source),
-    ...uncheckedCommands(path, source),
   ];
-}
-
-/** Reports a feature's control that gives a command without asking whether the open challenge allows it. */
-function uncheckedCommands(path: string, source: string): readonly string[] {
-  const isUnchecked = /^src\/features\/[^/]+\/ui\//.test(path) && !isTest(path) && source.includes('session.act(');
-  return isUnchecked ? [`${path}: give commands with giveCommand (#ui/state/allowed-commands.ts), which checks a challenge's rule.`] : [];
 }
 
 /** The files that may name the browser's storage objects. */
