@@ -170,6 +170,7 @@ test('a snapshot file and the directory of a restored member show their keys', a
   const snapshot = page.getByRole('main', { name: 'Snapshot of a real etcd' });
   await expect(snapshot.getByRole('region', { name: 'Keys at revision 5' }).getByRole('row', { name: /^city Bern/ })).toBeVisible();
   await expectNoViolation(page, ['light', 'dark'], 'opened snapshot');
+  await page.reload();
   await snapshot.getByRole('spinbutton', { name: 'Revision' }).fill('1');
   await expect(snapshot.getByText('No keys.')).toBeVisible();
   await snapshot.getByRole('button', { name: 'Close the file' }).click();
@@ -180,6 +181,10 @@ test('a snapshot file and the directory of a restored member show their keys', a
   await expect(keys.getByRole('rowheader')).toHaveText(['after']);
   await page.getByRole('slider', { name: 'Entry' }).fill('0');
   await expect(page.getByText('The store after entry 1 is unknown')).toBeVisible();
+  await page.goBack();
+  await expect(snapshot.getByRole('row', { name: /^city Bern/ })).toBeVisible();
+  await page.goForward();
+  await expect(keys.getByRole('row', { name: /^result kept/ })).toBeVisible();
 });
 
 test('a table keeps one line per row and scrolls sideways; the panel has the terminal only beside another view', async ({ page }) => {

@@ -20,10 +20,12 @@ test('the log of a member stands beside its terminal, and the analysis finds the
   await prompt.fill('pkill etcd; etcd --listen-peer-urls http://n2:2380');
   await prompt.press('Enter');
   await expect(log).toContainText('fatal discovery failed');
+  await expect(log).toContainText(/Member IDs: [0-9a-f]+ = n1/);
   await expectNoViolation(page, ['light', 'dark'], 'a member’s log');
 
   await log.getByRole('button', { name: 'Analyse these logs' }).click();
   await expect(page.getByText(/n1 could not start at .*its listen address is not one of its host/)).toBeVisible();
   await page.goBack();
   await expect(page.getByRole('region', { name: 'Terminal on n1' })).toContainText('cannot assign requested address');
+  await expect(log).toBeVisible();
 });

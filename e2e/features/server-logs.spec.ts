@@ -53,6 +53,37 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await other.context().close();
 });
 
+test('a reload, Back and Forward restore the names and the lines, and the laboratory keeps its run after a replay', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await letAllFall(page, FILES);
+  const report = page.getByRole('main', { name: 'Server logs' });
+  const line = report.getByRole('button', { name: /^m2\.log:\d+ .*lost TCP streaming connection/ });
+  await expect(line).toBeVisible();
+  await expect(page).toHaveURL(/files=.*server-logs=/);
+  await page.reload();
+  await expect(report.getByText(CAUSE)).toBeVisible();
+  await expect(line).toBeVisible();
+
+  await report.getByRole('button', { name: 'Replay in the simulator' }).click();
+  await expect(page.getByRole('complementary', { name: 'Server logs' })).toContainText('The simulator elects');
+  await cluster.button('Back to Log analysis').click();
+  await cluster.button('Back to Laboratory').click();
+  await expect(page.getByRole('button', { name: /^Node 5, / })).toBeVisible();
+
+  await letAllFall(page, { 'm3.log': FILES['m3.log'] ?? '' });
+  await expect(report.getByText('The logs of m1 and m2 are missing')).toBeVisible();
+  await page.goBack();
+  await page.goBack();
+  await expect(line).toBeVisible();
+
+  await report.getByRole('button', { name: 'Open other logs' }).click();
+  await report.getByRole('button', { name: 'Delete the copies' }).click();
+  await expect(report.getByText('The copies are deleted.')).toBeVisible();
+  await page.goBack();
+  await expect(report.getByText(CAUSE.replaceAll(/\bm(\d)/g, 'log-$1'))).toBeVisible();
+});
+
 /** Opens the way in, and pastes into it. */
 async function pasteField(page: Page): Promise<(text: string) => Promise<void>> {
   if (!page.url().includes('#log-analysis')) {

@@ -49,6 +49,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^session\/beside\//, may: ['#raft', '#sim', '#scenario', '#proof'] },
   { of: /^session\/machines\/worker-host\.ts$/, may: ['#raft', '#node', '#sim', '#scenario', 'comlink'] },
   { of: /^session\//, may: ['#input', '#page/', '#raft', '#node', '#sim', '#scenario', 'zustand', 'zustand/vanilla'] },
+  { of: /^page\/kept-files\.ts$/, may: ['idb'] },
   { of: /^page\//, may: ['#scenario', 'react', 'valibot', 'zustand', 'zustand/vanilla'] },
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },

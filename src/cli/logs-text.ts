@@ -6,9 +6,11 @@ import {
   caveats,
   clockNotes,
   dateText,
+  eventText,
   findingText,
   missingText,
   noFindingText,
+  numbered,
   skippedText,
   unexplainedRows,
   withNames,
@@ -40,8 +42,8 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
   const clock = clockOf(report);
   const lines = report.findings.length === 0 ? [noFindingText(TEXT, report)] : [];
   for (const finding of report.findings) {
-    const { says, advice, basis } = findingText(TEXT, finding, clock);
-    lines.push(says, ...(advice === undefined ? [] : [`  ${advice}`]), `  ${basis}`);
+    const { says, steps, basis } = findingText(TEXT, finding, clock);
+    lines.push(says, ...numbered(steps).map((step) => `  ${step}`), `  ${basis}`);
     for (const place of finding.proof.slice(0, QUOTED_LINES)) {
       const { lines: [whole = ''] = [], record = '' } = quoteAt(place) ?? {};
       lines.push(`    ${report.files[place.file]}:${place.line} ${whole.length > MAX_LINE ? withNames(record, report.members) : whole}`);
@@ -56,6 +58,10 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
   for (const { from, to } of summary.leaderless) lines.push(`${at(from)} no leader, ${to === null ? 'to the end' : `until ${at(to)}`}`);
   for (const { member, from, to } of sawNoLeader(report)) {
     lines.push(`${at(from)} ${member} saw no leader, ${to === null ? 'to the end of its log' : `until ${at(to)}`}`);
+  }
+  for (const event of report.events) {
+    if (['stepped-down', 'transfer', 'outage', 'alarm', 'disarmed'].includes(event.type))
+      lines.push(`${clock(event.at)} ${eventText(TEXT, event)}`);
   }
   for (const { member, gone, how, back } of summary.restarts)
     lines.push(`${at(gone)} ${member} ${how}${back === null ? '' : `, back at ${at(back)}`}`);

@@ -15,6 +15,7 @@ export { bytesOf, bytesOfText, dataOf, textOfBytes } from './bytes.ts';
 export type { Client, Watching } from './client/client.ts';
 export { WATCH } from './client/client.ts';
 export { RemoteClient } from './client/remote-client.ts';
+export { NOTE_PREFIX } from './host/notes.ts';
 export { nodeAt, urlOf } from './member/addresses.ts';
 export type { Database } from './real/database.ts';
 export { realDirectory, startCommands } from './real/directory.ts';

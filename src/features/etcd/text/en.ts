@@ -33,6 +33,7 @@ export const ETCD_EN = {
     toggle: 'Log',
     title: (id: number) => `Server log of n${id}`,
     analyse: 'Analyse these logs',
+    key: (pairs: readonly string[]) => `Member IDs: ${pairs.join(', ')}`,
     failed: 'Log analysis could not be loaded. Check the connection and reload the page.',
     empty: (id: number) => `No etcd has run on n${id} yet.`,
     older: (count: number) => `${count === 1 ? 'One older line is' : `${count} older lines are`} not shown. The analysis reads all.`,

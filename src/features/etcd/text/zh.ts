@@ -31,6 +31,7 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
     toggle: '日志',
     title: (id) => `n${id} 的服务器日志`,
     analyse: '分析这些日志',
+    key: (pairs) => `成员 ID：${pairs.join('，')}`,
     failed: '无法加载日志分析。请检查网络连接并重新加载页面。',
     empty: (id) => `n${id} 上还没有运行过 etcd。`,
     older: (count) => `有 ${count} 行较早的日志未显示。分析会读取全部日志。`,

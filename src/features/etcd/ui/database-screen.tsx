@@ -2,6 +2,7 @@
 
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { NotKeptNote } from '#ui/recording/kept-files-note.tsx';
 import { RecordingHead } from '#ui/recording/recording-screen.tsx';
 import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import type { Database, OpenedSources, RealStore } from '../core/index.ts';
@@ -54,9 +55,15 @@ export function Warnings({ files }: { readonly files: OpenedSources }) {
   ));
 }
 
-/** Names the files that were given but not read. */
+/** Names the files that were given but not read, and says if a reload would lose the others. */
 export function Skipped() {
   const { storeFiles: words } = useWords(ETCD_WORDS);
   const skipped = useOpenedLog(({ files }) => files?.unused) ?? [];
-  return skipped.length > 0 && <p className={styles.hint}>{words.skipped(skipped.join(', '))}</p>;
+  const isKept = useOpenedLog((opened) => opened.isKept);
+  return (
+    <>
+      {skipped.length > 0 && <p className={styles.hint}>{words.skipped(skipped.join(', '))}</p>}
+      {!isKept && <NotKeptNote className={styles.hint} />}
+    </>
+  );
 }

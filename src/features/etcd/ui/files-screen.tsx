@@ -1,19 +1,27 @@
 /** The screen for the files of a real etcd: the way to open them, and then their log or database. */
+
 import { type ReactNode, useEffect, useMemo } from 'react';
-import { useRoute } from '#page/route.ts';
+import { FILES_PARAMETER } from '#page/kept-files.ts';
+import { setRouteParameters, useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
 import { DatabaseScreen } from './database-screen.tsx';
-import { openLink, useOpenedLog } from './opened-log.ts';
+import { openLink, reopenFiles, useOpenedLog } from './opened-log.ts';
 import { OpenLog } from './real-log.tsx';
 import { RealRun } from './real-run.tsx';
 
 /** Files stay out of the address, because they hold a cluster's data. Only a link that the user has made carries a log. */
 export function FilesScreen(): ReactNode {
   const { realLog: words } = useWords(ETCD_WORDS);
-  const { etcd: link } = useRoute().parameters;
-  const { files, link: openedLink } = useOpenedLog();
+  const { etcd: link, [FILES_PARAMETER]: wantedId } = useRoute().parameters;
+  const { files, link: openedLink, filesId } = useOpenedLog();
+  useEffect(() => {
+    if (link !== undefined) return;
+    const openId = useOpenedLog.getState().filesId;
+    if (wantedId === undefined) setRouteParameters({ [FILES_PARAMETER]: openId });
+    else if (wantedId !== openId) void reopenFiles(wantedId);
+  }, [link, wantedId]);
   useEffect(() => {
     if (link !== undefined && link !== useOpenedLog.getState().link) void openLink(link);
   }, [link]);
@@ -21,7 +29,7 @@ export function FilesScreen(): ReactNode {
     () => files?.log && { ...files.log, stored: (files.limitation !== 'foreign' && files.database?.members) || [] },
     [files],
   );
-  if (files !== undefined && link === openedLink) {
+  if (files !== undefined && link === openedLink && (link !== undefined || (wantedId ?? filesId) === filesId)) {
     if (log !== undefined) return <RealRun files={files} log={log} />;
     if (files.database && files.store) return <DatabaseScreen files={files} database={files.database} store={files.store} />;
   }

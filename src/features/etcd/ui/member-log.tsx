@@ -6,7 +6,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { features } from '#ui/installed-features.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { ETCD_WORDS } from '../text/index.ts';
-import { logFiles, type MemberLine, timeOfDay } from '../view/index.ts';
+import { logFiles, type MemberLine, memberKey, timeOfDay } from '../view/index.ts';
 import { useMemberLogs } from './use-etcd.ts';
 import styles from './workbench.module.css';
 
@@ -20,6 +20,7 @@ export function MemberLog({ node }: { readonly node: NodeId }): ReactNode {
   const [hasFailed, setFailed] = useState(false);
   const end = lines.findLastIndex(({ frame }) => frame <= number) + 1;
   const own = useMemo(() => lines.slice(0, end).filter((line) => line.node === node), [lines, end, node]);
+  const key = useMemo(() => memberKey(lines, own.slice(-MAX_SHOWN)), [lines, own]);
   const analyse = async (): Promise<void> => {
     session.pause();
     const sources = logFiles(lines, number).map(({ path, text }) => ({ path, blob: new Blob([text]) }));
@@ -45,6 +46,7 @@ export function MemberLog({ node }: { readonly node: NodeId }): ReactNode {
           {own.length === 0 && <p>{words.empty(node)}</p>}
           {own.length > MAX_SHOWN && <p>{words.older(own.length - MAX_SHOWN)}</p>}
           <Lines lines={own} />
+          {key.length > 0 && <p>{words.key(key.map(([id, owner]) => `${id} = n${owner}`))}</p>}
         </div>
       </div>
     </section>

@@ -2,7 +2,8 @@
 
 import { create } from 'zustand';
 import { type Input, type Source, sourcesOfFiles } from '#input';
-import { navigate } from '#page/route.ts';
+import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
+import { currentRoute, navigate } from '#page/route.ts';
 import { isMemberFile, type OpenedSources, openSources, type Stage } from '../core/index.ts';
 import { cancellable, type Problem, problemOf, spool } from './reading.ts';
 
@@ -16,9 +17,21 @@ interface Opened {
   readonly index: number | undefined;
   /** The link's payload, if the files came from one. */
   readonly link: string | undefined;
+  /** Names the browser's copy of the files in the address. */
+  readonly filesId: string | undefined;
+  /** False if there is no such copy. */
+  readonly isKept: boolean;
 }
 
-const NOTHING: Opened = { done: undefined, files: undefined, problem: undefined, index: undefined, link: undefined };
+const NOTHING: Opened = {
+  done: undefined,
+  files: undefined,
+  problem: undefined,
+  index: undefined,
+  link: undefined,
+  filesId: undefined,
+  isKept: true,
+};
 const SCREEN = 'etcd-files';
 
 const store = create<Opened>(() => NOTHING);
@@ -41,9 +54,27 @@ export function leaveLog(): void {
 
 export async function openLog(sources: readonly Source[], index?: number, link?: string): Promise<void> {
   if (sources.length === 0) return;
+  if (link !== undefined) return read(sources, { index, link });
+  const filesId = newFilesId();
+  const replace = currentRoute().screen === SCREEN && store.getState().files === undefined;
+  const reading = read(sources, { index, filesId });
+  navigate({ screen: SCREEN, parameters: { [FILES_PARAMETER]: filesId } }, { replace });
+  await reading;
+  const isOpen = () => store.getState().filesId === filesId && store.getState().files !== undefined;
+  if (isOpen() && !(await keepFiles(filesId, sources)) && isOpen()) store.setState({ isKept: false });
+}
+
+/** Reads the browser's copy of files that were open earlier. */
+export async function reopenFiles(filesId: string): Promise<void> {
   closeLog();
-  store.setState({ link });
-  if (link === undefined) navigate({ screen: SCREEN });
+  store.setState({ filesId });
+  const sources = await keptFiles<Source>(filesId);
+  if (sources !== undefined && store.getState().filesId === filesId) await read(sources, { filesId });
+}
+
+async function read(sources: readonly Source[], origin: Partial<Pick<Opened, 'index' | 'link' | 'filesId'>>): Promise<void> {
+  closeLog();
+  store.setState(origin);
   running = new AbortController();
   const { signal } = running;
   const show = (stage: Stage, done: number, total: number) => store.setState({ done: { stage, fraction: done / total } });
@@ -52,7 +83,7 @@ export async function openLog(sources: readonly Source[], index?: number, link?:
     (files) => ({ files }),
     (error: unknown) => ({ problem: problemOf(error) }),
   );
-  if (!signal.aborted) store.setState({ ...NOTHING, ...opened, index, link });
+  if (!signal.aborted) store.setState({ ...NOTHING, ...opened, ...origin });
 }
 
 /** Opens files that were dropped on the page, if a segment or a database is among them. */

@@ -1,8 +1,10 @@
 /** The log of a real etcd: the way in, its entries, and the store with one of them in it. */
+
 import { type ChangeEvent, useMemo, useRef } from 'react';
 import { sourcesOfFiles } from '#input';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { KeptFilesNote } from '#ui/recording/kept-files-note.tsx';
 import { type RealRun, type Step, textOfBytes } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { askedText, clipped, listedAround, storeAfter } from '../view/index.ts';
@@ -46,6 +48,7 @@ export function OpenLog() {
         )}
         <span role="status">{done && storeFiles.stage[done.stage]}</span>
       </div>
+      <KeptFilesNote className={styles.hint} />
       <input ref={fileInput} type="file" multiple hidden aria-label={words.choose} onChange={change} />
       <input ref={folderInput} type="file" hidden aria-label={words.chooseFolder} onChange={change} {...{ webkitdirectory: '' }} />
     </section>

@@ -1,12 +1,13 @@
 /** The terminals of the active members, a prompt, and the store of the chosen member. The etcd view and the etcd panel both show it. */
 
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import type { NodeId } from '#raft';
 import { type Frame, leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { giveCommand } from '#ui/state/allowed-commands.ts';
+import { runState } from '#ui/state/run-state.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { lastActiveMember, shownMembers, type Told } from '../view/index.ts';
 import { MemberLog } from './member-log.tsx';
@@ -18,6 +19,9 @@ import styles from './workbench.module.css';
 
 /** The least width of a terminal, in pixels, and the most that stand side by side. */
 const PANES = { width: 160, most: 3 } as const;
+
+/** The pane stays open while another screen, such as the log analysis, hides the run. */
+const logPane = runState({ showsLog: false });
 
 interface WorkbenchProps {
   /** Undefined: it follows the member at which something was last typed or printed. */
@@ -35,7 +39,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
   const [box, { width }] = useBox();
   const chosen = chosenMember(frame, member, told);
   const id = chosen?.id ?? 1;
-  const [showsLog, setShowsLog] = useState(false);
+  const { showsLog } = logPane.useValue();
   const most = showsLog ? 1 : Math.min(PANES.most, Math.floor(width / PANES.width));
   const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
   const run = (node: NodeId, line: string) => {
@@ -68,7 +72,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
                 data-low=""
                 aria-pressed={showsLog}
                 title={words.memberLog.title(id)}
-                onClick={() => setShowsLog(!showsLog)}
+                onClick={() => logPane.set(session, { showsLog: !showsLog })}
               >
                 {words.memberLog.toggle}
               </button>

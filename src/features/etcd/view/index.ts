@@ -5,7 +5,7 @@ export type { Recovery, Write } from './cluster-history.ts';
 export { foundingCommands, SIZES } from './founding.ts';
 export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
-export { extendMemberLogs, logFiles, type MemberLine, timeOfDay } from './member-logs.ts';
+export { extendMemberLogs, logFiles, type MemberLine, memberKey, timeOfDay } from './member-logs.ts';
 export { lastActiveMember, shownMembers } from './panes.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';
 export type { NamedLog, RealMember } from './recording.ts';

@@ -52,3 +52,14 @@ export function logFiles(lines: readonly MemberLine[], until: FrameNumber): read
   }
   return [...texts].sort(([a], [b]) => a - b).map(([node, text]) => ({ path: `n${node}.log`, text }));
 }
+
+/** The member IDs that occur in `shown`, each with the machine that has logged it as its own. */
+export function memberKey(all: readonly MemberLine[], shown: readonly MemberLine[]): readonly (readonly [id: string, node: NodeId])[] {
+  const owners = new Map<string, NodeId>();
+  for (const { message, node } of all) {
+    const [, id] = /^newRaft ([0-9a-f]+) /.exec(message) ?? [];
+    if (id !== undefined) owners.set(id, node);
+  }
+  const text = JSON.stringify(shown.map(({ message, fields }) => [message, fields]));
+  return [...owners].filter(([id]) => text.includes(id)).sort(([, a], [, b]) => a - b);
+}

@@ -1,11 +1,13 @@
 /** What stands in the terminal of a member at one moment. */
+
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
+import { NOTE_PREFIX } from '../core/index.ts';
 import type { Told } from './history.ts';
 
 export interface TerminalPart {
   /** `interrupted`: by Ctrl-C. `input`: a line that a running command has read. `restart`: the machine crashed, and its commands have ended. */
-  readonly kind: 'command' | 'input' | 'output' | 'error' | 'exit' | 'interrupted' | 'restart';
+  readonly kind: 'command' | 'input' | 'output' | 'error' | 'note' | 'exit' | 'interrupted' | 'restart';
   /** What was typed or printed; of `exit` the code. */
   readonly text: string;
   readonly frame: FrameNumber;
@@ -36,7 +38,8 @@ export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNu
     } else if (fact.type === 'JobStarted') {
       running = [...running, fact.job];
       parts.push({ kind: 'command', text: fact.line, frame });
-    } else if (fact.type === 'Printed') parts.push({ kind: fact.isError ? 'error' : 'output', text: fact.text, frame });
+    } else if (fact.type === 'Printed')
+      parts.push({ kind: !fact.isError ? 'output' : fact.text.startsWith(NOTE_PREFIX) ? 'note' : 'error', text: fact.text, frame });
     else if (fact.type === 'JobWaits') reading.add(fact.job);
     else if (fact.type === 'JobInput') {
       reading.delete(fact.job);

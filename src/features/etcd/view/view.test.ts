@@ -110,7 +110,7 @@ test('sizes and pasted lines', () => {
 test('the table of endpoint status is kept apart from other output, and folds to the columns that differ', () => {
   const { node, head, history } = played('echo before; etcdctl endpoint status --cluster -w table; echo after');
   const [block] = commandBlocks(terminalAt(history.told, node, head.number).parts);
-  const runs = outputRuns(block?.output.map(({ text }) => text).join('') ?? '');
+  const runs = outputRuns(block?.output.map(({ kind, text }) => (kind === 'note' ? '' : text)).join('') ?? '');
   expect(runs.map(({ text, isTable }) => (isTable ? text.split('\n').length : text))).toEqual(['before', 7, 'after\n']);
   const table = runs[1]?.text ?? '';
   const folded = foldTable(table) ?? expect.unreachable();

@@ -1,10 +1,14 @@
 /** What the page shows of an incident: plain data, without the facts, since these may be a million. */
+
 import { accountsOf, type FileAccount } from './accounts.ts';
-import type { Certainty, Change, Code, Detail, Finding } from './diagnose/finding.ts';
+import type { Certainty, Change, Code, Detail, Finding, Outage } from './diagnose/finding.ts';
 import { diagnose } from './diagnose/index.ts';
 import { type EndState, endStateOf, isOver } from './end-state.ts';
+import { eventsOf, placeOf, type ReportedEvent } from './events.ts';
 import type { Fact, Place, Role, TlsProblem } from './facts.ts';
-import { type Ending, hasEarlierProcess, isStart, type Life } from './lives.ts';
+import type { Reign } from './leaders.ts';
+import { between, latestAt } from './lists.ts';
+import { hasEarlierProcess, isStart, type Life } from './lives.ts';
 import type { Skipped } from './log-input.ts';
 import type { Member } from './members.ts';
 import type { ReadLogs } from './reader.ts';
@@ -13,11 +17,11 @@ import { type ObservedRun, observedRun, shownMembers } from './run.ts';
 import { DAY, type Micros } from './time.ts';
 import { type Unexplained, unexplainedOf } from './unexplained.ts';
 
-/** `down`: there is no process. `unknown`: its log is missing, or does not say. */
+/** `deposed`: it still acts as leader, but no majority follows it. `down`: there is no process. `unknown`: its log is missing, or does not say. */
 export interface Span {
   readonly from: Micros;
   readonly to: Micros;
-  readonly is: Role | 'down' | 'unknown';
+  readonly is: Role | 'deposed' | 'down' | 'unknown';
 }
 
 export interface ReportedMember {
@@ -38,6 +42,7 @@ export interface ReportedFinding {
   readonly members: readonly string[];
   readonly count?: number | undefined;
   readonly span?: Micros | undefined;
+  readonly outage?: Outage | undefined;
   readonly how?: Change | undefined;
   readonly isHarmless?: boolean | undefined;
   readonly reason?: string | undefined;
@@ -73,18 +78,6 @@ export interface Partition {
   readonly peer: string | undefined;
 }
 
-interface Happened {
-  readonly at: Micros;
-  readonly member: string;
-  readonly line: Place | undefined;
-}
-
-export type ReportedEvent =
-  | (Happened & { readonly type: 'elected'; readonly term: number; readonly votes: readonly string[] })
-  | (Happened & { readonly type: 'no-leader' | 'saw-no-leader'; readonly lasted: Micros | undefined })
-  | (Happened & { readonly type: 'ended'; readonly how: Ending })
-  | (Happened & { readonly type: 'started' });
-
 export interface Report {
   readonly files: readonly string[];
   readonly lines: number;
@@ -111,8 +104,6 @@ export interface Report {
   readonly replay: Replay | undefined;
 }
 
-/** A list longer than this is not read. */
-const MOST_EVENTS = 500;
 /** Of one member. */
 const MOST_SPANS = 2_000;
 const MOST_PROOF = 6;
@@ -153,7 +144,7 @@ export function reportOf(
         ids: member.ids,
         isMissing: member.files.length === 0,
         ahead: ahead - zone,
-        spans: spansOf(member, lives[place] ?? [], from, to),
+        spans: spansOf(member, lives[place] ?? [], run.reigns, from, to),
       };
     }),
     findings: findings.map((finding) => ({
@@ -169,12 +160,12 @@ export function reportOf(
     unexplained,
     leading: leadingOf(run, from, to),
     partitions: findings.flatMap((finding) => partitionOf(finding, to)),
-    events: eventsOf(run, from),
+    events: eventsOf(run, findings),
     replay: hasReplay ? replayOf(run, findings) : undefined,
   };
 }
 
-function partitionOf({ code, from, to, members, others = [], span }: Finding, end: Micros): readonly Partition[] {
+function partitionOf({ code, from, to, members, others = [], span, outage }: Finding, end: Micros): readonly Partition[] {
   const [first, second] = members.map(({ label }) => label);
   if (first === undefined) return [];
   if (code === 'member-cut-off') return [{ members: members.map(({ label }) => label), from, to: to ?? end, peer: undefined }];
@@ -182,10 +173,9 @@ function partitionOf({ code, from, to, members, others = [], span }: Finding, en
   if (code !== 'leader-cut-off') return [];
   // The others may have elected a new leader before the old one noticed.
   const side = [first, ...others.map(({ label }) => label)];
-  return [{ members: side, from: Math.min(from, to ?? from), to: span === undefined ? end : from + span, peer: undefined }];
+  return [{ members: side, from: outage?.from ?? Math.min(from, to ?? from), to: span === undefined ? end : from + span, peer: undefined }];
 }
 
-const placeOf = ({ file, line }: Place): Place => ({ file, line });
 /** Each line once. */
 function placesOf(facts: readonly Fact[]): readonly Place[] {
   const places = new Map<string, Place>();
@@ -196,8 +186,6 @@ function placesOf(facts: readonly Fact[]): readonly Place[] {
   return [...places.values()];
 }
 
-const lineOf = (fact: Fact | undefined) => (fact === undefined ? undefined : placeOf(fact));
-
 function leadingOf({ reigns }: ObservedRun, begin: Micros, end: Micros): readonly Leading[] {
   const leading = reigns.flatMap(({ from, leader, isUnknown }, i) => {
     const to = Math.min(end, reigns[i + 1]?.from ?? end);
@@ -207,13 +195,14 @@ function leadingOf({ reigns }: ObservedRun, begin: Micros, end: Micros): readonl
 }
 
 /** What a member was from the beginning of the logs to their end, without gaps. */
-function spansOf(member: Member, lives: readonly Life[], begin: Micros, end: Micros): readonly Span[] {
+function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[], begin: Micros, end: Micros): readonly Span[] {
   const changes: { at: Micros; is: Span['is'] }[] = [{ at: begin, is: 'unknown' }];
   for (const { from, to, facts } of lives) {
     changes.push({ at: Math.max(begin, from), is: isStart(facts) ? 'follower' : 'unknown' });
     for (const fact of facts) if (fact.type === 'role' && fact.at < (to ?? end)) changes.push({ at: fact.at, is: fact.role });
     if (to !== undefined) changes.push({ at: to, is: 'down' });
   }
+  markDeposed(changes, member, reigns);
   // Before its first start there was none, as far as anybody can know.
   if (changes[1]?.is === 'follower' && member.files.length > 0 && !hasEarlierProcess(lives)) changes[0] = { at: begin, is: 'down' };
   const spans: Span[] = [];
@@ -227,6 +216,20 @@ function spansOf(member: Member, lives: readonly Life[], begin: Micros, end: Mic
   return thinned(spans);
 }
 
+/** Splits each time as leader at the moment when the member lost its majority. */
+function markDeposed(changes: { at: Micros; is: Span['is'] }[], member: Member, reigns: readonly Reign[]): void {
+  const losses = reigns.filter((reign, i) => reigns[i - 1]?.leader === member && !reign.isUnknown);
+  const marked = changes.flatMap((change, i) => {
+    if (change.is !== 'leader') return [change];
+    const [loss] = between(losses, change.at, changes[i + 1]?.at ?? Number.POSITIVE_INFINITY, ({ from }) => from);
+    const isRegained =
+      loss !== undefined && latestAt(reigns, (changes[i + 1]?.at ?? Number.POSITIVE_INFINITY) - 1, ({ from }) => from)?.leader === member;
+    return loss === undefined || isRegained ? [change] : [change, { at: loss.from, is: 'deposed' as const }];
+  });
+  changes.length = 0;
+  for (const change of marked) changes.push(change);
+}
+
 /** More than a screen has room for: of each few in a row, the longest stands for them. */
 function thinned<T extends Pick<Span, 'from' | 'to'>>(spans: readonly T[]): readonly T[] {
   const few = Math.ceil(spans.length / MOST_SPANS);
@@ -236,33 +239,4 @@ function thinned<T extends Pick<Span, 'from' | 'to'>>(spans: readonly T[]): read
     const longest = group.reduce((best, each) => (each.to - each.from > best.to - best.from ? each : best));
     return { ...longest, from: group[0]?.from ?? longest.from, to: group.at(-1)?.to ?? longest.to };
   });
-}
-
-function eventsOf(run: ObservedRun, begin: Micros): readonly ReportedEvent[] {
-  const elected = run.elections.slice(0, MOST_EVENTS).map(
-    ({ at, term, winner, votes, proof }): ReportedEvent => ({
-      type: 'elected',
-      at,
-      member: winner.label,
-      line: lineOf(proof[0]),
-      term,
-      votes: votes.map(({ label }) => label),
-    }),
-  );
-  const alone = run.withoutLeader.slice(0, MOST_EVENTS).map(({ member, from, to, fact }): ReportedEvent => {
-    return { type: 'saw-no-leader', at: from, member: member.label, line: placeOf(fact), lasted: to === undefined ? undefined : to - from };
-  });
-  const lost = run.leaderless
-    .filter(({ isUnknown }) => !isUnknown)
-    .slice(0, MOST_EVENTS)
-    .map(({ from, to, after, proof }): ReportedEvent => {
-      return { type: 'no-leader', at: from, member: after.label, line: lineOf(proof[0]), lasted: to === undefined ? undefined : to - from };
-    });
-  const processes = run.members.all.flatMap(({ label }, i) =>
-    (run.lives[i] ?? []).flatMap(({ from, to, how, facts, proof }): readonly ReportedEvent[] => [
-      ...(from > begin && isStart(facts) ? [{ type: 'started', at: from, member: label, line: lineOf(facts[0]) } as const] : []),
-      ...(to === undefined || how === undefined ? [] : [{ type: 'ended', at: to, member: label, line: lineOf(proof[0]), how } as const]),
-    ]),
-  );
-  return [...processes, ...lost, ...alone, ...elected].sort((a, b) => a.at - b.at).slice(0, MOST_EVENTS);
 }

@@ -52,6 +52,8 @@ export const SERVER_LOGS_EN = {
     notEtcd: 'no line of etcd',
     unknownMember: 'member unknown',
     empty: 'empty',
+    repeated: (path: string, earlier: string) =>
+      `${path} appears to be a copy of ${earlier}: it has the same member, number of lines and time span.`,
     document: (path: string) => `${path} is skipped: it is a document, not a log.`,
     unread: (files: number) => `${count(files, 'file was', 'files were')} skipped, incomplete or not understood; see “Files” below.`,
     more: (files: number) => `${count(files, 'more file is', 'more files are')} not listed.`,
@@ -113,6 +115,7 @@ export const SERVER_LOGS_EN = {
     cutFrom: (who: string) => `cut off from ${who}`,
     is: {
       leader: 'leader',
+      deposed: 'leader without a majority',
       candidate: 'candidate',
       'pre-candidate': 'candidate',
       follower: 'follower',
@@ -131,6 +134,16 @@ export const SERVER_LOGS_EN = {
       `${who} saw no leader ${lasted === '' ? 'until the end of its log' : `for ${lasted}`}.`,
     replaced: (who: string) => `${who} was replaced as leader.`,
     started: (who: string) => `${who} started.`,
+    steppedDown: (who: string, isCutOff: boolean) =>
+      `${who} stepped down as leader${isCutOff ? ': it had not heard from a majority' : ''}.`,
+    transfer: (who: string, to: string) => `${who} was asked to transfer its leadership to ${to}.`,
+    outage: (who: string, lasted: string) =>
+      `By about this time, the leader ${who} was cut off from the majority. No write could commit for about ${lasted} or longer.`,
+    alarm: {
+      CORRUPT: (who: string) => `${who} reported that members have different data (CORRUPT).`,
+      NOSPACE: (who: string) => `${who} reported that the database has reached its quota (NOSPACE).`,
+    },
+    disarmed: (alarm: string) => `The alarm ${alarm} was disarmed.`,
     ended: {
       killed: (who: string) => `${who} ended without a final log line: it crashed or was killed.`,
       stopped: (who: string) => `${who} was stopped by a signal.`,

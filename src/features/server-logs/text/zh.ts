@@ -47,6 +47,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     notEtcd: '没有 etcd 的日志行',
     unknownMember: '成员未知',
     empty: '空文件',
+    repeated: (path, earlier) => `${path} 似乎是 ${earlier} 的副本：成员、行数和时间范围都相同。`,
     document: (path) => `已跳过 ${path}：它是文档，不是日志。`,
     unread: (files) => `有 ${files} 个文件被跳过、不完整或无法识别，见下方“文件”。`,
     more: (files) => `另有 ${files} 个文件未列出。`,
@@ -101,6 +102,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     noLog: '无日志',
     is: {
       leader: '领导者',
+      deposed: '失去多数派的领导者',
       candidate: '候选人',
       'pre-candidate': '候选人',
       follower: '跟随者',
@@ -117,6 +119,14 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     'saw-no-leader': (who, lasted) => `${who} ${lasted === '' ? '直到其日志结束都' : `有 ${lasted} `}没有看到领导者。`,
     replaced: (who) => `${who} 的领导者身份被另一个成员取代。`,
     started: (who) => `${who} 启动。`,
+    steppedDown: (who, isCutOff) => `领导者 ${who} 退位${isCutOff ? '：它没有收到多数派的消息' : ''}。`,
+    transfer: (who, to) => `${who} 被要求将领导权转移给 ${to}。`,
+    outage: (who, lasted) => `最迟大约在此时，领导者 ${who} 已与多数派断开。约有 ${lasted} 或更长时间无法提交写入。`,
+    alarm: {
+      CORRUPT: (who) => `${who} 报告各成员的数据不一致（CORRUPT）。`,
+      NOSPACE: (who) => `${who} 报告数据库已达到配额（NOSPACE）。`,
+    },
+    disarmed: (alarm) => `告警 ${alarm} 已解除。`,
     ended: {
       killed: (who) => `${who} 没有留下最后的日志就结束了：崩溃或被终止。`,
       stopped: (who) => `${who} 被信号停止。`,

@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import type { Input, InputFile, InputProblem, Source } from '#input';
+import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate, type RouteParameters } from '#page/route.ts';
 import { Beside } from '#session';
 import {
@@ -35,6 +36,10 @@ interface Incident {
   /** The report's facts for the address: the link that it came by, or else one with neutral names. Undefined if they do not fit. */
   readonly link: string | undefined;
   readonly observed: ObservedFrames | undefined;
+  /** Names the browser's copy of the files in the address. */
+  readonly filesId: string | undefined;
+  /** False if there is no such copy. */
+  readonly isKept: boolean;
 }
 
 const NOTHING: Incident = {
@@ -45,6 +50,8 @@ const NOTHING: Incident = {
   shared: undefined,
   link: undefined,
   observed: undefined,
+  filesId: undefined,
+  isKept: true,
 };
 const store = create<Incident>(() => NOTHING);
 
@@ -55,13 +62,31 @@ const quotes = new Map<number, (quote: Quote) => void>();
 let asked = 0;
 /** The worker's next link is the one for the address. */
 let isAddressPending = false;
+/** The files that are being read. The browser keeps a copy only if they give a report. */
+let unkept: readonly Source[] | undefined;
 
 export const LINK_PARAMETER = 'server-logs';
 
 export function readSources(sources: readonly Source[]): void {
   if (sources.length === 0) return;
+  const filesId = newFilesId();
+  const replace = currentRoute().screen === 'log-analysis' && store.getState().report === undefined;
   begin({ type: 'read', sources, format: lineFormat() });
-  navigate({ screen: 'log-analysis' });
+  store.setState({ filesId });
+  unkept = sources;
+  navigate({ screen: 'log-analysis', parameters: { [FILES_PARAMETER]: filesId } }, { replace });
+}
+
+/** Reads the browser's copy of files that were open earlier. Without a copy, it opens the facts that the address holds. */
+export async function reopenFiles(filesId: string, link: string | undefined): Promise<void> {
+  close();
+  store.setState({ filesId, progress: 0 });
+  const sources = await keptFiles<Source>(filesId);
+  if (store.getState().filesId !== filesId) return;
+  if (sources !== undefined) begin({ type: 'read', sources, format: lineFormat() });
+  else if (link !== undefined) begin({ type: 'open', link });
+  else close();
+  store.setState({ filesId, link });
 }
 
 export function openLink(link: string): void {
@@ -77,8 +102,9 @@ export function openOtherLogs(): void {
 
 /** Opens another screen of the open report. */
 export function showScreen(screen: string, parameters: RouteParameters = {}): void {
-  const { link } = store.getState();
-  const destination = { screen, parameters: { ...(link !== undefined && { [LINK_PARAMETER]: link }), ...parameters } };
+  const { link, filesId } = store.getState();
+  const report = { ...(filesId !== undefined && { [FILES_PARAMETER]: filesId }), ...(link !== undefined && { [LINK_PARAMETER]: link }) };
+  const destination = { screen, parameters: { ...report, ...parameters } };
   navigate(destination, { replace: currentRoute().screen === screen });
 }
 
@@ -105,6 +131,7 @@ function close(): void {
   worker?.end();
   worker = undefined;
   quotes.clear();
+  unkept = undefined;
   store.setState(NOTHING);
 }
 
@@ -173,11 +200,15 @@ function showReport(report: Report): void {
   // Addresses get copied and stay in the browser's history, so this link has neutral names.
   if (isAddressPending) worker?.ask({ type: 'share', isNeutral: true });
   store.setState({ progress: undefined, report });
+  const { filesId } = store.getState();
+  if (unkept === undefined || filesId === undefined) return;
+  void keepFiles(filesId, unkept).then((isKept) => store.getState().filesId === filesId && store.setState({ isKept }));
 }
 
 export function fail(problem: Problem): void {
+  const { filesId } = store.getState();
   close();
-  store.setState({ problem });
+  store.setState({ problem, filesId });
 }
 
 /** Opens files that were dropped on the page, if some begin as logs do. */

@@ -1,5 +1,7 @@
 /** The screens of log analysis: the report, the recording on the stage, and the incident in the simulator. */
+
 import { type ReactNode, useEffect } from 'react';
+import { FILES_PARAMETER } from '#page/kept-files.ts';
 import { setRouteParameters, useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { ScreenAside } from '#ui/screens/screen-aside.tsx';
@@ -7,28 +9,34 @@ import { ScreenPage } from '#ui/screens/screen-page.tsx';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, noFindingText } from '../view/index.ts';
-import { LINK_PARAMETER, openLink, useIncident } from './incident.ts';
+import { LINK_PARAMETER, openLink, reopenFiles, useIncident } from './incident.ts';
 import { Intake } from './intake.tsx';
 import { Observed } from './observed.tsx';
-import { Replayed } from './replay.tsx';
+import { Replayed, useEarlierRun } from './replay.tsx';
 import { ReportView } from './report.tsx';
 import styles from './server-logs.module.css';
 
 export { takeFiles } from './incident.ts';
 
-/** Returns the report that the route holds. A route without one shows the open report, and takes its facts into the address. */
+/** Returns the report that the route names. A route without one shows the open report, and takes its files and facts into the address. */
 function useReport(): Report | undefined {
   const route = useRoute();
-  const linked = route.parameters[LINK_PARAMETER];
-  const { report, link } = useIncident();
+  const { [LINK_PARAMETER]: linked, [FILES_PARAMETER]: wantedId } = route.parameters;
+  const { report, link, filesId } = useIncident();
+  const names = (open: { readonly link: string | undefined; readonly filesId: string | undefined }): boolean =>
+    wantedId === undefined ? (linked ?? open.link) === open.link : wantedId === open.filesId;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only another address opens another report.
   useEffect(() => {
-    if (linked !== undefined && linked !== useIncident.getState().link) openLink(linked);
-  }, [linked]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each new route needs the parameter.
+    if (names(useIncident.getState())) return;
+    if (wantedId !== undefined) void reopenFiles(wantedId, linked);
+    else if (linked !== undefined) openLink(linked);
+  }, [linked, wantedId]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new route needs the parameters.
   useEffect(() => {
-    if (linked === undefined) setRouteParameters({ [LINK_PARAMETER]: link });
-  }, [route, linked, link]);
-  return linked === undefined || linked === link ? report : undefined;
+    const open = useIncident.getState();
+    if (names(open)) setRouteParameters({ [FILES_PARAMETER]: open.filesId, [LINK_PARAMETER]: open.link ?? linked });
+  }, [route, link, filesId]);
+  return names({ link, filesId }) ? report : undefined;
 }
 
 export function AnalysisScreen(): ReactNode {
@@ -59,6 +67,7 @@ export function ReplayScreen(): ReactNode {
   const text = useWords(LOGS_WORDS);
   const report = useReport();
   const [main] = report?.findings ?? [];
+  useEarlierRun(report?.replay?.scenario.name);
   return (
     <ScreenAside label={text.serverLogs.title} isNarrow>
       <div className={styles.panel}>

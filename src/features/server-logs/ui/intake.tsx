@@ -1,10 +1,12 @@
 /** The way in: files that are dropped or chosen, or pasted text; then how far the reading is. */
+
 import { type ClipboardEvent, type DragEvent, useRef, useState } from 'react';
 import { InputError, type Source, sourcesOfDrop, sourcesOfFiles } from '#input';
 import { TRACE_FORMAT } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useWork } from '#ui/files/work.ts';
+import { KeptFilesNote } from '#ui/recording/kept-files-note.tsx';
 import { useSession } from '#ui/session-context.tsx';
 import { openFile } from '#ui/share/open-file.ts';
 import { type IncidentText, LOGS_WORDS } from '../text/index.ts';
@@ -118,6 +120,7 @@ export function Intake() {
       <p className={styles.hint}>
         <strong>{words.privacy}</strong> {words.kinds}
       </p>
+      <KeptFilesNote className={styles.hint} />
       <FormatField />
     </>
   );

@@ -1,4 +1,7 @@
 /** The incident in the simulator: an ordinary run, with the faults as bookmarks. */
+import { useEffect } from 'react';
+import { currentRoute } from '#page/route.ts';
+import type { Session } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { openRun } from '#ui/files/current.ts';
@@ -18,6 +21,27 @@ function useFaultText(report: Report): (fault: ReplayedFault) => string {
   const { replay: words, and } = useWords(LOGS_WORDS).serverLogs;
   const clock = clockOf(report);
   return ({ at, type, members }) => `${clock(at)} ${words.fault[type](and(members))}`;
+}
+
+/** Reopens the user's own run when they return from the replay to the report, so that the laboratory is as they left it. */
+export function useEarlierRun(replayName: string | undefined): void {
+  const session = useSession();
+  useEffect(
+    () => () => {
+      if (replayName !== undefined && currentRoute().screen === 'log-analysis') void undoReplay(session, replayName);
+    },
+    [session, replayName],
+  );
+}
+
+async function undoReplay(session: Session, replayName: string): Promise<void> {
+  session.pause();
+  while (session.scenario().name === replayName && session.store.getState().canUndo) {
+    const before = session.scenario();
+    await session.undo();
+    // A tab that only watches the run cannot undo.
+    if (session.scenario() === before) return;
+  }
 }
 
 export function PlayButton({ report, replay }: ReplayProps) {

@@ -1,8 +1,10 @@
 /** The report of an incident: the cause and what to do, the timeline, the lines that prove it, and all that happened. */
+
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { NotKeptNote } from '#ui/recording/kept-files-note.tsx';
 import { copyText } from '#ui/share/copy.ts';
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
@@ -23,6 +25,7 @@ export function ReportView({ report }: { readonly report: Report }) {
   const { serverLogs: words } = text;
   const { members, findings, lines } = report;
   const [main, ...others] = findings;
+  const isKept = useIncident((state) => state.isKept);
   const missing = missingText(text, report);
   const unread =
     report.accounts.filter(({ recognized }) => recognized === 0).length +
@@ -65,6 +68,7 @@ export function ReportView({ report }: { readonly report: Report }) {
       {report.unexplained.length > 0 && <UnexplainedTable report={report} />}
       {report.events.length > 0 && <Happened report={report} />}
       <Accounts report={report} />
+      {!isKept && <NotKeptNote className={styles.hint} />}
       <p className={styles.hint}>
         {words.scope(words.and(members.map(({ label }) => label)), lines)} · {words.privacy}
       </p>
@@ -133,7 +137,7 @@ interface FindingProps {
 
 /** The sentence of the main one, and what to do. */
 function Finding({ finding, report, isMain = false }: FindingProps) {
-  const { says, advice, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report));
+  const { says, steps, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report));
   return (
     <>
       {isMain && (
@@ -141,7 +145,14 @@ function Finding({ finding, report, isMain = false }: FindingProps) {
           <WithMoments text={says} at={finding.from} line={finding.proof[0]} report={report} />
         </p>
       )}
-      {advice !== undefined && <p className={styles.advice}>{withCommands(advice)}</p>}
+      {steps.length === 1 && <p className={styles.advice}>{withCommands(steps[0] ?? '')}</p>}
+      {steps.length > 1 && (
+        <ol className={`${styles.advice} ${own.steps}`}>
+          {steps.map((step) => (
+            <li key={step}>{withCommands(step)}</li>
+          ))}
+        </ol>
+      )}
       <p className={own.basis} data-certainty={finding.certainty}>
         {basis}
       </p>

@@ -114,6 +114,7 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
                   </text>
                 ),
             )}
+            <Alarms alarms={drawing.alarms} width={width} clock={clock} />
             {leading.length === 0 && (
               <text className={styles.noLog} x={width / 2} y={LEADING / 2}>
                 {words.is.unknown}
@@ -136,7 +137,27 @@ export function Timeline({ report, now, onChoose }: TimelineProps) {
   );
 }
 
-function Legend({ drawing: { leading, cuts, breaks }, hasZone }: { readonly drawing: TimelineDrawing; readonly hasZone: boolean }) {
+function Alarms({
+  alarms,
+  width,
+  clock,
+}: Pick<TimelineDrawing, 'alarms'> & { readonly width: number; readonly clock: (at: Micros) => string }) {
+  return alarms.map(({ x, lane, at, alarm }) => {
+    const y = LEADING + GAP + LANE * (lane + 0.5);
+    const side = x > width / 2 ? -1 : 1;
+    return (
+      <g key={`${at} ${alarm}`} className={styles.alarm}>
+        <title>{`${clock(at)} ${alarm}`}</title>
+        <path d={`M${Math.min(Math.max(x, 9), width - 9)} ${y - 9}l9 9l-9 9l-9 -9z`} />
+        <text x={x + 22 * side} y={y} textAnchor={side < 0 ? 'end' : 'start'}>
+          {alarm}
+        </text>
+      </g>
+    );
+  });
+}
+
+function Legend({ drawing: { leading, lanes, cuts, breaks }, hasZone }: { readonly drawing: TimelineDrawing; readonly hasZone: boolean }) {
   const text = useWords(LOGS_WORDS);
   const { timeline: words } = text.serverLogs;
   const gaps = leading.filter(({ is }) => is === 'none');
@@ -151,6 +172,12 @@ function Legend({ drawing: { leading, cuts, breaks }, hasZone }: { readonly draw
           {words.is[is]}
         </span>
       ))}
+      {lanes.some(({ bars }) => bars.some(({ is }) => is === 'deposed')) && (
+        <span>
+          <i data-is="deposed" />
+          {words.is.deposed}
+        </span>
+      )}
       {gaps.length > 0 && (
         <span>
           <i data-is="none" />

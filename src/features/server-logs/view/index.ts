@@ -13,5 +13,5 @@ export {
   skippedText,
   unexplainedRows,
 } from './report-text.ts';
-export { clockOf, eventText, findingText, fineClockOf, lengthText, withNames } from './sentences.ts';
+export { clockOf, eventText, findingText, fineClockOf, lengthText, numbered, withNames } from './sentences.ts';
 export { type Bar, type TimelineDrawing, timelineDrawing } from './timeline.ts';

@@ -12,7 +12,7 @@ import {
   skippedText,
   unexplainedRows,
 } from './report-text.ts';
-import { clockOf, findingText, withNames } from './sentences.ts';
+import { clockOf, findingText, numbered, withNames } from './sentences.ts';
 
 /** Names and messages come from the logs, so they must not turn into markup. */
 const plain = (text: string): string => text.replace(/[\\`*_[\]<>|&]/g, '\\$&').replace(/\s+/g, ' ');
@@ -27,12 +27,12 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 export function markdownOf(text: IncidentText, report: Report, recordAt: (place: Place) => string | undefined): string {
   const { serverLogs: words } = text;
   const findingBlocks = (finding: ReportedFinding): readonly string[] => {
-    const { says, advice, basis } = findingText(text, finding, clockOf(report));
+    const { says, steps, basis } = findingText(text, finding, clockOf(report));
     const lines = finding.proof.map((place) => {
       const where = words.place(report.files[place.file] || words.pasted, place.line);
       return `    ${where} ${withNames(recordAt(place) ?? '', report.members)}`.replace(/[\r\n]/g, ' ').trimEnd();
     });
-    return [`**${plain(says)}**`, plain(advice ?? ''), plain(basis), lines.join('\n')];
+    return [`**${plain(says)}**`, numbered(steps.map(plain)).join('\n'), plain(basis), lines.join('\n')];
   };
   const [main, ...others] = report.findings;
   const accounts = report.accounts.map((account) => accountCells(text, account, report.isLab));

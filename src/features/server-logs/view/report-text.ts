@@ -26,11 +26,29 @@ export function noFindingText(text: IncidentText, report: Report): string {
 
 const cutLines = ({ accounts }: Report): number => accounts.reduce((sum, { cut }) => sum + cut, 0);
 
-/** Says how many lines no finding explains, and how many are cut. */
-export function caveats({ serverLogs: { unexplained: words } }: IncidentText, report: Report): readonly string[] {
+/** The first few files that repeat an earlier one, each with that one. */
+function repeatedFiles({ accounts }: Report): readonly (readonly [path: string, earlier: string])[] {
+  const seen = new Map<string, string>();
+  const repeated = accounts.flatMap(({ path, lines, recognized, members, from, to }) => {
+    const key = JSON.stringify([lines, recognized, members, from, to]);
+    const earlier = seen.get(key);
+    if (earlier === undefined && members.length > 0 && from !== undefined) seen.set(key, path);
+    return earlier === undefined ? [] : [[path, earlier] as const];
+  });
+  return repeated.slice(0, MAX_REPEATED);
+}
+
+const MAX_REPEATED = 5;
+
+/** Says how many lines no finding explains, how many are cut, and which files were given twice. */
+export function caveats({ serverLogs: { unexplained: words, input } }: IncidentText, report: Report): readonly string[] {
   const linesOf = (rows: Report['unexplained']) => rows.reduce((sum, { count }) => sum + count, 0);
   const [lines, errors] = [linesOf(report.unexplained), linesOf(report.unexplained.filter(({ level }) => level !== 'warning'))];
-  return [...(lines > 0 ? [words.count(lines - errors, errors)] : []), ...(cutLines(report) > 0 ? [words.cut(cutLines(report))] : [])];
+  return [
+    ...(lines > 0 ? [words.count(lines - errors, errors)] : []),
+    ...(cutLines(report) > 0 ? [words.cut(cutLines(report))] : []),
+    ...repeatedFiles(report).map(([path, earlier]) => input.repeated(path, earlier)),
+  ];
 }
 
 /** One row for each unexplained message: its level, member, count, first and last time, and text. */

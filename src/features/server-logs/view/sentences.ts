@@ -60,6 +60,8 @@ const UNKNOWN_END: EndState = { quorum: 'unknown', running: [], stopped: [], pen
 export interface FindingText {
   readonly says: string;
   readonly advice: string | undefined;
+  /** The same advice, divided into its steps. */
+  readonly steps: readonly string[];
   /** Whether the lines show it or only make it likely, and which log would decide. */
   readonly basis: string;
 }
@@ -90,6 +92,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     at: clock(from),
     lasted: to === undefined ? '' : lengthText(text, to - from),
     span: lengthText(text, span),
+    outage: lengthText(text, finding.outage && finding.outage.to - finding.outage.from),
     count: count ?? 0,
     how,
     isHarmless,
@@ -105,10 +108,11 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
   const { certainty: words } = text.serverLogs;
   const says = said?.says(told) ?? code;
   const usual = typeof said?.advice === 'function' ? said.advice(told) : said?.advice;
-  const advice = finding.isOver ? words.over : DESTRUCTIVE.has(code) && isLikely ? words.changeNothing : usual;
-  if (code === 'unstable-leadership') return { says, advice, basis: words.unknown(told.wouldTell, wouldTell.length) };
-  if (!isLikely) return { says, advice, basis: words.shown(told.wouldTell, wouldTell.length) };
-  return { says: words.prefixed(says), advice, basis: words.likely(told.wouldTell, wouldTell.length) };
+  const steps = (finding.isOver ? words.over : DESTRUCTIVE.has(code) && isLikely ? words.changeNothing : usual)?.split('\n') ?? [];
+  const advice = steps.length === 0 ? undefined : text.serverLogs.sentences(steps);
+  if (code === 'unstable-leadership') return { says, advice, steps, basis: words.unknown(told.wouldTell, wouldTell.length) };
+  if (!isLikely) return { says, advice, steps, basis: words.shown(told.wouldTell, wouldTell.length) };
+  return { says: words.prefixed(says), advice, steps, basis: words.likely(told.wouldTell, wouldTell.length) };
 }
 
 /** Microseconds: the others had elected before the old leader noticed. */
@@ -125,9 +129,24 @@ export function eventText(text: IncidentText, event: ReportedEvent): string {
         : words['no-leader'](lengthText(text, event.lasted));
     case 'saw-no-leader':
       return words['saw-no-leader'](event.member, lengthText(text, event.lasted));
+    case 'stepped-down':
+      return words.steppedDown(event.member, event.isCutOff);
+    case 'transfer':
+      return words.transfer(event.member, event.to);
+    case 'outage':
+      return words.outage(event.member, lengthText(text, event.lasted));
+    case 'alarm':
+      return words.alarm[event.alarm](event.member);
+    case 'disarmed':
+      return words.disarmed(event.alarm);
     case 'started':
       return words.started(event.member);
     case 'ended':
       return words.ended[event.how](event.member);
   }
+}
+
+/** Numbers the steps of an advice, unless there is only one. */
+export function numbered(steps: readonly string[]): readonly string[] {
+  return steps.length < 2 ? steps : steps.map((step, i) => `${i + 1}. ${step}`);
 }

@@ -1,6 +1,6 @@
 /** The timeline of an incident: who led, and what each member was, by the clock; where nothing changes for long, time is shortened. */
 import { bisector } from 'd3';
-import type { Micros, Report, Span } from '../core/index.ts';
+import type { Alarm, Micros, Report, Span } from '../core/index.ts';
 import { clockOf } from './sentences.ts';
 
 export interface Bar {
@@ -22,6 +22,8 @@ export interface TimelineDrawing {
   readonly lanes: readonly { readonly label: string; readonly bars: readonly Bar[] }[];
   /** One for each member of a partition. `lane` is the member's index. */
   readonly cuts: readonly (Pick<Bar, 'x' | 'width' | 'from' | 'to'> & { readonly lane: number; readonly peer: string | undefined })[];
+  /** The alarms, each in the lane of the member that first reported it. */
+  readonly alarms: readonly { readonly x: number; readonly lane: number; readonly at: Micros; readonly alarm: Alarm }[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
   /** Where more time passes than is drawn. */
   readonly breaks: readonly number[];
@@ -42,7 +44,8 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
   const { leading, members, findings, partitions } = report;
   const [main] = findings;
   const about = main === undefined ? [] : [main.from, main.to ?? main.from].map((at) => Math.min(Math.max(at, report.from), report.to));
-  const turns = [...about, ...[...leading, ...partitions].flatMap(({ from, to }) => [from, to])];
+  const alarms = report.events.flatMap((event) => (event.type === 'alarm' ? [event] : []));
+  const turns = [...about, ...alarms.map(({ at }) => at), ...[...leading, ...partitions].flatMap(({ from, to }) => [from, to])];
   const axis = axisOf(report, turns, width);
   const bar = ({ from, to }: { readonly from: Micros; readonly to: Micros }) => {
     const [x, end] = [xAt(axis, from), xAt(axis, to)];
@@ -67,6 +70,15 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
         .map((label) => ({ ...span, peer, lane: members.findIndex((member) => member.label === label) }))
         .filter(({ lane }) => lane >= 0);
     }),
+    alarms: alarms.map(({ at, alarm, member }) => ({
+      x: xAt(axis, at),
+      lane: Math.max(
+        0,
+        members.findIndex(({ label }) => label === member),
+      ),
+      at,
+      alarm,
+    })),
     ticks: ticksOf(report, axis, turns, width),
     breaks: breaksOf(axis),
     xOf: (at) => xAt(axis, Math.min(Math.max(at, report.from), report.to)),

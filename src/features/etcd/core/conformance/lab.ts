@@ -1,8 +1,10 @@
 /** An etcd cluster in the simulation that the page runs, driven through its terminals. */
+
 import type { Host, Program } from '#node';
 import type { NodeId } from '#raft';
 import { type ClusterSetup, type Command, type Frame, LocalRun, leaderOf, NEW_CLUSTER } from '#sim';
 import { EtcdHost } from '../host/host.ts';
+import { NOTE_PREFIX } from '../host/notes.ts';
 import { PROGRAM } from '../program.ts';
 import type { Server } from '../server/server.ts';
 
@@ -37,6 +39,8 @@ export interface Typed {
   readonly job: number;
   stdout: string;
   stderr: string;
+  /** The simulation's notes on how etcd differs. */
+  notes: string;
   /** -1 after Ctrl-C; undefined while it runs. */
   exit: number | undefined;
 }
@@ -130,9 +134,10 @@ export class Lab {
     for (const fact of frame.facts) {
       if (!('job' in fact)) continue;
       const key = `${node} ${fact.job}`;
-      if (fact.type === 'JobStarted') this.jobs.set(key, { node, job: fact.job, stdout: '', stderr: '', exit: undefined });
+      if (fact.type === 'JobStarted') this.jobs.set(key, { node, job: fact.job, stdout: '', stderr: '', notes: '', exit: undefined });
       const typed = this.jobs.get(key);
-      if (typed !== undefined && fact.type === 'Printed') typed[fact.isError ? 'stderr' : 'stdout'] += fact.text;
+      if (typed !== undefined && fact.type === 'Printed')
+        typed[!fact.isError ? 'stdout' : fact.text.startsWith(NOTE_PREFIX) ? 'notes' : 'stderr'] += fact.text;
       if (typed !== undefined && fact.type === 'JobEnded') typed.exit = fact.exit;
     }
     return frame;

@@ -1,4 +1,5 @@
 /** An etcd machine: its terminal, its files, its connections, and at most one etcd process. */
+
 import type {
   EndpointOutcome,
   EtcdOptions,
@@ -27,6 +28,7 @@ import { Connections } from './connections.ts';
 import { APPLIED_FILE, backupOf, type DataInfo, historyOf, INFO_FILE } from './data-directory.ts';
 import { Files, readJson, writeJson } from './files.ts';
 import { Launcher } from './launcher.ts';
+import { Notes } from './notes.ts';
 import { RemoteFiles } from './remote-files.ts';
 import type { Settings } from './settings.ts';
 
@@ -52,6 +54,7 @@ export class EtcdHost implements Host, World {
   readonly connections = new Connections();
   readonly calls: Calls;
   readonly log = new MachineLog();
+  readonly notes = new Notes();
   /** The machines that the network separates from this one. */
   separated: readonly NodeId[] = [];
   closed: HostInput['closed'];
@@ -205,6 +208,7 @@ export class EtcdHost implements Host, World {
     this.waiting = undefined;
     const { member } = this;
     this.isStopping = member !== undefined;
+    if (member?.server.isLeader && member.server.replica.members.voters().length > 1) this.notes.add('no-handover');
     yield* waitFor(() => member === undefined || this.member !== member || undefined);
     return wasActive;
   }

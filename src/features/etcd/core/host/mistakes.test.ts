@@ -65,13 +65,3 @@ test('a learner cannot be forced into a new cluster, and its data still starts a
   expect(lab.fails(2, 'etcdctl put a 1')).toContain('context deadline exceeded');
   lab.ok(2, 'etcd');
 });
-
-test.each([
-  ['etcd --listen-peer-urls http://n1:2380', 'needs an IP address'],
-  ['etcd --advertise-client-urls http://10.0.0.1:2379', 'a real etcd listens only on localhost'],
-  [`etcdctl snapshot save b.db; etcdutl snapshot restore b.db --data-dir r ${THREE}; etcd --data-dir r`, 'runs on n2, n3'],
-  ['etcdctl snapshot save b.db; etcdutl snapshot restore b.db --data-dir r --skip-hash-check', 'no effect'],
-  [`pkill etcd; rm -r n1.etcd; etcd ${THREE} --initial-cluster-state existing`, 'a real etcd would start'],
-])('%s notes how etcd differs', (line, note) => {
-  expect(startedLab().type(1, line).stderr).toMatch(new RegExp(`note: .*${note}`));
-});

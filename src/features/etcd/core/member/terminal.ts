@@ -76,6 +76,9 @@ export class Terminal {
   private hear(running: Running): boolean {
     const { job, number } = running;
     const hasPrinted = [this.print(running, job.stdout.take(), false), this.print(running, job.stderr.take(), true)].includes(true);
+    // Notes wait for other output, because activity of their own would change the timing of the run.
+    const notes = hasPrinted || job.exit !== undefined ? this.world.host?.notes.take() : undefined;
+    for (const note of notes ?? []) this.tell(printed(number, note, true));
     if (job.exit === undefined) {
       if (job.keyboard.isAwaited && !running.isPrompting) this.tell(jobWaits(number));
       running.isPrompting = job.keyboard.isAwaited;

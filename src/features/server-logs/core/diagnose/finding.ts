@@ -58,6 +58,12 @@ export type Detail = keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes';
 /** `shown`: the lines leave no other explanation. `likely`: they fit this one best, and more logs could overturn it. */
 export type Certainty = 'shown' | 'likely';
 
+/** The least time in which no write could commit. It includes the election timeout in which nobody had noticed. */
+export interface Outage {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
 export interface Finding {
   readonly code: Code;
   readonly certainty: Certainty;
@@ -70,6 +76,7 @@ export interface Finding {
   readonly count?: number | undefined;
   /** How long, how late, or how far apart. */
   readonly span?: Micros | undefined;
+  readonly outage?: Outage | undefined;
   readonly how?: Change | undefined;
   /** No leader was lost for it, or the logs end with it: it is read after what has harmed the cluster. */
   readonly isHarmless?: boolean | undefined;

@@ -44,7 +44,10 @@ export const leaderCutOff: Diagnosis = (run) => {
     const proof = [fact, ...(next?.proof ?? timeouts)];
     const healed = member.facts.find((each) => each.at > fact.at && each.type === 'follows' && each.leader !== undefined)?.at;
     const span = healed === undefined ? undefined : healed - fact.at;
-    return [{ from: fact.at, to: next?.at, members: listed(member, next?.winner), others, span, isLikely: !isReplaced, proof }];
+    // The leader steps down, and the others vote, only after an election timeout of silence.
+    const outage =
+      next && isReplaced && fact.type === 'no-quorum' ? { from: Math.min(fact.at, next.at) - timeout, to: next.at } : undefined;
+    return [{ from: fact.at, to: next?.at, members: listed(member, next?.winner), others, span, outage, isLikely: !isReplaced, proof }];
   });
   const [first] = [...found, ...knownByOthers(run)];
   return first && { ...first, count: Math.max(1, found.length) };

@@ -16,6 +16,8 @@ export interface Told {
   /** From then to the end of it. */
   readonly lasted: string;
   readonly span: string;
+  /** See `Outage`. */
+  readonly outage: string;
   readonly count: number;
   /** The change that was made to the members. */
   readonly how: Change;
@@ -182,8 +184,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
       wouldTell === '' ? 'Look for a paused virtual machine or CPU starvation.' : `Check the load, the disk and the network of ${first}.`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count, others, isLikely }) =>
-      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${others === '' ? '' : ` The partition cut off ${others} with it.`}${isLikely && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
+    says: ({ first, second, at, count, others, isLikely, outage }) =>
+      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${outage === '' ? '' : ` No write could commit for about ${outage} or longer.`}${others === '' ? '' : ` The partition cut off ${others} with it.`}${isLikely && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
     advice: ({ first, others }) =>
       `Check the network between ${others === '' ? first : `this side (${first}, ${others})`} and the other members.`,
   },

@@ -124,8 +124,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
       wouldTell === '' ? '检查虚拟机是否被暂停，或 CPU 资源是否不足。' : `检查 ${first} 的负载、磁盘和网络。`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count, others, isLikely }) =>
-      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${after('网络分区把 ', others, ' 和它隔在同一侧。')}${isLikely && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
+    says: ({ first, second, at, count, others, isLikely, outage }) =>
+      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${after('约有 ', outage, ' 或更长时间无法提交写入。')}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${isLikely && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
     advice: ({ first, others }) => `检查 ${first}${after('、', others)} 与其他成员之间的网络。`,
   },
   'leader-died': {

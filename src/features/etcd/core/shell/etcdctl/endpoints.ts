@@ -41,6 +41,7 @@ export function* status(cli: Cli): Task<void> {
     }
   }
   printStatus(cli, found);
+  if (found.length > 0) for (const id of ['database-size', 'raft-index'] as const) cli.process.world.host?.notes.add(id);
   if (hasFailed) throw new Failure(EXIT.error, '');
 }
 
@@ -239,8 +240,10 @@ export function* defrag(cli: Cli): Task<void> {
     const start = cli.process.world.now;
     const answer = yield* cli.client([endpoint]).call({ type: 'defragment', request: {} });
     const took = `${cli.process.world.now - start}ms`;
-    if (!isError(answer)) cli.line(`Finished defragmenting etcd member[${endpoint}]. took ${took}`);
-    else {
+    if (!isError(answer)) {
+      cli.line(`Finished defragmenting etcd member[${endpoint}]. took ${took}`);
+      cli.process.world.host?.notes.add('defragmentation');
+    } else {
       hasFailed = true;
       cli.complain(`Failed to defragment etcd member[${endpoint}]. took ${took}. (${answer.text})`);
     }

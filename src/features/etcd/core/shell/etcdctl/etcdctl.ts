@@ -231,6 +231,7 @@ function* saveSnapshot(cli: Cli): Task<void> {
   } catch (error) {
     throw error instanceof FileError ? new Failure(EXIT.interrupted, `could not open ${path} (${error.message})`) : error;
   }
+  cli.process.world.host?.notes.add('backup-format');
   cli.line(`Snapshot saved at ${bytesOfText(path)}`);
   cli.line(`Server version ${CLUSTER_VERSION}`);
 }

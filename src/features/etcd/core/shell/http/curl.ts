@@ -90,6 +90,7 @@ function* ask(process: Process, { url, options }: Request): Task<number> {
   const port = world.connect(address, 'peer') === undefined ? 'client' : 'peer';
   const member = world.connect(address, port);
   if (member === undefined) {
+    if (world.host?.listenerAt(address, 'client') !== undefined) world.host.notes.add('not-serving');
     const [host = '', number = '80'] = address.split(':');
     const text = `curl: (7) Failed to connect to ${host} port ${number} after 0 ms: Couldn't connect to server`;
     if (!options.has('s') || options.has('S')) stderr.writeLine(bytesOfText(text));
@@ -101,6 +102,7 @@ function* ask(process: Process, { url, options }: Request): Task<number> {
   const response = isGateway
     ? yield* answerGateway(process, member, method, path.slice('/v3/'.length), body ?? '')
     : yield* answerPage(member, port, method, path);
+  if (/db_total_size|"dbSize"/.test(response.body)) world.host?.notes.add('database-size');
   return show(process, response, options);
 }
 

@@ -9,7 +9,7 @@ import { VERSION } from '../../server/config.ts';
 import type { Task } from '../../server/task.ts';
 import { optionsOf, UsageError } from '../options.ts';
 import type { Process } from '../world.ts';
-import { clusterNotes, failureNotes, listenNotes } from './differences.ts';
+import { noteFailure, noteListening, noteStart } from './differences.ts';
 import { discover } from './discovery.ts';
 import { ETCD_FLAGS, readEtcdLine, settingsOf } from './etcd-flags.ts';
 
@@ -31,22 +31,19 @@ export function* etcd(process: Process, host: EtcdHost): Task<number> {
   const settings = settingsOf(given, host.launcher.settings, host.config);
   checkDiscoveryFlags(given);
   for (const name of ignored) process.stderr.writeLine(`etcd: --${name} is not simulated and has no effect`);
-  const note = (notes: readonly string[]) => {
-    for (const text of notes) process.stderr.writeLine(`etcd: note: ${text}`);
-  };
-  note(listenNotes(given, settings));
+  noteListening(host, given, settings);
   try {
     const hasData = host.files.hasLog(settings.dataDir);
     const unused = BOOTSTRAP_FLAGS.find((name) => hasData && given.has(name));
     if (unused !== undefined) print(`etcd: ${settings.dataDir} already holds a member, so --${unused} is not used`);
     const discovered = given.has('discovery-token') && !hasData ? yield* discover(process, host, settings, given) : settings;
     print(`etcd: ${yield* start(host, discovered)}`);
-    if (host.member !== undefined) note(clusterNotes(host, host.member.listener));
+    noteStart(host, settings, hasData);
     return 0;
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     process.stderr.writeLine(bytesOfText(`etcd: ${error.message}`));
-    note(failureNotes(error.message));
+    noteFailure(host, error.message);
     return 1;
   }
 }

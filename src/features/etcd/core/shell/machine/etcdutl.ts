@@ -73,6 +73,8 @@ function open({ files }: EtcdHost, path: string) {
 
 function status(cli: Cli, host: EtcdHost, file: string): void {
   const { hash, size, replica } = open(host, file);
+  host.notes.add('backup-format');
+  host.notes.add('database-size');
   const { revision } = replica.store;
   const keys = replica.store.range({ key: '\0', rangeEnd: '\0' }).length;
   if (cli.format !== cli.flags.text('write-out')) throw new Failure(EXIT.feature, 'unsupported output format');
@@ -100,8 +102,8 @@ function restore(cli: Cli, host: EtcdHost, file: string): void {
   const membership = found(config.id, name, bootstrap);
   if (files.kindOf(dataDir) !== undefined) throw new Failure(EXIT.error, `data-dir "${dataDir}" not empty or could not be read`);
   const { replica } = open(host, file);
-  if (flags.is('skip-hash-check'))
-    cli.process.stderr.writeLine('etcdutl: note: --skip-hash-check has no effect here; the backup was checked');
+  if (flags.is('skip-hash-check')) host.notes.add('skip-hash-check');
+  host.notes.add('recovered-log');
   const unique = `${config.id}-${time}-${dataDir}`;
   files.createDataDirectory(dataDir, restoredDirectory(config, { replica, membership, bump, unique }));
   cli.line(bytesOfText(`etcdutl: restored ${file} at revision ${replica.store.revision} into the data directory ${dataDir}`));

@@ -1,0 +1,114 @@
+/** The sequence of events in a report. */
+import type { Finding } from './diagnose/finding.ts';
+import type { Fact, Place } from './facts.ts';
+import { type Ending, isStart } from './lives.ts';
+import { type ObservedRun, written } from './run.ts';
+import { type Micros, SECOND } from './time.ts';
+
+interface Happened {
+  readonly at: Micros;
+  readonly member: string;
+  readonly line: Place | undefined;
+}
+
+export type ReportedEvent =
+  | (Happened & { readonly type: 'elected'; readonly term: number; readonly votes: readonly string[] })
+  | (Happened & { readonly type: 'no-leader' | 'saw-no-leader'; readonly lasted: Micros | undefined })
+  | (Happened & { readonly type: 'ended'; readonly how: Ending })
+  | (Happened & { readonly type: 'started' })
+  /** `isCutOff`: it had not heard from a majority. */
+  | (Happened & { readonly type: 'stepped-down'; readonly isCutOff: boolean })
+  | (Happened & { readonly type: 'transfer'; readonly to: string })
+  /** The time is an estimate: the leader and the others notice a partition only after an election timeout. */
+  | (Happened & { readonly type: 'outage'; readonly lasted: Micros })
+  | (Happened & { readonly type: 'alarm' | 'disarmed'; readonly alarm: Alarm });
+
+export type Alarm = 'CORRUPT' | 'NOSPACE';
+
+/** A list longer than this is not read. */
+const MOST_EVENTS = 500;
+
+export const placeOf = ({ file, line }: Place): Place => ({ file, line });
+const lineOf = (fact: Fact | undefined): Place | undefined => fact && placeOf(fact);
+
+export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readonly ReportedEvent[] {
+  const elected = run.elections.slice(0, MOST_EVENTS).map(
+    ({ at, term, winner, votes, proof }): ReportedEvent => ({
+      type: 'elected',
+      at,
+      member: winner.label,
+      line: lineOf(proof[0]),
+      term,
+      votes: votes.map(({ label }) => label),
+    }),
+  );
+  const alone = run.withoutLeader.slice(0, MOST_EVENTS).map(({ member, from, to, fact }): ReportedEvent => {
+    return { type: 'saw-no-leader', at: from, member: member.label, line: placeOf(fact), lasted: to === undefined ? undefined : to - from };
+  });
+  const lost = run.leaderless
+    .filter(({ isUnknown }) => !isUnknown)
+    .slice(0, MOST_EVENTS)
+    .map(({ from, to, after, proof }): ReportedEvent => {
+      return { type: 'no-leader', at: from, member: after.label, line: lineOf(proof[0]), lasted: to === undefined ? undefined : to - from };
+    });
+  const processes = run.members.all.flatMap(({ label }, i) =>
+    (run.lives[i] ?? []).flatMap(({ from, to, how, facts, proof }): readonly ReportedEvent[] => [
+      ...(Number.isFinite(from) && isStart(facts) ? [{ type: 'started', at: from, member: label, line: lineOf(facts[0]) } as const] : []),
+      ...(to === undefined || how === undefined ? [] : [{ type: 'ended', at: to, member: label, line: lineOf(proof[0]), how } as const]),
+    ]),
+  );
+  const outages = findings.flatMap(({ outage, members: [leader] }): readonly ReportedEvent[] =>
+    outage && leader ? [{ type: 'outage', at: outage.from, member: leader.label, line: undefined, lasted: outage.to - outage.from }] : [],
+  );
+  const all = [...processes, ...outages, ...transfersOf(run), ...stepDownsOf(run), ...lost, ...alone, ...elected, ...alarmsOf(run)];
+  return all.sort((a, b) => a.at - b.at).slice(0, MOST_EVENTS);
+}
+
+/** A leader's change to follower while its process runs. */
+function stepDownsOf({ members, lives }: ObservedRun): readonly ReportedEvent[] {
+  const events: ReportedEvent[] = [];
+  for (const [i, { label }] of members.all.entries()) {
+    for (const { facts } of lives[i] ?? []) {
+      let [isLeader, isCutOff] = [false, false];
+      for (const fact of facts) {
+        // Only a leader checks the quorum, also one that was elected before its log begins.
+        if (fact.type === 'no-quorum') [isLeader, isCutOff] = [true, true];
+        if (fact.type !== 'role') continue;
+        if (isLeader && fact.role === 'follower')
+          events.push({ type: 'stepped-down', at: fact.at, member: label, line: placeOf(fact), isCutOff });
+        [isLeader, isCutOff] = [fact.role === 'leader', false];
+      }
+    }
+  }
+  return events;
+}
+
+/** Both members log a transfer, and the leader does so in several lines. */
+function transfersOf(run: ObservedRun): readonly ReportedEvent[] {
+  const all = [
+    ...written(run, 'transfer').map(({ fact, member }) => ({ fact, from: member, to: run.members.of(fact.to) })),
+    ...written(run, 'timeout-now').map(({ fact, member }) => ({ fact, from: run.members.of(fact.from), to: member })),
+  ].sort((a, b) => a.fact.at - b.fact.at);
+  return all.flatMap(({ fact, from, to }, i): readonly ReportedEvent[] => {
+    const previous = all[i - 1];
+    const isRepeated = previous !== undefined && previous.from === from && previous.to === to && fact.at - previous.fact.at <= 2 * SECOND;
+    if (isRepeated || from === undefined || to === undefined) return [];
+    return [{ type: 'transfer', at: fact.at, member: from.label, line: placeOf(fact), to: to.label }];
+  });
+}
+
+/** The first line of each alarm, and the first that disarms it. */
+function alarmsOf(run: ObservedRun): readonly ReportedEvent[] {
+  const lines = [
+    ...written(run, 'inconsistent').map((each) => ({ ...each, alarm: 'CORRUPT' as const })),
+    ...written(run, 'no-space').map((each) => ({ ...each, alarm: 'NOSPACE' as const })),
+    ...written(run, 'disarmed').map((each) => ({ ...each, alarm: each.fact.alarm })),
+  ].sort((a, b) => a.fact.at - b.fact.at);
+  const latest = new Map<Alarm, 'alarm' | 'disarmed'>();
+  return lines.flatMap(({ fact, member, alarm }): readonly ReportedEvent[] => {
+    const type = fact.type === 'disarmed' ? 'disarmed' : 'alarm';
+    if (member === undefined || latest.get(alarm) === type) return [];
+    latest.set(alarm, type);
+    return [{ type, at: fact.at, member: member.label, line: placeOf(fact), alarm }];
+  });
+}

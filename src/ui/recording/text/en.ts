@@ -1,0 +1,9 @@
+/** English: the copies of opened files. */
+export const KEPT_FILES_EN = {
+  about: (mebibytes: number, sets: number, hours: number) =>
+    `For a reload, this browser keeps a copy of the last ${sets} sets of files, up to ${mebibytes} MiB each, for ${hours} hours.`,
+  remove: 'Delete the copies',
+  removed: 'The copies are deleted.',
+  notKept: (mebibytes: number) =>
+    `These files are larger than ${mebibytes} MiB, or the browser refused to keep a copy. After a reload, open them again.`,
+};
