@@ -21,7 +21,13 @@ test('the report of a killed leader has the cause, who led when, and what each m
     ['down', 10],
     ['follower', 20],
   ]);
-  expect(events.filter(({ member }) => member === 'm1').map(({ type }) => type)).toEqual(['started', 'elected', 'ended', 'no-leader', 'started']);
+  expect(events.filter(({ member }) => member === 'm1').map(({ type }) => type)).toEqual([
+    'started',
+    'elected',
+    'ended',
+    'no-leader',
+    'started',
+  ]);
 });
 
 test('a member without a log is there, and said to be missing', () => {
