@@ -1,6 +1,7 @@
 /** Homework, from the lecturer's mouse through a student's phone to the grades; and printing. */
 import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
+import { CONTAINERS } from '../../src/features/homework/core/containers.testkit.ts';
 import {
   answerQuestion,
   authorElectionLesson,
@@ -66,7 +67,7 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   await button(region(phone, 'Who leads?'), 'Start').tap();
   await answerQuestion(phone, first.text, first.wrong);
   await phone.reload();
-  await answerQuestion(phone, first.text, first.correct);
+  await expect(lessonArea(phone)).toContainText('Not quite. You chose node 1');
   await answerQuestion(phone, second.text, second.correct);
   await finishLesson(phone);
   await button(phone, 'Back to the assignment').tap();
@@ -115,6 +116,7 @@ async function solveTwoLeaders(phone: Page): Promise<void> {
 test('an assignment file opens for answering, and its results are graded in another browser', async ({ page }) => {
   await new ClusterPage(page).open('', 'remembered');
   await letAllFall(page, { 'result.json': golden('result-v1.json') });
+  await button(page, 'No, I am grading it').click();
   await expect(page.getByText('Add the file or the link of your assignment too.')).toBeVisible();
   await page
     .locator('input[type="file"]')
@@ -136,7 +138,7 @@ test('variants are printed in black and white, with the key on its own page', as
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   await cluster.button('Teach').click();
-  await page.getByRole('button', { name: /^Assignment/ }).click();
+  await page.getByRole('button', { name: /^New assignment/ }).click();
   await button(page, 'Print').click();
   await page.getByRole('textbox', { name: 'Variants' }).fill('101');
   await expect(page.getByRole('alert').last()).toHaveText('Enter a whole number from 1 to 100.');
@@ -191,9 +193,13 @@ test('a Canvas gradebook comes back with the scores that the lecturer decided', 
   await page.getByRole('combobox', { name: 'Result that counts' }).selectOption('submissions.zip/ada_101_2_result-1.json');
   await page.getByRole('checkbox', { name: 'Counts towards the score' }).last().uncheck();
   await expectNoViolation(page, ['light', 'dark'], 'a class list', 'main');
+  await page.reload();
   expect(await download(page, 'Download with scores')).toBe(
     gradebook.map((row, at) => `${row},${['Week 3', 19, 18, '', ''][at]}`).join('\n'),
   );
+  await expect(region(page, 'Grade')).toContainText('stay in this browser until you choose Clear, up to 2,000,000 characters');
+  await button(page, 'Clear').click();
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('s1234');
 });
 
 test('a result continues the work on another device, as a link and as a file', async ({ page, browser }) => {
@@ -223,12 +229,9 @@ test('a result continues the work on another device, as a link and as a file', a
 });
 
 test('a local address is named, and the address for students replaces it in every shared link', async ({ page }) => {
-  await page.goto(
-    golden('links-v1.txt')
-      .split('\n')[0]
-      .replace(/^[^#]*/, './'),
-  );
-  await button(page, 'Edit a copy').click();
+  await page.goto('./#assignment');
+  await page.getByRole('textbox', { name: 'A lesson or challenge from elsewhere' }).fill(golden('links-v1.txt').split('\n')[0]);
+  await button(page, 'Add lesson').click();
   await page.getByText('This address opens only on this computer.').click();
   await page.getByRole('textbox', { name: 'Address for students' }).fill('https://example.org/lab');
   expect(await shownLink(page)).toMatch(/^https:\/\/example\.org\/lab\/#/);
@@ -236,4 +239,16 @@ test('a local address is named, and the address for students replaces it in ever
   await page.goto('./?layout=lab#calm-election');
   await page.getByRole('button', { name: /^Share/ }).click();
   await expect(page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(/^https:\/\/example\.org\/lab\/#/);
+});
+
+test('the page takes a class archive with an oversized project, and a lone Word file', async ({ page }) => {
+  await new ClusterPage(page).open('', 'remembered');
+  await letAllFall(page, { 'result.docx': CONTAINERS.docx(golden('links-v1.txt').split('\n')[1], '')[1] });
+  await expect(button(page, 'Continue this work')).toBeVisible();
+  await button(page, 'Learn').click();
+  const project = zipSync(Object.fromEntries(Array.from({ length: 10_001 }, (_, at) => [`${at}.py`, new Uint8Array()])), { level: 0 });
+  const archive = zipSync({ 'ada/result.json': strToU8(golden('result-v1.json')), 'bob/project.zip': project });
+  await letAllFall(page, { 'class.zip': archive, 'a.json': golden('assignment-v1.json') });
+  await expect(page.getByText('1 result graded, 1 not counted.')).toBeVisible({ timeout: 60_000 });
+  await expect(region(page, 'Not counted')).toContainText('class.zip/bob/project.zip');
 });

@@ -148,9 +148,13 @@ test('the answers and assignments of c46ae4a2 come back', async ({ page }) => {
   await reloadTab(page, WORK.tabs.homework);
   await expect(page.getByText('张伟, student S 123')).toBeVisible();
   await expect(region(page, 'Hand in')).toContainText(WORK.score);
-  await page.getByRole('button', { name: 'Back to editing' }).click();
+  await page.goto('./#assignment');
   await expect(page.getByRole('textbox', { name: 'Title' })).toHaveValue('Week 3');
-  await region(page, 'Earlier assignments').getByRole('button', { name: 'Edit' }).click();
+  await page.getByRole('button', { name: 'Back to Teach' }).click();
+  await page
+    .getByRole('button', { name: /Assignment · / })
+    .last()
+    .click();
   await expect(region(page, 'Items')).toContainText('Who leads?');
   // The result finds the assignment that was handed out, although it is no longer the draft.
   await page.goto(`./${WORK.links.result}`);
@@ -174,7 +178,9 @@ test('the links to a lesson, an assignment and a result of c46ae4a2 open in a ne
   await expect(region(page, 'Lesson')).toContainText('Who leads?');
   await page.goto(`./${WORK.links.assignment}`);
   await expect(page.getByRole('heading', { name: 'Week 3' })).toBeVisible();
-  await page.getByRole('button', { name: 'Grade results' }).click();
+  await page.goto('./#grade');
+  await page.getByRole('textbox', { name: 'Or paste links' }).fill(WORK.links.assignment);
+  await page.getByRole('button', { name: 'Add links' }).click();
   await expect(page.getByText(/Week 3.*2 points/)).toBeVisible();
   await page.goto(`./${WORK.links.result}`);
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('S 123张伟0/2');

@@ -11,6 +11,7 @@ const button = (within: Page | Locator, name: string) => within.getByRole('butto
 const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const title = (page: Page) => page.getByRole('textbox', { name: 'Title' });
 const items = (page: Page) => region(page, 'Items').getByRole('listitem');
+const work = (page: Page) => page.getByRole('list', { name: 'Your work' }).getByRole('listitem');
 const link = (page: Page) => page.getByRole('textbox', { name: 'Link', exact: true });
 
 /** A tab that does not follow is one to which the browser has not yet delivered the other tab's changes. */
@@ -46,7 +47,8 @@ for (const follows of [true, false]) {
     await first.reload();
     await expect(items(first)).toHaveCount(3);
     await expect(title(first)).toHaveValue(follows ? 'Week 3x' : 'Week 3');
-    await expect(region(first, 'Earlier assignments').getByRole('listitem')).toHaveText(follows ? [] : [/^x0 items/]);
+    await button(first, 'Back to Teach').click();
+    await expect(work(first)).toHaveText(follows ? [/^Week 3x/] : [/^Week 3/, /^xAssignment · 0 items/]);
   });
 
   for (const form of ['file', 'link']) {
@@ -92,7 +94,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await expect(page.getByText('it is not valid JSON. Nothing was restored.')).toBeVisible();
   expect(await page.evaluate(() => window.hasAsked)).toBeUndefined();
   await letAllFall(page, { 'work.json': BACKUP });
-  await expect(page.getByRole('list', { name: 'Your drafts' })).toContainText('Who leads?');
+  await expect(page.getByRole('list', { name: 'Your work' })).toContainText('Who leads?');
   expect(await page.evaluate(() => window.hasAsked)).toBe(true);
   expect(await download(page, 'Download all work')).toBe(BACKUP);
 
@@ -106,7 +108,8 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await title(page).dispatchEvent('drop', { dataTransfer });
   await expect(page.getByText('were added as copies.')).toBeVisible();
   await expect(title(page)).toHaveValue('Changed');
-  await expect(region(page, 'Earlier assignments').getByRole('listitem')).toHaveText([/^Week 2/, /^Week 3/]);
+  await button(page, 'Back to Teach').click();
+  await expect(work(page)).toHaveText([/^Who leads/, /^Changed/, /^Week 2/, /^Week 3/]);
 
   await page.getByText('Browsers may delete stored work.').click();
   const later = Buffer.from(BACKUP.replace('"version": 1', '"version": 2'));
@@ -124,11 +127,11 @@ test('an undone edit is redone, and a draft that another tab deletes is not call
   await expect(lessonText(page)).toContainText('Mine');
   await expect(createPanel(page)).toContainText('Saved in this browser');
   const other = await openTab(context, './#teach');
-  await button(other, 'Delete the draft “Mine”').click();
+  await button(other, 'Delete “Mine”').click();
   await button(other, 'Delete permanently').click();
   await expect(createPanel(page)).toContainText('This draft was deleted outside this tab.');
   await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Mine again');
-  await expect(other.getByRole('list', { name: 'Your drafts' })).toContainText('Mine again');
+  await expect(other.getByRole('list', { name: 'Your work' })).toContainText('Mine again');
 });
 
 test('a tab follows the theme of another, but not its layout', async ({ page, context }) => {

@@ -21,6 +21,8 @@ export async function startDraft(page: Page, option: RegExp, title: string): Pro
   await expect(cluster.button(/^Scenario: (Untitled|Questions about)/)).toBeVisible();
   await cluster.settled();
   await field(page, 'Title of the lesson').fill(title);
+  await expect(cluster.button(`Scenario: ${title}`)).toBeVisible();
+  await cluster.settled();
 }
 
 export async function addScene(page: Page, name: string, note: string): Promise<void> {
@@ -116,7 +118,10 @@ export async function answerQuestion(page: Page, question: string, answer: RegEx
   await continueTo(page, choices);
   const button = choices.getByRole('button', { name: answer });
   await expect(button).toBeInViewport({ ratio: 1 });
+  const submit = choices.getByRole('button', { name: 'Submit answer' });
+  const isGraded = await submit.isVisible();
   await button.tap();
+  if (isGraded) await submit.tap();
   await expect(lessonArea(page)).toContainText(/Correct\.|Not quite\./);
 }
 

@@ -8,7 +8,7 @@ export async function letFall(page: Page, name: string, content: string): Promis
 }
 
 /** Several at once: their contents by their names. */
-export async function letAllFall(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+export async function letAllFall(page: Page, files: Readonly<Record<string, string | Uint8Array>>): Promise<void> {
   const dataTransfer = await page.evaluateHandle((all) => {
     const transfer = new DataTransfer();
     for (const [name, content] of Object.entries(all)) transfer.items.add(new File([content], name));

@@ -18,7 +18,13 @@ export function summaryOf({ book, returned }: Grading, base: string): object {
   return {
     title: assignment.title,
     maximum: book.maximum,
-    questions: tasks.map((task) => ({ key: task.key, type: task.type, title: taskTitle(WORDS, task), answers: book.answersTo(task) })),
+    questions: tasks.map((task) => ({
+      key: task.key,
+      type: task.type,
+      title: taskTitle(WORDS, task),
+      points: task.points,
+      answers: book.answersTo(task),
+    })),
     results: book.results.map(({ marks, ...result }) => ({
       ...result,
       marks: marks.map(({ fragment, ...mark }, at) => ({ key: tasks[at]?.key, ...mark, ...(fragment && { link: base + fragment }) })),

@@ -38,7 +38,30 @@ export interface FeatureScreen extends ScreenRoute {
   readonly listedAs?: Label;
   /** Earlier releases kept this screen in the tab's storage, not in the address. Returns the destination that a stored value means. */
   readonly formerTabKey?: { readonly key: string; readonly read: (value: string) => Destination };
+  /** Students do graded work here, so the header offers no controls for lecturers, also in a lesson that this screen opens. */
+  readonly isForStudents?: true;
   readonly load?: () => Promise<ComponentType>;
+}
+
+/** A lesson that is passed to an assignment, as the route's `data`. */
+export interface LessonOffer {
+  readonly source: string;
+  /** The id of its draft. */
+  readonly draft?: string;
+}
+
+/** A piece of the author's work, in the list of Teach. */
+export interface AuthoredItem {
+  readonly kind: 'lesson' | 'challenge' | 'lecture' | 'assignment';
+  readonly id: string;
+  readonly title: string;
+  /** Its date or its size. */
+  readonly detail: string;
+  readonly isSaved: boolean;
+  /** The text of a lesson or challenge. */
+  readonly source?: string;
+  readonly open: () => void;
+  readonly remove: () => void;
 }
 
 export interface DialogProps {
@@ -56,12 +79,16 @@ export interface ScreenFeature {
   readonly screens?: readonly FeatureScreen[];
   /** A cluster option: opening a run that has it opens the feature's panel, or else its first screen. */
   readonly opensFor?: 'code';
-  /** Its `ui/index.tsx` exports a `CourseSection`. */
-  readonly inCourse?: true;
+  /** Its `ui/index.tsx` exports a `CourseSection`, which stands after the course, or before it with `first`. */
+  readonly inCourse?: true | 'first';
+  /** Loads the function that lists the author's work of this feature. */
+  readonly authored?: () => Promise<(language: keyof Label) => readonly AuthoredItem[]>;
   /** It opens files from outside: a button beside the scenarios leads to its first screen or its panel. Its `ui/index.tsx` exports `takeFiles`. */
   readonly opensFiles?: Label;
   /** Files that start with such a text go to the feature's `takeFiles` before any other kind of file is tried. */
   readonly claimsText?: RegExp;
+  /** Does the same by the paths of all files, for those whose start does not tell. */
+  readonly claimsPaths?: (paths: readonly string[]) => boolean;
   /** A button above the list of scenarios, and with a preset also an item of Tools. It opens the named preset, or else the feature's first screen or its panel. */
   readonly entry?: { readonly title: Label; readonly about?: Label; readonly preset?: string };
   /** The kinds of work that it stores, for downloading and restoring all work. */

@@ -1,8 +1,9 @@
-/** Teach, the list of an author's drafts, and Create, the editor in which they write lessons and challenges. */
+/** Teach, the list of an author's work, and Create, the editor in which they write lessons and challenges. */
 import type { ScreenFeature } from '#ui/feature.ts';
 
 export const CREATE = {
   id: 'create',
+  authored: async () => (await import('./ui/authored.ts')).authoredWork,
   work: async () => [(await import('./ui/lesson-drafts.ts')).LESSON_DRAFT],
   screens: [
     {

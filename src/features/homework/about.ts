@@ -1,23 +1,32 @@
 /** Assignments: answering, composing, grading and printing. */
 import type { FeatureScreen, ScreenFeature } from '#ui/feature.ts';
 
-const load: FeatureScreen['load'] = async () => (await import('./ui/index.tsx')).HomeworkScreen;
+const load: FeatureScreen['load'] = async () => (await import('./ui/screen.tsx')).HomeworkScreen;
+
+/** The names that Moodle and Canvas give to submissions. */
+const SUBMISSION = /_\d+_assignsubmission_|(?:^|\/)submissions[^/]*\/[^/]*_\d+_/;
+/** Documents in which a result does not show before they are unpacked or decoded. */
+const DOCUMENT = /\.(?:docx|xlsx|pptx|od[tsp]|rtf|eml|mbox)$/i;
 
 /** In all of these screens, the parameter `homework` holds the assignment. */
 export const HOMEWORK = {
   id: 'homework',
   claimsText: /"format"\s*:\s*"flotilla-(?:assignment|result)"|(?:[?&;]|%3F|%26)homework(?:=|%3D)/i,
+  claimsPaths: (paths) => paths.some((path) => SUBMISSION.test(path)) || (paths.length > 0 && paths.every((path) => DOCUMENT.test(path))),
+  inCourse: 'first',
+  authored: async () => (await import('./ui/authored.ts')).authoredAssignments,
   work: async () => (await import('./ui/stored-homework.ts')).HOMEWORK_KINDS,
   screens: [
     {
       name: 'homework',
       title: { en: 'Homework', zh: '作业' },
       showsRun: false,
+      isForStudents: true,
       linkParameter: 'homework',
       formerTabKey: { key: 'flotilla/homework', read: (formerView) => ({ screen: 'homework', data: { formerView } }) },
       load,
     },
-    // Other screens pass the text of a lesson as `data` to add it.
+    // Other screens pass a `LessonOffer` as `data` to add it. The parameter `id` names the assignment.
     {
       name: 'assignment',
       title: { en: 'Assignment', zh: '布置作业' },

@@ -13,7 +13,7 @@ test('a file of version 1 restores every kind of work, and is written again unch
   expect(restoreBackup(openTab(storage).store, KINDS, GOLDEN)).toMatchObject(CLEAN);
   const { store, lessons, homework, programs } = openTab(storage);
   expect(lessons.list().map(({ source }) => source)).toEqual([expect.stringContaining('Who leads?')]);
-  expect([homework.draft().title, homework.earlierDrafts().map(([, { title }]) => title)]).toEqual(['Week 3', ['Week 2']]);
+  expect(homework.drafts().map(([, { title }]) => title)).toEqual(['Week 3', 'Week 2']);
   const { key } = JSON.parse(GOLDEN).items.find((item) => item.key.includes('/set/'));
   const fingerprint = key.split('/').at(-1);
   expect([homework.handedOut(fingerprint).title, homework.lastResult(fingerprint).name]).toEqual(['Week 3', '张伟']);
@@ -38,7 +38,7 @@ test('different work stays in place and gets a copy, once', () => {
   for (const _ of [1, 2]) expect(restoreBackup(store, KINDS, file)).toMatchObject({ ...CLEAN, hasCopies: true, hasDropped: true });
   const { lessons, homework, programs } = openTab(storage);
   expect(Object.fromEntries(lessons.list().map(({ id, source }) => [id, source]))).toEqual({ a: 'browser', 'copy-1': 'file' });
-  expect([homework.draft().title, homework.earlierDrafts().map(([, { title }]) => title)]).toEqual(['browser', ['file']]);
+  expect(homework.drafts().map(([, { title }]) => title)).toEqual(['browser', 'file']);
   expect(homework.result(resultOf('s1')).answers).toEqual({ '1.1': 'browser', '2.7': 'browser', '2.4': 'file' });
   expect(programs.read().sources).toEqual({ own: 'browser', 'copy-1-own': 'file' });
 });

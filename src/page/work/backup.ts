@@ -65,7 +65,7 @@ export function restoreBackup(store: WorkStore, kinds: readonly AnyWorkKind[], f
   for (const { key, text } of items) {
     const kind = kindOf(key);
     if (kind !== undefined && isValid(kind, key, text)) values.push([kind, key, kind.codec.parse(text)]);
-    else return refuse(isLaterVersion(text) ? { code: 'later-version' } : { code: 'damaged', part: key });
+    else return refuse(isLaterVersion(text, kind) ? { code: 'later-version' } : { code: 'damaged', part: key });
   }
 
   store.refresh();

@@ -76,8 +76,12 @@ test('without any storage, work lasts as long as the page', () => {
   const { lessons, homework } = openTab(undefined);
   const id = lessons.start('text');
   homework.editDraft(assignment('First'));
-  homework.replaceDraft(assignment('Second'));
-  expect([lessons.isSaved(id), lessons.read(id).source, homework.earlierDrafts()[0][1].title]).toEqual([false, 'text', 'First']);
+  homework.startDraft(assignment('Second'));
+  expect([lessons.isSaved(id), lessons.read(id).source, homework.drafts().map(([, { title }]) => title)]).toEqual([
+    false,
+    'text',
+    ['Second', 'First'],
+  ]);
   lessons.remove(id);
   expect(lessons.list()).toEqual([]);
 });
@@ -115,35 +119,15 @@ test('two tabs edit different programs without a conflict, and the same one with
   expect(openTab(storage).programs.read().sources).toEqual({ own: 'first', 'two-votes': 'second', 'copy-1-two-votes': 'first too' });
 });
 
-test('a new assignment does not replace the old one until that is kept', () => {
+test('any number of assignments are edited side by side, and opening one again makes no copy', () => {
   const storage = new FakeStorage();
   const { homework } = openTab(storage);
-  homework.editDraft(assignment('Old', [LOGS_ITEM]));
-  storage.refuses = (key) => key.includes('previous-draft');
-  homework.replaceDraft(assignment('New'));
-  expect([homework.hasUnsaved(), openTab(storage).homework.draft().title]).toEqual([true, 'Old']);
-  storage.refuses = () => false;
-  homework.editDraft(assignment('Newer'));
-  homework.reopenEarlier(homework.earlierDrafts()[0][0]);
+  const ids = ['A', 'B', 'C', 'A'].map((title) => homework.startDraft(assignment(title, [LOGS_ITEM])));
+  homework.editDraft({ ...homework.draft(ids[1]), due: '2027-01-31' }, ids[1]);
+  homework.removeDraft(ids[2]);
   const reloaded = openTab(storage).homework;
-  expect([reloaded.draft().title, reloaded.earlierDrafts().map(([, { title }]) => title)]).toEqual(['Old', ['Newer']]);
-});
-
-test('a replacement that is saved late keeps the old assignment again, if another tab has removed its copy', () => {
-  const storage = new FakeStorage();
-  const { homework } = openTab(storage);
-  homework.editDraft(assignment('Old'));
-  storage.refuses = (key) => key === 'flotilla/homework/draft';
-  homework.replaceDraft(assignment('New'));
-  storage.refuses = () => false;
-  const other = openTab(storage).homework;
-  other.removeEarlier(other.earlierDrafts()[0][0]);
-  homework.editDraft(assignment('Newer'));
-  expect(
-    openTab(storage)
-      .homework.earlierDrafts()
-      .map(([, { title }]) => title),
-  ).toEqual(['Old']);
+  expect([ids[3], reloaded.drafts().length, reloaded.draft(ids[0]).version]).toEqual([ids[0], 2, 1]);
+  expect(reloaded.draft(ids[1])).toMatchObject({ title: 'B', due: '2027-01-31', version: 2 });
 });
 
 test('the first answer and the shortest solution count, whichever tab gave them', () => {

@@ -24,6 +24,8 @@ export interface Merged<T> {
 
 export interface WorkKind<T> {
   readonly codec: Codec<T>;
+  /** The newest version that the codec reads; 1 by default. */
+  readonly version?: number;
   owns(key: string): boolean;
   /** The key of a value, for kinds whose values determine it. */
   keyOf?(value: T): string;
@@ -39,13 +41,16 @@ interface Unsaved {
   readonly value: unknown;
   /** The stored text from which the value was made. */
   readonly base: string | null;
-  /** Replaced values that must be in storage, under a key with their prefix, before this one is written. */
-  readonly replaced: readonly { readonly prefix: string; readonly value: unknown }[];
 }
 
-/** Every format of work is JSON with a `version`, and this release writes version 1 of each. */
-export function isLaterVersion(text: string | null): boolean {
-  return parseItem({ parse: (json) => JSON.parse(json).version > 1 }, text) === true;
+/** Every format of work is JSON with a `version`. */
+export function isLaterVersion(text: string | null, kind: AnyWorkKind | undefined): boolean {
+  return parseItem({ parse: (json) => JSON.parse(json).version > (kind?.version ?? 1) }, text) === true;
+}
+
+/** A random id for a new piece of work. It may stand in a key and in an address. */
+export function newWorkId(): string {
+  return [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
 }
 
 export class WorkStore {
@@ -79,24 +84,12 @@ export class WorkStore {
   }
 
   write<T>(kind: WorkKind<T>, key: string, value: T): void {
-    this.#stage(kind, key, value, []);
-    this.#flush();
-  }
-
-  /** Like `write`, but keeps the current value under `prefix` and a free number. */
-  replace<T>(kind: WorkKind<T>, key: string, value: T, prefix: string): void {
-    const current = this.read(kind, key);
-    if (current !== undefined) this.#stageCopy(kind, prefix, current);
-    this.#stage(kind, key, value, current === undefined ? [] : [{ prefix, value: current }]);
+    this.#stage(kind, key, value);
     this.#flush();
   }
 
   /** Leaves a stored value that this tab has not read, and shows that instead. */
   remove<T>(kind: WorkKind<T>, key: string): void {
-    const removed = JSON.stringify(this.read(kind, key));
-    for (const [other, unsaved] of this.#unsaved) {
-      this.#unsaved.set(other, { ...unsaved, replaced: unsaved.replaced.filter(({ value }) => JSON.stringify(value) !== removed) });
-    }
     const known = this.#unsaved.has(key) ? this.#unsaved.get(key)?.base : this.#seen.get(key)?.text;
     const isReadable = parseItem(kind.codec, known ?? null) !== undefined;
     if (isReadable && readItem(this.#storage(), key) === known) writeItem(this.#storage(), key, null);
@@ -111,7 +104,7 @@ export class WorkStore {
     const { value, conflict, copyPrefix }: Merged<T> =
       existing === undefined ? { value: incoming } : kind.merge(existing, incoming, undefined);
     if (copyPrefix !== undefined) this.#stageCopy(kind, copyPrefix, incoming);
-    if (value !== existing) this.#stage(kind, key, value, []);
+    if (value !== existing) this.#stage(kind, key, value);
     this.#flush();
     return conflict;
   }
@@ -140,7 +133,7 @@ export class WorkStore {
 
   /** Returns true if work is unsaved because a later version's value has its key. */
   isBlockedByLaterVersion(): boolean {
-    return this.unsavedKeys().some((key) => isLaterVersion(readItem(this.#storage(), key)));
+    return [...this.#unsaved].some(([key, { kind }]) => isLaterVersion(readItem(this.#storage(), key), kind));
   }
 
   /** Returns true from a conflict with another tab, which turned this tab's edit into a copy, until `acknowledgeCopy`. */
@@ -184,15 +177,15 @@ export class WorkStore {
     return existing === undefined ? undefined : kind.merge(existing, value, parseItem(kind.codec, base));
   }
 
-  #stage(kind: AnyWorkKind, key: string, value: unknown, replaced: Unsaved['replaced']): void {
-    const earlier = this.#unsaved.get(key) ?? { base: this.#seen.get(key)?.text ?? null, replaced: [] };
-    this.#unsaved.set(key, { kind, value, base: earlier.base, replaced: [...earlier.replaced, ...replaced] });
+  #stage(kind: AnyWorkKind, key: string, value: unknown): void {
+    const { base } = this.#unsaved.get(key) ?? { base: this.#seen.get(key)?.text ?? null };
+    this.#unsaved.set(key, { kind, value, base });
   }
 
   #stageCopy(kind: AnyWorkKind, prefix: string, value: unknown): void {
     const key = this.#keyForCopy(kind, prefix, value);
     this.#load(kind, key);
-    if (this.read(kind, key) === undefined) this.#stage(kind, key, value, []);
+    if (this.read(kind, key) === undefined) this.#stage(kind, key, value);
   }
 
   /** Returns the key that already holds `value`, or else a free one. */
@@ -215,15 +208,14 @@ export class WorkStore {
 
   /** Returns false if the value is left as it was. */
   #save(key: string, unsaved: Unsaved): boolean {
-    const { kind, replaced } = unsaved;
-    if (!replaced.every((old) => this.#saveCopy(kind, old.prefix, old.value))) return false;
+    const { kind } = unsaved;
     const stored = readItem(this.#storage(), key);
     const { value, conflict, copyPrefix } = this.#merge(unsaved, stored) ?? { value: unsaved.value };
     const text = kind.codec.format(value);
     // A value that could not be opened again does not count as saved.
     if (parseItem(kind.codec, text) === undefined) return false;
     const isUnreadable = stored !== null && parseItem(kind.codec, stored) === undefined;
-    if (isUnreadable && (isLaterVersion(stored) || !this.#setAside(key, stored))) return false;
+    if (isUnreadable && (isLaterVersion(stored, kind) || !this.#setAside(key, stored))) return false;
     if (copyPrefix !== undefined && !this.#saveCopy(kind, copyPrefix, unsaved.value)) return false;
     if (text !== stored && !writeItem(this.#storage(), key, text)) return false;
     this.#unsaved.delete(key);

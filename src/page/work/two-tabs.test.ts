@@ -15,10 +15,12 @@ const STUDENTS = ['ada', 'bo'].map(resultOf);
 /** An assignment holds the text in an item, because a title is short. */
 const withText = (text) => assignment('', [{ type: 'lesson', source: text }]);
 const textOf = (draft) => draft.items[0]?.source ?? '';
+/** Ids are random, so their order would make a seed irreproducible. */
+const byText = (homework) => homework.drafts().toSorted(([, a], [, b]) => (textOf(a) < textOf(b) ? -1 : 1));
 
 /** The texts that a user can open in a tab. */
 function textsIn({ lessons, homework, programs }) {
-  const assignments = [homework.draft(), ...homework.earlierDrafts().map(([, draft]) => draft)];
+  const assignments = homework.drafts().map(([, draft]) => draft);
   return [...lessons.list().map(({ source }) => source), ...assignments.map(textOf), ...Object.values(programs.read().sources)];
 }
 
@@ -26,7 +28,12 @@ function textsIn({ lessons, homework, programs }) {
 function savedTextsIn({ lessons, homework, programs }) {
   return [
     ...lessons.list().flatMap(({ id, source }) => (lessons.isSaved(id) ? [source] : [])),
-    ...(homework.hasUnsaved() ? [] : [homework.draft(), ...homework.earlierDrafts().map(([, draft]) => draft)].map(textOf)),
+    ...(homework.hasUnsaved()
+      ? []
+      : homework
+          .drafts()
+          .map(([, draft]) => draft)
+          .map(textOf)),
     ...(programs.hasUnsaved() ? [] : Object.values(programs.read().sources)),
   ].filter((text) => text !== '');
 }
@@ -86,13 +93,16 @@ class Model {
       lessons.remove(id);
     },
     editAssignment: ({ homework }) => homework.editDraft(withText(textOf(homework.draft()) + this.word())),
-    newAssignment: ({ homework }) => homework.replaceDraft(this.pick([assignment(''), withText(this.word())])),
-    reopenAssignment: ({ homework }) => homework.reopenEarlier(this.pick([...homework.earlierDrafts(), ['none']])[0]),
+    newAssignment: ({ homework }) => homework.startDraft(withText(this.word())),
+    editOtherAssignment: ({ homework }) => {
+      const [id, draft] = this.pick([...byText(homework), []]);
+      if (id !== undefined) homework.editDraft(withText(textOf(draft) + this.word()), id);
+    },
     deleteAssignment: ({ homework }) => {
-      const [key, draft] = this.pick([...homework.earlierDrafts(), []]);
+      const [key, draft] = this.pick([...byText(homework), []]);
       if (key === undefined) return;
       this.release(textOf(draft));
-      homework.removeEarlier(key);
+      homework.removeDraft(key);
     },
     editProgram: ({ programs }) => {
       const id = this.pick(['own', 'two-votes', 'copy-1-own']);

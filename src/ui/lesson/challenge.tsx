@@ -13,6 +13,7 @@ import { Announcer } from '../text/announcer.tsx';
 import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import { GoalChecklist } from './goal-checklist.tsx';
+import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
 import { useStepView } from './mark.ts';
 import { useAttempt } from './use-attempt.ts';
@@ -38,6 +39,7 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
   const advice = verdict === '' ? saidIn(isHinted ? hint : (unmet?.explanation ?? ''), file, language) : '';
   return (
     <section className={styles.lesson} aria-label={words.label}>
+      <HostBar of={of} />
       <header className={styles.head}>
         <h2>{challenge === undefined ? title : words.challenge(challenge, title)}</h2>
         <span className={styles.space}>{words.used(used, best)}</span>
@@ -58,9 +60,9 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
       <p className={styles.advice}>
         {verdict === '' ? advice : <strong>{verdict}</strong>}{' '}
         <span className={styles.more}>
-          {isSolved && (
-            <Button kind="plain" onClick={closing?.onClick ?? (() => openDialog('share'))}>
-              {closing?.label ?? words.share}
+          {isSolved && closing === undefined && (
+            <Button kind="plain" onClick={() => openDialog('share')}>
+              {words.share}
             </Button>
           )}
           {verdict === '' && hint !== '' && (

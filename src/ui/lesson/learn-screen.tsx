@@ -16,7 +16,11 @@ import { lessonLink } from './titles.ts';
 
 const FEATURE_SECTIONS = features()
   .all.filter(({ inCourse }) => inCourse)
-  .map(({ id }) => ({ id, Section: lazy(async () => (await features().fetchScreen(id)).CourseSection ?? (() => null)) }));
+  .map(({ id, inCourse }) => ({
+    id,
+    isFirst: inCourse === 'first',
+    Section: lazy(async () => (await features().fetchScreen(id)).CourseSection ?? (() => null)),
+  }));
 
 export function LearnScreen(): ReactNode {
   const { part } = useRoute().parameters;
@@ -33,6 +37,7 @@ export function LearnScreen(): ReactNode {
           {words.create}
         </Button>
       </div>
+      <FeatureSections first />
       {COURSE_KINDS.map((kind) => (
         <section key={kind} ref={kind === part ? wanted : undefined} aria-label={words.kinds[kind]}>
           <h2>{words.kinds[kind]}</h2>
@@ -48,14 +53,18 @@ export function LearnScreen(): ReactNode {
           </ol>
         </section>
       ))}
-      {FEATURE_SECTIONS.map(({ id, Section }) => (
-        <Suspense key={id}>
-          <Section />
-        </Suspense>
-      ))}
+      <FeatureSections first={false} />
       {Object.keys(done).length > 0 && <Button onClick={forgetProgress}>{words.forget}</Button>}
     </ScreenPage>
   );
+}
+
+function FeatureSections({ first }: { readonly first: boolean }): ReactNode {
+  return FEATURE_SECTIONS.filter(({ isFirst }) => isFirst === first).map(({ id, Section }) => (
+    <Suspense key={id}>
+      <Section />
+    </Suspense>
+  ));
 }
 
 interface LineProps {

@@ -6,14 +6,18 @@ export interface FirstAnswer {
   /** The question's index in `questionsOf(run)`. */
   readonly index: number;
   readonly question: Question;
-  /** The index in `question.choices`; undefined if the learner asked to see the answer. */
-  readonly choice: number | undefined;
+  /** The index in `question.choices`. */
+  readonly choice: number;
 }
 
 export interface LessonHost {
   /** Names the lesson within the host's screen. After a reload or Back, that screen opens with it as the parameter `item`. */
   readonly item: string;
-  /** Called once for each question, each time the lesson is opened. With it, the learner cannot skip a question. */
+  /** Stands above the lesson on every step, beside the way back to the host's screen. */
+  readonly label?: string;
+  /** Returns the index of the choice that was submitted for a question. Such a question is not asked again. */
+  readonly answerTo?: (index: number) => number | undefined;
+  /** Called once for each question. With it, the learner submits each answer, and can neither skip a question nor ask to see its answer. */
   readonly onAnswer?: (answer: FirstAnswer) => void;
   /** Called whenever a challenge becomes solved. Pass both arguments on to `judgeSolution`. */
   readonly onSolved?: (solution: Scenario, frame: FrameNumber) => void;
@@ -21,6 +25,6 @@ export interface LessonHost {
   readonly onEnd?: () => void;
   /** Called when the learner leaves the lesson for the host's screen. */
   readonly onLeave?: () => void;
-  /** Replaces the buttons at the end of a lesson, and is offered when a challenge is solved. The lesson stays open unless it closes it. */
+  /** Replaces the buttons at the end of a lesson, and is offered beside `label`. The lesson stays open unless it closes it. */
   readonly closing?: { readonly label: string; readonly onClick: () => void };
 }

@@ -14,13 +14,14 @@ import type { OpenRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
 import { End } from './end.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
+import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
 import { useAsking, useGuess, useHidden, useOnPage, usePoint, useStepView } from './mark.ts';
 import { Next } from './next.tsx';
 import { answerKept } from './progress.ts';
 import { titleOf } from './titles.ts';
 import { useLessonKeys } from './use-lesson-keys.ts';
-import { useTaking } from './use-taking.ts';
+import { submittedAnswer, useTaking } from './use-taking.ts';
 import { verdictOf } from './verdict.ts';
 
 export function Steps({ run }: { readonly run: OpenRun }) {
@@ -47,7 +48,6 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   const point = wanted !== undefined && 'node' in wanted ? wanted.node : step?.point;
   usePoint(point);
   useGuess(place.guess?.node || undefined);
-  useNodeAsAnswer(question, goOn);
   const isPointing = useIsPointing();
   const [isStaying, setStaying] = useState(false);
   const goesOnAlone = isPointing && !isStaying && !isCorrecting && isHere && wanted === undefined && shown < steps.length - 1;
@@ -61,6 +61,7 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   });
   return (
     <section className={styles.lesson} aria-label={words.label} data-stop={isHere ? `${place.step} ${place.hasActed}` : undefined}>
+      {step !== undefined && <HostBar of={of} />}
       <Head run={run} shown={shown} onGo={(number) => goTo(placeAt(number))} />
       {step === undefined ? (
         <End run={run} />
@@ -79,7 +80,12 @@ export function Steps({ run }: { readonly run: OpenRun }) {
             {state === 'coming' && <p className={styles.watch}>{words.watch}</p>}
             {wanted !== undefined && <p className={styles.question}>{step.you?.text}</p>}
             {question !== undefined ? (
-              <Choices question={question} onChoose={goOn} />
+              <Choices
+                question={question}
+                isGraded={of.host?.onAnswer !== undefined}
+                submitted={submittedAnswer(run, shown)}
+                onChoose={goOn}
+              />
             ) : following !== undefined ? (
               <Button kind="strong" onClick={() => openLesson(following)}>
                 {words.another}
@@ -213,32 +219,60 @@ function Said({ asked, step, wanted, place: { guess, step: number, hasActed }, i
 
 interface ChoicesProps {
   readonly question: Question;
+  /** The learner picks a choice and then submits it, so that no single click or key costs a point. */
+  readonly isGraded: boolean;
+  /** The answer that counts, if the question has been answered before. */
+  readonly submitted: { readonly choice: Choice | undefined } | undefined;
   /** Without a choice the answer is only shown. */
   readonly onChoose: (choice?: Choice) => void;
 }
 
-function Choices({ question: { text, choices }, onChoose }: ChoicesProps) {
+function Choices({ question, isGraded, submitted, onChoose }: ChoicesProps) {
   const { course: words } = useText();
+  const { text, choices } = question;
   const nodeName = useNodeName();
+  const [picked, setPicked] = useState<Choice>();
+  const pick = isGraded ? setPicked : onChoose;
+  useNodeAsAnswer(submitted === undefined ? question : undefined, pick);
+  if (submitted !== undefined) {
+    return (
+      <>
+        <p className={styles.question}>
+          {text} <span className={styles.pick}>{words.answeredBefore}</span>
+        </p>
+        <Button kind="strong" onClick={() => onChoose(submitted.choice)}>
+          {words.goOn}
+        </Button>
+      </>
+    );
+  }
   return (
     <fieldset className={styles.choices} aria-label={text}>
       <legend className={styles.question}>
         {text} {choices.some(({ node }) => node !== 0) && <span className={styles.pick}>{words.pick}</span>}{' '}
-        <span className={styles.more}>
-          <Button kind="plain" data-low="" onClick={() => onChoose()}>
-            {words.show}
-          </Button>
-        </span>
+        {!isGraded && (
+          <span className={styles.more}>
+            <Button kind="plain" data-low="" onClick={() => onChoose()}>
+              {words.show}
+            </Button>
+          </span>
+        )}
       </legend>
       {choices.map((choice) => (
         <Button
           key={`${choice.node} ${choice.text}`}
           aria-label={choice.node === 0 ? undefined : nodeName(choice.node)}
-          onClick={() => onChoose(choice)}
+          aria-pressed={isGraded ? choice === picked : undefined}
+          onClick={() => pick(choice)}
         >
           {choice.node === 0 ? choice.text : choice.node}
         </Button>
       ))}
+      {isGraded && (
+        <Button kind="strong" disabled={picked === undefined} onClick={() => onChoose(picked)}>
+          {words.submit}
+        </Button>
+      )}
     </fieldset>
   );
 }

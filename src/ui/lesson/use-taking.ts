@@ -22,7 +22,7 @@ interface Taking {
 export function useTaking(run: OpenRun): Taking {
   const session = useSession();
   const { steps, scenario, of } = run;
-  const [place, setPlace] = useState(() => placeAt(Math.min(stepReached(of), steps.length - 1)));
+  const [place, setPlace] = useState(() => firstPlace(run));
   const rest = restOf(steps, place);
   const first = useRef(rest);
   const [isOpen, setOpen] = useState(false);
@@ -93,12 +93,30 @@ export function useTaking(run: OpenRun): Taking {
   };
 }
 
+/** Returns the answer that the host has for the question of a step. It has no choice if the learner only asked to see the answer. */
+export function submittedAnswer({ of, steps }: OpenRun, step: number): { readonly choice: Choice | undefined } | undefined {
+  const question = steps[step]?.question;
+  const index = question && of.host?.answerTo?.(questionsOf({ steps: steps.slice(0, step) }).length);
+  return index === undefined ? undefined : { choice: question?.choices[index] };
+}
+
+/** Takes over the host's answers. After a reload, or with questions left, the lesson continues at the verdict on the last answer in a row. */
+function firstPlace(run: OpenRun): Place {
+  const { of, steps } = run;
+  const answers = steps.map((_step, at) => submittedAnswer(run, at));
+  for (const [at, answer] of answers.entries()) if (answer !== undefined) keepAnswer(of, at, answer.choice);
+  const open = steps.findIndex(({ question }, at) => question !== undefined && answers[at] === undefined);
+  const last = answers.findLastIndex((answer, at) => answer !== undefined && (open < 0 ? of.resumes : at < open));
+  const reached = Math.min(stepReached(of), steps.length - 1, open < 0 || of.host?.answerTo === undefined ? steps.length : open);
+  return last < reached ? placeAt(reached) : { ...placeAt(last + 1), guess: answers[last]?.choice };
+}
+
 /** Stores the answer to the question of a step, and tells the host if it is the first. */
 function recordAnswer({ of, steps }: OpenRun, step: number, guess: Choice | undefined): void {
   const question = steps[step]?.question;
   const isFirst = answerKept(of, step) === undefined;
   keepAnswer(of, step, guess);
-  if (!isFirst || question === undefined) return;
+  if (!isFirst || question === undefined || guess === undefined) return;
   const index = questionsOf({ steps: steps.slice(0, step) }).length;
-  of.host?.onAnswer?.({ index, question, choice: guess && question.choices.indexOf(guess) });
+  of.host?.onAnswer?.({ index, question, choice: question.choices.indexOf(guess) });
 }

@@ -1,5 +1,5 @@
 /** All screens of the page: its own, and those that the features declare. */
-import { LAB, navigate } from '#page/route.ts';
+import { LAB, navigate, useRoute } from '#page/route.ts';
 import type { FeatureScreen, ScreenFeature } from '../feature.ts';
 import { type FeatureId, features } from '../installed-features.ts';
 import { openTab } from '../tabs.ts';
@@ -45,6 +45,12 @@ export const SCREENS: readonly FeatureScreen[] = [
 
 export function screenNamed(name: string): FeatureScreen {
   return SCREENS.find((screen) => screen.name === name) ?? UNKNOWN_SCREEN;
+}
+
+/** Returns true while a student does graded work, on its screen or in a lesson that it has opened. */
+export function useIsStudentScreen(): boolean {
+  const { screen, parameters } = useRoute();
+  return screenNamed(parameters.host ?? screen).isForStudents === true;
 }
 
 /** Opens the first screen of a feature, or else its panel in the laboratory. */

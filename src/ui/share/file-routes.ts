@@ -83,8 +83,11 @@ function offerTo(wants: (feature: ScreenFeature, files: readonly InputFile[]) =>
   };
 }
 
-const claimed = offerTo(
-  ({ claimsText }, files) => claimsText !== undefined && files.some((file) => file.kind !== 'scenario' && claimsText.test(file.preview())),
+/** Takes the files that a feature recognises as its own. Such a feature reads them again, with its own limits. */
+export const claimed = offerTo(
+  ({ claimsText, claimsPaths }, files) =>
+    claimsPaths?.(files.map(({ path }) => path)) === true ||
+    (claimsText !== undefined && files.some((file) => file.kind !== 'scenario' && claimsText.test(file.preview()))),
 );
 const feature = offerTo(({ opensFiles }) => opensFiles !== undefined);
 

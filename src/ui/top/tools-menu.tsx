@@ -5,8 +5,12 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import type { FeatureScreen } from '../feature.ts';
 import { features } from '../installed-features.ts';
+
+
 import { switchView } from '../main-view/view-switch.tsx';
-import { LAB_SCREEN, SCREENS } from '../screens/screen-list.ts';
+import { LAB_SCREEN, SCREENS, useIsStudentScreen } from '../screens/screen-list.ts';
+
+
 import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
 import { toggleDiagramBelow, useIsNarrow } from '../state/layout.ts';
 import { present } from '../state/presenting.ts';
@@ -41,7 +45,8 @@ function Destinations({ hasRun }: { readonly hasRun: boolean }): ReactNode {
   const language = text.language;
   const session = useSession();
   const isNarrow = useIsNarrow();
-  const screens = SCREENS.filter(
+  const isStudent = useIsStudentScreen();
+  const screens = SCREENS.filter(({ name }) => !(isStudent && name === 'teach')).filter(
     ({ name, listedAs, parent }) =>
       listedAs !== undefined && parent === undefined && name !== LAB.screen && (isNarrow || !IN_HEADER.includes(name)),
   );
@@ -51,7 +56,7 @@ function Destinations({ hasRun }: { readonly hasRun: boolean }): ReactNode {
   };
   return (
     <div>
-      {isNarrow && hasRun && <MenuItem title={text.screen.top.present} onClick={present} />}
+      {isNarrow && hasRun && !isStudent && <MenuItem title={text.screen.top.present} onClick={present} />}
       {screens.map(({ name, title, listedAs }) => (
         <MenuItem key={name} title={title[language]} about={listedAs?.[language]} onClick={() => navigate({ screen: name })} />
       ))}

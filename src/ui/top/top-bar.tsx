@@ -4,7 +4,7 @@ import { LAB, navigate } from '#page/route.ts';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import type { FeatureScreen } from '../feature.ts';
-import { LAB_SCREEN, LESSON_SCREEN, screenNamed } from '../screens/screen-list.ts';
+import { LAB_SCREEN, LESSON_SCREEN, screenNamed, useIsStudentScreen } from '../screens/screen-list.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { useIsNarrow } from '../state/layout.ts';
 import { openDialog } from '../state/page-dialogs.ts';
@@ -18,6 +18,7 @@ import styles from './top-bar.module.css';
 export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const { screen: words, language } = useFirstPageText();
   const isNarrow = useIsNarrow();
+  const isStudent = useIsStudentScreen();
   // In the laboratory and in a lesson, the scenario's name is the title.
   const hasTitle = screen !== LAB_SCREEN && screen !== LESSON_SCREEN;
   const Name = hasTitle ? 'p' : 'h1';
@@ -34,7 +35,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
       {(hasTitle || isNarrow) && <span className={styles.space} />}
       <div className={styles.tools} data-paper="no">
         {!(isNarrow && hasTitle) && <LearnButton />}
-        {!isNarrow && (
+        {!isNarrow && !isStudent && (
           <Button kind="plain" onClick={() => navigate({ screen: 'teach' })}>
             {screenNamed('teach').title[language]}
           </Button>
@@ -44,12 +45,12 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
       {!hasTitle && !isNarrow && <span className={styles.space} />}
       {screen.showsRun && <SafetyMenu />}
       <div className={styles.tools} data-paper="no">
-        {screen.showsRun && !isNarrow && (
+        {screen.showsRun && !isNarrow && !isStudent && (
           <Button kind="plain" onClick={present}>
             {words.top.present}
           </Button>
         )}
-        {screen.showsRun && (
+        {screen.showsRun && !isStudent && (
           <Button
             kind={isNarrow ? 'icon' : 'quiet'}
             label={words.top.share}

@@ -1,7 +1,7 @@
 /** English: Create. */
 export const CREATE_EN = {
   label: 'Create',
-  about: 'Write a lesson or a challenge and share it as a link. Students need no account.',
+  about: 'Write lessons, lectures and assignments, and share each as a link. Students need no account.',
   teach: 'Teach',
   noDraft: 'This browser has no such draft. A draft stays in the browser in which it was written; share it with “Get the link”.',
   start: {
@@ -10,12 +10,15 @@ export const CREATE_EN = {
     logs: { title: 'Questions about given logs', about: 'Set the logs, then ask who can win or which entries are safe.' },
     challenge: { title: 'New challenge', about: 'Set a goal that students reach with their own commands.' },
     copy: { title: 'Copy of a built-in lesson', about: 'Open a lesson or a challenge and choose “Edit a copy”.' },
-    assignment: { title: 'Assignment', about: 'Set homework, grade the results, or print variants of a log question.' },
+    assignment: { title: 'New assignment', about: 'Collect lessons and generated questions as homework, or print them.' },
+    grade: { title: 'Grade results', about: 'Drop what students handed in, and get the gradebook back with their scores.' },
     file: 'Edit a file…',
   },
   drafts: {
-    title: 'Your drafts',
-    remove: (title: string) => `Delete the draft “${title}”`,
+    title: 'Your work',
+    startNew: 'Start something new',
+    kinds: { lesson: 'Lesson', challenge: 'Challenge', lecture: 'Lecture', assignment: 'Assignment' },
+    remove: (title: string) => `Delete “${title}”`,
     confirm: 'Delete permanently',
     unsaved: 'Not saved',
     copy: 'Copy',
@@ -55,6 +58,7 @@ export const CREATE_EN = {
   diverged: (step: number) => `The run differs from the lesson after step ${step}. If you add to it, the lesson loses its later scenes.`,
   showRun: 'Show the lesson’s run',
   preview: 'Preview as a student',
+  previewing: 'Preview: students see the lesson like this.',
   backToEditing: 'Back to editing',
   getLink: 'Get the link',
   toAssignment: 'Add to an assignment',

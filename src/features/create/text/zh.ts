@@ -3,7 +3,7 @@ import type { CreateWords } from './en.ts';
 
 export const CREATE_ZH: CreateWords = {
   label: '创作',
-  about: '编写课程或挑战，并以链接分享。学生无需账号。',
+  about: '编写课程、讲座和作业，并以链接分享。学生无需账号。',
   teach: '教学',
   noDraft: '此浏览器中没有这份草稿。草稿只保存在编写它的浏览器中；如需分享，请使用“获取链接”。',
   start: {
@@ -12,12 +12,15 @@ export const CREATE_ZH: CreateWords = {
     logs: { title: '针对给定日志出题', about: '设定各节点的日志，再问谁能当选、哪些条目是安全的。' },
     challenge: { title: '新建挑战', about: '设定目标，由学生自己下达命令来达成。' },
     copy: { title: '复制内置课程', about: '打开一节课程或一个挑战，然后选择“编辑副本”。' },
-    assignment: { title: '作业', about: '布置作业、为结果评分，或打印日志题的多个变体。' },
+    assignment: { title: '新建作业', about: '选入课程和自动生成的题目，布置为作业或打印出来。' },
+    grade: { title: '为结果评分', about: '拖入学生提交的内容，取回已填好成绩的成绩册。' },
     file: '编辑文件……',
   },
   drafts: {
-    title: '我的草稿',
-    remove: (title) => `删除草稿“${title}”`,
+    title: '我的作品',
+    startNew: '新建',
+    kinds: { lesson: '课程', challenge: '挑战', lecture: '讲座', assignment: '作业' },
+    remove: (title) => `删除“${title}”`,
     confirm: '永久删除',
     unsaved: '未保存',
     copy: '副本',
@@ -56,6 +59,7 @@ export const CREATE_ZH: CreateWords = {
   diverged: (step) => `此次运行在第 ${step} 步之后与课程不同。如果继续添加，课程中之后的场景将被删除。`,
   showRun: '显示课程的运行',
   preview: '以学生视角预览',
+  previewing: '预览：学生看到的课程就是这样。',
   backToEditing: '返回编辑',
   getLink: '获取链接',
   toAssignment: '加入作业',

@@ -1,7 +1,7 @@
 /** An open draft: its scenes and questions, and beside them the same lesson as text. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { navigate, useRoute } from '#page/route.ts';
+import { useRoute } from '#page/route.ts';
 import { type Outline, readScenarioFile, withTitle } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
@@ -18,6 +18,7 @@ import { openDialog } from '#ui/state/page-dialogs.ts';
 import { playableDraft } from '#ui/state/playable-draft.ts';
 import { fileStem } from '#view/export';
 import { CREATE_WORDS } from '../text/index.ts';
+import { AddToAssignment } from './add-to-assignment.tsx';
 import { type Analysis, analyse, findingsOf, useAnalysis } from './analysis.ts';
 import { CardList } from './card-list.tsx';
 import styles from './create.module.css';
@@ -121,7 +122,7 @@ function Head({ draft: { source, change, undo, redo } }: { readonly draft: Draft
 }
 
 function Foot({
-  draft: { source, isSaved, isDeleted },
+  draft: { id, source, isSaved, isDeleted },
   analysis,
 }: {
   readonly draft: DraftState;
@@ -139,7 +140,12 @@ function Foot({
     const onLeave = () => {
       runRequest.isPending = true;
     };
-    openLessonSource(source, { item: PREVIEW, onLeave, closing: { label: words.backToEditing, onClick: leaveLesson } });
+    openLessonSource(source, {
+      item: PREVIEW,
+      label: words.previewing,
+      onLeave,
+      closing: { label: words.backToEditing, onClick: leaveLesson },
+    });
   };
   // After a reload or Back, the route names the preview that was open.
   const { item } = useRoute().parameters;
@@ -162,9 +168,7 @@ function Foot({
       <Button disabled={run === undefined} onClick={preview}>
         {words.preview}
       </Button>
-      <Button disabled={run === undefined} onClick={() => navigate({ screen: 'assignment', data: source })}>
-        {words.toAssignment}
-      </Button>
+      <AddToAssignment lesson={{ source, draft: id }} disabled={run === undefined} />
       <Button onClick={() => save(exports.file.name(fileStem(analysis?.played.run?.file.title ?? 'lesson')), source)}>
         {exports.file.download}
       </Button>

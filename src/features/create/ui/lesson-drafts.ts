@@ -1,6 +1,6 @@
 /** Lesson drafts in the work store, each under its own key. */
 import { json } from '#page/storage.ts';
-import type { WorkKind, WorkStore } from '#page/work/store.ts';
+import { newWorkId, type WorkKind, type WorkStore } from '#page/work/store.ts';
 
 const DRAFT_PREFIX = 'flotilla/draft/';
 const COPY_PREFIX = `${DRAFT_PREFIX}copy-`;
@@ -54,7 +54,7 @@ export class LessonDrafts {
   start(source: string): string {
     this.#store.refresh();
     const same = this.list().find((draft) => draft.source === source);
-    const id = same?.id ?? [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
+    const id = same?.id ?? newWorkId();
     this.write(id, source);
     return id;
   }

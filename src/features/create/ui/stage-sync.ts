@@ -25,6 +25,8 @@ export function useStageSync(outline: Outline | undefined): FrameNumber {
     if (isRequested) void showRun(session, outline);
     else if (before !== undefined && differsFrom(before) && differsFrom(session.scenario()))
       void showRun(session, outline, session.store.getState().cursor);
+    else if (before !== undefined && before.name === session.scenario().name && before.name !== outline.scenario.name)
+      void rename(session, outline.scenario.name);
   }, [session, outline]);
   const common = outline === undefined ? SAME_RUN : lastCommonFrame(outline.scenario, shown);
   // biome-ignore lint/correctness/useExhaustiveDependencies: opening a run clears the bookmarks, so `shown` counts too.
@@ -40,6 +42,14 @@ export async function showRun(session: Session, { scenario, rows, openingView }:
   const [first] = scenesIn(rows);
   await session.openScenario(scenario, frame ?? first?.frame ?? startOf(scenario), { addsBrowserEntry: false });
   if (first === undefined) session.chooseView(openingView);
+}
+
+/** The header shows the name of the run. */
+async function rename(session: Session, name: string): Promise<void> {
+  const { cursor, view, region } = session.store.getState();
+  await session.openScenario({ ...session.scenario(), name }, cursor, { addsBrowserEntry: false });
+  session.chooseRegion(region);
+  session.chooseView(view);
 }
 
 /** Given logs are shown once their nodes have started; a node that is down never does. */

@@ -1,12 +1,13 @@
-/** Teach: the ways to begin, and the drafts in this browser. */
+/** Teach: the ways to begin, and the author's work in this browser. */
 
 import { useState } from 'react';
 import { navigate } from '#page/route.ts';
-import { useWorkStore } from '#page/work/store.ts';
+import { newWorkId } from '#page/work/store.ts';
 import { printScenarioFile } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { useAuthoredWork } from '#ui/files/authored-work.ts';
 import { SCENARIO_BYTES } from '#ui/files/open-run.ts';
 import { Picker } from '#ui/files/picker.tsx';
 import { withOneFile } from '#ui/files/read-file.ts';
@@ -18,9 +19,11 @@ import { useScenario } from '#ui/state/use-scenario.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
-import type { Draft } from './lesson-drafts.ts';
-import { drafts, openDraft, startDraft } from './open-draft.ts';
+import { startDraft } from './open-draft.ts';
 import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
+
+/** More than the largest assignment. */
+const ASSIGNMENT_BYTES = 4_194_304;
 
 export function TeachScreen() {
   const session = useSession();
@@ -33,18 +36,25 @@ export function TeachScreen() {
     const bookmarks = scenes.filter(({ frame }) => frame <= tells);
     startDraft(printScenarioFile({ scenario: { ...session.scenario(), name: title }, bookmarks }), false);
   };
-  const openFile = (picked: File) => withOneFile(text, picked, setProblem, async (file) => startDraft(await file.readText(SCENARIO_BYTES)));
+  const openFile = (picked: File) =>
+    withOneFile(text, picked, setProblem, async (file) => {
+      const source = await file.readText(file.kind === 'json' ? ASSIGNMENT_BYTES : SCENARIO_BYTES);
+      if (file.kind === 'json') navigate({ screen: 'assignment', parameters: { id: newWorkId() }, data: { source } });
+      else startDraft(source);
+    });
   return (
     <ScreenPage label={words.teach}>
       <div className={styles.teach}>
         <p className={styles.muted}>{words.about}</p>
+        <WorkList />
         <ul className={styles.cards}>
           <StartOption {...words.start.lesson} onClick={() => startDraft(lessonTemplate(words))} />
           <StartOption {...words.start.run} onClick={fromRun} />
           <StartOption {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
           <StartOption {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
           <StartOption {...words.start.copy} onClick={() => navigate({ screen: 'learn' })} />
-          <StartOption {...words.start.assignment} onClick={() => navigate({ screen: 'assignment' })} />
+          <StartOption {...words.start.assignment} onClick={() => navigate({ screen: 'assignment', parameters: { id: newWorkId() } })} />
+          <StartOption {...words.start.grade} onClick={() => navigate({ screen: 'grade' })} />
         </ul>
         <div className={styles.row}>
           <Picker label={words.start.file} onPick={openFile} />
@@ -52,7 +62,6 @@ export function TeachScreen() {
             {problem}
           </span>
         </div>
-        <DraftList />
         <StoredWork />
       </div>
     </ScreenPage>
@@ -76,46 +85,36 @@ function StartOption({ title, about, onClick }: StartOptionProps) {
   );
 }
 
-/** Reads the title without the parser, because a draft may have errors. */
-function titleOf({ source }: Draft): string {
-  const [, title = ''] = /^\s*title: *(.*)/im.exec(source) ?? /^\s*scenario: *(.*)/im.exec(source) ?? [];
-  return title.replace(/^"(.*)"$/, '$1').replaceAll('\\"', '"');
-}
-
-function DraftList() {
-  const { create, language, screen } = useWords(CREATE_WORDS);
-  const { drafts: words } = create;
-  useWorkStore();
-  const list = drafts.list();
+function WorkList() {
+  const { drafts: words } = useWords(CREATE_WORDS).create;
+  const list = useAuthoredWork();
   const [confirming, setConfirming] = useState<string>();
   if (list.length === 0) return null;
   return (
     <>
       <h2>{words.title}</h2>
       <ul className={styles.cards} aria-label={words.title}>
-        {list.map((draft) => (
-          <li key={draft.id} className={styles.offer}>
-            <button type="button" onClick={() => openDraft(draft.id)}>
-              <strong>{titleOf(draft) || screen.untitled}</strong>
+        {list.map(({ kind, id, title, detail, isSaved, open, remove }) => (
+          <li key={`${kind} ${id}`} className={styles.offer}>
+            <button type="button" onClick={open}>
+              <strong>{title}</strong>
               <small>
-                {drafts.isSaved(draft.id)
-                  ? new Date(draft.savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })
-                  : words.unsaved}
-                {draft.isCopy && ` · ${words.copy}`}
+                {words.kinds[kind]} · {isSaved ? detail : words.unsaved}
               </small>
             </button>
-            {confirming === draft.id ? (
-              <Button autoFocus onClick={() => drafts.remove(draft.id)} onBlur={() => setConfirming(undefined)}>
+            {confirming === `${kind} ${id}` ? (
+              <Button autoFocus onClick={remove} onBlur={() => setConfirming(undefined)}>
                 {words.confirm}
               </Button>
             ) : (
-              <Button kind="icon" label={words.remove(titleOf(draft))} onClick={() => setConfirming(draft.id)}>
+              <Button kind="icon" label={words.remove(title)} onClick={() => setConfirming(`${kind} ${id}`)}>
                 <Icon path={ICONS.remove} size={16} />
               </Button>
             )}
           </li>
         ))}
       </ul>
+      <h2>{words.startNew}</h2>
     </>
   );
 }

@@ -5,6 +5,7 @@ import { DraftHistory } from './draft-history.ts';
 import { drafts } from './open-draft.ts';
 
 export interface DraftState {
+  readonly id: string;
   readonly source: string;
   readonly isSaved: boolean;
   /** Another tab has deleted the draft. The next change here saves it again. */
@@ -44,6 +45,7 @@ export function useDraft(id: string): DraftState {
     drafts.write(id, history.source);
   };
   return {
+    id,
     source: history.source,
     isSaved: drafts.isSaved(id),
     isDeleted: drafts.read(id) === undefined,

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { deflate, encodeLink, inflate, openingScenario, plainOf, presetScenario } from '#scenario';
 import { finish, mixText } from '#sim';
-import { ASSIGNMENT, type Assignment, HOMEWORK_LIMITS, RESULT, type Result } from './format.ts';
+import { ASSIGNMENT, ASSIGNMENT_VERSION, type Assignment, HOMEWORK_LIMITS, RESULT, type Result } from './format.ts';
 
 export type HomeworkDocument = Assignment | Result;
 
@@ -91,7 +91,8 @@ export function readJson(text: string): ReadDocument {
   }
   const { format, version } = Object(raw);
   if (format !== 'flotilla-assignment' && format !== 'flotilla-result') return failed({ code: 'not-homework' });
-  if (typeof version === 'number' && version > 1) return failed({ code: 'later-version' });
+  if (typeof version === 'number' && version > (format === 'flotilla-result' ? 1 : ASSIGNMENT_VERSION))
+    return failed({ code: 'later-version' });
   const parsed = v.safeParse(format === 'flotilla-result' ? RESULT : ASSIGNMENT, raw, { abortEarly: true });
   if (parsed.success) return { ok: true, document: parsed.output };
   return failed(fieldProblem(parsed.issues[0]));
@@ -103,9 +104,10 @@ function fieldProblem(issue: v.BaseIssue<unknown>): DocumentProblem {
   return { code: issue.type === 'strict_object' && issue.expected === 'never' ? 'unknown-field' : 'bad-field', field };
 }
 
-/** Identifies the questions of an assignment. The title is left out, so that correcting it keeps the results valid. */
+/** Identifies the questions and their points. Title, instructions and due date are left out, so that correcting them keeps the results valid. */
 export function fingerprintOf({ seed, items }: Assignment): string {
-  const text = JSON.stringify(items.map((item) => Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1))));
+  const fieldsOf = (item: object) => Object.entries(item).filter(([name, value]) => name !== 'draft' && value !== undefined);
+  const text = JSON.stringify(items.map((item) => fieldsOf(item).sort(([a], [b]) => (a < b ? -1 : 1))));
   return [seed, ~seed].map((start) => (finish(mixText(start, text)) >>> 0).toString(16).padStart(8, '0')).join('');
 }
 

@@ -71,7 +71,7 @@ export async function entryOf(sheet: Worksheet, received: Received): Promise<Ent
   if (unknown !== undefined) return { source, kind: 'damaged', problem: { code: 'bad-field', field: `answers.${unknown.slice(0, 20)}` } };
   try {
     const marks = await marksOf(sheet, document);
-    const claim = document.score !== undefined && document.score !== scoreOf(marks) && { claimed: document.score };
+    const claim = document.score !== undefined && document.score !== scoreOf(marks, sheet.tasks) && { claimed: document.score };
     return { kind: 'marked', source, student, name: plainOf(document.name, ' ').trim(), ...claim, marks };
   } catch (error) {
     return { source, kind: 'failed', detail: String(error) };

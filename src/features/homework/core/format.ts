@@ -1,4 +1,4 @@
-/** The two stored formats of homework, version 1: an assignment and a student's result. Both are JSON, in a file or packed into a link. */
+/** The two stored formats of homework: an assignment and a student's result. Both are JSON, in a file or packed into a link. */
 import * as v from 'valibot';
 import { FILE_LIMIT, RULE_CHANGE_OUTCOMES } from '#scenario';
 
@@ -10,6 +10,10 @@ export const HOMEWORK_LIMITS = {
   text: 80,
   /** UTF-16 units of the description of a changed rule. */
   description: 400,
+  /** UTF-16 units of the instructions. */
+  instructions: 2_000,
+  /** Points of one item. */
+  points: 100,
   /** UTF-16 units of an assignment or a result. */
   document: 1_000_000,
   results: 5_000,
@@ -24,6 +28,8 @@ export const HOMEWORK_LIMITS = {
   /** A solution that adds more nodes than this must reach its goal in proportionally fewer events. */
   solutionNodes: 2,
   printedVariants: 100,
+  /** UTF-16 units of the results and class lists that a browser keeps, for all assignments together. */
+  keptGrading: 2_000_000,
 } as const;
 
 export const QUESTION_KINDS = ['electable', 'entry', 'possible', 'repair'] as const;
@@ -35,15 +41,26 @@ const wholeNumber = (least: number, most: number) => v.pipe(v.number(), v.intege
 const SHORT_TEXT = v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.text));
 const DESCRIPTION = v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.description));
 const KEY = v.pipe(v.string(), v.regex(/^\d+\.\d+$/));
+/** Shared equally by the item's questions. Without it, each question is worth one point. */
+const POINTS = v.optional(wholeNumber(1, HOMEWORK_LIMITS.points));
 
 const ITEM = v.variant('type', [
   // The text of a lesson or challenge. A built-in one is copied in, so that a later release cannot change what is graded.
-  v.strictObject({ type: v.literal('lesson'), source: v.pipe(v.string(), v.maxLength(FILE_LIMIT)) }),
+  v.strictObject({
+    type: v.literal('lesson'),
+    source: v.pipe(v.string(), v.maxLength(FILE_LIMIT)),
+    /** The id of the author's draft from which the text was copied. */
+    draft: v.optional(SHORT_TEXT),
+    points: POINTS,
+  }),
   v.strictObject({
     type: v.literal('logs'),
     question: v.picklist(QUESTION_KINDS),
     nodes: v.picklist(QUESTION_SIZES),
     count: wholeNumber(1, HOMEWORK_LIMITS.count),
+    /** With 2, entry questions include the trap of Figure 8. Items without it keep the variants that they were handed out with. */
+    generator: v.optional(v.literal(2)),
+    points: POINTS,
   }),
   // "Is Raft still correct with this change?" `link` opens the changed program, relative to the page.
   v.strictObject({
@@ -52,13 +69,19 @@ const ITEM = v.variant('type', [
     zh: v.optional(DESCRIPTION),
     outcome: v.picklist(RULE_CHANGE_OUTCOMES),
     link: v.pipe(v.string(), v.regex(/^[?#]\S+$/)),
+    points: POINTS,
   }),
 ]);
 
+export const ASSIGNMENT_VERSION = 2;
+
 export const ASSIGNMENT = v.strictObject({
   format: v.literal('flotilla-assignment'),
-  version: v.literal(1),
+  version: v.picklist([1, ASSIGNMENT_VERSION]),
   title: SHORT_TEXT,
+  instructions: v.optional(v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.instructions))),
+  /** Only shown; a late result is graded like any other. */
+  due: v.optional(v.pipe(v.string(), v.isoDate())),
   /** Makes the variants of two assignments differ even for the same student. */
   seed: wholeNumber(0, 0xffff_ffff),
   items: v.pipe(v.array(ITEM), v.maxLength(HOMEWORK_LIMITS.items)),
@@ -86,3 +109,14 @@ export type Item = Assignment['items'][number];
 export type LogsItem = Extract<Item, { type: 'logs' }>;
 export type ChangeItem = Extract<Item, { type: 'change' }>;
 export type Result = v.InferOutput<typeof RESULT>;
+
+/** Gives an assignment the lowest version that has its fields, so that earlier releases open whatever they can. */
+export function withVersion(assignment: Assignment): Assignment {
+  const { instructions, due, items } = assignment;
+  const ofItems = items.flatMap((item) => [
+    item.points,
+    item.type === 'lesson' ? item.draft : item.type === 'logs' ? item.generator : undefined,
+  ]);
+  const version = [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : ASSIGNMENT_VERSION;
+  return version === assignment.version ? assignment : { ...assignment, version };
+}

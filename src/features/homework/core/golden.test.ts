@@ -12,7 +12,7 @@ test('a result of version 1 belongs to its assignment and keeps its full score',
   const [[assignment], [result]] = [documentsIn('assignment-v1.json'), documentsIn('result-v1.json')];
   const sheet = await sheetOf(assignment);
   expect(sheet.fingerprint).toBe(result.assignment);
-  expect([scoreOf(await marksOf(sheet, result)), sheet.tasks.length]).toEqual([20, 20]);
+  expect([scoreOf(await marksOf(sheet, result), sheet.tasks), sheet.tasks.length]).toEqual([20, 20]);
 });
 
 test('links of version 1 hold the same documents', () => {

@@ -3,7 +3,7 @@ import type { ClassList, ListedStudent } from './class-list.ts';
 import { studentKey } from './documents.ts';
 import type { Entry, Rejection } from './entry.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
-import { choiceLabel, type Mark, OVER_BUDGET } from './marks.ts';
+import { choiceLabel, type Mark, OVER_BUDGET, pointsOf } from './marks.ts';
 import { compareText, type Merged, type MergeRules, mergeResults } from './merge.ts';
 import { groupBy, Roster } from './roster.ts';
 import type { Submitter } from './submitter.ts';
@@ -46,7 +46,7 @@ function orderOf({ student, submitter }: GradedResult): string {
 export class Gradebook {
   readonly sheet: Worksheet;
   readonly dropped: readonly string[];
-  /** The number of questions that count. */
+  /** The points of the questions that count. */
   readonly maximum: number;
   readonly results: readonly GradedResult[];
   /** Sorted by source. */
@@ -74,7 +74,7 @@ export class Gradebook {
     const isOwnCopy = ({ kind, source }: Entry): boolean => kind === 'assignment' && roster.submitterOf(source) === undefined;
     this.sheet = sheet;
     this.dropped = dropped;
-    this.maximum = tasks.filter(({ key }) => !dropped.includes(key)).length;
+    this.maximum = pointsOf(tasks.filter(({ key }) => !dropped.includes(key)));
     this.results = students.map(({ result }) => result);
     this.assignmentFiles = entries.filter(isOwnCopy).map(({ source }) => source);
     this.rejected = [

@@ -2,6 +2,7 @@
 import { fetchProgram } from '#programs';
 import { COURSE, judgeSolution, toCompact } from '#scenario';
 import type { Assignment, Result } from './format.ts';
+import { pointsOf } from './marks.ts';
 import { emptyResult, variantOf, type Worksheet, worksheetOf } from './worksheet.ts';
 
 const builtIn = (id: string) => ({ type: 'lesson', source: COURSE.find((each) => each.id === id)?.text ?? '' }) as const;
@@ -33,5 +34,5 @@ export function perfectResult(sheet: Worksheet, student: string, name = ''): Res
     const verdict = judgeSolution(task.run, task.run.scenario);
     if (verdict.type === 'solved') result.solutions[task.key] = { frame: verdict.frame, scenario: toCompact(task.run.scenario) };
   }
-  return { ...result, score: sheet.tasks.length };
+  return { ...result, score: pointsOf(sheet.tasks) };
 }

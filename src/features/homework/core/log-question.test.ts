@@ -61,3 +61,14 @@ test('a printed series is reproducible and has no variant twice', () => {
   expect(first(5)).toEqual(first(5));
   expect(first(6)).not.toEqual(first(5));
 });
+
+test.each(QUESTION_SIZES)('about a third of the entries on a majority of %i nodes are open, in logs that can occur', (nodes) => {
+  const questions = Array.from({ length: 90 }, (_, seed) => generateQuestion({ question: 'entry', nodes, generator: 2 }, seed));
+  const holders = ({ logs, node, index }) => termsOf(logs).filter((log) => log[index - 1] === termsOf(logs)[node - 1][index - 1]).length;
+  const onMajority = questions.filter((question) => 2 * holders(question) > nodes);
+  const traps = onMajority.filter(({ answer }) => answer === 'open');
+  expect(traps.length / onMajority.length).toBeCloseTo(1 / 3, 0.7);
+  expect(new Set(traps.map(({ logs }) => JSON.stringify(logs))).size).toBeGreaterThan(0.8 * traps.length);
+  expect(traps.map(({ logs }) => possibilityOf(logs).verdict)).toEqual(traps.map(() => 'possible'));
+  expect(questions.map(({ logs, node, index }) => fateOf(logs, node, index).verdict)).toEqual(questions.map(({ answer }) => answer));
+});

@@ -17,26 +17,34 @@ export type LogQuestion = { readonly logs: GivenLogs } & (
   | { readonly kind: 'possible'; readonly answer: (typeof POSSIBILITIES)[number] }
 );
 
-export type QuestionSpec = Pick<LogsItem, 'question' | 'nodes'>;
+export type QuestionSpec = Pick<LogsItem, 'question' | 'nodes' | 'generator'>;
 
 /** Runs to try. A few suffice; the bound turns a bug into an error instead of a hang. */
 const MOST_RUNS = 1_000;
+
+/** The answers that generator 2 draws for entry questions. `trap`: on a majority, and open. That is a third of the entries on a majority. */
+const ENTRY_DRAWS = ['safe', 'safe', 'safe', 'safe', 'trap', 'trap', 'open', 'lost', 'lost'] as const;
+
+/** Printed series from this number on use generator 2. Lower ones keep the variants that they were printed with. */
+export const NEW_SERIES = 10_000;
 
 /** The answer to "Who can win?", as it is stored: node ids in ascending order. */
 export function nodesAnswer(nodes: readonly NodeId[]): string {
   return nodes.toSorted((a, b) => a - b).join(' ');
 }
 
-export function generateQuestion({ question: kind, nodes }: QuestionSpec, seed: number): LogQuestion {
+export function generateQuestion({ question: kind, nodes, generator }: QuestionSpec, seed: number): LogQuestion {
   const random = new Random(seed);
-  // The answer is drawn first, so that each one is equally frequent.
-  const fate = FATES[random.below(FATES.length)] ?? 'open';
+  // The answer is drawn first, so that its frequency does not depend on the logs that runs produce.
+  const draws = generator === 2 ? ENTRY_DRAWS : FATES;
+  const fate = draws[random.below(draws.length)] ?? 'open';
   const isPossible = random.below(2) === 0;
   const ask = (terms: TermLogs): LogQuestion | undefined => {
     if (kind === 'repair') return repairQuestion(rowsOf(terms), random);
     if (kind === 'possible') return isPossible ? possibleQuestion(terms) : impossibleQuestion(terms, random);
     const down = nodes > 3 && random.below(3) === 0 ? 1 + random.below(nodes) : 0;
-    return kind === 'electable' ? electableQuestion(rowsOf(terms, down)) : entryQuestion(rowsOf(terms, down), fate, random);
+    if (kind === 'electable') return electableQuestion(rowsOf(terms, down));
+    return fate === 'trap' ? trapQuestion(terms, down, random) : entryQuestion(rowsOf(terms, down), fate, random);
   };
   for (let runs = 0; runs < MOST_RUNS; runs++) {
     for (const terms of logsOfRun(nodes, random)) {
@@ -74,6 +82,25 @@ function entryQuestion(logs: GivenLogs, answer: (typeof FATES)[number], random: 
   );
   const cell = fitting.length === 0 ? undefined : fitting[random.below(fitting.length)];
   return cell && { kind: 'entry', logs, answer, node: cell.node, index: cell.index };
+}
+
+/**
+ * Continues a real state as in Figure 8 (c): a node wins an election, and copies an entry of an earlier term to a majority.
+ * Asks about that entry if another node can still overwrite it.
+ */
+function trapQuestion(terms: TermLogs, down: NodeId, random: Random): LogQuestion | undefined {
+  const order = shuffled(terms.length, random);
+  const traps = electableOf(rowsOf(terms, down)).flatMap((leader) =>
+    (terms[leader - 1] ?? []).flatMap((term, at, log): readonly LogQuestion[] => {
+      const lacking = order.filter((node) => terms[node - 1]?.[at] !== term);
+      const reached = lacking.slice(0, Math.max(0, lacking.length - (terms.length - 1) / 2));
+      const after = terms.map((own, i) => (reached.includes(i + 1) ? log.slice(0, at + 1) : own));
+      const logs = rowsOf(after, down).map((row) => ({ ...row, term: row.term + 1 }));
+      const isTrap = isVaried(after) && fateOf(logs, leader, at + 1).verdict === 'open';
+      return isTrap ? [{ kind: 'entry', logs, answer: 'open', node: leader, index: at + 1 }] : [];
+    }),
+  );
+  return traps.length === 0 ? undefined : traps[random.below(traps.length)];
 }
 
 /** A node that can win has just won. The follower has entries that conflict, so counting the missing ones gives a wrong answer. */
@@ -118,7 +145,7 @@ export function* seriesOf(spec: QuestionSpec, series: number): Generator<LogQues
   const random = new Random(series);
   const seen = new Set<string>();
   for (;;) {
-    const question = generateQuestion(spec, random.next());
+    const question = generateQuestion(series < NEW_SERIES ? spec : { ...spec, generator: 2 }, random.next());
     const logs = JSON.stringify(question.logs);
     if (!seen.has(logs)) yield question;
     seen.add(logs);

@@ -78,6 +78,12 @@ export async function marksOf(sheet: Worksheet, result: Result): Promise<readonl
   return marks;
 }
 
-export function scoreOf(marks: readonly Mark[]): number {
-  return marks.filter(({ verdict }) => verdict === 'right').length;
+/** The sum of the tasks' points, rounded to two decimals. */
+export function pointsOf(tasks: readonly Task[]): number {
+  return Math.round(100 * tasks.reduce((sum, { points }) => sum + points, 0)) / 100;
+}
+
+/** `marks` has one mark for each task. The tasks whose keys are `dropped` do not count. */
+export function scoreOf(marks: readonly Mark[], tasks: readonly Task[], dropped: readonly string[] = []): number {
+  return pointsOf(tasks.filter(({ key }, at) => marks[at]?.verdict === 'right' && !dropped.includes(key)));
 }

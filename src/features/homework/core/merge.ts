@@ -34,7 +34,7 @@ const RANK = { unanswered: 0, wrong: 1, right: 2 } as const;
 export function mergeResults(submissions: readonly Submission[], rules: MergeRules): { result: Merged; unused: readonly Rejection[] } {
   const { tasks, dropped, preferred } = rules;
   const counts = tasks.map(({ key }) => !dropped.includes(key));
-  const pointsOf = (marks: readonly Mark[]): number => scoreOf(marks.filter((_, at) => counts[at]));
+  const pointsOf = (marks: readonly Mark[]): number => scoreOf(marks, tasks, dropped);
   const ranked = submissions
     .map((submission) => ({
       submission,

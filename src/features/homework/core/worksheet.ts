@@ -3,25 +3,38 @@ import {
   type CourseRun,
   type FileProblem,
   loadLessonOptions,
+  logsOfFrame,
   type ProgramLoader,
   type Question,
-  questionsOf,
   type RunOptions,
   type RunTrouble,
   runLesson,
 } from '#scenario';
-import { finish, mixText } from '#sim';
+import { finish, type GivenLogs, mixText } from '#sim';
 import { fingerprintOf, studentKey } from './documents.ts';
 import type { Assignment, ChangeItem, Item, LogsItem, Result } from './format.ts';
 import { generateQuestion, type LogQuestion } from './log-question.ts';
 
-/** One point of the score. `key` is `ITEM.QUESTION`, both counted from 1. */
-export type Task = { readonly key: string } & (
-  | { readonly type: 'choice'; readonly question: Question }
+/** A lesson's question, with what a printed sheet shows in place of the stage. */
+interface LessonQuestion {
+  readonly question: Question;
+  /** The texts of the scene that asks it and of the one that answers it. */
+  readonly intro: string;
+  readonly explanation: string;
+  /** Absent if the cluster's state cannot be written as given logs, or if all logs are empty. */
+  readonly logs: GivenLogs | undefined;
+  /** The question is asked about given logs before anything has happened to them. */
+  readonly isAboutGivenLogs: boolean;
+}
+
+type Content =
+  | ({ readonly type: 'choice' } & LessonQuestion)
   | { readonly type: 'challenge'; readonly source: string; readonly run: CourseRun; readonly options: RunOptions }
   | { readonly type: 'logs'; readonly item: LogsItem }
-  | { readonly type: 'change'; readonly item: ChangeItem; readonly text: string }
-);
+  | { readonly type: 'change'; readonly item: ChangeItem; readonly text: string };
+
+/** One question or challenge. `key` is `ITEM.QUESTION`, both counted from 1. */
+export type Task = { readonly key: string; readonly points: number } & Content;
 
 export interface Section {
   readonly item: Item;
@@ -59,23 +72,37 @@ export async function worksheetOf(assignment: Assignment, language: string, load
 
 /** `number`: the item's position, from 1. Throws BrokenLessonError. */
 export async function sectionOf(item: Item, number: number, language: string, loadProgram: ProgramLoader): Promise<Section> {
-  const key = (index: number): string => `${number}.${index + 1}`;
-  if (item.type === 'logs') {
-    return { item, title: '', tasks: Array.from({ length: item.count }, (_, i) => ({ type: 'logs', key: key(i), item })) };
-  }
-  if (item.type === 'change') {
-    return { item, title: '', tasks: [{ type: 'change', key: key(0), item, text: (language === 'zh' && item.zh) || item.text }] };
-  }
+  const section = (title: string, contents: readonly Content[]): Section => {
+    const points = (item.points ?? contents.length) / contents.length;
+    return { item, title, tasks: contents.map((content, at) => ({ ...content, key: `${number}.${at + 1}`, points })) };
+  };
+  if (item.type === 'logs')
+    return section(
+      '',
+      Array.from({ length: item.count }, () => ({ type: 'logs', item })),
+    );
+  if (item.type === 'change') return section('', [{ type: 'change', item, text: (language === 'zh' && item.zh) || item.text }]);
   const { source } = item;
   const options = await loadLessonOptions(source, loadProgram);
   const played = runLesson(source, language, options);
   if (!played.ok) throw new BrokenLessonError(number, played.problems[0] ?? played.trouble);
-  const run = { ...played.run, frames: [] };
-  const tasks: readonly Task[] =
-    run.start === undefined
-      ? questionsOf(run).map((question, i) => ({ type: 'choice', key: key(i), question }))
-      : [{ type: 'challenge', key: key(0), source, run, options }];
-  return { item, title: run.scenario.name, tasks };
+  const { run } = played;
+  return section(
+    run.scenario.name,
+    run.start === undefined ? lessonQuestions(run) : [{ type: 'challenge', source, run: { ...run, frames: [] }, options }],
+  );
+}
+
+function lessonQuestions({ steps, frames, scenario }: CourseRun): readonly Content[] {
+  const { given } = scenario.cluster;
+  return steps.flatMap(({ question, note: intro }, at): readonly Content[] => {
+    const frame = question && frames[question.frame];
+    if (question === undefined) return [];
+    const state = frame && logsOfFrame(frame, given);
+    const logs = state?.ok && state.logs.some(({ entries }) => entries.length > 0) ? state.logs : undefined;
+    const isAboutGivenLogs = given !== undefined && logs !== undefined && ['origin', 'boot'].includes(frame?.event.type ?? '');
+    return [{ type: 'choice', question, intro, explanation: steps[at + 1]?.note ?? '', logs, isAboutGivenLogs }];
+  });
 }
 
 /** The student's own variant of a generated question. */

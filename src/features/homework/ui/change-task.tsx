@@ -40,6 +40,7 @@ export function ChangeTask({ task: { item, text }, answer, onAnswer }: ChangeTas
             {solve.submit}
           </Button>
         )}
+        {answer === undefined && <span className={styles.final}>{solve.firstCounts}</span>}
         <div role="status" className={styles.feedback} data-right={answer === item.outcome}>
           {answer !== undefined && (
             <>

@@ -10,7 +10,7 @@ import grades from './grades.module.css';
 import styles from './homework.module.css';
 import type { Outcome } from './outcome.ts';
 import { fileName } from './share-document.tsx';
-import type { GradingChoices } from './state.ts';
+import type { GradingChoices } from './stored-grading.ts';
 
 interface ClassListProps {
   readonly outcome: Outcome;

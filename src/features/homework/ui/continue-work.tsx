@@ -6,9 +6,9 @@ import { useWords } from '#ui/feature-text.ts';
 import { type Assignment, fingerprintOf, type Result } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
-import { openSources, reportInputError } from './opening.ts';
+import { grade, openSources, reportInputError } from './opening.ts';
 import { showView } from './route.ts';
-import { useHomework } from './state.ts';
+import { useStoredHomework } from './state.ts';
 import { continueWork } from './work.ts';
 
 interface ContinueOfferProps {
@@ -25,18 +25,36 @@ export function ContinueOffer({ result, assignment }: ContinueOfferProps): React
     const isConsistent = continueWork(result);
     // The student sees a contradiction before leaving this screen.
     if (!isKnown || (!isConsistent && adopted === undefined)) setAdopted({ isConsistent });
-    else void showView('solve', assignment).then(() => useHomework.setState({ received: [] }));
+    else void showView('solve', assignment);
   };
   return (
     <div className={styles.card}>
       <div className={styles.row}>
         <p className={styles.grow} aria-live="polite">
-          {adopted === undefined ? words.isYours(result.student) : !isKnown && words.needsAssignment(result.title || untitled)}{' '}
+          {adopted === undefined
+            ? words.isYours(result.student, result.title || untitled)
+            : !isKnown && words.needsAssignment(result.title || untitled)}{' '}
           {adopted?.isConsistent === false && words.keptOwn}
         </p>
         {(adopted === undefined || isKnown) && <Button onClick={resume}>{words.resume}</Button>}
       </div>
     </div>
+  );
+}
+
+/** A result that is opened in a browser that has not written its assignment. */
+export function OwnResult({ result }: { readonly result: Result }): ReactNode {
+  const { solve: words, theLink } = useWords(HOMEWORK_WORDS).homework;
+  const taken = useStoredHomework().taken();
+  return (
+    <>
+      <ContinueOffer result={result} assignment={taken.find((each) => fingerprintOf(each) === result.assignment)} />
+      <div className={styles.row}>
+        <Button kind="plain" onClick={() => void grade([{ ok: true, document: result, source: theLink }], false)}>
+          {words.notMine}
+        </Button>
+      </div>
+    </>
   );
 }
 

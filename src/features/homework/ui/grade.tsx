@@ -1,12 +1,12 @@
 /** The lecturer's grading view: takes results, replays them with progress, and shows the outcome. */
 
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useMemo, useRef, useState } from 'react';
 import { sourcesOfFiles } from '#input';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/picture/save.ts';
-import { isResult } from '../core/index.ts';
+import { fingerprintOf, HOMEWORK_LIMITS, isResult, pointsOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';
 import { ClassListCard } from './class-list.tsx';
@@ -16,28 +16,23 @@ import { cancelReading, useMarking, useReading } from './grading-host.ts';
 import styles from './homework.module.css';
 import { openSources, reportInputError } from './opening.ts';
 import { outcomeOf } from './outcome.ts';
-import { useView } from './route.ts';
+import { showView, useView } from './route.ts';
 import { fileName } from './share-document.tsx';
-import { type GradingChoices, useHomework } from './state.ts';
-import { homework } from './stored-homework.ts';
+import { useStoredHomework } from './state.ts';
+import { type GradingChoices, gradings, WAITING } from './stored-grading.ts';
 import { useWorksheet } from './use-worksheet.ts';
 
 export function Grade(): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   const { assignment } = useView();
-  const { received, choices: stored } = useHomework();
+  useStoredHomework();
+  const fingerprint = useMemo(() => (assignment === undefined ? WAITING : fingerprintOf(assignment)), [assignment]);
+  const { received, choices } = gradings.read(fingerprint);
   const sheet = useWorksheet(assignment);
   const { entries, done, isStopped, setStopped } = useMarking(sheet, received);
-  const choices = stored.fingerprint === sheet?.fingerprint ? stored : undefined;
-  const outcome = useMemo(
-    () => sheet && entries && outcomeOf(sheet, received, entries, choices ?? {}),
-    [sheet, received, entries, choices],
-  );
-  const choose = (change: GradingChoices): void =>
-    useHomework.setState({ choices: { ...choices, ...change, fingerprint: sheet?.fingerprint ?? '' } });
-  // A result that is opened later, by itself, then finds its assignment.
-  useEffect(() => assignment && homework.keepHandedOut(assignment), [assignment]);
+  const outcome = useMemo(() => sheet && entries && outcomeOf(sheet, received, entries, choices), [sheet, received, entries, choices]);
+  const choose = (change: GradingChoices): void => gradings.choose(fingerprint, change);
   const book = outcome?.book;
   const isUnfinished = sheet !== undefined && done < received.length;
   const title = assignment?.title || all.untitled;
@@ -50,7 +45,7 @@ export function Grade(): ReactNode {
         <Intake />
         <div className={styles.row}>
           <p role="status" className={styles.grow}>
-            {sheet !== undefined && words.against(title, book?.maximum ?? sheet.tasks.length)}{' '}
+            {sheet !== undefined && words.against(title, book?.maximum ?? pointsOf(sheet.tasks))}{' '}
             <strong>
               {assignment === undefined && received.length > 0 && `${words.waiting(received.length)} ${words.noAssignment}`}
               {isUnfinished && (isStopped ? words.stopped(done, received.length) : words.progress(done + 1, received.length))}
@@ -59,7 +54,7 @@ export function Grade(): ReactNode {
             {book?.assignmentFiles.map(words.assignmentFile).join(' ')}
           </p>
           {isUnfinished && <Button onClick={() => setStopped(!isStopped)}>{isStopped ? words.resume : words.cancel}</Button>}
-          {received.length > 0 && <Button onClick={() => useHomework.setState({ received: [], choices: {} })}>{words.clear}</Button>}
+          {received.length > 0 && <Button onClick={() => gradings.clear(fingerprint)}>{words.clear}</Button>}
           {book !== undefined && book.results.length > 0 && (
             <Button
               {...(outcome?.filled === undefined && { kind: 'strong' })}
@@ -70,9 +65,11 @@ export function Grade(): ReactNode {
           )}
         </div>
         {isUnfinished && <progress aria-label={all.views.grade} value={done} max={received.length} />}
+        {gradings.isSaved(fingerprint) && <p className={styles.hint}>{words.kept(HOMEWORK_LIMITS.keptGrading)}</p>}
+        {gradings.isTooLarge(fingerprint) && <p role="alert">{words.notKept(HOMEWORK_LIMITS.keptGrading)}</p>}
       </section>
-      {outcome !== undefined && outcome.tables.length > 0 && <ClassListCard outcome={outcome} choices={choices ?? {}} onChoose={choose} />}
-      {book !== undefined && book.notes.length > 0 && <Notes book={book} preferred={choices?.preferred ?? []} onChoose={choose} />}
+      {outcome !== undefined && outcome.tables.length > 0 && <ClassListCard outcome={outcome} choices={choices} onChoose={choose} />}
+      {book !== undefined && book.notes.length > 0 && <Notes book={book} preferred={choices.preferred ?? []} onChoose={choose} />}
       {book !== undefined && book.rejected.length > 0 && <Rejections book={book} />}
       {book !== undefined && book.results.length > 0 && (
         <>
@@ -80,7 +77,35 @@ export function Grade(): ReactNode {
           <AnswerChart book={book} onChoose={choose} />
         </>
       )}
+      <OtherGradings except={fingerprint} />
     </>
+  );
+}
+
+/** The other assignments whose results this browser keeps. */
+function OtherGradings({ except }: { readonly except: string }): ReactNode {
+  const { grade: words, untitled } = useWords(HOMEWORK_WORDS).homework;
+  const stored = useStoredHomework();
+  const others = gradings.fingerprints().filter((fingerprint) => fingerprint !== except);
+  if (others.length === 0) return null;
+  return (
+    <section className={styles.card} aria-label={words.others}>
+      <h2>{words.others}</h2>
+      <ul className={styles.items}>
+        {others.map((fingerprint) => {
+          const assignment = stored.authored(fingerprint);
+          return (
+            <li key={fingerprint}>
+              <div className={styles.grow}>
+                <strong>{assignment === undefined ? words.unknownAssignment : assignment.title || untitled}</strong>
+                <small>{words.files(gradings.read(fingerprint).received.length)}</small>
+              </div>
+              <Button onClick={() => void showView('grade', assignment)}>{words.open}</Button>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
   );
 }
 

@@ -88,7 +88,7 @@ export function AnswerChart({ book, onChoose }: DecisionProps): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   const total = book.results.length;
-  const { dropped, maximum } = book;
+  const { dropped, sheet } = book;
   const toggle = (key: string): void =>
     onChoose({ dropped: dropped.includes(key) ? dropped.filter((each) => each !== key) : [...dropped, key] });
   return (
@@ -113,7 +113,7 @@ export function AnswerChart({ book, onChoose }: DecisionProps): ReactNode {
               <input
                 type="checkbox"
                 checked={!dropped.includes(task.key)}
-                disabled={maximum === 1 && !dropped.includes(task.key)}
+                disabled={dropped.length === sheet.tasks.length - 1 && !dropped.includes(task.key)}
                 onChange={() => toggle(task.key)}
               />
               {words.counts}

@@ -1,7 +1,7 @@
 import type { Source } from '#input';
 import { navigate } from '#page/route.ts';
 
-export { HomeworkScreen } from './screen.tsx';
+export { CourseSection } from './course-section.tsx';
 
 /** Opens assignments and results that are dropped on the page. */
 export async function takeFiles(sources: readonly Source[]): Promise<boolean> {

@@ -35,7 +35,7 @@ export function LogTask({ sheet, task, student, answer, mark, onAnswer }: LogTas
   return (
     <section className={styles.question} aria-labelledby={id}>
       <h3 id={id}>{words.question.number(task.key)}</h3>
-      <LogsTable question={question} />
+      <LogsTable logs={question.logs} asked={question.kind === 'entry' ? question : undefined} />
       <div>
         <fieldset disabled={answer !== undefined}>
           <legend>{text.screen.sentences(promptOf(words, question))}</legend>
@@ -60,6 +60,7 @@ export function LogTask({ sheet, task, student, answer, mark, onAnswer }: LogTas
             {words.solve.submit}
           </Button>
         )}
+        {answer === undefined && <span className={styles.final}>{words.solve.firstCounts}</span>}
         <div role="status" className={styles.feedback} data-right={answer === question.answer}>
           {answer !== undefined && (
             <strong>{answer === question.answer ? words.solve.right : words.solve.wrong(answerText(words, question))}</strong>

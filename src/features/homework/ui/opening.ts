@@ -2,27 +2,19 @@
 
 import { INPUT_WORDS, type Input, InputError, openInput, type Source } from '#input';
 import { currentRoute, type Route } from '#page/route.ts';
-import { decodeLink, FILE_LIMIT, presetScenario } from '#scenario';
+import { decodeLink, FILE_LIMIT, loadLessonOptions, presetScenario, runLesson } from '#scenario';
 import { attemptNow } from '#session';
+import type { LessonOffer } from '#ui/feature.ts';
 import { features } from '#ui/installed-features.ts';
 import { currentCatalogue } from '#ui/language/language.ts';
 import type { Language } from '#view/text';
 import type { Assignment, Item, Received } from '../core/index.ts';
-import {
-  BrokenLessonError,
-  fingerprintOf,
-  HOMEWORK_LIMITS,
-  isResult,
-  readDocuments,
-  readPayload,
-  rejectionOf,
-  sectionOf,
-  writeDocument,
-} from '../core/index.ts';
+import { earlierVersion, fingerprintOf, HOMEWORK_LIMITS, isResult, readDocuments, rejectionOf, writeDocument } from '../core/index.ts';
 import { problemText, rejectionText } from '../view/index.ts';
 import { readSources } from './grading-host.ts';
-import { linkedDocument, showView, VIEWS, viewOf } from './route.ts';
-import { notify, setDraft, useHomework } from './state.ts';
+import { draftId, linkedDocument, showView, VIEWS, viewOf } from './route.ts';
+import { notify, setDraft } from './state.ts';
+import { gradings, WAITING } from './stored-grading.ts';
 import { homework } from './stored-homework.ts';
 import { continueWork } from './work.ts';
 
@@ -55,46 +47,36 @@ export async function openSources(sources: readonly Source[]): Promise<void> {
   if (received === undefined) return;
   // The user may have left meanwhile. The files then wait in Grade.
   if (currentRoute().screen === screen) await receive(received);
-  else keepReceived(received);
+  else keepForGrading(received, assignmentFor(received));
 }
 
-/** Adds to the files to grade. Two with one name are numbered, so that the lecturer can tell them apart. */
-function keepReceived(added: readonly Received[]): readonly Received[] {
-  const received = [...useHomework.getState().received];
-  const counts = new Map<string, number>();
-  const taken = new Set(received.map(({ source }) => source));
-  for (const each of added) {
-    let { source } = each;
-    while (taken.has(source)) {
-      counts.set(each.source, (counts.get(each.source) ?? 1) + 1);
-      source = `${each.source} [${counts.get(each.source)}]`;
-    }
-    taken.add(source);
-    received.push({ ...each, source });
-  }
-  useHomework.setState({ received, notice: undefined });
-  return received;
+/** Adds files to the grading of an assignment, together with those that were waiting for one. */
+function keepForGrading(added: readonly Received[], assignment: Assignment | undefined): void {
+  notify(undefined);
+  if (assignment === undefined) return gradings.add(WAITING, added);
+  const { received: waiting } = gradings.read(WAITING);
+  // A result that is opened later, by itself, then finds its assignment.
+  homework.keepHandedOut(assignment);
+  gradings.clear(WAITING);
+  gradings.add(fingerprintOf(assignment), [...waiting, ...added]);
+}
+
+/** Opens Grade with these files. */
+export function grade(added: readonly Received[], replace: boolean, assignment = assignmentFor(added)): Promise<void> {
+  keepForGrading(added, assignment);
+  const [id] = homework.drafts().find(([, draft]) => assignment && fingerprintOf(draft) === fingerprintOf(assignment)) ?? [];
+  return showView('grade', assignment, { replace, id });
 }
 
 /**
- * One assignment opens for answering, and one result of the assignment being answered is continued. Everything else goes to grading.
- * `result`: the payload, if a result came as a link.
+ * One assignment opens in the current view, and one result is the student's own unless this browser has written its assignment.
+ * Everything else goes to grading.
  */
-async function receive(added: readonly Received[], result?: string): Promise<void> {
+async function receive(added: readonly Received[]): Promise<void> {
   const { view, assignment } = viewOf();
-  const { received: earlier } = useHomework.getState();
   // A screen that only brought the files is not worth a history entry.
   const replace = view === 'grade' || (view === 'solve' && assignment === undefined);
   const only = added.length === 1 ? added[0] : undefined;
-  if (only?.ok && !isResult(only.document)) return showView(view === 'grade' ? 'grade' : 'solve', only.document, { replace });
-  if (
-    only?.ok &&
-    isResult(only.document) &&
-    view === 'solve' &&
-    assignment !== undefined &&
-    only.document.assignment === fingerprintOf(assignment)
-  )
-    return notify(continueWork(only.document) ? undefined : ({ solve }) => solve.keptOwn);
   if (only?.ok === false && view !== 'grade') {
     return notify((words) =>
       'unreadable' in only
@@ -102,34 +84,38 @@ async function receive(added: readonly Received[], result?: string): Promise<voi
         : words.cannotOpen(only.source, rejectionText(currentCatalogue().language, rejectionOf(only))),
     );
   }
-  const received = keepReceived(added);
-  // Once results are shown, more files never switch the assignment.
-  const graded = (earlier.some(({ ok }) => ok) || result !== undefined) && assignment !== undefined ? assignment : bestAssignment(received);
-  return showView('grade', graded, { replace, result: result ?? currentRoute().parameters.result });
+  if (!only?.ok) return grade(added, replace);
+  const { document } = only;
+  if (!isResult(document)) {
+    if (view === 'grade') return grade([], replace, document);
+    return view === 'compose' ? editCopy(document) : showView(view, document, { replace });
+  }
+  if (view === 'solve' && assignment !== undefined && document.assignment === fingerprintOf(assignment))
+    return notify(continueWork(document) ? undefined : ({ solve }) => solve.keptOwn);
+  const isStudents = view === 'solve' && homework.authored(document.assignment) === undefined;
+  return isStudents ? showView(view, document, { replace }) : grade(added, replace);
+}
+
+function editCopy(assignment: Assignment): Promise<void> {
+  return showView('compose', undefined, { id: homework.startDraft(assignment), replace: currentRoute().data !== undefined });
 }
 
 /** The value that another screen, or an earlier release, passes as the route's `data`. */
-type Request = string | { readonly sources: readonly Source[] } | { readonly formerView: string };
-
-/** The payloads of the result links that are among the received documents. */
-const receivedLinks = new Set<string>();
+type Request = LessonOffer | { readonly sources: readonly Source[] } | { readonly formerView: string };
 
 /** Opens what a route brings: a link's document, dropped files or a lesson to add. `linkName` is the name under which a link is listed. */
 export async function openRoute(route: Route, linkName: string): Promise<void> {
   notify(undefined);
   const request = route.data as Request | undefined;
-  if (typeof request === 'string') return void (await addLesson(request));
+  if (request !== undefined && 'source' in request) return void (await addLesson(request.source, request.draft));
   if (request !== undefined && 'sources' in request) return openSources(request.sources).catch(reportInputError);
   if (request !== undefined) return openFormerView(request.formerView);
   const read = linkedDocument(route);
+  const { view, result } = viewOf(route);
   if (read?.ok === false) return notify((words) => words.cannotOpen(linkName, problemText(words, read.problem)));
-  const isResultLink = read?.ok === true && isResult(read.document);
-  const result = isResultLink ? route.parameters.homework : route.parameters.result;
-  if (result === undefined)
-    return read === undefined && viewOf(route).view === 'solve' ? notify(({ noAssignment }) => noAssignment) : undefined;
-  const isListed = receivedLinks.has(result) && useHomework.getState().received.length > 0;
-  receivedLinks.add(result);
-  if (!isListed || isResultLink) await receive(isListed ? [] : [{ ...readPayload(result), source: linkName }], result);
+  if (read === undefined && view === 'solve') return notify(({ noAssignment }) => noAssignment);
+  if (result !== undefined && (view !== 'solve' || homework.authored(result.assignment) !== undefined))
+    await grade([{ ok: true, document: result, source: linkName }], true);
 }
 
 /** `stored`: the open view and its assignment, as JSON. */
@@ -142,48 +128,56 @@ function openFormerView(stored: string): Promise<void> {
 }
 
 /** The assignment that most results are for. On a tie the lecturer's own copies come before those among the files. */
-function bestAssignment(received: readonly Received[]): Assignment | undefined {
+function assignmentFor(added: readonly Received[]): Assignment | undefined {
   const { view, assignment } = viewOf();
-  const documents = received.flatMap((each) => (each.ok ? [each.document] : []));
+  const documents = [...gradings.read(WAITING).received, ...added].flatMap((each) => (each.ok ? [each.document] : []));
   const wanted = documents.filter(isResult).map((result) => result.assignment);
   const dropped = documents.flatMap((document) => (isResult(document) ? [] : [document]));
-  if (view === 'grade' && assignment !== undefined && dropped.length === 0 && wanted.includes(fingerprintOf(assignment))) return assignment;
-  const candidates = [
-    assignment ?? [],
-    homework.draft(),
-    [...new Set(wanted)].flatMap((each) => homework.handedOut(each) ?? []),
-    dropped,
-  ].flat();
+  if (view === 'grade' && assignment !== undefined) {
+    const fingerprint = fingerprintOf(assignment);
+    // Once results are shown, only files that are all for another assignment switch to that one.
+    const isUnderWay = gradings.read(fingerprint).received.some(({ ok }) => ok);
+    if (wanted.includes(fingerprint) ? isUnderWay || dropped.length === 0 : isUnderWay && wanted.length === 0) return assignment;
+  }
+  const candidates = [assignment ?? [], [...new Set(wanted)].flatMap((each) => homework.authored(each) ?? []), dropped].flat();
   const counts = candidates.map(fingerprintOf).map((fingerprint) => wanted.filter((each) => each === fingerprint).length);
   const most = Math.max(...counts);
   return most > 0 ? candidates[counts.indexOf(most)] : (dropped[0] ?? assignment);
 }
 
-/** Adds an item to the draft, or says why not. */
-export function addItem(item: Item): boolean {
-  const draft = homework.draft();
-  const next = { ...draft, items: [...draft.items, item] };
+/** Adds an item to the draft, or says why not. An item at `position` is replaced. */
+export function addItem(item: Item, position?: number): boolean {
+  const draft = homework.draft(draftId());
+  const next = { ...draft, items: draft.items.toSpliced(position ?? draft.items.length, 1, item) };
   if (next.items.length > HOMEWORK_LIMITS.items) notify(({ compose }) => compose.full(HOMEWORK_LIMITS.items));
   else if (writeDocument(next).length > HOMEWORK_LIMITS.document) notify(({ compose }) => compose.tooLarge);
   else setDraft(next);
-  return homework.draft() !== draft;
+  return homework.draft(draftId()) !== draft;
 }
 
-/** `text`: the source of a lesson or challenge, or its link. */
-export async function addLesson(text: string): Promise<boolean> {
-  const isLink = !/^\s*scenario\s*[:：]/im.test(text);
+/**
+ * `text`: the source of a lesson or challenge, or its link. `draft`: the id of its draft. The lesson replaces its earlier version, if the
+ * assignment has one. The text or the link of an assignment opens a copy of that instead.
+ */
+export async function addLesson(text: string, draft?: string): Promise<boolean> {
+  const isLink = !/^\s*(?:scenario|title)\s*[:：]/im.test(text);
+  const [read] = isLink ? readDocuments(text) : [];
+  if (read?.ok && !isResult(read.document)) return editCopy(read.document).then(() => true);
   const link = isLink ? decodeLink(text.trim().replace(/^[^#]*/, ''), presetScenario) : undefined;
   const source = link === undefined ? text : link.ok ? link.value.lesson?.source : undefined;
   if (source === undefined) {
     notify(({ compose }) => compose.notLesson);
     return false;
   }
-  try {
-    await sectionOf({ type: 'lesson', source }, 1, 'en', features().loadProgram);
-  } catch (error) {
-    if (!(error instanceof BrokenLessonError)) throw error;
-    notify(({ compose }) => compose.lessonError(error.line));
-    return false;
-  }
-  return addItem({ type: 'lesson', source });
+  const id = draftId();
+  const played = runLesson(source, 'en', await loadLessonOptions(source, features().loadProgram));
+  const error = played.ok ? undefined : (played.problems[0] ?? played.trouble);
+  if (error !== undefined) notify(({ compose }) => compose.lessonError(error.line));
+  if (!played.ok || error !== undefined || id !== draftId()) return false;
+  const { items } = homework.draft(id);
+  const position = earlierVersion(items, source, draft);
+  const earlier = position === undefined ? undefined : items[position];
+  const isAdded = addItem({ ...(earlier?.type === 'lesson' && earlier), type: 'lesson', source, ...(draft && { draft }) }, position);
+  if (isAdded && position !== undefined) notify(({ compose }) => compose.replaced(position + 1), false);
+  return isAdded;
 }

@@ -1,7 +1,7 @@
 /** Applies the lecturer's choices and the class list to the finished marks. */
 import type { ClassList, Entry, FilledList, ListProblem, Received, Worksheet } from '../core/index.ts';
 import { ClassListError, fillList, Gradebook, readClassList } from '../core/index.ts';
-import type { GradingChoices } from './state.ts';
+import type { GradingChoices } from './stored-grading.ts';
 
 export interface Outcome {
   readonly book: Gradebook;

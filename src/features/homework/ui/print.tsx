@@ -1,18 +1,27 @@
-/** Variants of a generated question for paper, followed by the answer key. */
+/** An assignment, or variants of one generated question, for paper. The answer key follows on its own page. */
 
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { useText } from '#ui/session-context.tsx';
-import { HOMEWORK_LIMITS, type LogQuestion, type QuestionSpec, seriesOf } from '../core/index.ts';
+import { HOMEWORK_LIMITS, NEW_SERIES, pointsOf, type QuestionSpec, seriesOf, type Worksheet } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
+import { sectionTitle } from '../view/index.ts';
+import { dueText } from './due-text.ts';
 import shared from './homework.module.css';
 import { LogsTable } from './logs-table.tsx';
+import { type PrintedQuestion, printedTask, printedVariant } from './printed-questions.ts';
 import styles from './question.module.css';
+import { useView } from './route.ts';
 import { FIRST_SPEC, SpecFields } from './spec-fields.tsx';
+import { useWorksheet } from './use-worksheet.ts';
 
-const HIGHEST_SERIES = 9_999;
+const HIGHEST_SERIES = 99_999;
+
+/** One printed copy: the questions of an assignment, or a single generated one. */
+interface Variant {
+  readonly name: string;
+  readonly questions: readonly PrintedQuestion[];
+}
 
 /** Returns 0 unless the text is a whole number from 1 to `most`. */
 function wholeNumber(text: string, most: number): number {
@@ -20,97 +29,145 @@ function wholeNumber(text: string, most: number): number {
 }
 
 /** Generates one variant per task of the event loop, so that the page stays responsive. */
-function useVariants(spec: QuestionSpec, series: number, count: number): readonly LogQuestion[] {
-  const [variants, setVariants] = useState<readonly LogQuestion[]>([]);
+function useVariants(source: Worksheet | QuestionSpec | undefined, series: number, count: number): readonly Variant[] {
+  const { homework: words, language } = useWords(HOMEWORK_WORDS);
+  const [made, setMade] = useState<{ readonly source: unknown; readonly variants: readonly Variant[] }>();
   useEffect(() => {
-    const source = seriesOf(spec, series);
+    if (source === undefined) return undefined;
+    const generated = 'tasks' in source ? undefined : seriesOf(source, series);
+    const questionsOf = (number: number): readonly PrintedQuestion[] =>
+      'tasks' in source
+        ? source.tasks.map((task) => printedTask(language, source, task, `${series}-${number}`))
+        : [generated?.next().value ?? []].flat().map((question) => printedVariant(language, question));
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const extend = (made: readonly LogQuestion[]): void => {
-      setVariants(made);
-      if (made.length < count) timer = setTimeout(() => extend([...made, source.next().value]));
+    const extend = (variants: readonly Variant[]): void => {
+      setMade({ source, variants });
+      const number = variants.length + 1;
+      if (number <= count)
+        timer = setTimeout(() => extend([...variants, { name: words.print.variant(series, number), questions: questionsOf(number) }]));
     };
     extend([]);
     return () => clearTimeout(timer);
-  }, [spec, series, count]);
-  return variants;
+  }, [source, series, count, language, words]);
+  return made !== undefined && made.source === source ? made.variants : [];
 }
 
 export function Print(): ReactNode {
-  const { print: words } = useWords(HOMEWORK_WORDS).homework;
+  const { print: words, untitled } = useWords(HOMEWORK_WORDS).homework;
+  const { assignment } = useView();
+  const [isSingle, setSingle] = useState(false);
+  const printed = isSingle ? undefined : assignment;
+  const sheet = useWorksheet(printed);
   const [spec, setSpec] = useState(FIRST_SPEC);
-  const [countText, setCount] = useState('4');
-  const [seriesText, setSeries] = useState(() => `${1 + Math.floor(Math.random() * HIGHEST_SERIES)}`);
+  const [countText, setCount] = useState(assignment === undefined ? '4' : '1');
+  const [seriesText, setSeries] = useState(() => `${NEW_SERIES + Math.floor(Math.random() * (HIGHEST_SERIES - NEW_SERIES))}`);
   const [count, series] = [wholeNumber(countText, HOMEWORK_LIMITS.printedVariants), wholeNumber(seriesText, HIGHEST_SERIES)];
-  const variants = useVariants(spec, series, series === 0 ? 0 : count);
-  const named = variants.map((question, at) => ({ question, name: words.variant(series, at + 1) }));
+  const variants = useVariants(printed === undefined ? spec : sheet, series, series === 0 ? 0 : count);
   return (
     <>
       <section className={`${shared.card} ${styles.controls}`} aria-label={words.print}>
         <p>{words.about}</p>
         <div className={shared.row}>
-          <SpecFields spec={spec} onChange={setSpec} />
-          <label className={shared.field}>
-            {words.count}
-            <input
-              inputMode="numeric"
-              size={5}
-              value={countText}
-              aria-invalid={count === 0}
-              onChange={({ target }) => setCount(target.value)}
-            />
-          </label>
-          <label className={shared.field}>
-            {words.series}
-            <input
-              inputMode="numeric"
-              size={5}
-              value={seriesText}
-              aria-invalid={series === 0}
-              onChange={({ target }) => setSeries(target.value)}
-            />
-          </label>
+          {assignment !== undefined && (
+            <label className={shared.field}>
+              {words.what}
+              <select value={`${isSingle}`} onChange={({ target }) => setSingle(target.value === 'true')}>
+                <option value="false">{assignment.title || untitled}</option>
+                <option value="true">{words.single}</option>
+              </select>
+            </label>
+          )}
+          {printed === undefined && <SpecFields spec={spec} onChange={setSpec} />}
+          <NumberField label={words.count} text={countText} isValid={count > 0} onChange={setCount} />
+          <NumberField label={words.series} text={seriesText} isValid={series > 0} onChange={setSeries} />
           <Button kind="strong" disabled={variants.length === 0 || variants.length < count} onClick={() => window.print()}>
             {words.print}
           </Button>
         </div>
         {count * series === 0 && <p role="alert">{words.range(1, count === 0 ? HOMEWORK_LIMITS.printedVariants : HIGHEST_SERIES)}</p>}
       </section>
-      {named.length > 0 && (
+      {variants.length > 0 && (
         <div className={styles.paper}>
-          {named.map((variant) => (
-            <Variant key={variant.name} {...variant} />
-          ))}
-          <section className={styles.key} aria-label={words.key}>
-            <h2>{words.key}</h2>
-            {named.map((variant) => (
-              <KeyEntry key={variant.name} {...variant} />
-            ))}
-          </section>
+          {variants.map((variant) =>
+            sheet === undefined ? (
+              <SingleSheet key={variant.name} {...variant} />
+            ) : (
+              <AssignmentSheet key={variant.name} sheet={sheet} {...variant} />
+            ),
+          )}
+          <AnswerKey variants={variants} sheet={sheet} />
         </div>
       )}
     </>
   );
 }
 
-interface VariantProps {
-  readonly question: LogQuestion;
-  readonly name: string;
+interface NumberFieldProps {
+  readonly label: string;
+  readonly text: string;
+  readonly isValid: boolean;
+  readonly onChange: (text: string) => void;
 }
 
-function Variant({ question, name }: VariantProps): ReactNode {
-  const words = useWords(HOMEWORK_WORDS).homework;
-  const { screen } = useText();
+function NumberField({ label, text, isValid, onChange }: NumberFieldProps): ReactNode {
   return (
-    <section className={styles.question} aria-label={name}>
-      <h3>
-        {name} <span className={styles.blank}>{words.print.name}</span>
-      </h3>
-      <LogsTable question={question} />
+    <label className={shared.field}>
+      {label}
+      <input inputMode="numeric" size={6} value={text} aria-invalid={!isValid} onChange={({ target }) => onChange(target.value)} />
+    </label>
+  );
+}
+
+function SingleSheet({ name, questions: [question] }: Variant): ReactNode {
+  const { print: words } = useWords(HOMEWORK_WORDS).homework;
+  return (
+    question && (
+      <Question label={name} question={question}>
+        {name} <span className={styles.blank}>{words.name}</span>
+      </Question>
+    )
+  );
+}
+
+function AssignmentSheet({ sheet, name, questions }: Variant & { readonly sheet: Worksheet }): ReactNode {
+  const { homework: words, language } = useWords(HOMEWORK_WORDS);
+  const { assignment, sections, tasks } = sheet;
+  const titles = sections.flatMap((section) => section.tasks.map(() => sectionTitle(words, section)));
+  return (
+    <section className={styles.sheet} aria-label={name}>
+      <header>
+        <h2>{assignment.title || words.untitled}</h2>
+        <p>{[name, words.points(pointsOf(tasks)), dueText(language, assignment)].filter(Boolean).join(' · ')}</p>
+        <p className={styles.blank}>{words.print.name}</p>
+        <p className={shared.instructions}>{assignment.instructions}</p>
+      </header>
+      {tasks.map((task, at) => (
+        <Question key={task.key} label={words.question.number(task.key)} question={questions[at] as PrintedQuestion}>
+          {task.key} {titles[at]} <span>{words.points(pointsOf([task]))}</span>
+        </Question>
+      ))}
+    </section>
+  );
+}
+
+interface QuestionProps {
+  readonly label: string;
+  readonly question: PrintedQuestion;
+  /** The heading. */
+  readonly children: ReactNode;
+}
+
+function Question({ label, question: { logs, asked, prompt, options }, children }: QuestionProps): ReactNode {
+  const { homework: words, screen } = useWords(HOMEWORK_WORDS);
+  return (
+    <section className={styles.question} aria-label={label}>
+      <h3>{children}</h3>
+      {logs !== undefined && <LogsTable logs={logs} asked={asked} />}
       <div>
-        <p>{screen.sentences(promptOf(words, question))}</p>
+        <p>{screen.sentences(prompt)}</p>
         <ul className={styles.boxes}>
-          {optionsOf(words, question).map(({ value, label }) => (
-            <li key={value}>{label}</li>
+          {options.map((option) => (
+            <li key={option}>{option}</li>
           ))}
         </ul>
         <p className={styles.why}>{words.print.why}</p>
@@ -119,17 +176,32 @@ function Variant({ question, name }: VariantProps): ReactNode {
   );
 }
 
-function KeyEntry({ question, name }: VariantProps): ReactNode {
-  const words = useWords(HOMEWORK_WORDS).homework;
-  const text = useText();
-  const language = useText().language;
-  const reasons = useMemo(() => explanationOf(language, question), [language, question]);
+function AnswerKey({ variants, sheet }: { readonly variants: readonly Variant[]; readonly sheet: Worksheet | undefined }): ReactNode {
+  const { homework: words, screen } = useWords(HOMEWORK_WORDS);
+  const entries = useMemo(
+    () =>
+      variants.flatMap(({ name, questions }, copy) =>
+        questions.flatMap((question, at) => {
+          const task = sheet?.tasks[at];
+          if (task === undefined) return [{ name, ...question }];
+          // Only generated questions differ between the copies.
+          const number = words.question.number(task.key);
+          return task.type === 'logs' ? [{ name: `${name} · ${number}`, ...question }] : copy === 0 ? [{ name: number, ...question }] : [];
+        }),
+      ),
+    [variants, sheet, words],
+  );
   return (
-    <div>
-      <h3>
-        {name}: {answerText(words, question)}
-      </h3>
-      <p>{text.screen.sentences(reasons)}</p>
-    </div>
+    <section className={styles.key} aria-label={words.print.key}>
+      <h2>{[words.print.key, sheet?.assignment.title].filter(Boolean).join(' · ')}</h2>
+      {entries.map(({ name, answer, reasons }) => (
+        <div key={name}>
+          <h3>
+            {name}: {answer}
+          </h3>
+          <p>{screen.sentences(reasons)}</p>
+        </div>
+      ))}
+    </section>
   );
 }

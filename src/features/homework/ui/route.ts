@@ -1,7 +1,11 @@
-/** The homework screens in the route: the view is the screen, and the parameter `homework` holds the assignment. */
+/**
+ * The homework screens in the route: the view is the screen, and the parameter `homework` holds the assignment.
+ * The parameter `id` names the lecturer's draft, so with it the student's view is a preview.
+ */
 import { currentRoute, navigate, type Route, type RouteParameters, useRoute } from '#page/route.ts';
 import { deflate } from '#scenario';
-import { type Assignment, isResult, type ReadDocument, readPayload } from '../core/index.ts';
+import { type Assignment, type HomeworkDocument, isResult, type ReadDocument, type Result, readPayload } from '../core/index.ts';
+import { DEFAULT_ID } from './stored-homework.ts';
 
 const SCREENS = { compose: 'assignment', grade: 'grade', print: 'print', solve: 'homework' } as const;
 export type View = keyof typeof SCREENS;
@@ -11,6 +15,9 @@ interface OpenView {
   readonly view: View;
   /** The assignment that is being answered or graded. */
   readonly assignment: Assignment | undefined;
+  /** A result that is opened by itself. */
+  readonly result: Result | undefined;
+  readonly isPreview: boolean;
 }
 
 let decoded: { readonly payload: string; readonly read: ReadDocument } | undefined;
@@ -27,6 +34,8 @@ export function viewOf(route: Route = currentRoute()): OpenView {
   return {
     view: VIEWS.find((view) => SCREENS[view] === route.screen) ?? 'solve',
     assignment: read?.ok && !isResult(read.document) ? read.document : undefined,
+    result: read?.ok && isResult(read.document) ? read.document : undefined,
+    isPreview: route.screen === SCREENS.solve && route.parameters.id !== undefined,
   };
 }
 
@@ -34,20 +43,24 @@ export function useView(): OpenView {
   return viewOf(useRoute());
 }
 
+/** The id of the assignment that is being composed. */
+export function draftId(route: Route = currentRoute()): string {
+  return route.parameters.id ?? DEFAULT_ID;
+}
+
 interface ShowOptions {
   readonly replace?: boolean;
-  /** The payload of a result that came as a link, so that a reload grades it again. */
-  readonly result?: string | undefined;
+  readonly id?: string | undefined;
 }
 
 export async function showView(
   view: View,
-  assignment: Assignment | undefined,
-  { replace = false, result }: ShowOptions = {},
+  document: HomeworkDocument | undefined,
+  { replace = false, id }: ShowOptions = {},
 ): Promise<void> {
   const route = currentRoute();
-  const isSame = assignment === viewOf(route).assignment;
-  const homework = assignment && (isSame ? route.parameters.homework : await deflate(JSON.stringify(assignment)));
-  const parameters: RouteParameters = { ...(homework !== undefined && { homework }), ...(result !== undefined && { result }) };
+  const isSame = document === viewOf(route).assignment;
+  const homework = document && (isSame ? route.parameters.homework : await deflate(JSON.stringify(document)));
+  const parameters: RouteParameters = { ...(homework !== undefined && { homework }), ...(id !== undefined && { id }) };
   if (currentRoute() === route) navigate({ screen: SCREENS[view], parameters }, { replace });
 }

@@ -12,11 +12,12 @@ import { useText } from '#ui/session-context.tsx';
 import { HOMEWORK_LIMITS } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { Compose } from './compose.tsx';
+import { OwnResult } from './continue-work.tsx';
 import { Grade, Reading } from './grade.tsx';
 import styles from './homework.module.css';
 import { listedFiles, openRoute, openSources, reportInputError } from './opening.ts';
 import { Print } from './print.tsx';
-import { showView, useView } from './route.ts';
+import { draftId, showView, useView, type View } from './route.ts';
 import { Solve } from './solve.tsx';
 import { notify, useHomework, useStoredHomework } from './state.ts';
 
@@ -44,8 +45,8 @@ function useDroppedFiles(): readonly [(event: DragEvent) => void, string] {
 export function HomeworkScreen(): ReactNode {
   const words = useWords(HOMEWORK_WORDS).homework;
   const route = useRoute();
-  const { view, assignment } = useView();
-  const { notice } = useHomework();
+  const { view, assignment, result } = useView();
+  const { notice, isError } = useHomework();
   const isUnsaved = useStoredHomework().hasUnsaved();
   const [takeFiles, restored] = useDroppedFiles();
   const opened = useRef<Route>(undefined);
@@ -56,32 +57,55 @@ export function HomeworkScreen(): ReactNode {
   return (
     <ScreenPage label={words.title} width="full" className={styles.screen} onDragOver={takeFiles} onDrop={takeFiles}>
       <div className={styles.top}>
-        <div className={styles.head}>
-          {view === 'solve' ? (
-            <h2>{assignment === undefined ? words.title : assignment.title || words.untitled}</h2>
-          ) : (
-            <nav aria-label={words.title}>
-              {LECTURER_VIEWS.map((each) => (
-                <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => void showView(each, assignment)}>
-                  {words.views[each]}
-                </Button>
-              ))}
-            </nav>
-          )}
-          <ManualLink page="lessons">{words.manual}</ManualLink>
-        </div>
-        <p role="alert" className={styles.notice} hidden={notice === undefined && !isUnsaved}>
-          {notice?.(words) ?? (isUnsaved && words.notSaved)}
+        <Head />
+        <p role="alert" className={styles.notice} data-error={isError || isUnsaved} hidden={notice === undefined && !isUnsaved}>
+          {notice?.(words)} {isUnsaved && words.notSaved}
         </p>
       </div>
       <div className={styles.page} data-view={view}>
         {restored !== '' && <p role="status">{restored}</p>}
         <Reading />
-        {view === 'compose' && <Compose />}
+        {view === 'compose' && <Compose key={draftId(route)} />}
         {view === 'grade' && <Grade />}
         {view === 'print' && <Print />}
         {view === 'solve' && assignment !== undefined && <Solve assignment={assignment} />}
+        {view === 'solve' && result !== undefined && <OwnResult key={route.parameters.homework} result={result} />}
       </div>
     </ScreenPage>
+  );
+}
+
+/** The student's title bar, or the lecturer's three views of one assignment. */
+function Head(): ReactNode {
+  const words = useWords(HOMEWORK_WORDS).homework;
+  const route = useRoute();
+  const { view, assignment, isPreview } = useView();
+  const stored = useStoredHomework();
+  const show = (next: View): void => {
+    const draft = stored.draft(draftId(route));
+    if (view === 'compose') void showView(next, next !== view && draft.items.length > 0 ? draft : undefined, { id: draftId(route) });
+    else if (next !== 'compose') void showView(next, assignment, { id: route.parameters.id });
+    else void showView(next, undefined, { id: route.parameters.id ?? (assignment && stored.startDraft(assignment)) });
+  };
+  if (view !== 'solve') {
+    return (
+      <div className={styles.head}>
+        <nav aria-label={words.title}>
+          {LECTURER_VIEWS.map((each) => (
+            <Button key={each} kind="plain" aria-pressed={view === each} onClick={() => show(each)}>
+              {words.views[each]}
+            </Button>
+          ))}
+        </nav>
+        <ManualLink page="lessons">{words.manual}</ManualLink>
+      </div>
+    );
+  }
+  return (
+    <div className={styles.head}>
+      <h2>{assignment === undefined ? words.title : assignment.title || words.untitled}</h2>
+      {assignment !== undefined && <strong className={styles.badge}>{isPreview ? words.solve.preview : words.solve.graded}</strong>}
+      {isPreview && <Button onClick={() => show('compose')}>{words.solve.edit}</Button>}
+    </div>
   );
 }

@@ -8,40 +8,34 @@ import { StoredWork } from '#ui/files/stored-work.tsx';
 import { openLessonSource } from '#ui/lesson/open-source.ts';
 import { leaveLesson } from '#ui/state/open-lesson.ts';
 import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
-import { HOMEWORK_LIMITS, marksOf, scoreOf, studentKey } from '../core/index.ts';
+import { HOMEWORK_LIMITS, marksOf, pointsOf, scoreOf, studentKey } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { ChangeTask } from './change-task.tsx';
 import { ChooseResult } from './continue-work.tsx';
+import { dueText } from './due-text.ts';
 import styles from './homework.module.css';
 import { LogTask } from './log-task.tsx';
-import { showView } from './route.ts';
+import { useView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
-import { replaceDraft, useHomework, useStoredHomework } from './state.ts';
+import { useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
 import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useWork } from './work.ts';
 
 export function Solve({ assignment }: { readonly assignment: Assignment }): ReactNode {
-  const words = useWords(HOMEWORK_WORDS).homework;
+  const { homework: words, language } = useWords(HOMEWORK_WORDS);
   const sheet = useWorksheet(assignment);
   const { notice } = useHomework();
-  const isOwn = useStoredHomework().draft().seed === assignment.seed;
-  const edit = (): void => {
-    if (!isOwn) replaceDraft(assignment);
-    void showView('compose', undefined);
-  };
+  const { isPreview } = useView();
+  useEffect(() => {
+    if (!isPreview) homework.keepTaken(assignment);
+  }, [assignment, isPreview]);
   return (
     <>
+      {assignment.due !== undefined && <strong>{dueText(language, assignment)}</strong>}
+      {assignment.instructions !== undefined && <p className={styles.instructions}>{assignment.instructions}</p>}
       {sheet === undefined ? notice === undefined && <p>{words.loading}</p> : <Work sheet={sheet} />}
-      <div className={styles.row}>
-        <Button kind="plain" onClick={edit}>
-          {isOwn ? words.solve.edit : words.solve.copy}
-        </Button>
-        <Button kind="plain" onClick={() => void showView('grade', assignment)}>
-          {words.solve.grade}
-        </Button>
-      </div>
       <StoredWork />
     </>
   );
@@ -63,7 +57,9 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
   useEffect(() => {
     if (work === undefined) return undefined;
     let isCurrent = true;
-    void marksOf(sheet, work).then((marks) => isCurrent && setMarked({ work, result: { ...work, score: scoreOf(marks) }, marks }));
+    void marksOf(sheet, work).then(
+      (marks) => isCurrent && setMarked({ work, result: { ...work, score: scoreOf(marks, sheet.tasks) }, marks }),
+    );
     return () => {
       isCurrent = false;
     };
@@ -85,9 +81,12 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
       {sheet.sections.map((section, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.
         <section key={at} className={styles.card} aria-label={sectionTitle(all, section)}>
-          <h2>
-            {at + 1}. {sectionTitle(all, section)}
-          </h2>
+          <div className={styles.row}>
+            <h2 className={styles.grow}>
+              {at + 1}. {sectionTitle(all, section)}
+            </h2>
+            <p>{all.points(pointsOf(section.tasks))}</p>
+          </div>
           <LessonRow number={at + 1} sheet={sheet} section={section} work={work} mark={markOf(`${at + 1}.1`)} />
           {section.tasks.map((task) => (
             <TaskForm key={`${work.student} ${task.key}`} sheet={sheet} task={task} work={work} mark={markOf(task.key)} />
@@ -98,7 +97,7 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
         <section className={styles.card} aria-label={words.handIn}>
           <h2>{words.handIn}</h2>
           <p>
-            <strong>{words.score(scoreOf(marked.marks), sheet.tasks.length)}</strong> {open > 0 && words.open(open)}
+            <strong>{words.score(scoreOf(marked.marks, sheet.tasks), pointsOf(sheet.tasks))}</strong> {open > 0 && words.open(open)}
           </p>
           <p>
             {words.handInAbout} {words.moveOn}
@@ -181,15 +180,24 @@ interface LessonRowProps {
 }
 
 function LessonRow({ sheet, section: { item, tasks }, work, mark, number }: LessonRowProps): ReactNode {
-  const { solve: words } = useWords(HOMEWORK_WORDS).homework;
+  const { solve: words, untitled } = useWords(HOMEWORK_WORDS).homework;
+  const { isPreview } = useView();
   const done = tasks.filter(({ key }) => key in work.answers || key in work.solutions).length;
   const ofChallenge = mark?.commands === undefined ? words.unsolved : words.solved(mark.commands);
   const ofLesson = tasks.length === 0 ? words.noQuestions : words.answered(done, tasks.length);
   const open = (): void => {
     if (item.type !== 'lesson') return;
+    const title = sheet.assignment.title || untitled;
+    const rule = tasks[0]?.type === 'challenge' ? words.anyTries : words.firstCounts;
     openLessonSource(item.source, {
-      // Asking to see the answer uses up the first answer.
-      onAnswer: ({ index, choice }) => recordAnswer(sheet, tasks[index]?.key ?? '', choice === undefined ? '' : `${choice + 1}`),
+      label:
+        tasks.length === 0 ? title : `${isPreview ? words.preview : words.graded} · ${words.item(title, number, pointsOf(tasks))} ${rule}`,
+      onAnswer: ({ index, choice }) => recordAnswer(sheet, tasks[index]?.key ?? '', `${choice + 1}`),
+      // An earlier release stored an empty answer when the student asked to see it, which is choice -1.
+      answerTo: (index) => {
+        const answer = (homework.result(work) ?? work).answers[tasks[index]?.key ?? ''];
+        return answer === undefined ? undefined : Number(answer) - 1;
+      },
       onSolved: (scenario, frame) => recordSolution(sheet, tasks[0]?.key ?? '', scenario, frame),
       item: `${number}`,
       closing: { label: words.back, onClick: leaveLesson },

@@ -1,34 +1,21 @@
 /** The state of the homework screen. */
 import { create } from 'zustand';
 import { useWorkStore } from '#page/work/store.ts';
-import type { Assignment, Decisions, ListChoices, Received } from '../core/index.ts';
+import type { Assignment } from '../core/index.ts';
 import type { HomeworkWords } from '../text/index.ts';
+import { draftId } from './route.ts';
 import { homework, type StoredHomework } from './stored-homework.ts';
 
-/** The lecturer's decisions about the received files. */
-export interface GradingChoices extends Decisions, ListChoices {
-  /** The assignment that these choices are for. */
-  readonly fingerprint?: string;
-  /** The source of the class list; empty for none. The default is the table that came last. */
-  readonly list?: string;
-}
-
 export interface HomeworkState {
-  /** The files and links to grade, in the order in which they came. */
-  readonly received: readonly Received[];
-  readonly choices: GradingChoices;
-  /** An error, as a function so that it follows the language. */
+  /** An error or an outcome, as a function so that it follows the language. */
   readonly notice: ((words: HomeworkWords) => string) | undefined;
+  readonly isError: boolean;
 }
 
-export const useHomework = create<HomeworkState>(() => ({
-  received: [],
-  choices: {},
-  notice: undefined,
-}));
+export const useHomework = create<HomeworkState>(() => ({ notice: undefined, isError: true }));
 
-export function notify(notice: HomeworkState['notice']): void {
-  useHomework.setState({ notice });
+export function notify(notice: HomeworkState['notice'], isError = true): void {
+  useHomework.setState({ notice, isError });
 }
 
 /** Renders the component again when stored homework changes, in this tab or in another. */
@@ -37,13 +24,8 @@ export function useStoredHomework(): StoredHomework {
   return homework;
 }
 
+/** Saves the assignment that is being composed. */
 export function setDraft(draft: Assignment): void {
   notify(undefined);
-  homework.editDraft(draft);
-}
-
-/** Keeps the current draft among the earlier ones. */
-export function replaceDraft(draft: Assignment): void {
-  notify(undefined);
-  homework.replaceDraft(draft);
+  homework.editDraft(draft, draftId());
 }

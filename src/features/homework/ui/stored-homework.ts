@@ -1,14 +1,28 @@
 /** Assignments and answers in the work store. Every value but a student's id is in its versioned file format. */
 import { type Codec, PLAIN_TEXT } from '#page/storage.ts';
-import { type AnyWorkKind, type WorkKind, type WorkStore, workStore } from '#page/work/store.ts';
+import { type AnyWorkKind, newWorkId, type WorkKind, type WorkStore, workStore } from '#page/work/store.ts';
 import { fromCompact } from '#scenario';
-import { type Assignment, fingerprintOf, type HomeworkDocument, isResult, type Result, readDocuments, studentKey } from '../core/index.ts';
+import {
+  ASSIGNMENT_VERSION,
+  type Assignment,
+  fingerprintOf,
+  type HomeworkDocument,
+  isResult,
+  type Result,
+  readDocuments,
+  studentKey,
+  withVersion,
+} from '../core/index.ts';
+import { GRADING } from './stored-grading.ts';
 
 const PREFIX = 'flotilla/homework/';
-/** The lecturer's assignment in progress, which may have no items. */
-const DRAFT_KEY = `${PREFIX}draft`;
-/** The drafts that it replaced: this key itself, and this key with `/NUMBER`. */
-const EARLIER_KEY = `${PREFIX}previous-draft`;
+/** The id of the assignment that `#assignment` opens. */
+export const DEFAULT_ID = 'draft';
+/** The ids of copies from conflicts, and of the assignments that an earlier release set aside, start with this. */
+const COPY_ID = 'previous-draft';
+const OWN_PREFIX = `${PREFIX}assignment/`;
+const draftKey = (id: string): string => (id === DEFAULT_ID || id.startsWith(COPY_ID) ? PREFIX : OWN_PREFIX) + id;
+const takenKey = (fingerprint: string): string => `${PREFIX}taken/${fingerprint}`;
 const handedOutKey = (fingerprint: string): string => `${PREFIX}set/${fingerprint}`;
 const resultKey = ({ assignment, student }: ResultId): string => `${PREFIX}work/${assignment}/${studentKey(student)}`;
 const lastStudentKey = (fingerprint: string): string => `${PREFIX}student/${fingerprint}`;
@@ -26,23 +40,33 @@ function documentCodec<T extends HomeworkDocument>(accepts: (document: HomeworkD
 
 const ASSIGNMENT_CODEC = documentCodec((document): document is Assignment => !isResult(document));
 
-const isBlank = ({ title, items }: Assignment): boolean => title === '' && items.length === 0;
-const isSame = (a: Assignment, b: Assignment): boolean => a.title === b.title && fingerprintOf(a) === fingerprintOf(b);
+const isBlank = ({ title, items, instructions, due }: Assignment): boolean => items.length === 0 && !(title || instructions || due);
+const isSame = (a: Assignment, b: Assignment): boolean =>
+  a.title === b.title && a.instructions === b.instructions && a.due === b.due && fingerprintOf(a) === fingerprintOf(b);
 
 const DRAFT: WorkKind<Assignment> = {
   codec: ASSIGNMENT_CODEC,
-  owns: (key) => key === DRAFT_KEY || key.startsWith(EARLIER_KEY),
+  version: ASSIGNMENT_VERSION,
+  owns: (key) => key === draftKey(DEFAULT_ID) || key.startsWith(draftKey(COPY_ID)) || key.startsWith(OWN_PREFIX),
   merge(value, incoming) {
     if (isSame(value, incoming) || isBlank(incoming)) return { value };
-    return isBlank(value) ? { value: incoming } : { value, conflict: 'copied', copyPrefix: `${EARLIER_KEY}/` };
+    return isBlank(value) ? { value: incoming } : { value, conflict: 'copied', copyPrefix: `${draftKey(COPY_ID)}/` };
   },
 };
 
 const HANDED_OUT: WorkKind<Assignment> = {
   codec: ASSIGNMENT_CODEC,
+  version: ASSIGNMENT_VERSION,
   owns: (key) => key.startsWith(handedOutKey('')),
   keyOf: (assignment) => handedOutKey(fingerprintOf(assignment)),
   merge: (value) => ({ value }),
+};
+
+/** An assignment that a student has opened. */
+const TAKEN: WorkKind<Assignment> = {
+  ...HANDED_OUT,
+  owns: (key) => key.startsWith(takenKey('')),
+  keyOf: (assignment) => takenKey(fingerprintOf(assignment)),
 };
 
 const LAST_STUDENT: WorkKind<string> = {
@@ -69,20 +93,21 @@ const RESULT: WorkKind<Result> = {
   },
 };
 
-export const HOMEWORK_KINDS: readonly AnyWorkKind[] = [DRAFT, HANDED_OUT, RESULT, LAST_STUDENT];
+export const HOMEWORK_KINDS: readonly AnyWorkKind[] = [DRAFT, HANDED_OUT, RESULT, LAST_STUDENT, TAKEN, GRADING];
 
 function commandCount(solution: Solution | undefined): number {
   const read = solution && fromCompact(solution.scenario);
   return read?.ok ? read.value.acts.length : Number.POSITIVE_INFINITY;
 }
 
-export function newAssignment(): Assignment {
+function newAssignment(): Assignment {
   return { format: 'flotilla-assignment', version: 1, title: '', seed: Math.floor(Math.random() * 2 ** 32), items: [] };
 }
 
 export class StoredHomework {
   readonly #store: WorkStore;
-  readonly #blank = newAssignment();
+  /** Assignments that are stored at their first edit. */
+  readonly #blanks = new Map<string, Assignment>();
 
   constructor(store: WorkStore) {
     this.#store = store;
@@ -92,35 +117,52 @@ export class StoredHomework {
     return this.#store.unsavedKeys().some((key) => key.startsWith(PREFIX));
   }
 
-  /** The lecturer's assignment in progress. Opening a link never replaces it. */
-  draft(): Assignment {
-    return this.#store.read(DRAFT, DRAFT_KEY) ?? this.#blank;
+  /** One of the lecturer's assignments; a blank one if none has this id. */
+  draft(id = DEFAULT_ID): Assignment {
+    if (!this.#blanks.has(id)) this.#blanks.set(id, newAssignment());
+    return this.#store.read(DRAFT, draftKey(id)) ?? (this.#blanks.get(id) as Assignment);
   }
 
-  editDraft(draft: Assignment): void {
-    this.#store.write(DRAFT, DRAFT_KEY, draft);
+  editDraft(draft: Assignment, id = DEFAULT_ID): void {
+    this.#store.write(DRAFT, draftKey(id), withVersion(draft));
   }
 
-  /** Keeps the current draft among the earlier ones. */
-  replaceDraft(draft: Assignment): void {
-    if (isBlank(this.draft())) this.editDraft(draft);
-    else this.#store.replace(DRAFT, DRAFT_KEY, draft, `${EARLIER_KEY}/`);
+  /** Returns the id of a new draft, or of an existing one that equals it. */
+  startDraft(draft: Assignment): string {
+    const [same] = this.drafts().find(([, each]) => isSame(each, draft)) ?? [];
+    const id = same ?? newWorkId();
+    if (same === undefined) this.editDraft(draft, id);
+    return id;
   }
 
-  earlierDrafts(): readonly (readonly [key: string, draft: Assignment])[] {
-    return this.#store.list(DRAFT).filter(([key]) => key !== DRAFT_KEY);
+  drafts(): readonly (readonly [id: string, draft: Assignment])[] {
+    const idOf = (key: string): string => key.slice((key.startsWith(OWN_PREFIX) ? OWN_PREFIX : PREFIX).length);
+    return this.#store.list(DRAFT).flatMap(([key, draft]) => (isBlank(draft) ? [] : [[idOf(key), draft] as const]));
   }
 
-  /** Swaps an earlier draft with the current one. */
-  reopenEarlier(key: string): void {
-    const draft = this.#store.read(DRAFT, key);
-    if (draft === undefined || isSame(draft, this.draft())) return;
-    this.replaceDraft(draft);
-    if (this.#store.isSaved(DRAFT_KEY) && this.draft() === draft && this.#store.read(DRAFT, key) === draft) this.removeEarlier(key);
+  isDraftSaved(id: string): boolean {
+    return this.#store.isSaved(draftKey(id));
   }
 
-  removeEarlier(key: string): void {
-    this.#store.remove(DRAFT, key);
+  removeDraft(id: string): void {
+    this.#store.remove(DRAFT, draftKey(id));
+  }
+
+  /** The lecturer's own copy of an assignment, if this browser has written, handed out or graded it. */
+  authored(fingerprint: string): Assignment | undefined {
+    return this.drafts().find(([, draft]) => fingerprintOf(draft) === fingerprint)?.[1] ?? this.handedOut(fingerprint);
+  }
+
+  /** The assignments that a student has opened in this browser. */
+  taken(): readonly Assignment[] {
+    return this.#store.list(TAKEN).map(([, assignment]) => assignment);
+  }
+
+  /** A later link with the same questions brings its title, instructions and due date. */
+  keepTaken(assignment: Assignment): void {
+    const key = takenKey(fingerprintOf(assignment));
+    const known = this.#store.read(TAKEN, key);
+    if (known === undefined || !isSame(known, assignment)) this.#store.write(TAKEN, key, assignment);
   }
 
   handedOut(fingerprint: string): Assignment | undefined {

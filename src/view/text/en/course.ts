@@ -29,6 +29,8 @@ export const COURSE_EN = {
   show: 'Show me',
   /** After a question. */
   pick: 'Click a node.',
+  submit: 'Submit answer',
+  answeredBefore: 'You have answered this question.',
   watch: 'Watch what happens…',
   right: 'Correct.',
   wrong: (chosen: string, answer: string) => `Not quite. You chose ${chosen}; the answer is ${answer}.`,

@@ -1,0 +1,54 @@
+/** The student's assignments under Learn, with their progress. */
+import { type ReactNode, useEffect, useState } from 'react';
+import { hrefOf } from '#page/route.ts';
+import { deflate } from '#scenario';
+import { Icon } from '#ui/controls/icon.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import styles from '#ui/lesson/learn-screen.module.css';
+import { type Assignment, fingerprintOf } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
+import { dueText } from './due-text.ts';
+import { useStoredHomework } from './state.ts';
+import { useWorksheet } from './use-worksheet.ts';
+
+export function CourseSection(): ReactNode {
+  const { solve: words } = useWords(HOMEWORK_WORDS).homework;
+  const taken = useStoredHomework().taken();
+  if (taken.length === 0) return null;
+  return (
+    <section aria-label={words.yours}>
+      <h2>{words.yours}</h2>
+      <ol className={styles.list}>
+        {taken
+          .toSorted((a, b) => (b.due ?? '').localeCompare(a.due ?? '') || a.title.localeCompare(b.title))
+          .map((assignment) => (
+            <Line key={fingerprintOf(assignment)} assignment={assignment} />
+          ))}
+      </ol>
+    </section>
+  );
+}
+
+function Line({ assignment }: { readonly assignment: Assignment }): ReactNode {
+  const { homework: words, language } = useWords(HOMEWORK_WORDS);
+  const result = useStoredHomework().lastResult(fingerprintOf(assignment));
+  const total = useWorksheet(assignment)?.tasks.length;
+  const done = Object.keys({ ...result?.answers, ...result?.solutions }).length;
+  const [href, setHref] = useState<string>();
+  useEffect(() => {
+    void deflate(JSON.stringify(assignment)).then((homework) => setHref(hrefOf({ screen: 'homework', parameters: { homework } })));
+  }, [assignment]);
+  const details = [total === undefined ? '' : words.solve.answered(done, total), dueText(language, assignment)];
+  return (
+    <li>
+      <a className={styles.line} href={href}>
+        <span className={styles.number} />
+        <span>
+          <strong>{assignment.title || words.untitled}</strong>
+          <small>{details.filter(Boolean).join(' · ')}</small>
+        </span>
+        {done === total && <Icon name="check" />}
+      </a>
+    </li>
+  );
+}

@@ -1,0 +1,63 @@
+/** Questions as they are printed, each with its entry in the answer key. */
+import { attemptOf, type Choice, RULE_CHANGE_OUTCOMES, RULE_CHANGES, saidIn, writeCommand } from '#scenario';
+import type { GivenLogs } from '#sim';
+import type { Language } from '#view/text';
+import { type LogQuestion, type Task, variantOf, type Worksheet } from '../core/index.ts';
+import { HOMEWORK_WORDS } from '../text/index.ts';
+import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
+
+export interface PrintedQuestion {
+  readonly logs?: GivenLogs | undefined;
+  /** The entry that the question is about. */
+  readonly asked?: { readonly node: number; readonly index: number };
+  readonly prompt: readonly string[];
+  readonly options: readonly string[];
+  readonly answer: string;
+  readonly reasons: readonly string[];
+}
+
+export function printedVariant(language: Language, question: LogQuestion): PrintedQuestion {
+  const { homework: words } = HOMEWORK_WORDS[language];
+  return {
+    logs: question.logs,
+    ...(question.kind === 'entry' && { asked: question }),
+    prompt: promptOf(words, question),
+    options: optionsOf(words, question).map(({ label }) => label),
+    answer: answerText(words, question),
+    reasons: explanationOf(language, question),
+  };
+}
+
+/** `student` seeds the generated questions. */
+export function printedTask(language: Language, sheet: Worksheet, task: Task, student: string): PrintedQuestion {
+  const { homework: words } = HOMEWORK_WORDS[language];
+  switch (task.type) {
+    case 'logs':
+      return printedVariant(language, variantOf(sheet, task, student));
+    case 'choice': {
+      const { question, intro, explanation, logs, isAboutGivenLogs } = task;
+      const labelOf = ({ text, node }: Choice): string => text || words.question.node(node);
+      const prompt = [intro, question.text, isAboutGivenLogs ? '' : words.print.seeLesson].filter(Boolean);
+      const answer = question.choices.filter(({ isRight }) => isRight).map(labelOf);
+      return {
+        logs,
+        prompt,
+        options: question.choices.map(labelOf),
+        answer: answer.join(words.question.separator),
+        reasons: [explanation],
+      };
+    }
+    case 'change': {
+      const { outcomes, question } = words.change;
+      const [, , reason = ''] = RULE_CHANGES.find(({ en }) => en[1] === task.item.text)?.[language] ?? [];
+      const options = RULE_CHANGE_OUTCOMES.map((outcome) => outcomes[outcome]);
+      return { prompt: [task.text, question], options, answer: outcomes[task.item.outcome], reasons: [reason] };
+    }
+    case 'challenge': {
+      const { file, scenario } = task.run;
+      const commands = (attemptOf(task.run, scenario) ?? []).map(({ command }) => writeCommand(command));
+      const prompt = [saidIn(file.course.goal ?? '', file, language), words.print.listCommands].filter(Boolean);
+      return { logs: scenario.cluster.given, prompt, options: [], answer: commands.join('; '), reasons: [words.print.oneSolution] };
+    }
+  }
+}

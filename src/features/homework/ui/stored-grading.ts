@@ -1,0 +1,141 @@
+/** The files that a lecturer has dropped for grading, and the decisions about them, in the work store. Marks are replayed, never stored. */
+import { latin1Text } from '#input';
+import { type WorkKind, type WorkStore, workStore } from '#page/work/store.ts';
+import { type Decisions, HOMEWORK_LIMITS, type ListChoices, type Received, readJson, rejectionOf } from '../core/index.ts';
+import { rejectionText } from '../view/index.ts';
+
+const keyOf = (fingerprint: string): string => `flotilla/homework/grading/${fingerprint}`;
+
+/** Stands for the fingerprint while the assignment of the files is not known. */
+export const WAITING = 'waiting';
+
+/** The lecturer's decisions about the received files. */
+export interface GradingChoices extends Decisions, ListChoices {
+  /** The source of the class list; empty for none. The default is the table that came last. */
+  readonly list?: string;
+}
+
+export interface Grading {
+  /** In the order in which they came. */
+  readonly received: readonly Received[];
+  readonly choices: GradingChoices;
+}
+
+const EMPTY: Grading = { received: [], choices: {} };
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** Throws if the item is damaged. */
+function parseReceived({ table, ...item }: Omit<Received, 'table'> & { table?: string; document?: unknown }): Received {
+  const read = (item.ok ? { ...item, ...readJson(JSON.stringify(item.document)) } : item) as Received;
+  if (!isText(read.source) || read.ok !== item.ok || (!read.ok && !isText(rejectionText('en', rejectionOf(read)))))
+    throw new Error('damaged');
+  return table === undefined ? read : { ...read, table: Uint8Array.from(table, (character) => character.charCodeAt(0)) };
+}
+
+function parseGrading(text: string): Grading | undefined {
+  const { version, received, choices } = JSON.parse(text);
+  const { dropped = [], preferred = [], list = '', column = '', idColumn = '' } = choices;
+  const isValid = version === 1 && [list, column, idColumn].every(isText) && dropped.every(isText) && preferred.every(isText);
+  return isValid ? { received: received.map(parseReceived), choices } : undefined;
+}
+
+const withTextTable = ({ table, ...item }: Received): object => ({ ...item, ...(table && { table: latin1Text(table) }) });
+
+/** Two files with one name are numbered, so that the lecturer can tell them apart. An exact copy of an earlier one is left out, unless it `isRepeatable`. */
+function joined(earlier: readonly Received[], added: readonly Received[], isRepeatable: (item: Received) => boolean): readonly Received[] {
+  const contentOf = (item: Received): string => JSON.stringify(withTextTable(item));
+  const bySource = new Map(earlier.map((item) => [item.source, item]));
+  const counts = new Map<string, number>();
+  const earlierItems = new Set(earlier);
+  for (const item of added) {
+    let { source } = item;
+    const isCopy = (known: Received): boolean =>
+      earlierItems.has(known) && !isRepeatable(item) && contentOf(known) === contentOf({ ...item, source });
+    for (let known = bySource.get(source); known !== undefined && !isCopy(known); known = bySource.get(source)) {
+      counts.set(item.source, (counts.get(item.source) ?? 1) + 1);
+      source = `${item.source} [${counts.get(item.source)}]`;
+    }
+    if (!bySource.has(source)) bySource.set(source, { ...item, source });
+  }
+  return [...bySource.values()];
+}
+
+export const GRADING: WorkKind<Grading> = {
+  codec: {
+    parse: parseGrading,
+    format: ({ received, choices }) => JSON.stringify({ version: 1, received: received.map(withTextTable), choices }),
+  },
+  owns: (key) => key.startsWith(keyOf('')),
+  /** Both sets of files stay. Of the decisions, those that were just made in a tab replace the stored ones, and those of a restored file do not. */
+  merge(existing, incoming, base) {
+    const changed = Object.entries(incoming.choices).filter(([name, value]) =>
+      base === undefined ? !(name in existing.choices) : JSON.stringify(value) !== JSON.stringify(Reflect.get(base.choices, name)),
+    );
+    return {
+      value: {
+        received: joined(existing.received, incoming.received, () => false),
+        choices: { ...existing.choices, ...Object.fromEntries(changed) },
+      },
+    };
+  },
+};
+
+export class StoredGradings {
+  readonly #store: WorkStore;
+  /** Gradings that exceed the limit. They last until the page is closed. */
+  readonly #tooLarge = new Map<string, Grading>();
+
+  constructor(store: WorkStore) {
+    this.#store = store;
+  }
+
+  read(fingerprint: string): Grading {
+    return this.#tooLarge.get(fingerprint) ?? this.#store.read(GRADING, keyOf(fingerprint)) ?? EMPTY;
+  }
+
+  /** The fingerprints of the assignments that have files. */
+  fingerprints(): readonly string[] {
+    return [...new Set([...this.#store.list(GRADING).map(([key]) => key.slice(keyOf('').length)), ...this.#tooLarge.keys()])];
+  }
+
+  isTooLarge(fingerprint: string): boolean {
+    return this.#tooLarge.has(fingerprint);
+  }
+
+  isSaved(fingerprint: string): boolean {
+    return !this.isTooLarge(fingerprint) && this.#store.isSaved(keyOf(fingerprint));
+  }
+
+  /** A result or a class list that is already there under the same name is not added again. */
+  add(fingerprint: string, added: readonly Received[]): void {
+    const { received, choices } = this.read(fingerprint);
+    if (added.length > 0)
+      this.#write(fingerprint, { received: joined(received, added, ({ ok, table }) => !ok && table === undefined), choices });
+  }
+
+  choose(fingerprint: string, change: GradingChoices): void {
+    const { received, choices } = this.read(fingerprint);
+    this.#write(fingerprint, { received, choices: { ...choices, ...change } });
+  }
+
+  clear(fingerprint: string): void {
+    this.#tooLarge.delete(fingerprint);
+    this.#store.remove(GRADING, keyOf(fingerprint));
+  }
+
+  /** The limit leaves most of the browser's storage to lessons and answers. */
+  #write(fingerprint: string, grading: Grading): void {
+    const others = this.#store.storedTexts((key) => GRADING.owns(key) && key !== keyOf(fingerprint));
+    const size = others.reduce((sum, [, text]) => sum + text.length, GRADING.codec.format(grading).length);
+    if (size > HOMEWORK_LIMITS.keptGrading) {
+      this.#tooLarge.set(fingerprint, grading);
+      this.#store.refresh();
+    } else {
+      this.#tooLarge.delete(fingerprint);
+      this.#store.write(GRADING, keyOf(fingerprint), grading);
+    }
+  }
+}
+
+export const gradings = new StoredGradings(workStore);

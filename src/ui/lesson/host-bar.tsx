@@ -1,0 +1,19 @@
+/** Says for whom a lesson is open, such as an assignment or a preview, and leads back there. */
+import type { ReactNode } from 'react';
+import { Button } from '../controls/button.tsx';
+import type { OpenLesson } from '../state/open-lesson.ts';
+import styles from './lesson.module.css';
+
+export function HostBar({ of: { host } }: { readonly of: OpenLesson }): ReactNode {
+  if (host?.label === undefined) return null;
+  return (
+    <div className={styles.host} data-part="host">
+      <p>{host.label}</p>
+      {host.closing !== undefined && (
+        <Button data-low="" onClick={host.closing.onClick}>
+          {host.closing.label}
+        </Button>
+      )}
+    </div>
+  );
+}
