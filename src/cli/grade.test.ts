@@ -238,8 +238,8 @@ test('--csv replaces an earlier table, also among the results, but only if somet
 test.each([
   [{ items: Array(31).fill(SAMPLE.items[2]) }, 'The field “items” exceeds its limit of 30.'],
   [{ items: [{ ...SAMPLE.items[2], count: 11 }] }, 'The field “items.0.count” exceeds its limit of 10.'],
-  [{ due: 'Friday' }, 'The field “due” is not part of the format.'],
-  [{ items: [{ ...SAMPLE.items[2], points: 2 }] }, 'The field “items.0.points” is not part of the format.'],
+  [{ deadline: 'Friday' }, 'The field “deadline” is not part of the format.'],
+  [{ items: [{ ...SAMPLE.items[2], weight: 2 }] }, 'The field “items.0.weight” is not part of the format.'],
   [{ seed: undefined }, 'The field “seed” is missing or invalid.'],
 ])('the error for an invalid assignment names the fault of its field (%#)', async (change, message) => {
   const folder = folderWith({ 'assignment.json': writeDocument({ ...SAMPLE, ...change }) });
