@@ -243,7 +243,7 @@ test('a local address is named, and the address for students replaces it in ever
 
 test('the page takes a class archive with an oversized project, and a lone Word file', async ({ page }) => {
   await new ClusterPage(page).open('', 'remembered');
-  await letAllFall(page, { 'result.docx': CONTAINERS.docx(golden('links-v1.txt').split('\n')[1], '')[1] });
+  await letAllFall(page, { 'result.docx': CONTAINERS.docx(golden('links-v1.txt').split('\n')[2], '')[1] });
   await expect(button(page, 'Continue this work')).toBeVisible();
   await button(page, 'Learn').click();
   const project = zipSync(Object.fromEntries(Array.from({ length: 10_001 }, (_, at) => [`${at}.py`, new Uint8Array()])), { level: 0 });
