@@ -6,10 +6,8 @@ import { Menu, MenuItem } from '../controls/menu.tsx';
 import type { FeatureScreen } from '../feature.ts';
 import { features } from '../installed-features.ts';
 
-
 import { switchView } from '../main-view/view-switch.tsx';
 import { LAB_SCREEN, SCREENS, useIsStudentScreen } from '../screens/screen-list.ts';
-
 
 import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
 import { toggleDiagramBelow, useIsNarrow } from '../state/layout.ts';
