@@ -90,7 +90,7 @@ test('an etcd terminal is at least 80 characters wide', async ({ page }) => {
       const context = document.createElement('canvas').getContext('2d');
       const { fontSize, fontFamily } = getComputedStyle(line);
       context.font = `${fontSize} ${fontFamily}`;
-      return line.clientWidth / context.measureText('0').width;
+      return line.closest('pre').clientWidth / context.measureText('0').width;
     });
   expect(columns).toBeGreaterThanOrEqual(80);
 });

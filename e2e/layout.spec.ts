@@ -339,7 +339,7 @@ test('a large screen enlarges nodes, logs and words alike, and what is drawn or 
   const timer = (id: number) => cluster.node(id).locator('[data-mark="timer"]').first();
   const boxOf = async (of: Locator) => (await of.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
   const nodes = await Promise.all([1, 2, 3, 4, 5].map((id) => boxOf(timer(id))));
-  for (const { width } of nodes) expect(width >= 120 && width <= 160).toBe(true);
+  for (const { width } of nodes) expect(width >= 140 && width <= 180).toBe(true);
   const scroll = await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]);
   expect(scroll).toEqual([2560, 1440]);
 

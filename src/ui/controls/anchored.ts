@@ -1,5 +1,17 @@
 /** Positions menus and tooltips. */
-import { autoUpdate, computePosition, flip, offset, type Placement, platform, type ReferenceElement, shift, size } from '@floating-ui/dom';
+import {
+  autoUpdate,
+  computePosition,
+  flip,
+  offset,
+  type Placement,
+  type Platform,
+  platform,
+  type Rect,
+  type ReferenceElement,
+  shift,
+  size,
+} from '@floating-ui/dom';
 import { type RefObject, useLayoutEffect } from 'react';
 import { magnified } from './magnified.ts';
 
@@ -7,7 +19,19 @@ import { magnified } from './magnified.ts';
 const GAP = 8;
 
 /** Measures in window pixels throughout, because a large screen zooms the page. */
-const PLATFORM = { ...platform, getDimensions: (element: Element) => element.getBoundingClientRect() };
+const PLATFORM: Platform = {
+  ...platform,
+  getScale: () => ({ x: 1, y: 1 }),
+  convertOffsetParentRelativeRectToViewportRelativeRect: ({ rect }) => rect,
+  getDimensions: (element) => element.getBoundingClientRect(),
+  getClippingRect: () => ({ x: 0, y: 0, width: innerWidth, height: innerHeight }),
+  getElementRects: ({ reference, floating }) => ({ reference: rectOf(reference), floating: { ...rectOf(floating), x: 0, y: 0 } }),
+};
+
+function rectOf(element: ReferenceElement): Rect {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return { x, y, width, height };
+}
 
 /**
  * Shows an element with `popover="manual"` above the page, and keeps it beside its anchor and inside the window. It sets `--room` to the

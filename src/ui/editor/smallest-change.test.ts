@@ -8,7 +8,7 @@ test('applying the change gives the new text', () => {
     const { from = 0, to = 0, insert = '' } = smallestChange(before, after) ?? {};
     expect(before.slice(0, from) + insert + before.slice(to)).toBe(after);
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });
 
 test('the common prefix and suffix are left alone', () => {

@@ -94,7 +94,7 @@ function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: 
               }}
             >
               {piece.term > 0 &&
-                piece.term !== tape[i - 1]?.term &&
+                (piece.leader !== 0 || !tape.some(({ term, leader }) => term === piece.term && leader !== 0)) &&
                 [screen.term(piece.term), `${piece.term}`].find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
             </span>
           );

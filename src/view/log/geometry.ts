@@ -53,7 +53,7 @@ const HEADER_AND_FOOTER = 40;
 const RESERVED_COLUMNS = 5;
 
 /** `sideStats` is the width of next, match and the progress state beside the stage. */
-const WIDE = { names: 58, snapshots: 88, stats: 236, sideStats: 146 };
+const WIDE = { names: 58, snapshots: 88, stats: 236, sideStats: 156 };
 const COMPACT = { names: 44, snapshots: 46, stats: 160, sideStats: 120 };
 /** A narrower grid, such as the one under the inset, has no room for those columns. */
 const SIDE_STATS_FROM = 330;

@@ -485,7 +485,7 @@ function tickTexts(plan: SpaceTimePlan, pen: Pen, first: number, last: number): 
     if (slot <= free) continue;
     free = slot;
     const text = plan.millis(plan.axis.index.times[place] ?? 0);
-    const shape = pen.down ? word(3, along + 4, text, 'ink-muted', { anchor: 'start' }) : word(along, 11, text, 'ink-muted');
+    const shape = pen.down ? word(3, along + 4, text, 'ink-muted', { anchor: 'start' }) : word(along, 13, text, 'ink-muted');
     texts.push({ key: `time ${place}`, positions: [shape] });
   }
   return texts;
