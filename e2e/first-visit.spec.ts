@@ -71,7 +71,7 @@ test('a link to a scenario shows no placeholder', async ({ page }) => {
 
 /** All sentences that the story has told. */
 async function listen(page: Page): Promise<() => Promise<string>> {
-  const told = await page.getByRole('region', { name: 'Narration' }).evaluateHandle((story) => {
+  const told = await page.getByRole('region', { name: 'What just happened' }).evaluateHandle((story) => {
     const sentences = [story.textContent];
     new MutationObserver(() => sentences.push(story.textContent)).observe(story, { subtree: true, childList: true, characterData: true });
     return sentences;
@@ -85,7 +85,7 @@ const PHONE = { width: 390, height: 844 };
 test('a newcomer is carried from the first election to a healed partition in six clicks, on a desk and on a phone', async ({ page }) => {
   await page.setViewportSize(DESK);
   await page.goto('./');
-  const story = page.getByRole('region', { name: 'Narration' });
+  const story = page.getByRole('region', { name: 'What just happened' });
   const all = await listen(page);
   const told = (what: RegExp) => expect.poll(all, { ...OFTEN, timeout: 60_000 }).toMatch(what);
   /** The way on is in sight on both; there it is taken. */

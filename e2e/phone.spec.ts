@@ -57,7 +57,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await page.setViewportSize({ width: 844, height: 390 });
   await cluster.node(leader).tap();
   await expect(panel.getByRole('button', { name: 'Crash', exact: true }).first()).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('region', { name: 'Narration' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: 'What just happened' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });
   // The ratio of a fully visible SVG element has a single-precision rounding error.
   for (const node of await page.getByRole('button', { name: /^Node \d, / }).all()) await expect(node).toBeInViewport({ ratio: 1 - 1e-6 });

@@ -47,6 +47,7 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     const pacer = new Pacer({
       look: () => Number.POSITIVE_INFINITY,
       lookFar: () => Promise.resolve(),
+      isSteadyAfter: () => false,
       moments: () => frames.moments(),
       pace: () => pace,
       quietAfter: (number) => frames.quietAfter(number),

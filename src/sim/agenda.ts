@@ -103,7 +103,7 @@ export class Agenda {
     // A disk does its work in order: what waited comes before what is done just now.
     if (item.due.type !== 'deliver') return this.queue.pushOverdue(time, item.node, item.due);
     const flight = this.network.find(item.due.message);
-    if (flight?.status === 'waiting') this.network.schedule(flight, time);
+    if (flight?.status === 'waiting') this.network.schedule(flight, time, time);
   }
 
   private fateOf(item: QueueItem): Fate {

@@ -124,6 +124,8 @@ export interface Flight {
   readonly copyOf: MessageId;
   /** Where many groups share the machines: all that left the machine for that other one at the same moment has the same number. */
   readonly bundle?: number;
+  /** Where it was when a command or a fault last changed its journey: `part` (0..1) of its way, at `time`. Only pictures use it. */
+  readonly waypoint?: { readonly time: VirtualTime; readonly part: number };
 }
 
 /** One ordered pair of nodes whose link differs from the cluster's default. */

@@ -46,6 +46,7 @@ export { foldNode, Machine, tickOf, unborn } from './machine.ts';
 export type { Happening, Moment, MomentType, Pace } from './moments/index.ts';
 export { crossing, happeningIn, isSplitVote, MOMENTS, Moments, nodeIn, paceOf, speedAt } from './moments/index.ts';
 export { Monitors } from './monitors/monitors.ts';
+export { partAt } from './network/network.ts';
 export { lastAtMost } from './ordered.ts';
 export { pairKey } from './pair-key.ts';
 export { optionAgainstPaper } from './paper-options.ts';

@@ -1,6 +1,6 @@
 /** Opens runs: at page load from the address or the saved state, and later from presets, links and scenarios. */
 import { openingScenario, type Scenario } from '#scenario';
-import { type FrameNumber, LIMITS, type VirtualTime } from '#sim';
+import { type FrameNumber, LIMITS } from '#sim';
 import type { SessionEdges } from '../edges.ts';
 import type { History } from '../history/history.ts';
 import type { Keeper } from '../keep/keeper.ts';
@@ -12,9 +12,6 @@ import { lastBoot, lastCommonFrame } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
 import { enterRun, notify, SPEED, update } from '../state/store.ts';
 import { applyLinkContent, type LinkTarget } from './link-state.ts';
-
-/** A run that opens after its nodes have booted starts this long before its first event. */
-const LEAD_IN: VirtualTime = 20_000;
 
 /** The parts of a session that opening a run uses. */
 export interface OpenerContext {
@@ -249,8 +246,6 @@ export class Opener {
     this.#startFrame = undefined;
     player.show(frame.number, frame.time);
     if (wanted === undefined) this.#startFrame = frame.number;
-    const next = run.upcoming(player.cursor());
-    if (frame.event.type === 'boot' && next !== undefined) player.show(frame.number, next.time - LEAD_IN);
     return true;
   }
 

@@ -1,42 +1,55 @@
 import { expect, test } from 'vitest';
 import { PRESETS } from '#scenario';
-import { headline } from '#view/story';
-import { EN } from '#view/text';
+import { leaderOf } from '#sim';
 import { openDesk, testBreath } from '../session.testkit.ts';
-
-function headlineOf(session) {
-  const { telling, cursor } = session.store.getState();
-  return telling.moment && headline(EN, telling.moment, (number) => session.frame(number), cursor);
-}
 
 const sessionAt = async (fragment) => (await openDesk({ fragment })).session;
 
-/** Returns the headline at each step. Pausing lets the look-ahead copy be built, as it is between two clicks. */
-async function stepThrough(session, steps) {
-  const headlines = new Map();
-  await testBreath.pause();
-  for (let step = 0; step < steps; step++) {
-    await session.next();
-    headlines.set(session.store.getState().cursor, headlineOf(session));
-  }
-  return headlines;
+/** The text and the picture of a paused step are functions of these. */
+function pausedState(session) {
+  const { cursor, playing } = session.store.getState();
+  return { playing, cursor, hash: session.frame(cursor).hash, now: session.now() };
 }
 
-/** Opening a link replays the run, so only these scenarios are compared at every step. Their moments grow over several steps. */
-const EVERY_STEP = ['calm-election', 'equal-timeouts', 'old-append'];
+const SAMPLE = PRESETS.map(({ id }) => id).filter((id, at) => at % 8 === 0 || id === 'calm-election');
 
-test.each(PRESETS.map(({ id }) => id))('%s has the same headlines by stepping as by links', async (id) => {
-  const stepped = await stepThrough(await sessionAt(`#${id}?step=7`), 72);
-  for (const [step, text] of [...stepped].reverse().filter((_, at) => EVERY_STEP.includes(id) || at % 18 === 0)) {
-    expect(text, `step ${step}`).toBe(headlineOf(await sessionAt(`#${id}?step=${step}`)));
+test.each(SAMPLE)('%s rests at the same time after playing, stepping, seeking back and opening its link', async (id) => {
+  const { session, pass } = await openDesk({ fragment: `#${id}?step=7` });
+  const moves = [
+    async () => {
+      session.play();
+      await pass(700);
+      session.pause();
+    },
+    () => session.next(),
+    () => session.seek(session.setup().voters),
+    () => session.previous(),
+  ];
+  for (const move of moves) {
+    await move();
+    expect(pausedState(session)).toEqual(pausedState(await sessionAt(await session.share())));
   }
 });
 
-test('the headline moves on after a command', async () => {
-  const session = await sessionAt('#calm-election?step=7');
-  await session.act({ type: 'drop', message: session.frame(7).flights[0].id });
-  expect(headlineOf(session)).toMatch(/is dropped$/);
-  await stepThrough(session, 20);
-  expect(headlineOf(session)).not.toMatch(/is dropped$/);
-  expect(headlineOf(session)).toBe(headlineOf(await sessionAt(await session.share())));
+test('the next key event is the timeout of a waiting client, however far away it is', async () => {
+  const session = await sessionAt('#calm-election?step=60');
+  const frame = () => session.frame(session.store.getState().cursor);
+  const leader = leaderOf(frame()).id;
+  await session.act({ type: 'partition', groups: [[leader], [1, 2, 3, 4, 5].filter((id) => id !== leader)] });
+  await session.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: '7' } });
+  await testBreath.pause();
+  while (session.store.getState().notice === null) await session.nextMoment();
+  expect(frame().calls.map(({ status }) => status)).toEqual(['unknown']);
+  // The old leader still has an uncommitted entry, so the cluster is not stable.
+  expect(session.store.getState().notice.code).toBe('no-key-event');
+});
+
+test('"only heartbeats" is said of a stable cluster, but not while a message is held', async () => {
+  const session = await sessionAt('#calm-election?step=60');
+  await session.nextMoment();
+  expect(session.store.getState().notice?.code).toBe('calm');
+  await session.runUntil({ name: 'flight', happens: (_, frame) => frame.flights.length > 0 });
+  await session.act({ type: 'hold', message: session.frame(session.store.getState().cursor).flights[0].id });
+  await session.nextMoment();
+  expect(session.store.getState().notice?.code).toBe('no-key-event');
 });

@@ -2,18 +2,22 @@
  * Tells the pacer what is about to happen, by running an in-process copy of the run slightly ahead of it. The run's own nodes stay at the
  * playhead, so a new command invalidates only the copy.
  */
+
 import { framesOfActs, type Scenario } from '#scenario';
 import { type FrameNumber, type Moment, type Pace, paceOf, type VirtualTime } from '#sim';
 import type { Frames } from '../run/frames.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { SimulatedRun } from '../run/simulated-run.ts';
 import type { Scheduler } from '../state/scheduler.ts';
+import { isSteady, isWaiting } from './pending.ts';
 
 /** The lookahead window, in minimum election timeouts. A follower starts an election within two. */
 const AHEAD = 2.2;
+/** While a client or a disk is waiting, the window extends up to this far, so that the outcome is found. */
+const MAX_WAIT: VirtualTime = 15_000_000;
 /** Milliseconds of one animation frame that looking ahead may take. */
 const SLICE = 4;
-/** After this many frames the copy is rebuilt, so that it shares the run's frames again. */
+/** When the run has grown by this many frames the copy is rebuilt, so that it shares the run's frames again. */
 const MAX_UNSHARED_FRAMES = 5_000;
 
 /** The queries that playback pacing makes about future frames. */
@@ -29,6 +33,8 @@ export interface Lookahead {
   timeOf(frame: FrameNumber): VirtualTime;
   /** Returns the time between a frame and the next; 0 if the next is not known. */
   quietAfter(frame: FrameNumber): VirtualTime;
+  /** Returns true if nothing but heartbeats is under way in this frame and in all known later ones. */
+  isSteadyAfter(frame: FrameNumber): boolean;
 }
 
 export class RunLookahead implements Lookahead {
@@ -56,20 +62,28 @@ export class RunLookahead implements Lookahead {
     const copy = this.#current();
     const end = this.#run.frames().last().time;
     if (copy === undefined) return end;
-    const wanted = now + AHEAD * this.pace().election;
-    if (copy.engine.program?.isRemote) return Math.max(end, this.#lookRemotely(copy, wanted));
-    const until = this.#scheduler.millis() + SLICE;
-    while (copy.frames.last().time < wanted && this.#scheduler.millis() < until) {
-      if (!copy.stepLocally()) return Number.POSITIVE_INFINITY;
+    const { election } = this.pace();
+    const wantsMore = (): boolean => {
+      const last = copy.frames.seenBy(this.#run.frames().region()).last();
+      const isAwaited = isWaiting(last) && (copy.frames.moments().at(-1)?.time ?? 0) <= now;
+      return last.time < now + Math.max(AHEAD * election, isAwaited ? MAX_WAIT : 0);
+    };
+    if (copy.engine.program?.isRemote) this.#extendRemotely(copy, wantsMore);
+    else {
+      const until = this.#scheduler.millis() + SLICE;
+      while (wantsMore() && this.#scheduler.millis() < until) if (!copy.stepLocally()) return Number.POSITIVE_INFINITY;
+      if (this.#run.head() - this.#builtTo > MAX_UNSHARED_FRAMES) this.#copiedScenario = undefined;
     }
-    if (copy.frames.head() - this.#builtTo > MAX_UNSHARED_FRAMES) this.#copiedScenario = undefined;
-    return Math.max(end, copy.frames.last().time);
+    if (copy.due() === undefined) return Number.POSITIVE_INFINITY;
+    const known = Math.max(end, copy.frames.last().time);
+    // An unfinished search must not count as a whole window without events.
+    return wantsMore() ? Math.min(known, now + election) : known;
   }
 
   /** Extends the copy in the background, because a remote program answers later. */
-  #lookRemotely(copy: SimulatedRun, wanted: VirtualTime): VirtualTime {
+  #extendRemotely(copy: SimulatedRun, wantsMore: () => boolean): void {
     const extend = async () => {
-      while (this.#copy === copy && copy.frames.last().time < wanted && (await copy.step()) === 'stepped');
+      while (this.#copy === copy && wantsMore() && (await copy.step()) === 'stepped');
       this.#extending.delete(copy);
     };
     if (!this.#extending.has(copy)) {
@@ -78,7 +92,6 @@ export class RunLookahead implements Lookahead {
         this.#unreplayableScenario = copy.scenario();
       });
     }
-    return copy.due() === undefined ? Number.POSITIVE_INFINITY : copy.frames.last().time;
   }
 
   moments(): readonly Moment[] {
@@ -91,6 +104,12 @@ export class RunLookahead implements Lookahead {
 
   quietAfter(frame: FrameNumber): VirtualTime {
     return this.#known().quietAfter(frame);
+  }
+
+  isSteadyAfter(frame: FrameNumber): boolean {
+    const frames = this.#known();
+    for (let number = frame; number <= frames.head(); number += 1) if (!isSteady(frames.at(number))) return false;
+    return true;
   }
 
   /** Returns the frames that reach further. Stepping extends the run but not the copy, so either can be ahead. */

@@ -122,6 +122,11 @@ export class Pacer {
     return this.#comingAfter(cursor)[0];
   }
 
+  /** Returns true if only heartbeats follow this frame, as far as the lookahead reaches. */
+  isSteadyAfter(cursor: FrameNumber): boolean {
+    return this.#lookahead.isSteadyAfter(cursor);
+  }
+
   before(cursor: FrameNumber): Moment | undefined {
     return this.#lookahead.moments().findLast(({ frame }) => frame < cursor);
   }

@@ -1,8 +1,8 @@
 /**
  * Moves the playhead: play, pause, step and seek.
  *
- * The playhead is a virtual time; the frame shown is the last one at or before it. Looking at known frames never waits; new ones
- * are made in the session's queue.
+ * The playhead is a virtual time; the frame shown is the last one at or before it. It lies between two events only during playback, so that
+ * a paused step has one picture however it was reached. Looking at known frames never waits; new ones are made in the session's queue.
  */
 
 import type { StoreApi } from 'zustand/vanilla';
@@ -29,6 +29,9 @@ const EVENTS_PER_TURN = 100;
 
 /** While play waits for the machines, panels are drawn at one of so many animation frames: every answer waits for the drawing. */
 const PICTURES_BEHIND = 4;
+
+/** After a node's boot, the playhead rests this long before the next event, so that playback does not begin with a long wait. */
+const LEAD_IN: VirtualTime = 20_000;
 
 export class Player {
   readonly #run: Run;
@@ -68,9 +71,16 @@ export class Player {
     return Math.min(this.#cursor, this.#run.head());
   }
 
-  /** Virtual time of the playhead, microseconds, between frames; not whole. */
+  /** The playhead's virtual time in microseconds. During playback it lies between frames and is not whole. */
   now(): VirtualTime {
-    return this.#now;
+    return this.#isPlaying() ? this.#now : this.#restingTime();
+  }
+
+  #restingTime(): VirtualTime {
+    const frames = this.#run.frames();
+    const { number, time, event } = frames.at(this.cursor());
+    const next = this.isAtHead() ? this.#run.horizon() : frames.at(number + 1).time;
+    return event.type === 'boot' && Number.isFinite(next) ? Math.max(time, next - LEAD_IN) : time;
   }
 
   isAtHead(): boolean {
@@ -81,6 +91,11 @@ export class Player {
   play(until: FrameNumber = Number.POSITIVE_INFINITY): void {
     this.#requestCount += 1;
     this.#until = until;
+    if (!this.#isPlaying()) {
+      this.#now = this.#restingTime();
+      this.#pacer.begin(this.cursor(), this.#now);
+      this.#publishNarration(this.#pacer.telling(this.cursor()));
+    }
     this.#store.setState({ playing: true, notice: null });
     if (this.#run.isResting()) void this.#queue.enqueue(() => this.#run.goLive());
   }
@@ -100,9 +115,9 @@ export class Player {
   /** The next moment worth telling; undefined, with a notice, when none is to come by itself, and when something else was asked meanwhile. */
   async nextMoment(): Promise<Moment | undefined> {
     const [cursor, asked] = [this.cursor(), this.#requestCount];
-    const found = await this.#pacer.after(cursor, this.#now);
+    const found = await this.#pacer.after(cursor, this.now());
     if (this.#requestCount !== asked || this.cursor() !== cursor) return undefined;
-    if (found === undefined) notify(this.#store, 'calm', '');
+    if (found === undefined) notify(this.#store, this.#pacer.isSteadyAfter(cursor) ? 'calm' : 'no-key-event', '');
     return found;
   }
 
@@ -238,7 +253,7 @@ export class Player {
     return (hit?.frame ?? broken)?.number;
   }
 
-  /** Puts the playhead on a frame, at `now` if that is later than the frame. Play goes on from there. */
+  /** Puts the playhead on a frame. During playback it continues from `now`, if that is later than the frame. */
   show(cursor: FrameNumber, now: VirtualTime): void {
     const frame = this.#run.frames().at(cursor);
     this.#cursor = frame.number;
@@ -319,7 +334,7 @@ export class Player {
     for (let made = 0; made < EVENTS_PER_TURN && (made === 0 || !this.#queue.hasWaiting()); made += 1) {
       if (!this.#isPlaying() || this.#run.horizon() > this.#wanted || (await this.#run.step()) !== 'stepped') break;
       const { time } = this.#run.frames().last();
-      if (this.#isPlaying() || time <= this.#now) this.#advanceTo(time);
+      if (this.#isPlaying()) this.#advanceTo(time);
     }
     if (this.#isPlaying()) this.#advanceTo(Math.min(this.#wanted, this.#run.horizon()));
   }

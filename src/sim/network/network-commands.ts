@@ -136,14 +136,14 @@ function changeFlight(network: Network, command: CommandWith<{ scope: 'message' 
     case 'drop':
       return network.lose(flight, 'dropped', now);
     case 'hold':
-      return network.hold(flight);
+      return network.hold(flight, now);
     case 'release':
       // It goes on from where it was stopped.
-      return network.schedule(flight, Math.max(now + 1, flight.due));
+      return network.schedule(flight, Math.max(now + 1, flight.due), now);
     case 'deliver':
-      return network.schedule(flight, now);
+      return network.schedule(flight, now, now);
     case 'delay':
-      return network.schedule(flight, Math.max(now, flight.due) + command.micros);
+      return network.schedule(flight, Math.max(now, flight.due) + command.micros, now);
     case 'duplicate':
       return network.duplicate(flight, now, frame);
     default:

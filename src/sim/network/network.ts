@@ -151,10 +151,11 @@ export class Network {
     for (const { id, message, sentAt } of this.flights.slice()) if (message.from === from && sentAt > now) this.remove(id);
   }
 
-  lose(flight: Flight, by: LossReason, now: VirtualTime, fade = FADE): void {
-    const due = now + fade;
+  /** `fade` is given for a message that is lost as it is sent. */
+  lose(flight: Flight, by: LossReason, now: VirtualTime, fade?: number): void {
+    const due = now + (fade ?? FADE);
     this.nextFade = this.nextFade === 0 ? due : Math.min(this.nextFade, due);
-    this.replace({ ...flight, status: 'lost', lostBy: by, due });
+    this.replace({ ...flight, status: 'lost', lostBy: by, due, ...(fade === undefined && by !== 'down' && waypointOf(flight, now)) });
     this.feedBack(flight, false, due);
     if (this.setup.reportsUnreachable && (by === 'cut' || by === 'down')) this.reportBroken(flight, now);
   }
@@ -174,13 +175,13 @@ export class Network {
     this.queue.push(now + this.setup.latency, from, { type: 'feedback', peer: to, ok: false, lost: sentIn });
   }
 
-  hold(flight: Flight): void {
-    this.replace({ ...flight, status: 'held' });
+  hold(flight: Flight, now: VirtualTime): void {
+    this.replace({ ...flight, status: 'held', ...waypointOf(flight, now) });
   }
 
   /** Arrives at `due`, whatever it did before. */
-  schedule(flight: Flight, due: VirtualTime): void {
-    this.replace({ ...flight, status: 'flying', due });
+  schedule(flight: Flight, due: VirtualTime, now: VirtualTime): void {
+    this.replace({ ...flight, status: 'flying', due, ...waypointOf(flight, now) });
     this.queue.push(due, flight.message.to, { type: 'deliver', message: flight.id });
   }
 
@@ -233,7 +234,7 @@ export class Network {
       } else if (old.hold !== view.hold || old.holds !== view.holds) {
         const isReleased = ({ status, message: { type } }: Flight) => status === 'held' && isHeld(old, type) && !isHeld(view, type);
         const link = this.link(view.from, view.to);
-        for (const flight of flights) if (isReleased(flight)) this.schedule(flight, this.arrival(link, flight.message, now));
+        for (const flight of flights) if (isReleased(flight)) this.schedule(flight, this.arrival(link, flight.message, now), now);
       }
     }
   }
@@ -324,6 +325,17 @@ export class Network {
     }
     return -1;
   }
+}
+
+/** Returns the fraction (0..1) of its way that a message has covered at `time`. One that is not flying stays where it was stopped. */
+export function partAt({ status, sentAt, due, waypoint }: Flight, time: VirtualTime): number {
+  const { time: since, part } = waypoint ?? { time: sentAt, part: 0 };
+  if (status !== 'flying') return status === 'waiting' ? 1 : part;
+  return part + (1 - part) * Math.max(0, Math.min(1, (time - since) / Math.max(1, due - since)));
+}
+
+function waypointOf(flight: Flight, time: VirtualTime): Pick<Flight, 'waypoint'> {
+  return { waypoint: { time, part: partAt(flight, time) } };
 }
 
 /** On the wire: a head, and each entry with one of its own. */

@@ -1,6 +1,6 @@
 /**
  * The stage's one animation loop. Parts that move register a painter; the loop calls all of them with the virtual time to show.
- * While playing that is the session's own time; a single step glides there in a moment; anything else jumps. At rest nothing runs.
+ * While playing that is the session's own time; a single step, and the return to the step's time after a pause, glide; anything else jumps. At rest nothing runs.
  */
 
 import { createContext, useContext, useEffect, useLayoutEffect, useRef } from 'react';
@@ -39,6 +39,7 @@ export class Motion {
   #shown: VirtualTime = 0;
   #glide: { readonly from: VirtualTime; readonly to: VirtualTime; readonly begun: number } | undefined;
   #cursor = -1;
+  #wasPlaying = false;
   #handle = 0;
   /** When the last picture was drawn, in real milliseconds. */
   #drawn = 0;
@@ -89,13 +90,14 @@ export class Motion {
     const wasGliding = this.#glide !== undefined;
     const now = playing ? target : this.#glideTo(target, cursor, real);
     const isGliding = !playing && this.#glide !== undefined;
-    const hasJumped = now < this.#shown || (now > this.#shown && !playing && !isGliding && !wasGliding && this.#pace === 'paused');
+    const hasJumped = !isGliding && !wasGliding && (now < this.#shown || (now > this.#shown && !playing && this.#pace === 'paused'));
     if (now !== this.#shown) this.#moved = real;
     this.#pace = isGliding ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
     const elapsed = hasJumped || still ? Number.POSITIVE_INFINITY : Math.min(LONGEST_FRAME, real - this.#drawn);
     this.#drawn = real;
     this.#shown = now;
     this.#cursor = cursor;
+    this.#wasPlaying = playing;
     const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed };
     let wantsMore = playing || isGliding;
     for (const painter of this.#painters) if (painter(moment) === true) wantsMore = true;
@@ -104,7 +106,8 @@ export class Motion {
 
   #glideTo(target: VirtualTime, cursor: number, real: number): VirtualTime {
     const stepped = cursor === this.#cursor + 1 && target > this.#shown;
-    if (stepped && !this.#still.matches) this.#glide = { from: this.#shown, to: target, begun: real };
+    const hasPaused = this.#wasPlaying && cursor === this.#cursor && target < this.#shown;
+    if ((stepped || hasPaused) && !this.#still.matches) this.#glide = { from: this.#shown, to: target, begun: real };
     const glide = this.#glide;
     const part = glide === undefined || glide.to !== target ? 1 : (real - glide.begun) / GLIDE;
     if (glide === undefined || part >= 1) {

@@ -1,76 +1,100 @@
-/** The run as a story, under the picture: the headline, what the event was exactly, and the way on. */
+/** The narration under the stage: the scene's name, one headline and its reason, and the button that continues. */
 
-import { Suspense } from 'react';
-import { actText, headline, stateText, suggestion } from '#view/story';
+import { type ReactNode, Suspense } from 'react';
+import type { FrameNumber } from '#sim';
+import { actText, suggestion } from '#view/story';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { useFirstPageText, useFrame, useSession, useSessionState } from '../session-context.tsx';
+import { useFirstPageText, useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useScene } from '../state/scene.ts';
 import { Announcer } from '../text/announcer.tsx';
+import { askDifference, askWhy } from '../why/asking.ts';
+import { useDifference } from '../why/use-difference.ts';
 import { commandsOf, doAct } from './acts.ts';
-import { EventSentence } from './event-sentence.tsx';
+import { Sentence } from './sentence.tsx';
 import { StartButton } from './start-button.tsx';
 import styles from './story.module.css';
+import { Upcoming } from './upcoming.tsx';
+import { isHolding, useNarration } from './use-narration.ts';
 import { WaysOn } from './ways-on.tsx';
 
-// Sentences about single events come after the first picture.
-
-export function Strip() {
+/** `isDetailed`: adds the event's further effects, the comparison with the paper, and the next event. */
+export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
   const session = useSession();
   const text = useFirstPageText();
   const { story } = text;
   const frame = useFrame();
-  const { moment, leap, isPast, isPrelude, calm } = useSessionState((state) => state.telling);
   const playing = useSessionState((state) => state.playing);
+  const leap = useSessionState((state) => (isHolding(state) ? state.telling.leap : 0));
+  const isCalm = useSessionState((state) => isHolding(state) && state.telling.calm);
+  const isAtStart = useSessionState((state) => state.isAtStart && !playing);
+  const { headline, reason, step } = useNarration(isDetailed);
   const { scene, place, of, next } = useScene(frame.number);
   const isAtScene = !playing && scene?.frame === frame.number;
-  const isAtStart = useSessionState((state) => state.isAtStart && !playing);
-  const silent = isPast && frame.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
-  const told = isPrelude
-    ? story.state.prelude
-    : silent || calm || moment === null
-      ? stateText(text, frame, session.setup())
-      : headline(text, moment, (number) => session.frame(number), frame.number);
-  const idea = calm ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
+  const note = isAtScene ? scene.note : undefined;
+  const idea = isCalm ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
   const position = [
-    ...(scene === undefined ? [] : [story.scene(place, of), ...(isAtScene ? [] : [scene.name])]),
+    ...(scene === undefined ? [] : [story.scene(place, of), scene.name]),
     ...(leap > 0 ? [story.state.later(text.screen.millis(leap))] : []),
   ];
   return (
-    <section className={styles.strip} aria-label={story.label} data-playing={playing}>
-      <div className={styles.told}>
-        {position.length > 0 && (
-          <p className={styles.scene} data-is-here={isAtScene}>
-            {position.join(' · ')}
-          </p>
-        )}
-        <h2 className={styles.headline}>{isAtScene ? scene.name : told}</h2>
-        {isAtScene && scene.note !== undefined ? (
-          <p className={styles.note}>{scene.note}</p>
-        ) : idea !== undefined ? (
-          <p className={styles.note}>{idea.text}</p>
-        ) : (
-          <Suspense fallback={<p className={styles.event} />}>
-            <EventSentence silent={silent} />
-          </Suspense>
-        )}
-      </div>
+    <section className={styles.strip} aria-label={text.screen.narration.label} data-playing={playing} data-at-scene={isAtScene}>
       {idea?.act !== undefined && (
         <Button kind="strong" data-moves-run="play" onClick={() => idea.act && doAct(session, idea.act)}>
           {actText(text, idea.act, frame)}
         </Button>
       )}
       {isAtStart && <StartButton />}
-      {next !== undefined && idea === undefined && !isAtStart && (
+      {next !== undefined && idea === undefined && !isAtStart && !isDetailed && (
         <Button kind="strong" data-moves-run="play" label={story.nextHint} onClick={() => session.play(next.frame)}>
           {story.next}
           <Icon name="forward" size={18} />
         </Button>
       )}
-      <Announcer text={isAtScene ? `${scene.name}. ${scene.note ?? ''}` : told} step={moment?.frame ?? 0} />
-      <Suspense>
-        <WaysOn />
-      </Suspense>
+      <Suspense>{!isDetailed && <WaysOn />}</Suspense>
+      <div className={styles.told}>
+        <p className={styles.scene}>{position.join(' · ')}</p>
+        <h2 className={styles.headline}>
+          <Sentence>{headline}</Sentence>
+        </h2>
+        {isDetailed && note !== undefined && <p className={styles.reason}>{note}</p>}
+        <p className={styles.reason}>
+          <Sentence>{(isDetailed ? reason : (note ?? idea?.text ?? reason)) ?? ''}</Sentence>
+          <Suspense>{step > 0 && <WhyLinks step={step} withDifference={!isDetailed} />}</Suspense>
+        </p>
+        <Suspense>{isDetailed && <Difference />}</Suspense>
+        {isDetailed && <Upcoming />}
+      </div>
+      <Announcer text={isAtScene && !isDetailed ? `${scene.name}. ${note ?? ''}` : headline} step={step} />
     </section>
   );
+}
+
+function WhyLinks({ step, withDifference }: { readonly step: FrameNumber; readonly withDifference: boolean }): ReactNode {
+  const session = useSession();
+  const { layout, differences } = useText();
+  const difference = useDifference();
+  const ask = (): void => {
+    // A held headline is about an earlier step.
+    if (isHolding(session.store.getState())) session.seek(step);
+    askWhy(session);
+  };
+  return (
+    <>
+      {' '}
+      <button type="button" className={styles.why} data-needs-page="" aria-label={layout.ask.title} title={layout.ask.title} onClick={ask}>
+        {layout.ask.button}
+      </button>
+      {withDifference && difference !== undefined && (
+        <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={() => askDifference(session)}>
+          {differences.title}
+        </button>
+      )}
+    </>
+  );
+}
+
+function Difference(): ReactNode {
+  const difference = useDifference();
+  return difference !== undefined && <p className={styles.difference}>{difference}</p>;
 }

@@ -11,7 +11,7 @@ export function WaysOn() {
   const text = useText();
   const frame = useFrame();
   const { left } = useLesson();
-  const calm = useSessionState(({ telling }) => telling.calm);
+  const calm = useSessionState(({ telling, playing }) => playing && telling.calm);
   if (left !== null) return <Button onClick={() => openLesson(left)}>{text.screen.top.backToLesson}</Button>;
   if (!calm || suggestion(text, frame, commandsOf(session), session.setup()).act !== undefined) return null;
   return (

@@ -79,8 +79,11 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
   const canRun = useSessionState(({ status }) => status !== 'opening' && isEnabled(STAGE_ACTIONS[command], actionContext(session)));
   // A challenge has its own goal, so no command is suggested during one.
   const isSuggested = useSessionState(
-    ({ telling, cursor }) =>
-      rule === null && telling.calm && suggestion(text, session.frame(cursor), commandsOf(session), session.setup()).act === command,
+    ({ telling, cursor, playing }) =>
+      rule === null &&
+      playing &&
+      telling.calm &&
+      suggestion(text, session.frame(cursor), commandsOf(session), session.setup()).act === command,
   );
   return (
     <Button

@@ -3,7 +3,7 @@ import type { NodeId, Term } from '#raft';
 import type { NodeView } from '#sim';
 import { TICK_PER_MILLE } from '#sim';
 import type { Narration, Scene } from './scene.ts';
-import { factOf, say } from './scene.ts';
+import { factOf, say, sentNow } from './scene.ts';
 
 /** The frame began an election (by timer, by hand, by a leader's hand-over), or could not; undefined when it did neither. */
 export function narrateCampaign(scene: Scene): Narration | undefined {
@@ -14,13 +14,18 @@ export function narrateCampaign(scene: Scene): Narration | undefined {
   const candidate = factOf(scene, 'BecameCandidate');
   if (candidate !== undefined) {
     if (after?.state === 'StateLeader') return say(t.wins(id, after.term), t.standsAlone(), t.winsSo());
-    return say(t.stands(id, candidate.term), before?.state === 'StatePreCandidate' ? t.preVoteWon() : because, t.standsSo());
+    return say(t.stands(id, candidate.term), before?.state === 'StatePreCandidate' ? t.preVoteWon() : because, candidacyText(scene));
   }
   const barred = factOf(scene, 'Unpromotable');
   if (barred !== undefined) return say(t.cannotStand(id), t.cannotStandBecause[barred.reason]);
   if (factOf(scene, 'CampaignBlocked') !== undefined) return say(t.cannotStand(id), t.campaignBlocked);
   if (factOf(scene, 'HupIgnored') !== undefined) return say(t.cannotStand(id), t.alreadyLeads);
   return undefined;
+}
+
+/** etcd counts a candidate's own vote, and usually sends its requests, only after the vote is on disk. */
+function candidacyText({ frame, id, t }: Scene): string {
+  return sentNow(frame, id).some(({ message }) => message.type === 'MsgVote') ? t.standsSo() : t.standsWaits();
 }
 
 function timeoutReason({ frame, previous, before, t }: Scene): string | undefined {

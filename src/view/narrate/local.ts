@@ -43,15 +43,25 @@ export function narrateStored(scene: Scene): Narration {
   const { reasons } = text;
   const stopped = factOf(scene, 'Stopped');
   if (stopped !== undefined) return say(t.stopped(id), failureText(text, stopped.failure));
-  if (before === undefined || after === undefined) return say(t.stored(id), reasons.onDisk());
+  if (before === undefined || after === undefined) return say(t.stored(id), reasons.onDisk.other);
   if (factOf(scene, 'BecameLeader') !== undefined) return narrateWin(scene);
   if (frame.event.type === 'stored' && frame.event.thread === 'apply')
     return say(t.applied(id, before.applied + 1, after.applied), reasons.applied(), commitText(scene));
   const leads = committedAsLeader(scene) && after.commit > before.commit;
-  const because = sentences(scene, reasons.onDisk(), leads ? commitReason(scene, id, after.durable.last.index) : undefined);
+  const because = leads ? commitReason(scene, id, after.durable.last.index) : reasons.onDisk[waitedForDisk(scene)];
   const sent = sentNow(frame, id).length;
-  const so = sentences(scene, commitText(scene), sent > 0 && after.state !== 'StateLeader' ? t.storedSends(sent) : undefined);
-  return say(storedText(scene, before.durable, after.durable), because, so);
+  const [stored, commit] = [storedText(scene, before.durable, after.durable), commitText(scene)];
+  if (leads && commit !== undefined) return say(commit, sentences(scene, stored, because));
+  return say(stored, because, sentences(scene, commit, sent > 0 && after.state !== 'StateLeader' ? t.storedSends(sent) : undefined));
+}
+
+/** Returns what the end of this disk write has released. */
+function waitedForDisk(scene: Scene): 'reply' | 'ownVote' | 'ownCopy' | 'other' {
+  const { frame, id, before, after } = scene;
+  const ownMatch = (node: Scene['after']): number => node?.progress.find((peer) => peer.id === id)?.match ?? 0;
+  if (after?.state === 'StateCandidate' && factOf(scene, 'VotesCounted') !== undefined) return 'ownVote';
+  if (ownMatch(after) > ownMatch(before)) return 'ownCopy';
+  return sentNow(frame, id).some(({ message }) => message.type === 'MsgVoteResp' || message.type === 'MsgAppResp') ? 'reply' : 'other';
 }
 
 type Durable = Frame['nodes'][number]['durable'];

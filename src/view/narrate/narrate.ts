@@ -10,6 +10,7 @@ import type { Catalogue } from '../text/catalogue.ts';
 import { narrateCommand } from './command.ts';
 import { membershipText, timerText } from './consequences.ts';
 import { narrateDelivery } from './delivery.ts';
+import { discardedFate, discardedHeadline, discardedWrites } from './discarded.ts';
 import { factSentences } from './facts.ts';
 import { failureText } from './failure.ts';
 import { narrateHandlers } from './handlers.ts';
@@ -17,32 +18,51 @@ import { narrateFeedback, narrateStored, narrateTimer } from './local.ts';
 import { recoverySteps } from './recovery.ts';
 import type { Narration, Scene } from './scene.ts';
 import { factOf, opText, resultText, say } from './scene.ts';
+import { sentences } from './terms.ts';
 import { violationText } from './violation.ts';
 
 /** `previous` is the frame before, undefined for the first. */
 export function narrate(frame: Frame, previous: Frame | undefined, text: Catalogue): Narration {
-  if (frame.told !== undefined) return say(frame.told);
+  const { what, because, so, details, outcomes } = narrateParts(frame, previous, text);
+  const discarded = discardedWrites(frame, previous);
+  const headline = discardedHeadline(text, discarded);
+  const loss = [headline && text.story.sentence(headline), discardedFate(text, frame, discarded)];
+  return { what, because, so: sentences({ text }, so, details, ...loss, outcomes) };
+}
+
+interface NarrationParts extends Narration {
+  /** Side effects that only the detailed narration mentions, such as a reset timer. */
+  readonly details: string | undefined;
+  /** Results that every narration mentions: a new configuration, a client's response, a violation. */
+  readonly outcomes: string | undefined;
+}
+
+export function narrateParts(frame: Frame, previous: Frame | undefined, text: Catalogue): NarrationParts {
+  if (frame.told !== undefined) return { ...say(frame.told), details: undefined, outcomes: undefined };
   const scene = sceneOf(frame, previous, text);
   const way = factSentences(
     text,
     frame.facts.filter(({ type }) => type === 'EndpointTried'),
   );
   const told = narrateHandlers(scene) ?? narrateEtcdProcess(scene) ?? narrateClient(scene, way) ?? narrateEvent(scene);
-  const so = [
-    told.so,
+  const details = sentences(
+    scene,
     ...way.filter((sentence) => sentence !== told.what),
+    frame.handled === undefined ? timerText(scene) : undefined,
+    snapshotText(scene),
+  );
+  const outcomes = sentences(
+    scene,
     ...factSentences(
       text,
       frame.facts.filter(({ type }) => type === 'ClusterRecovered'),
     ),
     membershipText(scene),
-    frame.handled === undefined ? timerText(scene) : undefined,
-    snapshotText(scene),
     answerText(scene),
     repeatedText(scene),
     violationText(text, frame, previous),
-  ].filter((sentence) => sentence !== undefined);
-  return { ...told, so: so.length === 0 ? undefined : text.screen.sentences(so) };
+  );
+  return { ...told, details, outcomes };
 }
 
 /** An etcd process that exits, and events of a terminal on a machine without a process. */

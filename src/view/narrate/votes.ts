@@ -104,8 +104,10 @@ export function narrateVoteAnswer(scene: Scene, message: Message): Narration {
   }
   const what = message.reject ? t.refusalCounted(id, message.from) : t.voteCounted(id, message.from);
   const repeated = before.votes.some((vote) => vote.id === message.from);
-  const because = repeated ? reasons.countedBefore(message.from) : reasons.countsFirst(message.term);
-  return say(what, because, reasons.waits(counted.granted, needed));
+  return say(
+    what,
+    sentences(scene, repeated ? reasons.countedBefore(message.from) : undefined, reasons.waits(id, counted.granted, needed)),
+  );
 }
 
 /** MsgTimeoutNow. */

@@ -4,7 +4,7 @@ import type { ClusterSetup, Frame } from '#sim';
 import { DEFAULT_SETUP } from '#sim';
 import { leaderForecast } from './forecast.ts';
 
-/** `stale`: a newer term has a leader, so it commits nothing new. */
+/** `stale`: a newer term has a leader. Whether its side can commit is for the side's badge to say. */
 export type Standing = 'stale' | 'can-commit' | 'cannot-commit';
 
 const ALONE: ReadonlyMap<NodeId, Standing> = new Map();

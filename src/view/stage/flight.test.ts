@@ -53,3 +53,22 @@ test('with reduced motion whatever flies stands where it left, clear of all word
   expect(flightPose(flight, flight.sentAt, { still: true }).part).toBe(0);
   expect(flightPose(flight, flight.due, { still: true }).part).toBe(0);
 });
+
+test.each([0, 0.3, 0.8])('a message that is dropped or held after %s of its way is marked there at once', (part) => {
+  for (const type of ['drop', 'hold'] as const) {
+    const world = run();
+    const flight = until(world, (frame) => frame.flights.length > 0).flights[0] as Flight;
+    const time = Math.round(flight.sentAt + part * (flight.due - flight.sentAt));
+    const frame = world.act({ type, message: flight.id }, time);
+    const changed = frame.flights.find(({ id }) => id === flight.id) as Flight;
+    expect(flightPose(changed, frame.time, MOVING)).toEqual({
+      part: flightPose(flight, frame.time, MOVING).part,
+      opacity: 1,
+      crossed: type === 'drop',
+    });
+    if (type === 'drop') continue;
+    const released = world.act({ type: 'release', message: flight.id }).flights.find(({ id }) => id === flight.id) as Flight;
+    expect(flightPose(released, frame.time, MOVING).part).toBe(flightPose(changed, frame.time, MOVING).part);
+    expect(flightPose(released, released.due, MOVING).part).toBe(1);
+  }
+});

@@ -1,10 +1,9 @@
 /** Where a message is at a virtual time: a pure function, so that scrubbing gives the same picture as playing. */
-import type { Flight, VirtualTime } from '#sim';
+import { type Flight, partAt, type VirtualTime } from '#sim';
 
-/** A held message rests this far along its way; one at the door of a paused node waits just before the end. */
-const HELD_AT = 0.22;
+/** A message for a paused node waits this far along its way. */
 const DOOR_AT = 0.93;
-/** A message that is lost gets as far as the wall, or half-way where there is none; one to a node that is down reaches it. */
+/** A message that is lost as it is sent gets as far as the wall, or half-way where there is none; one to a node that is down reaches it. */
 export const LOST_AT = 0.5;
 const DOWN_AT = 0.85;
 
@@ -34,11 +33,15 @@ interface Circumstances {
 
 /** The pose of a flight at `now`. */
 export function flightPose(flight: Flight, now: VirtualTime, { still, lostAt = LOST_AT, delay = 0 }: Circumstances): FlightPose {
-  const { status, sentAt, due } = flight;
-  if (status === 'held') return { part: HELD_AT, opacity: 1, crossed: false };
+  const { status, sentAt, due, waypoint } = flight;
+  if (status === 'held') return { part: still ? 0 : partAt(flight, now), opacity: 1, crossed: false };
   if (status === 'waiting') return { part: DOOR_AT, opacity: 1, crossed: false };
   // No event may tell of it: a message to a node that is down just ends.
   if (now > due && !still) return GONE;
+  if (waypoint !== undefined) {
+    const opacity = status === 'lost' && !still ? clamp((due - now) / Math.max(1, due - waypoint.time)) : 1;
+    return { part: still ? 0 : partAt(flight, now), opacity, crossed: status === 'lost' };
+  }
   const part = clamp((now - sentAt - delay) / Math.max(1, due - sentAt - delay));
   if (status === 'lost') {
     const end = flight.lostBy === 'down' ? DOWN_AT : lostAt;

@@ -6,7 +6,7 @@ export type { ArcOrder } from './arc.ts';
 export { arcLayout } from './arc.ts';
 export { along } from './candidates.ts';
 export type { ClientLeg } from './client.ts';
-export { clientDelay, clientLegs, clientPlace, delayOf } from './client.ts';
+export { clientDelay, clientLegs, clientPlace, delayOf, requestState, shownRequests } from './client.ts';
 export type { Bundle } from './crowd.ts';
 export { bundlesOf, CANVAS_ABOVE, flightsOf, linkCounts } from './crowd.ts';
 export type { Drawn } from './drawn-line.ts';

@@ -48,7 +48,7 @@ export function flightTrip(layout: StageLayout, flight: Flight, circumstances: F
     curve,
     label,
     isSelected,
-    reaches: flight.status === 'lost' ? flightPose(flight, flight.due, { still: true, lostAt }).part : 1,
+    reaches: flight.status === 'lost' && flight.waypoint === undefined ? flightPose(flight, flight.due, { still: true, lostAt }).part : 1,
     poseAt: (now, still) => (hasArrived ? ARRIVED : flightPose(flight, now, { still, lostAt, delay })),
   };
 }

@@ -1,8 +1,10 @@
 /** The headline of a moment: what people would say of it, of what has happened up to the frame shown. */
+
 import type { Message, NodeId } from '#raft';
 import { type Command, type Frame, type FrameNumber, type Happening, type Moment, nodeOf } from '#sim';
 import { voteCount } from '../frame/election.ts';
 import { commandText } from '../log/cell-text.ts';
+import { discardedHeadline, discardedWrites } from '../narrate/discarded.ts';
 import { groupsOf } from '../network/partition.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import type { MessageNamer } from '../text/message-names.ts';
@@ -19,6 +21,8 @@ export function headline(text: FirstPageCatalogue, moment: Moment, frameAt: (num
   const { node, other, term, op } = first;
   const ids = [...new Set(shown.map((part) => part.node))].sort((a, b) => a - b);
   const what = op === undefined ? '' : commandText(text, op, MOST);
+  const discarded = shown.flatMap(({ type, frame }) => (type === 'repair' ? discardedWrites(frameAt(frame), frameAt(frame - 1)) : []));
+  if (discarded.length > 0) return discardedHeadline(text, discarded) ?? '';
   switch (moment.type) {
     case 'violation':
       return first.property === undefined ? '' : words.violation(first.property, text.screen.property[first.property]);

@@ -1,6 +1,10 @@
 /** A run as a story: headlines, and what to try next. */
 export { lineAsked } from './asked.ts';
 export { headline } from './headline.ts';
+export type { Mention } from './mentions.ts';
+export { splitMentions } from './mentions.ts';
+export type { StepText } from './step-text.ts';
+export { isStartingPoint, stepText } from './step-text.ts';
 export type { StageAct, Suggestion } from './suggest.ts';
 export { actText, isDown, stateText, suggestion } from './suggest.ts';
 export { writeCommand } from './write-command.ts';

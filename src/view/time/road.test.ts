@@ -10,8 +10,9 @@ describe('the way through a demonstration', () => {
     expect(roadOf(own, beats, FOR_EVER)).toEqual({ beats: own, tells: FOR_EVER, until: FOR_EVER });
   });
 
-  test('is that of the preset, and natural behind it', () => {
-    expect(roadOf([], beats, FOR_EVER)).toEqual({ beats, tells: FOR_EVER, until: 30 });
+  test('is that of the preset, and ends with its last scene', () => {
+    expect(roadOf([], beats, FOR_EVER)).toEqual({ beats, tells: FOR_EVER, until: FOR_EVER });
+    expect(roadOf([], beats, 35)).toEqual({ beats, tells: 35, until: 30 });
   });
 
   test('of a changed preset is the preset’s up to the change', () => {

@@ -1,6 +1,6 @@
 /**
  * The beats of a demonstration, put together: those that somebody has set; where there are none, those of the preset's own file, as far as
- * the run is still the preset's; behind those, natural ones.
+ * the run is still the preset's; where the user has changed the run, natural ones follow.
  */
 import type { FrameNumber } from '#sim';
 import type { Beat } from './beats.ts';
@@ -21,5 +21,5 @@ export function roadOf(own: readonly Beat[], preset: readonly Beat[], common: Fr
   if (own.length > 0) return { beats: own, tells: FOR_EVER, until: FOR_EVER };
   const beats = preset.filter(({ frame }) => frame <= common);
   const last = beats.at(-1)?.frame ?? -1;
-  return { beats, tells: last < 0 ? last : common, until: last };
+  return { beats, tells: last < 0 ? last : common, until: last >= 0 && common === FOR_EVER ? FOR_EVER : last };
 }

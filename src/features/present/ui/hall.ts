@@ -140,6 +140,11 @@ async function first(session: Session): Promise<void> {
   await returnTo(session, run, 0);
 }
 
+async function last(session: Session): Promise<void> {
+  const { run } = await opened();
+  await returnTo(session, run, stopsOf(run.steps).length - 1);
+}
+
 /** Once more what led to this stop. */
 async function reset(session: Session): Promise<void> {
   const { run, at } = await opened();
@@ -147,7 +152,7 @@ async function reset(session: Session): Promise<void> {
   await playTo(session, run, restAt(run, at));
 }
 
-export const STOPS: Road = { next, previous, first, reset };
+export const STOPS: Road = { next, previous, first, last, reset };
 
 async function goTo(session: Session, run: CourseRun, at: number): Promise<void> {
   if (!isOwn(session, run)) await openLessonRun(session, run.scenario, restAt(run, at - 1));

@@ -35,7 +35,7 @@ export function Present() {
   const still = useStill();
   return (
     <section className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
-      {lesson === null ? <SceneWords isStepping={show.isStepping} hasSpeakerWindow={speaker.isInUse} /> : <HallWords />}
+      {lesson === null ? <SceneWords hasSpeakerWindow={speaker.isInUse} /> : <HallWords />}
       <HallStage />
       <Ink key={show.page} on={show.ink} />
       <Laser />

@@ -11,6 +11,7 @@ export interface Road {
   readonly next: (session: Session) => Promise<void>;
   readonly previous: (session: Session) => Promise<void>;
   readonly first: (session: Session) => Promise<void>;
+  readonly last: (session: Session) => Promise<void>;
   /** `start`: the run as it was when its present scene was gone to. */
   readonly reset: (session: Session, start: LinkContent) => Promise<void>;
 }
@@ -65,9 +66,15 @@ async function first(session: Session): Promise<void> {
   await session.runTo(beatsOf(session)[0]?.frame ?? 0);
 }
 
+/** Goes to the last scene; in a run without scenes, to the latest step. */
+async function last(session: Session): Promise<void> {
+  await beatsKnown(session);
+  await runToScene(session, beatsOf(session).at(-1)?.frame ?? session.store.getState().head);
+}
+
 async function reset(session: Session, { scenario, step = 0, bookmarks = [] }: LinkContent): Promise<void> {
   await session.openScenario(scenario, step, { addsBrowserEntry: false });
   session.bookmarks.replace(bookmarks);
 }
 
-export const BEATS: Road = { next, previous, first, reset };
+export const BEATS: Road = { next, previous, first, last, reset };

@@ -49,6 +49,8 @@ function actOf(key: string, show: Show, openSpeaker: () => void): (() => void) |
     case 'F5':
     case 'Home':
       return show.first;
+    case 'End':
+      return show.last;
     case ' ':
       return show.play;
     case '.':

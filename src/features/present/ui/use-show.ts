@@ -17,11 +17,10 @@ export interface Show {
   readonly contrast: boolean;
   /** Counts the beats gone to; what is drawn over the picture goes with each. */
   readonly page: number;
-  /** The presenter's last move was a single event. */
-  readonly isStepping: boolean;
   readonly next: () => void;
   readonly previous: () => void;
   readonly first: () => void;
+  readonly last: () => void;
   readonly event: () => void;
   readonly back: () => void;
   readonly reset: () => void;
@@ -40,7 +39,6 @@ export function useShow(road: Road, qr: boolean): Show {
   const session = useSession();
   const [over, setOver] = useState({ ...NOTHING, contrast: false, qr });
   const [page, setPage] = useState(0);
-  const [isStepping, setStepping] = useState(false);
   useEffect(() => {
     // Without the keyboard lock, the browser takes Esc to end full screen and the page gets no key.
     const closeOverlays = () => !document.fullscreenElement && setOver((now) => ({ ...now, ...NOTHING }));
@@ -61,7 +59,6 @@ export function useShow(road: Road, qr: boolean): Show {
     const toBeat = (move: () => Promise<void> | void) =>
       calmly(async () => {
         setOver((now) => ({ ...now, ...NOTHING }));
-        setStepping(false);
         await move();
         setPage((old) => old + 1);
       });
@@ -69,17 +66,15 @@ export function useShow(road: Road, qr: boolean): Show {
       next: toBeat(() => road.next(session)),
       previous: toBeat(() => road.previous(session)),
       first: toBeat(() => road.first(session)),
+      last: toBeat(() => road.last(session)),
       reset: toBeat(() => road.reset(session, beat.current)),
       event: () => {
-        setStepping(true);
         if (!walkInside(session, 1)) void session.next();
       },
       back: () => {
-        setStepping(true);
         if (!walkInside(session, -1)) session.previous();
       },
       play: () => {
-        setStepping(false);
         if (session.store.getState().playing) session.pause();
         else session.play();
       },
@@ -93,7 +88,7 @@ export function useShow(road: Road, qr: boolean): Show {
     if (over.dark || over.ink || over.qr) setOver((now) => ({ ...now, ...NOTHING }));
     else stopPresenting();
   };
-  return { ...over, page, isStepping, ...acts, leave };
+  return { ...over, page, ...acts, leave };
 }
 
 /** The run as it was when the beat was gone to, whatever has been done to it since. */

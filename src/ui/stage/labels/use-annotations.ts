@@ -1,11 +1,11 @@
 /** Words and places of the labels that change rarely: partition badges, joint configurations, sectors, the client, and link signs. */
+
 import { useMemo } from 'react';
 import type { Frame } from '#sim';
+import { commandText } from '#view/log';
 import { badgeText, configurationOf, linkSigns, type PartitionGroup } from '#view/network';
 import type { AnnotationRequest, Annotations, Campaign, Space, StageLayout, VoterSet, Wall } from '#view/stage';
 import {
-  clientDelay,
-  clientLegs,
   codeWidth,
   jointVoters,
   linkPairs,
@@ -13,6 +13,8 @@ import {
   OUTLINE_PADDING,
   PLATE_HEIGHT,
   placeAnnotations,
+  requestState,
+  shownRequests,
   textWidth,
   upToDateCounts,
 } from '#view/stage';
@@ -49,7 +51,6 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
   const text = useFirstPageText();
   const { ring } = text;
   const route = useClientRoute();
-  const hasCalls = clientLegs(frame, clientDelay(useSetup())).length > 0 || frame.calls.some(({ status }) => status === 'pending');
   // A partition's texts load after the first picture, which must not wait for them.
   const fullText = useTextIfLoaded();
   // A badge says who can commit, which may be the answer to a lesson's question.
@@ -70,7 +71,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
   );
   const upToDate = upToDateCounts(frame, layout.sectors);
   const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
-  const client = hasCalls || route ? [...full([...(route ? [route.name] : []), text.screen.client.title]), ''] : [];
+  const client = route ? [...full([route.name, text.screen.client.title]), ''] : clientWordings(text, frame, layout.isInset);
   const request: Omit<AnnotationRequest, 'walls' | 'links'> = {
     sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING.badge) })),
     voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING.plate) })),
@@ -87,6 +88,14 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
     return { space, places: placeAnnotations(layout, space, { ...request, walls, links }) };
   }, [key, layout, walls, links]);
   return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDate), client };
+}
+
+/** The client appears with its first request, and then shows the state of its latest ones. */
+function clientWordings(text: FirstPageCatalogue, { calls }: Frame, isInset: boolean): Wordings {
+  const { states, requests } = text.stage.client;
+  const shown = shownRequests(calls).map((call) => `${commandText(text, call.op)} ${states[requestState(call)]}`);
+  if (shown.length === 0) return [];
+  return isInset ? [''] : [requests(shown.join(' · ')), shown.at(-1) ?? '', ''];
 }
 
 function sideWordings({ network }: Catalogue, group: PartitionGroup): Wordings {

@@ -66,7 +66,8 @@ export const EVENTS_EN = {
     writing.length === 0
       ? `No candidate won within ${millis} ms, so it starts a new election.`
       : `It did not win within ${millis} ms: the ${writing.length === 1 ? 'vote' : 'votes'} of ${list(writing)} ${writing.length === 1 ? 'is' : 'are'} still being written to disk. So it starts a new election.`,
-  standsSo: () => 'It votes for itself and requests votes from all other nodes.',
+  standsSo: () => 'It requests votes from all other nodes. Its own vote counts once it is on disk.',
+  standsWaits: () => 'It first writes the new term and its own vote to disk, and then requests votes.',
   standsAlone: () => 'Its own vote is a majority.',
   asksFirst: (node: NodeId, term: Term) => `Node ${node} starts a pre-vote for term ${term}.`,
   asksFirstSo: () => 'No node changes its term until a majority grants the pre-vote.',

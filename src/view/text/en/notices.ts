@@ -146,6 +146,10 @@ export const NOTICES_EN = {
     text: () => 'The cluster is stable: only heartbeats from here on.',
     wayOn: 'Write a value, crash the leader or partition the network.',
   },
+  'no-key-event': {
+    text: () => 'No key event follows soon.',
+    wayOn: 'Step through the single events, or give a command.',
+  },
   'disk-gone': {
     text: (detail) => `The browser has deleted stored logs of this run (node ${detail}).`,
     wayOn: 'The disks have been rebuilt from the run.',

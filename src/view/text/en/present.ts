@@ -46,7 +46,7 @@ export const PRESENT_EN = {
     noNotes: 'No notes. Name a bookmark “Name | notes”, or open a scenario file whose scenes have notes.',
     question: 'Question',
     nextBeat: 'Next scene',
-    noNext: 'Last scene. The run continues live.',
+    noNext: 'This is the last scene.',
     step: (step: number, head: number): string => `Step ${step} of ${head}`,
     alone: 'Presenter mode is off. Press P in the page that opened this window.',
     buttons: { next: 'Next scene', previous: 'Previous scene', event: 'Next event', reset: 'Reset scene', blank: 'Black screen' },

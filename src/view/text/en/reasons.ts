@@ -42,9 +42,9 @@ export const REASONS_EN = {
     `So node ${candidate} still has ${granted} of the ${needed} votes it needs.`,
   movesOn: (term: Term) => `It still updates its term to ${term}.`,
   stepsDown: (term: Term) => `It was the leader and steps down: term ${term} is higher.`,
-  countsFirst: (term: Term) => `It is a candidate in term ${term}, and each voter’s first reply counts.`,
   countedBefore: (from: NodeId) => `Node ${from} already replied; only its first reply counts.`,
-  waits: (granted: number, needed: number) => `So it has ${granted} of the ${needed} votes it needs, and keeps waiting.`,
+  waits: (node: NodeId, granted: number, needed: number) =>
+    `Node ${node} has ${granted} of the ${needed} votes it needs, and keeps waiting.`,
   wins: (granted: number, voters: number, needed: number) => `${granted} of ${voters} voters voted for it; a majority is ${needed}.`,
   loses: (rejected: number, voters: number) => `${rejected} of ${voters} voters denied their votes, so it can no longer win a majority.`,
   losesSo: (term: Term) => `It returns to follower state in term ${term}.`,
@@ -207,7 +207,20 @@ export const REASONS_EN = {
     `The transfer to node ${to} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
   timerOf: () => 'There is nothing to send.',
   heartbeatsWait: () => 'Heartbeats are due, but they wait until its disk write completes.',
-  onDisk: () => 'Only persisted state survives a crash, so the reply waits for the fsync.',
+  onDisk: {
+    reply: 'Only persisted state survives a crash, so its reply had to wait for the fsync.',
+    ownVote: 'Only persisted state survives a crash, so its own vote counts only now.',
+    ownCopy: 'Only persisted state survives a crash, so the leader counts its own copy only now.',
+    other: 'Only persisted state survives a crash.',
+  },
+  /** `writes`: how many are discarded. */
+  discarded: {
+    uncommitted: (writes: number) => (writes === 1 ? 'It was never committed.' : 'They were never committed.'),
+    waiting: (writes: number) =>
+      writes === 1 ? 'Its client has no acknowledgement and is still waiting.' : 'No client has an acknowledgement.',
+    unacknowledged: (writes: number) => (writes === 1 ? 'Its client never got an acknowledgement.' : 'No client got an acknowledgement.'),
+    acknowledged: (writes: number) => `${writes === 1 ? 'Its' : 'A'} client had got an acknowledgement, so an acknowledged write is lost.`,
+  },
   applied: () => 'Committed entries are applied to the state machine.',
   feedback: (to: NodeId, state: ProgressState, next: Index) =>
     state === 'StateProbe' ? `It probes node ${to} from entry ${next}, after the next reply.` : undefined,

@@ -39,10 +39,14 @@ export const STAGE_EN = {
   says: { granted: 'granted', denied: 'denied', success: 'success', rejected: 'rejected', ok: 'ok', no: 'no' },
   leader: {
     of: (term: Term) => `leader of term ${term}`,
-    stale: 'stale, can’t commit',
+    stale: 'stale: a newer term exists',
     staleShort: 'stale',
     'can-commit': 'can commit',
     'cannot-commit': 'cannot commit',
+  },
+  client: {
+    states: { waiting: 'waiting', done: 'done', failed: 'failed', unknown: 'unknown' },
+    requests: (requests: string) => `Client: ${requests}`,
   },
   message: {
     place: (place: number, of: number) => `${ordinal(place)} of ${of} in flight on this link`,

@@ -20,8 +20,8 @@ const BROKEN: Partial<Record<PropertyName, string>> = {
 };
 
 export const STORY_EN = {
-  /** For screen readers: the part of the page. */
-  label: 'Narration',
+  /** Makes a sentence of a headline. */
+  sentence: (headline: string) => `${headline}.`,
   headline: {
     violation: (name: PropertyName, called: string) => BROKEN[name] ?? `Violated: ${called}`,
     win: (node: NodeId, have: number, of: number) =>
@@ -42,7 +42,9 @@ export const STORY_EN = {
     typed: (node: NodeId, line: string) => `At node ${node}: ${line}`,
     printed: (node: NodeId, line: string) => `Node ${node} responds: ${line}`,
     printedTable: (node: NodeId) => `Node ${node} responds with a table`,
-    commit: (what: string, have: number, of: number) => `${what} is committed: on ${have} of ${of} nodes`,
+    commit: (what: string, have: number, of: number) => `${what} is committed: ${have} of ${of} acknowledged`,
+    discarded: (what: string, others: number) =>
+      others === 0 ? `${what} is discarded` : `${what} and ${others} more ${others === 1 ? 'write' : 'writes'} are discarded`,
     restart: (node: NodeId) => `Node ${node} restarts from its disk`,
     repair: (ids: readonly NodeId[]) => nodes(ids, 'overwrites a conflicting entry', 'overwrite a conflicting entry'),
     installed: (node: NodeId) => `Node ${node} installs the snapshot`,
@@ -79,6 +81,7 @@ export const STORY_EN = {
     noMajority: (term: Term) => `Term ${term}: still no leader`,
   },
   state: {
+    opening: 'Opening the run…',
     start: 'No leader yet. Which node times out first?',
     prelude: 'Setting up the scenario',
     silence: 'No heartbeats: election timers are running',

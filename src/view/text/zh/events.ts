@@ -40,7 +40,8 @@ const ELECTIONS = {
     writing.length === 0
       ? `${millis} ms 内没有候选人当选，因此它发起新一轮选举。`
       : `它在 ${millis} ms 内未能当选：节点 ${list(writing)} 的选票仍在写盘。因此它发起新一轮选举。`,
-  standsSo: () => '它投票给自己，并向其他所有节点请求投票。',
+  standsSo: () => '它向其他所有节点请求投票。它自己的一票落盘后才计入。',
+  standsWaits: () => '它先把新任期和自己的一票写入磁盘，然后再请求投票。',
   standsAlone: () => '它自己的一票就是多数派。',
   asksFirst: (node, term) => `节点 ${node} 为任期 ${term} 发起预投票（PreVote）。`,
   asksFirstSo: () => '多数派同意预投票之前，任何节点的任期都不变。',

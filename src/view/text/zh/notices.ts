@@ -75,6 +75,10 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
     text: () => '集群已稳定：此后只有心跳。',
     wayOn: '可以写入一个值、让领导者宕机，或制造网络分区。',
   },
+  'no-key-event': {
+    text: () => '近期没有关键事件。',
+    wayOn: '可以逐个事件前进，或执行一条命令。',
+  },
   'disk-gone': {
     text: (detail) => `浏览器删除了此次运行存储的日志（节点 ${detail}）。`,
     wayOn: '磁盘已根据运行重建。',

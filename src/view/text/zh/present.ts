@@ -49,7 +49,7 @@ export const PRESENT_ZH: Words<typeof PRESENT_EN> = {
     noNotes: '暂无备注。可将书签命名为“名称 | 备注”，或打开带有备注的场景文件。',
     question: '问题',
     nextBeat: '下一场景',
-    noNext: '已是最后一个场景，之后将实时运行。',
+    noNext: '已是最后一个场景。',
     step: (step, head) => `第 ${step} 步，共 ${head} 步`,
     alone: '演示模式已关闭。请在打开此窗口的页面中按 P。',
     buttons: { next: '下一场景', previous: '上一场景', event: '下一个事件', reset: '重置场景', blank: '黑屏' },

@@ -39,6 +39,10 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     'can-commit': '可以提交',
     'cannot-commit': '无法提交',
   },
+  client: {
+    states: { waiting: '等待中', done: '已完成', failed: '失败', unknown: '结果未知' },
+    requests: (requests) => `客户端：${requests}`,
+  },
   message: {
     place: (place, of) => `该链路上传输中的第 ${place} 条，共 ${of} 条`,
     overtakes: '先于更早发出的消息到达',

@@ -18,7 +18,7 @@ const BROKEN: Partial<Record<PropertyName, string>> = {
 };
 
 export const STORY_ZH: Words<typeof STORY_EN> = {
-  label: '解说',
+  sentence: (headline) => `${headline}。`,
   headline: {
     violation: (name, called) => BROKEN[name] ?? `违反：${called}`,
     win: (node, have, of) => (of === 1 ? `节点 ${node} 成为领导者：它是唯一的投票成员` : `节点 ${node} 收到 ${of} 票中的 ${have} 票后当选`),
@@ -34,7 +34,8 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     stepDown: (node, term) => `节点 ${node} 发现更高的任期 ${term} 并退位`,
     noQuorum: (node) => `节点 ${node} 失去多数派并退位`,
     write: (what, node) => `客户端向节点 ${node} 写入 ${what}`,
-    commit: (what, have, of) => `${what} 已提交：已存于 ${of} 个节点中的 ${have} 个`,
+    commit: (what, have, of) => `${what} 已提交：${of} 个节点中有 ${have} 个确认`,
+    discarded: (what, others) => (others === 0 ? `${what} 被丢弃` : `${what} 和另外 ${others} 个写入被丢弃`),
     restart: (node) => `节点 ${node} 从磁盘重启`,
     repair: (ids) => `${nodes(ids)}覆盖冲突的条目`,
     installed: (node) => `节点 ${node} 安装快照`,
@@ -71,6 +72,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     noMajority: (term) => `任期 ${term}：仍未选出领导者`,
   },
   state: {
+    opening: '正在打开运行…',
     start: '尚无领导者。哪个节点会先超时？',
     prelude: '正在准备场景',
     silence: '没有心跳：选举计时器正在倒计时',

@@ -1,0 +1,20 @@
+/** Tells whether a frame has unfinished business. */
+import { type Frame, lastIndexOf, leaderOf } from '#sim';
+
+/** True while a client waits for a response or a node waits for its disk. Both end by themselves. */
+export function isWaiting({ calls, nodes }: Frame): boolean {
+  return calls.some(({ status }) => status === 'pending') || nodes.some(({ flushDue, paused }) => flushDue > 0 && !paused);
+}
+
+/** True if one leader has committed its whole log and only its heartbeats are under way. etcd servers and regions have timers of their own. */
+export function isSteady(frame: Frame): boolean {
+  const leader = leaderOf(frame);
+  return (
+    leader !== undefined &&
+    leader.commit === lastIndexOf(leader.log) &&
+    !isWaiting(frame) &&
+    frame.placement === undefined &&
+    frame.nodes.every(({ health, paused, server, lead }) => health !== 'up' || (!paused && server === undefined && lead === leader.id)) &&
+    frame.flights.every(({ status, message: { type } }) => status !== 'held' && (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp'))
+  );
+}
