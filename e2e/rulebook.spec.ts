@@ -12,7 +12,7 @@ async function open(page: Page, fragment = ''): Promise<ClusterPage> {
 }
 
 const rule = (page: Page, name: string) => page.getByRole('listitem', { name, exact: true });
-const banner = (page: Page) => page.getByRole('region', { name: 'Rules broken on purpose:' });
+const banner = (page: Page) => page.getByRole('region', { name: 'Deliberate bug:' });
 
 async function openSearch(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Find a counterexample' }).click();
@@ -62,7 +62,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   const sound = await cluster.hash();
   await expect(banner(page)).toHaveCount(0);
   await rule(page, 'One vote per term').getByRole('checkbox', { name: /M06$/ }).check();
-  await expect(banner(page)).toContainText('One vote per term (votes twice in a term)');
+  await expect(banner(page)).toContainText('votes twice in a term');
   await cluster.settled();
   expect(await cluster.frame()).toBe(60);
   expect(await cluster.hash()).not.toBe(sound);
@@ -73,7 +73,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
   const theirs = new ClusterPage(other);
   for (const layout of ['learn', 'debug'] as const) {
     await theirs.open(await cluster.share(), layout);
-    await expect(banner(other)).toContainText('One vote per term');
+    await expect(banner(other)).toContainText('votes twice in a term');
   }
   expect(await theirs.hash()).toBe(await cluster.hash());
 
@@ -86,7 +86,7 @@ test('a broken rule wears a banner and a chip, stays in the link, and undo mends
 test('a real bug opens from its rule, and mending the rule makes it harmless', async ({ page }) => {
   const cluster = await open(page);
   await rule(page, 'One vote per term').getByRole('button', { name: 'Watch: Double vote' }).click();
-  await expect(banner(page)).toContainText('One vote per term');
+  await expect(banner(page)).toContainText('votes twice in a term');
   await cluster.settled();
   await (await cluster.menu('time')).getByRole('combobox', { name: 'Kind of step' }).selectOption({ label: 'violation' });
   await cluster.button('Next violation').click();
@@ -104,7 +104,7 @@ test('an easy mutant is found, made small and opened one step before it shows', 
   await expect(page.getByText(/^Found after \d+ runs? and [\d,]+ events\./)).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/Shrunk to .+, \d+ steps\./)).toBeVisible();
   await expect(page.getByText(/^Next: “.+” will be violated\./)).toBeVisible();
-  await expect(banner(page)).toContainText('One vote per term');
+  await expect(banner(page)).toContainText('votes twice in a term');
   await cluster.settled();
   await expect(page.getByRole('button', { name: /^No violation/ })).toBeVisible();
   const before = await cluster.frame();

@@ -92,7 +92,7 @@ for (const { view, fragment, theme, part } of CASES) {
     expect(decode(png).width).toBeGreaterThanOrEqual(decode(shown).width - SCALE);
     expect(decode(png).height).toBeGreaterThanOrEqual(decode(shown).height - SCALE);
     expect(svg).not.toMatch(NOT_PORTABLE);
-    expect(svg.includes('>Rules broken on purpose: ')).toBe(fragment.startsWith('#figure-8'));
+    expect(svg.includes('>Deliberate bug: ')).toBe(fragment.startsWith('#figure-8'));
     const without = pictureDifference(await screenshot(page, `${CONTROLS}, ${part}`), png);
     expect(without.share, `the comparison notices a missing ${part}`).toBeGreaterThan(TOLERANCE);
   });
@@ -104,7 +104,7 @@ test('the drawings of the whole run look the same in librsvg as in the browser',
   for (const picture of ['space-time', 'logs', 'timeline', 'calls']) {
     const { svg, png } = await exportSvg(cluster, picture);
     expect(svg).not.toMatch(NOT_PORTABLE);
-    expect(svg).toContain('>Rules broken on purpose: ');
+    expect(svg).toContain('>Deliberate bug: ');
     await viewer.setContent(svg);
     const { share, x, y } = pictureDifference(await viewer.locator('svg').screenshot(), png);
     expect(share, `${picture}: share of differing pixels at ${x / SCALE}, ${y / SCALE}`).toBeLessThan(TOLERANCE);

@@ -1,5 +1,7 @@
 /** The answers about given logs against the real core, on states of random runs. `GIVEN_SCALE=100` checks thousands of them. */
+
 import { expect, test } from 'vitest';
+import { fetchProgram } from '#programs';
 import { Random } from '#raft';
 import {
   demonstrateFuture,
@@ -10,6 +12,7 @@ import {
   parseLogs,
   possibilityOf,
   printLogs,
+  roundsToElect,
   runScenario,
   verdictsOf,
 } from '#scenario';
@@ -156,6 +159,32 @@ test.each(['1 2 2 4 / 1 2 5 / 1 2 5 / 1 3 / 1', '1 2 4 / 1 2 4 / 1 5 / 1 3 / 1; 
     expect(expectRunsForOpenEntries(logsOf(text))).toBeGreaterThan(0);
   },
 );
+
+test('on the paper’s algorithm, histories and elections are played by the paper’s program', async () => {
+  const paper = await fetchProgram({ algorithm: 'paper' });
+  const figure8 = logsOf('1 2 4 / 1 2 / 1 2 / 1 / 1 3');
+  const algorithms = [figure8, ...STATES].flatMap((logs) => {
+    const possibility = possibilityOf(logs);
+    const history = possibility.verdict === 'possible' ? demonstrateHistory('history', logs, possibility.history, paper) : undefined;
+    if (history !== undefined)
+      expect(termsOf(history.last), textOf(logs)).toEqual(logs.map(({ entries }) => entries.map(({ term }) => term)));
+    const elections = electableOf(logs).map((node) => {
+      const shown = demonstrateFuture('win', logs, roundsToElect(logs, node), paper);
+      expect([shown?.scenario.cluster.algorithm, shown?.last.nodes[node - 1]?.state], textOf(logs)).toEqual(['paper', 'StateLeader']);
+      return shown;
+    });
+    for (const shown of [history, ...elections]) expect(shown?.last.violations ?? []).toEqual([]);
+    return history === undefined ? [] : [history.scenario.cluster.algorithm];
+  });
+  expect(algorithms[0]).toBe('paper');
+  expect(algorithms.filter((algorithm) => algorithm === 'paper').length).toBeGreaterThan(0.8 * algorithms.length);
+  const fate = fateOf(figure8, 1, 2);
+  for (const rounds of fate.verdict === 'open' ? [fate.kept, fate.overwritten] : [undefined]) {
+    const { scenario, last } = demonstrateFuture('fate', figure8, rounds ?? [], paper) ?? expect.unreachable();
+    expect([scenario.cluster.algorithm, last.nodes.every(({ commit }) => commit > 2)]).toEqual(['paper', true]);
+    expect(runScenario(scenario, last.number, { program: paper }).last.hash).toBe(last.hash);
+  }
+}, 600_000);
 
 test('a demonstration replays from its scenario', () => {
   const logs = logsOf('1 2 4 / 1 2 / 1 2 / 1 / 1 3');

@@ -1,39 +1,58 @@
-/** Plays rounds of elections and appends on the real core, as the run behind "Show me". */
+/** Plays rounds of elections and appends on etcd's core or on the paper's algorithm, as the run behind "Show me". */
+
+import type { Program } from '#node';
 import type { Index, NodeId } from '#raft';
 import type { ClusterSetup, Command, Frame, FrameNumber, GivenLogs, NodeView } from '#sim';
 import { entriesOf, LIMITS, LocalRun, NEW_CLUSTER } from '#sim';
 import type { Act, Scenario } from '../scenario.ts';
-import { commonLength, logOf, nodeIdsOf, playRound, type Round, type TermLog, termLogsOf } from './model.ts';
+import { type Append, commonLength, logOf, nodeIdsOf, playRound, type Round, type TermLog, termLogsOf } from './model.ts';
 import { rowOf } from './rows.ts';
+import { withWholeLogs } from './whole-logs.ts';
 
 export interface Demonstration {
   readonly scenario: Scenario;
   /** The frame after which each round begins. */
   readonly starts: readonly FrameNumber[];
   readonly last: Frame;
+  /** The rounds as they were played. They lead to the same logs as those asked for, but a node may get its entries in another round. */
+  readonly rounds: readonly Round[];
 }
 
 /** One entry per message and one message at a time, so that an append can stop after any entry. Elections start only by command. */
 const OPTIONS = { maxSizePerMsg: 0, maxInflightMsgs: 1, jitter: 0, electionTick: 60_000, heartbeatTick: 1_000 } as const;
 
+const PAPER_OPTIONS = { algorithm: 'paper', jitter: 0, electionTick: 60_000, heartbeatTick: 200 } as const;
+
 /** The events that the director waits for one thing. The longest is a log of 64 entries sent to 8 followers. */
 const PATIENCE = 10_000;
 
-/** Elections that follow the given logs. Returns undefined if they need more commands than a run may have. */
-export function demonstrateFuture(name: string, logs: GivenLogs, rounds: readonly Round[]): Demonstration | undefined {
-  return new Director(logs, rounds).play(name, true);
+/**
+ * Elections that follow the given logs. Returns undefined if they need more commands than a run may have.
+ *
+ * With `paper`, the program of the paper's algorithm, they are played on that algorithm. Its AppendEntries carries all missing entries, so
+ * rounds that need only some of them to arrive are played on etcd's core instead.
+ */
+export function demonstrateFuture(name: string, logs: GivenLogs, rounds: readonly Round[], paper?: Program): Demonstration | undefined {
+  return (
+    (paper && new Director(logs, withWholeLogs(termLogsOf(logs), rounds), paper).play(name, true)) ??
+    new Director(logs, rounds).play(name, true)
+  );
 }
 
 /** The history of given logs, from empty ones. It ends with the same logs; terms, votes and commit indexes can differ. */
-export function demonstrateHistory(name: string, logs: GivenLogs, history: readonly Round[]): Demonstration | undefined {
+export function demonstrateHistory(name: string, logs: GivenLogs, history: readonly Round[], paper?: Program): Demonstration | undefined {
   const empty = logs.map(({ label }) => rowOf({ ...(label !== undefined && { label }), entries: [] }));
-  return new Director(empty, history).play(name, false);
+  return (
+    (paper && new Director(empty, withWholeLogs(termLogsOf(empty), history), paper).play(name, false)) ??
+    new Director(empty, history).play(name, false)
+  );
 }
 
 /** The options with which a user continues from a run: a demonstration's own are replaced by the defaults. */
 export function withoutDemonstrationOptions(cluster: ClusterSetup): ClusterSetup {
-  const isDemonstration = Object.entries(OPTIONS).every(([option, value]) => cluster[option as keyof typeof OPTIONS] === value);
-  return isDemonstration ? NEW_CLUSTER : cluster;
+  const has = (options: Partial<ClusterSetup>): boolean =>
+    Object.entries(options).every(([option, value]) => cluster[option as keyof ClusterSetup] === value);
+  return has(OPTIONS) ? NEW_CLUSTER : has(PAPER_OPTIONS) ? { ...NEW_CLUSTER, algorithm: 'paper' } : cluster;
 }
 
 class Stuck extends Error {}
@@ -49,11 +68,14 @@ class Director {
   /** The logs that the paper's rules give for the rounds played so far. */
   #expected: readonly TermLog[];
 
-  constructor(given: GivenLogs, rounds: readonly Round[]) {
+  constructor(logs: GivenLogs, rounds: readonly Round[], paper?: Program) {
+    // Every round begins with an election, and a leader's first requests would change the logs before it.
+    const given = logs.map(({ leader: _leader, ...row }) => row);
     // Only with asynchronous writes does a leader go on replicating while its own write is pending.
-    this.#cluster = { ...NEW_CLUSTER, ...OPTIONS, voters: given.length, asyncStorageWrites: rounds.some(losesEntries), given };
+    const options = paper === undefined ? { ...OPTIONS, asyncStorageWrites: rounds.some(losesEntries) } : PAPER_OPTIONS;
+    this.#cluster = { ...NEW_CLUSTER, ...options, voters: given.length, given };
     this.#rounds = rounds;
-    this.#run = new LocalRun(this.#cluster, 1);
+    this.#run = new LocalRun(this.#cluster, 1, { program: paper });
     this.#expected = termLogsOf(given);
   }
 
@@ -64,14 +86,23 @@ class Director {
       this.#until(() => !this.#run.isStarting());
       for (const round of this.#rounds) {
         starts.push(this.#run.head.number);
-        this.#playRound(round, lastLeaderStays && round === this.#rounds.at(-1));
+        const isLast = lastLeaderStays && round === this.#rounds.at(-1);
+        if (this.#cluster.algorithm === 'paper') this.#playPaperRound(round, isLast);
+        else this.#playRound(round, isLast);
+        this.#expected = playRound(this.#expected, round) ?? [];
+        if (nodeIdsOf(this.#expected).some((node) => this.#termsOf(node).join() !== logOf(this.#expected, node).join())) throw new Stuck();
       }
       if (!lastLeaderStays && this.#rounds.length > 0) this.#act({ type: 'heal-all' });
     } catch (error) {
       if (error instanceof Stuck) return undefined;
       throw error;
     }
-    return { scenario: { version: 1, name, seed: 1, cluster: this.#cluster, acts: this.#acts }, starts, last: this.#run.head };
+    return {
+      scenario: { version: 1, name, seed: 1, cluster: this.#cluster, acts: this.#acts },
+      starts,
+      last: this.#run.head,
+      rounds: this.#rounds,
+    };
   }
 
   #playRound(round: Round, isLast: boolean): void {
@@ -104,8 +135,31 @@ class Director {
     );
     if (isLast) this.#until(() => this.#run.head.nodes.every(({ health, applied }) => health !== 'up' || applied === log.length));
     else this.#restart(leader, losesEntries(round));
-    this.#expected = playRound(this.#expected, round) ?? [];
-    if (nodeIdsOf(this.#expected).some((node) => this.#termsOf(node).join() !== logOf(this.#expected, node).join())) throw new Stuck();
+  }
+
+  /** The leader sends its whole log, so each follower is connected while that log is as long as the follower's should become. */
+  #playPaperRound(round: Round, isLast: boolean): void {
+    const { leader, term, appended, appends, keeps } = round;
+    const before = logOf(this.#expected, leader);
+    const log = [...before, ...Array.from({ length: appended }, () => term)];
+    const lacks = ({ node, upTo }: Append): boolean => node !== leader && commonLength(log, this.#termsOf(node)) < upTo;
+    const lengths = [...new Set(appends.filter(lacks).map(({ upTo }) => upTo))].sort((a, b) => a - b);
+    if (keeps !== undefined || lengths.some((length) => length < before.length)) throw new Stuck();
+    this.#elect(round, false, isLast);
+    for (const length of new Set([...lengths, log.length])) {
+      const due = appends.filter((append) => append.upTo === length && lacks(append));
+      if (!isLast)
+        this.#connect(
+          leader,
+          due.map(({ node }) => node),
+        );
+      for (let index = this.#termsOf(leader).length + 1; index <= length; index++) {
+        this.#act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: `${index}` } });
+      }
+      this.#until(() => !due.some(lacks));
+    }
+    if (isLast) this.#until(() => this.#run.head.nodes.every(({ health, applied }) => health !== 'up' || applied === log.length));
+    else this.#restart(leader, false);
   }
 
   /** `stallsDisk`: nothing that the leader writes after its vote becomes durable. `isOpen`: all nodes are asked, not only its voters. */

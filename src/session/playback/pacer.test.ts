@@ -148,7 +148,7 @@ test('the next moment is shown, or where none is to come nothing changes but a n
     const { telling, notice } = session.store.getState();
     seen.push(`${telling.moment?.type} ${notice?.code ?? ''}`.trim());
   }
-  expect(seen).toEqual(['candidate', 'vote', 'win', 'term-commit', 'term-commit calm']);
+  expect(seen).toEqual(['candidate', 'vote', 'win', 'term-commit', 'term-commit no-key-event']);
   expect(session.store.getState().head).toBeLessThan(40);
 });
 

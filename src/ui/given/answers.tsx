@@ -14,6 +14,7 @@ import {
 import type { GivenLogs } from '#sim';
 import { Button } from '../controls/button.tsx';
 import { useWords } from '../feature-text.ts';
+import { features } from '../installed-features.ts';
 import { useSession } from '../session-context.tsx';
 import styles from './editor.module.css';
 import { playDemonstration } from './open-logs.ts';
@@ -118,7 +119,8 @@ function ShowMe({ label, logs, rounds, result, isHistory = false }: ShowMeProps)
   const [failedFor, setFailedFor] = useState<string>();
   const key = JSON.stringify([logs, rounds]);
   const show = async (): Promise<void> => {
-    const run = (isHistory ? demonstrateHistory : demonstrateFuture)(words.demonstration.name, logs, rounds);
+    const paper = session.setup().algorithm === 'paper' ? await features().loadProgram({ algorithm: 'paper' }) : undefined;
+    const run = (isHistory ? demonstrateHistory : demonstrateFuture)(words.demonstration.name, logs, rounds, paper);
     if (!(await playDemonstration(session, { logs, rounds, run, result }, words))) setFailedFor(key);
   };
   return failedFor === key ? <p role="alert">{words.noRun}</p> : <Button onClick={() => void show()}>{label}</Button>;

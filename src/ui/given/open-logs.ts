@@ -68,8 +68,12 @@ export interface Shown {
 export async function playDemonstration(session: Session, { logs, rounds, run, result }: Shown, words: EditorWords): Promise<boolean> {
   if (run === undefined || rounds.length >= BOOKMARKS_KEPT) return false;
   const explainer = new Explainer(logs, words.language);
-  const scenes = rounds.map((round, at) => {
-    const note = `${explainer.round(round)} ${round.appended === 0 ? words.demonstration.lostNoOp : ''}`;
+  const isEtcd = run.scenario.cluster.algorithm === undefined;
+  const leavesPaper = isEtcd && session.setup().algorithm === 'paper';
+  const scenes = run.rounds.map((round, at) => {
+    const remark =
+      leavesPaper && at === 0 ? words.demonstration.onEtcd : isEtcd && round.appended === 0 ? words.demonstration.lostNoOp : '';
+    const note = `${explainer.round(round)} ${remark}`;
     return { frame: run.starts[at] ?? 0, name: words.demonstration.round(round.term), note: note.slice(0, NOTE_LENGTH).trim() };
   });
   const from = session.scenario();

@@ -36,11 +36,15 @@ function LeaderTable({ table }: { readonly table: ProgressTable }) {
         <thead>
           <tr>
             <th scope="col">{columns.node}</th>
-            <th scope="col">{columns.state}</th>
+            <EtcdOnly>
+              <th scope="col">{columns.state}</th>
+            </EtcdOnly>
             <th scope="col">{columns.match}</th>
             <th scope="col">{columns.next}</th>
             <th scope="col">{columns.rail}</th>
-            <th scope="col">{columns.inflight}</th>
+            <EtcdOnly>
+              <th scope="col">{columns.inflight}</th>
+            </EtcdOnly>
           </tr>
         </thead>
         <tbody>
@@ -77,21 +81,25 @@ function BeliefRow({ row, table }: { readonly row: ProgressRow; readonly table: 
             {row.id}
           </button>
         </th>
-        <td>
-          <span className={styles.belief_state} data-state={row.state}>
-            <span aria-hidden="true">{SIGNS[row.state]} </span>
-            {row.state === 'StateSnapshot' ? words.sending(row.pendingSnapshot) : words.state[row.state]}
-          </span>
-          {notes.length > 0 && <span className={styles.note}>{notes.join(', ')}</span>}
-        </td>
+        <EtcdOnly>
+          <td>
+            <span className={styles.belief_state} data-state={row.state}>
+              <span aria-hidden="true">{SIGNS[row.state]} </span>
+              {row.state === 'StateSnapshot' ? words.sending(row.pendingSnapshot) : words.state[row.state]}
+            </span>
+            {notes.length > 0 && <span className={styles.note}>{notes.join(', ')}</span>}
+          </td>
+        </EtcdOnly>
         <td className="number">{row.match}</td>
         <td className="number">{row.next}</td>
         <td>
           <ProgressRail row={row} commit={table.commitAt} name={words.rail(row.match, row.next, table.last)} />
         </td>
-        <td>
-          <Inflights row={row} />
-        </td>
+        <EtcdOnly>
+          <td>
+            <Inflights row={row} />
+          </td>
+        </EtcdOnly>
       </tr>
       {(row.paused || !row.active) && (
         <tr data-continues>

@@ -15,6 +15,7 @@ import {
 import { CommandButton } from '../actions/buttons.tsx';
 import { useSession, useText } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
+import { useTypeName } from '../text/type-names.ts';
 import styles from './link-filter.module.css';
 
 interface LinkFilterProps {
@@ -25,7 +26,8 @@ interface LinkFilterProps {
 
 export function LinkFilter({ a, b, frame }: LinkFilterProps) {
   const session = useSession();
-  const { filter: words, messageName } = useText();
+  const { filter: words } = useText();
+  const nameOf = useTypeName();
   const canGive = useCanGive();
   const [scope, setScope] = useState<FilterScope>('there');
   const title = useId();
@@ -48,11 +50,11 @@ export function LinkFilter({ a, b, frame }: LinkFilterProps) {
         </select>
       </label>
       <div className={styles.types}>
-        {FILTER_TYPES.map((type) => {
+        {FILTER_TYPES.filter((type) => nameOf(type) !== undefined).map((type) => {
           const fate = filterFate(link, type);
           return (
             <label key={type} className={styles.row} data-fate={fate}>
-              <span>{messageName(type)}</span>
+              <span>{nameOf(type)}</span>
               <select
                 value={fate}
                 disabled={!canGive(filterCommand(frame, scope, a, b, type, 'through'))}

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Entry } from '#raft';
 import type { Flight, Frame } from '#sim';
-import { termLook } from '#view/frame';
+import { namedType, termLook } from '#view/frame';
 import { type MessageField, messageFields } from '#view/inspector';
 import { cellText } from '#view/log';
 import { CommandButton } from '../actions/buttons.tsx';
@@ -34,7 +34,7 @@ export function MessageDetail({ flight, frame }: MessageDetailProps) {
   return (
     <>
       <h3 className={styles.title}>
-        <KindChip type={message.type} />
+        <KindChip type={namedType(message)} />
         {words.direction(message.from, message.to)}
       </h3>
       <Fields fields={messageFields(message, naming, isEtcd)} />

@@ -7,6 +7,7 @@ import { lettersOf } from '#view/drawing';
 import { successorOf } from '#view/frame';
 import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#view/log';
 import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
+import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useView } from '../current-view.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
@@ -167,7 +168,7 @@ function IndexRow({ axis, columns, geometry, pointed }: IndexRowProps) {
       {stats > 0 && (
         <span className={styles.stats} aria-hidden="true">
           {Object.values(views.logs.columns).map((title) => (
-            <span key={title}>{title}</span>
+            <span key={title}>{title === views.logs.columns.state ? <EtcdOnly>{title}</EtcdOnly> : title}</span>
           ))}
         </span>
       )}

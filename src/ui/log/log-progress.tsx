@@ -1,7 +1,7 @@
 /** A log row's figures and marks: the node's commit index, the leader's progress entry, and the AppendEntries check. */
 import type { NodeView } from '#sim';
 import { type AppendCheck, columnOf, type LogAxis, type LogGeometry } from '#view/log';
-import { useFirstPageText } from '../session-context.tsx';
+import { useFirstPageText, useSetup } from '../session-context.tsx';
 import styles from './log-grid.module.css';
 import { NextSign } from './log-legend.tsx';
 
@@ -17,11 +17,13 @@ export function LogProgress({ node, leader, check, axis, geometry }: LogProgress
   const { logs: words } = useFirstPageText().views;
   const { names, snapshots, column, isCompact, hasMarks } = geometry;
   const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
+  // Only etcd's leader has progress states.
+  const state = useSetup().algorithm === undefined ? progress?.state : undefined;
   const leftOf = (index: number) => names + snapshots + (index > axis.last ? axis.columns : columnOf(axis, index)) * column;
   const hasColumn = (index: number) => index === axis.last + 1 || axis.spans.some(({ from, to }) => from <= index && index <= to);
   const label = [
     words.commitIndex(node.id, node.commit),
-    ...(progress && leader ? [words.progress(leader.id, node.id, progress.next, progress.match, words.states[progress.state])] : []),
+    ...(progress && leader ? [words.progress(leader.id, node.id, progress.next, progress.match, state && words.states[state])] : []),
   ].join('; ');
   return (
     <>
@@ -44,7 +46,7 @@ export function LogProgress({ node, leader, check, axis, geometry }: LogProgress
         <b>{node.commit}</b>
         <span>{progress?.next}</span>
         <span>{progress?.match}</span>
-        <span>{progress && (isCompact ? words.shortStates[progress.state] : words.states[progress.state])}</span>
+        <span>{state && (isCompact ? words.shortStates[state] : words.states[state])}</span>
       </span>
     </>
   );

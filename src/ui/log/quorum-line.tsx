@@ -9,7 +9,7 @@ import { configurationOf } from '#view/network';
 import { TextButton } from '../controls/button.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
-import { askWhyNot } from '../why/asking.ts';
+import { askWhyNot, useHasKnownRules } from '../why/asking.ts';
 import styles from './log-grid.module.css';
 
 interface QuorumLineProps {
@@ -27,12 +27,13 @@ export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
   const { stage, views } = useFirstPageText();
   const isPaused = useSessionState((state) => !state.playing);
   const isAsking = useIsAsking();
+  const hasKnownRules = useHasKnownRules();
   const index = majorityStable(frame.nodes, configurationOf(frame));
   const commit = Math.max(...frame.nodes.map((node) => node.commit));
   const endOf = (last: number) => geometry.names + geometry.snapshots + (columnOf(axis, last) + 1) * geometry.column - 2;
   const at = endOf(index);
   if (columnOf(axis, index) < 0 || at - view.left < geometry.names || at > view.left + view.width) return null;
-  const hasLink = commit < index && isPaused && !isAsking && view.width > LABEL_WIDTH.withLink;
+  const hasLink = commit < index && isPaused && !isAsking && hasKnownRules && view.width > LABEL_WIDTH.withLink;
   const needed = hasLink ? LABEL_WIDTH.withLink : LABEL_WIDTH.alone;
   const fitsBefore = at - view.left > needed;
   const fitsAfter = view.left + view.width - at > needed;

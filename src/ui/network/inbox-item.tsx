@@ -1,6 +1,7 @@
 /** One message of an inbox: what it says, what can be done to it, and what would happen if it were delivered now. */
 
 import type { Flight, MessageId } from '#sim';
+import { namedType } from '#view/frame';
 import { messageSentence } from '#view/network';
 import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
@@ -37,7 +38,7 @@ export function InboxItem({ flight, asked, onAsk }: InboxItemProps) {
         aria-pressed={selected}
         onClick={() => session.select({ type: 'message', message: id })}
       >
-        <KindChip type={message.type} />
+        <KindChip type={namedType(message)} />
         <span className={styles.from}>{words.from(message.from)}</span>
         {flight.copyOf !== 0 && <span className={styles.from}>{words.copy}</span>}
         <span className={styles.due}>{state}</span>
@@ -59,7 +60,7 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
   const act = (word: string, command: Parameters<typeof session.act>[0], disabled = false) => (
     <Button
       disabled={disabled || !canGive(command)}
-      aria-label={words.actOn(word, messageName(message.type), message.from, message.to)}
+      aria-label={words.actOn(word, messageName(namedType(message)), message.from, message.to)}
       onClick={() => void session.act(command)}
     >
       {word}
@@ -74,7 +75,7 @@ function Acts({ flight, asked, onAsk }: InboxItemProps) {
       {act(words.delay, { type: 'delay', message: id, micros: DELAY }, waiting)}
       <Button
         aria-expanded={asked}
-        aria-label={words.actOn(whatIf.ask, messageName(message.type), message.from, message.to)}
+        aria-label={words.actOn(whatIf.ask, messageName(namedType(message)), message.from, message.to)}
         onClick={() => onAsk(asked ? 0 : id)}
       >
         {whatIf.ask}

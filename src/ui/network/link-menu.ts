@@ -7,6 +7,7 @@ import { linkOf } from '#view/stage';
 import type { MenuItem } from '../controls/context-menu.tsx';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
+import { useTypeName } from '../text/type-names.ts';
 
 /** Microseconds: a good network, one between continents, one that is worse than an election timeout. */
 const LATENCIES = [1_000, 8_000, 40_000, 120_000, 400_000] as const;
@@ -19,7 +20,8 @@ type Quantity = 'latency' | 'jitter' | 'loss' | 'duplicate';
 export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly title: string; readonly items: readonly MenuItem[] } {
   const session = useSession();
   const setup = useSetup();
-  const { network, filter, messageName } = useText();
+  const { network, filter } = useText();
+  const nameOf = useTypeName();
   const { menu } = network;
   const canGive = useCanGive();
   const cut = (from: NodeId, to: NodeId) => linkOf(frame, from, to)?.cut === true;
@@ -55,8 +57,8 @@ export function useLinkMenu(frame: Frame, a: NodeId, b: NodeId): { readonly titl
       label: filter.loses(from, to),
       disabled: !canGive(dropOnly(frame, from, to, undefined)),
       value: lost.length === 0 ? filter.nothing : lost.length === 1 ? `${lost[0]}` : `${lost.length}`,
-      options: [undefined, ...FILTER_TYPES].map((type) => ({
-        label: type === undefined ? filter.nothing : messageName(type),
+      options: [undefined, ...FILTER_TYPES.filter(nameOf)].map((type) => ({
+        label: (type && nameOf(type)) ?? filter.nothing,
         chosen: type === undefined ? lost.length === 0 : lost.includes(type),
         run: () => void session.act(dropOnly(frame, from, to, type)),
       })),

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { Flight, Frame } from '#sim';
+import { namedType } from '#view/frame';
 import { type WhatIf as Outcome, whatIf } from '#view/narrate';
 import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useText } from '../session-context.tsx';
@@ -85,7 +86,7 @@ function Told({ outcome }: { readonly outcome: Outcome }) {
           <h4 className={styles.part}>{words.sends}</h4>
           <ul className={styles.sends}>
             {sends.map((message) => (
-              <li key={`${message.type} ${message.to}`}>{words.sent(messageName(message.type), message.to, message.reject)}</li>
+              <li key={`${message.type} ${message.to}`}>{words.sent(messageName(namedType(message)), message.to, message.reject)}</li>
             ))}
           </ul>
         </>

@@ -1,5 +1,5 @@
 /** Over the stage, in every layout, while the cluster's rules are broken on purpose. It cannot be dismissed: what is shown is not Raft. */
-import { brokenText, brokenTitles } from '#view/rulebook';
+import { brokenText } from '#view/rulebook';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSetup, useText } from '../session-context.tsx';
@@ -14,8 +14,7 @@ export function RulesBanner() {
     <section className={styles.banner} aria-label={banner.title}>
       <Icon name="alert" />
       <p className={styles.words}>
-        <strong>{banner.title}</strong> <span className={styles.long}>{brokenText(text, brokenRules)}</span>
-        <span className={styles.short}>{brokenTitles(text, brokenRules)}</span>
+        <strong>{banner.title}</strong> {brokenText(text, brokenRules)}
       </p>
       <Button kind="plain" className={styles.show} data-needs-page="" onClick={() => openTab('rules')}>
         {banner.show}

@@ -2,6 +2,7 @@
 
 import { memo } from 'react';
 import type { Frame, FrameNumber } from '#sim';
+import { namedType } from '#view/frame';
 import { narrate } from '#view/narrate';
 import type { ArrowItem, Cone, ConePart, DiagramLabel, DotItem, SpaceTimePlan } from '#view/space-time';
 import { conePart, labelShapes } from '#view/space-time';
@@ -62,10 +63,10 @@ interface ArrowProps {
 const Arrow = memo(function Arrow({ arrow, ahead, part, selected }: ArrowProps) {
   const { spaceTime, messageName } = useText();
   const { story, messages, to } = arrow;
-  const { type, from, to: receiver } = story.flight.message;
+  const { from, to: receiver } = story.flight.message;
   const fate = story.end === 'arrived' ? spaceTime.fate.arrived(to[0] ?? 0) : spaceTime.fate[story.end];
   const more = messages.length > 1 ? spaceTime.fate.several(messages.length) : '';
-  const name = spaceTime.message(messageName(type), from, receiver, fate + more);
+  const name = spaceTime.message(messageName(namedType(story.flight.message)), from, receiver, fate + more);
   const line = arrow.shapes[0];
   return (
     // biome-ignore lint/a11y/useSemanticElements: a button cannot stand in a picture.

@@ -2,7 +2,7 @@
 import { type FormEvent, useState } from 'react';
 import { EXPRESSION_LENGTH, readExpression } from '#scenario';
 import { Button } from '../controls/button.tsx';
-import { useSession, useText } from '../session-context.tsx';
+import { useSession, useSetup, useText } from '../session-context.tsx';
 import { BREAKPOINT_KINDS, type BreakpointDraft, type DraftField, FIELDS_OF, FIRST_DRAFT, fromDraft } from './breakpoint-draft.ts';
 import { ConditionHelp } from './condition-help.tsx';
 import { MessageField, NodeField, NumberField, RoleField } from './fields.tsx';
@@ -11,6 +11,7 @@ import styles from './time.module.css';
 export function BreakpointForm() {
   const session = useSession();
   const { breakpoints: words } = useText();
+  const isEtcd = useSetup().algorithm === undefined;
   const [draft, setDraft] = useState(FIRST_DRAFT);
   const change = (changed: Partial<BreakpointDraft>) => setDraft({ ...draft, ...changed });
   const made = fromDraft(draft);
@@ -28,7 +29,7 @@ export function BreakpointForm() {
           value={draft.type}
           onChange={(event) => change({ type: BREAKPOINT_KINDS.find((kind) => kind === event.target.value) ?? 'role' })}
         >
-          {BREAKPOINT_KINDS.map((kind) => (
+          {BREAKPOINT_KINDS.filter((kind) => isEtcd || (kind !== 'probe' && kind !== 'snapshot')).map((kind) => (
             <option key={kind} value={kind}>
               {words.kinds[kind]}
             </option>

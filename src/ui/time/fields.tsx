@@ -1,6 +1,7 @@
 /** What a breakpoint may be about, as fields of a form. */
 
-import { useFrame, useText } from '../session-context.tsx';
+import { useFrame, useSetup, useText } from '../session-context.tsx';
+import { useTypeName } from '../text/type-names.ts';
 import type { BreakpointDraft } from './breakpoint-draft.ts';
 import styles from './time.module.css';
 
@@ -30,9 +31,10 @@ const MESSAGES_OFFERED = [
 
 export function RoleField({ label, value, onChange }: FieldProps<BreakpointDraft['role']>) {
   const { role } = useText().screen;
+  const isEtcd = useSetup().algorithm === undefined;
   return (
     <Choice label={label} value={value} onChange={(wanted) => onChange(ROLES_OFFERED.find((each) => each === wanted) ?? 'leader')}>
-      {ROLES_OFFERED.map((each) => (
+      {ROLES_OFFERED.filter((each) => isEtcd || (each !== 'pre-candidate' && each !== 'learner')).map((each) => (
         <option key={each} value={each}>
           {role[each]}
         </option>
@@ -58,13 +60,14 @@ export function NodeField({ label, value, onChange }: FieldProps<number>) {
 
 /** The empty value stands for any message. */
 export function MessageField({ label, value, onChange }: FieldProps<BreakpointDraft['message']>) {
-  const { breakpoints, messageName } = useText();
+  const { breakpoints } = useText();
+  const nameOf = useTypeName();
   return (
     <Choice label={label} value={value} onChange={(wanted) => onChange(MESSAGES_OFFERED.find((each) => each === wanted) ?? '')}>
       <option value="">{breakpoints.anyMessage}</option>
-      {MESSAGES_OFFERED.map((each) => (
+      {MESSAGES_OFFERED.filter((each) => nameOf(each) !== undefined).map((each) => (
         <option key={each} value={each}>
-          {messageName(each)}
+          {nameOf(each)}
         </option>
       ))}
     </Choice>

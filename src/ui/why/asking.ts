@@ -1,6 +1,8 @@
 /** The open question of the Why panel. It is kept while the panel is closed and while time moves, so that its answer can be watched. */
+
 import type { Session } from '#session';
 import type { Question } from '#view/why';
+import { useSetup } from '../session-context.tsx';
 import { runState } from '../state/run-state.ts';
 import { openTab } from '../tabs.ts';
 
@@ -16,6 +18,11 @@ interface Asking {
 const asking = runState<Asking>({ question: null, part: 'why', times: 0 });
 
 export const useAsking = asking.useValue;
+
+/** The answers apply known rules, so a program that the user has written or changed gets none. */
+export function useHasKnownRules(): boolean {
+  return useSetup().code === undefined;
+}
 
 function openSection(session: Session, part: Part): void {
   asking.set(session, ({ times }) => ({ part, times: times + 1 }));

@@ -1,6 +1,8 @@
 /** What led to the step shown, the nearest cause first; each a jump there. A long chain is folded in its middle. */
+
 import { useState } from 'react';
 import type { Frame, FrameNumber } from '#sim';
+import { namedType } from '#view/frame';
 import { narrate } from '#view/narrate';
 import type { ChainLink, ChainRoot, Passage } from '#view/why';
 import { causeChain, foldChain } from '#view/why';
@@ -64,7 +66,7 @@ function usePassage(passage: Passage): string {
   switch (passage.type) {
     case 'message': {
       const { message, micros, act } = passage;
-      const told = words.message(messageName(message.type), message.from, micros);
+      const told = words.message(messageName(namedType(message)), message.from, micros);
       return act === 0 ? told : `${told}; ${words.act(act)}`;
     }
     case 'disk':

@@ -1,8 +1,8 @@
 /** By which rules the core decided: name, sections, place in the code. */
 import type { Frame } from '#sim';
 import type { Ground } from '#view/why';
-import { groundsOf } from '#view/why';
-import { useText } from '../session-context.tsx';
+import { groundsOf, paperGroundsOf } from '#view/why';
+import { useSetup, useText } from '../session-context.tsx';
 import styles from './why.module.css';
 
 interface GroundsProps {
@@ -12,7 +12,7 @@ interface GroundsProps {
 
 export function Grounds({ frame, previous }: GroundsProps) {
   const { why } = useText();
-  const grounds = groundsOf(frame, previous);
+  const grounds = (useSetup().algorithm === undefined ? groundsOf : paperGroundsOf)(frame, previous);
   if (grounds.length === 0) return null;
   return (
     <details>
@@ -20,7 +20,6 @@ export function Grounds({ frame, previous }: GroundsProps) {
       <ul className={styles.grounds}>
         {grounds.map((ground) => (
           <li key={ground.rule ?? ground.code}>
-            {ground.rule !== undefined && <code className={styles.rule}>{ground.rule}</code>}
             <SourceText ground={ground} />
           </li>
         ))}
@@ -29,9 +28,13 @@ export function Grounds({ frame, previous }: GroundsProps) {
   );
 }
 
+/** Names a rule and its sources. The paper's algorithm gets the rule's title and the paper's section, without etcd's code. */
 export function SourceText({ ground }: { readonly ground: Ground }) {
-  const { why } = useText();
-  const { paper, thesis, etcd, tikv, code, file } = ground;
+  const { why, rulebook } = useText();
+  const { rule, paper, thesis, etcd, tikv, code, file } = ground;
+  if (useSetup().algorithm !== undefined) {
+    return rule && paper && <span className={styles.source}>{`${rulebook.rule[rule].title} · ${why.paper(paper)}`}</span>;
+  }
   const parts = [
     paper === undefined ? undefined : why.paper(paper),
     thesis === undefined ? undefined : why.thesis(thesis),
@@ -39,5 +42,10 @@ export function SourceText({ ground }: { readonly ground: Ground }) {
     tikv === undefined ? undefined : why.tikv(tikv),
     why.code(code, file),
   ];
-  return <span className={styles.source}>{parts.filter((part) => part !== undefined).join(' · ')}</span>;
+  return (
+    <>
+      {rule !== undefined && <code className={styles.rule}>{rule}</code>}
+      <span className={styles.source}>{parts.filter((part) => part !== undefined).join(' · ')}</span>
+    </>
+  );
 }

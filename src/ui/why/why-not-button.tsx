@@ -2,14 +2,14 @@
 import type { Question } from '#view/why';
 import { questionText } from '#view/why';
 import { Button } from '../controls/button.tsx';
-import { useFrame, useSession, useSetup, useText } from '../session-context.tsx';
-import { askWhyNot } from './asking.ts';
+import { useFrame, useSession, useText } from '../session-context.tsx';
+import { askWhyNot, useHasKnownRules } from './asking.ts';
 
 export function WhyNotButton({ question }: { readonly question: Question }) {
   const text = useText();
   const session = useSession();
   const frame = useFrame();
-  if (useSetup().algorithm !== undefined) return null;
+  if (!useHasKnownRules()) return null;
   const full = questionText(text, frame, question);
   return (
     <Button kind="plain" title={full} onClick={() => askWhyNot(session, question)}>

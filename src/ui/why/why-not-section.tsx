@@ -102,7 +102,6 @@ function CheckRow({ check }: { readonly check: Check }) {
         </p>
         {rule !== undefined && (
           <p className={styles.detail}>
-            <code className={styles.rule}>{rule}</code>
             <SourceText ground={groundOfRule(rule)} />
           </p>
         )}

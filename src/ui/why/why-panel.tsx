@@ -2,11 +2,10 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
 import { narrate } from '#view/narrate';
-import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useText } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
-import { type Part, useAsking } from './asking.ts';
+import { type Part, useAsking, useHasKnownRules } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
 import { useDifference } from './use-difference.ts';
@@ -17,10 +16,11 @@ export function WhyPanel() {
   const why = useFocus('why');
   const not = useFocus('not');
   const isAsking = useIsAsking();
+  const hasKnownRules = useHasKnownRules();
   return (
     <div className={styles.panel}>
       <WhySection heading={why} />
-      <EtcdOnly>{!isAsking && <WhyNotSection heading={not} />}</EtcdOnly>
+      {hasKnownRules && !isAsking && <WhyNotSection heading={not} />}
       <Sources />
     </div>
   );
@@ -43,6 +43,7 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
   const [frame, previous] = useShownFrame();
   const { what, because } = narrate(frame, previous, text);
   const difference = useDifference();
+  const hasKnownRules = useHasKnownRules();
   const differenceHeading = useFocus('difference');
   return (
     <section className={styles.section} aria-labelledby="why-heading">
@@ -60,9 +61,7 @@ function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElemen
         </aside>
       )}
       <CauseChain frame={frame} />
-      <EtcdOnly>
-        <Grounds frame={frame} previous={previous} />
-      </EtcdOnly>
+      {hasKnownRules && <Grounds frame={frame} previous={previous} />}
     </section>
   );
 }

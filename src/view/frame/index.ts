@@ -4,7 +4,7 @@ export { causesOf, effectsOf, extendCausality, future, happensBefore, machineOf,
 export type { Timing, VoteCount, VoteDot, VoteRing, VoteState } from './election.ts';
 export { earliestTimeout, quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis, voteCount } from './election.ts';
 export type { MessageKind, MessageShape, Role, TermLook } from './looks.ts';
-export { messageKind, messageShape, roleOf, TERM_SLOTS, termLook } from './looks.ts';
+export { isFigure2Message, messageKind, messageShape, namedType, roleOf, TERM_SLOTS, termLook } from './looks.ts';
 export { messageLabel } from './message-label.ts';
 export type { NodeNews, VoteLine } from './news.ts';
 export { nodeNews, voteLines, votesShown } from './news.ts';

@@ -2,7 +2,7 @@
  * Which look a thing has, as a word: role, term slot, message kind. Colours themselves stand in the style sheet's tokens, so
  * that dark and light differ there alone; every word here is also carried by a shape, a glyph or a number, never by colour alone.
  */
-import type { MessageType, Term } from '#raft';
+import type { Message, MessageType, Term } from '#raft';
 
 export type { Role } from '#sim';
 export { roleOf } from '#sim';
@@ -50,6 +50,17 @@ const REPLIES: ReadonlySet<MessageType> = new Set<MessageType>([
   'MsgHeartbeatResp',
   'MsgReadIndexResp',
 ]);
+
+/** True for a message of the paper's algorithm or of a user's program, which carries its RPC of Figure 2. */
+export function isFigure2Message(message: Pick<Message, 'type'>): boolean {
+  return 'rpc' in message;
+}
+
+/** Returns the type by which a message is named. In Figure 2 a heartbeat is an AppendEntries without entries, not a type of its own. */
+export function namedType(message: Pick<Message, 'type'>): MessageType {
+  if (!isFigure2Message(message)) return message.type;
+  return message.type === 'MsgHeartbeat' ? 'MsgApp' : message.type === 'MsgHeartbeatResp' ? 'MsgAppResp' : message.type;
+}
 
 /** Requests are pointed pills, replies notched ones, a snapshot is a box. */
 export type MessageShape = 'request' | 'reply' | 'box';

@@ -28,8 +28,15 @@ const SNAPSHOTS = 92;
 /** The right edges of the columns commit, next, match and state, in pixels after the log. */
 const STATS = [56, 116, 176, 260] as const;
 
-/** `folded`: nodes whose logs are alike share a row. */
-export function logDrawing(frame: Frame, previous: Frame | undefined, text: Catalogue, title: string, folded: boolean): Drawing {
+/** `folded`: nodes whose logs are alike share a row. `withStates`: shows etcd's progress states, which the paper's algorithm lacks. */
+export function logDrawing(
+  frame: Frame,
+  previous: Frame | undefined,
+  text: Catalogue,
+  title: string,
+  folded: boolean,
+  withStates = true,
+): Drawing {
   const axis = logAxis(frame);
   const left = NAMES + (axis.snapshots ? SNAPSHOTS : 0);
   const columns = axisColumns(axis, 0, axis.columns);
@@ -42,14 +49,14 @@ export function logDrawing(frame: Frame, previous: Frame | undefined, text: Cata
   const { commit, next, match, state } = text.views.logs.columns;
   const shapes = [
     ...columns.map((each) => indexWord(each, left)),
-    ...statsWords([commit, next, match, state], grid, 13),
+    ...statsWords([commit, next, match, ...(withStates ? [state] : [])], grid, 13),
     ...rows.flatMap((row, i) => {
       const top = INDEXES + i * ROW;
       const check = checks.find(({ node }) => row.members.includes(node));
       return [
         ...rowShapes(row, axis, left, top, text),
         ...row.cells.flatMap(({ index }) => (isBroken(row.node.id, index) ? cellOutline(grid, index, top, 'violation') : [])),
-        ...progressShapes(row.node, leader, grid, top, text),
+        ...progressShapes(row.node, leader, grid, top, withStates ? text.views.logs.states : undefined),
         ...(check === undefined ? [] : checkShapes(check, grid, top)),
       ];
     }),
@@ -78,9 +85,15 @@ function statsWords(values: readonly string[], { right }: Grid, y: number): read
 }
 
 /** The node's commit index, and the leader's nextIndex, matchIndex and state for it. */
-function progressShapes(node: NodeView, leader: NodeView | undefined, grid: Grid, top: number, text: Catalogue): readonly Shape[] {
+function progressShapes(
+  node: NodeView,
+  leader: NodeView | undefined,
+  grid: Grid,
+  top: number,
+  states: Catalogue['views']['logs']['states'] | undefined,
+): readonly Shape[] {
   const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
-  const values = progress === undefined ? [] : [`${progress.next}`, `${progress.match}`, text.views.logs.states[progress.state]];
+  const values = progress === undefined ? [] : [`${progress.next}`, `${progress.match}`, ...(states ? [states[progress.state]] : [])];
   const words = statsWords([`${node.commit}`, ...values], grid, top + 21);
   if (progress === undefined) return words;
   const matched = (columnOf(grid.axis, progress.match) + 1) * COLUMN;

@@ -10,8 +10,9 @@ export function narrateCampaign(scene: Scene): Narration | undefined {
   const { t, id, after, before } = scene;
   const because = timeoutReason(scene);
   const pre = factOf(scene, 'BecamePreCandidate');
-  if (pre !== undefined) return say(t.asksFirst(id, pre.term + 1), because, t.asksFirstSo());
   const candidate = factOf(scene, 'BecameCandidate');
+  // A sole voter wins its pre-vote in the same event.
+  if (pre !== undefined && candidate === undefined) return say(t.asksFirst(id, pre.term + 1), because, t.asksFirstSo());
   if (candidate !== undefined) {
     if (after?.state === 'StateLeader') return say(t.wins(id, after.term), t.standsAlone(), t.winsSo());
     return say(t.stands(id, candidate.term), before?.state === 'StatePreCandidate' ? t.preVoteWon() : because, candidacyText(scene));

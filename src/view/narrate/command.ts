@@ -1,7 +1,9 @@
 /** What a person did, in sentences. */
+
 import type { ConfChangeSingle, NodeId } from '#raft';
 import { assertNever } from '#raft';
 import type { Command, Frame, MessageId, NetworkCommand } from '#sim';
+import { namedType } from '../frame/looks.ts';
 import { majorityText } from '../network/partition-text.ts';
 import type { MemberChange } from '../text/en/events.ts';
 import { narrateCampaign } from './campaign.ts';
@@ -82,7 +84,9 @@ function changesOf({ before }: Scene, changes: readonly ConfChangeSingle[]): rea
 
 function messageText({ frame, previous, t, text }: Scene, id: MessageId): string {
   const flight = previous?.flights.find((each) => each.id === id) ?? frame.flights.find((each) => each.id === id);
-  return flight === undefined ? t.messageGone() : t.message(text.messageName(flight.message.type), flight.message.from, flight.message.to);
+  return flight === undefined
+    ? t.messageGone()
+    : t.message(text.messageName(namedType(flight.message)), flight.message.from, flight.message.to);
 }
 
 export function commandText(scene: Scene, command: Command): string {

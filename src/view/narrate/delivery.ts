@@ -30,10 +30,16 @@ const TELL: Partial<Record<MessageType, Tell>> = {
   gRPC: ({ t, id, text }, { from, type }) => say(t.receives(id, type, from), text.reasons.aboveRaft()),
 };
 
+const FROM_LEADER: ReadonlySet<MessageType> = new Set<MessageType>(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
+
 export function narrateDelivery(scene: Scene, message: Message): Narration {
   const { t, id } = scene;
   const stopped = factOf(scene, 'Stopped');
   if (stopped !== undefined) return say(t.stopped(id), failureText(scene.text, stopped.failure));
   const tell = TELL[message.type];
+  // Only a broken rule gives a term two leaders.
+  if (FROM_LEADER.has(message.type) && scene.after?.state === 'StateLeader' && scene.after.term === message.term) {
+    return say(t.receives(id, scene.text.messageName(message.type), message.from), t.alreadyLeads, scene.text.reasons.nothingChanges());
+  }
   return narrateStale(scene, message) ?? tell?.(scene, message) ?? say(t.receives(id, scene.text.messageName(message.type), message.from));
 }

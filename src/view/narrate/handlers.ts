@@ -87,18 +87,22 @@ function narrateRpc(scene: Scene, rpc: Rpc, { before, after, result }: Completed
     }
     case 'appendEntries': {
       const { prevLogIndex, prevLogTerm, entries } = rpc.args;
-      const name = text.messageName(entries.length === 0 ? 'MsgHeartbeat' : 'MsgApp');
+      const name = text.messageName('MsgApp');
       const check = prevLogIndex === 0 ? undefined : words.previous(prevLogIndex, prevLogTerm, before.entries[prevLogIndex - 1]?.term);
-      const accepted = entries.length === 0 ? t.heartbeat(id, rpc.from) : words.accepts(id, rpc.from, prevLogIndex + 1, entries.length);
+      const accepted =
+        entries.length === 0 ? words.acceptsEmpty(id, rpc.from, name) : words.accepts(id, rpc.from, prevLogIndex + 1, entries.length);
       return say((result as AppendReply).success ? accepted : t.rejectsAppend(id, rpc.from, name), sentences(scene, terms, check));
     }
     default: {
       const request = rpc.args.term === term ? undefined : words.answersTerm(rpc.args.term);
       const wins = after.role === 'leader' && before.role !== 'leader';
-      return say(
-        wins ? words.leads(id, after.currentTerm) : replyText(scene, rpc),
-        sentences(scene, wins ? replyText(scene, rpc) : undefined, terms, request),
-      );
+      const commits = after.role === 'leader' && after.commitIndex > before.commitIndex;
+      const outcome = wins
+        ? words.leads(id, after.currentTerm)
+        : commits
+          ? t.commits(before.commitIndex + 1, after.commitIndex)
+          : undefined;
+      return say(outcome ?? replyText(scene, rpc), sentences(scene, outcome && replyText(scene, rpc), terms, request));
     }
   }
 }
@@ -107,7 +111,7 @@ function replyText({ id, t, text }: Scene, rpc: Extract<Rpc, { reply: unknown }>
   if (rpc.type === 'requestVoteReply') return rpc.reply.voteGranted ? t.voteCounted(id, rpc.from) : t.refusalCounted(id, rpc.from);
   const { prevLogIndex, entries } = rpc.args;
   if (!rpc.reply.success) return text.handlers.rejection(id, rpc.from, prevLogIndex);
-  return entries.length === 0 ? t.heartbeatAnswer(rpc.from) : t.acked(id, rpc.from, prevLogIndex + entries.length);
+  return t.acked(id, rpc.from, prevLogIndex + entries.length);
 }
 
 /** Describes what a call changed and sent. */
@@ -123,9 +127,9 @@ function changes({ text }: Scene, { input, before, after, effects }: CompletedCa
   const appends = ofType('appendEntries');
   const receivers = (sent: readonly { readonly to: number }[]) => [...new Set(sent.map(({ to }) => to))];
   const sends = [
-    [receivers(ofType('requestVote')), 'MsgVote'],
-    [receivers(appends.filter(({ args }) => args.entries.length > 0)), 'MsgApp'],
-    [receivers(appends.filter(({ args }) => args.entries.length === 0)), 'MsgHeartbeat'],
+    [receivers(ofType('requestVote')), text.messageName('MsgVote')],
+    [receivers(appends.filter(({ args }) => args.entries.length > 0)), text.messageName('MsgApp')],
+    [receivers(appends.filter(({ args }) => args.entries.length === 0)), words.empty(text.messageName('MsgApp'))],
   ] as const;
   return [
     after.role !== before.role || after.currentTerm !== before.currentTerm ? words.isNow(after.role, after.currentTerm) : undefined,
@@ -134,7 +138,7 @@ function changes({ text }: Scene, { input, before, after, effects }: CompletedCa
     isProgress && next !== undefined && match !== undefined ? words.progress(peer, next, match) : undefined,
     after.commitIndex === before.commitIndex ? undefined : words.commitIndex(before.commitIndex, after.commitIndex),
     applied.length === 0 ? undefined : words.applies(applied.length, applied.at(-1) ?? 0),
-    ...sends.map(([to, type]) => (to.length === 0 ? undefined : words.sends(text.messageName(type), to))),
+    ...sends.map(([to, name]) => (to.length === 0 ? undefined : words.sends(name, to))),
     ofType('setTimer').some(({ name }) => name === 'election') ? words.setsElectionTimer() : undefined,
   ];
 }

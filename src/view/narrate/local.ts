@@ -7,7 +7,7 @@ import { narrateCampaign } from './campaign.ts';
 import { failureText } from './failure.ts';
 import { reportSo } from './faults.ts';
 import type { Narration, Scene } from './scene.ts';
-import { commitText, committedAsLeader, factOf, say, sentNow } from './scene.ts';
+import { appended, commitText, committedAsLeader, factOf, say, sentNow } from './scene.ts';
 import { sentences } from './terms.ts';
 
 /** The node's own timer: an election timeout, a heartbeat, a quorum check. */
@@ -24,6 +24,11 @@ export function narrateTimer(scene: Scene): Narration {
   const check = aborted ? reasons.transferOver(transferee) : hasPassedCheck(scene) ? reasons.leaderCheck() : undefined;
   const beats = sentNow(frame, id).filter((flight) => flight.message.type === 'MsgHeartbeat').length;
   if (beats > 0) return say(t.heartbeatsSent(id, beats), sentences(scene, reasons.leaderTick(), check), t.heartbeatsSo());
+  // An etcd server handles its clients' requests on its own timer.
+  const request = after?.server === undefined ? reasons.timerDue() : reasons.serverRequest();
+  const [fresh, [sent]] = [appended(scene), sentNow(frame, id)];
+  if (fresh !== undefined) return say(t.appendsOwn(id, fresh.from, fresh.to), sentences(scene, request, check));
+  if (sent !== undefined) return say(t.sends(id, text.messageName(sent.message.type), sent.message.to), sentences(scene, request, check));
   const waits = after?.state === 'StateLeader' && after.heartbeatElapsed === 0 && after.flushDue > 0 && after.progress.length > 1;
   return say(t.timer(id), sentences(scene, waits ? reasons.heartbeatsWait() : reasons.timerOf(), check));
 }

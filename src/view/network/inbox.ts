@@ -1,6 +1,8 @@
 /** What is on its way to each node, and what each message says in one sentence. */
+
 import type { Message, NodeId } from '#raft';
 import type { Flight, Frame } from '#sim';
+import { isFigure2Message, namedType } from '../frame/looks.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 export interface Inbox {
@@ -30,7 +32,8 @@ export function holdsAll(frame: Frame): boolean {
 
 /** A message in one sentence. */
 export function messageSentence(message: Message, { network: { says } }: Catalogue): string {
-  const { type, term, index, logTerm, commit, reject } = message;
+  const { term, index, logTerm, commit, reject } = message;
+  const type = namedType(message);
   switch (type) {
     case 'MsgVote':
       return says.vote(term, index, logTerm);
@@ -43,7 +46,8 @@ export function messageSentence(message: Message, { network: { says } }: Catalog
     case 'MsgApp':
       return appendSentence(message, says);
     case 'MsgAppResp':
-      return reject ? says.rejects(index, message.rejectHint) : says.matches(index);
+      if (!reject) return says.matches(index);
+      return isFigure2Message(message) ? says.rejectsRequest(index) : says.rejects(index, message.rejectHint);
     case 'MsgHeartbeat':
       return says.heartbeat(term, commit);
     case 'MsgHeartbeatResp':

@@ -52,10 +52,8 @@ test('a lease without the quorum check goes with the broken rule that allowed it
 });
 
 test('banners and stamps name broken rules in words', () => {
-  expect(brokenText(EN, ['M06', 'M04'])).toBe(
-    'One vote per term (votes twice in a term); Election restriction (votes for candidates with outdated logs)',
-  );
-  expect(stampOf(EN, ['M06', 'M04'])).toBe('Rules broken on purpose: One vote per term; Election restriction');
+  expect(brokenText(EN, ['M06', 'M04'])).toBe('votes twice in a term; votes for candidates with outdated logs');
+  expect(stampOf(EN, ['M06', 'M04'])).toBe('Deliberate bug: votes twice in a term; votes for candidates with outdated logs');
 });
 
 test('the texts of broken rules carry no internal codes', () => {

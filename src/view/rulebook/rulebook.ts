@@ -116,9 +116,9 @@ export function withBrokenRules(cluster: ClusterSetup, brokenRules: readonly Bre
   return { ...cluster, leaseReads, brokenRules };
 }
 
-/** What is broken, in words, for a banner and for a picture. */
+/** Names broken rules by their faulty behaviour, for a banner and for a picture. A rule's title would state the correct behaviour. */
 export function brokenText({ rulebook }: Catalogue, broken: readonly BreakId[]): string {
-  return broken.map((id) => rulebook.banner.one(rulebook.rule[BREAKS[id].rule].title, rulebook.break[id].does)).join('; ');
+  return broken.map((id) => rulebook.break[id].does).join('; ');
 }
 
 /** Returns the titles of the rules that these forms break. */
@@ -128,5 +128,5 @@ export function brokenTitles({ rulebook }: Catalogue, broken: readonly BreakId[]
 
 /** In pictures that leave the page; undefined where all rules are sound. */
 export function stampOf(text: Catalogue, broken: readonly BreakId[]): string | undefined {
-  return broken.length === 0 ? undefined : text.rulebook.banner.stamp(brokenTitles(text, broken));
+  return broken.length === 0 ? undefined : text.rulebook.banner.stamp(brokenText(text, broken));
 }

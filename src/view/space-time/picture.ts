@@ -5,7 +5,7 @@ import type { Drawing } from '../drawing/drawing.ts';
 import { layer } from '../drawing/drawing.ts';
 import type { Shape } from '../drawing/shapes.ts';
 import { word } from '../drawing/shapes.ts';
-import { messageShape } from '../frame/looks.ts';
+import { messageShape, namedType } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';
 import { cellText } from '../log/cell-text.ts';
 import { narrate } from '../narrate/narrate.ts';
@@ -90,7 +90,7 @@ function arrival({ event }: Frame, heartbeats: boolean, text: Catalogue): readon
 
 /** A text diagram has no colours and no tooltips, so a reply also has its name, and each message its term and entries. */
 function described(message: Message, text: Catalogue): string {
-  const words = new Set([text.messageName(message.type), messageLabel(message, text)]);
+  const words = new Set([text.messageName(namedType(message)), messageLabel(message, text)]);
   const term = message.term > 0 ? [text.screen.term(message.term)] : [];
   const entries = message.entries.slice(0, MAX_ENTRIES).map((entry) => cellText(text, entry));
   return [...words, ...term, ...entries, ...(message.entries.length > MAX_ENTRIES ? ['…'] : [])].join(', ');

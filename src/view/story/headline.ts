@@ -3,6 +3,7 @@
 import type { Message, NodeId } from '#raft';
 import { type Command, type Frame, type FrameNumber, type Happening, type Moment, nodeOf } from '#sim';
 import { voteCount } from '../frame/election.ts';
+import { namedType } from '../frame/looks.ts';
 import { commandText } from '../log/cell-text.ts';
 import { discardedHeadline, discardedWrites } from '../narrate/discarded.ts';
 import { groupsOf } from '../network/partition.ts';
@@ -101,7 +102,13 @@ function changed(
   const isShared = parts.length > 1 && parts.every((part) => isSame(part.command));
   const told = (isShared ? { ...command, from: 0 } : command) as Command;
   const message = 'message' in command ? frameAt(frame - 1).flights.find(({ id }) => id === command.message)?.message : undefined;
-  return (changes as Partial<Record<Command['type'], Change>>)[command.type]?.(told, message, messageName) ?? '';
+  return (
+    (changes as Partial<Record<Command['type'], Change>>)[command.type]?.(
+      told,
+      message && { ...message, type: namedType(message) },
+      messageName,
+    ) ?? ''
+  );
 }
 
 /** Words and letters of a command or an answer that a headline has room for. */

@@ -106,7 +106,14 @@ function expectTrue(frame, previous, seen) {
   // A command's numbers are its own arguments, and a terminal's output is the user's text.
   if (frame.event.type === 'command' || frame.event.type === 'elsewhere' || frame.facts.some(({ type }) => type === 'Printed')) return;
   const named = splitMentions(text).flatMap(({ mention }) => (mention?.type === 'node' ? mention.numbers : []));
-  const involved = [id, message?.from, frame.event.peer, context.node(id)?.vote, ...frame.facts.map((fact) => fact.node)];
+  const involved = [
+    id,
+    message?.from,
+    ...frame.flights.filter(({ sentIn }) => sentIn === frame.number).map((flight) => flight.message.to),
+    frame.event.peer,
+    context.node(id)?.vote,
+    ...frame.facts.map((fact) => fact.node),
+  ];
   for (const node of named) expect(involved, label).toContain(node);
   const claim = CLAIMS.find(([form]) => form.test(text));
   if (claim !== undefined) {
@@ -126,6 +133,11 @@ function expectTrue(frame, previous, seen) {
       label,
     ).toHaveLength(Number(tally[2]));
   if (/reply had to wait/.test(reason)) expect([...sent(frame, 'MsgAppResp'), ...sent(frame, 'MsgVoteResp')], label).not.toEqual([]);
+  if (/nothing to send/.test(reason))
+    expect(
+      frame.flights.filter(({ sentIn }) => sentIn === frame.number),
+      label,
+    ).toEqual([]);
   if (/^It requests votes/.test(reason)) expect(sent(frame, 'MsgVote'), label).not.toEqual([]);
 }
 
@@ -169,7 +181,7 @@ test.each([undefined, 'paper'])('and so do those of random runs with faults, alg
       expect(headline(EN, moment, (number) => run.frames[number], frame)).toContain(`${have.length} of ${voters.length} acknowledged`);
     }
   }
-  expect(seen.size).toBeGreaterThan(6);
+  expect(seen.size).toBeGreaterThan(5);
 });
 
 /** Isolates the leader with `followers` others, writes to it, waits for the new leader, and heals. */

@@ -17,7 +17,7 @@ export function nodeLine(frame: Frame, node: NodeView, now: VirtualTime, setup: 
   const parts = [screen.node(node.id), role, ...(node.paused ? [screen.frozen] : []), ...(trouble === undefined ? [] : [trouble])];
   if (setup.logs !== undefined) return memberLine(frame, node, setup.logs, text);
   const told = node.health === 'up' ? [...standing(node, words), ...votes(frame, node, words), ...timer(node, now, setup, words)] : [];
-  return { text: parts.join(', '), lines: [...told, logLine(node, text), ...disk(node, now, text), ...beliefs(node, text)] };
+  return { text: parts.join(', '), lines: [...told, logLine(node, text), ...disk(node, now, text), ...beliefs(node, setup, text)] };
 }
 
 type Words = Catalogue['textView'];
@@ -81,12 +81,12 @@ function disk(node: NodeView, now: VirtualTime, { textView: words, screen }: Cat
   return [{ text: words.disk(last.index, term, vote), lines }, { text: words.values([...node.pairs]) }];
 }
 
-function beliefs(node: NodeView, { textView: words, followerProgress }: Catalogue): readonly TextLine[] {
+function beliefs(node: NodeView, { algorithm }: ClusterSetup, { textView: words, followerProgress }: Catalogue): readonly TextLine[] {
   const others = node.progress.filter(({ id }) => id !== node.id);
   if (node.state !== 'StateLeader' || node.health !== 'up' || others.length === 0) return [];
   const lines = others.map(({ id, state, match, next, paused, recentActive }) => {
     const more = [...(paused ? [followerProgress.paused] : []), ...(recentActive ? [] : [followerProgress.inactive])];
-    return { text: words.believed(id, followerProgress.state[state], match, next, more.join(', ')) };
+    return { text: words.believed(id, algorithm === undefined ? followerProgress.state[state] : undefined, match, next, more.join(', ')) };
   });
   return [{ text: words.believes, lines }];
 }

@@ -5,6 +5,7 @@
 
 import type { ClusterSetup, Frame, Upcoming, VirtualTime } from '#sim';
 import { leaderOf } from '#sim';
+import { namedType } from '../frame/looks.ts';
 import { factSentences } from '../narrate/facts.ts';
 import { narrate } from '../narrate/narrate.ts';
 import { opText, resultText } from '../narrate/scene.ts';
@@ -86,10 +87,12 @@ function messages({ frame, now, text }: TextScene): readonly TextLine[] {
   const words = text.textView;
   const ways = new Map<string, { readonly from: number; readonly to: number; readonly lines: TextLine[] }>();
   for (const flight of frame.flights) {
-    const { type, from, to } = flight.message;
+    const { from, to } = flight.message;
     const way = ways.get(`${from} ${to}`) ?? { from, to, lines: [] };
     ways.set(`${from} ${to}`, way);
-    way.lines.push(line(words.message(text.messageName(type), messageSentence(flight.message, text), when(flight, now, text))));
+    way.lines.push(
+      line(words.message(text.messageName(namedType(flight.message)), messageSentence(flight.message, text), when(flight, now, text))),
+    );
   }
   if (ways.size === 0) return [line(words.noMessages)];
   return [...ways.values()].sort((a, b) => a.from - b.from || a.to - b.to).map(({ from, to, lines }) => line(words.way(from, to), lines));

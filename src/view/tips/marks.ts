@@ -2,11 +2,12 @@
  * What the marks of the picture mean, in a sentence each: for whoever points at one. A mark says its kind and, where it needs one, a
  * number: `vote 3`, `message 12`. The node that it belongs to comes from around it.
  */
+
 import type { NodeId } from '#raft';
 import type { ClusterSetup, Flight, Frame, NodeView, VirtualTime } from '#sim';
 import { lastIndexOf, nodeOf } from '#sim';
 import { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis, voteCount } from '../frame/election.ts';
-import { roleOf } from '../frame/looks.ts';
+import { namedType, roleOf } from '../frame/looks.ts';
 import { cellText } from '../log/cell-text.ts';
 import { opText, resultText } from '../narrate/scene.ts';
 import { messageSentence } from '../network/inbox.ts';
@@ -85,9 +86,9 @@ function messageTip(id: number, { frame, text }: Seen): Tip | undefined {
 
 export function flightTip({ message, status }: Flight, text: Catalogue): Tip {
   const { tips, screen } = text;
-  const { type, from, to, entries } = message;
+  const { from, to, entries } = message;
   const written = entries.map((entry) => cellText(text, entry)).join(', ');
-  const title = screen.stage.messageName(text.messageName(type), from, to, written);
+  const title = screen.stage.messageName(text.messageName(namedType(message)), from, to, written);
   const says = messageSentence(message, text);
   return { title, text: status === 'flying' ? says : screen.sentences([says, tips.status[status]]) };
 }

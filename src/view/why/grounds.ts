@@ -6,6 +6,7 @@ import { nodeOf, quorumIndex } from '#sim';
 import type { Difference } from '../differences/differences.ts';
 import { differenceAt } from '../differences/differences.ts';
 import { machineOf } from '../frame/causality.ts';
+import { namedType } from '../frame/looks.ts';
 import type { Reference, Source } from '../rulebook/references.ts';
 import { EVENT_REFERENCES, FACT_REFERENCES, MESSAGE_REFERENCES, RULE_REFERENCES } from '../rulebook/references.ts';
 
@@ -35,6 +36,17 @@ export function groundsOf(frame: Frame, previous: Frame | undefined): readonly G
   const place = placeOf(frame);
   return place === undefined ? [] : [{ ...place, rule: undefined }];
 }
+
+/** Returns the rules of the paper that decided a call of the paper's algorithm. */
+export function paperGroundsOf(frame: Frame, previous: Frame | undefined): readonly Ground[] {
+  const rules = [...new Set(rulesOf(frame, previous))].filter((rule) => FIGURE_2_RULES.has(rule));
+  return rules.slice(0, MOST).map(groundOfRule);
+}
+
+const FIGURE_2_RULES: ReadonlySet<RuleName> = new Set<RuleName>([
+  ...(['quorumSize', 'adoptsTerm', 'isStale', 'mayVote', 'isUpToDate', 'electionJitter'] as const),
+  ...(['previousMatches', 'replaceFrom', 'followerCommit', 'mayCommit'] as const),
+]);
 
 /** Steps whose outcome is etcd's own decision, by the fact that reports it. The paper is not their source. */
 const ETCD_ONLY: Partial<Record<Difference['type'], Fact['type']>> = {
@@ -75,7 +87,7 @@ function rulesOfFact(fact: Fact): readonly RuleName[] {
 
 /** What moved the commit index, or kept a leader from moving it. */
 function commitRules({ event }: Frame, before: NodeView, after: NodeView): readonly RuleName[] {
-  const type = event.type === 'deliver' ? event.flight.message.type : undefined;
+  const type = event.type === 'deliver' ? namedType(event.flight.message) : undefined;
   if (after.commit > before.commit) {
     if (after.state === 'StateLeader') return ['mayCommit', 'quorumSize', 'countedMatch'];
     return type === 'MsgHeartbeat' ? ['heartbeatCommit'] : type === 'MsgApp' ? ['followerCommit'] : [];
@@ -88,7 +100,7 @@ function deliveryRules({ event, facts }: Frame, before: NodeView, after: NodeVie
   if (event.type !== 'deliver') return [];
   const { message } = event.flight;
   const stale = message.term !== 0 && message.term < before.term;
-  switch (message.type) {
+  switch (namedType(message)) {
     case 'MsgApp':
       return stale ? ['isStale'] : facts.some((fact) => fact.type === 'AppendRejected') ? [] : ['previousMatches', 'ackIndex'];
     case 'MsgHeartbeat':

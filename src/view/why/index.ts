@@ -2,7 +2,7 @@
 export type { Chain, ChainLink, ChainRoot, ChainRow, Passage } from './chain.ts';
 export { CHAIN_ROWS, causeChain, foldChain } from './chain.ts';
 export type { Ground } from './grounds.ts';
-export { groundOfRule, groundsOf } from './grounds.ts';
+export { groundOfRule, groundsOf, paperGroundsOf } from './grounds.ts';
 export { whyNot } from './not.ts';
 export type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 export { questionsFor, questionText } from './not-questions.ts';

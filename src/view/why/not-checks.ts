@@ -1,7 +1,9 @@
 /** What the answers to "why not?" are made of, and the conditions that several of them share. */
+
 import type { Index, MessageType, NodeId, RuleName, Term } from '#raft';
 import type { ClusterSetup, Flight, Frame, FrameNumber, NodeView, VirtualTime } from '#sim';
 import { entryAt, nodeOf } from '#sim';
+import { namedType } from '../frame/looks.ts';
 import { filterFate } from '../network/link-filter.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
@@ -19,6 +21,11 @@ export interface WhyNotContext {
   readonly frameAt: (number: FrameNumber) => Frame;
   readonly setup: ClusterSetup;
   readonly text: Catalogue;
+}
+
+/** True if the cluster runs Figure 2 of the paper, so that conditions of etcd's design do not apply. */
+export function isPaper({ setup }: WhyNotContext): boolean {
+  return setup.algorithm !== undefined;
 }
 
 export interface Check {
@@ -99,7 +106,7 @@ export function flightText(context: WhyNotContext, flight: Flight): Cause {
   const { frame, text } = context;
   const words = text.why.not;
   const { from, to } = flight.message;
-  const type = text.messageName(flight.message.type);
+  const type = text.messageName(namedType(flight.message));
   switch (flight.status) {
     case 'held':
       return { reason: 'held', detail: words.held(type, from) };

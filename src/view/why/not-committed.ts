@@ -4,7 +4,7 @@ import { RULES } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { decides, entryAt, halvesOf, lastIdOf, lastIndexOf, leaderOf, nodeOf, storedOn } from '#sim';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, flightBetween, flightText, termAt, upCheck, wayCheck } from './not-checks.ts';
+import { answerOf, check, flightBetween, flightText, isPaper, termAt, upCheck, wayCheck } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-committed' }>;
 
@@ -140,7 +140,8 @@ function missingText(node: NodeView, { index, term }: Asked, leader: NodeView, c
   const own = termAt(node, index, term);
   if (own === term) {
     if (!isDurable(node, index) || id === leader.id) return committed.inMemory(id);
-    const answer = flightBetween(frame, id, leader.id, ['MsgAppResp'], ({ message }) => !message.reject && message.index >= index);
+    const types = isPaper(context) ? (['MsgAppResp', 'MsgHeartbeatResp'] as const) : (['MsgAppResp'] as const);
+    const answer = flightBetween(frame, id, leader.id, types, ({ message }) => !message.reject && message.index >= index);
     const back = wayCheck(context, id, leader.id, ['MsgAppResp']);
     const how = answer !== undefined ? flightText(context, answer).detail : back.holds ? '' : back.detail;
     return `${committed.answerMissing(id)}${how === '' ? '' : ` ${how}`}`;

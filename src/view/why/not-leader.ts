@@ -8,7 +8,7 @@ import type { FactOf } from '../narrate/scene.ts';
 import { refusalReason } from '../narrate/votes.ts';
 import { isRunning } from '../network/channels.ts';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, flightBetween, flightText, lookBack, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
+import { answerOf, check, flightBetween, flightText, isPaper, lookBack, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-leader' }>;
 
@@ -27,7 +27,7 @@ export function whyNotLeader({ node: id }: Asked, context: WhyNotContext): WhyNo
   if (node === undefined || node.health !== 'up') return answerOf(title, [{ title: words.eyes.node(id), checks: [up] }], NOTHING);
   const own = {
     title: words.eyes.node(id),
-    checks: [up, voterCheck(node, context), appliedCheck(node, context), timerCheck(node, context)],
+    checks: [up, ...(isPaper(context) ? [] : [voterCheck(node, context), appliedCheck(node, context)]), timerCheck(node, context)],
   };
   own.checks.push(votesCheck(node, context));
   return answerOf(title, [own, othersEyes(node, context)], NOTHING);

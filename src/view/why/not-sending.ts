@@ -3,7 +3,7 @@ import type { MessageType, NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { firstIndexOf, lastIndexOf, nodeOf } from '#sim';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, lastArrival, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
+import { answerOf, check, isPaper, lastArrival, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-sending' }>;
 type ProgressView = NodeView['progress'][number];
@@ -29,7 +29,10 @@ export function whyNotSending(asked: Asked, context: WhyNotContext): WhyNot {
   const peer = leader.progress.find((each) => each.id === to);
   const eyes = [leaderEyes(asked, leader, peer, context), network, followerEyes(asked, leader, context)];
   const sent = flyingTo(frame, asked);
-  const otherwise = sent > 0 ? { reason: 'already', answer: words.sending.sends(sent) } : { reason: 'soon', answer: words.sending.could };
+  const otherwise =
+    sent > 0
+      ? { reason: 'already', answer: words.sending.sends(sent) }
+      : { reason: 'soon', answer: isPaper(context) ? words.sending.withNextHeartbeat : words.sending.could };
   const answer = answerOf(title, eyes, otherwise);
   // What the leader cannot know is named too: its own view alone would leave people wondering why it waits.
   const cause = eyes
@@ -53,6 +56,7 @@ function leaderEyes({ node, to }: Asked, leader: NodeView, peer: ProgressView | 
   const { sending } = words;
   const title = words.eyes.leader(node);
   const leads = check(true, '', words.thisLeads(node), words.leads(node, leader.term));
+  if (isPaper(context) && peer !== undefined) return { title, checks: [leads, nextIndexCheck(leader, peer, context)] };
   const memberDetail = peer === undefined ? sending.strangerDetail(to) : sending.memberDetail(to);
   const member = check(peer !== undefined, 'not-member', sending.member, memberDetail);
   if (peer === undefined) return { title, checks: [leads, member] };
@@ -85,6 +89,14 @@ function leaderEyes({ node, to }: Asked, leader: NodeView, peer: ProgressView | 
     entriesCheck(leader, peer, context),
   ];
   return { title, checks };
+}
+
+/** Figure 2: a request carries entries if the leader's last index is at least the follower's nextIndex. */
+function nextIndexCheck({ log }: NodeView, { next, match }: ProgressView, { text }: WhyNotContext): Check {
+  const { sending } = text.why.not;
+  const last = lastIndexOf(log);
+  const detail = match >= last ? sending.nothing(match) : sending.nextIndex(next, last);
+  return check(next <= last, match >= last ? 'up-to-date' : 'all-sent', sending.entries, detail);
 }
 
 /** The core has produced entries or a snapshot for the follower during the current disk write; they leave with the next Ready. */

@@ -5,7 +5,7 @@ import { dropReason } from '../narrate/command.ts';
 import { opText, resultText } from '../narrate/scene.ts';
 import { askedAt, handlerIn } from './not-calls.ts';
 import type { Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { lookBack } from './not-checks.ts';
+import { isPaper, lookBack } from './not-checks.ts';
 import { whyNotRead } from './not-read.ts';
 import { whyNotWritten } from './not-written.ts';
 
@@ -31,9 +31,10 @@ function latestAttempt(title: string, call: ClientCall, context: WhyNotContext):
   const asked = askedAt(call, context);
   const produced = call.status === 'unknown' ? lookBack(context, (each) => producesResult(each, call, asked), asked.number) : undefined;
   if (produced !== undefined) return { title, reason: 'too-late', answer: served.tooLate(call.node, produced.number), eyes: [] };
-  if (call.op.type === 'get') return whyNotRead(title, call, asked, context);
+  // The paper's algorithm also puts reads into the log.
+  if (call.op.type === 'get' && !isPaper(context)) return whyNotRead(title, call, asked, context);
   if (!asked.facts.some(({ type }) => type === 'RequestDropped')) return whyNotWritten(title, call, asked, context);
-  const because = dropReason({ frame: asked, t: text.events }) ?? served.removedLeader;
+  const because = dropReason({ frame: asked, t: text.events }) ?? (isPaper(context) ? served.notLeader : served.removedLeader);
   return { title, reason: 'dropped', answer: served.writeDropped(call.node, because), eyes: [] };
 }
 

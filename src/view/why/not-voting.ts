@@ -8,7 +8,18 @@ import { roleOf } from '../frame/looks.ts';
 import { isWriting } from '../narrate/campaign.ts';
 import type { AnyFact, FactOf } from '../narrate/scene.ts';
 import type { Cause, Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
-import { answerOf, check, flightBetween, flightText, lastArrival, lookBack, unsentCause, upCheck, wayCheck } from './not-checks.ts';
+import {
+  answerOf,
+  check,
+  flightBetween,
+  flightText,
+  isPaper,
+  lastArrival,
+  lookBack,
+  unsentCause,
+  upCheck,
+  wayCheck,
+} from './not-checks.ts';
 
 type Asked = Extract<Question, { readonly type: 'not-voting' }>;
 type Verdict = FactOf<'VoteCast' | 'VoteRejected' | 'VoteIgnored'>;
@@ -77,21 +88,14 @@ function voterEyes(verdict: Verdict, found: Frame, context: WhyNotContext): Eyes
   const at = { frame: found.number };
   const before = nodeOf(context.frameAt(found.number - 1).nodes, node);
   const remaining = verdict.type === 'VoteIgnored' ? verdict.remaining : 0;
+  const lease = remaining === 0 ? words.noLeaseDetail : words.leaseDetail(remaining, before?.lead ?? 0);
   const stale = verdict.type === 'VoteRejected' && verdict.reason === 'lower-term';
   const up = upCheck(context, nodeOf(context.frame.nodes, node), node);
   const checks: Check[] = [
     // A vote that was given stays given, whatever became of the voter.
     ...(up.holds || verdict.type === 'VoteCast' ? [] : [up]),
     check(true, '', words.asked(node), words.askedAt(found.number), at),
-    check(
-      remaining === 0,
-      'lease',
-      words.noLease,
-      remaining === 0 ? words.noLeaseDetail : words.leaseDetail(remaining, before?.lead ?? 0),
-      {
-        rule: 'inLease',
-      },
-    ),
+    ...(isPaper(context) ? [] : [check(remaining === 0, 'lease', words.noLease, lease, { rule: 'inLease' })]),
     check(!stale, 'older-term', words.currentTerm, words.currentTermDetail(asked, term), { rule: 'isStale' }),
     freeCheck(verdict, asked, context),
   ];

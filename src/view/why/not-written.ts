@@ -5,7 +5,7 @@ import type { ClientCall, Frame, NodeView } from '#sim';
 import { entryAt, firstIndexOf, lastIndexOf, nodeOf } from '#sim';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
 import type { Cause, Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
-import { check, flightText, lookBack, upCheck } from './not-checks.ts';
+import { check, flightText, isPaper, lookBack, upCheck } from './not-checks.ts';
 import { whyNotCommitted } from './not-committed.ts';
 
 export function whyNotWritten(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): WhyNot {
@@ -30,7 +30,7 @@ export function whyNotWritten(title: string, call: ClientCall, asked: Frame, con
       answer,
       eyes: conditions,
     } = committed ?? (mostHopeful([...copies, ...unappended(title, call, asked, context)]) as WhyNot);
-    return { title, reason, answer: sentences([served.write, answer]), eyes: conditions };
+    return { title, reason, answer: sentences([call.op.type === 'get' ? served.throughLog : served.write, answer]), eyes: conditions };
   }
   const node = nodeOf(frame.nodes, call.node) as NodeView;
   const { index } = committed.entry;
@@ -76,7 +76,7 @@ function unappended(title: string, call: ClientCall, asked: Frame, context: WhyN
   const lost: Cause = { reason: 'not-in-log', detail: text.why.not.served.notInLog };
   const forwarded = [asked, ...deliveriesOf(context, isProposal, asked.number)].reverse().map((reached): Cause => {
     const { state, lead } = nodeOf(reached.nodes, handlerIn(reached)) as NodeView;
-    const forwards = state === 'StateFollower' && lead !== 0 && !context.setup.disableProposalForwarding;
+    const forwards = state === 'StateFollower' && lead !== 0 && !isPaper(context) && !context.setup.disableProposalForwarding;
     const cause = forwards ? missingMessage(context, reached, lead, isProposal) : lost;
     return cause.reason === 'lost' ? lost : cause;
   });

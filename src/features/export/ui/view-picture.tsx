@@ -123,7 +123,8 @@ function LogPicture(take: TakeProps) {
   const drawn = useDrawn();
   const [frame, previous] = useShownFrame();
   const title = text.exports.picture.at(text.screen.log.title, frame.number);
-  const make = () => drawn(logDrawing(frame, previous, text, title, frame.nodes.length >= FOLD_FROM));
+  const isEtcd = useSetup().algorithm === undefined;
+  const make = () => drawn(logDrawing(frame, previous, text, title, frame.nodes.length >= FOLD_FROM, isEtcd));
   return <TakeButtons {...take} place={`${frame.number}`} make={make} />;
 }
 

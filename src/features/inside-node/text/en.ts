@@ -42,6 +42,7 @@ export const INSIDE_EN = {
   } satisfies Record<Station, string>,
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: 'write-ahead log' },
   vote: (term: Term, vote: NodeId) => (vote === 0 ? `term ${term}` : `term ${term}, vote ${vote}`),
+  flipped: (bit: number, offset: number) => `bit ${bit} of byte ${offset} flipped`,
   compacted: (to: Index) => `snapshot …${to}`,
   /** Two lines. */
   lost: ['lost in a', 'power failure'],

@@ -39,6 +39,7 @@ export const INSIDE_ZH: Words<typeof INSIDE_EN> = {
   },
   second: { unstable: 'unstable', memory: 'MemoryStorage', disk: '预写日志' },
   vote: (term, vote) => (vote === 0 ? `任期 ${term}` : `任期 ${term}，投给 ${vote}`),
+  flipped: (bit, offset) => `第 ${offset} 字节的比特 ${bit} 翻转`,
   compacted: (to) => `快照 …${to}`,
   lost: ['断电后', '会丢失'],
   bars: ['已提交', '已应用'],

@@ -64,6 +64,7 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
       {cells.map((cell) => (
         <Entry key={`${cell.row} ${cell.index}`} cell={cell} scene={scene} />
       ))}
+      <FlippedBit scene={scene} />
       {bars.map((bar, i) => {
         const end = scene.ends[i] ?? 0;
         const y = bar.y + bar.height / 2;
@@ -81,6 +82,30 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
           </g>
         );
       })}
+    </g>
+  );
+}
+
+/** The width of one bit, in pixels. */
+const BIT = 9;
+
+/** The damaged byte at the end of the disk's row, highest bit first, with the flipped bit marked. */
+function FlippedBit({ scene: { flipped, places } }: { readonly scene: InsideScene }) {
+  const { inside: words } = useWords(INSIDE_WORDS);
+  if (flipped === undefined) return null;
+  const { x, y, width, height } = places.stations.disk;
+  const name = words.flipped(flipped.bit, flipped.offset);
+  return (
+    <g className={styles.byte} transform={`translate(${x + width - 8 * BIT - 8} ${y + height / 2})`} data-flipped-bit={flipped.bit}>
+      <title>{name}</title>
+      {[7, 6, 5, 4, 3, 2, 1, 0].map((bit, place) => (
+        <rect key={bit} x={place * BIT} y={-7} width={BIT} height={14} data-flipped={bit === flipped.bit} />
+      ))}
+      {places.roomy && (
+        <text x={-6} dy="0.36em">
+          {name}
+        </text>
+      )}
     </g>
   );
 }

@@ -1,6 +1,6 @@
 /** All that is drawn of the inside of one node at one small step. */
 import type { Entry, Index, NodeId } from '#raft';
-import { type Flight, type Frame, lastIndexOf, leaderOf, type NodeView } from '#sim';
+import { type Flight, type Frame, lastIndexOf, leaderOf, type NodeView, nodeIn } from '#sim';
 import type { SmallStep } from '../core/index.ts';
 import { entryIn, type Inner, innerAfter, innerOf, type Moment } from './inner.ts';
 import { type LogStation, type Places, type Point, placesIn, type Station } from './places.ts';
@@ -46,6 +46,8 @@ export interface InsideScene {
   readonly more: number;
   readonly travelling: readonly Travelling[];
   readonly step: SmallStep | undefined;
+  /** The bit that this event has flipped on the node's disk. */
+  readonly flipped: { readonly offset: number; readonly bit: number } | undefined;
 }
 
 /** Places for other nodes. */
@@ -101,6 +103,7 @@ export function insideScene({ frame, previous, node, steps, at, written, size }:
     more: frame.nodes.length - 1 - peers.length,
     travelling: travellingOf(frame, node, steps, at, places, peerAt),
     step,
+    flipped: nodeIn(frame) === node ? frame.facts.find((fact) => fact.type === 'Damaged') : undefined,
   };
 }
 

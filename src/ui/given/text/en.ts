@@ -49,6 +49,7 @@ export const LOGS_EDITOR_EN = {
     kept: (index: number, term: number): string => `Entry ${index} of term ${term} is committed.`,
     overwritten: (index: number, term: number): string =>
       `No running node has entry ${index} of term ${term}, and no future leader can have it.`,
+    onEtcd: 'This run uses etcd’s core, because the built-in paper program cannot send only part of its log.',
     lostNoOp: 'etcd’s core also appends a no-op, which this leader loses in its crash.',
   },
 };

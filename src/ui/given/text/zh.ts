@@ -49,6 +49,7 @@ export const LOGS_EDITOR_ZH: typeof LOGS_EDITOR_EN = {
     win: (node) => `领导者是${node}，所有运行中的节点都有它的日志。`,
     kept: (index, term) => `条目 ${index}（任期 ${term}）已提交。`,
     overwritten: (index, term) => `运行中的节点都没有条目 ${index}（任期 ${term}），今后的领导者也不会有它。`,
+    onEtcd: '此运行使用 etcd 内核，因为内置的论文程序不能只发送部分日志。',
     lostNoOp: 'etcd 内核还会追加一个空操作条目，该领导者在崩溃时将其丢失。',
   },
 };

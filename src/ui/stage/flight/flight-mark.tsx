@@ -2,7 +2,7 @@
 
 import { memo, useCallback, useState } from 'react';
 import type { Flight } from '#sim';
-import { messageKind, messageLabel, messageShape } from '#view/frame';
+import { messageKind, messageLabel, messageShape, namedType } from '#view/frame';
 import type { QueuePlace, StageLayout } from '#view/stage';
 import { linkCurve, PILL_HEIGHT, pillWidth } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
@@ -103,7 +103,7 @@ const CROSS = 'M-4-4 4 4M4-4-4 4';
 function useMessageName({ message, status }: Flight, { place, of, overtakes }: QueuePlace): string {
   const text = useFirstPageText();
   const { screen, stage, messageName } = text;
-  const [name, label] = [messageName(message.type), messageLabel(message, text)];
+  const [name, label] = [messageName(namedType(message)), messageLabel(message, text)];
   const parts = [screen.stage.messageName(name, message.from, message.to, ''), ...(label === name ? [] : [label])];
   if (of > 1) parts.push(stage.message.place(place, of));
   if (overtakes) parts.push(stage.message.overtakes);

@@ -71,7 +71,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
   );
   const upToDate = upToDateCounts(frame, layout.sectors);
   const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
-  const client = route ? [...full([route.name, text.screen.client.title]), ''] : clientWordings(text, frame, layout.isInset);
+  const client = route ? [...full([route.name, text.screen.client.title]), ''] : clientWordings(text, frame, layout.isInset === true);
   const request: Omit<AnnotationRequest, 'walls' | 'links'> = {
     sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING.badge) })),
     voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING.plate) })),

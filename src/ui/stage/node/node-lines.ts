@@ -59,7 +59,7 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   const { node, role, votes, standing } = model;
   const { screen, stage } = text;
   if (standing !== undefined) {
-    if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.staleShort] : [] };
+    if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.stale] : [] };
     return { title: stage.leader.of(node.term), facts: [stage.leader[standing]] };
   }
   const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;

@@ -85,6 +85,8 @@ export const EVENTS_EN = {
     count === 1 ? `The leader, node ${node}, sends a heartbeat.` : `The leader, node ${node}, sends ${count} heartbeats.`,
   heartbeatsSo: () => 'Followers that receive one reset their election timers.',
   timer: (node: NodeId) => `Node ${node}’s clock ticks.`,
+  sends: (node: NodeId, type: string, to: NodeId) => `Node ${node} sends ${type} to node ${to}.`,
+  appendsOwn: (node: NodeId, from: Index, to: Index) => `Node ${node} appends ${entries(from, to)}.`,
   receives: (node: NodeId, type: string, from: NodeId) => `Node ${node} receives ${type} from node ${from}.`,
 
   votes: (node: NodeId, candidate: NodeId, term: Term) => `Node ${node} votes for node ${candidate} in term ${term}.`,

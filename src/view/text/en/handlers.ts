@@ -44,6 +44,9 @@ export const HANDLERS_EN = {
     `The request names entry ${index} of term ${term}; the node ${own === undefined ? `had no entry ${index}` : `had term ${own} there`}.`,
   accepts: (node: NodeId, leader: NodeId, first: Index, count: number) =>
     `Node ${node} accepts ${entries(first, first + count - 1)} from node ${leader}.`,
+  withoutEntries: (name: string) => `${name} (no entries)`,
+  empty: (name: string) => `an empty ${name}`,
+  acceptsEmpty: (node: NodeId, leader: NodeId, name: string) => `Node ${node} accepts an empty ${name} from node ${leader}.`,
   rejection: (node: NodeId, from: NodeId, index: Index) =>
     `Node ${node} learns that node ${from} rejected its request with prevLogIndex ${index}.`,
   leads: (node: NodeId, term: Term) => `Node ${node} becomes leader of term ${term}.`,

@@ -169,6 +169,7 @@ export const NETWORK_EN = {
     probe: (index: Index, logTerm: Term, commit: Index) =>
       `No entries; consistency check with prevLogIndex ${index}, prevLogTerm ${logTerm}; commit index ${commit}.`,
     matches: (index: Index) => `Acknowledges entries up to ${index}.`,
+    rejectsRequest: (index: Index) => `Rejects the request with prevLogIndex ${index}.`,
     rejects: (index: Index, hint: Index) => `Consistency check failed at index ${index}; the logs may match at index ${hint}.`,
     heartbeat: (term: Term, commit: Index) => `Heartbeat from the leader of term ${term}; commit index ${commit}.`,
     heartbeatAnswer: () => 'Reply to a heartbeat.',

@@ -205,6 +205,8 @@ export const REASONS_EN = {
   leaderCheck: () => 'It has heard from a majority within the last election timeout, so it remains leader (CheckQuorum).',
   transferOver: (to: NodeId) =>
     `The transfer to node ${to} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
+  serverRequest: () => 'The etcd server on this node, or a client that runs there, has a request.',
+  timerDue: () => 'One of its timers has fired.',
   timerOf: () => 'There is nothing to send.',
   heartbeatsWait: () => 'Heartbeats are due, but they wait until its disk write completes.',
   onDisk: {

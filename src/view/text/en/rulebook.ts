@@ -385,11 +385,10 @@ export const RULEBOOK_EN = {
   mend: 'Restore all rules',
 
   banner: {
-    title: 'Rules broken on purpose:',
-    one: (rule: string, does: string) => `${rule} (${does})`,
+    title: 'Deliberate bug:',
     show: 'Show the rules',
     /** In a picture. */
-    stamp: (list: string) => `Rules broken on purpose: ${list}`,
+    stamp: (list: string) => `Deliberate bug: ${list}`,
   },
 
   search: {

@@ -39,8 +39,7 @@ export const STAGE_EN = {
   says: { granted: 'granted', denied: 'denied', success: 'success', rejected: 'rejected', ok: 'ok', no: 'no' },
   leader: {
     of: (term: Term) => `leader of term ${term}`,
-    stale: 'stale: a newer term exists',
-    staleShort: 'stale',
+    stale: 'stale',
     'can-commit': 'can commit',
     'cannot-commit': 'cannot commit',
   },

@@ -41,8 +41,8 @@ export const TEXT_VIEW_EN = {
   values: (pairs: readonly (readonly [string, string])[]): string =>
     pairs.length === 0 ? 'Key-value store: empty' : `Key-value store: ${pairs.map(([key, value]) => `${key} = ${value}`).join(', ')}`,
   believes: 'Follower progress',
-  believed: (id: NodeId, state: string, match: Index, next: Index, more: string): string =>
-    `Node ${id}: ${state}, matchIndex ${match}, nextIndex ${next}${more === '' ? '' : `, ${more}`}`,
+  believed: (id: NodeId, state: string | undefined, match: Index, next: Index, more: string): string =>
+    `Node ${id}: ${state === undefined ? '' : `${state}, `}matchIndex ${match}, nextIndex ${next}${more === '' ? '' : `, ${more}`}`,
   way: (from: NodeId, to: NodeId): string => `From node ${from} to node ${to}`,
   message: (type: string, what: string, when: string): string => `${type}: ${what} ${when}`,
   when: {

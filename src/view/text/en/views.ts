@@ -20,8 +20,8 @@ export const VIEWS_EN = {
     states: { StateProbe: 'probe', StateReplicate: 'replicate', StateSnapshot: 'snapshot' },
     shortStates: { StateProbe: 'probe', StateReplicate: 'repl.', StateSnapshot: 'snap.' },
     commitIndex: (node: NodeId, index: Index) => `Node ${node}’s commit index is ${index}`,
-    progress: (leader: NodeId, node: NodeId, next: Index, match: Index, state: string) =>
-      `Leader ${leader} tracks node ${node}: nextIndex ${next}, matchIndex ${match}, ${state}`,
+    progress: (leader: NodeId, node: NodeId, next: Index, match: Index, state: string | undefined) =>
+      `Leader ${leader} tracks node ${node}: nextIndex ${next}, matchIndex ${match}${state === undefined ? '' : `, ${state}`}`,
     matchIndex: 'matchIndex',
     nextIndex: 'nextIndex',
     majority: 'stored on a majority',

@@ -248,6 +248,8 @@ export const WHY_EN = {
       diskBusy: (left: VirtualTime) => `The leader’s disk write takes ${ms(left)} more; the entries for this follower are sent after that.`,
       behindDisk: (id: NodeId, left: VirtualTime) => `The message is waiting for node ${id}’s disk; the current write ends in ${ms(left)}.`,
       sends: (count: number) => `It does: ${count === 1 ? 'one message is' : `${count} messages are`} in flight.`,
+      nextIndex: (next: Index, last: Index) => `The follower’s nextIndex is ${next}, and the leader’s last index is ${last}.`,
+      withNextHeartbeat: 'The leader sends the entries with its next AppendEntries, at the latest after one heartbeat interval.',
       could: 'The leader sends the entries when it next receives a heartbeat reply from this follower, or a proposal.',
       lastHeard: (frame: FrameNumber, micros: VirtualTime) => `The last one arrived at step ${frame}, ${ms(micros)} ago.`,
       neverHeard: 'None has arrived from this leader.',
@@ -266,6 +268,8 @@ export const WHY_EN = {
         `Node ${id} stepped down before it committed an entry in its term. It keeps the read until it is elected again.`,
       afterSnapshot: (id: NodeId) =>
         `Node ${id} reached the read index by installing a snapshot; it serves waiting reads when it applies its next entry.`,
+      notLeader: 'It was not the leader.',
+      throughLog: 'The response is sent when the request’s entry is committed and applied.',
       removedLeader: 'It is still the leader, but no longer a member.',
       onlyVoter: (term: Term) => `As the only voter, it serves reads once it has applied an entry from its current term, ${term}.`,
       notRecounted: 'The configuration has changed, and the leader counts confirmations only when a heartbeat reply arrives.',

@@ -58,6 +58,8 @@ const ELECTIONS = {
   heartbeatsSent: (node, count) => `领导者节点 ${node} 发出 ${count} 个心跳。`,
   heartbeatsSo: () => '收到心跳的跟随者会重置选举计时器。',
   timer: (node) => `节点 ${node} 的时钟前进一个 tick。`,
+  sends: (node, type, to) => tight(`节点 ${node} 向节点 ${to} 发送 ${type}。`),
+  appendsOwn: (node, from, to) => `节点 ${node} 追加${entries(from, to)}。`,
   receives: (node, type, from) => tight(`节点 ${node} 收到节点 ${from} 的 ${type}。`),
 
   votes: (node, candidate, term) => `节点 ${node} 在任期 ${term} 投票给节点 ${candidate}。`,

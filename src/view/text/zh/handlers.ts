@@ -42,6 +42,9 @@ export const HANDLERS_ZH: Words<typeof HANDLERS_EN> = {
   previous: (index, term, own) =>
     `请求指明任期 ${term} 的条目 ${index}；节点${own === undefined ? `没有条目 ${index}` : `在该位置的任期是 ${own}`}。`,
   accepts: (node, leader, first, count) => `节点 ${node} 接受来自节点 ${leader} 的${entries(first, first + count - 1)}。`,
+  withoutEntries: (name) => `${name}（无条目）`,
+  empty: (name) => `空的 ${name}`,
+  acceptsEmpty: (node, leader, name) => `节点 ${node} 接受来自节点 ${leader} 的空 ${name}。`,
   rejection: (node, from, index) => `节点 ${node} 得知节点 ${from} 拒绝了 prevLogIndex 为 ${index} 的请求。`,
   leads: (node, term) => `节点 ${node} 成为任期 ${term} 的领导者。`,
   isNow: (role, term) => `它现在是任期 ${term} 的${ROLES[role]}。`,

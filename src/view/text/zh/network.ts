@@ -46,6 +46,7 @@ const SAYS: Words<typeof NETWORK_EN>['says'] = {
   probe: (index, logTerm, commit) =>
     `不含条目，仅做一致性检查：prevLogIndex 为 ${index}，prevLogTerm 为 ${logTerm}；提交索引为 ${commit}。`,
   matches: (index) => `确认截至索引 ${index} 的日志条目。`,
+  rejectsRequest: (index) => `拒绝 prevLogIndex 为 ${index} 的请求。`,
   rejects: (index, hint) => `索引 ${index} 处的一致性检查失败；日志可能在索引 ${hint} 处匹配。`,
   heartbeat: (term, commit) => `任期 ${term} 的领导者发出的心跳；提交索引为 ${commit}。`,
   heartbeatAnswer: () => '心跳响应。',

@@ -151,6 +151,8 @@ const REQUESTS = {
   leaderTick: () => '领导者每隔一个心跳间隔发送一次心跳。',
   leaderCheck: () => '它在上一个选举超时内收到了多数派的响应，因此继续担任领导者（CheckQuorum）。',
   transferOver: (to) => `向节点 ${to} 的转移超过一个选举超时，已中止：领导者重新接受提案。`,
+  serverRequest: () => '该节点上的 etcd 服务器或客户端发起了一个请求。',
+  timerDue: () => '它的一个计时器已到期。',
   timerOf: () => '没有需要发送的消息。',
   heartbeatsWait: () => '已到发送心跳的时间，但要等磁盘写入完成。',
   onDisk: {

@@ -328,10 +328,9 @@ export const RULEBOOK_ZH: Rulebook = {
   made: (who) => `真实案例：${who}。`,
   mend: '恢复所有规则',
   banner: {
-    title: '故意破坏的规则：',
-    one: (rule, does) => `${rule}（${does}）`,
+    title: '故意引入的错误行为：',
     show: '查看规则',
-    stamp: (all) => `故意破坏的规则：${all}`,
+    stamp: (all) => `故意引入的错误行为：${all}`,
   },
   search: SEARCH,
 };

@@ -40,7 +40,7 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
   values: (pairs) => (pairs.length === 0 ? '键值存储：空' : `键值存储：${pairs.map(([key, value]) => `${key} = ${value}`).join('、')}`),
   believes: '跟随者进度',
   believed: (id, state, match, next, more) =>
-    `节点 ${id}：${state}，matchIndex 为 ${match}，nextIndex 为 ${next}${more === '' ? '' : `，${more}`}`,
+    `节点 ${id}：${state === undefined ? '' : `${state}，`}matchIndex 为 ${match}，nextIndex 为 ${next}${more === '' ? '' : `，${more}`}`,
   way: (from, to) => `从节点 ${from} 到节点 ${to}`,
   message: (type, what, when) => `${type}：${what}${when}`,
   when: {

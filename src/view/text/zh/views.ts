@@ -21,7 +21,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
     shortStates: { StateProbe: '探测', StateReplicate: '复制', StateSnapshot: '快照' },
     commitIndex: (node, index) => `节点 ${node} 的提交索引为 ${index}`,
     progress: (leader, node, next, match, state) =>
-      `领导者 ${leader} 记录的节点 ${node} 进度：nextIndex ${next}，matchIndex ${match}，${state}`,
+      `领导者 ${leader} 记录的节点 ${node} 进度：nextIndex ${next}，matchIndex ${match}${state === undefined ? '' : `，${state}`}`,
     matchIndex: 'matchIndex',
     nextIndex: 'nextIndex',
     majority: '已存于多数派',
