@@ -11,7 +11,9 @@ import {
   loadRunOptions,
   PRESETS,
   presetScenario,
+  type RunTrouble,
   readScenarioFile,
+  reviewQuestions,
   runScenarioFile,
   type ScenarioFile,
 } from '#scenario';
@@ -108,7 +110,7 @@ async function runFile(file: WantedFile, withLink: boolean): Promise<FileResult>
   const warnings = run.warnings.map((warning) => ({ line: warning.line, text: fileWarningText(EN, warning) }));
   return {
     path,
-    checks: checksOf(run),
+    checks: checksOf(run, reviewQuestions(read.file, run, 'en').misfits),
     warnings,
     frames: number,
     hash,
@@ -129,11 +131,12 @@ async function linksTo(
   return isLesson(file) ? { link: await encodeLessonLink(source), runLink } : { link: runLink };
 }
 
-function checksOf({ trouble, frames, ...run }: FileRun): readonly Check[] {
+function checksOf({ trouble, frames, ...run }: FileRun, misfits: readonly RunTrouble[]): readonly Check[] {
   const expectations = run.expectations.map(({ reason, ...check }) =>
     reason ? { ...check, text: `${check.text} (${reason.en})` } : check,
   );
-  if (trouble !== undefined) return [...expectations, { ok: false, text: fileTroubleText(EN, trouble), line: trouble.line }];
+  const errors = [misfits, trouble ?? []].flat().map((error) => ({ ok: false, text: fileTroubleText(EN, error), line: error.line }));
+  if (errors.length > 0) return [...expectations, ...errors];
   return expectations.length > 0 ? expectations : [{ ok: true, text: `${frames.length - 1} frames` }];
 }
 

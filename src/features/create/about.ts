@@ -4,7 +4,7 @@ import type { ScreenFeature } from '#ui/feature.ts';
 export const CREATE = {
   id: 'create',
   authored: async () => (await import('./ui/authored.ts')).authoredWork,
-  work: async () => [(await import('./ui/lesson-drafts.ts')).LESSON_DRAFT],
+  work: async () => [(await import('./ui/lesson-drafts.ts')).LESSON_DRAFT, (await import('./ui/lecture.ts')).LECTURE],
   screens: [
     {
       name: 'teach',
@@ -26,6 +26,14 @@ export const CREATE = {
         read: (draft) => (draft === '' ? { screen: 'teach' } : { screen: 'create', parameters: { draft } }),
       },
       load: async () => (await import('./ui/create-panel.tsx')).CreatePanel,
+    },
+    {
+      // The parameter `id` names the author's lecture, and `lecture` holds one that came as a link.
+      name: 'lecture',
+      title: { en: 'Lecture', zh: '讲座' },
+      showsRun: false,
+      parent: 'teach',
+      load: async () => (await import('./ui/lecture-screen.tsx')).LectureScreen,
     },
   ],
 } as const satisfies ScreenFeature;

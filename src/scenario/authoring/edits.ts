@@ -125,7 +125,7 @@ function spanOf(rows: readonly Row[], group: readonly Scene[]): readonly [number
 export function updateCard(outline: Outline, card: Card, { name, note, question, explanation }: CardText): Outline {
   let rows = withSceneText(outline.rows, card.scene, name, note);
   if (card.answer !== undefined) rows = withSceneText(rows, card.answer, '', explanation ?? '');
-  const isQuestion = (row: Row): boolean => row.role === 'question' && row.scene?.played === card.scene.played;
+  const isQuestion = (row: Row): boolean => row.role === 'question' && row.scene?.question === card.scene.question;
   const first = rows.findIndex(isQuestion);
   const ask = rows[first];
   if (question === undefined || ask === undefined || question === card.question) return { ...outline, rows };

@@ -36,7 +36,10 @@ export interface CardText {
 export interface Scene {
   readonly frame: FrameNumber;
   readonly name: string;
+  /** As it is written. */
   readonly note: string;
+  /** As students read it, with its explanation filled in. Absent until the scene has been played. */
+  readonly shownNote?: string;
   readonly view: StageView;
   readonly region: number;
   readonly question?: QuestionText;
@@ -120,10 +123,12 @@ function scenesOf(file: ScenarioFile, run: FileRun, openingView: StageView): rea
     const choices = action.choices.map(({ text, rule, reply }) => ({ text, rule, reply }));
     questions.set(index, { text: action.question, ...(action.node && { condition: action.condition }), choices });
   }
-  return run.steps.map(({ frame, name, note, view = openingView, region = 1, question: played, you, inside }, i) => {
+  const written = file.steps.flatMap(({ action }) => (action.type === 'beat' ? [action] : []));
+  return run.steps.map(({ frame, note: shownNote, view = openingView, region = 1, question: played, you, inside }, i) => {
     const question = questions.get(i);
+    const { name = '', note = '' } = written[i] ?? {};
     const isMovable = you === undefined && inside === undefined && (played?.frame ?? frame) === frame;
-    return { frame, name, note, view, region, isMovable, ...(question && { question }), ...(played && { played }) };
+    return { frame, name, note, shownNote, view, region, isMovable, ...(question && { question }), ...(played && { played }) };
   });
 }
 

@@ -1,6 +1,7 @@
 /** Finds the questions that a run can answer itself at a given frame. Each comes with the frame that answers it. */
 import type { EntryId, NodeId, Term } from '#raft';
 import { entryAt, type Frame, type FrameNumber, lastIdOf, leaderOf, type NodeView, regionFrame } from '#sim';
+import type { QuestionWords } from './text/en.ts';
 
 export type VoteOutcome = 'granted' | 'already-voted' | 'leader-known' | 'log-behind' | 'lower-term';
 export type LogChange = 'unchanged' | 'appended' | 'overwritten';
@@ -12,6 +13,8 @@ export type Suggestion = { readonly answerFrame: FrameNumber } & (
   | { readonly type: 'committed'; readonly node: NodeId; readonly entry: EntryId; readonly witness: NodeId | undefined }
   | { readonly type: 'log'; readonly node: NodeId; readonly last: EntryId; readonly change: LogChange }
 );
+
+export const LOG_CHANGES: readonly LogChange[] = ['unchanged', 'appended', 'overwritten'];
 
 /** The most entries of one log that are offered. */
 const ENTRIES_OFFERED = 4;
@@ -54,18 +57,24 @@ const stores = ({ log }: NodeView, { index, term }: EntryId): boolean => entryAt
 
 /** The newest entries of each log, each once. */
 function commitments(past: readonly Frame[]): readonly Suggestion[] {
-  const { nodes, number } = past.at(-1) as Frame;
+  const { nodes } = past.at(-1) as Frame;
   const found = new Map<string, Suggestion>();
   for (const { id, log } of nodes) {
     for (const { index, term } of log.buffer.slice(Math.max(0, log.length - ENTRIES_OFFERED), log.length)) {
-      const entry = { index, term };
-      const witness = nodes.find((node) => node.commit >= index && stores(node, entry))?.id;
-      if (found.has(`${index} ${term}`) || (witness === undefined && isAmbiguous(entry, past))) continue;
-      found.set(`${index} ${term}`, { type: 'committed', answerFrame: number, node: id, entry, witness });
+      const suggestion = found.has(`${index} ${term}`) ? undefined : commitmentOf(past, id, { index, term });
+      if (suggestion !== undefined) found.set(`${index} ${term}`, suggestion);
     }
   }
   const indexOf = (each: Suggestion): number => (each.type === 'committed' ? each.entry.index : 0);
   return [...found.values()].sort((a, b) => indexOf(b) - indexOf(a));
+}
+
+/** The question about one entry at the last frame. Undefined if the node lacks the entry, or if it may be committed before its leader knows. */
+export function commitmentOf(past: readonly Frame[], node: NodeId, entry: EntryId): (Suggestion & { type: 'committed' }) | undefined {
+  const { nodes, number } = past.at(-1) as Frame;
+  const witness = nodes.find((each) => each.commit >= entry.index && stores(each, entry))?.id;
+  const isClear = nodes.some((each) => each.id === node && stores(each, entry)) && (witness !== undefined || !isAmbiguous(entry, past));
+  return isClear ? { type: 'committed', answerFrame: number, node, entry, witness } : undefined;
 }
 
 /**
@@ -116,4 +125,23 @@ export function conditionsOf(suggestion: Suggestion): readonly string[] {
       ? `nodes[${node}].term == ${suggestion.term} and nodes[${node}].vote == ${suggestion.candidate}`
       : `nodes[${witness}].commit >= ${suggestion.entry.index} and termAt(${witness}, ${suggestion.entry.index}) == ${suggestion.entry.term}`;
   return [yes, `not (${yes})`];
+}
+
+export function wordingOf(words: QuestionWords, suggestion: Suggestion): { readonly text: string; readonly explanation: string } {
+  const { node } = suggestion;
+  switch (suggestion.type) {
+    case 'winner':
+      return { text: words.winner.text, explanation: words.winner.explanation(node, suggestion.term) };
+    case 'vote': {
+      const { candidate, term, outcome } = suggestion;
+      return { text: words.vote.text(node, candidate, term), explanation: words.vote.explanations[outcome](node, candidate) };
+    }
+    case 'committed': {
+      const { entry, witness } = suggestion;
+      const explanation = witness === undefined ? words.committed.no : words.committed.yes(witness);
+      return { text: words.committed.text(entry.index, entry.term, node), explanation };
+    }
+    case 'log':
+      return { text: words.log.text(node), explanation: words.log.explanations[suggestion.change](node) };
+  }
 }

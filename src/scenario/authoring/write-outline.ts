@@ -1,9 +1,10 @@
 /** Turns an outline back into text, and writes the lines of its scenes. */
-import type { ClusterSetup } from '#sim';
+import type { ClusterSetup, GivenLogs } from '#sim';
 import { writeOption } from '../file/cluster.ts';
 import { freeText, viewWords } from '../file/print.ts';
 import { colonIn, readScenarioFile } from '../file/read.ts';
 import { tidyLine } from '../file/tidy.ts';
+import { printLogs } from '../given/rows.ts';
 import { plainOf } from '../plain-text.ts';
 import { formatView } from '../stage-view.ts';
 import { linesOf, type Outline, type QuestionText, type Row, type Scene } from './outline.ts';
@@ -96,11 +97,36 @@ function withCluster(source: string, cluster: ClusterSetup): string {
   return lines.toSpliced(index + 1, 0, ...changed.map(([key, value]) => `${indentation}${key}: ${writeOption(key, value)}`)).join('\n');
 }
 
+/** Sets a key of the head. A new one goes after the title. */
+function withKey(source: string, key: string, value: string): string {
+  const lines = linesOf(source);
+  const [index, name] = [keyIndex(lines, key), keyIndex(lines, 'scenario')];
+  const line = `${indentationOf(lines[index < 0 ? name : index] ?? '')}${key}: ${value}`;
+  return (index < 0 ? lines.toSpliced(name + 1, 0, line) : lines.with(index, line)).join('\n');
+}
+
 /** Sets the title, on the `title:` line if there is one and on the `scenario:` line otherwise. */
 export function withTitle(source: string, title: string): string {
-  const lines = linesOf(source);
-  const key = keyIndex(lines, 'title') < 0 ? 'scenario' : 'title';
-  const index = keyIndex(lines, key);
-  const line = `${indentationOf(lines[index] ?? '')}${key}: ${freeText(clean(title))}`;
-  return lines.toSpliced(Math.max(0, index), index < 0 ? 0 : 1, line).join('\n');
+  return withKey(source, keyIndex(linesOf(source), 'title') < 0 ? 'scenario' : 'title', freeText(clean(title)));
+}
+
+export function withSeed(source: string, seed: number): string {
+  return withKey(source, 'seed', `${seed}`);
+}
+
+/** Replaces the rows of the `logs:` section, and keeps its comments. The rows also decide the number of voters. */
+export function withLogs(source: string, logs: GivenLogs): string {
+  const lines = linesOf(source).map((line) => line.replace(/^(\s+voters:\s*)\d+/, `$1${logs.length}`));
+  const { index, indentation } = sectionIn(lines, 'logs');
+  const code = (line: string): string => tidyLine(line).trimEnd();
+  const next = lines.findIndex(
+    (line, at) => at > index && code(line) !== '' && indentationOf(line).length <= indentationOf(lines[index] ?? '').length,
+  );
+  const end = lines.findLastIndex((line, at) => at >= index && (next < 0 || at < next) && code(line) !== '') + 1;
+  const rows = printLogs(logs).map((row) => indentation + row);
+  const replaced = lines.slice(index + 1, end).flatMap((line) => {
+    if (code(line) === '') return [line];
+    return rows.splice(0, 1).map((row) => row + line.slice(code(line).length));
+  });
+  return lines.toSpliced(index + 1, end - index - 1, ...replaced, ...rows).join('\n');
 }

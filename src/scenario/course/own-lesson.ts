@@ -1,6 +1,7 @@
 /** Plays a lesson or a challenge from its source text. The result is the same `CourseRun` that a built-in lesson gives. */
 import type { ProgramLoader } from '#node';
 import type { FrameNumber, RunOptions } from '#sim';
+import { reviewQuestions } from '../authoring/generated.ts';
 import type { Question } from '../file/lesson.ts';
 import { isChallenge } from '../file/lesson-checks.ts';
 import type { FileProblem } from '../file/problem.ts';
@@ -32,13 +33,15 @@ export function* playLesson(source: string, language = 'en', options?: RunOption
   const { file } = read;
   const played = yield* playScenarioFile({ ...file, steps: [...file.steps, ...waitForLastScene(file)] }, options);
   const { next } = file.course;
+  const { steps, misfits } = reviewQuestions(file, played, language);
   const run: CourseRun = {
     ...played,
     // The page shows the scenario's name wherever it has no built-in title.
     scenario: { ...played.scenario, name: saidIn(file.title, file, language).slice(0, 80) },
     of: ownLessonId(source, isChallenge(file)),
     file,
-    steps: played.steps.map((step) => stepIn(step, file, language)),
+    misfits,
+    steps: steps.map((step) => stepIn(step, file, language)),
     next: COURSE.filter(({ id }) => id === next).map(({ id, kind }) => ({ id, kind }))[0],
   };
   const isEmpty = run.steps.length === 0 && run.start === undefined;

@@ -2,7 +2,7 @@
 import type { FrameNumber, RunOptions } from '#sim';
 import type { Choice } from '../file/lesson.ts';
 import type { ScenarioFile } from '../file/read.ts';
-import { type FileRun, type LessonStep, playScenarioFile } from '../file/run.ts';
+import { type FileRun, type LessonStep, playScenarioFile, type RunTrouble } from '../file/run.ts';
 import type { Act } from '../scenario.ts';
 import { COURSE, type CourseId, courseFile } from './library.ts';
 
@@ -10,6 +10,8 @@ export interface CourseRun extends FileRun {
   readonly of: CourseId;
   readonly file: ScenarioFile;
   readonly next: CourseId | undefined;
+  /** In a user's lesson: the generated questions that no longer fit the run. */
+  readonly misfits?: readonly RunTrouble[];
 }
 
 export interface Place {

@@ -29,6 +29,10 @@ export type RunTroubleCode =
   | 'answers'
   /** A reply is written for a node that is right. */
   | 'right-reply'
+  /** A generated question is about something that no longer happens in the run. */
+  | 'stale-question'
+  /** A scene has `found` in its text, but answers no generated question. */
+  | 'no-explanation'
   /** The file is opened as a lesson, but has no scene. */
   | 'no-scene'
   /** `found` is a command that `algorithm: paper` lacks. */

@@ -24,8 +24,8 @@ export class ClaimChecker {
   #last: { readonly key: string; readonly result: ClaimResult } | undefined;
 
   /** A claim fails if the frame has no state that given logs can express, or if the answer is "cannot tell". */
-  check(claim: LogsClaim, frame: Frame): ClaimResult {
-    const state = logsOfFrame(frame);
+  check(claim: LogsClaim, frame: Frame, given?: GivenLogs): ClaimResult {
+    const state = logsOfFrame(frame, given);
     if (!state.ok) return { holds: false, reason: { en: GIVEN_EN.noLogs[state.reason], zh: GIVEN_ZH.noLogs[state.reason] } };
     const logs = claim.type === 'entry' ? withLeader(state.logs, frame) : state.logs;
     const key = JSON.stringify([claim, logs]);

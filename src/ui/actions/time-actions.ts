@@ -71,18 +71,26 @@ export const TIME_ACTIONS = {
     label: ({ actions }) => actions.undo,
     key: 'Ctrl z',
     changesRun: true,
-    applies: ({ state }) => state.canUndo,
-    run: ({ session }) => session.undo(),
+    ...travel('undo'),
   },
   redo: {
     label: ({ actions }) => actions.redo,
     key: 'Ctrl y',
     otherKeys: ['Ctrl Shift z'],
     changesRun: true,
-    applies: ({ state }) => state.canRedo,
-    run: ({ session }) => session.redo(),
+    ...travel('redo'),
   },
 } satisfies Record<string, Shortcut>;
+
+/** While a draft is open, its history has the edits of the run too. */
+function travel(direction: 'undo' | 'redo'): { applies: (context: ActionContext) => boolean; run: (context: ActionContext) => unknown } {
+  return {
+    applies: ({ state, page: { draftHistory } }) =>
+      draftHistory.current === null ? state[direction === 'undo' ? 'canUndo' : 'canRedo'] : draftHistory.current[direction] !== undefined,
+    run: ({ session, page: { draftHistory } }) =>
+      draftHistory.current === null ? session[direction]() : draftHistory.current[direction]?.(),
+  };
+}
 
 /** The same key also stops a search or a slow opening. */
 function togglePlay({ session, state: { playing, lookingFor, opening } }: ActionContext): void {

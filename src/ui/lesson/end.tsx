@@ -23,7 +23,7 @@ import { lessonLink, nextTitleOf } from './titles.ts';
 export function End({ run }: { readonly run: OpenRun }) {
   const { course: words } = useText();
   const { file, of, steps } = run;
-  const closing = of.host?.closing;
+  const { closing, next } = of.host ?? {};
   // A built-in file without a goal is a misconception, which leads on to a lesson.
   const isComplete = file.course.goal !== undefined || of.source !== undefined;
   const answers = steps.flatMap(({ question }, i) => (question === undefined ? [] : [answerKept(of, i)]));
@@ -39,10 +39,15 @@ export function End({ run }: { readonly run: OpenRun }) {
         <Announcer text={isComplete ? `${words.done} ${said}` : said} step={0} />
       </div>
       <Next>
+        {next !== undefined && (
+          <Button kind="strong" onClick={next.open}>
+            {next.title}
+          </Button>
+        )}
         {closing === undefined ? (
           <WaysOn run={run} />
         ) : (
-          <Button kind="strong" onClick={closing.onClick}>
+          <Button kind={next === undefined ? 'strong' : 'quiet'} onClick={closing.onClick}>
             {closing.label}
           </Button>
         )}

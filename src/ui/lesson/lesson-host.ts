@@ -10,6 +10,11 @@ export interface FirstAnswer {
   readonly choice: number;
 }
 
+interface Neighbour {
+  readonly title: string;
+  readonly open: () => void;
+}
+
 export interface LessonHost {
   /** Names the lesson within the host's screen. After a reload or Back, that screen opens with it as the parameter `item`. */
   readonly item: string;
@@ -25,6 +30,9 @@ export interface LessonHost {
   readonly onEnd?: () => void;
   /** Called when the learner leaves the lesson for the host's screen. */
   readonly onLeave?: () => void;
+  /** The lessons around this one in a series. The end of the lesson offers the next, and a presentation goes on to either. */
+  readonly next?: Neighbour | undefined;
+  readonly previous?: Neighbour | undefined;
   /** Replaces the buttons at the end of a lesson, and is offered beside `label`. The lesson stays open unless it closes it. */
   readonly closing?: { readonly label: string; readonly onClick: () => void };
 }

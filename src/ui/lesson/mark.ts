@@ -37,7 +37,7 @@ export function usePoint(point: Point | undefined): void {
  * and while a question is answered by clicking a node.
  */
 export function useStepView(
-  step: Pick<LessonStep, 'view' | 'inside' | 'question'> | undefined,
+  step: Pick<LessonStep, 'view' | 'inside' | 'question' | 'region'> | undefined,
   isHere: boolean,
   isAsked = step?.question !== undefined,
 ): void {
@@ -47,6 +47,12 @@ export function useStepView(
   const view = inside === undefined ? step?.view : ({ name: 'inside', target: inside.node } as const);
   const key = step === undefined ? undefined : view === undefined ? '' : formatView(view);
   useEffect(() => leadInside(session, inside), [session, inside]);
+  const region = step?.region;
+  useEffect(() => {
+    if (region === undefined) return undefined;
+    session.chooseRegion(region);
+    return () => session.chooseRegion(1);
+  }, [session, region]);
   const shown = useRef(key);
   useEffect(() => {
     // The end of a lesson keeps the view of its last step.

@@ -1,13 +1,15 @@
 /** What lessons are called, in the language of the page, and where they are found. */
 import { type CourseId, type CourseRun, courseFile, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
+import type { OpenLesson } from '../state/open-lesson.ts';
 
 export function titleOf({ course, language }: Catalogue, { of, file }: Pick<CourseRun, 'of' | 'file'>): string {
   return of.kind === 'practice' ? course.practice : course.title(file.course.lesson, saidIn(file.title, file, language));
 }
 
 /** Undefined: nothing follows. */
-export function nextTitleOf(text: Catalogue, { next: of }: CourseRun): string | undefined {
+export function nextTitleOf(text: Catalogue, { next: of, of: open }: CourseRun & { readonly of: OpenLesson }): string | undefined {
+  if (open.host !== undefined) return open.host.next?.title;
   if (of?.kind === 'practice') return text.course.another;
   const file = of && courseFile(of.id);
   return file && titleOf(text, { of, file });

@@ -1,5 +1,6 @@
 /** When the Logs view is the editor of given logs. */
 import { isEmbedded } from '#page/address.ts';
+import { useRoute } from '#page/route.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
 import { usePresenting } from '../state/presenting.ts';
@@ -16,12 +17,13 @@ export function useMayEditLogs(): boolean {
   return isPlain && !isInLesson && !isPresenting && !isEmbedded();
 }
 
-/** A run from given logs is edited while it is paused at its start. One with commands or scenes is not, because an edit drops them. */
+/** A run from given logs is edited while it is paused at its start. One with commands or scenes is not, because an edit drops them, unless it belongs to a draft, which keeps them. */
 export function useIsEditingLogs(): boolean {
   const session = useSession();
+  const isDraft = useRoute().parameters.draft !== undefined;
   const isAtStart = useSessionState(({ cursor, playing, acts, bookmarks }) => {
     const isStart = ['origin', 'boot'].includes(session.frame(cursor).event.type);
-    return session.setup().given !== undefined && isStart && !playing && acts === 0 && bookmarks.length === 0;
+    return session.setup().given !== undefined && isStart && !playing && (isDraft || (acts === 0 && bookmarks.length === 0));
   });
   return useMayEditLogs() && isAtStart;
 }

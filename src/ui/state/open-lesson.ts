@@ -64,7 +64,7 @@ export function setChallengeRule(challengeRule: ChallengeRule | null): void {
 export function openLesson(lesson: OpenLesson, { replace = false }: { readonly replace?: boolean } = {}): void {
   const { screen, parameters } = currentRoute();
   const named: RouteParameters = lesson.source === undefined ? { lesson: `${lesson.kind}/${lesson.id}` } : {};
-  const own = lesson.host === undefined ? named : { ...parameters, host: screen, item: lesson.host.item };
+  const own = lesson.host === undefined ? named : { ...parameters, host: parameters.host ?? screen, item: lesson.host.item };
   if (parameters.from === SCREEN) navigate({ screen, parameters: { from: SCREEN, ...own }, data: lesson });
   else navigate({ screen: SCREEN, parameters: own, data: lesson }, { replace });
 }

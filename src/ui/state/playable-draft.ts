@@ -2,3 +2,12 @@
 import type { CourseId } from '#scenario';
 
 export const playableDraft: { current: CourseId | null } = { current: null };
+
+/** A function is undefined if there is nothing to undo or redo. */
+export interface UndoHistory {
+  readonly undo: (() => void) | undefined;
+  readonly redo: (() => void) | undefined;
+}
+
+/** The history of the draft that is open in Create. It takes the place of the session's. */
+export const draftHistory: { current: UndoHistory | null } = { current: null };

@@ -5,6 +5,7 @@ import {
   BOOKMARK_LENGTH,
   type CardText,
   type ChoiceText,
+  EXPLANATION,
   LESSON_TEXT_LIMITS,
   MOST_CHOICES,
   NOTE_LENGTH,
@@ -22,11 +23,13 @@ interface CardFormProps {
   readonly initial: CardText;
   /** The rules of the choices that are correct in the run. */
   readonly correctRules: readonly string[];
+  /** The explanation as students read it. */
+  readonly shownExplanation: string;
   readonly onChange: (card: CardText) => void;
   readonly onDone: () => void;
 }
 
-export function CardForm({ initial, correctRules, onChange, onDone }: CardFormProps) {
+export function CardForm({ initial, correctRules, shownExplanation, onChange, onDone }: CardFormProps) {
   const { form: words } = useWords(CREATE_WORDS).create;
   const [card, setCard] = useState(initial);
   const form = useRef<HTMLFormElement>(null);
@@ -66,6 +69,7 @@ export function CardForm({ initial, correctRules, onChange, onDone }: CardFormPr
           onChange={(value) => change({ explanation: value })}
         />
       )}
+      {explanation?.includes(EXPLANATION) && <p className={styles.muted}>{words.computed(EXPLANATION, shownExplanation)}</p>}
       {(question === undefined || initial.name !== '') && (
         <Field label={words.name} value={name} max={BOOKMARK_LENGTH} onChange={(value) => change({ name: value })} />
       )}

@@ -2,9 +2,9 @@
 
 import { useState } from 'react';
 import { cardsOf, type LessonCard, moveCard, type Outline, scenesIn } from '#scenario';
-import type { FrameNumber } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
+import type { Finding } from '#ui/editor/raft-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
@@ -12,7 +12,7 @@ import { CardForm } from './card-form.tsx';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
 import { QuestionPicker } from './question-picker.tsx';
-import { OTHER_RUN, showRun } from './stage-sync.ts';
+import { losesWork, OTHER_RUN, type StageSync, startGivenNodes } from './stage-sync.ts';
 import { type CardTools, useCardTools } from './use-card-tools.ts';
 import type { DraftState } from './use-draft.ts';
 
@@ -21,24 +21,25 @@ interface CardListProps {
   /** The outline of the latest text that had no error. */
   readonly outline: Outline;
   readonly hasError: boolean;
-  /** The last frame that the lesson shares with the run on the stage. */
-  readonly common: FrameNumber;
+  readonly findings: readonly Finding[];
+  readonly sync: StageSync;
 }
 
-export function CardList({ draft, outline, hasError, common }: CardListProps) {
+export function CardList({ draft, outline, hasError, findings, sync: { link, common } }: CardListProps) {
   const session = useSession();
   const { create: words } = useWords(CREATE_WORDS);
-  const tools = useCardTools(draft);
+  const tools = useCardTools(draft, link);
   const [isAsking, setAsking] = useState(false);
   const cards = cardsOf(outline);
-  const lost = scenesIn(outline.rows).some(({ frame }) => frame > common);
-  const canAdd = !hasError && !(lost && common === OTHER_RUN);
+  const lost = losesWork(outline, common);
+  const canAdd = !hasError && !(common === OTHER_RUN && scenesIn(outline.rows).length > 0);
   const add: CardTools['add'] = (card, answerFrame) => {
     setAsking(false);
     return tools.add(card, answerFrame);
   };
   const ask = () => {
     session.pause();
+    void startGivenNodes(session);
     tools.close();
     setAsking(!isAsking);
   };
@@ -58,7 +59,8 @@ export function CardList({ draft, outline, hasError, common }: CardListProps) {
         {lost && !hasError && (
           <p className={styles.notice} role="status">
             {common === OTHER_RUN ? words.otherRun : words.diverged(common)}
-            <Button onClick={() => void showRun(session, outline)}>{words.showRun}</Button>
+            <Button onClick={() => void link.show(outline)}>{words.showRun}</Button>
+            {common !== OTHER_RUN && <Button onClick={() => void tools.keepRun()}>{words.keepRun}</Button>}
           </p>
         )}
         {tools.refusal !== '' && (
@@ -71,7 +73,7 @@ export function CardList({ draft, outline, hasError, common }: CardListProps) {
         <ol className={styles.cards} aria-label={words.panes.cards} inert={hasError}>
           {cards.map((card, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a card has no identity but its place.
-            <CardItem key={index} card={card} index={index} outline={outline} tools={tools} />
+            <CardItem key={index} card={card} index={index} outline={outline} findings={findings} tools={tools} />
           ))}
         </ol>
       </div>
@@ -83,16 +85,22 @@ interface CardItemProps {
   readonly card: LessonCard;
   readonly index: number;
   readonly outline: Outline;
+  readonly findings: readonly Finding[];
   readonly tools: CardTools;
 }
 
-function CardItem({ card, index, outline, tools }: CardItemProps) {
+function CardItem({ card, index, outline, findings, tools }: CardItemProps) {
   const { create: words, course } = useWords(CREATE_WORDS);
   const { name, question, scene } = card;
   const open = tools.open?.index === index ? tools.open : undefined;
   const correct = scene.played?.choices.filter(({ isRight }) => isRight) ?? [];
-  const answer = question?.condition === undefined ? correct[0]?.text : course.anyNode(correct.map(({ node }) => node));
+  const answer =
+    question?.condition === undefined || correct.length === 0 ? correct[0]?.text : course.anyNode(correct.map(({ node }) => node));
   const number = index + 1;
+  const lines = outline.rows.flatMap((row) =>
+    row.scene !== undefined && [scene, card.answer].includes(row.scene) ? [row.step?.line] : [],
+  );
+  const error = findings.find(({ line, severity }) => severity === 'error' && lines.includes(line));
   return (
     <li className={styles.card} data-open={open !== undefined}>
       <div className={styles.cardHead}>
@@ -116,11 +124,13 @@ function CardItem({ card, index, outline, tools }: CardItemProps) {
           <Icon path={ICONS.remove} size={16} />
         </Button>
       </div>
+      {error !== undefined && <p className={styles.cardError}>{error.message}</p>}
       {open !== undefined && (
         <CardForm
           key={keyOf(open.card)}
           initial={open.card}
           correctRules={correctRulesOf(open.card)}
+          shownExplanation={card.answer?.shownNote ?? ''}
           onChange={tools.update}
           onDone={tools.close}
         />

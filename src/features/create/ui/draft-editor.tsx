@@ -15,16 +15,17 @@ import { lazy } from '#ui/loading/lazy.ts';
 import { save } from '#ui/picture/save.ts';
 import { leaveLesson } from '#ui/state/open-lesson.ts';
 import { openDialog } from '#ui/state/page-dialogs.ts';
-import { playableDraft } from '#ui/state/playable-draft.ts';
+import { playableDraft, type UndoHistory } from '#ui/state/playable-draft.ts';
 import { fileStem } from '#view/export';
 import { CREATE_WORDS } from '../text/index.ts';
 import { AddToAssignment } from './add-to-assignment.tsx';
-import { type Analysis, analyse, findingsOf, useAnalysis } from './analysis.ts';
+import { type Analysis, analyse, findingsOf, finishedRun, useAnalysis } from './analysis.ts';
 import { CardList } from './card-list.tsx';
 import styles from './create.module.css';
 import { runRequest } from './open-draft.ts';
 import { useStageSync } from './stage-sync.ts';
 import { type DraftState, useDraft } from './use-draft.ts';
+import { useOneHistory } from './use-one-history.ts';
 
 const RaftEditor = lazy(async () => (await import('#ui/editor/raft-editor.tsx')).RaftEditor);
 
@@ -40,7 +41,8 @@ export function DraftEditor({ id }: { readonly id: string }) {
   const lastOutline = useRef<Outline>(undefined);
   lastOutline.current = analysis?.outline ?? lastOutline.current;
   const outline = lastOutline.current;
-  const common = useStageSync(analysis?.outline);
+  const sync = useStageSync(draft, analysis);
+  const history = useOneHistory(draft, sync, analysis?.outline);
   const hasError = analysis !== undefined && analysis.outline === undefined;
   const isChallenge = analysis?.played.run?.start !== undefined;
   const [pane, setPane] = useState<'cards' | 'text'>('cards');
@@ -51,7 +53,7 @@ export function DraftEditor({ id }: { readonly id: string }) {
   };
   return (
     <>
-      <Head draft={draft} />
+      <Head draft={draft} history={history} />
       <div className={styles.switch}>
         {(['cards', 'text'] as const).map((name) => (
           <Button key={name} aria-pressed={pane === name} onClick={() => setPane(name)}>
@@ -62,7 +64,9 @@ export function DraftEditor({ id }: { readonly id: string }) {
       <div className={styles.panes} data-pane={pane}>
         <div className={styles.cardsPane}>
           {isChallenge && <p className={styles.muted}>{words.challengeAbout}</p>}
-          {!isChallenge && outline !== undefined && <CardList draft={draft} outline={outline} hasError={hasError} common={common} />}
+          {!isChallenge && outline !== undefined && (
+            <CardList draft={draft} outline={outline} hasError={hasError} findings={findings} sync={sync} />
+          )}
         </div>
         <div className={styles.textPane}>
           <RaftEditor
@@ -89,10 +93,10 @@ export function DraftEditor({ id }: { readonly id: string }) {
   );
 }
 
-function Head({ draft: { source, change, undo, redo } }: { readonly draft: DraftState }) {
+function Head({ draft: { source, change }, history: { undo, redo } }: { readonly draft: DraftState; readonly history: UndoHistory }) {
   const { create: words } = useWords(CREATE_WORDS);
   // While the author types, the field keeps spaces and an empty text, which the file does not.
-  const [typed, setTyped] = useState<string>();
+  const [typed, setTyped] = useState<{ readonly text: string; readonly source: string }>();
   const last = useRef('');
   last.current = useMemo(() => {
     const read = readScenarioFile(source);
@@ -103,12 +107,13 @@ function Head({ draft: { source, change, undo, redo } }: { readonly draft: Draft
       <input
         className={styles.title}
         aria-label={words.title}
-        value={typed ?? last.current}
+        value={typed?.source === source ? typed.text : last.current}
         maxLength={80}
         onBlur={() => setTyped(undefined)}
         onChange={({ target: { value } }) => {
-          setTyped(value);
-          if (value.trim() !== '') change(withTitle(source, value), 'title');
+          const titled = value.trim() === '' ? source : withTitle(source, value);
+          setTyped({ text: value, source: titled });
+          change(titled, 'title');
         }}
       />
       <Button kind="icon" label={words.undo} disabled={undo === undefined} onClick={undo}>
@@ -129,7 +134,7 @@ function Foot({
   readonly analysis: Analysis | undefined;
 }) {
   const { create: words, exports } = useWords(CREATE_WORDS);
-  const run = analysis?.played.ok ? analysis.played.run : undefined;
+  const run = finishedRun(analysis);
   useEffect(() => {
     playableDraft.current = run?.of ?? null;
     return () => {
@@ -154,9 +159,9 @@ function Foot({
   });
   // The analysis that is shown may lag behind the text, and the link must not.
   const share = async () => {
-    const played = (await analyse(source))?.played;
-    if (!played?.ok) return;
-    playableDraft.current = played.run.of;
+    const latest = finishedRun(await analyse(source));
+    if (latest === undefined) return;
+    playableDraft.current = latest.of;
     openDialog('share');
   };
   return (

@@ -1,6 +1,6 @@
 /** The exam questions about the logs at one step: who can win, what becomes of an entry, and whether the logs can occur. */
 import type { NodeId } from '#raft';
-import { Explainer, electableOf, fateOf, logsOfFrame, MOST_CHOICES, NOTE_LENGTH, possibilityOf } from '#scenario';
+import { Explainer, electableOf, fateOf, logsOfFrame, MOST_CHOICES, possibilityOf, QUESTION_WORDS } from '#scenario';
 import type { Frame, GivenLogs } from '#sim';
 import type { CreateText } from '../text/index.ts';
 import type { Offer } from './offer.ts';
@@ -24,7 +24,7 @@ export function logOffersOf(
     kind,
     subject: '',
     question: { text, choices: choices.map(([choice, claim]) => ({ text: choice, rule: `if ${claim}`, reply: '' })) },
-    explanation: explanation.slice(0, NOTE_LENGTH),
+    explanation,
     answerFrame: frame.number,
   });
   const winners = candidateSets(logs).map((nodes): [string, string] =>
@@ -34,7 +34,7 @@ export function logOffersOf(
     const fate = fateOf(logs, node, index);
     const choices = VERDICTS.map((verdict) => [words.fate.choices[verdict], `entry ${index} on ${node} is ${verdict}`] as const);
     if (fate.verdict === 'unknown') return [];
-    const text = words.fate.text(index, term, explainer.names([node]));
+    const text = QUESTION_WORDS[language].fate(index, term, explainer.names([node]));
     return [{ ...offer('fate', text, choices, explainer.fate(fate)), subject: words.entry(index, term) }];
   });
   // Logs that a run has produced can occur.

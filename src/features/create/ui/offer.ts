@@ -10,6 +10,7 @@ export interface Offer {
   /** Tells apart the offers of one kind, such as "Node 2". */
   readonly subject: string;
   readonly question: QuestionText;
+  /** Shown with the offer. The lesson computes its own from the run. */
   readonly explanation: string;
   readonly answerFrame: FrameNumber;
 }

@@ -1,7 +1,7 @@
 /** "Ask a question here": the questions that the run can answer at the step shown, and free multiple choice. */
 
 import { useEffect, useState } from 'react';
-import type { CardText } from '#scenario';
+import { type CardText, EXPLANATION } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
@@ -18,7 +18,7 @@ export function QuestionPicker({ onPick }: QuestionPickerProps) {
   const text = useWords(CREATE_WORDS);
   const { questions: words } = text.create;
   const offers = useOffers();
-  const pick = ({ question, explanation, answerFrame }: Offer) => onPick({ name: '', note: '', question, explanation }, answerFrame);
+  const pick = ({ question, answerFrame }: Offer) => onPick({ name: '', note: '', question, explanation: EXPLANATION }, answerFrame);
   const ofKind = (kind: QuestionKind) => offers?.filter((offer) => offer.kind === kind) ?? [];
   const kinds = QUESTION_KINDS.filter((kind) => ofKind(kind).length > 0);
   return (

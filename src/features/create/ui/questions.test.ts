@@ -1,6 +1,6 @@
 /** Every question that Create offers has exactly one answer in the run, and it is the one that the explanation gives. */
 import { expect, test } from 'vitest';
-import { addCard, outlineOf, questionsOf, runLesson, type Suggestion, suggestionsAt, writeOutline } from '#scenario';
+import { addCard, EXPLANATION, outlineOf, questionsOf, runLesson, type Suggestion, suggestionsAt, writeOutline } from '#scenario';
 import { CREATE_EN } from '../text/en.ts';
 import { CREATE_ZH } from '../text/zh.ts';
 import { logOffersOf } from './log-questions.ts';
@@ -16,11 +16,17 @@ function played(source: string) {
 }
 
 /** The texts, or nodes, of the correct choices once the offer is in the lesson. */
-function answerTo(source: string, frame: number, { question, explanation, answerFrame }: Offer): readonly unknown[] {
+function answerTo(source: string, frame: number, { question, explanation, answerFrame }: Offer, language = 'en'): readonly unknown[] {
   const run = played(source);
   const position = { frame, view: { name: 'cluster' }, region: 1 } as const;
-  const { outline } = addCard(outlineOf(source, run.file, run), position, { name: '', note: '', question, explanation }, answerFrame);
-  const lesson = runLesson(writeOutline(outline));
+  const { outline } = addCard(
+    outlineOf(source, run.file, run),
+    position,
+    { name: '', note: '', question, explanation: EXPLANATION },
+    answerFrame,
+  );
+  const lesson = runLesson(writeOutline(outline), language);
+  expect([lesson.run?.misfits, lesson.run?.steps.at(-1)?.note]).toEqual([[], explanation]);
   const [asked] = lesson.ok ? questionsOf(lesson.run) : expect.unreachable(writeOutline(outline));
   return asked?.choices.filter(({ isRight }) => isRight).map(({ text, node }) => text || node) ?? [];
 }
@@ -107,6 +113,8 @@ test.each([
   const source = logsTemplate(create);
   const { frames, scenario } = played(source);
   const offers = logOffersOf({ create, language }, frames[0] ?? expect.unreachable(), scenario.cluster.given);
-  expect(offers.map((offer) => answerTo(source, 0, offer).length)).toEqual(offers.map(() => 1));
-  expect(answerTo(source, 0, offers.find(({ kind }) => kind === 'possible') ?? expect.unreachable())).toEqual([create.questions.yesNo[0]]);
+  expect(offers.map((offer) => answerTo(source, 0, offer, language).length)).toEqual(offers.map(() => 1));
+  expect(answerTo(source, 0, offers.find(({ kind }) => kind === 'possible') ?? expect.unreachable(), language)).toEqual([
+    create.questions.yesNo[0],
+  ]);
 });

@@ -1,55 +1,178 @@
-/** Connects a draft to the stage: the stage follows the text, and the author's commands are recorded when a card is added. */
-import { useEffect, useRef } from 'react';
-import { bookmarksOf, framesOfActs, type Outline, type Position, printScenarioFile, type Scenario, scenesIn, withRun } from '#scenario';
+/** Connects a draft to the stage: the stage follows the text, and commands, given logs and the seed on the stage go into the text. */
+import { useEffect, useMemo } from 'react';
+import {
+  bookmarksOf,
+  framesOfActs,
+  NOTE_LENGTH,
+  type Outline,
+  type Position,
+  printScenarioFile,
+  type Scenario,
+  scenesIn,
+  withLogs,
+  withRun,
+  withSeed,
+  writeOutline,
+} from '#scenario';
 import { lastCommonFrame, type Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { currentView } from '#ui/current-view.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
-import { analyse } from './analysis.ts';
+import { type Analysis, analyse } from './analysis.ts';
 import { runRequest } from './open-draft.ts';
+import type { DraftState } from './use-draft.ts';
 
 /** The values that `lastCommonFrame` returns for the same run, and for runs with different clusters or seeds. */
 export const SAME_RUN = Number.MAX_SAFE_INTEGER;
 export const OTHER_RUN = -1;
 
-/** Opens the draft's run whenever an edit changes it, and marks its scenes. Returns the last frame that it shares with the stage. */
-export function useStageSync(outline: Outline | undefined): FrameNumber {
+/** Whether taking over a run that differs after `common` would remove scenes or hand-written steps. */
+export function losesWork({ rows }: Outline, common: FrameNumber): boolean {
+  const isLater = (frame = -1): boolean => frame > common;
+  return (
+    scenesIn(rows).some(({ frame }) => isLater(frame)) || rows.some(({ frame, step }) => isLater(frame) && step?.moment.type !== 'step')
+  );
+}
+
+/** Does one thing at a time, each after the session has come to rest, so that neither side overwrites a newer edit of the other. */
+export class StageLink {
+  readonly #session: Session;
+  readonly #draft: Pick<DraftState, 'read' | 'change'>;
+  #queue: Promise<unknown> = Promise.resolve();
+  /** The run on the stage when it was last examined. */
+  #seen: Scenario;
+  /** The run that the draft had last, from its text or from the stage. */
+  #own: Scenario | undefined;
+  #isConnected = false;
+
+  constructor(session: Session, draft: Pick<DraftState, 'read' | 'change'>) {
+    this.#session = session;
+    this.#draft = draft;
+    this.#seen = session.scenario();
+  }
+
+  /** Records the edits on the stage until the returned function is called. */
+  connect(): () => void {
+    let latest = this.#session.scenario();
+    this.#isConnected = true;
+    const unsubscribe = this.#session.store.subscribe(() => {
+      if (latest === this.#session.scenario()) return;
+      latest = this.#session.scenario();
+      void this.recorded();
+    });
+    return () => {
+      this.#isConnected = false;
+      unsubscribe();
+    };
+  }
+
+  /** Resolves when the edits on the stage so far are in the text. */
+  recorded(): Promise<void> {
+    return this.#enqueue(async () => {});
+  }
+
+  /** Opens the draft's run, by default at its first scene. */
+  show(outline: Outline, frame?: FrameNumber): Promise<void> {
+    return this.#enqueue(() => this.#show(outline, frame));
+  }
+
+  /** Opens the run of an analysed text if the text has changed it, and passes a new title on to the header. */
+  follow(source: string, outline: Outline): Promise<void> {
+    return this.#enqueue(async () => {
+      if (source !== this.#draft.read()) return;
+      const [before, shown, isRequested] = [this.#own, this.#session.scenario(), runRequest.isPending];
+      [this.#own, runRequest.isPending] = [outline.scenario, false];
+      const differsFrom = (other: Scenario): boolean => lastCommonFrame(other, outline.scenario) !== SAME_RUN;
+      const { cursor } = this.#session.store.getState();
+      const { name } = outline.scenario;
+      if (isRequested) await this.#show(outline);
+      else if (before === undefined) return;
+      else if (differsFrom(before) && differsFrom(shown)) await this.#open(outline.scenario, cursor);
+      else if (shown.name !== name && (shown.name === before.name || !differsFrom(shown))) await this.#open({ ...shown, name }, cursor);
+    });
+  }
+
+  #enqueue(task: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(async () => {
+      await this.#session.settled();
+      if (this.#isConnected) await this.#record();
+      if (this.#isConnected) await task();
+    });
+    this.#queue = done.catch(() => {});
+    return done;
+  }
+
+  async #show({ scenario, rows, openingView }: Outline, frame?: FrameNumber): Promise<void> {
+    const [first] = scenesIn(rows);
+    await this.#session.openScenario(scenario, frame ?? first?.frame ?? startOf(scenario), { addsBrowserEntry: false });
+    this.#seen = this.#session.scenario();
+    if (first === undefined) this.#session.chooseView(openingView);
+  }
+
+  /** Replaces the run, and keeps the author's view of it. */
+  async #open(scenario: Scenario, frame: FrameNumber): Promise<void> {
+    const { view, region, playing } = this.#session.store.getState();
+    await this.#session.openScenario(scenario, frame, { addsBrowserEntry: false });
+    this.#seen = this.#session.scenario();
+    this.#session.chooseRegion(region);
+    this.#session.chooseView(view);
+    if (playing) this.#session.play();
+  }
+
+  /** A run that keeps its name has been edited. Any other has been opened, which leaves the draft as it is. */
+  async #record(): Promise<void> {
+    const [before, now, source] = [this.#seen, this.#session.scenario(), this.#draft.read()];
+    this.#seen = now;
+    const common = lastCommonFrame(before, now);
+    if (before.name !== now.name || common === SAME_RUN) return;
+    if (common === OTHER_RUN && this.#own !== undefined && lastCommonFrame(this.#own, before) !== OTHER_RUN) {
+      const { given } = now.cluster;
+      this.#own = now;
+      if (now.seed !== before.seed) this.#draft.change(withSeed(source, now.seed));
+      else if (given !== undefined) this.#draft.change(withLogs(source, given), 'logs');
+      return;
+    }
+    const { outline, played } = (await analyse(source)) ?? {};
+    // The commands of a challenge are a trial: its solution has to reach the goal, so it is written as text.
+    if (outline === undefined || played?.run?.start !== undefined || losesWork(outline, lastCommonFrame(outline.scenario, now))) return;
+    const recorded = await withShownRun(this.#session, outline);
+    if (recorded === undefined || recorded === outline || source !== this.#draft.read()) return;
+    this.#own = { ...recorded.scenario, name: now.name };
+    this.#draft.change(writeOutline(recorded));
+  }
+}
+
+export interface StageSync {
+  readonly link: StageLink;
+  /** The last frame that the draft shares with the stage. */
+  readonly common: FrameNumber;
+}
+
+/** Keeps the stage and the draft in step, and marks the draft's scenes on the timeline. */
+export function useStageSync({ source, read, change }: DraftState, analysis: Analysis | undefined): StageSync {
   const session = useSession();
   const shown = useSessionState(() => session.scenario());
-  const previous = useRef<Scenario>(undefined);
+  const link = useMemo(() => new StageLink(session, { read, change }), [session, read, change]);
+  useEffect(() => link.connect(), [link]);
+  const outline = analysis?.source === source ? analysis.outline : undefined;
   useEffect(() => {
-    if (outline === undefined) return;
-    const [before, isRequested] = [previous.current, runRequest.isPending];
-    [previous.current, runRequest.isPending] = [outline.scenario, false];
-    const differsFrom = (other: Scenario): boolean => lastCommonFrame(other, outline.scenario) !== SAME_RUN;
-    if (isRequested) void showRun(session, outline);
-    else if (before !== undefined && differsFrom(before) && differsFrom(session.scenario()))
-      void showRun(session, outline, session.store.getState().cursor);
-    else if (before !== undefined && before.name === session.scenario().name && before.name !== outline.scenario.name)
-      void rename(session, outline.scenario.name);
-  }, [session, outline]);
+    if (outline !== undefined) void link.follow(source, outline);
+  }, [link, source, outline]);
   const common = outline === undefined ? SAME_RUN : lastCommonFrame(outline.scenario, shown);
   // biome-ignore lint/correctness/useExhaustiveDependencies: opening a run clears the bookmarks, so `shown` counts too.
   useEffect(() => {
-    if (outline !== undefined && common !== OTHER_RUN)
-      session.bookmarks.replace(bookmarksOf(scenesIn(outline.rows).filter(({ frame }) => frame <= common)));
+    if (outline === undefined || common === OTHER_RUN) return;
+    const scenes = scenesIn(outline.rows).filter(({ frame }) => frame <= common);
+    session.bookmarks.replace(bookmarksOf(scenes.map((scene) => ({ ...scene, note: (scene.shownNote ?? '').slice(0, NOTE_LENGTH) }))));
   }, [session, outline, common, shown]);
-  return common;
+  return { link, common };
 }
 
-/** Opens the draft's run, by default at its first scene. */
-export async function showRun(session: Session, { scenario, rows, openingView }: Outline, frame?: FrameNumber): Promise<void> {
-  const [first] = scenesIn(rows);
-  await session.openScenario(scenario, frame ?? first?.frame ?? startOf(scenario), { addsBrowserEntry: false });
-  if (first === undefined) session.chooseView(openingView);
-}
-
-/** The header shows the name of the run. */
-async function rename(session: Session, name: string): Promise<void> {
-  const { cursor, view, region } = session.store.getState();
-  await session.openScenario({ ...session.scenario(), name }, cursor, { addsBrowserEntry: false });
-  session.chooseRegion(region);
-  session.chooseView(view);
+/** An edit in the grid returns to frame 0, where students would not see the given logs yet. */
+export async function startGivenNodes(session: Session): Promise<void> {
+  const scenario = session.scenario();
+  if (scenario.cluster.given !== undefined && session.store.getState().cursor === 0)
+    await session.runTo(startOf({ ...scenario, acts: [] }));
 }
 
 /** Given logs are shown once their nodes have started; a node that is down never does. */

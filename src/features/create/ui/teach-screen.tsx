@@ -53,6 +53,7 @@ export function TeachScreen() {
           <StartOption {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
           <StartOption {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
           <StartOption {...words.start.copy} onClick={() => navigate({ screen: 'learn' })} />
+          <StartOption {...words.start.lecture} onClick={() => navigate({ screen: 'lecture', parameters: { id: newWorkId() } })} />
           <StartOption {...words.start.assignment} onClick={() => navigate({ screen: 'assignment', parameters: { id: newWorkId() } })} />
           <StartOption {...words.start.grade} onClick={() => navigate({ screen: 'grade' })} />
         </ul>

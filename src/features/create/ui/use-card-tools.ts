@@ -1,6 +1,6 @@
 /** The draft edits behind the scene list's buttons. Each tool works on the current text, even if its analysis is not shown yet. */
 
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import {
   addCard,
   type CardText,
@@ -19,8 +19,8 @@ import { chooseView } from '#ui/current-view.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
-import { analyse, findingsOf } from './analysis.ts';
-import { positionOf, showRun, withShownRun } from './stage-sync.ts';
+import { type Analysis, analyse, findingsOf } from './analysis.ts';
+import { positionOf, type StageLink, startGivenNodes, withShownRun } from './stage-sync.ts';
 import type { DraftState } from './use-draft.ts';
 
 /** A card whose form is open. Its changes apply to the outline as it was then; `source` is the text after the latest one. */
@@ -36,6 +36,8 @@ export interface CardTools {
   readonly open: OpenCard | undefined;
   /** Why the last edit was refused; empty if it was not. */
   readonly refusal: string;
+  /** Takes over the run on the stage, at the price of the later scenes. */
+  readonly keepRun: () => Promise<void>;
   readonly add: (card: CardText, answerFrame?: FrameNumber) => Promise<void>;
   readonly edit: (index: number) => Promise<void>;
   readonly update: (card: CardText) => void;
@@ -44,39 +46,50 @@ export interface CardTools {
   readonly remove: (index: number) => Promise<void>;
 }
 
-export function useCardTools({ source, change }: DraftState): CardTools {
+export function useCardTools({ source, read, change }: DraftState, link: StageLink): CardTools {
   const session = useSession();
   const text = useWords(CREATE_WORDS);
   const [open, setOpen] = useState<OpenCard>();
   const [refusal, setRefusal] = useState('');
-  const current = useRef(source);
-  current.current = source;
+  const errorsOf = (analysis: Analysis) => findingsOf(text, analysis).filter(({ severity }) => severity === 'error');
 
-  /** Plays the edited lesson first, and keeps the text as it is if that fails. */
-  const apply = async (edited: Outline | undefined): Promise<Omit<OpenCard, 'index' | 'card'> | undefined> => {
+  /** Plays the edited lesson first, and keeps the text as it is if the edit adds an error. Removing a card may uncover one. */
+  const apply = async (
+    base: Analysis,
+    edited: Outline | undefined,
+    mayUncover = false,
+  ): Promise<Omit<OpenCard, 'index' | 'card'> | undefined> => {
     const result = edited && (await analyse(writeOutline(edited)));
-    if (result === undefined || current.current !== source) return undefined;
-    setRefusal(result.outline === undefined ? text.create.refused(findingsOf(text, result)[0]?.message ?? '') : '');
-    if (result.outline !== undefined) change(result.source);
-    return result.outline && { outline: result.outline, source: result.source };
+    if (result === undefined || read() !== base.source) return undefined;
+    const outline = mayUncover || errorsOf(result).length <= errorsOf(base).length ? result.outline : undefined;
+    setRefusal(outline === undefined ? text.create.refused(errorsOf(result)[0]?.message ?? '') : '');
+    if (outline !== undefined) change(result.source);
+    return outline && { outline, source: result.source };
   };
-  const withCard = async (index: number, use: (outline: Outline, card: LessonCard) => Promise<unknown>): Promise<void> => {
-    const outline = (await analyse(source))?.outline;
-    const card = outline && cardsOf(outline)[index];
-    if (outline !== undefined && card !== undefined) await use(outline, card);
+  const withCard = async (index: number, use: (outline: Outline, card: LessonCard, base: Analysis) => Promise<unknown>): Promise<void> => {
+    const base = await analyse(read());
+    const card = base?.outline && cardsOf(base.outline)[index];
+    if (base?.outline !== undefined && card !== undefined) await use(base.outline, card, base);
+  };
+  const withRecordedRun = async (): Promise<readonly [Analysis | undefined, Outline | undefined]> => {
+    await link.recorded();
+    const base = await analyse(read());
+    return [base, base?.outline && (await withShownRun(session, base.outline))];
   };
 
   return {
     open: open?.source === source ? open : undefined,
     refusal,
+    keepRun: async () => {
+      const [base, recorded] = await withRecordedRun();
+      if (base !== undefined) await apply(base, recorded, true);
+    },
     add: async (cardText, answerFrame) => {
       session.pause();
-      await session.settled();
-      const position = positionOf(session);
-      const before = (await analyse(source))?.outline;
-      const recorded = before && (await withShownRun(session, before));
-      const added = recorded && addCard(recorded, position, cardText, answerFrame);
-      const result = await apply(added?.outline);
+      await startGivenNodes(session);
+      const [base, recorded] = await withRecordedRun();
+      const added = recorded && addCard(recorded, positionOf(session), cardText, answerFrame);
+      const result = base && (await apply(base, added?.outline));
       if (added === undefined || result === undefined) return;
       const cards = cardsOf(result.outline);
       const index = cards.findIndex(({ scene }) => scene === scenesIn(result.outline.rows)[added.scene]);
@@ -89,7 +102,7 @@ export function useCardTools({ source, change }: DraftState): CardTools {
         const { frame, view } = card.scene;
         setOpen({ index, card, outline, source });
         const isShown = frame <= lastCommonFrame(outline.scenario, session.scenario());
-        return (isShown ? session.runTo(frame) : showRun(session, outline, frame)).then(() => chooseView(session, view));
+        return (isShown ? session.runTo(frame) : link.show(outline, frame)).then(() => chooseView(session, view));
       }),
     update: (cardText) => {
       if (open === undefined) return;
@@ -98,7 +111,7 @@ export function useCardTools({ source, change }: DraftState): CardTools {
       setOpen({ ...open, source: changed });
     },
     close: () => setOpen(undefined),
-    move: (index, direction) => withCard(index, (outline, card) => apply(moveCard(outline, card, direction))),
-    remove: (index) => withCard(index, (outline, card) => apply(removeCard(outline, card))),
+    move: (index, direction) => withCard(index, (outline, card, base) => apply(base, moveCard(outline, card, direction))),
+    remove: (index) => withCard(index, (outline, card, base) => apply(base, removeCard(outline, card), true)),
   };
 }

@@ -7,6 +7,8 @@ import { drafts } from './open-draft.ts';
 export interface DraftState {
   readonly id: string;
   readonly source: string;
+  /** Returns the latest text, which may not have been rendered yet. */
+  readonly read: () => string;
   readonly isSaved: boolean;
   /** Another tab has deleted the draft. The next change here saves it again. */
   readonly isDeleted: boolean;
@@ -39,6 +41,7 @@ export function useDraft(id: string): DraftState {
     },
     [id],
   );
+  const read = useCallback(() => historyOf(id).source, [id]);
   const history = historyOf(id);
   const travel = (direction: 'undo' | 'redo') => () => {
     history[direction]();
@@ -47,6 +50,7 @@ export function useDraft(id: string): DraftState {
   return {
     id,
     source: history.source,
+    read,
     isSaved: drafts.isSaved(id),
     isDeleted: drafts.read(id) === undefined,
     change,

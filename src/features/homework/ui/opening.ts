@@ -171,7 +171,7 @@ export async function addLesson(text: string, draft?: string): Promise<boolean> 
   }
   const id = draftId();
   const played = runLesson(source, 'en', await loadLessonOptions(source, features().loadProgram));
-  const error = played.ok ? undefined : (played.problems[0] ?? played.trouble);
+  const error = played.ok ? played.run.misfits?.[0] : (played.problems[0] ?? played.trouble);
   if (error !== undefined) notify(({ compose }) => compose.lessonError(error.line));
   if (!played.ok || error !== undefined || id !== draftId()) return false;
   const { items } = homework.draft(id);

@@ -16,7 +16,7 @@ import { lastCommonFrame, type Session } from '#session';
 import { openLessonRun, playTo, useCourseRun, useLessonPace } from '#ui/lesson/course-run.ts';
 import { reach, stepReached } from '#ui/lesson/progress.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
-import { openLesson, useLesson } from '#ui/state/open-lesson.ts';
+import { type OpenLesson, openLesson, useLesson } from '#ui/state/open-lesson.ts';
 import type { Road } from './show.ts';
 
 /** Before the first stop: the hall sees how to vote. */
@@ -127,12 +127,16 @@ async function goOn(session: Session): Promise<void> {
   const here = restAt(run, at);
   if (isOwn(session, run) && session.store.getState().cursor < here) return session.runTo(here);
   if (at < stopsOf(run.steps).length - 1) return goTo(session, run, at + 1);
-  if (run.next !== undefined) openLesson(run.next);
+  const { host }: OpenLesson = run.of;
+  if (host !== undefined) host.next?.open();
+  else if (run.next !== undefined) openLesson(run.next);
 }
 
 async function previous(session: Session): Promise<void> {
   const { run, at } = await opened();
+  const { host }: OpenLesson = run.of;
   if (at > 0) await returnTo(session, run, at - 1);
+  else host?.previous?.open();
 }
 
 async function first(session: Session): Promise<void> {

@@ -64,6 +64,8 @@ const TROUBLES = {
     `At the next scene, ${count} answers to this question are true. Exactly one choice must be true, or some nodes but not all.`,
   'right-reply': () => 'One of the wrong-answer replies is for a node that is a correct answer.',
   'not-in-paper': (command: string) => `Figure 2 of the paper has no “${command}”. Remove that command, or “algorithm: paper”.`,
+  'stale-question': () => 'This question no longer fits the run. Delete it and ask it again, or undo the change to the run.',
+  'no-explanation': (mark: string) => `${mark} works only in the scene that answers a generated question. Write the explanation here.`,
   'no-scene': () => 'A lesson needs at least one scene or question.',
   'not-reached': () => 'The solution does not reach this goal.',
   'other-best': (count: string) => `The solution’s number of commands (${count}) differs from “best”.`,

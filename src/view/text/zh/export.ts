@@ -68,6 +68,8 @@ const TROUBLES: Exports['trouble'] = {
     `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
   'not-in-paper': (command) => `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。`,
+  'stale-question': () => '这个问题已与运行不符。请删除后重新提问，或撤销对运行的修改。',
+  'no-explanation': (mark) => `${mark} 只能用在回答自动生成的问题的场景中。请在此写出讲解。`,
   'no-scene': () => '课程至少需要一个场景或问题。',
   'not-reached': () => '该解法未达成目标。',
   'other-best': (count) => `解法使用的命令数（${count}）与“best”不符。`,
