@@ -109,6 +109,8 @@ test.each([
   [CANVAS.join('\n'), ['--column', 'Current Score'], 'read-only'],
   [moodle(['', '']).replaceAll('100,00', 'gut\nschlecht'), [], 'graded with a scale'],
   [moodle(['', '']).replace('ada@example.org', '007').replace('"100,00"', 'n/a'), [], 'Export it again'],
+  [moodle(['', '']).replace('"100,00"', '1E+02'), [], 'Export it again'],
+  ['Name,Id\n', [], 'has only one row'],
   [CANVAS.join('\n').replace('Student,ID', 'ID,Student'), [], 'Export it again'],
   [moodle(['', '']), [], 'no result belongs to a student'],
 ])('nothing is written, and the cause is named (%#)', async (list, options, cause) => {

@@ -7,7 +7,6 @@ export { fit } from '../stage/zoom/zoom.ts';
 export { toggleHeartbeats } from '../state/heartbeats.ts';
 export { toggleDiagramBelow, toggleMoreDetail } from '../state/layout.ts';
 export { openDialog } from '../state/page-dialogs.ts';
-export { draftHistory } from '../state/playable-draft.ts';
 export { present } from '../state/presenting.ts';
 export { openTab } from '../tabs.ts';
 export { chosenKind, stepBy } from '../time/step-kind.ts';

@@ -1,6 +1,7 @@
 /** The actions that move through time and history. */
 import type { Session } from '#session';
 import type { StepKind } from '#view/time';
+import { draftHistory } from '../state/playable-draft.ts';
 import { addBreakpointHere, toggleBookmark } from '../time/marking.ts';
 import { nearestSpeed, SPEEDS, TEMPOS } from '../time/speeds.ts';
 import type { ActionContext, Shortcut } from './action.ts';
@@ -85,9 +86,9 @@ export const TIME_ACTIONS = {
 /** While a draft is open, its history has the edits of the run too. */
 function travel(direction: 'undo' | 'redo'): { applies: (context: ActionContext) => boolean; run: (context: ActionContext) => unknown } {
   return {
-    applies: ({ state, page: { draftHistory } }) =>
+    applies: ({ state }) =>
       draftHistory.current === null ? state[direction === 'undo' ? 'canUndo' : 'canRedo'] : draftHistory.current[direction] !== undefined,
-    run: ({ session, page: { draftHistory } }) =>
+    run: ({ session }) =>
       draftHistory.current === null ? session[direction]() : draftHistory.current[direction]?.(),
   };
 }

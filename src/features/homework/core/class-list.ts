@@ -4,7 +4,7 @@ import { type Cell, readTable, type Table, type TableProblem } from './table.ts'
 
 export type ListProblem =
   | TableProblem
-  | { readonly code: 'no-ids' | 'altered-export' | 'moodle-scale' | 'moodle-column' }
+  | { readonly code: 'no-ids' | 'no-students' | 'altered-export' | 'moodle-scale' | 'moodle-column' }
   | { readonly code: 'ambiguous-ids'; readonly columns: readonly string[] }
   | { readonly code: 'unknown-column' | 'column-exists' | 'protected-column'; readonly column: string };
 
@@ -175,6 +175,12 @@ function isAlteredExport({ table, header = [], students, idColumns }: ClassList)
   return header.length >= 7 && cells.some(areParticipants) && cells.some(areTimes);
 }
 
+function causeOfNoMatch(table: Table, [header, ...rows]: readonly Row[]): 'no-students' | 'altered-export' | 'no-ids' {
+  if (rows.length === 0) return 'no-students';
+  const students = rows.map((row) => ({ row, id: '', name: '' }));
+  return isAlteredExport({ system: 'other', table, header, students, idColumns: [], firstScoreColumn: 0 }) ? 'altered-export' : 'no-ids';
+}
+
 function plainList(table: Table, typedIds: readonly string[], chosen: string | undefined): ClassList {
   const rows = table.rows.filter((row) => filledCells(row) > 0);
   const width = rows.reduce((most, row) => Math.max(most, row.length), 0);
@@ -186,7 +192,7 @@ function plainList(table: Table, typedIds: readonly string[], chosen: string | u
   const counts = matches.map((found) => found.filter(Boolean).length);
   const best = counts.indexOf(Math.max(...counts));
   const matched = matches[best]?.filter((row) => row !== undefined) ?? [];
-  if (matched.length === 0) throw new ClassListError({ code: 'no-ids' });
+  if (matched.length === 0) throw new ClassListError({ code: causeOfNoMatch(table, rows) });
   // Title rows have fewer cells than a student's row.
   const cells = Math.max(...matched.map(filledCells));
   const firstMatch = rows.findIndex((row) => matched.includes(row));

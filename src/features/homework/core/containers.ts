@@ -1,5 +1,4 @@
 /** Finds assignments and results inside other text: JSON, Markdown, HTML, RTF and mail. */
-import PostalMime from 'postal-mime';
 import { type ReadDocument, readJson, readLinks } from './documents.ts';
 import { isMarkup, markupText, rtfText } from './markup.ts';
 
@@ -73,6 +72,7 @@ export interface Mail {
 
 /** `raw`: one message or an mbox file, with one character for each byte. */
 export async function searchMail(raw: string): Promise<Mail> {
+  const { default: PostalMime } = await import('postal-mime');
   const messages = raw.startsWith('From ') ? raw.split(/^From \S+ .*\d\d:\d\d.*\r?\n/m).filter(Boolean) : [raw];
   const found: ReadDocument[] = [];
   const attachments: Mail['attachments'][number][] = [];

@@ -1,7 +1,7 @@
 /** Stored assignments and results must keep their meaning. That includes the variants that a student's id generates. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readDocuments } from './documents.ts';
+import { fingerprintOf, readDocuments } from './documents.ts';
 import { sheetOf } from './homework.testkit.ts';
 import { marksOf, scoreOf } from './marks.ts';
 
@@ -17,4 +17,19 @@ test('a result of version 1 belongs to its assignment and keeps its full score',
 
 test('links of version 1 hold the same documents', () => {
   expect(documentsIn('links-v1.txt')).toEqual([...documentsIn('assignment-v1.json'), ...documentsIn('result-v1.json')]);
+});
+
+test('a result for an assignment of version 2 keeps its variants and its points', async () => {
+  const [[assignment], [result]] = [documentsIn('assignment-v2.json'), documentsIn('result-for-v2.json')];
+  const sheet = await sheetOf(assignment);
+  const marks = await marksOf(sheet, result);
+  expect([sheet.fingerprint, scoreOf(marks, sheet.tasks), scoreOf(marks, sheet.tasks, ['2.1'])]).toEqual([result.assignment, 18, 16.83]);
+});
+
+test('instructions, the due date and the id of a draft are not part of the fingerprint, but points are', () => {
+  const [assignment] = documentsIn('assignment-v1.json');
+  const withFirst = (change) => ({ ...assignment, items: assignment.items.with(0, { ...assignment.items[0], ...change }) });
+  const same = [{ ...assignment, instructions: 'Alone.', due: '2027-03-01' }, withFirst({ draft: 'x', points: undefined })];
+  expect(same.map(fingerprintOf)).toEqual(same.map(() => fingerprintOf(assignment)));
+  expect(fingerprintOf(withFirst({ points: 5 }))).not.toBe(fingerprintOf(assignment));
 });

@@ -242,6 +242,7 @@ export const HOMEWORK_EN = {
     unassigned: 'may have a result that is listed under “To check”',
     problems: {
       'not-csv': 'It is not a CSV file. Export or save it as CSV.',
+      'no-students': 'It is empty, or has only one row.',
       'no-ids': 'No column of student ids has an id from the results, and it is not laid out as Canvas or Moodle export it.',
       'altered-export': 'It looks like an export of Canvas or Moodle whose columns or maximum grade were changed. Export it again.',
       'moodle-scale': 'This Moodle assignment is graded with a scale. Set its grade type to points, and download the worksheet again.',

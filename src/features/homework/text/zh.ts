@@ -219,6 +219,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
     unassigned: '其结果可能列在“待核对”中',
     problems: {
       'not-csv': '这不是 CSV 文件。请导出或另存为 CSV。',
+      'no-students': '文件是空的，或只有一行。',
       'no-ids': '没有哪一列学号包含结果中的学号，其格式也不同于 Canvas 或 Moodle 的导出文件。',
       'altered-export': '它像是 Canvas 或 Moodle 的导出文件，但列或最高成绩已被改动。请重新导出。',
       'moodle-scale': '这份 Moodle 作业使用量表评分。请把成绩类型改为分数，再重新下载工作表。',

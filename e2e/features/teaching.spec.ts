@@ -1,0 +1,180 @@
+/** A lecturer's week, from the first lesson to the returned gradebook; one draft with one history; and a lecture. */
+import { readFileSync } from 'node:fs';
+import { strToU8, zipSync } from 'fflate';
+import {
+  addScene,
+  answerQuestion,
+  askOffered,
+  authorElectionLesson,
+  createPanel,
+  ELECTION_LESSON,
+  finishLesson,
+  lessonArea,
+  lessonCards,
+  lessonText,
+  openOnPhone,
+  startDraft,
+} from '../support/authoring.ts';
+import { expectNoViolation } from '../support/axe.ts';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { letAllFall } from '../support/handing.ts';
+import { expect, type Locator, type Page, test } from '../support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: typeof name === 'string' });
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+const items = (page: Page) => region(page, 'Items').getByRole('listitem');
+
+async function shownLink(page: Page): Promise<string> {
+  const link = page.getByRole('textbox', { name: 'Link', exact: true });
+  await expect(link).toHaveValue(/(homework|lecture)=/);
+  return link.inputValue();
+}
+
+async function download(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+/** Writes a lesson worth 6 points, adds a changed rule worth 1, and returns the link for students. */
+async function assign(page: Page): Promise<string> {
+  await authorElectionLesson(page);
+  await button(page, 'Back to Teach').click();
+  await button(page, /^New assignment/).click();
+  await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
+  await page.getByRole('textbox', { name: /^Instructions/ }).fill('Work <alone>.');
+  await page.getByLabel('Due date').fill('2027-03-01');
+  await button(page, 'Add from your list').click();
+  await items(page).getByRole('textbox', { name: 'Points' }).fill('6');
+  await button(page, 'Add changed rule').click();
+
+  await button(page, 'Back to Teach').click();
+  await expect(page.getByRole('list', { name: 'Your work' }).getByRole('listitem')).toHaveText([/^Who leads\?Lesson/, /^Week 3Assignment/]);
+  await button(page, /^Who leads/).click();
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Elections');
+  await button(page, 'Preview as a student').click();
+  await expect(lessonArea(page)).toContainText('Preview');
+  await button(page, 'Back to editing').click();
+  await button(page, 'Add to an assignment').click();
+  await button(page.getByRole('dialog'), /^Week 3/).click();
+  await expect(items(page)).toHaveText([/^1\. ElectionsLesson · 6 points/, /^2\. .*1 point/]);
+  await button(page, 'Try as a student').click();
+  await expect(page.getByText('Preview as a student')).toBeVisible();
+  await button(page, 'Back to editing').click();
+  return shownLink(page);
+}
+
+test('one week: write, assign, begin on a phone, continue on a laptop, hand in twice, grade, read the gradebook', async ({ page, browser }) => {
+  test.slow();
+  const link = await assign(page);
+  const [first, second] = ELECTION_LESSON.questions;
+
+  const phone = await openOnPhone(browser, link);
+  await expect(phone.getByRole('main')).toContainText(/Graded.*Due March 1, 2027Work <alone>\./);
+  await phone.getByRole('textbox', { name: 'Student id' }).fill('007');
+  await button(phone, 'Begin').tap();
+  await expect(button(phone, /Edit|Grade|Teach|Print/)).toHaveCount(0);
+  await button(phone, 'Start').tap();
+  await expect(lessonArea(phone)).toContainText('Graded · Week 3, item 1, 6 points. Only your first answer counts.');
+  await answerQuestion(phone, first.text, first.correct);
+  await button(phone, 'Previous step').tap();
+  await expect(lessonArea(phone)).toContainText('You have answered this question.');
+  await button(phone, 'Back to the assignment').tap();
+  await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 7.');
+  const early = await shownLink(phone);
+
+  const laptop = await (await browser.newContext({ viewport: { width: 1366, height: 768 }, hasTouch: true, reducedMotion: 'reduce' })).newPage();
+  await laptop.goto(early);
+  await button(laptop, 'Continue this work').click();
+  await laptop.goto(link);
+  await button(laptop, 'Learn').click();
+  await region(laptop, 'Your assignments').getByRole('link', { name: 'Week 3 1 of 3 answered · Due March 1, 2027' }).click();
+  await button(laptop, 'Open again').click();
+  await expect(lessonArea(laptop)).toContainText('Correct. Node 3');
+  await button(laptop, 'Continue').click();
+  await button(laptop, 'Two').click();
+  await expect(button(laptop, /Show me|Teach|Present/)).toHaveCount(0);
+  await answerQuestion(laptop, second.text, second.correct);
+  await finishLesson(laptop);
+  await button(laptop, 'Back to the assignment').click();
+  await expect(region(laptop, 'Hand in')).toContainText('Your score: 6 of 7.');
+  const late = await download(laptop, 'Download file');
+
+  const gradebook = ['Student,ID,SIS User ID,SIS Login ID,Section', 'Points Possible,,,,', 'Ada,101,007,ada,A', 'Bob,102,008,bob,A'];
+  const submissions = zipSync({ 'ada_101_link.html': strToU8(`<a href="${early}">Mine</a>`), 'ada_101_2_result.json': strToU8(late) });
+  await button(page, 'Back to Teach').click();
+  await letAllFall(page, { 'submissions.zip': submissions, 'export.csv': gradebook.join('\n') });
+  await expect(region(page, 'Results').getByRole('row').last()).toContainText('6/7');
+  expect(await download(page, 'Download with scores')).toBe(gradebook.map((row, at) => `${row},${['Week 3', 7, 6, ''][at]}`).join('\n'));
+});
+
+test('the grid, the stage, the cards and the text edit one draft with one undo, and its assignment prints', async ({ page }) => {
+  test.slow();
+  const cluster = new ClusterPage(page);
+  const typeRow = async (node: number, terms: string) => {
+    await button(page, new RegExp(`^Node ${node}, index 1,`)).click();
+    await page.keyboard.type(terms);
+  };
+  await startDraft(page, /^Questions about given logs/, 'Exam');
+  await typeRow(4, '1 1');
+  await expect(lessonText(page)).toContainText(/One row of terms.*4: 1 1\s*5: /);
+  await askOffered(page, /^Which future leaders will have entry 4 \(term 2\)/);
+  await typeRow(3, '1 1 2 3');
+  await expect(lessonCards(page)).toContainText('This question no longer fits the run.');
+  await expect(button(page, 'Get the link')).toBeDisabled();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(button(page, /^Node 3, index 4, term 2/)).toBeVisible();
+  await expect(button(page, 'Get the link')).toBeEnabled();
+
+  await button(page, 'Delete item 1').click();
+  await expect(lessonCards(page)).toHaveCount(0);
+  await lessonText(page).press('ControlOrMeta+z');
+  await expect(lessonCards(page)).toHaveCount(1);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('End');
+  await page.keyboard.press('2');
+  await page.keyboard.press('k');
+  await expect(lessonText(page)).toContainText(/step \d+.*: crash 2/);
+  await button(createPanel(page), 'Undo the last edit').click();
+  await expect(lessonText(page)).not.toContainText('crash 2');
+  await expect(createPanel(page)).not.toContainText('The run differs');
+  await cluster.settled();
+
+  await page.reload();
+  await expect(lessonText(page)).toContainText(/4: 1 1\s*5: /);
+  await button(page, 'Add to an assignment').click();
+  await expect(items(page)).toHaveCount(1);
+  await page.getByRole('textbox', { name: 'Title' }).fill('Midterm');
+  await button(page, 'Print').click();
+  await expect(page.getByRole('heading', { name: 'Midterm', exact: true })).toBeVisible();
+  await expect(region(page, 'Question 1.1').locator('tbody tr')).toHaveText([/113$/, /211$/, /1122$/, /411$/, /1133$/]);
+  await expect(region(page, 'Answer key')).toContainText(/Question 1\.1: .*Entry 4 of term 2 is/);
+});
+
+test('a lecture is presented as one, from its link in another browser', async ({ page, browser }) => {
+  await startDraft(page, /^New lesson/, 'Welcome');
+  await addScene(page, 'Hello', 'Five followers.');
+  await button(page, 'Back to Teach').click();
+  await button(page, /^New lecture/).click();
+  await page.getByRole('textbox', { name: 'Title of the lecture' }).fill('Monday');
+  await button(page, 'Add to the lecture').click();
+  await page.getByRole('combobox', { name: 'Lesson or scenario' }).selectOption('preset/leader-crash');
+  await button(page, 'Add to the lecture').click();
+  await page.reload();
+  await expectNoViolation(page, ['light', 'dark'], 'a lecture', 'main');
+
+  const hall = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+  await hall.goto(await shownLink(page));
+  await expect(hall.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveText(['1. Welcome', '2. Leader crash']);
+  await button(hall, 'Present the lecture').click();
+  for (const slide of [/Welcome/, /Five followers\./, /Leader crash/, /1 (of|\/) \d/]) {
+    await expect(region(hall, 'Presentation')).toContainText(slide);
+    await hall.keyboard.press('PageDown');
+  }
+  await expect(region(hall, 'Presentation')).toContainText(/2 (of|\/) \d/);
+  await hall.keyboard.press('Escape');
+  await expect(lessonArea(hall)).toContainText('Monday, part 2 of 2');
+  await button(hall, 'Back to the lecture').click();
+  await expect(hall.getByRole('heading', { name: 'Monday' })).toBeVisible();
+});
