@@ -36,7 +36,8 @@ async function refuseExpensive(sheet: Worksheet): Promise<number> {
   const last = read.value.acts.at(-1)?.after ?? 0;
   const added = Array.from({ length: 96 + 1_900 - read.value.acts.length }, (_, at) => ({
     after: last + at + 1,
-    command: at < 96 ? ({ type: 'add-machine' } as const) : ({ type: 'request', node: 1, op: { type: 'put', key: 'x', value: '1' } } as const),
+    command:
+      at < 96 ? ({ type: 'add-machine' } as const) : ({ type: 'request', node: 1, op: { type: 'put', key: 'x', value: '1' } } as const),
   }));
   const scenario = toCompact({ ...read.value, acts: [...read.value.acts, ...added] });
   const text = writeDocument({ ...result, solutions: { '2.1': { frame: 200_000, scenario } } });

@@ -65,7 +65,10 @@ async function assign(page: Page): Promise<string> {
   return shownLink(page);
 }
 
-test('one week: write, assign, begin on a phone, continue on a laptop, hand in twice, grade, read the gradebook', async ({ page, browser }) => {
+test('one week: write, assign, begin on a phone, continue on a laptop, hand in twice, grade, read the gradebook', async ({
+  page,
+  browser,
+}) => {
   test.slow();
   const link = await assign(page);
   const [first, second] = ELECTION_LESSON.questions;
@@ -84,7 +87,9 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await expect(region(phone, 'Hand in')).toContainText('Your score: 3 of 7.');
   const early = await shownLink(phone);
 
-  const laptop = await (await browser.newContext({ viewport: { width: 1366, height: 768 }, hasTouch: true, reducedMotion: 'reduce' })).newPage();
+  const laptop = await (
+    await browser.newContext({ viewport: { width: 1366, height: 768 }, hasTouch: true, reducedMotion: 'reduce' })
+  ).newPage();
   await laptop.goto(early);
   await button(laptop, 'Continue this work').click();
   await laptop.goto(link);

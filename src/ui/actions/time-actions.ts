@@ -88,8 +88,7 @@ function travel(direction: 'undo' | 'redo'): { applies: (context: ActionContext)
   return {
     applies: ({ state }) =>
       draftHistory.current === null ? state[direction === 'undo' ? 'canUndo' : 'canRedo'] : draftHistory.current[direction] !== undefined,
-    run: ({ session }) =>
-      draftHistory.current === null ? session[direction]() : draftHistory.current[direction]?.(),
+    run: ({ session }) => (draftHistory.current === null ? session[direction]() : draftHistory.current[direction]?.()),
   };
 }
 
