@@ -9,6 +9,7 @@ import {
   electableOf,
   fateOf,
   logsOfFrame,
+  logsOfTerms,
   parseLogs,
   possibilityOf,
   printLogs,
@@ -102,6 +103,13 @@ test('no state of a run is called impossible, and the core replays each history'
   }
   if (SCALE > 1) process.stdout.write(`${JSON.stringify(verdicts)}\n`);
   expect(verdicts.possible).toBeGreaterThan(0.95 * 30 * SCALE);
+}, 600_000);
+
+test('logs of runs are never called impossible once their terms and votes are removed', () => {
+  for (const logs of STATES)
+    expect(possibilityOf(logsOfTerms(logs.map(({ entries }) => entries.map(({ term }) => term)))).verdict, textOf(logs)).not.toBe(
+      'impossible',
+    );
 }, 600_000);
 
 test('exactly the nodes that can win become leader when they campaign', () => {

@@ -212,6 +212,7 @@ const givenRow = v.pipe(
       v.maxLength(GIVEN_LIMITS.entries),
     ),
     term: whole(0, GIVEN_LIMITS.term),
+    statesTerm: v.exactOptional(v.literal(true)),
     vote: whole(0, GIVEN_LIMITS.nodes),
     commit: whole(0, GIVEN_LIMITS.entries),
     down: flag,

@@ -13,6 +13,8 @@ export interface GivenRow {
   /** The entry at index i is `entries[i - 1]`. */
   readonly entries: readonly GivenEntry[];
   readonly term: Term;
+  /** Marks a term that was written, where the default would be the same. See `isTermStated` of the scenario layer. */
+  readonly statesTerm?: true;
   /** 0: no vote is given. */
   readonly vote: NodeId;
   readonly commit: Index;

@@ -5,7 +5,7 @@
 import type { NodeId } from '#raft';
 import { NONE } from '#raft';
 import type { Frame, NodeView, PropertyName, Role } from '#sim';
-import { GIVEN_LIMITS, LIMITS, leaderOf, nodeOf, ROLES, roleOf } from '#sim';
+import { type ClusterSetup, GIVEN_LIMITS, LIMITS, leaderOf, nodeOf, ROLES, roleOf } from '#sim';
 import { readExpression } from '../condition/expression.ts';
 import { ClaimChecker, type ClaimResult, type LogsClaim } from '../given/claims.ts';
 import { allAgree, establishedLeader, isFollowedWithoutEntry } from './leaders.ts';
@@ -15,9 +15,10 @@ import { FileTrouble } from './problem.ts';
 /** Who a name stands for at the moment of asking; 0 = nobody. */
 export type WhoIs = (ref: NodeRef) => NodeId;
 export interface Claim {
-  (frame: Frame, who: WhoIs): boolean;
+  /** Claims about logs use `cluster` for its algorithm and its given rows. */
+  (frame: Frame, who: WhoIs, cluster?: ClusterSetup): boolean;
   /** Returns the true answer and its reason. Only claims about logs have it. */
-  readonly explain?: (frame: Frame, who: WhoIs) => ClaimResult['reason'];
+  readonly explain?: (frame: Frame, who: WhoIs, cluster?: ClusterSetup) => ClaimResult['reason'];
 }
 
 const PROPERTIES: Record<PropertyName, true> = {
@@ -79,9 +80,9 @@ function leading(line: LineReader, leaderIn: (frame: Frame) => NodeId): Claim {
 
 function aboutLogs(claimOf: (who: WhoIs) => LogsClaim): Claim {
   const checker = new ClaimChecker();
-  const check = (frame: Frame, who: WhoIs): ClaimResult => checker.check(claimOf(who), frame);
-  return Object.assign((frame: Frame, who: WhoIs) => check(frame, who).holds, {
-    explain: (frame: Frame, who: WhoIs) => check(frame, who).reason,
+  const check = (...[frame, who, cluster]: Parameters<Claim>): ClaimResult => checker.check(claimOf(who), frame, cluster);
+  return Object.assign((...args: Parameters<Claim>) => check(...args).holds, {
+    explain: (...args: Parameters<Claim>) => check(...args).reason,
   });
 }
 
@@ -143,11 +144,14 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
       return found !== undefined && isRunning(frame, found.id) && has(found);
     };
   },
-  /** `electable 1 3`, `electable nobody`: exactly these nodes can win the next election. */
+  /** `electable 1 3`, `electable nobody`: exactly these nodes can win the next election. With `in term 5`, that term. */
   electable: (line) => {
     const nodes = line.has('nobody') || line.has('none') ? [] : [line.node()];
-    while (nodes.length > 0 && !line.isDone()) nodes.push(line.node());
-    return aboutLogs((who) => ({ type: 'electable', nodes: nodes.map(who) }));
+    // A node may be named `in`.
+    const isTermNext = (): boolean => line.peek()?.text === 'in' && line.peek(1)?.text === 'term';
+    while (nodes.length > 0 && !line.isDone() && !isTermNext()) nodes.push(line.node());
+    const term = line.has('in') && line.word('term') ? line.whole(1, GIVEN_LIMITS.term + 1) : undefined;
+    return aboutLogs((who) => ({ type: 'electable', nodes: nodes.map((node) => who(node)), term }));
   },
   /** `entry 4 on 2 is safe`. */
   entry: (line) => {

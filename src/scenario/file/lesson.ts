@@ -21,7 +21,7 @@
  *     "No node is the leader" if leaders == 0: A leader keeps its role even without followers.
  */
 import type { NodeId } from '#raft';
-import { entryAt, type Frame, type FrameNumber, isSplitVote, lastIdOf, type VirtualTime } from '#sim';
+import { type ClusterSetup, entryAt, type Frame, type FrameNumber, isSplitVote, lastIdOf, type VirtualTime } from '#sim';
 import { isPlain } from '../plain-text.ts';
 import { type Claim, readClaim, type WhoIs } from './expect.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
@@ -172,13 +172,19 @@ function replyOf(text: string): string {
 }
 
 /** What is true of each choice at the frame that answers; a question about a node has one for each node. */
-export function answered({ question, node, choices }: Ask, frame: FrameNumber, answer: Frame, who: WhoIs): Question {
+export function answered(
+  { question, node, choices }: Ask,
+  frame: FrameNumber,
+  answer: Frame,
+  who: WhoIs,
+  cluster?: ClusterSetup,
+): Question {
   if (node === undefined) {
-    const judged = choices.map(({ text, reply, claim }) => ({ text, reply, node: 0, isRight: claim?.(answer, who) ?? false }));
+    const judged = choices.map(({ text, reply, claim }) => ({ text, reply, node: 0, isRight: claim?.(answer, who, cluster) ?? false }));
     return { text: question, frame, choices: judged };
   }
   const judged = answer.nodes.map(({ id }) => {
-    const isRight = node(answer, (ref) => (ref.type === 'name' && ref.name === ASKED_NODE ? id : who(ref)));
+    const isRight = node(answer, (ref) => (ref.type === 'name' && ref.name === ASKED_NODE ? id : who(ref)), cluster);
     const said =
       choices.find((choice) => choice.who !== undefined && who(choice.who) === id) ?? choices.find((choice) => choice.who === undefined);
     return { text: '', reply: isRight ? '' : (said?.reply ?? ''), node: id, isRight };

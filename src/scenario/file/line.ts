@@ -47,8 +47,8 @@ export class LineReader {
     this.#names = names;
   }
 
-  peek(): Word | undefined {
-    return this.#words[this.#next];
+  peek(ahead = 0): Word | undefined {
+    return this.#words[this.#next + ahead];
   }
 
   isDone(): boolean {

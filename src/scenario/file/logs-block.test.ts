@@ -25,7 +25,7 @@ describe('the logs block', () => {
     expect(voters).toBe(3);
     expect(given.map(({ entries, ...row }) => row)).toEqual([
       { term: 5, vote: 0, commit: 0, down: false },
-      { label: 'B', term: 5, vote: 3, commit: 1, down: false },
+      { label: 'B', term: 5, statesTerm: true, vote: 3, commit: 1, down: false },
       { term: 5, vote: 0, commit: 0, down: true },
     ]);
     expect(given[0]?.entries.slice(0, 3)).toEqual([{ term: 1, command: 'x=1' }, { term: 1, command: 'Add' }, { term: 1 }]);

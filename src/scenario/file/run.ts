@@ -192,7 +192,7 @@ class FilePlayer implements Cast {
   }
 
   #answer({ ask, line, frame, scene }: OpenQuestion): void {
-    const question = answered(ask, frame, this.#head, this.#find);
+    const question = answered(ask, frame, this.#head, this.#find, this.#file.cluster);
     const right = question.choices.filter(({ isRight }) => isRight).length;
     const isFair = ask.node === undefined ? right === 1 : right > 0 && right < question.choices.length;
     if (!isFair) throw new Trouble('answers', `${right}`, line);
@@ -293,8 +293,8 @@ class FilePlayer implements Cast {
     if (action.type === 'wait' && moment.type === 'step') return yield* this.#runTo(moment.frame);
     if (action.type === 'command' || moment.type !== 'now') this.#sceneFrame = undefined;
     if (moment.type === 'unless') {
-      yield* this.#past(moment.micros, () => moment.claim(this.#head, this.#find));
-      if (moment.claim(this.#head, this.#find)) return;
+      yield* this.#past(moment.micros, () => moment.claim(this.#head, this.#find, this.#file.cluster));
+      if (moment.claim(this.#head, this.#find, this.#file.cluster)) return;
     }
     const at = yield* this.#reach(moment);
     switch (action.type) {
@@ -345,7 +345,7 @@ class FilePlayer implements Cast {
         return;
       case 'expect': {
         const ok = yield* this.#comesTrue(action);
-        const reason = ok ? undefined : action.claim.explain?.(this.#head, this.#find);
+        const reason = ok ? undefined : action.claim.explain?.(this.#head, this.#find, this.#file.cluster);
         this.#expectations.push({ line, text, ok, frame: this.#head.number, time: this.#now, ...(reason && { reason }) });
       }
     }
@@ -426,7 +426,7 @@ class FilePlayer implements Cast {
 
   *#until(claim: Claim): Generator<FrameNumber, void> {
     const last = this.#head.number + PATIENCE;
-    while (!claim(this.#head, this.#find)) {
+    while (!claim(this.#head, this.#find, this.#file.cluster)) {
       if (this.#head.number >= last || this.#makeOne() === undefined) throw new Trouble('never-happened');
       yield this.#head.number;
     }
@@ -434,7 +434,7 @@ class FilePlayer implements Cast {
   }
 
   *#comesTrue({ claim, by, relative }: Action & { type: 'expect' }): Generator<FrameNumber, boolean> {
-    const holds = () => claim(this.#head, this.#find);
+    const holds = () => claim(this.#head, this.#find, this.#file.cluster);
     // Without given logs, a frame shows who the members are only once they have started.
     while (claim.explain && !this.#file.cluster.given && this.#run.isStarting()) this.#makeOne();
     if (by === undefined) return holds();

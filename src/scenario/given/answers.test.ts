@@ -3,6 +3,7 @@ import { candidaciesOf, electableOf } from './elections.ts';
 import { Explainer } from './explainer.ts';
 import { fateOf } from './fate.ts';
 import { possibilityOf } from './possible.ts';
+import { withStatedTerms } from './rows.ts';
 import { FIGURE_7, rows } from './states.testkit.ts';
 
 const EXAM = '2 2 4 / 2 2 / 2 2 2 2 / 2 / 2 2 4 4';
@@ -87,7 +88,10 @@ describe('possible logs', () => {
     ['1; vote 2 / 1; vote 3 / 1', 'vote-without-candidate', '1:vote'],
     ['1 2 4; commit 2 / 1 2 / 1 2 / 1 / 1 3', 'winner-lacks-committed', '1:commit 1:2 5:2'],
     ['1 2 2 4; commit 2 / 1 2 5 / 1 2 5 / 1 3 / 1', 'never-committed', '1:commit 1:2'],
-    ['1 1 4 / 1 2 / 1 3', 'too-few-voters', '1:3'],
+    ['1 1 4; term 4 / 1 2; term 4 / 1 3; term 4', 'too-few-voters', '1:3'],
+    ['1; term 2; leader / 1; term 2; leader / 1', 'leader-twice', '1:term 2:term'],
+    ['1; term 2; leader / 1 2 / 1', 'leader-lacks-entry', '2:2'],
+    ['1; term 3; leader / 1 2 / 1 2', 'no-history', '1:vote'],
     ['1 1 4; term 9 / 1 2 / 1 3', 'leader-not-electable', '1:3'],
     ['1 2 / 1; term 1 / 1; term 1', 'no-history', '1:2'],
     ['1; vote 2; term 2 / -; term 2 / 1; term 1', 'no-history', '1:vote'],
@@ -98,6 +102,31 @@ describe('possible logs', () => {
     expect([flaw?.rule, flaw?.cells.map(({ node, at }) => `${node}:${at}`).join(' ')]).toEqual([rule, cells]);
     expect(new Explainer(logs, 'en').possibility(possibility)).toMatch(/^These logs cannot occur\. [A-Z].*\.$/);
     expect(new Explainer(logs, 'zh').possibility(possibility)).toMatch(/^这些日志不可能出现。.+。$/);
+  });
+
+  test.each(['1 2 / 1 2 / 1 2 / 1 / 1 3', '1 1 1 / 1 1 1 2 2 / 1 1 3 3 3', '1 / 2 / 1'])(
+    '%s can occur, but not with its default terms stated',
+    (text) => {
+      const [free, stated] = [rows(text), withStatedTerms(rows(text))];
+      const term = (free[0]?.term ?? 0) + 1;
+      expect(new Explainer(free, 'en').possibility(possibilityOf(free))).toContain(`It reaches term ${term},`);
+      const possibility = possibilityOf(stated);
+      expect(new Explainer(stated, 'en').possibility(possibility)).toMatch(
+        new RegExp(`^These logs cannot occur.*can occur if node.* reached term ${term}\\.$`),
+      );
+      const nodes = possibility.verdict === 'impossible' ? (possibility.possibleIf?.nodes ?? []) : [];
+      expect(possibilityOf(withStatedTerms(stated.map((row, at) => (nodes.includes(at + 1) ? { ...row, term } : row)))).verdict).toBe(
+        'possible',
+      );
+    },
+  );
+
+  test('only an etcd leader loses an entry that it has sent', () => {
+    const logs = rows('1; term 2; vote 1 / 1 2; term 2; vote 1 / 1; term 2; vote 1');
+    expect((['etcd', 'paper'] as const).map((algorithm) => possibilityOf(logs, undefined, algorithm).verdict)).toEqual([
+      'possible',
+      'impossible',
+    ]);
   });
 
   test('a search that spends its budget cannot tell, and names the budget', () => {

@@ -1,16 +1,17 @@
 /** The three answers as claims about a frame. Each says whether it holds, and gives the answer with its reason. */
-import type { Index, NodeId } from '#raft';
-import type { Frame, GivenLogs } from '#sim';
-import { electableOf } from './elections.ts';
+import type { Index, NodeId, Term } from '#raft';
+import type { ClusterSetup, Frame, GivenLogs } from '#sim';
+import { electableInTermOf, electableOf } from './elections.ts';
 import { Explainer } from './explainer.ts';
 import { fateOf } from './fate.ts';
 import { logsOfFrame } from './of-frame.ts';
-import { possibilityOf } from './possible.ts';
+import { HISTORY_BUDGET, possibilityOf } from './possible.ts';
+import { withStatedTerms } from './rows.ts';
 import { GIVEN_EN } from './text/en.ts';
 import { GIVEN_ZH } from './text/zh.ts';
 
 export type LogsClaim =
-  | { readonly type: 'electable'; readonly nodes: readonly NodeId[] }
+  | { readonly type: 'electable'; readonly nodes: readonly NodeId[]; readonly term?: Term | undefined }
   | { readonly type: 'entry'; readonly node: NodeId; readonly index: Index; readonly verdict: 'safe' | 'open' | 'lost' }
   | { readonly type: 'logs'; readonly verdict: 'possible' | 'impossible' };
 
@@ -24,13 +25,13 @@ export class ClaimChecker {
   #last: { readonly key: string; readonly result: ClaimResult } | undefined;
 
   /** A claim fails if the frame has no state that given logs can express, or if the answer is "cannot tell". */
-  check(claim: LogsClaim, frame: Frame, given?: GivenLogs): ClaimResult {
-    const state = logsOfFrame(frame, given);
+  check(claim: LogsClaim, frame: Frame, cluster?: Pick<ClusterSetup, 'algorithm' | 'given'>): ClaimResult {
+    const state = logsOfFrame(frame, cluster?.given);
     if (!state.ok) return { holds: false, reason: { en: GIVEN_EN.noLogs[state.reason], zh: GIVEN_ZH.noLogs[state.reason] } };
-    const logs = claim.type === 'entry' ? withLeader(state.logs, frame) : state.logs;
+    const logs = logsFor(claim, state.logs, frame, cluster?.given);
     const key = JSON.stringify([claim, logs]);
     if (this.#last?.key !== key) {
-      const [holds, explain] = answerOf(claim, logs);
+      const [holds, explain] = answerOf(claim, logs, cluster?.algorithm);
       this.#last = {
         key,
         result: { holds, reason: { en: explain(new Explainer(state.logs, 'en')), zh: explain(new Explainer(state.logs, 'zh')) } },
@@ -40,23 +41,39 @@ export class ClaimChecker {
   }
 }
 
-/** Marks a running leader of the highest term. It can replace entries without winning an election. */
-function withLeader(logs: GivenLogs, { nodes }: Frame): GivenLogs {
-  const highest = Math.max(...logs.map(({ term }) => term));
-  const leads = (at: number): boolean => nodes[at]?.health === 'up' && nodes[at].state === 'StateLeader' && nodes[at].term === highest;
+/** A frame shows neither which terms were stated nor, before the nodes start, who leads. So the given rows count while they still hold. */
+function logsFor(claim: LogsClaim, logs: GivenLogs, frame: Frame, given: GivenLogs | undefined): GivenLogs {
+  // A leader of the highest term can replace entries without winning an election.
+  if (claim.type === 'entry') return withLeader(logs, frame, Math.max(...logs.map(({ term }) => term)));
+  const keyOf = (rows: GivenLogs): string =>
+    JSON.stringify(rows.map(({ entries, term }) => [entries.map((entry) => entry.term), Math.max(term, entries.at(-1)?.term ?? 0)]));
+  const isUnchanged = given !== undefined && keyOf(given) === keyOf(logs);
+  if (claim.type === 'logs') return isUnchanged ? given : withStatedTerms(logs);
+  if (claim.term === undefined) return logs;
+  return isUnchanged ? given.map((row, at) => ({ ...row, down: logs[at]?.down ?? row.down })) : withLeader(logs, frame, claim.term);
+}
+
+/** Marks the running leader of a term. */
+function withLeader(logs: GivenLogs, { nodes }: Frame, term: Term): GivenLogs {
+  const leads = (at: number): boolean => nodes[at]?.health === 'up' && nodes[at].state === 'StateLeader' && nodes[at].term === term;
   return logs.map((row, at) => (leads(at) ? { ...row, leader: { nextIndex: {}, matchIndex: {} } } : row));
 }
 
-function answerOf(claim: LogsClaim, logs: GivenLogs): readonly [holds: boolean, explain: (explainer: Explainer) => string] {
+function answerOf(
+  claim: LogsClaim,
+  logs: GivenLogs,
+  algorithm: ClusterSetup['algorithm'] | undefined,
+): readonly [holds: boolean, explain: (explainer: Explainer) => string] {
   if (claim.type === 'electable') {
-    const winners = electableOf(logs);
+    const { term } = claim;
+    const winners = term === undefined ? electableOf(logs) : electableInTermOf(logs, term);
     const holds = winners.every((node) => claim.nodes.includes(node)) && claim.nodes.every((node) => winners.includes(node));
-    return [holds, (explainer) => explainer.electable()];
+    return [holds, (explainer) => (term === undefined ? explainer.electable() : explainer.electableInTerm(term, logs))];
   }
   if (claim.type === 'entry') {
     const fate = fateOf(logs, claim.node, claim.index);
     return [fate.verdict === claim.verdict, (explainer) => explainer.fate(fate)];
   }
-  const possibility = possibilityOf(logs);
+  const possibility = possibilityOf(logs, HISTORY_BUDGET, algorithm);
   return [possibility.verdict === claim.verdict, (explainer) => explainer.possibility(possibility)];
 }

@@ -14,6 +14,8 @@ test.each<[string, LogsEdit, string]>([
   ['1; leader / 1', { type: 'set-state', node: 1, state: { down: true } }, '1; down / 1'],
   ['1 1; leader; nextIndex 2=3 / 1', { type: 'truncate', node: 1, index: 2 }, '1; leader / 1'],
   ['2', { type: 'add-node' }, '2 / -'],
+  ['2 / 1', { type: 'set-state', node: 1, state: { term: 2 } }, '2; term 2 / 1'],
+  ['2; term 5 / 1', { type: 'unstate-term', node: 1 }, '2 / 1'],
 ])('%s after %j is %s', (before, edit, after) => {
   expect(editLogs(rows(before), edit)).toEqual(rows(after));
 });

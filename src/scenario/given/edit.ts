@@ -1,8 +1,8 @@
 /** Changes to given logs, as the editor makes them. Each result is within the limits of a `logs:` block. */
 import type { Index, NodeId, Term } from '#raft';
 import { GIVEN_LIMITS, type GivenEntry, type GivenLogs, type GivenRow } from '#sim';
-import { highestTermOf } from './model.ts';
-import { isGivenText, rowOf } from './rows.ts';
+import { highestEntryTermOf, highestTermOf, isTermStated } from './model.ts';
+import { isGivenText, rowOf, withDefaultTerms } from './rows.ts';
 
 export type LogsEdit = RowEdit | { readonly type: 'add-node' };
 
@@ -15,11 +15,15 @@ type RowEdit =
   | { readonly type: 'set-entries'; readonly node: NodeId; readonly entries: readonly GivenEntry[] }
   | { readonly type: 'set-label'; readonly node: NodeId; readonly label: string }
   | { readonly type: 'set-state'; readonly node: NodeId; readonly state: Partial<Pick<GivenRow, 'term' | 'vote' | 'commit' | 'down'>> }
+  | { readonly type: 'unstate-term'; readonly node: NodeId }
   | { readonly type: 'remove-node'; readonly node: NodeId };
 
 /** Returns undefined if the edit is beyond a limit, or its text cannot be part of a row. */
 export function editLogs(logs: GivenLogs, edit: LogsEdit): GivenLogs | undefined {
-  const edited = edit.type === 'add-node' ? [...logs, rowOf({ entries: [], term: highestTermOf(logs) })] : applied(logs, edit);
+  const edited =
+    edit.type === 'add-node'
+      ? withDefaultTerms([...writtenRows(logs), { ...rowOf({ entries: [] }), term: undefined }])
+      : applied(logs, edit);
   const isValid = ({ label, entries, term, vote, commit }: GivenRow, at: number, rows: GivenLogs): boolean =>
     entries.length <= GIVEN_LIMITS.entries &&
     entries.every(
@@ -53,7 +57,10 @@ function applied(logs: GivenLogs, edit: RowEdit): GivenLogs {
   if (row === undefined) return logs;
   const { entries, label: _, ...unlabelled } = row;
   const withEntries = (next: readonly GivenEntry[]): GivenLogs =>
-    withTerms(logs, logs.with(at, { ...row, entries: next, commit: Math.min(row.commit, next.length) }));
+    withTerms(
+      logs,
+      writtenRows(logs).map((each, place) => (place === at ? { ...each, entries: next, commit: Math.min(row.commit, next.length) } : each)),
+    );
   switch (edit.type) {
     case 'set-term':
       return entries[edit.index - 1]?.term === edit.term ? logs : withEntries(entries.toSpliced(edit.index - 1, 1, { term: edit.term }));
@@ -75,21 +82,30 @@ function applied(logs: GivenLogs, edit: RowEdit): GivenLogs {
     case 'set-label':
       return logs.with(at, { ...unlabelled, entries, ...(edit.label !== '' && { label: edit.label }) });
     case 'set-state':
-      return logs.with(at, { ...row, ...edit.state });
+      return withDefaultTerms(writtenRows(logs).map((each, place) => (place === at ? { ...each, ...edit.state } : each)));
+    case 'unstate-term':
+      return withDefaultTerms(writtenRows(logs).with(at, { ...row, term: undefined }));
     case 'remove-node': {
       const renumbered = (vote: NodeId): NodeId => (vote === edit.node ? 0 : vote > edit.node ? vote - 1 : vote);
       return withTerms(
         logs,
-        logs.toSpliced(at, 1).map((each) => ({ ...each, vote: renumbered(each.vote) })),
+        writtenRows(logs)
+          .toSpliced(at, 1)
+          .map((each) => ({ ...each, vote: renumbered(each.vote) })),
       );
     }
   }
 }
 
-/** Current terms follow the highest term of the entries: always if they had their defaults, and otherwise when it passes them all. */
-function withTerms(before: GivenLogs, after: GivenLogs): GivenLogs {
-  const highestEntry = (logs: GivenLogs): Term => highestTermOf(logs.map((row) => ({ ...row, term: 0 })));
-  const [old, term] = [highestEntry(before), highestEntry(after)];
-  const hadDefaults = before.every((row) => row.term === old && row.vote === 0);
-  return hadDefaults || term > highestTermOf(before) ? after.map((row) => ({ ...row, term, vote: 0 })) : after;
+type WrittenRows = Parameters<typeof withDefaultTerms>[0];
+
+/** The rows as their text has them: without the terms that are only defaults. */
+function writtenRows(logs: GivenLogs): WrittenRows {
+  return logs.map((row, at) => ({ ...row, term: isTermStated(logs, at + 1) ? row.term : undefined }));
+}
+
+/** An entry of a term beyond all current ones resets the terms and votes to their defaults. */
+function withTerms(before: GivenLogs, after: WrittenRows): GivenLogs {
+  const passesAll = highestEntryTermOf(withDefaultTerms(after)) > highestTermOf(before);
+  return withDefaultTerms(passesAll ? after.map((row) => ({ ...row, term: undefined, vote: 0 })) : after);
 }

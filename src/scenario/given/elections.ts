@@ -1,5 +1,5 @@
 /** Determines which nodes can win the next election, and with whose votes. */
-import type { EntryId, NodeId } from '#raft';
+import type { EntryId, NodeId, Term } from '#raft';
 import type { GivenLogs } from '#sim';
 import { compareEntries, lastEntryOf, logOf, nodeIdsOf, quorumOf, termLogsOf } from './model.ts';
 
@@ -32,6 +32,25 @@ export function candidaciesOf(logs: GivenLogs): readonly Candidacy[] {
 
 export function electableOf(logs: GivenLogs): readonly NodeId[] {
   return candidaciesOf(logs).flatMap(({ node, canWin }) => (canWin ? [node] : []));
+}
+
+/**
+ * The nodes that can win `term`, or have won it, given the terms and votes. A node campaigns only in a term above its own, and counts as
+ * a candidate of its own term if it has voted for itself. A vote that was cast counts even if the voter is down now.
+ */
+export function electableInTermOf(logs: GivenLogs, term: Term): readonly NodeId[] {
+  const leader = logs.findIndex((row) => row.leader !== undefined && row.term === term) + 1;
+  if (leader > 0) return [leader];
+  // An entry of the term shows that it has been won, so no further vote elects anyone.
+  const isDecided = termLogsOf(logs).some((log) => log.includes(term));
+  return candidaciesOf(logs).flatMap(({ node, down, answers, quorum }) => {
+    const votesFor = (row: GivenLogs[number], at: number): boolean => {
+      if (row.term === term && row.vote !== 0) return row.vote === node;
+      return !isDecided && answers[at] === 'grants' && (row.term < term || (row.term === term && at + 1 !== node));
+    };
+    const own = logs[node - 1];
+    return !down && own !== undefined && votesFor(own, node - 1) && logs.filter(votesFor).length >= quorum ? [node] : [];
+  });
 }
 
 function answerOf(voter: EntryId, candidate: EntryId): VoteAnswer {

@@ -1,11 +1,11 @@
 /** Sentences for the answers about given logs, for the page, the command line and printed answer keys. */
-import type { NodeId } from '#raft';
+import type { NodeId, Term } from '#raft';
 import { assertNever } from '#raft';
 import type { GivenLogs } from '#sim';
-import { type Candidacy, candidaciesOf, type VoteAnswer } from './elections.ts';
+import { type Candidacy, candidaciesOf, electableInTermOf, type VoteAnswer } from './elections.ts';
 import type { Fate } from './fate.ts';
 import type { Flaw } from './flaws.ts';
-import { entryIdAt, hasEntry, logOf, nodeIdsOf, quorumOf, type Round, termLogsOf } from './model.ts';
+import { entryIdAt, hasEntry, highestTermOf, logOf, nodeIdsOf, quorumOf, type Round, termLogsOf } from './model.ts';
 import type { NoLogsReason } from './of-frame.ts';
 import type { Possibility } from './possible.ts';
 import type { GivenWords } from './text/en.ts';
@@ -32,6 +32,12 @@ export class Explainer {
   electable(): string {
     const winners = candidaciesOf(this.#logs).flatMap(({ node, canWin }) => (canWin ? [node] : []));
     return winners.length === 0 ? this.#noQuorum() : this.#join(this.#words.electable(this.names(winners)));
+  }
+
+  /** Returns the text that says which nodes can win one term. `logs` may mark the current leaders. */
+  electableInTerm(term: Term, logs: GivenLogs = this.#logs): string {
+    const winners = electableInTermOf(logs, term);
+    return this.#join(winners.length === 0 ? this.#words.nobodyInTerm(term) : this.#words.electableInTerm(this.names(winners), term));
   }
 
   /** Returns the text that says which nodes vote for a candidate, and why the others do not. */
@@ -65,9 +71,15 @@ export class Explainer {
   /** The verdict, and for impossible logs the first broken rule. */
   possibility(possibility: Possibility): string {
     const words = this.#words;
-    if (possibility.verdict === 'possible') return words.possible(possibility.history.length);
+    if (possibility.verdict === 'possible') {
+      const last = possibility.history.at(-1)?.term ?? 0;
+      return this.#join(words.possible(possibility.history.length), ...(last > highestTermOf(this.#logs) ? [words.reachesTerm(last)] : []));
+    }
     if (possibility.verdict === 'unknown') return words.cannotTell[possibility.because](possibility.budget);
-    return this.#join(words.impossible, ...possibility.flaws.slice(0, 1).map((flaw) => this.flaw(flaw)));
+    const { flaws, possibleIf } = possibility;
+    const remedy =
+      possibleIf === undefined ? [] : [words.possibleIf(this.names(possibleIf.nodes), possibleIf.nodes.length, possibleIf.term)];
+    return this.#join(words.impossible, ...flaws.slice(0, 1).map((flaw) => this.flaw(flaw)), ...remedy);
   }
 
   flaw(flaw: Flaw): string {
@@ -101,6 +113,10 @@ export class Explainer {
         return flaws.logMatching(this.names([flaw.node, flaw.other]), flaw.entry, flaw.differsAt);
       case 'two-leaders':
         return flaws.twoLeaders(this.names([flaw.node, flaw.other]), flaw.term);
+      case 'leader-twice':
+        return flaws.leaderTwice(this.names([flaw.node, flaw.other]), flaw.term);
+      case 'leader-lacks-entry':
+        return flaws.leaderLacksEntry(this.names([flaw.node]), this.names([flaw.other]), flaw.entry);
       case 'term-behind-log':
         return flaws.termBehindLog(this.names([flaw.node]), flaw.term);
       case 'vote-without-candidate':

@@ -3,7 +3,18 @@ import type { EntryId, Index, NodeId, Term } from '#raft';
 import type { GivenLogs } from '#sim';
 import { electableOf } from './elections.ts';
 import type { TermLog } from './model.ts';
-import { commonLength, compareEntries, entryIdAt, hasEntry, lastEntryOf, logOf, nodeIdsOf, quorumOf, termLogsOf } from './model.ts';
+import {
+  commonLength,
+  compareEntries,
+  entryIdAt,
+  hasEntry,
+  lastEntryOf,
+  logOf,
+  nodeIdsOf,
+  quorumOf,
+  termLogsOf,
+  withRaisedTerms,
+} from './model.ts';
 
 /** An entry of a row, or its term, vote or commit index. */
 export interface Cell {
@@ -20,6 +31,10 @@ type Rule =
   | { readonly rule: 'two-leaders'; readonly node: NodeId; readonly other: NodeId; readonly term: Term }
   /** The node's current term is lower than the term of its last entry. */
   | { readonly rule: 'term-behind-log'; readonly node: NodeId; readonly term: Term }
+  /** Two rows are marked as the leader of one term. */
+  | { readonly rule: 'leader-twice'; readonly node: NodeId; readonly other: NodeId; readonly term: Term }
+  /** `other` has an entry of the term that `node` leads, and `node` lacks it. */
+  | { readonly rule: 'leader-lacks-entry'; readonly node: NodeId; readonly other: NodeId; readonly entry: EntryId }
   /** The node voted for one that was not a candidate in that term. */
   | { readonly rule: 'vote-without-candidate'; readonly node: NodeId; readonly candidate: NodeId; readonly term: Term }
   /** `winner` could win if all nodes ran, but lacks an entry that `node` has committed. */
@@ -55,9 +70,10 @@ export interface Leadership {
   readonly log: TermLog;
 }
 
-/** The flaws of the first kind that has any. Each kind relies on the rules before it. */
-export function flawsOf(logs: GivenLogs): readonly Flaw[] {
-  for (const find of [shapeFlawsOf, termFlawsOf, commitFlawsOf, refusalFlawsOf, electionFlawsOf]) {
+/** The flaws of the first kind that has any. Each kind relies on the rules before it. An unstated term may be any. */
+export function flawsOf(given: GivenLogs): readonly Flaw[] {
+  const logs = withRaisedTerms(given);
+  for (const find of [shapeFlawsOf, termFlawsOf, leaderFlawsOf, commitFlawsOf, refusalFlawsOf, electionFlawsOf]) {
     const flaws = find(logs);
     if (flaws.length > 0) return flaws;
   }
@@ -134,6 +150,22 @@ function termFlawsOf(logs: GivenLogs): readonly Flaw[] {
     return campaigned ? [] : [{ rule: 'vote-without-candidate', node, candidate: vote, term, cells: [{ node, at: 'vote' }] }];
   });
   return [...pairFlawsOf(logs, twoLeadersOf), ...own];
+}
+
+function leaderFlawsOf(logs: GivenLogs): readonly Flaw[] {
+  return logs.flatMap(({ leader, term, entries }, row): readonly Flaw[] => {
+    if (leader === undefined) return [];
+    const node = row + 1;
+    const rival = logs.findIndex((each) => each.leader !== undefined && each.term === term) + 1;
+    if (rival < node)
+      return [{ rule: 'leader-twice', node: rival, other: node, term, cells: [rival, node].map((each) => ({ node: each, at: 'term' })) }];
+    const lacked = termLogsOf(logs).map((log) => log.findIndex((each, at) => each === term && entries[at]?.term !== term) + 1);
+    const other = lacked.findIndex((index) => index > 0) + 1;
+    const index = lacked[other - 1];
+    return index === undefined
+      ? []
+      : [{ rule: 'leader-lacks-entry', node, other, entry: { term, index }, cells: [{ node: other, at: index }] }];
+  });
 }
 
 /** Returns the leader's log, as far as the logs show it, for each term that has entries, in ascending order of term. */

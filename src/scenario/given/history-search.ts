@@ -88,7 +88,7 @@ export class HistorySearch {
     if (hasVotes || period.leadership !== undefined) this.lowestTerm = Math.min(this.lowestTerm, period.to);
     const queue = this.#isNew(last, period, period.to) ? [{ state: last, term: period.to }] : [];
     for (const { state, term } of queue) {
-      if (period.leadership === undefined) {
+      if (period.leadership === undefined && this.#markedLeader(term) === 0) {
         for (const sets of this.#withVotes(state.sets, term, undefined)) {
           const earlier = this.#feasible({ ...state, sets, election: undefined, later: state }, period.from);
           if (earlier !== undefined) yield* this.#cross(at + 1, earlier);
@@ -118,8 +118,11 @@ export class HistorySearch {
     const isHidden = period.leadership === undefined;
     if (isHidden && state.hiddenLeaders === 0) return;
     const hiddenLeaders = state.hiddenLeaders - (isHidden ? 1 : 0);
+    const marked = this.#markedLeader(term);
     for (const [base, end] of this.#leaderLogs(period, term)) {
-      const leaders = this.#nodes.filter((node) => this.#mayVote(node, node, term) && this.#finalLog(state, node, base, end));
+      const leaders = (marked === 0 ? this.#nodes : [marked]).filter(
+        (node) => this.#mayVote(node, node, term) && this.#finalLog(state, node, base, end),
+      );
       if (leaders.length === 0) continue;
       const uncommitted = state.uncommitted | this.#lackedBy(base, term);
       if (this.#commitSets.some((options) => (options & ~uncommitted) === 0n)) continue;
@@ -139,6 +142,11 @@ export class HistorySearch {
         }
       }
     }
+  }
+
+  /** The node whose row says that it leads `term`, or 0. */
+  #markedLeader(term: Term): NodeId {
+    return this.#logs.findIndex((row) => row.leader !== undefined && row.term === term) + 1;
   }
 
   #addsNothing(sets: readonly PositionSet[], state: SearchState, term: Term): boolean {

@@ -51,6 +51,35 @@ export function highestTermOf(logs: GivenLogs): Term {
   return Math.max(0, ...logs.flatMap(({ term, entries }) => [term, ...entries.map((entry) => entry.term)]));
 }
 
+export const highestEntryTermOf = (logs: GivenLogs): Term => Math.max(0, ...termLogsOf(logs).flat());
+
+/** False if the row only has the default, the highest term of the block. Without marks, a highest term that no entry has was written in all its rows. */
+export function isTermStated(logs: GivenLogs, node: NodeId): boolean {
+  const [row, highest] = [logs[node - 1], highestTermOf(logs)];
+  if (row?.statesTerm || row?.term !== highest) return true;
+  return highest > highestEntryTermOf(logs) && !logs.some(({ statesTerm }) => statesTerm);
+}
+
+/** A leader of the highest term is the current one, so it also bounds the unstated terms. */
+export function isTermFree(logs: GivenLogs, node: NodeId): boolean {
+  return !isTermStated(logs, node) && !logs.some(({ leader, term }) => leader !== undefined && term === highestTermOf(logs));
+}
+
+/** A vote and a leader's role belong to one term, so they bind it. */
+export const bindsTerm = ({ vote, leader }: GivenLogs[number]): boolean => vote !== 0 || leader !== undefined;
+
+/** More terms than the elections that a search can consider. */
+const SPARE_TERMS = 1_000_000;
+
+/**
+ * Raises the terms that are free: by default the unstated ones. A higher term rules out no history, because a node can time out after
+ * all else. The result has only stated terms, so that raising it again changes nothing.
+ */
+export function withRaisedTerms(logs: GivenLogs, isFree = (node: NodeId): boolean => isTermFree(logs, node)): GivenLogs {
+  const term = highestTermOf(logs) + SPARE_TERMS;
+  return logs.map((row, at) => ({ ...row, statesTerm: true, term: isFree(at + 1) && !bindsTerm(row) ? term : row.term }));
+}
+
 /** The number of entries at the start of two logs that are the same. */
 export function commonLength(a: TermLog, b: TermLog): number {
   const differs = a.findIndex((term, at) => term !== b[at]);

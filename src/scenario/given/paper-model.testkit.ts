@@ -84,14 +84,15 @@ export interface Server {
   readonly term: number;
   readonly vote: number;
   readonly commit: number;
+  readonly role: 'follower' | 'candidate' | 'leader';
 }
 
 /**
- * Every state of three servers with terms, votes and commit indexes, one message at a time. A leader may also lose entries of its own
+ * Every state of three servers with terms, votes and commit indexes, one message at a time. With `losesEntries`, a leader may also lose entries of its own
  * term when it stops leading, if it has not counted itself for them (thesis 10.2.1).
  */
-export function reachableServers(maxTerm: number, maxLength: number): readonly (readonly Server[])[] {
-  type Node = Server & { readonly role: 'follower' | 'candidate' | 'leader' };
+export function reachableServers(maxTerm: number, maxLength: number, losesEntries = true): readonly (readonly Server[])[] {
+  type Node = Server;
   const start: Node = { log: [], term: 0, vote: 0, commit: 0, role: 'follower' };
   const states = new Map<string, readonly Node[]>([['', [start, start, start]]]);
   for (const nodes of states.values()) {
@@ -106,7 +107,7 @@ export function reachableServers(maxTerm: number, maxLength: number): readonly (
       if (commit > 0 && role === 'follower') put(at, { commit: 0 });
       if (role === 'leader' && log.length < maxLength) put(at, { log: [...log, term] });
       for (let length = commit; role === 'leader' && length <= log.length; length++) {
-        if (length === log.length || log[length] === term) put(at, { log: log.slice(0, length), role: 'follower' });
+        if (length === log.length || (losesEntries && log[length] === term)) put(at, { log: log.slice(0, length), role: 'follower' });
       }
       for (const [to, other] of nodes.entries()) {
         if (to === at || other.term > term || role === 'follower') continue;

@@ -10,7 +10,7 @@ import type { NodeId, Term } from '#raft';
 import { GIVEN_LIMITS, GIVEN_TEXT, type GivenEntry, type GivenLeader, type GivenLogs, type GivenRow } from '#sim';
 import type { FileProblem, FileProblemCode } from '../file/problem.ts';
 import { isPlain } from '../plain-text.ts';
-import { highestTermOf } from './model.ts';
+import { highestEntryTermOf, highestTermOf, isTermStated } from './model.ts';
 
 /** `line` and `at` are where the text begins, from 1. */
 export interface RowText {
@@ -71,7 +71,22 @@ export function readRows(texts: readonly RowText[], line = 1): ReadLogs {
   const leaderOfNoTerm = rows.find((row) => row.leader !== undefined && (row.term ?? highest) === 0)?.source;
   if (leaderOfNoTerm)
     return { ok: false, problems: [{ line: leaderOfNoTerm.line, column: leaderOfNoTerm.at, code: 'expected', found: 'term 1' }] };
-  return { ok: true, logs: rows.map((row) => rowOf({ ...row, term: row.term ?? highest })) };
+  return { ok: true, logs: withDefaultTerms(rows) };
+}
+
+/** Gives each row without a term the highest one, and marks the stated terms that could be taken for that default. */
+export function withDefaultTerms(rows: readonly (Omit<GivenRow, 'term'> & { readonly term: Term | undefined })[]): GivenLogs {
+  const stated = rows.map((row) => ({ ...row, term: row.term ?? 0 }));
+  const highest = highestTermOf(stated);
+  const needsMarks = highest === highestEntryTermOf(stated) || rows.some(({ term }) => term === undefined);
+  return rows.map(({ statesTerm: _, ...row }) =>
+    rowOf({ ...row, term: row.term ?? highest, ...(needsMarks && row.term === highest && { statesTerm: true }) }),
+  );
+}
+
+/** The same rows, with every term stated. */
+export function withStatedTerms(logs: GivenLogs): GivenLogs {
+  return withDefaultTerms(logs);
 }
 
 /** A row with its fields in the standard order and no others, so that equal rows have equal JSON. */
@@ -79,12 +94,22 @@ export function rowOf({
   label,
   entries,
   term = 0,
+  statesTerm,
   vote = 0,
   commit = 0,
   down = false,
   leader,
 }: Partial<GivenRow> & Pick<GivenRow, 'entries'>): GivenRow {
-  return { ...(label !== undefined && { label }), entries, term, vote, commit, down, ...(leader && { leader }) };
+  return {
+    ...(label !== undefined && { label }),
+    entries,
+    term,
+    ...(statesTerm && { statesTerm }),
+    vote,
+    commit,
+    down,
+    ...(leader && { leader }),
+  };
 }
 
 /** Rows of bare terms with the defaults of the `logs:` block. */
@@ -201,12 +226,10 @@ export const isGivenText = (text: string, most: number): boolean => text.length 
 
 /** One line a node, without indentation and without what the defaults give. */
 export function printLogs(logs: GivenLogs): readonly string[] {
-  const highest = highestTermOf(logs);
-  const isImplied = logs.some(({ entries }) => entries.some(({ term }) => term === highest)) || highest === 0;
   return logs.map(({ label, entries, term, vote, commit, down, leader }, at) => {
     const fields = [
       printEntries(entries),
-      ...(isImplied && term === highest ? [] : [`term ${term}`]),
+      ...(isTermStated(logs, at + 1) ? [`term ${term}`] : []),
       ...(vote === 0 ? [] : [`vote ${vote}`]),
       ...(commit === 0 ? [] : [`commit ${commit}`]),
       ...(down ? ['down'] : []),

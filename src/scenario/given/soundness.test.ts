@@ -5,9 +5,9 @@ import type { GivenLogs } from '#sim';
 import { fateOf, verdictsOf } from './fate.ts';
 import { shapeFlawsOf } from './flaws.ts';
 import { hasEntry, playRound, type Round, type TermLog, termLogsOf } from './model.ts';
-import { allLogs, futureLeaderLogs, keyOf, reachableLogs, reachableServers } from './paper-model.testkit.ts';
+import { allLogs, futureLeaderLogs, keyOf, reachableLogs, reachableServers, type Server } from './paper-model.testkit.ts';
 import { possibilityOf } from './possible.ts';
-import { logsOfTerms, printLogs, rowOf } from './rows.ts';
+import { logsOfTerms, printLogs, rowOf, withStatedTerms } from './rows.ts';
 import { branchingLogs } from './states.testkit.ts';
 
 const SCALE = Number(process.env.GIVEN_SCALE ?? 1);
@@ -32,7 +32,7 @@ test.each(
   (nodes, term, length) => {
     const reachable = reachableLogs(nodes, term, length + 1);
     const wrong = statesOf(allLogs(term, length), nodes).filter((state) => {
-      const { verdict } = possibilityOf(logsOfTerms(state).map((row) => ({ ...row, term })));
+      const { verdict } = possibilityOf(withStatedTerms(logsOfTerms(state).map((row) => ({ ...row, term }))));
       return verdict !== (reachable.has(keyOf(state.toSorted())) ? 'possible' : 'impossible');
     });
     expect(wrong.map(keyOf)).toEqual([]);
@@ -40,10 +40,54 @@ test.each(
   600_000,
 );
 
-test('every state that the model reaches with terms, votes and commit indexes is possible', () => {
-  const states = reachableServers(SCALE > 1 ? 3 : 2, 1).map((servers) =>
-    servers.map(({ log, ...state }) => rowOf({ ...state, entries: log.map((term) => ({ term })) })),
+test.each(
+  SCALE > 1
+    ? [
+        [3, 4, 3],
+        [4, 3, 2],
+        [5, 3, 2],
+      ]
+    : [[3, 3, 2]],
+)(
+  'without terms, all logs of %i nodes, up to term %i and %i entries, are possible exactly if the model reaches them in three more terms',
+  (nodes, term, length) => {
+    const reachable = reachableLogs(nodes, term + 3, length + 1);
+    const wrong = statesOf(allLogs(term, length), nodes).filter(
+      (state) => possibilityOf(logsOfTerms(state)).verdict !== (reachable.has(keyOf(state.toSorted())) ? 'possible' : 'impossible'),
+    );
+    expect(wrong.map(keyOf)).toEqual([]);
+  },
+  600_000,
+);
+
+function rowsOf(servers: readonly Server[], marksLeaders: boolean): GivenLogs {
+  const leader = { nextIndex: {}, matchIndex: {} };
+  return withStatedTerms(
+    servers.map(({ log, role, ...state }) =>
+      rowOf({ ...state, entries: log.map((term) => ({ term })), ...(marksLeaders && role === 'leader' && { leader }) }),
+    ),
   );
+}
+
+test('on the paper’s algorithm, rows with terms and leaders are possible exactly if the model reaches them', () => {
+  const term = SCALE > 1 ? 3 : 2;
+  const bare = (server: Server): Server => ({ ...server, vote: 0, commit: 0 });
+  const textOf = (servers: readonly Server[]): string => printLogs(rowsOf(servers.map(bare), true)).join(' / ');
+  const reached = reachableServers(term, 1, false);
+  const reachable = new Set(reached.map(textOf));
+  const servers = allLogs(term, 1).flatMap((log) =>
+    Array.from({ length: term }, (_, at) => at + 1).flatMap((own) =>
+      (['follower', 'leader'] as const).map((role) => ({ log, term: own, role, vote: 0, commit: 0 })),
+    ),
+  );
+  const states = servers.flatMap((a, i) => servers.slice(i).flatMap((b, j) => servers.slice(i + j).map((c) => [a, b, c])));
+  const verdictOf = (state: readonly Server[]) => possibilityOf(rowsOf(state, true), undefined, 'paper').verdict;
+  expect(states.filter((state) => verdictOf(state) !== (reachable.has(textOf(state)) ? 'possible' : 'impossible')).map(textOf)).toEqual([]);
+  expect(reached.filter((state, at) => at % 7 === 0 && verdictOf(state) !== 'possible').map(textOf)).toEqual([]);
+}, 600_000);
+
+test('every state that the model reaches with terms, votes and commit indexes is possible', () => {
+  const states = reachableServers(SCALE > 1 ? 3 : 2, 1).map((servers) => rowsOf(servers, false));
   const distinct = new Map(states.map((logs) => [printLogs(logs).join(' / '), logs]));
   expect(distinct.size).toBeGreaterThan(2_000);
   expect([...distinct].flatMap(([text, logs]) => (possibilityOf(logs).verdict === 'possible' ? [] : [text])).slice(0, 10)).toEqual([]);

@@ -2,7 +2,7 @@
 
 import { type ClipboardEvent, type CSSProperties, type KeyboardEvent, useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
-import { type Cell, electableOf, printLogs, verdictsOf } from '#scenario';
+import { type Cell, electableOf, isTermStated, printLogs, verdictsOf } from '#scenario';
 import { GIVEN_LIMITS, type GivenRow } from '#sim';
 import { termLook } from '#view/frame';
 import { useWords } from '../feature-text.ts';
@@ -180,6 +180,7 @@ interface RowStateProps {
 
 function RowState({ editor, node, row, isMarked }: RowStateProps) {
   const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
+  const isUnstated = { term: !isTermStated(editor.logs, node), vote: row.vote === 0, commit: false };
   return (
     <>
       {FIELDS.map((field) => (
@@ -187,10 +188,16 @@ function RowState({ editor, node, row, isMarked }: RowStateProps) {
           <Field
             inputMode="numeric"
             aria-label={words.field(words.columns[field], node)}
-            placeholder={field === 'vote' ? '–' : undefined}
+            placeholder={{ term: `${row.term}`, vote: '–', commit: undefined }[field]}
             data-marked={isMarked(node, field)}
-            value={field === 'vote' && row.vote === 0 ? '' : `${row[field]}`}
-            onText={(text) => editor.edit({ type: 'set-state', node, state: { [field]: Number(text) } })}
+            value={isUnstated[field] ? '' : `${row[field]}`}
+            onText={(text) =>
+              editor.edit(
+                field === 'term' && text === ''
+                  ? { type: 'unstate-term', node }
+                  : { type: 'set-state', node, state: { [field]: Number(text) } },
+              )
+            }
           />
         </td>
       ))}

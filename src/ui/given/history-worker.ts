@@ -1,5 +1,12 @@
 /** The entry of the worker that searches for a history of given logs. */
-import { possibilityOf } from '#scenario/possible';
-import type { GivenLogs } from '#sim';
+import { HISTORY_BUDGET, possibilityOf } from '#scenario/possible';
+import type { ClusterSetup, GivenLogs } from '#sim';
 
-addEventListener('message', ({ data }: MessageEvent<GivenLogs>) => postMessage(possibilityOf(data)));
+export interface HistoryRequest {
+  readonly logs: GivenLogs;
+  readonly algorithm: ClusterSetup['algorithm'];
+}
+
+addEventListener('message', ({ data }: MessageEvent<HistoryRequest>) =>
+  postMessage(possibilityOf(data.logs, HISTORY_BUDGET, data.algorithm)),
+);

@@ -1,8 +1,11 @@
 /** Whether the logs can occur. Broken rules are found at once; the search for a history runs in a worker. */
+
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flawsOf, type Possibility } from '#scenario';
 import { Beside } from '#session';
 import type { GivenLogs } from '#sim';
+import { useSetup } from '../session-context.tsx';
+import type { HistoryRequest } from './history-worker.ts';
 
 export type SearchResult = Possibility | { readonly verdict: 'searching' } | { readonly verdict: 'failed' };
 
@@ -12,12 +15,12 @@ const PATIENCE = 120_000;
 const SEARCHING: SearchResult = { verdict: 'searching' };
 
 class HistorySearcher {
-  #worker: Beside<GivenLogs, Possibility> | undefined;
+  #worker: Beside<HistoryRequest, Possibility> | undefined;
   /** Present while a search runs. */
   #answer: ((result: SearchResult) => void) | undefined;
 
   /** A search that is still running is ended, and never answers. */
-  search(logs: GivenLogs, answer: (result: SearchResult) => void): void {
+  search(request: HistoryRequest, answer: (result: SearchResult) => void): void {
     if (this.#answer !== undefined) this.close();
     this.#answer = answer;
     this.#worker ??= new Beside(() => new Worker(new URL('./history-worker.ts', import.meta.url), { type: 'module' }), {
@@ -32,7 +35,7 @@ class HistorySearcher {
         this.close();
       },
     });
-    this.#worker.ask(logs);
+    this.#worker.ask(request);
   }
 
   close(): void {
@@ -44,11 +47,14 @@ class HistorySearcher {
 
 export function usePossibility(logs: GivenLogs): SearchResult {
   const flaws = useMemo(() => flawsOf(logs), [logs]);
+  const { algorithm } = useSetup();
   const searcher = useRef(new HistorySearcher()).current;
   const [found, setFound] = useState<{ readonly logs: GivenLogs; readonly result: SearchResult }>();
   useEffect(() => () => searcher.close(), [searcher]);
   useEffect(() => {
-    if (flaws.length === 0) searcher.search(logs, (result) => setFound({ logs, result }));
-  }, [logs, flaws, searcher]);
-  return flaws.length > 0 ? { verdict: 'impossible', flaws } : found?.logs === logs ? found.result : SEARCHING;
+    searcher.search({ logs, algorithm }, (result) => setFound({ logs, result }));
+  }, [logs, algorithm, searcher]);
+  const result = found?.logs === logs ? found.result : SEARCHING;
+  // A broken rule is shown at once. The search then tells whether higher terms would avoid it.
+  return flaws.length > 0 && result.verdict !== 'impossible' ? { verdict: 'impossible', flaws } : result;
 }

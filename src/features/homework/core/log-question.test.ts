@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '#raft';
-import { electableOf, fateOf, logsOfTerms, possibilityOf, runScenario } from '#scenario';
+import { electableOf, fateOf, logsOfTerms, possibilityOf, runScenario, withStatedTerms } from '#scenario';
 import { entriesOf } from '#sim';
 import { explanationOf } from '../view/index.ts';
 import { QUESTION_KINDS, QUESTION_SIZES } from './format.ts';
@@ -71,4 +71,9 @@ test.each(QUESTION_SIZES)('about a third of the entries on a majority of %i node
   expect(new Set(traps.map(({ logs }) => JSON.stringify(logs))).size).toBeGreaterThan(0.8 * traps.length);
   expect(traps.map(({ logs }) => possibilityOf(logs).verdict)).toEqual(traps.map(() => 'possible'));
   expect(questions.map(({ logs, node, index }) => fateOf(logs, node, index).verdict)).toEqual(questions.map(({ answer }) => answer));
+});
+
+test.each([106, 153, 542])('seed %i keeps its logs, which only a later term explains, and has the key "possible"', (seed) => {
+  const { logs, answer } = generateQuestion({ question: 'possible', nodes: 3 }, seed);
+  expect([answer, possibilityOf(withStatedTerms(logs)).verdict]).toEqual(['possible', 'impossible']);
 });

@@ -1,6 +1,6 @@
 /** Generates a question about given logs from a seed. Students' results depend on it: golden.test.ts pins what each seed gives. */
 import { type Index, type NodeId, Random } from '#raft';
-import { electableOf, fateOf, logsOfTerms, possibilityOf } from '#scenario';
+import { electableOf, fateOf, logsOfTerms, possibilityOf, withStatedTerms } from '#scenario';
 import type { GivenLogs } from '#sim';
 import type { LogsItem } from './format.ts';
 import { logsOfRun, shuffled, type TermLogs } from './real-logs.ts';
@@ -124,7 +124,7 @@ function repairQuestion(rows: GivenLogs, random: Random): LogQuestion | undefine
 
 function possibleQuestion(terms: TermLogs): LogQuestion | undefined {
   const logs = rowsOf(terms);
-  return possibilityOf(logs).verdict === 'possible' ? { kind: 'possible', logs, answer: 'possible' } : undefined;
+  return possibilityOf(withStatedTerms(logs)).verdict === 'possible' ? { kind: 'possible', logs, answer: 'possible' } : undefined;
 }
 
 /** Changes the term of one entry of a real state. Terms still rise along each log, so that the flaw is not obvious. */
@@ -135,7 +135,9 @@ function impossibleQuestion(terms: TermLogs, random: Random): LogQuestion | unde
     const at = random.below(log.length);
     const [least, most] = [log[at - 1] ?? 1, log[at + 1] ?? highest];
     const logs = rowsOf(terms.with(node - 1, log.with(at, least + random.below(most - least + 1))));
-    if (possibilityOf(logs).verdict === 'impossible') return { kind: 'possible', logs, answer: 'impossible' };
+    if (possibilityOf(withStatedTerms(logs)).verdict !== 'impossible') continue;
+    // The default terms select the variant, as they always have. The question shows no terms, so its key leaves them free.
+    return { kind: 'possible', logs, answer: possibilityOf(logs).verdict === 'possible' ? 'possible' : 'impossible' };
   }
   return undefined;
 }

@@ -15,6 +15,8 @@ export const GIVEN_EN = {
   paragraph: (sentences: readonly string[]): string => sentences.map((each) => each.charAt(0).toUpperCase() + each.slice(1)).join(' '),
 
   electable: (winners: string): string => `${winners} can win the next election.`,
+  electableInTerm: (winners: string, term: Term): string => `given the terms and votes, ${winners} can win term ${term}.`,
+  nobodyInTerm: (term: Term): string => `Given the terms and votes, no node can win term ${term}.`,
   noQuorum: (running: number, quorum: number): string =>
     `There is no future leader: an election needs ${votes(quorum)}, and ${running === 1 ? '1 node is' : `${running} nodes are`} running.`,
   isDown: (node: string): string => `${node} is down.`,
@@ -49,7 +51,10 @@ export const GIVEN_EN = {
     leaders === 0
       ? 'These logs can occur: no leader is needed.'
       : `These logs can occur: a history with ${leaders === 1 ? '1 leader' : `${leaders} leaders`} leads to them.`,
+  reachesTerm: (term: Term): string => `It reaches term ${term}, which rows without a stated term allow.`,
   impossible: 'These logs cannot occur.',
+  possibleIf: (nodes: string, count: number, term: Term): string =>
+    `Only the stated terms prevent it: the logs can occur if ${nodes} ${count === 1 ? 'has' : 'have'} reached term ${term}.`,
   cannotTell: {
     budget: (budget: number): string =>
       `Cannot tell: the search stopped at its budget of ${budget.toLocaleString('en')} steps. It found no history and no broken rule.`,
@@ -63,6 +68,9 @@ export const GIVEN_EN = {
       `Log Matching is broken: ${nodes} both have ${entry(id)}, but ${differsAt === id.index ? 'with different commands' : `differ at index ${differsAt}`}.`,
     twoLeaders: (nodes: string, term: Term): string =>
       `Term ${term} has one leader, but its entries start at different indexes on ${nodes}.`,
+    leaderTwice: (nodes: string, term: Term): string => `Election Safety is broken: ${nodes} are both the leader of term ${term}.`,
+    leaderLacksEntry: (leader: string, other: string, id: EntryId): string =>
+      `${other} has ${entry(id)}, but ${leader}, the leader of that term, lacks it. A leader holds every entry that it has created.`,
     termBehindLog: (node: string, term: Term): string => `${node} has an entry of term ${term}, so its current term cannot be lower.`,
     voteWithoutCandidate: (node: string, candidate: string, term: Term): string =>
       `${node} voted for ${candidate} in term ${term}, which was not a candidate in that term.`,

@@ -12,6 +12,8 @@ export const GIVEN_ZH: GivenWords = {
   paragraph: (sentences) => sentences.join(''),
 
   electable: (winners) => `${winners} 可以赢得下一次选举。`,
+  electableInTerm: (winners, term) => `按照现有的任期和投票，${winners} 可以赢得任期 ${term}。`,
+  nobodyInTerm: (term) => `按照现有的任期和投票，没有节点能赢得任期 ${term}。`,
   noQuorum: (running, quorum) => `不会再有领导者：当选需要 ${quorum} 票，而只有 ${running} 个节点在运行。`,
   isDown: (node) => `${node} 已宕机。`,
   votes: (canWin, node, voters, count, quorum) =>
@@ -40,7 +42,9 @@ export const GIVEN_ZH: GivenWords = {
   },
 
   possible: (leaders) => (leaders === 0 ? '这些日志可能出现：不需要任何领导者。' : `这些日志可能出现：经过 ${leaders} 任领导者即可得到。`),
+  reachesTerm: (term) => `这段历史到达任期 ${term}；未写明任期的行允许这一点。`,
   impossible: '这些日志不可能出现。',
+  possibleIf: (nodes, _count, term) => `唯一的障碍是写明的任期：如果${nodes} 已到达任期 ${term}，这些日志就可能出现。`,
   cannotTell: {
     budget: (budget) => `无法判断：搜索已达到 ${budget.toLocaleString('en')} 步的上限，既未找到历史，也未发现违反规则之处。`,
     unconfirmed: () => '无法判断：搜索未找到历史，但无法排除含有已被完全覆盖的条目的历史。',
@@ -50,6 +54,8 @@ export const GIVEN_ZH: GivenWords = {
     logMatching: (nodes, id, differsAt) =>
       `违反日志匹配：${nodes} 都有${entry(id)}，但${differsAt === id.index ? '命令不同' : `在索引 ${differsAt} 处不同`}。`,
     twoLeaders: (nodes, term) => `任期 ${term} 只有一个领导者，但该任期的条目在${nodes} 上的起始索引不同。`,
+    leaderTwice: (nodes, term) => `违反选举安全性：${nodes} 都是任期 ${term} 的领导者。`,
+    leaderLacksEntry: (leader, other, id) => `${other} 有${entry(id)}，但该任期的领导者${leader} 没有。领导者持有它创建的每个条目。`,
     termBehindLog: (node, term) => `${node} 有任期 ${term} 的条目，其当前任期不可能更低。`,
     voteWithoutCandidate: (node, candidate, term) => `${node} 在任期 ${term} 投票给${candidate}，但后者不是该任期的候选人。`,
     winnerLacksCommitted: (node, id, winner) =>

@@ -104,7 +104,7 @@ export const SYNTAX_EN = {
     printed: 'An etcd terminal prints that text.',
     safe: 'No safety property has been violated.',
     violation: 'A safety property has been violated.',
-    electable: 'Exactly these nodes can win the next election.',
+    electable: 'Exactly these nodes can win the next election. With “in term 5”, that term.',
     entry: 'All (safe), some (open) or no (lost) future leaders have the entry.',
     logs: 'These logs can occur; or “logs impossible”.',
   },

@@ -106,7 +106,7 @@ export const SYNTAX_ZH: SyntaxWords = {
     printed: 'etcd 终端输出该文本。',
     safe: '未违反任何安全性质。',
     violation: '已违反某项安全性质。',
-    electable: '恰好这些节点能赢得下一次选举。',
+    electable: '恰好这些节点能赢得下一次选举。加上“in term 5”则指该任期。',
     entry: '未来的领导者全部（safe）、部分（open）或都不（lost）含有该条目。',
     logs: '这些日志可能出现；反之写“logs impossible”。',
   },
