@@ -60,6 +60,7 @@ export type { Trace, TraceDifference, TraceField, TraceVerdict } from './file/tr
 export { readTrace, TRACE_FORMAT, TRACE_LIMIT, verifyTrace, writeTrace } from './file/trace.ts';
 export { writeCommand } from './file/write.ts';
 export { framesOfActs } from './frames-of-acts.ts';
+export { statedLogsOf } from './given/claims.ts';
 export type { Demonstration } from './given/demonstration.ts';
 export { demonstrateFuture, demonstrateHistory, withoutDemonstrationOptions } from './given/demonstration.ts';
 export type { LogsEdit } from './given/edit.ts';

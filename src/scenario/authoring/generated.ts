@@ -4,7 +4,7 @@
  * A question's conditions say what it is about. It counts as generated while it has the generated wording, or while the scene that
  * answers it has `{explanation}` or a generated sentence, as earlier releases wrote it.
  */
-import { entryAt, type Frame, type GivenLogs, regionFrame } from '#sim';
+import { type ClusterSetup, entryAt, type Frame, type GivenLogs, regionFrame } from '#sim';
 import type { Ask, Question } from '../file/lesson.ts';
 import type { ScenarioFile } from '../file/read.ts';
 import type { FileRun, LessonStep, RunTrouble } from '../file/run-result.ts';
@@ -34,6 +34,7 @@ interface Asked {
   /** The frames of the question's region, up to the one that answers it. */
   readonly frames: () => readonly Frame[];
   readonly given: GivenLogs | undefined;
+  readonly algorithm: ClusterSetup['algorithm'];
   /** The numbers in the condition that the kind has matched. */
   readonly numbers: readonly number[];
   /** The numbers in the question's text, unless the author has reworded it. */
@@ -72,8 +73,8 @@ function explainSuggested(type: Suggestion['type']): Kind['explain'] {
   };
 }
 
-const explainClaim = (claim: LogsClaim, { frames, given }: Asked) =>
-  new ClaimChecker().check(claim, frames().at(-1) as Frame, given).reason;
+const explainClaim = (claim: LogsClaim, { frames, given, algorithm }: Asked) =>
+  new ClaimChecker().check(claim, frames().at(-1) as Frame, { given, algorithm }).reason;
 
 const KINDS: readonly Kind[] = [
   {
@@ -178,7 +179,13 @@ export function reviewQuestions(file: ScenarioFile, run: FileRun, language: stri
     const { question, region = 1 } = run.steps[at - 1] ?? {};
     const frames = (): readonly Frame[] => run.frames.slice(0, step.frame + 1).map((frame) => regionFrame(frame, region));
     const reviewed =
-      ask && question && review({ ask, question, frames, given: file.cluster.given }, step.note, language === 'zh' ? 'zh' : 'en');
+      ask &&
+      question &&
+      review(
+        { ask, question, frames, given: file.cluster.given, algorithm: file.cluster.algorithm },
+        step.note,
+        language === 'zh' ? 'zh' : 'en',
+      );
     if (reviewed?.fits === false) misfits.push({ line: askLine, code: 'stale-question', frame: step.frame, found: '' });
     if (reviewed === undefined && step.note.includes(EXPLANATION) && run.trouble === undefined)
       misfits.push({ line: scenes[at]?.line ?? 1, code: 'no-explanation', frame: step.frame, found: EXPLANATION });

@@ -123,7 +123,7 @@ describe('possible logs', () => {
 
   test('only an etcd leader loses an entry that it has sent', () => {
     const logs = rows('1; term 2; vote 1 / 1 2; term 2; vote 1 / 1; term 2; vote 1');
-    expect((['etcd', 'paper'] as const).map((algorithm) => possibilityOf(logs, undefined, algorithm).verdict)).toEqual([
+    expect(([undefined, 'paper'] as const).map((algorithm) => possibilityOf(logs, undefined, algorithm).verdict)).toEqual([
       'possible',
       'impossible',
     ]);

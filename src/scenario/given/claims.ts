@@ -25,7 +25,11 @@ export class ClaimChecker {
   #last: { readonly key: string; readonly result: ClaimResult } | undefined;
 
   /** A claim fails if the frame has no state that given logs can express, or if the answer is "cannot tell". */
-  check(claim: LogsClaim, frame: Frame, cluster?: Pick<ClusterSetup, 'algorithm' | 'given'>): ClaimResult {
+  check(
+    claim: LogsClaim,
+    frame: Frame,
+    cluster?: { readonly [Key in 'algorithm' | 'given']?: ClusterSetup[Key] | undefined },
+  ): ClaimResult {
     const state = logsOfFrame(frame, cluster?.given);
     if (!state.ok) return { holds: false, reason: { en: GIVEN_EN.noLogs[state.reason], zh: GIVEN_ZH.noLogs[state.reason] } };
     const logs = logsFor(claim, state.logs, frame, cluster?.given);
@@ -45,12 +49,22 @@ export class ClaimChecker {
 function logsFor(claim: LogsClaim, logs: GivenLogs, frame: Frame, given: GivenLogs | undefined): GivenLogs {
   // A leader of the highest term can replace entries without winning an election.
   if (claim.type === 'entry') return withLeader(logs, frame, Math.max(...logs.map(({ term }) => term)));
+  if (claim.type === 'logs') return statedLogsOf(logs, given);
+  if (claim.term === undefined) return logs;
+  return isUnchanged(logs, given)
+    ? given.map((row, at) => ({ ...row, down: logs[at]?.down ?? row.down }))
+    : withLeader(logs, frame, claim.term);
+}
+
+/** The rows by which "Can these logs occur?" is answered for the logs of a frame. */
+export function statedLogsOf(logs: GivenLogs, given: GivenLogs | undefined): GivenLogs {
+  return isUnchanged(logs, given) ? given : withStatedTerms(logs);
+}
+
+function isUnchanged(logs: GivenLogs, given: GivenLogs | undefined): given is GivenLogs {
   const keyOf = (rows: GivenLogs): string =>
     JSON.stringify(rows.map(({ entries, term }) => [entries.map((entry) => entry.term), Math.max(term, entries.at(-1)?.term ?? 0)]));
-  const isUnchanged = given !== undefined && keyOf(given) === keyOf(logs);
-  if (claim.type === 'logs') return isUnchanged ? given : withStatedTerms(logs);
-  if (claim.term === undefined) return logs;
-  return isUnchanged ? given.map((row, at) => ({ ...row, down: logs[at]?.down ?? row.down })) : withLeader(logs, frame, claim.term);
+  return given !== undefined && keyOf(given) === keyOf(logs);
 }
 
 /** Marks the running leader of a term. */

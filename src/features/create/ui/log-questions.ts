@@ -1,7 +1,7 @@
 /** The exam questions about the logs at one step: who can win, what becomes of an entry, and whether the logs can occur. */
 import type { NodeId } from '#raft';
-import { Explainer, electableOf, fateOf, logsOfFrame, MOST_CHOICES, possibilityOf, QUESTION_WORDS } from '#scenario';
-import type { Frame, GivenLogs } from '#sim';
+import { Explainer, electableOf, fateOf, logsOfFrame, MOST_CHOICES, possibilityOf, QUESTION_WORDS, statedLogsOf } from '#scenario';
+import type { ClusterSetup, Frame, GivenLogs } from '#sim';
 import type { CreateText } from '../text/index.ts';
 import type { Offer } from './offer.ts';
 
@@ -14,6 +14,7 @@ export function logOffersOf(
   { create, language }: Pick<CreateText, 'create' | 'language'>,
   frame: Frame,
   given?: GivenLogs,
+  algorithm?: ClusterSetup['algorithm'],
 ): readonly Offer[] {
   const state = logsOfFrame(frame, given);
   if (!state.ok || (given === undefined && new Set(state.logs.map(({ entries }) => JSON.stringify(entries))).size < 2)) return [];
@@ -38,7 +39,7 @@ export function logOffersOf(
     return [{ ...offer('fate', text, choices, explainer.fate(fate)), subject: words.entry(index, term) }];
   });
   // Logs that a run has produced can occur.
-  const possibility = given && possibilityOf(logs, SEARCH_BUDGET);
+  const possibility = given && possibilityOf(statedLogsOf(logs, given), SEARCH_BUDGET, algorithm);
   const [yes = '', no = ''] = words.yesNo;
   const possible = [
     [yes, 'logs possible'],

@@ -94,7 +94,7 @@ logs:
   7: 1 1 1 2 2 2 3 3 3 3 3
 `;
   const { frames, scenario } = played(source);
-  const offers = logOffersOf(EN, frames[0] ?? expect.unreachable(), scenario.cluster.given);
+  const offers = logOffersOf(EN, frames[0] ?? expect.unreachable(), scenario.cluster.given, scenario.cluster.algorithm);
   const answer = (subject: string) => answerTo(source, 0, offers.find((offer) => offer.subject === subject) ?? expect.unreachable());
   expect(offers[0]?.question.choices).toHaveLength(4);
   expect(answer('')).toEqual(['Nodes 2, 4 and 5']);

@@ -18,7 +18,7 @@ export async function offersOf(session: Session, text: CreateText): Promise<read
   const last = Math.min(nextCommand, cursor + FRAMES_PER_NODE * session.frame(cursor).nodes.length);
   const { frames } = runScenario(scenario, last, await loadRunOptions(scenario, features().loadProgram));
   const aboutRun = suggestionsAt(frames, cursor, region).map((suggestion) => offerOf(text, suggestion));
-  return [...aboutRun, ...logOffersOf(text, session.frame(cursor), scenario.cluster.given)];
+  return [...aboutRun, ...logOffersOf(text, session.frame(cursor), scenario.cluster.given, scenario.cluster.algorithm)];
 }
 
 export function multipleChoiceCard({ create: { questions: words } }: CreateText): CardText {
