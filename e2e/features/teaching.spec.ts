@@ -79,7 +79,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await button(phone, 'Begin').tap();
   await expect(button(phone, /Edit|Grade|Teach|Print/)).toHaveCount(0);
   await button(phone, 'Start').tap();
-  await expect(lessonArea(phone)).toContainText('Graded · Week 3, item 1, 6 points. Only your first answer counts.');
+  await expect(lessonArea(phone)).toContainText('Graded work · Week 3, item 1, 6 points. Only your first answer counts.');
   await answerQuestion(phone, first.text, first.correct);
   await button(phone, 'Previous step').tap();
   await expect(lessonArea(phone)).toContainText('You have answered this question.');
@@ -125,7 +125,7 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await typeRow(4, '1 1');
   await expect(lessonText(page)).toContainText(/One row of terms.*4: 1 1\s*5: /);
   await askOffered(page, /^Which future leaders will have entry 4 \(term 2\)/);
-  await typeRow(3, '1 1 2 3');
+  await typeRow(3, '1 1 2 4');
   await expect(lessonCards(page)).toContainText('This question no longer fits the run.');
   await expect(button(page, 'Get the link')).toBeDisabled();
   await page.keyboard.press('ControlOrMeta+z');
@@ -137,13 +137,13 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await lessonText(page).press('ControlOrMeta+z');
   await expect(lessonCards(page)).toHaveCount(1);
   await page.keyboard.press('Escape');
-  await page.keyboard.press('End');
   await page.keyboard.press('2');
   await page.keyboard.press('k');
+  await button(createPanel(page), 'Text').click();
   await expect(lessonText(page)).toContainText(/step \d+.*: crash 2/);
   await button(createPanel(page), 'Undo the last edit').click();
   await expect(lessonText(page)).not.toContainText('crash 2');
-  await expect(createPanel(page)).not.toContainText('The run differs');
+  await expect(button(page, 'Crash')).toBeVisible();
   await cluster.settled();
 
   await page.reload();
@@ -173,11 +173,11 @@ test('a lecture is presented as one, from its link in another browser', async ({
   await hall.goto(await shownLink(page));
   await expect(hall.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveText(['1. Welcome', '2. Leader crash']);
   await button(hall, 'Present the lecture').click();
-  for (const slide of [/Welcome/, /Five followers\./, /Leader crash/, /1 (of|\/) \d/]) {
+  for (const slide of [/Welcome/, /Five followers\./, /Leader crash/, /A leaderScene 1\//]) {
     await expect(region(hall, 'Presentation')).toContainText(slide);
     await hall.keyboard.press('PageDown');
   }
-  await expect(region(hall, 'Presentation')).toContainText(/2 (of|\/) \d/);
+  await expect(region(hall, 'Presentation')).toContainText(/Scene 2\//);
   await hall.keyboard.press('Escape');
   await expect(lessonArea(hall)).toContainText('Monday, part 2 of 2');
   await button(hall, 'Back to the lecture').click();

@@ -4,12 +4,13 @@ import { Button } from '../controls/button.tsx';
 import type { OpenLesson } from '../state/open-lesson.ts';
 import styles from './lesson.module.css';
 
-export function HostBar({ of: { host } }: { readonly of: OpenLesson }): ReactNode {
+/** `isAtEnd`: the end of a lesson has the way back among its own buttons. */
+export function HostBar({ of: { host }, isAtEnd = false }: { readonly of: OpenLesson; readonly isAtEnd?: boolean }): ReactNode {
   if (host?.label === undefined) return null;
   return (
     <div className={styles.host} data-part="host">
       <p>{host.label}</p>
-      {host.closing !== undefined && (
+      {host.closing !== undefined && !isAtEnd && (
         <Button data-low="" onClick={host.closing.onClick}>
           {host.closing.label}
         </Button>

@@ -61,7 +61,7 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   });
   return (
     <section className={styles.lesson} aria-label={words.label} data-stop={isHere ? `${place.step} ${place.hasActed}` : undefined}>
-      {step !== undefined && <HostBar of={of} />}
+      <HostBar of={of} isAtEnd={step === undefined} />
       <Head run={run} shown={shown} onGo={(number) => goTo(placeAt(number))} />
       {step === undefined ? (
         <End run={run} />

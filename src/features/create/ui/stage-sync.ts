@@ -114,6 +114,7 @@ export class StageLink {
     const { view, region, playing } = this.#session.store.getState();
     await this.#session.openScenario(scenario, frame, { addsBrowserEntry: false });
     this.#seen = this.#session.scenario();
+    await startGivenNodes(this.#session);
     this.#session.chooseRegion(region);
     this.#session.chooseView(view);
     if (playing) this.#session.play();

@@ -103,7 +103,7 @@ export const HOMEWORK_EN = {
     score: (score: number, most: number) => `Your score: ${score} of ${most}.`,
     open: (count: number) => `${plural(count, 'question')} still unanswered.`,
     edit: 'Back to editing',
-    graded: 'Graded',
+    graded: 'Graded work',
     preview: 'Preview as a student',
     item: (title: string, number: number, points: number) => `${title}, item ${number}, ${plural(points, 'point')}.`,
     firstCounts: 'Only your first answer counts.',

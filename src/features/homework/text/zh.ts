@@ -97,7 +97,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
     score: (score, most) => `你的得分：${score} 分，满分 ${most} 分。`,
     open: (count) => `还有 ${count} 题未作答。`,
     edit: '返回编辑',
-    graded: '计分',
+    graded: '计分作业',
     preview: '学生视角预览',
     item: (title, number, points) => `${title}，第 ${number} 项，${points} 分。`,
     firstCounts: '只计第一次作答。',
