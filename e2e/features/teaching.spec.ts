@@ -125,6 +125,7 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await typeRow(4, '1 1');
   await expect(lessonText(page)).toContainText(/One row of terms.*4: 1 1\s*5: /);
   await askOffered(page, /^Which future leaders will have entry 4 \(term 2\)/);
+  await expect(lessonText(page)).toContainText('step 5: scene "": {explanation}');
   await typeRow(3, '1 1 2 4');
   await expect(lessonCards(page)).toContainText('This question no longer fits the run.');
   await expect(button(page, 'Get the link')).toBeDisabled();
@@ -141,9 +142,10 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await page.keyboard.press('k');
   await button(createPanel(page), 'Text').click();
   await expect(lessonText(page)).toContainText(/step \d+.*: crash 2/);
+  await expect(page.locator('[data-mark="node"][data-node="2"]')).toHaveAccessibleName(/crashed|down/);
   await button(createPanel(page), 'Undo the last edit').click();
   await expect(lessonText(page)).not.toContainText('crash 2');
-  await expect(button(page, 'Crash')).toBeVisible();
+  await expect(button(page, /^Node 2, index 1,/)).toBeVisible();
   await cluster.settled();
 
   await page.reload();
@@ -153,7 +155,7 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await page.getByRole('textbox', { name: 'Title' }).fill('Midterm');
   await button(page, 'Print').click();
   await expect(page.getByRole('heading', { name: 'Midterm', exact: true })).toBeVisible();
-  await expect(region(page, 'Question 1.1').locator('tbody tr')).toHaveText([/113$/, /211$/, /1122$/, /411$/, /1133$/]);
+  await expect(region(page, 'Question 1.1').locator('tbody tr')).toHaveText(['113', '11', '1122', '11', '1133'].map((terms, at) => `Node ${at + 1} ${terms}`));
   await expect(region(page, 'Answer key')).toContainText(/Question 1\.1: .*Entry 4 of term 2 is/);
 });
 

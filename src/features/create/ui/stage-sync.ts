@@ -84,10 +84,13 @@ export class StageLink {
       [this.#own, runRequest.isPending] = [outline.scenario, false];
       const differsFrom = (other: Scenario): boolean => lastCommonFrame(other, outline.scenario) !== SAME_RUN;
       const { cursor } = this.#session.store.getState();
-      const { name } = outline.scenario;
+      const { name, acts } = outline.scenario;
+      const common = lastCommonFrame(shown, outline.scenario);
+      // Undoing a command returns to the step at which it was given.
+      const frame = common !== OTHER_RUN && acts.length < shown.acts.length ? Math.min(cursor, common) : cursor;
       if (isRequested) await this.#show(outline);
       else if (before === undefined) return;
-      else if (differsFrom(before) && differsFrom(shown)) await this.#open(outline.scenario, cursor);
+      else if (differsFrom(before) && differsFrom(shown)) await this.#open(outline.scenario, frame);
       else if (shown.name !== name && (shown.name === before.name || !differsFrom(shown))) await this.#open({ ...shown, name }, cursor);
     });
   }

@@ -84,11 +84,14 @@ export function useCardTools({ source, read, change }: DraftState, link: StageLi
       const [base, recorded] = await withRecordedRun();
       if (base !== undefined) await apply(base, recorded, true);
     },
-    add: async (cardText, answerFrame) => {
+    add: async (cardText, offeredFrame) => {
       session.pause();
       await startGivenNodes(session);
       const [base, recorded] = await withRecordedRun();
-      const added = recorded && addCard(recorded, positionOf(session), cardText, answerFrame);
+      const position = positionOf(session);
+      // A question that was offered before the nodes started is asked after that, and cannot be answered earlier.
+      const answerFrame = offeredFrame === undefined ? undefined : Math.max(offeredFrame, position.frame);
+      const added = recorded && addCard(recorded, position, cardText, answerFrame);
       const result = base && (await apply(base, added?.outline));
       if (added === undefined || result === undefined) return;
       const cards = cardsOf(result.outline);
