@@ -155,7 +155,9 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await page.getByRole('textbox', { name: 'Title' }).fill('Midterm');
   await button(page, 'Print').click();
   await expect(page.getByRole('heading', { name: 'Midterm', exact: true })).toBeVisible();
-  await expect(region(page, 'Question 1.1').locator('tbody tr')).toHaveText(['113', '11', '1122', '11', '1133'].map((terms, at) => `Node ${at + 1} ${terms}`));
+  await expect(region(page, 'Question 1.1').locator('tbody tr')).toHaveText(
+    ['113', '11', '1122', '11', '1133'].map((terms, at) => `Node ${at + 1} ${terms}`),
+  );
   await expect(region(page, 'Answer key')).toContainText(/Question 1\.1: .*Entry 4 of term 2 is/);
 });
 
