@@ -18,6 +18,8 @@ interface Passage {
 const LEADER_CRASH: Passage = { preset: 'leader-crash', from: 30, to: 90, speed: 20_000 };
 /** The election, seven writes, two crashes and a partition. */
 const TWENTY_FIVE: Passage = { preset: 'twenty-five', from: 60, to: 540, speed: 20_000 };
+/** The election and the first writes. */
+const FIFTY: Passage = { preset: 'fifty', from: 120, to: 600, speed: 20_000 };
 /** Two puts and a crash. */
 const ETCD_PUT: Passage = { preset: 'etcd-put', from: 175, to: 250, speed: 200_000 };
 /** The first elections of twelve regions. */
@@ -25,11 +27,10 @@ const MACHINE_GONE: Passage = { preset: 'machine-gone', from: 60, to: 300, speed
 
 /** Builds from before the views ignore `view`, and always show the ring. */
 const BUILD_CASES: readonly (readonly [query: string, passage: Passage])[] = [
+  ['?view=cluster', LEADER_CRASH],
   ['?view=cluster&layout=debug', LEADER_CRASH],
-  ['?layout=debug', LEADER_CRASH],
   ['?layout=lab', TWENTY_FIVE],
-  ['?view=cluster&layout=learn', LEADER_CRASH],
-  ['?layout=learn', LEADER_CRASH],
+  ['?layout=lab', FIFTY],
 ];
 
 const VIEW_CASES: readonly (readonly [view: string, passage: Passage])[] = [
@@ -93,12 +94,14 @@ async function compare(browser: Browser, query: string, passage: Passage, sides:
     for (const side of run % 2 === 0 ? ([0, 1] as const) : ([1, 0] as const)) costs[side].push(await play(browser, sides[side], passage));
   }
   const [reference, subject] = [medians(costs[0]), medians(costs[1])];
-  const ratio = (subject.cpu / reference.cpu).toFixed(2);
+  const ratios = (['cpu', 'allCpu', 'opening'] as const).map((figure) => (subject[figure] / reference[figure]).toFixed(2));
   const isSameSpeed = Math.abs(subject.eventsPerSecond / reference.eventsPerSecond - 1) <= SPEED_TOLERANCE;
   console.log(`\n${query}${fragmentOf(passage)} to step ${passage.to}, 1 s shows ${passage.speed / 1_000} ms`);
+  printRow('', ['main thread', 'all processes', 'link opens in']);
   printCost(sides[0].label, reference);
   printCost(sides[1].label, subject);
-  console.log(`  ratio ${ratio}, load ${loadavg()[0]?.toFixed(1)}${isSameSpeed ? '' : '; NOT COMPARABLE: one side fell behind the speed'}`);
+  printRow('ratio', [...ratios, `load ${loadavg()[0]?.toFixed(1)}`]);
+  if (!isSameSpeed) console.log('  NOT COMPARABLE: one side fell behind the speed');
   return isSameSpeed;
 }
 
@@ -121,15 +124,19 @@ function fragmentOf({ preset, from }: Passage): string {
 
 function medians(costs: readonly PlaybackCost[]): PlaybackCost {
   const of = (figure: keyof PlaybackCost) => median(costs.map((cost) => cost[figure]));
-  return { cpu: of('cpu'), script: of('script'), framesPerSecond: of('framesPerSecond'), eventsPerSecond: of('eventsPerSecond') };
+  return { cpu: of('cpu'), script: of('script'), allCpu: of('allCpu'), opening: of('opening'), framesPerSecond: of('framesPerSecond'), eventsPerSecond: of('eventsPerSecond') };
 }
 
 function printHeader(browser: Browser, runs: number): void {
-  console.log(`Main-thread CPU time per animation frame at 1366x768, medians of ${runs} alternating runs`);
+  console.log(`CPU time per animation frame at 1366x768, medians of ${runs} alternating runs`);
   console.log(`Chromium ${browser.version()} without a GPU, ${cpus().length} cores of ${cpus()[0]?.model.trim()}`);
 }
 
-function printCost(label: string, { cpu, framesPerSecond, eventsPerSecond }: PlaybackCost): void {
-  const figures = [`${cpu.toFixed(2)} ms`, `${framesPerSecond.toFixed(0)} frames/s`, `${eventsPerSecond.toFixed(1)} events/s`];
-  console.log(`  ${label.padEnd(24)}${figures.map((figure) => figure.padStart(16)).join('')}`);
+function printCost(label: string, { cpu, allCpu, opening, framesPerSecond, eventsPerSecond }: PlaybackCost): void {
+  const times = [`${cpu.toFixed(2)} ms`, `${allCpu.toFixed(2)} ms`, `${opening.toFixed(0)} ms`];
+  printRow(label, [...times, `${framesPerSecond.toFixed(0)} frames/s`, `${eventsPerSecond.toFixed(1)} events/s`]);
+}
+
+function printRow(label: string, cells: readonly string[]): void {
+  console.log(`  ${label.padEnd(24)}${cells.map((cell) => cell.padStart(16)).join('')}`);
 }

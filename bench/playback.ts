@@ -7,6 +7,10 @@ export interface PlaybackCost {
   readonly cpu: number;
   /** The part of `cpu` that is script. */
   readonly script: number;
+  /** Milliseconds of CPU time for each animation frame in all of the browser's processes, which includes rasterising and compositing. */
+  readonly allCpu: number;
+  /** Milliseconds from the start of the navigation, with an empty cache, to the first picture of the linked step. */
+  readonly opening: number;
   /** In real time, so it depends on the machine and its load. */
   readonly framesPerSecond: number;
   /** For each second of playback, which is always 60 animation frames. */
@@ -22,6 +26,9 @@ const QUIET = 3_000;
 /** Milliseconds after which a run that has not reached its last step counts as stuck. */
 const PATIENCE = 120_000;
 
+/** The name of the performance mark for the first picture of the linked step. */
+const OPENED = 'bench-opened';
+
 const FRAMES_PER_SECOND = 60;
 const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
@@ -31,6 +38,7 @@ export async function openAtSpeed(browser: Browser, url: string, speed: number):
   if (position < 0) throw new Error(`The speed control has no step of ${speed} microseconds a second.`);
   const page = await browser.newPage({ viewport: { width: 1_366, height: 768 }, locale: 'en-US' });
   await page.addInitScript(fixTimeStep, 1_000 / FRAMES_PER_SECOND);
+  await page.addInitScript(markOpening, OPENED);
   await page.goto(url);
   await page.waitForSelector('[data-settled="true"]');
   // Builds before the time row's menus have these controls in sight.
@@ -74,6 +82,24 @@ function fixTimeStep(millis: number): void {
     });
 }
 
+/** Runs in the page. Sets the mark `name` after the first picture that has nodes and is past step 0. */
+function markOpening(name: string): void {
+  const observer = new MutationObserver(() => {
+    if (document.querySelector('[data-frame]:not([data-frame="0"]) [data-node]') === null) return;
+    observer.disconnect();
+    requestAnimationFrame(() => setTimeout(() => performance.mark(name)));
+  });
+  observer.observe(document, { subtree: true, childList: true, attributeFilter: ['data-frame'] });
+}
+
+/** Returns the CPU seconds that each process of the browser has used, by its id. */
+async function processTimes(page: Page): Promise<ReadonlyMap<number, number>> {
+  const devtools = await page.context().browser()?.newBrowserCDPSession();
+  const { processInfo = [] } = (await devtools?.send('SystemInfo.getProcessInfo')) ?? {};
+  await devtools?.detach();
+  return new Map(processInfo.map(({ id, cpuTime }) => [id, cpuTime]));
+}
+
 /** Starts playback and measures from the first event on, when the workers have started. */
 export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<PlaybackCost> {
   const devtools = await page.context().newCDPSession(page);
@@ -85,16 +111,19 @@ export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<Pla
   const start = Number(await page.locator('[data-frame]').first().getAttribute('data-frame'));
   await page.keyboard.press('Space');
   await page.evaluate(watch, { step: start + 1, frames: NO_LIMIT, millis: PATIENCE });
-  const before = await readMetrics();
+  const [before, processesBefore] = await Promise.all([readMetrics(), processTimes(page)]);
   const limit = 'step' in end ? { step: end.step, frames: NO_LIMIT } : { step: NO_LIMIT, frames: end.seconds * FRAMES_PER_SECOND };
   const { frames, events, seconds, step } = await page.evaluate(watch, { ...limit, millis: PATIENCE });
-  const after = await readMetrics();
+  const [after, processesAfter] = await Promise.all([readMetrics(), processTimes(page)]);
+  const allSeconds = [...processesAfter].reduce((sum, [id, seconds]) => sum + seconds - (processesBefore.get(id) ?? 0), 0);
   const expected = 'step' in end ? end.step : start + 1;
   if (step < expected) throw new Error(`Playback of ${page.url()} stopped at step ${step}, before step ${expected}.`);
   const millisPerFrame = (name: string) => (((after.get(name) ?? Number.NaN) - (before.get(name) ?? Number.NaN)) * 1_000) / frames;
   return {
     cpu: millisPerFrame('ThreadTime'),
     script: millisPerFrame('ScriptDuration'),
+    allCpu: (allSeconds * 1_000) / frames,
+    opening: await page.evaluate((name) => performance.getEntriesByName(name)[0]?.startTime ?? Number.NaN, OPENED),
     framesPerSecond: frames / seconds,
     eventsPerSecond: (events / frames) * FRAMES_PER_SECOND,
   };

@@ -26,6 +26,7 @@ import { useDrawing } from './network/lasso.ts';
 import { LinkLayer } from './network/link-layer.tsx';
 import { Nodes, useNodeModels } from './node/nodes.tsx';
 import { StageMenus } from './stage-menus.tsx';
+import { useOverlay } from './use-overlay.ts';
 import { VoteLines } from './vote-lines.tsx';
 import { Above } from './zoom/above.tsx';
 import { useChosen } from './zoom/focus.ts';
@@ -91,12 +92,14 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
   const flights = useFlightsDrawn(frame, layout);
   const hasCanvas = layout.sectors.length > 0 || flights.length > CANVAS_ABOVE;
   const { width, height } = layout;
+  const overlay = useOverlay(layout, selectMessage);
   return (
     <>
       {hasCanvas && <FlightCanvas flights={flights} walls={partition.walls} layout={layout} found={dots} />}
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture. */}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: F walks through the messages on the canvas. */}
       <svg
+        {...overlay}
         className={styles.picture}
         width={width}
         height={height}

@@ -3,10 +3,12 @@
  * While playing that is the session's own time; a single step, and the return to the step's time after a pause, glide; anything else jumps. At rest nothing runs.
  */
 
-import { createContext, useContext, useEffect, useLayoutEffect, useRef } from 'react';
+import { createContext, useContext, useLayoutEffect, useRef } from 'react';
 import type { Session } from '#session';
 import type { VirtualTime } from '#sim';
 import type { Pace } from '#view/stage';
+import { Overlay } from './overlay.ts';
+import { Sprites } from './sprite.ts';
 
 /** The state of the loop in one animation frame. */
 export interface Moment {
@@ -18,10 +20,15 @@ export interface Moment {
   readonly pace: Pace;
   /** Real milliseconds since the previous animation frame; infinite after a jump in time, when nothing should glide. */
   readonly elapsed: number;
+  /** Present during playback. Painters then draw on it, and leave the DOM alone. */
+  readonly overlay: Overlay | undefined;
+  readonly sprites: Sprites;
 }
 
 /** Returns true to ask for another animation frame. */
 type Painter = (moment: Moment) => unknown;
+
+type Layer = 'nodes' | 'messages';
 
 /** Real milliseconds a single step takes to be shown. */
 const GLIDE = 280;
@@ -33,13 +40,16 @@ const HOLD = 100;
 const LONGEST_FRAME = 34;
 
 export class Motion {
+  readonly overlay = new Overlay();
+  #sprites = new Sprites();
   readonly #session: Session;
-  readonly #painters = new Set<Painter>();
+  readonly #painters = { nodes: new Set<Painter>(), messages: new Set<Painter>() };
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
   #shown: VirtualTime = 0;
   #glide: { readonly from: VirtualTime; readonly to: VirtualTime; readonly begun: number } | undefined;
   #cursor = -1;
   #wasPlaying = false;
+  #hasOverlay = false;
   #handle = 0;
   /** When the last picture was drawn, in real milliseconds. */
   #drawn = 0;
@@ -63,15 +73,24 @@ export class Motion {
       this.#still.removeEventListener('change', wake);
       cancelAnimationFrame(this.#handle);
       this.#handle = 0;
+      this.overlay.close();
     };
   }
 
-  add(painter: Painter): () => void {
-    this.#painters.add(painter);
-    painter({ now: this.#shown, still: this.#still.matches, rushing: false, pace: this.#pace, elapsed: 0 });
+  /** Painters run in the order of their `layer`, from back to front. */
+  add(painter: Painter, layer: Layer): () => void {
+    this.#painters[layer].add(painter);
+    const [now, still, sprites] = [this.#shown, this.#still.matches, this.#sprites];
+    if (!this.#hasOverlay) painter({ now, still, rushing: false, pace: this.#pace, elapsed: 0, overlay: undefined, sprites });
     return () => {
-      this.#painters.delete(painter);
+      this.#painters[layer].delete(painter);
     };
+  }
+
+  /** Call it when the colours or the size of the picture have changed. */
+  restyle(): void {
+    this.#sprites = new Sprites();
+    this.wake();
   }
 
   /** Asks for a picture at the next animation frame. */
@@ -98,9 +117,14 @@ export class Motion {
     this.#shown = now;
     this.#cursor = cursor;
     this.#wasPlaying = playing;
-    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed };
+    if (playing && !this.#hasOverlay && !still) this.#sprites = new Sprites();
+    // With reduced motion nothing moves between events, so the elements are enough.
+    this.#hasOverlay = playing && !still && this.overlay.begin();
+    if (!this.#hasOverlay) this.overlay.close();
+    const overlay = this.#hasOverlay ? this.overlay : undefined;
+    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed, overlay, sprites: this.#sprites };
     let wantsMore = playing || isGliding;
-    for (const painter of this.#painters) if (painter(moment) === true) wantsMore = true;
+    for (const painter of [...this.#painters.nodes, ...this.#painters.messages]) if (painter(moment) === true) wantsMore = true;
     if (wantsMore) this.wake();
   }
 
@@ -128,12 +152,12 @@ export function draw(element: Element | null, attributes: Readonly<Record<string
 export const MotionContext = createContext<Motion | null>(null);
 
 /** Paints at every picture of the loop, and at once when React has drawn anew. */
-export function usePainter(paint: Painter): void {
+export function usePainter(paint: Painter, layer: Layer = 'nodes'): void {
   const motion = useContext(MotionContext);
   const latest = useRef(paint);
   useLayoutEffect(() => {
     latest.current = paint;
     motion?.wake();
   });
-  useEffect(() => motion?.add((moment) => latest.current(moment)), [motion]);
+  useLayoutEffect(() => motion?.add((moment) => latest.current(moment), layer), [motion, layer]);
 }

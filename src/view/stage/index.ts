@@ -34,6 +34,7 @@ export {
 } from './layout.ts';
 export type { LogClass, Sector, StageLevel } from './level.ts';
 export { FOCUS_ABOVE, FOCUS_MOST, focusOf, hubOf, levelOf, sectorsOf, upToDateCounts } from './level.ts';
+export { SIGN } from './message-spots.ts';
 export type { Campaign, NodeLines, NodeWordsPlace } from './node-labels.ts';
 export { aroundNode, nodeSpace, placeNodeWords } from './node-labels.ts';
 export type { Detail } from './node-size.ts';
@@ -46,7 +47,7 @@ export type { Area, Size, Space } from './space.ts';
 export { STRIP, stripCells, stripLength } from './strip.ts';
 export { codeWidth, textWidth } from './text-width.ts';
 export { arcPath, earliestArc, timerArc } from './timer-arc.ts';
-export type { Pace } from './traffic.ts';
+export type { MessagePose, Pace } from './traffic.ts';
 export { Traffic } from './traffic.ts';
 export type { Trip } from './trips.ts';
 export { arrivedFlight, clientTrip, flightTrip, PILL_HEIGHT, pillWidth, travellerOf } from './trips.ts';

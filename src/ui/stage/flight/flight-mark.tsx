@@ -25,7 +25,7 @@ interface FlightMarkProps extends QueuePlace {
   readonly cause: Cause;
   /** It has just been delivered, so it is drawn at its receiver and can no longer be changed. */
   readonly arrived: boolean;
-  /** The current event sent it. */
+  /** A single step has just sent it. */
   readonly sentNow: boolean;
   readonly register: Register;
   readonly onSelect: (id: number) => void;
@@ -80,7 +80,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
       <g className={styles.sign}>
         <circle className={styles.target} r={8} />
         <Sign shape={shape} isHeartbeat={kind === 'heartbeat'} degrees={degrees} />
-        {status === 'lost' && <path className={styles.cross} d={CROSS} />}
+        {status === 'lost' && <path className={styles.cross} data-cross d={CROSS} />}
       </g>
       {words !== undefined && (
         <g className={styles.label}>
@@ -88,7 +88,7 @@ export const FlightMark = memo(function FlightMark(props: FlightMarkProps) {
           <Pill words={words} shape={shape} isBackwards={isBackwards} />
           <g transform={`translate(0 ${-PILL_HEIGHT / 2 - 2}) scale(${isBackwards ? -1 : 1} 1)`}>
             {overtakes && <path className={styles.overtakes} d="M-6-4l4 3-4 3M1-4l4 3-4 3" />}
-            {status === 'lost' && <path className={styles.cross} d={CROSS} transform={`translate(${width / 2 - 6} 0)`} />}
+            {status === 'lost' && <path className={styles.cross} data-cross d={CROSS} transform={`translate(${width / 2 - 6} 0)`} />}
             {status === 'held' && <path className={styles.pin} d="M0 2v-6" />}
           </g>
         </g>

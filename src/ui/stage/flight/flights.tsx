@@ -44,6 +44,7 @@ function labelSize(words: string | undefined, hasMarks: boolean = false): Size |
 export function Flights({ frame, withMessages, walls, layout, space, client, onSelect }: FlightsProps) {
   const text = useFirstPageText();
   const selected = useSessionState(({ selection }) => (selection?.type === 'message' ? selection.message : 0));
+  const playing = useSessionState((state) => state.playing);
   const lit = useHighlight();
   const causeOf = useCauses(lit.frame);
   const delay = clientDelay(useSetup());
@@ -81,7 +82,7 @@ export function Flights({ frame, withMessages, walls, layout, space, client, onS
           lit={flight !== arrived && lit.messages.has(flight.id)}
           cause={flight === arrived ? 'none' : causeOf(flight.sentIn)}
           arrived={flight === arrived}
-          sentNow={flight.sentIn === frame.number}
+          sentNow={!playing && flight.sentIn === frame.number}
           register={register}
           onSelect={onSelect}
         />

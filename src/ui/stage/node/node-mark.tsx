@@ -1,12 +1,14 @@
 /** One node on the stage: shape, id, term, timer, votes, and the words under it. A button: arrows walk, Enter selects. */
 
-import type { KeyboardEvent } from 'react';
-import { memo } from 'react';
+import type { KeyboardEvent, RefObject } from 'react';
+import { memo, useRef } from 'react';
 import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
+import { usePainter } from '../motion.ts';
+import { paintPath } from '../sprite.ts';
 import { NodeFace } from './node-face.tsx';
 import type { NodeModel } from './node-lines.ts';
 import { roleWords } from './node-lines.ts';
@@ -47,6 +49,7 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
     event.stopPropagation();
   };
   const size = NODE_SIZE[detail];
+  const halo = useRef<SVGCircleElement>(null);
   return (
     // biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG.
     <g
@@ -68,8 +71,9 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       onClick={() => onSelect(node.id)}
       onKeyDown={press}
     >
-      <circle className={styles.halo} r={size.extent + 2} />
-      {size.timer > 0 && <NodeTimer node={node} detail={detail} role={role} />}
+      <circle ref={halo} className={styles.halo} r={size.extent + 2} />
+      {props.acting && <Breath halo={halo} place={place} />}
+      {size.timer > 0 && <NodeTimer node={node} detail={detail} role={role} place={place} />}
       <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} />
       {detail !== 'dot' && (
         <NodeFace node={node} detail={detail} role={role} termBefore={news.termBefore} onTerm={selected ? onSelectTerm : undefined} />
@@ -80,6 +84,24 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
     </g>
   );
 });
+
+/** Real milliseconds of one breath. */
+const BREATH = 3_200;
+
+/** While playback holds for a sentence, the outline of the halo breathes, so that the picture does not look stuck. */
+function Breath({ halo, place }: { readonly halo: RefObject<SVGCircleElement | null>; readonly place: Point }) {
+  const held = useRef(0);
+  usePainter(({ overlay, sprites, pace, elapsed }) => {
+    const circle = halo.current;
+    held.current = pace === 'holding' && Number.isFinite(elapsed) ? held.current + elapsed : 0;
+    if (overlay === undefined || held.current === 0 || !circle?.parentElement) return;
+    const [shape] = sprites.get(`halo ${circle.r.baseVal.value}`, circle.parentElement, `.${styles.halo}`);
+    if (shape === undefined || !('path' in shape)) return;
+    const depth = Math.sin((Math.PI * held.current) / BREATH) ** 2;
+    paintPath(overlay.at(place), { ...shape.brush, fill: undefined, lineWidth: 3 }, shape.path, depth);
+  });
+  return null;
+}
 
 /** All that the picture says, in words. */
 function useNodeName(model: NodeModel): string {

@@ -3,32 +3,35 @@
  * heartbeat, and with CheckQuorum a small pie shows the time to its next quorum check.
  */
 
-import { useRef } from 'react';
+import { type RefObject, useRef } from 'react';
 import type { NodeView } from '#sim';
 import type { Role } from '#view/frame';
 import { quorumLeft, timerMillis } from '#view/frame';
 import type { Detail, Point } from '#view/stage';
 import { arcPath, earliestArc, NODE_SIZE, timerArc } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
-import { draw, usePainter } from '../motion.ts';
+import { draw, type Moment, usePainter } from '../motion.ts';
+import { paintPath, paintSprite } from '../sprite.ts';
 import styles from './node-timer.module.css';
 
 interface NodeTimerProps {
   readonly node: NodeView;
   readonly detail: Detail;
   readonly role: Role;
+  /** The node's centre in the picture. */
+  readonly place: Point;
 }
 
-export function NodeTimer({ node, detail, role }: NodeTimerProps) {
+export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
   const arc = useRef<SVGPathElement>(null);
   const setup = useSetup();
   const radius = NODE_SIZE[detail].timer;
-  usePainter(({ now, rushing }) => {
-    draw(arc.current, { d: arcPath(radius, rushing && role === 'leader' ? 1 : timerArc(node, now, setup)) });
-  });
+  const earliest = earliestArc(node, setup);
+  useArc(arc, { place, offset: 0, look: `timer ${role} ${detail} ${node.paused} ${earliest}` }, ({ now, rushing }) =>
+    arcPath(radius, rushing && role === 'leader' ? 1 : timerArc(node, now, setup)),
+  );
   // Server logs say nothing about timers.
   if (node.health !== 'up' || setup.logs) return null;
-  const earliest = earliestArc(node, setup);
   const tick = detail === 'small' ? 3 : 4;
   const tickPath = `M0 ${-radius - tick}v${2 * tick}`;
   return (
@@ -40,7 +43,7 @@ export function NodeTimer({ node, detail, role }: NodeTimerProps) {
         <path className={styles.tick} data-mark="earliest" d={tickPath} transform={`rotate(${(-earliest * 360).toFixed(1)})`} />
       )}
       {role === 'leader' && <path className={styles.beat} data-mark="timer" d={tickPath} />}
-      {role === 'leader' && setup.checkQuorum && detail !== 'small' && <QuorumClock node={node} at={radius} />}
+      {role === 'leader' && setup.checkQuorum && detail !== 'small' && <QuorumClock node={node} at={radius} place={place} />}
     </g>
   );
 }
@@ -61,15 +64,45 @@ export function TimerFigure({ node, at }: { readonly node: NodeView; readonly at
 const CLOCK = 6;
 
 /** A pie that empties until the leader checks its quorum. */
-function QuorumClock({ node, at }: { readonly node: NodeView; readonly at: number }) {
+function QuorumClock({ node, at, place }: { readonly node: NodeView; readonly at: number; readonly place: Point }) {
   const pie = useRef<SVGPathElement>(null);
   const setup = useSetup();
-  usePainter(({ now }) => draw(pie.current, { d: arcPath(CLOCK / 2, quorumLeft(node, now, setup) ?? 0) }));
-  const place = at * 0.76;
+  const offset = at * 0.76;
+  useArc(pie, { place, offset, look: 'quorum' }, ({ now }) => arcPath(CLOCK / 2, quorumLeft(node, now, setup) ?? 0));
   return (
-    <g transform={`translate(${place.toFixed(1)} ${place.toFixed(1)})`} data-mark="quorum">
+    <g transform={`translate(${offset.toFixed(1)} ${offset.toFixed(1)})`} data-mark="quorum">
       <circle className={styles.clock} r={CLOCK + 2} />
       <path ref={pie} className={styles.pie} strokeWidth={CLOCK} />
     </g>
   );
+}
+
+interface ArcPlace {
+  readonly place: Point;
+  /** From the node's centre to the arc's, to the right and down. */
+  readonly offset: number;
+  /** Names everything that the style of the arc and the marks on it depend on. */
+  readonly look: string;
+}
+
+/** Real milliseconds for which a node may be on its way to a new place; see node-mark.module.css. */
+const MOVING = 300;
+
+/** Draws an arc on the overlay during playback, with the marks that lie on it. It stays in its element while paused, and while its node moves. */
+function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look }: ArcPlace, pathAt: (moment: Moment) => string): void {
+  const rest = useRef({ place, millis: MOVING });
+  usePainter((moment) => {
+    const { overlay, sprites, elapsed } = moment;
+    const group = arc.current?.parentElement;
+    if (!group) return;
+    const hasMoved = rest.current.place.x !== place.x || rest.current.place.y !== place.y;
+    rest.current = { place, millis: hasMoved ? 0 : rest.current.millis + elapsed };
+    const isOnOverlay = overlay !== undefined && rest.current.millis >= MOVING;
+    draw(arc.current, { d: isOnOverlay ? '' : pathAt(moment) });
+    if (!isOnOverlay) return;
+    const [shape, ...marks] = sprites.get(look, group, ':scope > path');
+    const context = overlay.at({ x: place.x + offset, y: place.y + offset });
+    if (shape !== undefined) paintPath(context, shape.brush, new Path2D(pathAt(moment)));
+    paintSprite(context, marks);
+  });
 }

@@ -1,0 +1,68 @@
+/** During playback, messages and timers move on a canvas. The ring's elements change only with events. */
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, type Page, test } from './support/test.ts';
+
+const OVERLAY = 'canvas[data-part="moving"]';
+
+/** Four RequestVote messages have just left node 3. */
+async function openElection(page: Page): Promise<ClusterPage> {
+  const cluster = new ClusterPage(page);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await cluster.open('#calm-election?step=7', 'learn');
+  return cluster;
+}
+
+test('an animation frame without an event does not change the ring’s elements', async ({ page }) => {
+  const cluster = await openElection(page);
+  await cluster.button('Play').click();
+  await expect(page.locator(OVERLAY)).toBeVisible();
+  const { quiet, changed, pictures } = await page.evaluate(async (overlay) => {
+    const canvas = document.querySelector(overlay) as HTMLCanvasElement;
+    const step = () => document.querySelector('[data-frame]')?.getAttribute('data-frame');
+    const seen = { quiet: 0, changed: [] as string[], pictures: new Set<string>() };
+    let changes: string[] = [];
+    const observer = new MutationObserver((records) => changes.push(...records.map((each) => `${each.target.nodeName} ${each.attributeName}`)));
+    observer.observe(canvas.parentElement as Element, { subtree: true, attributes: true, childList: true, characterData: true });
+    // An event's own changes may come in the animation frames just after it.
+    for (let [last, since] = [step(), 0]; seen.quiet < 60 && canvas.isConnected; last = step()) {
+      await new Promise(requestAnimationFrame);
+      since = step() === last ? since + 1 : 0;
+      if (since > 2) {
+        seen.quiet += 1;
+        seen.changed.push(...changes);
+        if (seen.pictures.size < 3) seen.pictures.add(canvas.toDataURL());
+      }
+      changes = [];
+    }
+    return { ...seen, pictures: seen.pictures.size };
+  }, OVERLAY);
+  expect({ quiet, changed, pictures }).toEqual({ quiet: 60, changed: [], pictures: 3 });
+  await cluster.pause();
+  await expect(page.locator(OVERLAY)).toHaveCount(0);
+});
+
+test('playback starts with each message where it was, and a moving message can be clicked', async ({ page }) => {
+  const cluster = await openElection(page);
+  const message = page.locator('[data-message]').first();
+  const id = await message.getAttribute('data-message');
+  await expect(message).toHaveAttribute('opacity', '1');
+  const box = await message.boundingBox();
+  if (box === null) throw new Error('The message is not drawn.');
+  const point = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  // From here on, every animation frame has the same time, so the message stays under the pointer.
+  await page.evaluate(() => {
+    const request = requestAnimationFrame;
+    window.requestAnimationFrame = (callback) => request(() => callback(0));
+  });
+  await cluster.button('Play').click();
+  const opacityAt = (canvas: HTMLCanvasElement, { x, y }: typeof point) => {
+    const { left, top, width } = canvas.getBoundingClientRect();
+    const scale = canvas.width / width;
+    return canvas.getContext('2d')?.getImageData((x - left) * scale, (y - top) * scale, 1, 1).data[3];
+  };
+  await expect.poll(() => page.locator(OVERLAY).evaluate(opacityAt, point)).toBe(255);
+  await expect(message).toHaveAttribute('opacity', '0');
+  await page.mouse.click(point.x, point.y);
+  await expect(cluster.button('Play')).toBeVisible();
+  await expect(page.locator(`[data-message="${id}"]`)).toHaveAttribute('aria-pressed', 'true');
+});
