@@ -5,6 +5,7 @@ import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { compiledAhead } from './scripts/build/compiled-ahead.ts';
+import { preloadLinks } from './scripts/build/preload-links.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
 import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
 import { thirdParty } from './scripts/build/third-party.ts';
@@ -57,7 +58,7 @@ export default defineConfig({
     react(),
     contentSecurityPolicy,
     manual(POLICY),
-    ...[compiledAhead(), previews(), notices.main, serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
+    ...[compiledAhead(), preloadLinks(), previews(), notices.main, serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
   ],
   worker: {
     format: 'es',

@@ -4,3 +4,9 @@ try {
 } catch {
   // Nothing can be remembered here; the picture is drawn a little later.
 }
+
+// A link cannot be opened without this file, which the first script would otherwise request only after it has run.
+if (location.hash !== '' && document.currentScript?.dataset.links) {
+  const href = document.currentScript.dataset.links;
+  document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }));
+}

@@ -17,11 +17,15 @@ export function openBrowserSession(loadProgram?: ProgramLoader, address: Address
   const storage = browserStorage('tab');
   const lease = webLease(storage);
   void lease.identity.then(sweepDatabases);
-  const session = new Session({
+  const session: Session = new Session({
     room: laterRoom(async () => (await import('./machines/worker-room.ts')).workerRoom(() => lease.identity)),
     animate: animationFrames,
     onHide: pageHides,
-    breath: browserScheduler,
+    breath: {
+      ...browserScheduler,
+      // Nested timers wait 4 ms each, which is half a slice. Until the first run is open, nothing else needs that time.
+      pause: (): Promise<void> => (session.store.getState().status === 'opening' ? new Promise(afterMessage) : browserScheduler.pause()),
+    },
     address,
     slot: sharedSlot(saveSlot(storage), lease),
     lease,

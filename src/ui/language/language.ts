@@ -37,6 +37,11 @@ export function currentCatalogue(): FirstPageCatalogue {
   return store.getState().catalogue ?? EN_FIRST;
 }
 
+/** The language that is chosen, even if its catalogue has not loaded yet. */
+export function currentLanguage(): Language {
+  return languageOf(chosen.get());
+}
+
 export const useLanguageChoice: () => LanguageChoice = chosen.use;
 
 /** Chinese is chosen, and its words are not here yet. */
