@@ -124,7 +124,14 @@ function fragmentOf({ preset, from }: Passage): string {
 
 function medians(costs: readonly PlaybackCost[]): PlaybackCost {
   const of = (figure: keyof PlaybackCost) => median(costs.map((cost) => cost[figure]));
-  return { cpu: of('cpu'), script: of('script'), allCpu: of('allCpu'), opening: of('opening'), framesPerSecond: of('framesPerSecond'), eventsPerSecond: of('eventsPerSecond') };
+  return {
+    cpu: of('cpu'),
+    script: of('script'),
+    allCpu: of('allCpu'),
+    opening: of('opening'),
+    framesPerSecond: of('framesPerSecond'),
+    eventsPerSecond: of('eventsPerSecond'),
+  };
 }
 
 function printHeader(browser: Browser, runs: number): void {

@@ -21,7 +21,9 @@ test('an animation frame without an event does not change the ring’s elements'
     const step = () => document.querySelector('[data-frame]')?.getAttribute('data-frame');
     const seen = { quiet: 0, changed: [] as string[], pictures: new Set<string>() };
     let changes: string[] = [];
-    const observer = new MutationObserver((records) => changes.push(...records.map((each) => `${each.target.nodeName} ${each.attributeName}`)));
+    const observer = new MutationObserver((records) =>
+      changes.push(...records.map((each) => `${each.target.nodeName} ${each.attributeName}`)),
+    );
     observer.observe(canvas.parentElement as Element, { subtree: true, attributes: true, childList: true, characterData: true });
     // An event's own changes may come in the animation frames just after it.
     for (let [last, since] = [step(), 0]; seen.quiet < 60 && canvas.isConnected; last = step()) {

@@ -6,7 +6,7 @@ import './ui/styles/first-picture.css';
 import './ui/styles/start-help.css';
 import { type ReactNode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
-import { pageParameter } from '#page/address.ts';
+import { currentUrl, pageParameter } from '#page/address.ts';
 import { startRouter } from '#page/route.ts';
 import { fetchProgram } from '#programs';
 import { confirmStart, openBrowserSession, type Session, startOfflineCopy, trustOwnScripts } from '#session';
@@ -32,7 +32,7 @@ async function screen(): Promise<ReactNode> {
     return <FeatureApp />;
   }
   // The headline of a linked step needs the complete catalogue.
-  if (location.hash !== '' && currentLanguage() === 'en') void CATALOGUES.en.fetch();
+  if (currentUrl().hash !== '' && currentLanguage() === 'en') void CATALOGUES.en.fetch();
   const session = openBrowserSession(fetchProgram, startRouter(SCREENS));
   followLessonRoute(session);
   restoreFormerScreen();

@@ -32,7 +32,7 @@ const KEPT = 500;
 export class Sprites {
   readonly #known = new Map<string, Sprite>();
 
-  /** Returns the paths, circles and texts in `group` that match `selector`. `look` must name everything that their appearance depends on. */
+  /** Returns the shapes and texts in `group` that match `selector`. `look` must name everything that their appearance depends on. */
   get(look: string, group: Element, selector: string): Sprite {
     let sprite = this.#known.get(look);
     if (sprite === undefined) {
@@ -62,6 +62,10 @@ function readShape(element: SVGGraphicsElement, group: Element): Outline | Capti
   }
   const own = new Path2D(element.getAttribute('d') ?? '');
   if (element instanceof SVGCircleElement) own.arc(0, 0, element.r.baseVal.value, 0, 2 * Math.PI);
+  if (element instanceof SVGRectElement) {
+    const { x, y, width, height, rx } = element;
+    own.roundRect(x.baseVal.value, y.baseVal.value, width.baseVal.value, height.baseVal.value, rx.baseVal.value);
+  }
   const path = new Path2D();
   path.addPath(own, transformWithin(element, group));
   return { brush, path };
@@ -83,6 +87,13 @@ export function paintSprite(context: CanvasRenderingContext2D, sprite: Sprite, o
       context.fillText(shape.text, 0, shape.y);
     }
   }
+}
+
+/** Makes the canvas transparent where the sprite is, so that its elements show through. */
+export function eraseSprite(context: CanvasRenderingContext2D, sprite: Sprite): void {
+  context.globalCompositeOperation = 'destination-out';
+  paintSprite(context, sprite);
+  context.globalCompositeOperation = 'source-over';
 }
 
 export function paintPath(context: CanvasRenderingContext2D, brush: Brush, path: Path2D, opacity = 1): void {

@@ -68,7 +68,10 @@ export function useTraffic(space: Space, trips: readonly DrawnTrip[]): Register 
     }
     return isGliding;
   }, 'messages');
-  return useCallback((key, element) => void (element === null ? marks.delete(key) : marks.set(key, { element, age: 0, landed: 0 })), [marks]);
+  return useCallback(
+    (key, element) => void (element === null ? marks.delete(key) : marks.set(key, { element, age: 0, landed: 0 })),
+    [marks],
+  );
 }
 
 function paintMark(overlay: Overlay, { elapsed, sprites }: Moment, mark: Mark, trip: Trip, pose: FlightPose & MessagePose): void {
@@ -86,5 +89,6 @@ function paintMark(overlay: Overlay, { elapsed, sprites }: Moment, mark: Mark, t
   const gone = Math.min(1, mark.landed / LANDING) ** 2;
   const opacity = (trip.isSelected ? 1 : pose.opacity) * Math.min(1, mark.age / LEAVING) * (1 - gone);
   paintSprite(overlay.at(pose, 1 - 0.7 * gone), mark.read.sprite, opacity);
-  if (dataset.arrived === 'false') overlay.addTarget(Number(dataset.message), { ...pose, ...(pose.hasLabel ? (trip.label ?? SIGN) : SIGN) });
+  if (dataset.arrived === 'false')
+    overlay.addTarget(Number(dataset.message), { ...pose, ...(pose.hasLabel ? (trip.label ?? SIGN) : SIGN) });
 }

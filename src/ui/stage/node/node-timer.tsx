@@ -11,7 +11,7 @@ import type { Detail, Point } from '#view/stage';
 import { arcPath, earliestArc, NODE_SIZE, timerArc } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { draw, type Moment, usePainter } from '../motion.ts';
-import { paintPath, paintSprite } from '../sprite.ts';
+import { eraseSprite, paintPath, paintSprite } from '../sprite.ts';
 import styles from './node-timer.module.css';
 
 interface NodeTimerProps {
@@ -27,7 +27,8 @@ export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
   const setup = useSetup();
   const radius = NODE_SIZE[detail].timer;
   const earliest = earliestArc(node, setup);
-  useArc(arc, { place, offset: 0, look: `timer ${role} ${detail} ${node.paused} ${earliest}` }, ({ now, rushing }) =>
+  const look = `timer ${role} ${detail} ${node.paused} ${earliest}`;
+  useArc(arc, { place, offset: 0, look, term: detail === 'small' ? node.term : undefined }, ({ now, rushing }) =>
     arcPath(radius, rushing && role === 'leader' ? 1 : timerArc(node, now, setup)),
   );
   // Server logs say nothing about timers.
@@ -83,13 +84,15 @@ interface ArcPlace {
   readonly offset: number;
   /** Names everything that the style of the arc and the marks on it depend on. */
   readonly look: string;
+  /** The node's term, if its chip lies on the arc. */
+  readonly term?: number | undefined;
 }
 
 /** Real milliseconds for which a node may be on its way to a new place; see node-mark.module.css. */
 const MOVING = 300;
 
 /** Draws an arc on the overlay during playback, with the marks that lie on it. It stays in its element while paused, and while its node moves. */
-function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look }: ArcPlace, pathAt: (moment: Moment) => string): void {
+function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look, term }: ArcPlace, pathAt: (moment: Moment) => string): void {
   const rest = useRef({ place, millis: MOVING });
   usePainter((moment) => {
     const { overlay, sprites, elapsed } = moment;
@@ -104,5 +107,7 @@ function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look }: 
     const context = overlay.at({ x: place.x + offset, y: place.y + offset });
     if (shape !== undefined) paintPath(context, shape.brush, new Path2D(pathAt(moment)));
     paintSprite(context, marks);
+    if (term !== undefined && group.parentElement !== null)
+      eraseSprite(context, sprites.get(`term ${term}`, group.parentElement, '[data-mark="term"] rect'));
   });
 }
