@@ -112,7 +112,7 @@ export class Motion {
     const hasJumped = !isGliding && !wasGliding && (now < this.#shown || (now > this.#shown && !playing && this.#pace === 'paused'));
     if (now !== this.#shown) this.#moved = real;
     this.#pace = isGliding ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
-    const elapsed = hasJumped || still ? Number.POSITIVE_INFINITY : Math.min(LONGEST_FRAME, real - this.#drawn);
+    const elapsed = hasJumped || still ? Number.POSITIVE_INFINITY : Math.max(0, Math.min(LONGEST_FRAME, real - this.#drawn));
     this.#drawn = real;
     this.#shown = now;
     this.#cursor = cursor;
