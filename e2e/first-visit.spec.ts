@@ -49,12 +49,13 @@ for (const { device, hasTouch, sizes } of SCREENS) {
       await expect(async () => {
         const first = await circles(placeholder, '#first-picture > i');
         const drawn = await circles(page, '[data-node] > g[data-role] > circle');
+        const zoom = await page.evaluate(() => Number(getComputedStyle(document.documentElement).zoom));
         expect(drawn).toHaveLength(5);
         for (const [i, node] of drawn.entries()) {
           const { x = 0, y = 0, width: diameter = 0 } = first[i] ?? {};
           expect(Math.hypot(node.x - x, node.y - y), `the place of node ${i + 1} at ${size}`).toBeLessThan(1.5);
-          // The placeholder's width includes its border.
-          expect(Math.abs(node.width - diameter), `the size of node ${i + 1} at ${size}`).toBeLessThan(3);
+          // The placeholder's width includes its border, which a large screen enlarges.
+          expect(Math.abs(node.width - diameter), `the size of node ${i + 1} at ${size}`).toBeLessThan(3 * zoom);
         }
       }).toPass({ timeout: 10_000 });
     }

@@ -94,7 +94,7 @@ test('a client reads what it wrote, and is told why when nobody leads', async ({
   await cluster.faster();
   await cluster.button('Play').click();
   await expect(page.getByText(/^done after/)).toBeVisible();
-  await page.getByRole('radio', { name: 'get' }).check({ force: true });
+  await page.getByRole('button', { name: 'get', exact: true }).click();
   await cluster.button('Send').click();
   await expect(page.getByText(/^value 1 after/)).toBeVisible();
 });

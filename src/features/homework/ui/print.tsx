@@ -122,7 +122,7 @@ function SingleSheet({ name, questions: [question] }: Variant): ReactNode {
   const { print: words } = useWords(HOMEWORK_WORDS).homework;
   return (
     question && (
-      <Question label={name} question={question}>
+      <Question label={name} question={question} Heading="h2">
         {name} <span className={styles.blank}>{words.name}</span>
       </Question>
     )
@@ -153,15 +153,16 @@ function AssignmentSheet({ sheet, name, questions }: Variant & { readonly sheet:
 interface QuestionProps {
   readonly label: string;
   readonly question: PrintedQuestion;
+  readonly Heading?: 'h2' | 'h3';
   /** The heading. */
   readonly children: ReactNode;
 }
 
-function Question({ label, question: { logs, asked, prompt, options }, children }: QuestionProps): ReactNode {
+function Question({ label, question: { logs, asked, prompt, options }, Heading = 'h3', children }: QuestionProps): ReactNode {
   const { homework: words, screen } = useWords(HOMEWORK_WORDS);
   return (
     <section className={styles.question} aria-label={label}>
-      <h3>{children}</h3>
+      <Heading>{children}</Heading>
       {logs !== undefined && <LogsTable logs={logs} asked={asked} />}
       <div>
         <p>{screen.sentences(prompt)}</p>

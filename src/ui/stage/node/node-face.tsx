@@ -12,7 +12,7 @@ import styles from './node-mark.module.css';
 const FACE = {
   full: { number: -9, term: 14, height: 17, room: 58 },
   medium: { number: -8, term: 10, height: 15, room: 40 },
-  small: { number: -0.5, term: 15, height: 13, room: 23 },
+  small: { number: -2, term: 15, height: 13, room: 23 },
   tiny: { number: 0, term: 9.5, height: 4, room: 0 },
 } as const;
 
