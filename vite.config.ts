@@ -57,7 +57,8 @@ export default defineConfig({
   plugins: [
     react(),
     contentSecurityPolicy,
-    manual(POLICY),
+    // The manual embeds the page.
+    manual(`${POLICY}; frame-src 'self'`),
     ...[compiledAhead(), preloadLinks(), previews(), notices.main, serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
   ],
   worker: {
@@ -88,6 +89,7 @@ export default defineConfig({
   test: {
     // Two machines' worth of work at most: a laptop's tests stay out of its user's way.
     maxWorkers: 2,
+    env: { FLOTILLA_SEED: process.env.FLOTILLA_SEED ?? '1' },
     sequence: { sequencer: LongestFirst },
     // A loop over nothing has shown nothing.
     expect: { requireAssertions: true },
@@ -99,7 +101,7 @@ export default defineConfig({
           environment: 'node',
           include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
           exclude: ['**/*.browser.test.ts'],
-          setupFiles: ['scripts/with-etcd.ts'],
+          setupFiles: ['scripts/testing/default-seed.ts', 'scripts/with-etcd.ts'],
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of
           // 160 files took as much processor time as the tests themselves.
           isolate: false,
@@ -116,7 +118,7 @@ export default defineConfig({
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],
           globalSetup: ['scripts/testing/node-hashes.ts'],
-          setupFiles: ['scripts/with-etcd.ts'],
+          setupFiles: ['scripts/testing/default-seed.ts', 'scripts/with-etcd.ts'],
           testTimeout: 180_000,
           hookTimeout: 60_000,
           browser: {

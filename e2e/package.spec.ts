@@ -29,7 +29,7 @@ function pack(): string {
   // Other tests are being served from dist/, so it must not be rebuilt.
   execSync(`npm pack --pack-destination "${project}"`, { cwd: ROOT, env: { ...env, FLOTILLA_KEEP_DIST: 'yes' }, stdio: 'pipe' });
   const tarball = join(project, readdirSync(project).find((name) => name.endsWith('.tgz')) ?? '');
-  expect(statSync(tarball).size).toBeLessThan(4_000_000);
+  expect(statSync(tarball).size).toBeLessThan(6_000_000);
   return tarball;
 }
 
@@ -57,6 +57,8 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
       await cluster.settled();
       await expect(cluster.leader()).toHaveCount(0);
       await cluster.elect();
+      await page.goto(`${address}manual/screen.html`);
+      await expect(page.locator('main img').first()).toHaveJSProperty('naturalWidth', 1366);
       await page.goto('about:blank');
       // The watcher expects 127.0.0.1 for navigations and for the first requests of a page.
       complaints.splice(0, complaints.length, ...complaints.filter((text) => !text.startsWith(`a request to ${address}`)));
@@ -119,7 +121,9 @@ test('the package has no dependencies, and its notices name exactly the bundled 
   // Source maps, which stay in the checkout, record independently where the bundled code came from. Workers have theirs too.
   for (const folder of ['dist', 'lib']) {
     const sources = textsIn(join(ROOT, folder), '.map').flatMap((map) => JSON.parse(map).sources);
-    expect(noticed(folder)).toEqual(packages(sources.join('\n')));
+    // Fonts have no source maps.
+    const fonts = folder === 'dist' ? ['inter', 'jetbrains-mono'].map((name) => `node_modules/@fontsource-variable/${name}/`) : [];
+    expect(noticed(folder)).toEqual(packages([...sources, ...fonts].join('\n')));
   }
   expect(noticed('lib')).toContain('sirv');
 });

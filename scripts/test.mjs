@@ -13,7 +13,7 @@ import { ensureBrowser } from './testing/find-browser.mjs';
 const root = resolve(import.meta.dirname, '..');
 const results = resolve(root, 'test-results');
 const node = (script, ...args) => [process.execPath, [resolve(root, script), ...args]];
-const vitest = (project) =>
+const vitest = (project, ...args) =>
   node(
     'node_modules/vitest/vitest.mjs',
     'run',
@@ -21,6 +21,7 @@ const vitest = (project) =>
     '--reporter=default',
     '--reporter=json',
     `--outputFile.json=test-results/${project}.json`,
+    ...args,
   );
 
 const countVitest = (report) => ({
@@ -45,6 +46,9 @@ const STAGES = [
   },
 ];
 
+const SLOW_FILES = readFileSync(resolve(root, 'scripts/testing/slow-tests.txt'), 'utf8').match(/^[^#\s]\S*/gm);
+const QUICK_STAGES = [STAGES[0], { ...STAGES[1], command: vitest('node', ...SLOW_FILES.map((file) => `--exclude=${file}`)) }];
+
 const STAGE_NAMES = STAGES.map(({ name }) => name);
 
 const HELP = `Usage: npm test -- [options]
@@ -54,6 +58,7 @@ If no browser is found, says so and installs Chromium; on a terminal it asks fir
 
 Options:
   --only STAGE       run one stage (e2e builds first)
+  --quick            run check, and the unit tests that need no browser, real server or long campaign
   --no-install       never install a browser; fail if a stage needs one and there is none
   --install-engines  try to install Firefox and WebKit with apt-get, for the cross-browser tests
   --whole-campaigns  run the chaos campaigns at ten times their size, as CI does
@@ -70,6 +75,7 @@ function readOptions() {
   const { values } = parseArgs({
     options: {
       only: { type: 'string' },
+      quick: flag,
       'no-install': flag,
       'install-engines': flag,
       'whole-campaigns': flag,
@@ -77,6 +83,8 @@ function readOptions() {
     },
   });
   if (values.only !== undefined && !STAGE_NAMES.includes(values.only)) throw new Error(`--only is one of ${STAGE_NAMES.join(', ')}.`);
+  if (values.quick && (values.only !== undefined || values['whole-campaigns'] || values['install-engines']))
+    throw new Error('--quick cannot be combined with --only, --whole-campaigns or --install-engines.');
   if (values['no-install'] && values['install-engines']) throw new Error('--no-install and --install-engines contradict each other.');
   return values;
 }
@@ -125,7 +133,9 @@ function summary(outcomes) {
 }
 
 async function runStages(options) {
-  const stages = STAGES.filter(({ name, for: others }) => [undefined, name, ...(others ?? [])].includes(options.only));
+  const stages = (options.quick ? QUICK_STAGES : STAGES).filter(({ name, for: others }) =>
+    [undefined, name, ...(others ?? [])].includes(options.only),
+  );
   if (options['whole-campaigns']) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
   if (stages.some((stage) => stage.needsBrowser)) ensureBrowser({ mayInstall: !options['no-install'] });
   // Reports of an earlier run must never be counted for this one.

@@ -1,5 +1,5 @@
 /**
- * The core journey and 50 scenarios in the other engines that are found here; one that is not found says so in one line. In Chromium
+ * The core journey and 50 scenarios in the other engines that are found here; one that is not found is reported as skipped. In Chromium
  * phone.spec.ts and accessibility.spec.ts walk that journey, and session/machines/same-everywhere.browser.test.ts compares 200 scenarios.
  */
 import { offerProgram } from '#node';
@@ -118,10 +118,13 @@ class Journey {
   }
 }
 
-test('the engines that the journeys below run in', () => {
-  console.log(`engines: ${ENGINES.map(({ name }) => name).join(', ')}; not found here: ${MISSING.join(', ') || 'none'}`);
-  expect(ENGINES.length + MISSING.length).toBe(2);
-});
+for (const name of MISSING) {
+  test(`${name} runs the same scenarios`, () => {
+    // biome-ignore lint/suspicious/noSkippedTests: the browser is optional, except Firefox in CI.
+    test.skip(name !== 'Firefox' || !process.env.CI, `${name} is not installed; try npm test -- --install-engines.`);
+    throw new Error('Firefox is not installed, and CI must test in it.');
+  });
+}
 
 for (const engine of ENGINES) test.describe(engine.name, () => journeys(engine));
 

@@ -68,3 +68,16 @@ for (const [address, promised] of Object.entries(PROMISES)) {
     await expect(promised(page)).toBeVisible();
   });
 }
+
+test('every link from the manual into the page opens its run or screen without a notice', async ({ page }) => {
+  const sources = readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? readFileSync(`docs/${name}`, 'utf8') : []));
+  const links = new Set(sources.flatMap((source) => source.match(/(?<=\]\(http:\/\/127\.0\.0\.1:8090\/)[^)]+/g) ?? []));
+  expect(links.size).toBeGreaterThan(10);
+  for (const link of links) {
+    await page.goto('about:blank');
+    await page.goto(`./${link}`);
+    await new ClusterPage(page).settled();
+    await expect(page.locator('[data-code]:not([data-code="violation"])'), link).toHaveCount(0);
+    await expect(page.getByText('Unknown link'), link).toHaveCount(0);
+  }
+});

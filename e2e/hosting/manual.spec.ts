@@ -42,5 +42,26 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
   await expect(manual.getByRole('heading', { name: 'Commands', exact: true })).toBeInViewport();
   await expect(manual.locator('html')).toHaveCSS('color-scheme', 'dark');
   expect(await manual.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+  await manual.getByRole('searchbox').fill('force new clustr');
+  await manual
+    .getByRole('region', { name: 'Search results' })
+    .getByRole('link', { name: /Backup and recovery/ })
+    .click();
+  await expect(manual.getByRole('heading', { name: 'Backup and recovery' })).toBeInViewport();
+  await manual.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'A ten-minute tour' }).click();
+  await manual.locator('iframe').first().scrollIntoViewIfNeeded();
+  await expect(manual.frameLocator('iframe >> nth=0').getByRole('button', { name: /^Node 1, / })).toBeVisible();
   expect({ errors, strays: site.strays }).toEqual({ errors: [], strays: [] });
+});
+
+test('each screen opens its own page of the manual', { tag: '@windows' }, async ({ page, context }) => {
+  const pages = { '#leader-crash': 'The screen', '#grade': 'Set and grade homework', '#log-analysis': 'Analyse an incident' };
+  for (const [address, title] of Object.entries(pages)) {
+    await page.goto(`./${address}`);
+    await new ClusterPage(page).menu('settings');
+    const opened = context.waitForEvent('page');
+    await page.getByRole('button', { name: 'Manual for this screen' }).click();
+    await expect((await opened).getByRole('heading', { level: 1 })).toHaveText(title);
+    await (await opened).close();
+  }
 });

@@ -152,7 +152,7 @@ test('random visits, deploys, network loss and storage faults keep the three inv
       expect(earlyRemovals, 'invariant 2: a copy is removed only when the newest one is complete').toEqual([]);
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: Number(process.env.WORKER_RUNS ?? 200) });
+  await fc.assert(property, { numRuns: Number(process.env.WORKER_RUNS ?? 200) });
   for (const [situation, count] of Object.entries(reached)) expect(count, situation).toBeGreaterThan(10);
 });
 

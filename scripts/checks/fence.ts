@@ -4,8 +4,10 @@
  * `npm run check` runs this over src/. Import statements are found by their text; the formatter has already given every one
  * the same shape. Within a floor imports are relative; across floors they name the floor (`#sim`), and a room of view (`#view/stage`).
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { KIT_IMPORTS } from './kit.ts';
 
 interface Rights {
   /** The files: a pattern over their path in src/. The first that fits counts. */
@@ -53,7 +55,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^page\//, may: ['#scenario', 'react', 'valibot', 'zustand', 'zustand/vanilla'] },
   { of: /^view\//, may: ['#raft', '#node', '#sim', 'd3'] },
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
-  { of: /^features\/export\/ui\/film\.ts$/, may: ['#session', '#sim', '#ui/', 'mediabunny'] },
+  { of: /^features\/export\/ui\/film\.ts$/, may: ['#session', '#sim', ...KIT_IMPORTS, 'mediabunny'] },
   { of: /^ui\/controls\/anchored\.ts$/, may: ['react', '@floating-ui/dom'] },
   { of: /^ui\/picture\/embedded-fonts\.ts$/, may: ['@fontsource-variable/'] },
   { of: /^ui\/editor\//, may: [...UI, ...EDITOR] },
@@ -67,8 +69,8 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/homework\/core\/table\.ts$/, may: ['#input', 'papaparse'] },
   { of: /^features\/[^/]+\/core\//, may: ['#input', '#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
   { of: /^features\/[^/]+\/view\//, may: ['#input', '#raft', '#sim', '#view/', 'd3'] },
-  { of: /^features\/own-raft\/ui\/editor\.tsx$/, may: [...UI, '#ui/', '@codemirror/'] },
-  { of: /^features\/[^/]+\/ui\//, may: [...UI, ...EDITOR, '#ui/'] },
+  { of: /^features\/own-raft\/ui\/editor\.tsx$/, may: [...UI, ...KIT_IMPORTS, '@codemirror/'] },
+  { of: /^features\/[^/]+\/ui\//, may: [...UI, ...EDITOR, ...KIT_IMPORTS] },
   { of: /^features\/[^/]+\/text\//, may: ['#raft', '#sim', '#view/text'] },
   {
     of: /^features\/own-raft\/sandbox\//,
@@ -76,7 +78,7 @@ const RIGHTS: readonly Rights[] = [
   },
   { of: /^features\/homework\/grading-worker\.ts$/, may: ['#programs'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
-  { of: /^features\//, may: ['#page/', '#ui/', '#scenario', 'react'] },
+  { of: /^features\//, may: ['#page/', ...KIT_IMPORTS, '#scenario', 'react'] },
   {
     of: /^cli\//,
     may: [

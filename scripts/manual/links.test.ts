@@ -1,6 +1,8 @@
 /** Links, anchors and repository paths in the documentation lead somewhere, and the index lists every page. */
-import { existsSync, readdirSync } from 'node:fs';
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { filesUnder } from '../checks/literals.ts';
 import { headingsOf, INDEX, type Page, parsePage, readManual, readPage, resolveLink, tokensOfType } from './markdown.ts';
 
 const MANUAL = readManual();
@@ -65,4 +67,13 @@ test('missing paths are found', () => {
   const bad = '`src/none.ts` `sim/none.ts` `src/none/*.ts` `src/NONE.md`\n\n```sh\nnode scripts/none.mjs\n```';
   const page = parsePage('docs/sample.md', `<!-- creates: src/new/ -->\n\n${good} ${bad}`);
   expect(missingPaths(page)).toEqual(['src/none.ts', 'sim/none.ts', 'src/none/*.ts', 'src/NONE.md', 'scripts/none.mjs']);
+});
+
+test('every page that a screen or a link of the product names exists', () => {
+  const sources = filesUnder('src', /\.tsx?$/).map((path) => readFileSync(path, 'utf8'));
+  const named = sources.flatMap((source) =>
+    [...source.matchAll(/ manual: '([a-z-]+)'|<ManualLink page="([a-z-]+)"/g)].map(([, a, b]) => a ?? b),
+  );
+  expect(named).toContain('guide-homework');
+  expect(named.filter((page) => !existsSync(`docs/${page}.md`))).toEqual([]);
 });

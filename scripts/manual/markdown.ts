@@ -78,3 +78,15 @@ export function resolveLink(page: Page, href: string): LinkTarget | undefined {
   const [file = '', anchor = ''] = href.split('#').map(decodeURIComponent);
   return { path: file === '' ? page.path : posix.join(posix.dirname(page.path), file), anchor };
 }
+
+export function pageFileName(path: string): string {
+  return path === INDEX ? 'index.html' : `${posix.basename(path, '.md')}.html`;
+}
+
+/** Where `npm start` serves the page. Such a link works in the repository, and the built manual points it at its own copy of the page. */
+const PRODUCT = 'http://127.0.0.1:8090/';
+
+/** Returns the query and fragment of a link to the page, or undefined for any other link. */
+export function productAddress(href: string): string | undefined {
+  return href.startsWith(PRODUCT) ? href.slice(PRODUCT.length) : undefined;
+}

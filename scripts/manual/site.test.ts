@@ -14,7 +14,7 @@ test('every link in the rendered manual leads to one of its files and anchors', 
     name.endsWith('.html') ? [...`${source}`.matchAll(/ (?:href|src)="([^"]*)"/g)].map(([, href = '']) => ({ name, href })) : [],
   );
   const broken = links.filter(({ name, href }) => {
-    if (URL.canParse(href) || href === '../' || href === '../favicon.svg') return false;
+    if (URL.canParse(href) || /^\.\.\/(favicon\.svg$|[?#]|$)/.test(href)) return false;
     const [file, anchor] = href.split('#');
     const target = files.get(file || name);
     return target === undefined || (anchor !== undefined && !`${target}`.includes(` id="${anchor}"`));
@@ -27,7 +27,12 @@ test('a page gets navigation, the policy, its images, and paths in place of link
   const index = parsePage(INDEX, '# Manual\n\n## Basics\n\n| Page |\n| --- |\n| [A & B](a.md) |');
   const source = '# A\n\n[Home](README.md#basics), [the entry](../src/main.tsx), ![Icon](../public/favicon.svg)\n\n```html\n<b>\n```';
   const files = renderManual([index, parsePage('docs/a.md', source)], POLICY);
-  expect([...files.keys()].sort()).toEqual(['a.html', 'index.html', 'manual.css', 'public-favicon.svg', 'theme.js']);
+  expect([...files.keys()].filter((name) => !/\.(js|txt)$/.test(name)).sort()).toEqual([
+    'a.html',
+    'index.html',
+    'manual.css',
+    'public-favicon.svg',
+  ]);
   const html = files.get('a.html');
   expect(html).toContain('<h2>Basics</h2><ul><li><a href="a.html" aria-current="page">A &amp; B</a></li></ul>');
   expect(html).toContain(`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`);
@@ -35,6 +40,12 @@ test('a page gets navigation, the policy, its images, and paths in place of link
     '<a href="index.html#basics">Home</a>, the entry (<code>src/main.tsx</code>), <img src="public-favicon.svg" alt="Icon">',
   );
   expect(html).toContain('<code>&lt;b&gt;</code>');
+});
+
+test('a link to the page opens this copy of it, and one with embed becomes a frame', () => {
+  const source = '# A\n\n[Open](http://127.0.0.1:8090/#learn) [A vote](http://127.0.0.1:8090/?embed=1&view=logs#figure-7)';
+  const html = renderManual([parsePage(INDEX, '# Manual'), parsePage('docs/a.md', source)], POLICY).get('a.html');
+  expect(html).toContain('<a href="../#learn" target="_blank">Open</a> <iframe src="../?embed=1&amp;view=logs#figure-7" title="A vote"');
 });
 
 test('the development server serves the manual', async () => {

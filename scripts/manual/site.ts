@@ -1,8 +1,21 @@
 /** Renders the manual as static HTML. All links are relative, so the pages work under any path. */
+
 import { readFileSync } from 'node:fs';
-import { posix, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { Marked, type RendererObject, type Tokens } from 'marked';
-import { type Heading, headingsOf, INDEX, type Page, plainText, ROOT, resolveLink, tokensOfType } from './markdown.ts';
+import {
+  type Heading,
+  headingsOf,
+  INDEX,
+  type Page,
+  pageFileName,
+  plainText,
+  productAddress,
+  ROOT,
+  resolveLink,
+  tokensOfType,
+} from './markdown.ts';
+import { searchFiles } from './search-files.ts';
 
 /** Pages with fewer sections get no table of contents. */
 const MIN_SECTIONS = 4;
@@ -10,11 +23,12 @@ const MIN_SECTIONS = 4;
 const MAX_NARROW_CELL = 60;
 
 /** Returns the contents of each file of the manual by its name. `policy` is the Content-Security-Policy of the pages. */
-export function renderManual(pages: readonly Page[], policy: string): ReadonlyMap<string, string | Buffer> {
+export function renderManual(pages: readonly Page[], policy: string, fontFaces = ''): ReadonlyMap<string, string | Buffer> {
   const read = (path: string): Buffer => readFileSync(resolve(ROOT, path));
   const files = new Map<string, string | Buffer>([
-    ['manual.css', `${read('src/ui/styles/tokens.css')}\n${read('scripts/manual/manual.css')}`],
+    ['manual.css', `${fontFaces}\n${read('src/ui/styles/tokens.css')}\n${read('scripts/manual/manual.css')}`],
     ['theme.js', read('scripts/manual/theme.js')],
+    ...searchFiles(pages),
   ]);
   for (const page of pages) {
     files.set(pageFileName(page.path), renderPage(page, pages, policy));
@@ -24,10 +38,6 @@ export function renderManual(pages: readonly Page[], policy: string): ReadonlyMa
     }
   }
   return files;
-}
-
-function pageFileName(path: string): string {
-  return path === INDEX ? 'index.html' : `${posix.basename(path, '.md')}.html`;
 }
 
 function imageFileName(path: string): string {
@@ -43,7 +53,7 @@ function renderPage(page: Page, pages: readonly Page[], policy: string): string 
   const title = page.path === INDEX ? 'Flotilla manual' : `${headings[0]?.text ?? page.path} · Flotilla manual`;
   const body = new Marked({ renderer: createRenderer(page, pages, headings) }).parser([...page.blocks]);
   return `<!doctype html>
-<html lang="en">
+<html lang="${page.path.endsWith('-zh.md') ? 'zh-CN' : 'en'}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${escapeHtml(policy)}">
@@ -52,9 +62,11 @@ function renderPage(page: Page, pages: readonly Page[], policy: string): string 
 <link rel="icon" type="image/svg+xml" href="../favicon.svg">
 <link rel="stylesheet" href="manual.css">
 <script src="theme.js"></script>
+<script type="module" src="search.js"></script>
 </head>
 <body>
-<header><a href="index.html">Flotilla manual</a><a href="../">Open Flotilla</a></header>
+<header><a href="index.html">Flotilla manual</a><input type="search" id="search" aria-label="Search the manual" placeholder="Search"><a href="../">Open Flotilla</a></header>
+<section id="results" aria-label="Search results" hidden><p role="status"></p><ol></ol></section>
 <main>
 ${body}</main>
 ${renderNavigation(page, pages)}
@@ -97,6 +109,10 @@ function createRenderer(page: Page, pages: readonly Page[], headings: readonly H
     },
     link({ href, tokens }) {
       const label = this.parser.parseInline(tokens);
+      const address = productAddress(href);
+      if (address?.startsWith('?embed'))
+        return `<iframe src="../${escapeHtml(address)}" title="${escapeHtml(plainText(tokens))}" loading="lazy"></iframe>`;
+      if (address !== undefined) return `<a href="../${escapeHtml(address)}" target="_blank">${label}</a>`;
       const target = resolveLink(page, href);
       if (target === undefined) return `<a href="${escapeHtml(href)}" rel="noreferrer">${label}</a>`;
       if (pages.some(({ path }) => path === target.path))

@@ -233,7 +233,7 @@ test('any nesting of archives gives the same text and the same bytes at any offs
     const bytes = await (await file.randomAccess()).read(offset, length);
     expect(Buffer.from(bytes).equals(utf8(LOG).subarray(offset, offset + length))).toBe(true);
   });
-  await fc.assert(property, { seed: 1, numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 test('a changed or cut archive fails only with an InputError', async () => {
@@ -247,7 +247,7 @@ test('a changed or cut archive fails only with an InputError', async () => {
       expect(error).toBeInstanceOf(InputError);
     }
   });
-  await fc.assert(property, { seed: 2, numRuns: 400 });
+  await fc.assert(property, { numRuns: 400 });
 });
 
 describe('limits', () => {

@@ -277,7 +277,7 @@ test('three to seven cores keep the five properties whatever the network and cra
 
 test('in the storms there are elections, commits, conflicts and snapshots', () => {
   const seen = { BecameLeader: 0, ConflictFound: 0, SnapshotRestored: 0, VoteRejected: 0, AppendRejected: 0 };
-  for (const setting of fc.sample(settings, { numRuns: 40, seed: 1 })) {
+  for (const setting of fc.sample(settings, { numRuns: 40 })) {
     const world = outlast(setting);
     for (const type of Object.keys(seen) as (keyof typeof seen)[]) {
       if (world.nodes.some((node) => node.noticed(type).length > 0)) seen[type]++;
@@ -295,7 +295,7 @@ test('the properties hold while members come and go', () => {
     }
     return world.nodes.flatMap((node) => node.changes).length;
   };
-  expect(fc.sample(changing, { numRuns: 10, seed: 1 }).map(run)).toContainEqual(expect.toSatisfy((changes: number) => changes > 20));
+  expect(fc.sample(changing, { numRuns: 10 }).map(run)).toContainEqual(expect.toSatisfy((changes: number) => changes > 20));
   fc.assert(
     fc.property(changing, (setting) => void run(setting)),
     { numRuns: 15 },
@@ -339,5 +339,5 @@ test.each<[string, Partial<Rules>]>([
       world.check();
     }
   });
-  expect(fc.check(sound, { numRuns: 2_000, seed: 1, endOnFailure: true }).failed).toBe(true);
+  expect(fc.check(sound, { numRuns: 2_000, endOnFailure: true }).failed).toBe(true);
 });

@@ -91,7 +91,7 @@ test('whatever a person does, one thing after another or all at once, the screen
       await expectTrue(desk.session);
       desk.session.dispose();
     }),
-    { seed: 1, numRuns: 150 },
+    { numRuns: 150 },
   );
 });
 
@@ -124,6 +124,6 @@ test('undoing everything comes back to the beginning, redoing everything to the 
         expect(headHash()).toBe(hash);
       }
     }),
-    { seed: 1, numRuns: 60 },
+    { numRuns: 60 },
   );
 });

@@ -34,6 +34,8 @@ export interface FeatureScreen extends ScreenRoute {
   readonly place?: 'beside-stage' | 'whole-window';
   /** The screen to which the header's Back button leads; by default the laboratory. */
   readonly parent?: string;
+  /** The page of the manual about the screen: its file name in docs/, without `.md`. The default is the parent's page. */
+  readonly manual?: string;
   /** What the screen holds. With this, the command palette offers the screen, which must then open without parameters. */
   readonly listedAs?: Label;
   /** Earlier releases kept this screen in the tab's storage, not in the address. Returns the destination that a stored value means. */

@@ -8,6 +8,7 @@ export const CREATE = {
   screens: [
     {
       name: 'teach',
+      manual: 'guide-lecture',
       title: { en: 'Teach', zh: '教学' },
       showsRun: false,
       listedAs: { en: 'Create a lesson, a challenge or an assignment', zh: '创作课程、挑战或作业' },
@@ -16,6 +17,7 @@ export const CREATE = {
     {
       // The parameter `draft` names the open draft. Other screens pass a text as `data` to start a new one.
       name: 'create',
+      manual: 'lessons',
       title: { en: 'Create', zh: '创作' },
       showsRun: true,
       place: 'beside-stage',
@@ -30,6 +32,7 @@ export const CREATE = {
     {
       // The parameter `id` names the author's lecture, and `lecture` holds one that came as a link.
       name: 'lecture',
+      manual: 'guide-lecture',
       title: { en: 'Lecture', zh: '讲座' },
       showsRun: false,
       parent: 'teach',

@@ -12,6 +12,7 @@ export const ETCD = {
   screens: [
     {
       name: 'etcd-files',
+      manual: 'etcd',
       title: { en: 'etcd files', zh: 'etcd 文件' },
       showsRun: false,
       listedAs: { en: 'Open the snapshot or WAL of a real etcd', zh: '打开真实 etcd 的快照或 WAL' },

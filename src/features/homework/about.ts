@@ -19,6 +19,7 @@ export const HOMEWORK = {
   screens: [
     {
       name: 'homework',
+      manual: 'guide-homework',
       title: { en: 'Homework', zh: '作业' },
       showsRun: false,
       isForStudents: true,
@@ -29,6 +30,7 @@ export const HOMEWORK = {
     // Other screens pass a `LessonOffer` as `data` to add it. The parameter `id` names the assignment.
     {
       name: 'assignment',
+      manual: 'guide-homework',
       title: { en: 'Assignment', zh: '布置作业' },
       showsRun: false,
       parent: 'teach',
@@ -37,12 +39,13 @@ export const HOMEWORK = {
     },
     {
       name: 'grade',
+      manual: 'guide-homework',
       title: { en: 'Grade', zh: '评分' },
       showsRun: false,
       parent: 'teach',
       listedAs: { en: 'Grade the results of homework', zh: '为作业结果评分' },
       load,
     },
-    { name: 'print', title: { en: 'Print', zh: '打印' }, showsRun: false, parent: 'teach', load },
+    { name: 'print', manual: 'guide-homework', title: { en: 'Print', zh: '打印' }, showsRun: false, parent: 'teach', load },
   ],
 } as const satisfies ScreenFeature;

@@ -10,6 +10,7 @@ export const OWN_RAFT = {
     {
       // The parameter `exercise` names the selected program.
       name: 'code',
+      manual: 'own-raft',
       title: { en: 'Code', zh: '代码' },
       showsRun: true,
       place: 'beside-stage',

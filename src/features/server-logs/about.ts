@@ -12,6 +12,7 @@ export const SERVER_LOGS = {
   screens: [
     {
       name: 'log-analysis',
+      manual: 'guide-incident',
       title: TITLE,
       showsRun: false,
       listedAs: { en: 'Open server logs and find the cause of an incident', zh: '打开服务器日志，查找故障原因' },

@@ -135,7 +135,7 @@ test('any text that an author types comes back as it was typed', () => {
     );
     expect([outline(source).title, cardsOf(outline(source))]).toMatchObject([b, [cardWith(a, b)]]);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  fc.assert(property, { numRuns: 300 });
 });
 
 test('no sequence of edits changes the run or the answer to a question', () => {
@@ -158,7 +158,7 @@ test('no sequence of edits changes the run or the answer to a question', () => {
       if (kind !== 'remove') expect(after.length).toBe(before.size + (kind === 'ask' && count > 0 ? 1 : 0));
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  fc.assert(property, { numRuns: 30 });
 });
 
 describe('a copy of a built-in file', () => {

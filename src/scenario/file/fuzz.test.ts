@@ -9,7 +9,7 @@ import { EN } from '#view/text';
 import { loadRunOptions, playScenarioFile, readScenarioFile } from '../index.ts';
 
 const RUNS = Number(process.env.FUZZ_RUNS ?? 600);
-const SEED = Number(process.env.FUZZ_SEED ?? 1);
+const SEED = Number(process.env.FUZZ_SEED ?? process.env.FLOTILLA_SEED ?? 1);
 /** Playing a file costs about this many times as much as reading it. */
 const PLAY_COST = 15;
 

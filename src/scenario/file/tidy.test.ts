@@ -58,7 +58,7 @@ test('a file gives the same run and scenes in any combination of the ways in whi
     fc.property(fc.shuffledSubarray(Object.keys(CHANGES)), (names) => {
       expect(summary(run(names.reduce((text, name) => CHANGES[name](text), FILE)))).toEqual(summary(plain));
     }),
-    { seed: 1, numRuns: 80 },
+    { numRuns: 80 },
   );
 });
 
@@ -95,7 +95,7 @@ test('any mix of words and signs is read or refused, and keeps its columns', () 
       const read = readScenarioFile(`scenario: s\nsteps:\n  ${text}`);
       expect(read.ok || read.problems.length > 0).toBe(true);
     }),
-    { seed: 1, numRuns: 2_000 },
+    { numRuns: 2_000 },
   );
 });
 

@@ -62,7 +62,7 @@ test('a link that was changed in any combination of ways opens the same run at t
     expect(decodeLink(changed(link, change), presetScenario)).toEqual(OPENED.get(link));
   });
   expect([...OPENED.values()].every(({ ok }) => ok)).toBe(true);
-  fc.assert(property, { seed: 5, numRuns: 1_000 });
+  fc.assert(property, { numRuns: 1_000 });
 });
 
 test.each([
@@ -87,7 +87,7 @@ test('the links that Flotilla writes are not changed, whatever their bookmarks a
     const link = await encodeLink({ scenario: preset, step: 1, bookmarks: [{ frame: 1, name: letters.join('') }] }, presetScenario);
     expect(repairFragment(link)).toBe(link);
   });
-  await fc.assert(property, { seed: 6, numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 test('other kinds of link pass through the same repair', () => {

@@ -24,6 +24,7 @@ export const LESSON_SCREEN: FeatureScreen = {
 
 export const LEARN_SCREEN: FeatureScreen = {
   name: 'learn',
+  manual: 'tour',
   title: { en: 'Learn', zh: '学习' },
   showsRun: false,
   listedAs: { en: 'Lessons, challenges and practice', zh: '课程、挑战和练习' },
@@ -51,6 +52,13 @@ export function screenNamed(name: string): FeatureScreen {
 export function useIsStudentScreen(): boolean {
   const { screen, parameters } = useRoute();
   return screenNamed(parameters.host ?? screen).isForStudents === true;
+}
+
+/** Returns the page of the manual about a screen. The pages of Start also exist in Chinese. */
+export function manualPageOf({ manual, parent }: FeatureScreen, language: string): string {
+  if (manual === undefined && parent !== undefined) return manualPageOf(screenNamed(parent), language);
+  const page = manual ?? 'screen';
+  return language === 'zh' && (page === 'screen' || page === 'tour') ? `${page}-zh` : page;
 }
 
 /** Opens the first screen of a feature, or else its panel in the laboratory. */

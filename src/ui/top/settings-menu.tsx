@@ -6,16 +6,19 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu, MenuItem } from '../controls/menu.tsx';
 import { Segmented } from '../controls/segmented.tsx';
 import { setTheme, THEMES, useTheme } from '../controls/theme.ts';
+import type { FeatureScreen } from '../feature.ts';
 import { useWrittenKey } from '../keys/bindings.ts';
 import { LANGUAGE_CHOICES, setLanguage, useLanguageChoice } from '../language/language.ts';
 import { setMessageNaming, useMessageNaming } from '../language/message-naming.ts';
+import { manualPageOf } from '../screens/screen-list.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
 import { Seed } from './seed.tsx';
 import styles from './settings-menu.module.css';
 
-export function SettingsMenu({ hasRun }: { readonly hasRun: boolean }): ReactNode {
-  const { layout, screen, palette } = useFirstPageText();
+export function SettingsMenu({ of }: { readonly of: FeatureScreen }): ReactNode {
+  const hasRun = of.showsRun;
+  const { layout, screen, palette, language } = useFirstPageText();
   const keyOf = useWrittenKey();
   return (
     <Menu
@@ -27,6 +30,10 @@ export function SettingsMenu({ hasRun }: { readonly hasRun: boolean }): ReactNod
       face={<Icon name="more" size={20} />}
     >
       <MenuItem title={screen.top.help} shortcut={keyOf('help')} onClick={() => openDialog('help')} />
+      <MenuItem
+        title={layout.menus.manual}
+        onClick={() => window.open(`manual/${manualPageOf(of, language)}.html`, '_blank', 'noopener')}
+      />
       {hasRun && <MenuItem title={palette.title} shortcut={keyOf('palette')} onClick={() => openDialog('palette')} />}
       <hr />
       <div className={styles.view}>

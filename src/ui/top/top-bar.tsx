@@ -61,7 +61,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
             {isNarrow ? <Icon name="share" /> : words.top.share}
           </Button>
         )}
-        <SettingsMenu hasRun={screen.showsRun} />
+        <SettingsMenu of={screen} />
       </div>
     </header>
   );

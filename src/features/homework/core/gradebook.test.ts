@@ -79,7 +79,7 @@ test('graded plus listed equals submitted, and scores depend on neither order no
       expect(book.results.map(({ student }) => student)).toEqual([...new Set(intact.map(({ student }) => student))].sort());
     },
   );
-  await fc.assert(property, { seed: 55, numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
 
 test('results that do not contradict each other are merged', async () => {

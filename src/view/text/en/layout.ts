@@ -25,7 +25,14 @@ export const LAYOUT_EN = {
     diagramBelow: 'Space-time under the cluster',
     files: 'Files and records',
   },
-  menus: { tools: 'Tools', settings: 'Settings and help', partition: 'Partition', draw: 'Draw a partition', time: 'Time' },
+  menus: {
+    manual: 'Manual for this screen',
+    tools: 'Tools',
+    settings: 'Settings and help',
+    partition: 'Partition',
+    draw: 'Draw a partition',
+    time: 'Time',
+  },
   /** Beside the sentence. */
   ask: { button: 'Why?', title: 'Why did this happen? (W)' },
 
@@ -70,7 +77,7 @@ export const LAYOUT_EN = {
       heartbeat: 'maintains the leader’s authority',
       snapshot: 'replaces a follower’s log',
       read: 'asks the leader for a safe read index',
-      transfer: 'hands over leadership',
+      transfer: 'transfers leadership',
       proposal: 'carries a client’s request',
     },
     entry: 'entry',

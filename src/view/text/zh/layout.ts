@@ -22,7 +22,7 @@ export const LAYOUT_ZH: Words<typeof LAYOUT_EN> = {
     text: '文本',
   },
   side: { label: '检查器与事件', close: '关闭检查器', moreDetail: '更多细节', diagramBelow: '在集群下方显示时空图', files: '文件与记录' },
-  menus: { tools: '工具', settings: '设置与帮助', partition: '分区', draw: '绘制分区', time: '时间' },
+  menus: { manual: '本页的使用说明', tools: '工具', settings: '设置与帮助', partition: '分区', draw: '绘制分区', time: '时间' },
   ask: { button: '为什么？', title: '为什么会这样？（W）' },
 
   view: {

@@ -19,7 +19,7 @@ test('a write is read back from its entry, with its call if a client made it', (
     const call = header <= 0xffff_ffffn ? Number(header) : 0;
     expect(decodeRequest(encodeEntry(header, entryOf(op)))).toEqual({ call, client: 0, seq: 0, op });
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  fc.assert(property, { numRuns: 200 });
 });
 
 const NAMED: { readonly [Kind in keyof EntryRequest]-?: readonly [string, EntryRequest[Kind]] } = {

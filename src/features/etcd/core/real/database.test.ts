@@ -58,7 +58,7 @@ test('every revision reads as in the store that made it, page by page, with any 
     } while (found.length < expected.length);
     expect(found).toEqual(expected.map((kv) => ({ ...kv, valueSize: kv.value.length })));
   });
-  await fc.assert(property, { seed: 45, numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });
 
 test('a compaction that was interrupted counts, and its leftover records do not', async () => {

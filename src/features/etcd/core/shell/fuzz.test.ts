@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseScript, SyntaxProblem } from './parse.ts';
 import { typed } from './typed.testkit.ts';
 
-const RUN = { numRuns: Number(process.env.FUZZ_RUNS ?? 500), seed: Number(process.env.FUZZ_SEED ?? 1) };
+const RUN = { numRuns: Number(process.env.FUZZ_RUNS ?? 500), seed: Number(process.env.FUZZ_SEED ?? process.env.FLOTILLA_SEED ?? 1) };
 
 const SIGNS = [
   ...' \n\t;|&<>(){}\'"`\\$#!=*',

@@ -1,0 +1,95 @@
+/** What each picture of the manual shows, and how a user gets there. */
+import type { Page } from 'playwright';
+
+interface Picture {
+  readonly address: string;
+  readonly prepare?: (page: Page) => Promise<void>;
+}
+
+export async function settled(page: Page): Promise<void> {
+  await page.locator('[data-settled="true"]').waitFor();
+  await page.waitForLoadState('networkidle');
+}
+
+async function click(page: Page, name: string | RegExp): Promise<void> {
+  await page.getByRole('button', { name, exact: true }).first().click();
+  await settled(page);
+}
+
+/** The parts that docs/screen.md explains, in the order of their numbers, each with the place of its number as fractions of its box. */
+const PARTS: readonly (readonly [selector: string, x: number, y: number])[] = [
+  ['main > header', 0.58, 0.5],
+  ['[data-part="stage-bar"]', 0.3, 0.55],
+  ['[data-part="ring"]', 0.5, 0.5],
+  ['[data-part="sentence"]', 0.7, 0.25],
+  ['#transport', 0.8, 0.5],
+  ['[data-part="logs"]', 0.22, 0.08],
+  ['#side-pane', 0.9, 0.08],
+];
+
+async function numberParts(page: Page): Promise<void> {
+  await page.locator('[data-message][data-status="flying"][data-arrived="false"]').first().press('Enter');
+  await page.evaluate((parts) => {
+    (document.activeElement as HTMLElement).blur();
+    for (const [i, [selector, x, y]] of parts.entries()) {
+      const { left, top, width, height } = document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
+      const badge = document.body.appendChild(document.createElement('b'));
+      badge.textContent = `${i + 1}`;
+      const place = { position: 'fixed', zIndex: 99, left: `${left + width * x - 17}px`, top: `${top + height * y - 17}px`, width: '34px' };
+      const look = { borderRadius: '50%', background: '#b84300', color: '#fff', font: '700 20px/34px Inter', textAlign: 'center' };
+      Object.assign(badge.style, place, look);
+    }
+  }, PARTS);
+}
+
+export const PICTURES: Readonly<Record<string, Picture>> = {
+  screen: { address: '#leader-crash?step=116', prepare: numberParts },
+  'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },
+  why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
+  'space-time': { address: '#leader-crash?step=118&view=space-time' },
+  present: { address: '#figure-7', prepare: (page) => click(page, 'Present') },
+  create: {
+    address: '#teach',
+    prepare: async (page) => {
+      await click(page, /^New lesson/);
+      await click(page, 'Add a scene');
+    },
+  },
+  assignment: { address: '#teach', prepare: (page) => click(page, /^New assignment/) },
+  code: {
+    address: '#?screen=code&exercise=two-votes',
+    prepare: async (page) => {
+      await click(page, 'Check');
+      await page.getByRole('button', { name: 'Go to the mistake' }).waitFor({ timeout: 120_000 });
+    },
+  },
+  recovery: {
+    address: '#?lesson=challenges/17-quorum-lost-for-good',
+    prepare: (page) => page.getByText('The order is still paid').first().waitFor(),
+  },
+  'member-log': { address: '#etcd-put?step=300', prepare: (page) => click(page, 'Log') },
+  report: {
+    address: '#etcd-put?step=300',
+    prepare: async (page) => {
+      await click(page, 'Log');
+      await click(page, 'Analyse these logs');
+      await page.getByRole('button', { name: 'Copy as Markdown' }).waitFor();
+    },
+  },
+};
+
+export const ANIMATION = {
+  name: 'election-and-partition',
+  address: '?embed=1&controls=none#minority-partition?step=5',
+  width: 960,
+  height: 520,
+  /** Steps through the run. `take` records a frame that is shown for that many milliseconds. */
+  async play(page: Page, take: (millis: number) => Promise<void>): Promise<void> {
+    for (let step = 5; step <= 140; step += step < 20 ? 2 : 4) {
+      await page.evaluate((number) => location.replace(`#minority-partition?step=${number}`), step);
+      await page.locator(`[data-settled="true"][data-frame="${step}"]`).waitFor();
+      await page.waitForTimeout(150);
+      await take(step > 136 ? 2_500 : 600);
+    }
+  },
+} as const;

@@ -1,0 +1,55 @@
+/** Searches the manual as the reader types. The library and the text load with the first key. */
+const field = document.getElementById('search');
+const results = document.getElementById('results');
+const MAX_RESULTS = 20;
+/** Characters of an excerpt before and after the first match. */
+const BEFORE = 60;
+const AFTER = 140;
+
+let loading;
+
+async function loadIndex() {
+  const [{ default: MiniSearch }, { sections }] = await Promise.all([import('./minisearch.js'), import('./sections.js')]);
+  const index = new MiniSearch({
+    fields: ['page', 'title', 'text'],
+    storeFields: ['page', 'title', 'text'],
+    // Chinese has no spaces, so each character is a term.
+    tokenize: (text) => text.match(/\p{Script=Han}|[\p{Script=Latin}\d]+/gu) ?? [],
+    searchOptions: { boost: { title: 4, page: 2 }, prefix: true, fuzzy: (term) => (term.length > 5 ? 1 : false), combineWith: 'AND' },
+  });
+  index.addAll(sections);
+  return index;
+}
+
+function element(name, ...children) {
+  const made = document.createElement(name);
+  made.append(...children);
+  return made;
+}
+
+function resultItem({ id, page, title, text, terms }) {
+  const link = element('a', page === title ? page : `${page} › ${title}`);
+  link.href = id;
+  const at = Math.max(0, text.toLowerCase().indexOf(terms[0]));
+  const excerpt = `${at > BEFORE ? '…' : ''}${text.slice(Math.max(0, at - BEFORE), at + AFTER)}${at + AFTER < text.length ? '…' : ''}`;
+  return element('li', link, element('p', excerpt));
+}
+
+async function search() {
+  loading ??= loadIndex();
+  const index = await loading.catch(() => undefined);
+  const query = field.value.trim();
+  const found = index?.search(query).slice(0, MAX_RESULTS) ?? [];
+  const count = found.length === 0 ? `Nothing was found for “${query}”.` : `Best matches: ${found.length}`;
+  results.hidden = query === '';
+  results.querySelector('p').textContent = index === undefined ? 'The search could not be loaded. Check the connection and reload.' : count;
+  results.querySelector('ol').replaceChildren(...found.map(resultItem));
+}
+
+field.addEventListener('input', search);
+field.addEventListener('keydown', ({ key, isComposing }) => key === 'Enter' && !isComposing && results.querySelector('a')?.click());
+results.addEventListener('click', ({ target }) => {
+  if (target.closest('a') === null) return;
+  field.value = '';
+  results.hidden = true;
+});
