@@ -59,7 +59,9 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
         </h2>
         {isDetailed && note !== undefined && <p className={styles.reason}>{note}</p>}
         <p className={styles.reason}>
-          <Sentence>{(isDetailed ? reason : (note ?? idea?.text ?? reason)) ?? ''}</Sentence>
+          <span>
+            <Sentence>{(isDetailed ? reason : (note ?? idea?.text ?? reason)) ?? ''}</Sentence>
+          </span>
           <Suspense>{step > 0 && <WhyLinks step={step} withDifference={!isDetailed} />}</Suspense>
         </p>
         <Suspense>{isDetailed && <Difference />}</Suspense>
