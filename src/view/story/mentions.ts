@@ -1,4 +1,5 @@
 /** Finds the nodes and log entries that a sentence names, in English and Chinese, so that pointing at them can highlight them. */
+import { MENTIONS_ZH } from '../text/zh/mentions.ts';
 
 export interface Mention {
   readonly type: 'node' | 'entry';
@@ -11,12 +12,11 @@ export interface SentencePart {
   readonly mention?: Mention;
 }
 
-const LIST = String.raw`\d+(?:(?:, | and |、| 和 )\d+)*`;
-const RANGE = String.raw`\d+ (?:to|到|至) \d+`;
-const MENTION = new RegExp(
-  String.raw`(\b[Nn]odes ${LIST}|\b[Nn]ode \d+|节点 ${LIST})|(\b[Ee]ntries (?:up to \d+|${RANGE}|${LIST})|\b[Ee]ntry \d+|(?:日志)?条目 (?:${RANGE}|\d+))`,
-  'g',
-);
+const LIST = String.raw`\d+(?:(?:, | and )\d+)*`;
+const NODE = String.raw`\b[Nn]odes ${LIST}|\b[Nn]ode \d+`;
+const ENTRY = String.raw`\b[Ee]ntries (?:up to \d+|\d+ to \d+|${LIST})|\b[Ee]ntry \d+`;
+const MENTION = new RegExp(`(${NODE}|${MENTIONS_ZH.node})|(${ENTRY}|${MENTIONS_ZH.entry})`, 'g');
+const RANGE = new RegExp(` to |${MENTIONS_ZH.range}`);
 
 /** The most entries that one mention highlights: the last ones of its range. */
 const MAX_ENTRIES = 64;
@@ -35,7 +35,7 @@ export function splitMentions(sentence: string): readonly SentencePart[] {
 
 function numbersIn(text: string): readonly number[] {
   const numbers = (text.match(/\d+/g) ?? []).map(Number);
-  if (!/ (to|到|至) /.test(text)) return numbers;
+  if (!RANGE.test(text)) return numbers;
   const last = numbers.at(-1) ?? 0;
   const first = Math.max(numbers.length > 1 ? (numbers[0] ?? 1) : 1, last - MAX_ENTRIES + 1);
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, offset) => first + offset);
