@@ -21,7 +21,9 @@ export async function benchmark({ root, isSmoke }: Context): Promise<readonly Fi
   const sandbox = await openSandbox(REFERENCE, new Uint8Array(wasm).buffer);
   if (sandbox.problem !== undefined) throw new Error(sandbox.problem.text);
   const options = isSmoke ? { runs: 1 } : {};
-  const bugs = BUGS.slice(0, isSmoke ? 1 : undefined).map(([, , ...edits]) => timed(native(edited(REFERENCE, ...edits)), {}));
+  const bugs = BUGS.slice(0, isSmoke ? 1 : undefined).map(([, , ...edits]) =>
+    timed(native(edited(REFERENCE, ...edits)), { departures: 'stop' }),
+  );
   const passing = timed(native(REFERENCE), options).millis;
   const sandboxed = timed(
     connectedProgram(() => sandbox.answer),

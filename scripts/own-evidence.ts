@@ -1,15 +1,21 @@
 /**
  * `npm run own-evidence -- correct [RUNS [PATTERN]]`: gives each correct test program many runs of stage 5, after the other stages.
  * `npm run own-evidence -- mutants [PATTERN]`: changes the reference program in one place at a time, and lists the mutants that pass.
+ * `npm run own-evidence -- changes [RUNS [PATTERN]]`: changes one condition of the paper's program at a time, and asks "Is it still correct?".
  */
 import { check, finish } from '#features/own-raft/core/check/check.ts';
-import { CORRECT_PROGRAMS, native, REFERENCE } from '#features/own-raft/programs.testkit.ts';
+import { isUnsafe } from '#features/own-raft/core/check/trial.ts';
+import { changeCheckOptions } from '#features/own-raft/core/paper/changes.ts';
+import { PAPER_SOURCE } from '#features/own-raft/core/paper/source.ts';
+import { CORRECT_PROGRAMS, native, REFERENCE, SAFE_PROGRAMS } from '#features/own-raft/programs.testkit.ts';
 
 /** An empty statement that may also stand before `else`. */
 const REMOVED = 'if (false);';
 
+type Operator = readonly [RegExp, string];
+
 /** Each match of a pattern gives one mutant. */
-const OPERATORS: readonly (readonly [RegExp, string])[] = [
+const COMPARISONS: readonly Operator[] = [
   [/ === /g, ' !== '],
   [/ !== /g, ' === '],
   [/ > /g, ' >= '],
@@ -18,6 +24,12 @@ const OPERATORS: readonly (readonly [RegExp, string])[] = [
   [/ <= /g, ' < '],
   [/ && /g, ' || '],
   [/ \|\| /g, ' && '],
+];
+
+const CONDITIONS: readonly Operator[] = [...COMPARISONS, [/(?<=\bif \()/g, 'true || '], [/(?<=\bif \()/g, 'false && ']];
+
+const OPERATORS: readonly Operator[] = [
+  ...COMPARISONS,
   [/ [+-] 1\b/g, ''],
   [/(?<== )[01];/g, '2;'],
   [/\btrue\b/g, 'false'],
@@ -28,11 +40,11 @@ const OPERATORS: readonly (readonly [RegExp, string])[] = [
   [/(?<=^ +)(?:this\.|if \().*;$/gm, REMOVED],
 ];
 
-function* mutants(): Generator<{ readonly name: string; readonly source: string }> {
-  for (const [pattern, replacement] of OPERATORS) {
-    for (const { 0: found, index } of REFERENCE.matchAll(pattern)) {
-      const source = REFERENCE.slice(0, index) + replacement + REFERENCE.slice(index + found.length);
-      const line = REFERENCE.slice(0, index).split('\n').length;
+function* mutants(original: string, operators: readonly Operator[]): Generator<{ readonly name: string; readonly source: string }> {
+  for (const [pattern, replacement] of operators) {
+    for (const { 0: found, index } of original.matchAll(pattern)) {
+      const source = original.slice(0, index) + replacement + original.slice(index + found.length);
+      const line = original.slice(0, index).split('\n').length;
       yield { name: `${line}: ${replacement === REMOVED ? `without ${found}` : source.split('\n')[line - 1]?.trim()}`, source };
     }
   }
@@ -46,20 +58,30 @@ function bounded(source: string): string {
 
 function checkMutants(pattern: RegExp): void {
   let [count, survivors] = [0, 0];
-  for (const { name, source } of mutants()) {
+  for (const { name, source } of mutants(REFERENCE, OPERATORS)) {
     if (!pattern.test(name)) continue;
     count += 1;
-    if (finish(check(native(bounded(source)), { shrinks: false })).failure !== undefined) continue;
+    if (finish(check(native(bounded(source)), { shrinks: false, departures: 'stop' })).failure !== undefined) continue;
     survivors += 1;
     console.log(`survives  ${name}`);
   }
   console.log(`${count - survivors} of ${count} mutants fail the check.`);
 }
 
+function checkChanges(runs: number | undefined, pattern: RegExp): void {
+  for (const { name, source } of mutants(PAPER_SOURCE, CONDITIONS)) {
+    if (!pattern.test(name)) continue;
+    const { faults } = finish(check(native(bounded(source)), { ...changeCheckOptions(''), runs, shrinks: false }));
+    const isViolated = faults.some(({ verdict }) => isUnsafe(verdict));
+    console.log(`${(isViolated ? 'unsafe' : (faults[0]?.verdict.rule ?? 'passes')).padEnd(16)}${name}`);
+  }
+}
+
 function checkCorrect(runs: number, pattern: RegExp): void {
-  for (const [name, source] of CORRECT_PROGRAMS.filter(([each]) => pattern.test(each))) {
-    const early = finish(check(native(source), { stages: [1, 2, 3, 4] }));
-    const { failure } = early.failure === undefined ? finish(check(native(source), { stages: [5], runs })) : early;
+  for (const [name, source] of [...CORRECT_PROGRAMS, ...SAFE_PROGRAMS].filter(([each]) => pattern.test(each))) {
+    const departures = SAFE_PROGRAMS.some(([each]) => each === name) ? 'warn' : 'stop';
+    const early = finish(check(native(source), { stages: [1, 2, 3, 4], departures }));
+    const { failure } = early.failure === undefined ? finish(check(native(source), { stages: [5], runs, departures })) : early;
     console.log(failure === undefined ? `✓ ${name}` : `✗ ${name}: ${JSON.stringify(failure.verdict)}`);
     if (failure !== undefined) process.exitCode = 1;
   }
@@ -67,8 +89,10 @@ function checkCorrect(runs: number, pattern: RegExp): void {
 
 const [mode, first, second] = process.argv.slice(2);
 if (mode === 'mutants') checkMutants(new RegExp(first ?? ''));
+else if (mode === 'changes' && /^[1-9]\d*$/.test(first ?? '1'))
+  checkChanges(first === undefined ? undefined : Number(first), new RegExp(second ?? ''));
 else if (mode === 'correct' && /^[1-9]\d*$/.test(first ?? '500')) checkCorrect(Number(first ?? 500), new RegExp(second ?? ''));
 else {
-  console.error('usage: npm run own-evidence -- correct [RUNS [PATTERN]] | mutants [PATTERN]');
+  console.error('usage: npm run own-evidence -- correct [RUNS [PATTERN]] | mutants [PATTERN] | changes [RUNS [PATTERN]]');
   process.exitCode = 2;
 }

@@ -65,6 +65,10 @@ test('the commit rule is changed, and the violation is stepped through in a fres
   await button(page, 'Is it still correct?').click();
   await expect(verdict(page)).toContainText(/Leader Completeness is violated in step \d+/i, SLOW);
   const step = Number(/in step (\d+)/.exec(await verdict(page).innerText())?.[1]);
+  const acts = Number(/first acts in step (\d+)/.exec(await verdict(page).innerText())?.[1]);
+  await expect(verdict(page)).toContainText('Figure 2 gives commitIndex');
+  await page.getByText(/^The change \(\d+ lines\)/).click();
+  await page.getByRole('textbox', { name: 'Name' }).fill('Commit any term');
   await button(page, 'Copy link with my code').click();
   await expect(page.getByText('Anyone with this link can read the code.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
@@ -74,9 +78,11 @@ test('the commit rule is changed, and the violation is stepped through in a fres
   await expect(verdict(fresh.page)).toContainText(`violated in step ${step}`, SLOW);
   await expect(fresh.page.getByRole('region', { name: 'Algorithm' })).toContainText('with changed rules');
   await expect(button(fresh.page, 'Is it still correct?')).toBeVisible();
-  expect(await fresh.frame()).toBe(step - 1);
+  expect(await fresh.frame()).toBe(acts - 1);
+  await expect(fresh.page.getByRole('textbox', { name: 'Name' })).toHaveValue('Commit any term');
+  await expect(fresh.page.locator('[data-sign="+"]')).toContainText('if (this.isMajority(copies)) this.commitIndex = index;');
   await expect(fresh.page.getByRole('button', { name: /^Violated/ })).toHaveCount(0);
-  await button(fresh.page, 'Go to the mistake').click();
+  await button(fresh.page, 'Go to the violation').click();
   await expect.poll(() => fresh.frame()).toBe(step);
   await expect(fresh.page.getByText(/Violated: Leader Completeness/i).first()).toBeVisible();
 });

@@ -34,9 +34,6 @@ function clockOf({ from, to }: Report): (at: Micros) => string {
       .replace('T', ' ');
 }
 
-/** Log text must not control the terminal. */
-export const printable = (text: string): string => text.replace(/(?!\n)\p{Cc}/gu, ' ');
-
 /** The findings first, each with the lines that support it; then the events. */
 export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt): readonly string[] {
   const clock = clockOf(report);

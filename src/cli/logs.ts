@@ -1,4 +1,5 @@
 /** `flotilla logs`: explains an incident from a cluster's log files, and compares the result with a truth.md if there is one. */
+
 import { existsSync, fstatSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -16,10 +17,11 @@ import { markdownOf, refusalText } from '#features/server-logs/view/index.ts';
 import { INPUT_WORDS, InputError, type InputProgress, openInput } from '#input';
 import { sourcesOfPaths } from '#input/node';
 import { type CommandSpec, runCommand, UsageError } from './command.ts';
-import { accountLines, jsonOf, printable, type QuoteAt, reportLines } from './logs-text.ts';
+import { accountLines, jsonOf, type QuoteAt, reportLines } from './logs-text.ts';
 import { compare, type Truth, truthIn } from './logs-truth.ts';
 import type { Subcommand } from './main.ts';
 import type { Terminal } from './terminal.ts';
+import { printable } from './terminal.ts';
 
 const LOGS = {
   name: 'logs',

@@ -1,16 +1,30 @@
 /** The child process of `flotilla own --exec`: one line in, one line out. Whatever goes wrong becomes a line that names the problem. */
-import { type ChildProcess, spawn } from 'node:child_process';
+
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { LINE_LIMIT, problemLine } from '#features/own-raft/core/adapter/output.ts';
+import { printable } from './terminal.ts';
 
 /** The first answer may take this many times longer, because the program has to start. */
 const START_FACTOR = 4;
+/** The characters of standard error that are kept for a report. */
+const KEPT_ERRORS = 4_000;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** On POSIX systems the child gets a process group, so that ending it also ends what its shell has started. */
 const HAS_GROUP = process.platform !== 'win32';
 
+const running = new Set<ChildProgram>();
+
+/** Ends every child, and then this process by the same signal. */
+function closeAll(signal: NodeJS.Signals): void {
+  for (const child of [...running]) child.close();
+  process.kill(process.pid, signal);
+}
+
 export class ChildProgram {
   /** How the process ended, if it did so before its first answer. */
   earlyExit: string | undefined;
+  /** The start of its standard error. */
+  errors = '';
   readonly #child: ChildProcess;
   readonly #seconds: number;
   #buffer = '';
@@ -19,16 +33,21 @@ export class ChildProgram {
   #lastLine: string | undefined;
   #resolve: ((line: string) => void) | undefined;
 
-  /** `seconds`: how long one call may take. */
-  constructor(command: string, seconds: number) {
+  /** `seconds`: how long one call may take. `showsErrors`: its standard error is passed on, without control codes. */
+  constructor(command: string, seconds: number, showsErrors: boolean) {
     this.#seconds = seconds;
-    this.#child = spawn(command, { shell: true, detached: HAS_GROUP, stdio: ['pipe', 'pipe', 'inherit'] });
+    this.#child = spawn(command, { shell: true, detached: HAS_GROUP, stdio: ['pipe', 'pipe', showsErrors ? 'pipe' : 'ignore'] });
+    this.#child.stderr?.setEncoding('utf8').on('data', (text: string) => {
+      this.errors += printable(text.slice(0, KEPT_ERRORS - this.errors.length));
+      process.stderr.write(printable(text));
+    });
     this.#child.stdout?.setEncoding('utf8').on('data', (text: string) => this.#receive(text));
     // Writing to a process that has ended fails; `close` reports it.
     this.#child.stdin?.on('error', () => undefined);
     this.#child.on('error', (error) => this.#ended(error.message));
     this.#child.on('close', (code, signal) => this.#ended(signal ?? `exit code ${code}`));
-    for (const signal of SIGNALS) process.once(signal, this.#onSignal);
+    if (running.size === 0) for (const signal of SIGNALS) process.once(signal, closeAll);
+    running.add(this);
   }
 
   answer(line: string): Promise<string> {
@@ -49,22 +68,22 @@ export class ChildProgram {
   }
 
   close(): void {
-    for (const signal of SIGNALS) process.off(signal, this.#onSignal);
+    if (!running.delete(this)) return;
+    if (running.size === 0) for (const signal of SIGNALS) process.off(signal, closeAll);
     this.#lastLine ??= problemLine('exited');
     this.#child.stdin?.destroy();
     this.#child.stdout?.destroy();
+    this.#child.stderr?.destroy();
+    const { pid, exitCode } = this.#child;
+    if (pid === undefined) return;
     try {
-      if (HAS_GROUP && this.#child.pid !== undefined) process.kill(-this.#child.pid, 'SIGKILL');
-      else this.#child.kill();
+      if (HAS_GROUP) process.kill(-pid, 'SIGKILL');
+      // On Windows, `kill` would end only the shell.
+      else if (exitCode === null) spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore' });
     } catch {
       // The group has already ended.
     }
   }
-
-  readonly #onSignal = (signal: NodeJS.Signals): void => {
-    this.close();
-    process.kill(process.pid, signal);
-  };
 
   #receive(text: string): void {
     this.#buffer += text;

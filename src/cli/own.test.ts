@@ -1,6 +1,6 @@
 /** Runs `flotilla own` as a process, because the checker needs a bundle for its thread. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -44,7 +44,85 @@ async function frameOfLink(link: string, step: number) {
 
 test('a correct program gets a line for each stage and exit code 0', () => {
   const { code, out } = own(fileWith('raft.js', REFERENCE), '--runs', '2');
-  expect([code, out.trim().split('\n').length, out.split('\n')[3]]).toEqual([0, 5, '✓ Stage 4, Crashes: no violation in 2 runs']);
+  expect([code, out.trim().split('\n').slice(3)]).toEqual([
+    0,
+    [
+      '✓ Stage 4, Crashes: no violation in 2 runs',
+      '✓ Stage 5, Everything: no violation in 2 runs',
+      'Safe and live: passed.',
+      'Follows Figure 2: passed.',
+    ],
+  ]);
+});
+
+describe('grading', () => {
+  const LATE = edited(REFERENCE, ['}\n    this.broadcast();', "}\n    this.env.setTimer('heartbeat', 50);"]);
+  const resultsOf = (...args: readonly string[]) => {
+    const path = join(folderWith(), 'results.json');
+    const { code } = own(...args, '--gradescope', path);
+    const results = JSON.parse(readFileSync(path, 'utf8'));
+    return {
+      code,
+      output: results.output,
+      scores: results.tests.map(({ score, max_score }) => `${score}/${max_score}`).join(' '),
+      tests: results.tests,
+    };
+  };
+
+  test('a harmless departure has exit code 1 and the released JSON, unless it is allowed', () => {
+    const file = fileWith('raft.js', LATE);
+    const [strict, lenient] = [own(file, '--runs', '1', '--json'), own(file, '--runs', '1', '--json', '--allow-departures')];
+    const results = { safeAndLive: true, followsFigure2: false, departures: [{ rule: 'first-heartbeat' }], faults: [] };
+    expect([strict.code, JSON.parse(strict.out)]).toMatchObject([
+      1,
+      { ...results, passed: false, stages: [{ passed: false }], failure: { rule: 'first-heartbeat' } },
+    ]);
+    expect([lenient.code, JSON.parse(lenient.out)]).toMatchObject([0, { ...results, passed: true, failure: null }]);
+  });
+
+  test('the report is the same on one thread and on three', () => {
+    const file = fileWith('raft.js', LATE.replaceAll('this.env.persist();', ''));
+    const [one, three] = ['1', '3'].map((threads) => own(file, '--runs', '6', '--all-stages', '--json', '--threads', threads).out);
+    expect(JSON.parse(one ?? '')).toMatchObject({ safeAndLive: false, stages: { length: 5 } });
+    expect(three).toBe(one);
+  }, 180_000);
+
+  test('--gradescope scores every stage', () => {
+    const { code, scores, tests } = resultsOf(fileWith('raft.js', REFERENCE.replaceAll('this.env.persist();', '')), '--runs', '1');
+    expect([code, scores, tests[3].output]).toEqual([1, '20/20 20/20 20/20 0/20 0/20', expect.stringContaining('[persist-vote]')]);
+  });
+
+  test('--gradescope also writes its file if the program does not compile', () => {
+    const none = '0/20 0/20 0/20 0/20 0/20';
+    expect(resultsOf(fileWith('raft.ts', 'class {'))).toMatchObject({
+      code: 2,
+      scores: none,
+      output: expect.stringContaining('SyntaxError'),
+    });
+    const compiler = `${NODE} -e "console.error('raft.go:7: undefined: x'); process.exitCode = 1"`;
+    expect(resultsOf('--exec', compiler)).toMatchObject({
+      code: 2,
+      scores: none,
+      output: expect.stringContaining('raft.go:7: undefined: x'),
+    });
+  });
+});
+
+test('--trace lists the reported run with its prints, which survive an exception and cannot control the terminal', () => {
+  const source = edited(
+    REFERENCE,
+    ['this.lastApplied = 0;', "this.lastApplied = 0; console.log('born', env.id);"],
+    ['onRequestVote(args) {', "onRequestVote(args) { console.log('asked'); throw new Error('\\u001b[2J');"],
+  );
+  const { out } = own(fileWith('raft.js', source), '--trace');
+  expect(out).toMatch(/Step 1, 0 ms, node 1: constructor.*\n.*\n {2}printed {3}born 1\n[\s\S]*printed {3}asked\n {2}state before the call/);
+  expect([out.match(/born/g)?.length, out.includes('\u001b')]).toEqual([3, false]);
+});
+
+test('a program may be saved as UTF-16', () => {
+  const file = fileWith('raft.js', '');
+  writeFileSync(file, `\ufeff${REFERENCE}`, 'utf16le');
+  expect(own(file, '--stage', '2', '--runs', '1').code).toBe(0);
 });
 
 test('a failure prints the rule, the call and a link, with exit code 1', () => {
@@ -110,9 +188,13 @@ describe('--init', () => {
   });
 
   test.runIf(has('go', 'version'))('the Go skeleton fails stage 1 for want of a timer', () => {
-    const file = fileWith('raft.go', SKELETONS[2]?.text ?? '');
+    const file = fileWith('raft.go', edited(SKELETONS[2]?.text ?? '', ['// Begin here:', 'fmt.Println("born", env.ID) //']));
     expect(spawnSync('go', ['build', '-o', `${file}.exe`, file]).status).toBe(0);
-    expect(JSON.parse(own('--exec', `${file}.exe`, '--json').out).failure).toMatchObject({ stage: 1, rule: 'election-timer' });
+    expect(JSON.parse(own('--exec', `${file}.exe`, '--json').out).failure).toMatchObject({
+      stage: 1,
+      rule: 'election-timer',
+      call: { printed: ['born 1'] },
+    });
   });
 });
 
@@ -124,6 +206,16 @@ describe.runIf(has('python3', '--version'))('Python', () => {
 
   test('the skeleton fails stage 1 for want of a timer', () => {
     expect(report(skeleton).failure).toMatchObject({ stage: 1, rule: 'election-timer' });
+  });
+
+  test('print() becomes an effect, also before an exception', () => {
+    const source = edited(skeleton, ['# Begin here:', 'print("born", env.id); 1 / 0 #']);
+    expect(report(source).failure).toMatchObject({ message: expect.stringContaining('ZeroDivisionError'), call: { printed: ['born 1'] } });
+  });
+
+  test('a class attribute that the nodes share is named', () => {
+    const source = edited(skeleton, ['class Raft:', 'class Raft:\n    votes = set()'], ['# Begin here:', 'self.votes.add(env.id) #']);
+    expect(report(source).failure.message).toContain('the class attribute votes has changed');
   });
 
   test('a correct program makes the same runs as its JavaScript twin', () => {

@@ -1,15 +1,12 @@
 /** `flotilla own`: checks a user's implementation of Raft, or writes a skeleton for one. */
 import { writeFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import type { CheckFailure, CheckOptions, CheckProgress, StageResult } from '#features/own-raft/core/check/check.ts';
-import { STAGES, type Stage } from '#features/own-raft/core/check/stages.ts';
+import { availableParallelism } from 'node:os';
+import type { CheckOptions, StageResult } from '#features/own-raft/core/check/check.ts';
+import { STAGES } from '#features/own-raft/core/check/stages.ts';
 import { SKELETONS } from '#features/own-raft/skeletons.ts';
 import { OWN_EN } from '#features/own-raft/text/en.ts';
-import { type CallSummary, summarizeCall } from '#features/own-raft/view/call-summary.ts';
-import { isStall, verdictText } from '#features/own-raft/view/verdict-text.ts';
-import { fetchProgram } from '#programs';
-import { encodeLink, loadRunOptions, runScenario } from '#scenario';
-import { EN } from '#view/text';
+import { INPUT_WORDS, InputError, openInput } from '#input';
+import { sourcesOfPaths } from '#input/node';
 import {
   type Arguments,
   atMost,
@@ -23,8 +20,10 @@ import {
   wholeNumber,
 } from './command.ts';
 import type { Installation, Subcommand } from './main.ts';
+import { type GradescopeResults, scoredResults, unscoredResults } from './own-gradescope.ts';
+import { describeReport, jsonOf, progressLine, reportText, stageLine } from './own-report.ts';
 import { checkOnThread, type ProgramSource, runCheck } from './own-runner.ts';
-import type { Terminal } from './terminal.ts';
+import { printable, type Terminal } from './terminal.ts';
 
 const SPEC = {
   name: 'own',
@@ -40,17 +39,40 @@ const SPEC = {
     stage: { type: 'string', value: 'N', about: 'runs only this stage: 1 election, 2 replication, 3 bad network, 4 crashes, 5 everything' },
     runs: { type: 'string', value: 'N', about: 'the number of runs of each stage (default: 10, 10, 40, 40 and 200)' },
     seed: { type: 'string', value: 'N', default: '1', about: 'selects the runs' },
+    'allow-departures': { type: 'boolean', about: 'makes a harmless departure from Figure 2 a warning' },
+    'all-stages': { type: 'boolean', about: 'runs and reports the later stages after one has failed' },
+    gradescope: {
+      type: 'string',
+      value: 'FILE',
+      about: 'also writes Gradescope’s results.json, with 20 points for each stage; implies --all-stages',
+    },
+    trace: { type: 'boolean', about: 'lists the reported run step by step, with its prints' },
+    threads: {
+      type: 'string',
+      value: 'T',
+      about: 'the number of threads (default: one per core, at most 16); the report does not depend on it',
+    },
     json: JSON_OPTION,
   },
   details: () => 'FILE is JavaScript or TypeScript, and runs in a sandbox. docs/own-raft.md describes the interface and the protocol.',
   exitCodes: { 0: 'no violation was found', 1: 'a stage failed' },
 } as const satisfies CommandSpec;
 
-/** Where `flotilla serve` shows the page by default. */
-const LOCAL_PAGE = 'http://127.0.0.1:8090/';
+/** Each thread has its own sandbox or process, and a check has only a few hundred runs. */
+const MOST_THREADS = 16;
+/** The largest program, in bytes. */
+const SOURCE_BYTES = 16 * 1_048_576;
 
 /** The program cannot be checked at all. Reported in one sentence with exit code 2. */
-class CannotRun extends Error {}
+class CannotRun extends Error {
+  /** What the program wrote to standard error. The terminal has already shown it. */
+  readonly output: string;
+
+  constructor(message: string, output = '') {
+    super(printable(message));
+    this.output = output.trim();
+  }
+}
 
 function run(args: readonly string[], terminal: Terminal, installation: Installation): Promise<number> {
   const split = args.flatMap((arg) => (arg.startsWith('--init=') ? ['--init', arg.slice('--init='.length)] : arg));
@@ -59,7 +81,9 @@ function run(args: readonly string[], terminal: Terminal, installation: Installa
       return parsed.values.init ? init(parsed, terminal) : await checkProgram(parsed, terminal, installation);
     } catch (error) {
       if (!(error instanceof CannotRun)) throw error;
-      if (parsed.values.json) terminal.say(JSON.stringify({ passed: false, error: error.message }));
+      const { message, output } = error;
+      if (!parsed.values.init) writeResults(parsed.values.gradescope, unscoredResults(optionsOf(parsed), `${message}\n${output}`.trim()));
+      if (parsed.values.json) terminal.say(JSON.stringify({ passed: false, error: message, output: output || undefined }));
       else terminal.complain(error.message);
       return 2;
     }
@@ -67,7 +91,7 @@ function run(args: readonly string[], terminal: Terminal, installation: Installa
 }
 
 function init({ positionals, given, values }: Arguments<typeof SPEC.options>, terminal: Terminal): number {
-  rejectWith('init', ['exec', 'stage', 'runs', 'seed'], given);
+  rejectWith('init', ['exec', 'stage', 'runs', 'seed', 'allow-departures', 'all-stages', 'gradescope', 'trace', 'threads'], given);
   const [first = 'typescript', second] = positionals;
   const named = SKELETONS.find(({ language, extension }) => [language, extension].includes(first.toLowerCase()));
   const skeleton = named ?? SKELETONS.find(({ extension }) => first.endsWith(`.${extension}`));
@@ -88,36 +112,50 @@ function init({ positionals, given, values }: Arguments<typeof SPEC.options>, te
 }
 
 async function checkProgram(parsed: Arguments<typeof SPEC.options>, terminal: Terminal, installation: Installation): Promise<number> {
-  const { json, exec } = parsed.values;
+  const { json, exec, gradescope, trace = false } = parsed.values;
   const options = optionsOf(parsed);
+  const threads = wholeNumber(parsed.values.threads ?? `${Math.min(availableParallelism(), MOST_THREADS)}`, '--threads', 1);
+  // A grader whose time runs out still finds a file, and a path that cannot be written shows at once.
+  writeResults(gradescope, unscoredResults(options, 'The check did not finish.'));
   let said = 0;
   const sayStages = (stages: readonly StageResult[]): void => {
     for (; !json && said < stages.length; said++) terminal.say(stageLine(stages[said] as StageResult));
   };
-  const outcome = await runCheck(await sourceOf(parsed), options, installation, (progress) => {
+  const outcome = await runCheck(await sourceOf(parsed), options, threads, installation, (progress) => {
     sayStages(progress.stages);
     terminal.progress?.(progressLine(progress));
   });
-  if ('exited' in outcome) throw new CannotRun(`The command '${exec}' ended before its first answer (${outcome.exited}).`);
+  if ('exited' in outcome) throw new CannotRun(`The command '${exec}' ended before its first answer (${outcome.exited}).`, outcome.errors);
   if ('problem' in outcome)
     throw new CannotRun(`${parsed.positionals[0]}: ${OWN_EN.sourceProblem(outcome.problem.line, outcome.problem.text)}`);
-  const { stages } = outcome.report;
-  const failure = outcome.report.failure && (await describe(outcome.report.failure));
-  sayStages(stages);
-  if (json) {
-    const named = stages.map((result) => ({ ...result, name: OWN_EN.stages[result.stage] }));
-    terminal.say(JSON.stringify({ passed: failure === undefined, seed: options.seed, stages: named, failure: failure ?? null }));
-  } else if (failure !== undefined) {
-    terminal.say(failureLines(failure, terminal.programName === undefined ? 'npm start' : 'flotilla'));
-  }
-  return failure === undefined ? 0 : 1;
+  const report = await describeReport(outcome.report, trace);
+  sayStages(report.stages);
+  if (json) terminal.say(JSON.stringify(jsonOf(report, options)));
+  else terminal.say(printable(reportText(report, terminal.programName === undefined ? 'npm start' : 'flotilla')));
+  writeResults(gradescope, scoredResults(options, report));
+  return report.failure === undefined ? 0 : 1;
 }
 
-function optionsOf({ values: { stage, runs, seed } }: Arguments<typeof SPEC.options>): CheckOptions {
+function writeResults(path: string | undefined, results: GradescopeResults): void {
+  try {
+    if (path !== undefined) writeFileSync(path, `${JSON.stringify(results, undefined, 2)}\n`);
+  } catch (error) {
+    throw new UsageError(`--gradescope ${path}: ${messageOf(error)}`);
+  }
+}
+
+function optionsOf({ values }: Arguments<typeof SPEC.options>): CheckOptions {
+  const { stage, runs, seed } = values;
   const only = STAGES.find((each) => `${each}` === stage);
   if (stage !== undefined && only === undefined) throw new UsageError(`--stage ${stage}: a number from 1 to 5 is needed.`);
   if (wholeNumber(seed, '--seed', 0) > 0xffff_ffff) throw new UsageError(`--seed ${seed}: at most ${0xffff_ffff} is allowed.`);
-  return { stages: only && [only], runs: runs === undefined ? undefined : wholeNumber(runs, '--runs', 1), seed: Number(seed) };
+  return {
+    stages: only && [only],
+    runs: runs === undefined ? undefined : wholeNumber(runs, '--runs', 1),
+    seed: Number(seed),
+    departures: values['allow-departures'] ? 'warn' : 'fail',
+    allStages: values['all-stages'] === true || values.gradescope !== undefined,
+  };
 }
 
 async function sourceOf({ values: { exec }, positionals }: Arguments<typeof SPEC.options>): Promise<ProgramSource> {
@@ -128,68 +166,19 @@ async function sourceOf({ values: { exec }, positionals }: Arguments<typeof SPEC
   if (file === undefined) throw new UsageError('Give a JavaScript or TypeScript file, or --exec, or --init.');
   if (/\.(py|go)$/.test(file)) throw new UsageError(`${file} is not JavaScript or TypeScript. Give the command that runs it with --exec.`);
   try {
-    return { source: await readFile(file, 'utf8') };
+    const {
+      files,
+      skipped: [problem],
+    } = await openInput(await sourcesOfPaths([file]));
+    const [only] = files;
+    if (only === undefined || files.length > 1)
+      throw new Error(problem === undefined ? 'one file is needed' : INPUT_WORDS.en.problem(problem));
+    return { source: await only.readText(SOURCE_BYTES) };
   } catch (error) {
-    throw new CannotRun(`${file} cannot be read: ${messageOf(error)}`);
+    throw new CannotRun(
+      `${file} cannot be read: ${error instanceof InputError ? INPUT_WORDS.en.problem(error.problem) : messageOf(error)}`,
+    );
   }
-}
-
-function stageName(stage: Stage): string {
-  return OWN_EN.stage(stage, OWN_EN.stages[stage]);
-}
-
-function stageLine({ stage, passed, runs }: StageResult): string {
-  return passed ? `✓ ${stageName(stage)}: ${OWN_EN.passed(runs)}` : `✗ ${stageName(stage)}: ${OWN_EN.failed(runs)}`;
-}
-
-function progressLine({ stage, runs, of, steps }: CheckProgress): string {
-  return `${stageName(stage)}: ${steps === undefined ? OWN_EN.running(runs, of) : OWN_EN.shrinking(steps)}`;
-}
-
-/** The field `failure` of the JSON output. */
-interface FailureReport {
-  readonly stage: number;
-  readonly rule: string;
-  readonly title: string;
-  readonly message: string;
-  readonly source: string | undefined;
-  readonly values: string | undefined;
-  readonly node: number;
-  readonly step: number;
-  readonly steps: number;
-  readonly call: CallSummary | undefined;
-  readonly link: string;
-}
-
-async function describe({ verdict, scenario, retry: { steps } }: CheckFailure): Promise<FailureReport> {
-  const { stage, rule, node, frame: step } = verdict;
-  const frame = runScenario(scenario, step, await loadRunOptions(scenario, fetchProgram)).last;
-  const { title, rule: message, source, values } = verdictText({ ...EN, own: OWN_EN }, verdict, frame);
-  const call = isStall(verdict) ? undefined : frame.handled?.at(-1);
-  const link = await encodeLink({ scenario, step: Math.max(0, step - 1) }, () => undefined);
-  return { stage, rule, title, message, source, values, node, step, steps, call: call && summarizeCall(call), link };
-}
-
-function failureLines({ title, rule, message, source, values, call, steps, link }: FailureReport, serve: string): string {
-  const changes = call?.state.map(({ field, before, after = before }) => `${field}: ${before}${after === before ? '' : ` → ${after}`}`);
-  const details = call && [
-    '',
-    `${call.handler}(${call.arguments.join(', ')})`,
-    ...(call.result === undefined ? [] : [`  returned  ${call.result}`]),
-    ...call.effects.slice(0, 20).map((effect) => `  called    ${effect}`),
-    ...call.printed.slice(0, 20).map((text) => `  printed   ${text}`),
-    `  state     ${changes?.join(', ')}`,
-  ];
-  return [
-    '',
-    `${title} [${rule}]`,
-    source === undefined ? message : `${message} (${source})`,
-    ...(values === undefined ? [] : [values]),
-    ...(details ?? []),
-    '',
-    `To see this run of ${steps} ${steps === 1 ? 'step' : 'steps'}, start \`${serve}\` and open this link. It contains none of your code.`,
-    LOCAL_PAGE + link,
-  ].join('\n');
 }
 
 export const COMMAND: Subcommand = { spec: SPEC, run, runThread: checkOnThread };

@@ -52,3 +52,6 @@ export function processTerminal(): Terminal {
   });
   return createTerminal();
 }
+
+/** Text from logs and programs must not control the terminal. */
+export const printable = (text: string): string => text.replace(/(?!\n)\p{Cc}/gu, ' ');

@@ -136,7 +136,8 @@ export type ProgramProblem =
   /** `expected` is written in type notation, which is the same in every language. */
   | { readonly kind: 'bad-output'; readonly field: string; readonly expected: string; readonly found: string }
   | { readonly kind: 'not-json' | 'exited'; readonly text: string }
-  | { readonly kind: 'time' | 'memory' | 'output-size' | 'effects' | 'timers' | 'extra-line' | 'recording-ended' };
+  | { readonly kind: 'time'; readonly line?: number }
+  | { readonly kind: 'memory' | 'output-size' | 'effects' | 'timers' | 'extra-line' | 'recording-ended' };
 
 interface CallBase {
   readonly input: ProgramInput;

@@ -286,6 +286,7 @@ const cluster = v.pipe(
     zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
     algorithm: v.exactOptional(v.picklist(['paper', 'own'])),
     code: v.exactOptional(code),
+    electionTimer: v.exactOptional(quoted),
     given: v.exactOptional(given),
   }),
   v.check((setup) => !setup.given || (setup.given.length === setup.voters && optionAgainstGiven(setup) === undefined), 'given'),
@@ -338,7 +339,7 @@ export function toCompact(scenario: Scenario): Compact {
 export function fromCompact(raw: unknown): Decoded<Scenario> {
   const top = v.safeParse(head, raw);
   if (!top.success) return problem('wrong-shape', whereOf(top.issues, ''));
-  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'code', 'given'];
+  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'code', 'electionTimer', 'given'];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
   const setup = v.safeParse(cluster, { ...DEFAULT_SETUP, ...top.output.c });

@@ -2,7 +2,7 @@
 import { type ClusterSetup, DEFAULT_SETUP } from './setup.ts';
 
 const SUPPORTED: ReadonlySet<string> = new Set<keyof ClusterSetup>([
-  ...(['algorithm', 'code', 'given', 'voters', 'tick', 'electionTick', 'heartbeatTick', 'firstTimeouts'] as const),
+  ...(['algorithm', 'code', 'electionTimer', 'given', 'voters', 'tick', 'electionTick', 'heartbeatTick', 'firstTimeouts'] as const),
   ...(['latency', 'jitter', 'reorder', 'bandwidth', 'loss', 'duplicate', 'callTimeout', 'clientRetries'] as const),
   // New clusters have it on. It has no effect where writes take no time.
   'ticksWaitForDisk',

@@ -107,6 +107,8 @@ export interface ClusterSetup {
   readonly algorithm?: Algorithm;
   /** Present if that program is a user's, and not the built-in one. */
   readonly code?: ProgramCode;
+  /** The program's timer that starts elections, if it is not named `election`. The stage draws it, and `campaign` fires it. */
+  readonly electionTimer?: string;
   /** The state in which the voters start, one row each; absent: empty disks. */
   readonly given?: GivenLogs;
   /** Only of a run that was read from logs, see Frame.told. */
@@ -306,7 +308,13 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     brokenRules: setup.brokenRules,
     ...(given && { given }),
     ...(setup.regions.length > 0 ? { groups, epochs: setup.epochs, ...(setup.hibernate ? { hibernate: true } : {}) } : {}),
-    ...(setup.algorithm && { algorithm: { name: setup.algorithm, tick: setup.tick } }),
+    ...(setup.algorithm && {
+      algorithm: {
+        name: setup.algorithm,
+        tick: setup.tick,
+        ...(setup.electionTimer !== undefined && { electionTimer: setup.electionTimer }),
+      },
+    }),
     ...(setup.etcd ? etcdConfig(setup) : {}),
   };
 }

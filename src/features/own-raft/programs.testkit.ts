@@ -1,7 +1,7 @@
 /** Runs the project's own test programs natively. */
 import { transform } from 'sucrase';
 import type { Program } from '#node';
-import type { RaftClass } from './core/adapter/host.ts';
+import type { Env, RaftClass, Saved } from './core/adapter/host.ts';
 import { nativeProgram } from './core/adapter/program-node.ts';
 import REFERENCE from './programs/reference.txt?raw';
 import { STYLES } from './styles.testkit.ts';
@@ -16,6 +16,35 @@ export const CORRECT_PROGRAMS: readonly (readonly [string, string])[] = [
   ...STYLES.map(([name, ...edits]) => [name, edited(REFERENCE, ...edits)] as const),
   ['shows no nextIndex or matchIndex', REFERENCE.replaceAll(/\.(next|match)Index\b/g, '.$1')],
 ];
+
+const WRITTEN_BLIND = import.meta.glob<string>('./programs/styles/*.txt', { query: '?raw', import: 'default', eager: true });
+
+/** Safe programs that a model wrote from the manual alone, as `[name, source]`. Some depart from Figure 2 in harmless ways. */
+export const SAFE_PROGRAMS: readonly (readonly [string, string])[] = Object.entries(WRITTEN_BLIND).map(
+  ([path, source]) => [path.replace(/^.*\/|\.txt$/g, ''), source] as const,
+);
+
+/** The same program with other timer names: `rename` is applied on the way out, and undone on the way in. */
+export function withRenamedTimers(source: string, rename: (name: string) => string): Program {
+  const names = new Map<string, string>();
+  const outer = (name: string): string => {
+    names.set(rename(name), name);
+    return rename(name);
+  };
+  class Renamed extends classOf(source) {
+    constructor(env: Env, saved: Saved) {
+      super(
+        { ...env, setTimer: (name, min, max) => env.setTimer(outer(name), min, max), clearTimer: (name) => env.clearTimer(outer(name)) },
+        saved,
+      );
+    }
+
+    override onTimer(name: string): void {
+      super.onTimer(names.get(name) ?? name);
+    }
+  }
+  return nativeProgram(() => Renamed);
+}
 
 /** Evaluates `source` in this process, without a sandbox. */
 export function classOf(source: string): RaftClass {

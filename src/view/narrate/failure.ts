@@ -43,5 +43,6 @@ export function problemText({ handlers: { problem: words } }: Catalogue, problem
   if (problem.kind === 'bad-output') return words.badOutput(problem.field, problem.found, problem.expected);
   if (problem.kind === 'exception')
     return problem.line === undefined ? words.exception(problem.text) : words.exceptionAt(problem.line, problem.text);
+  if (problem.kind === 'time' && problem.line !== undefined) return words.timeAt(problem.line);
   return 'text' in problem ? words[problem.kind](problem.text) : words[problem.kind];
 }

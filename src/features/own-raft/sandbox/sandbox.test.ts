@@ -8,6 +8,7 @@ import { check, finish, OWN_CLUSTER } from '../core/check/check.ts';
 import { stageRun } from '../core/check/stages.ts';
 import { edited, native, REFERENCE } from '../programs.testkit.ts';
 import { SKELETONS } from '../skeletons.ts';
+import { summarizeCall } from '../view/call-summary.ts';
 import { openSandbox } from './sandbox.ts';
 
 const WASM = new Uint8Array(readFileSync(createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm'))).buffer;
@@ -35,7 +36,8 @@ test('the TypeScript skeleton fails stage 1 for want of a timer', async () => {
 });
 
 test.each([
-  ['for (;;) {}', { kind: 'time' }],
+  ['for (;;) {}', { kind: 'time', line: expect.any(Number) }],
+  ['for (const peer in env.peers) env.requestVote(peer, {});', { line: 10, text: expect.stringContaining('env.requestVote: to must be') }],
   ['for (;;) try { for (;;) {} } catch {}', { kind: 'time' }],
   ['const kept = []; for (;;) kept.push(new Uint8Array(1e6));', { kind: 'memory' }],
   ['const down = () => 1 + down(); down();', { kind: 'exception', text: 'InternalError: stack overflow', line: 10 }],
@@ -51,6 +53,14 @@ test.each([
 test('offers no network or storage, and turns console.log into print', async () => {
   const call = await startWith('console.log(typeof fetch, typeof process, typeof indexedDB, typeof postMessage, typeof std, { a: 1 });');
   expect(call).toMatchObject({ effects: [{ type: 'print', text: `${'undefined '.repeat(5)}{"a":1}` }, { type: 'setTimer' }] });
+});
+
+test('prints sets, maps and failed assertions, and keeps the prints of a call that throws', async () => {
+  const call = await startWith(
+    "console.log(structuredClone(new Set([1])), { to: new Map([[2, 3]]) }); console.assert(true, 'a'); console.assert(false, 'b'); saved.nothing.term;",
+  );
+  expect(call?.problem).toMatchObject({ kind: 'exception', line: 10 });
+  expect(call && summarizeCall(call).printed).toEqual(['Set [1] {"to":{"Map":[[2,3]]}}', 'Assertion failed: b']);
 });
 
 test('creates top-level variables anew at each start', async () => {

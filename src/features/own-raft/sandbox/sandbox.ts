@@ -38,16 +38,29 @@ const GUEST = `(function (hostModule, programModule) {
   Object.defineProperty(globalThis, 'Date', { get: noClock });
   Object.assign(globalThis, { setTimeout: noClock, setInterval: noClock });
   Math.random = forbidden('there is no Math.random; give env.setTimer a range');
+  globalThis.structuredClone = function clone(value) {
+    if (typeof value !== 'object' || value === null) return value;
+    if (Array.isArray(value)) return value.map((each) => clone(each));
+    if (value instanceof Set) return new Set(clone([...value]));
+    if (value instanceof Map) return new Map(clone([...value]));
+    return Object.fromEntries(clone(Object.entries(value)));
+  };
   Object.freeze(globalThis);
+  const listed = (_key, value) => (value instanceof Set || value instanceof Map ? { [value.constructor.name]: [...value] } : value);
+  const show = (value) => {
+    if (value instanceof Set || value instanceof Map) return value.constructor.name + ' ' + JSON.stringify([...value], listed);
+    return typeof value === 'object' && !(value instanceof Error) ? JSON.stringify(value, listed) : String(value);
+  };
   const require = forbidden('a program cannot import anything');
   const lineOf = (error) => Number(/${FILE_NAME}:(\\d+)/.exec(error.stack)?.[1]) || undefined;
   const library = {};
   hostModule(library);
   const hosts = new Map();
   function Program(env, saved) {
-    const log = (...values) => env.print(values.map((value) => (typeof value === 'object' ? JSON.stringify(value) : String(value))).join(' '));
+    const log = (...values) => env.print(values.map(show).join(' '));
+    const assert = (holds, ...values) => void (holds || log('Assertion failed:', ...values));
     const exports = {};
-    programModule(exports, require, { log, info: log, warn: log, error: log, debug: log });
+    programModule(exports, require, { log, info: log, warn: log, error: log, debug: log, assert });
     if (typeof exports.default !== 'function') throw new TypeError('the file must export its class: export default class Raft { … }');
     return new exports.default(env, saved);
   }
@@ -82,7 +95,11 @@ export async function openSandbox(source: string, wasmBinary?: ArrayBuffer): Pro
   return {
     answer: (line) => {
       polls = 0;
-      return callGuest(context, guest, line) ?? problemLine(polls > POLL_LIMIT ? 'time' : 'memory');
+      const { output, stack = '' } = callGuest(context, guest, line, () => polls > POLL_LIMIT);
+      if (output !== undefined) return output;
+      return polls > POLL_LIMIT
+        ? problemLine('time', '', Number(new RegExp(`${FILE_NAME}:(\\d+)`).exec(stack)?.[1]) || undefined)
+        : problemLine('memory');
     },
   };
 }
@@ -93,16 +110,25 @@ function moduleFunction(source: string): string {
   return `(function (exports, require, console) { 'use strict'; ${code.replace(/^#!.*/, '')}\n})`;
 }
 
-/** Returns undefined if the call was interrupted or ran out of memory. */
-function callGuest(context: QuickJSContext, guest: QuickJSHandle, line: string): string | undefined {
+/** There is no output if the call was interrupted or ran out of memory. An interrupted call has a stack. */
+function callGuest(
+  context: QuickJSContext,
+  guest: QuickJSHandle,
+  line: string,
+  isInterrupted: () => boolean,
+): { output?: string; stack?: string } {
   try {
     const result = context.newString(line).consume((argument) => context.callFunction(guest, context.undefined, argument));
     const output = result.error === undefined ? context.getString(result.value) : '';
+    const stack =
+      result.error !== undefined && isInterrupted()
+        ? context.getProp(result.error, 'stack').consume((text) => context.getString(text))
+        : '';
     result.dispose();
     // QuickJS throws null when it cannot even allocate the error.
-    return output === '' || /^\{"error":"(InternalError: out of memory|null)"/.test(output) ? undefined : output;
+    return output === '' || /^\{"error":"(InternalError: out of memory|null)"/.test(output) ? { stack } : { output };
   } catch {
     // The WebAssembly module aborts if an allocation of its own fails.
-    return undefined;
+    return {};
   }
 }

@@ -12,15 +12,17 @@ import { ScreenAside } from '#ui/screens/screen-aside.tsx';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
 import { handlerName } from '#view/narrate';
 import { ruleChangeOf } from '../core/paper/changes.ts';
+import { nameOfChange, withoutName } from '../core/paper/diff.ts';
 import { EXERCISE_IDS, isExercise } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import { isStall } from '../view/verdict-text.ts';
 import { CallView } from './call-view.tsx';
+import { Change } from './change.tsx';
 import styles from './panel.module.css';
 import { AttemptStatus, VerdictCard } from './report.tsx';
 import { Share } from './share.tsx';
 import { copyOf } from './stored-programs.ts';
-import { useMistake } from './use-mistake.ts';
+import { useDifference, useMistake } from './use-mistake.ts';
 import { useVerdict } from './use-verdict.ts';
 import {
   builtInSource,
@@ -47,19 +49,21 @@ export function CodeScreen(): ReactNode {
   const { panel: words } = useWords(OWN_WORDS).own;
   const { exercise } = useRoute().parameters;
   const setup = useSetup();
-  const { attempt } = useWorkbench();
+  const { attempt, selected } = useWorkbench();
   const source = useSelectedSource();
   const verdict = useVerdict();
   const mistake = useMistake(verdict);
+  const difference = useDifference();
+  // The last step of a changed rule's run is a consequence, often in a handler that was not changed.
+  const blamed = setup.algorithm === 'paper' ? difference?.frame : verdict && !isStall(verdict) ? mistake : undefined;
   useEffect(() => followRun(setup), [setup]);
   useProgramInRoute(exercise);
-  const isEdited = attempt !== undefined && attempt.source !== source;
-  const isSourceOfRun = sourceOfRun(setup) === source;
+  const isEdited = attempt !== undefined && withoutName(attempt.source) !== withoutName(source);
+  const isSourceOfRun = withoutName(sourceOfRun(setup) ?? '') === withoutName(source);
   const problem = mistake?.handled?.at(-1)?.problem;
-  const thrownIn = isSourceOfRun && problem?.kind === 'exception' ? problem.line : undefined;
+  const thrownIn = isSourceOfRun && problem !== undefined && 'line' in problem ? problem.line : undefined;
   const faultyLine = attempt?.problem?.kind === 'source' && !isEdited ? attempt.problem.line : thrownIn;
-  const line =
-    verdict === undefined || isStall(verdict) || sourceOfRun(setup) === undefined ? undefined : (thrownIn ?? handlerLine(source, mistake));
+  const line = blamed === undefined || sourceOfRun(setup) === undefined ? undefined : (thrownIn ?? handlerLine(source, blamed));
   // After a pass, the recorded failure is that of older code.
   const isOutdated = attempt?.hasPassed === true && setup.code?.recording !== undefined && sourceOfRun(setup) !== undefined;
   return (
@@ -71,6 +75,7 @@ export function CodeScreen(): ReactNode {
         </p>
       )}
       <Task />
+      {isPaperVariant(selected) && <Change />}
       {programs.hasUnsaved() && (
         <p className={styles.status} role="alert" data-tone="bad">
           {words.notSaved}
@@ -79,11 +84,16 @@ export function CodeScreen(): ReactNode {
       <AttemptStatus isEdited={isEdited} />
       <div className={styles.result}>
         {verdict && mistake && !isOutdated && (
-          <VerdictCard verdict={verdict} frame={mistake} onShowCode={line === undefined ? undefined : () => showLine(line)} />
+          <VerdictCard
+            verdict={verdict}
+            frame={mistake}
+            difference={difference}
+            onShowCode={line === undefined ? undefined : () => showLine(line)}
+          />
         )}
         {(setup.code !== undefined || setup.algorithm !== undefined) && (
           <Throttled>
-            <Step mistake={verdict && !isStall(verdict) ? mistake : undefined} />
+            <Step mistake={blamed} />
           </Throttled>
         )}
       </div>
@@ -134,7 +144,9 @@ function handlerLine(source: string, frame: Frame | undefined): number | undefin
 
 function Toolbar() {
   const session = useSession();
-  const { own, language } = useWords(OWN_WORDS);
+  const text = useWords(OWN_WORDS);
+  const { own, language } = text;
+  const { given } = useSetup();
   const { panel: words, exercises, paper } = own;
   const { selected, linked, attempt } = useWorkbench();
   const { sources } = usePrograms();
@@ -145,7 +157,7 @@ function Toolbar() {
     if (id === OWN) return words.myCode;
     if (id === PAPER) return paper.program;
     if (isExercise(id)) return exercises[id].title;
-    return ruleChangeOf(id)?.[language][0] ?? words.linkedCode(id.slice('link-'.length));
+    return ruleChangeOf(id)?.[language][0] ?? words.linkedCode(nameOfChange(sources[id] ?? linked[id] ?? '') || id.slice('link-'.length));
   };
   const option = (id: string) => (
     <option key={id} value={id}>
@@ -160,7 +172,10 @@ function Toolbar() {
         {others.map(option)}
       </select>
       <Button onClick={() => void run(session)}>{words.run}</Button>
-      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session))}>
+      {given !== undefined && isPaperVariant(selected) && (
+        <Button onClick={() => void run(session, undefined, given)}>{paper.runOnGiven}</Button>
+      )}
+      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session, text))}>
         {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
       </Button>
     </div>
@@ -194,14 +209,16 @@ function Task() {
 /** One step before the mistake, it shows the call that is about to happen. */
 function Step({ mistake }: { readonly mistake: Frame | undefined }) {
   const session = useSession();
-  const words = useWords(OWN_WORDS).own.panel;
+  const { panel: words, paper } = useWords(OWN_WORDS).own;
   const current = useFrame();
-  const isRecorded = useSetup().code?.recording !== undefined;
+  const { algorithm, code } = useSetup();
+  const isRecorded = code?.recording !== undefined;
+  const nextStep = algorithm === 'paper' ? paper.difference.next : words.nextStep;
   const frame = mistake?.number === current.number + 1 ? mistake : current;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
     <section className={styles.step} aria-label={words.handler} tabIndex={0}>
-      <p className={styles.status}>{frame === current ? words.step(frame.number) : words.nextStep(frame.number)}</p>
+      <p className={styles.status}>{frame === current ? words.step(frame.number) : nextStep(frame.number)}</p>
       <CallView frame={frame} />
       {isRecorded && (
         <div className={styles.row}>

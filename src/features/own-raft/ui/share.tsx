@@ -11,26 +11,30 @@ import { useSession, useSetup } from '#ui/session-context.tsx';
 import { copyText } from '#ui/share/copy.ts';
 import { LocalAddress } from '#ui/share/local-address.tsx';
 import { addressOf } from '#ui/share/moment.ts';
+import { nameOfChange, withoutName } from '../core/paper/diff.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import styles from './panel.module.css';
-import { selectedSource, sourceOfRun, useWorkbench } from './workbench.ts';
+import { sourceOfRun, useSelectedSource } from './workbench.ts';
 
 function withSource(scenario: Scenario, source: string | undefined): Scenario {
   const { recording, verdict } = scenario.cluster.code ?? {};
   if (recording === undefined) return scenario;
   const code = { recording, ...(verdict && { verdict }), ...(source !== undefined && { source }) };
-  return { ...scenario, cluster: { ...scenario.cluster, code } };
+  return { ...scenario, name: nameOfChange(source ?? '').trim() || scenario.name, cluster: { ...scenario.cluster, code } };
 }
 
 export function Share() {
   const session = useSession();
   const words = useWords(OWN_WORDS).own.panel;
   const setup = useSetup();
-  const source = sourceOfRun(setup);
+  const [ofRun, selected] = [sourceOfRun(setup), useSelectedSource()];
+  // A change may have got its name after its run.
+  const source = ofRun !== undefined && withoutName(ofRun) === withoutName(selected) ? selected : ofRun;
   const [result, setResult] = useState<{ readonly of: object; readonly text: string; readonly link?: string }>();
   const copy = async (included: string | undefined) => {
     const scenario = withSource(session.portableScenario(), included);
-    const fragment = await encodeLink({ scenario, step: session.store.getState().cursor }, () => undefined);
+    const { cursor: step, bookmarks } = session.store.getState();
+    const fragment = await encodeLink({ scenario, step, bookmarks }, () => undefined);
     if (fragment.length > FRAGMENT_LIMIT || (included?.length ?? 0) > SOURCE_LIMIT) return setResult({ of: setup, text: words.tooLong });
     const link = linkForStudents(addressOf(fragment, {}));
     if (await copyText(link)) setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode });
@@ -49,7 +53,7 @@ export function Share() {
           {words.copyWithCode}
         </Button>
       )}
-      <Button kind="plain" onClick={() => save('raft.ts', selectedSource(useWorkbench.getState()))}>
+      <Button kind="plain" onClick={() => save('raft.ts', selected)}>
         {words.download}
       </Button>
       <ManualLink page="own-raft">{words.manual}</ManualLink>

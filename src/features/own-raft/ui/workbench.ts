@@ -1,15 +1,21 @@
 /** The state of the panel: the user's programs, and what Run and Check have done. It outlives the panel, so a check continues behind other tabs. */
+
 import { create } from 'zustand';
 import { useWorkStore, workStore } from '#page/work/store.ts';
 import type { Scenario } from '#scenario';
 import type { Session } from '#session';
 import { type ClusterSetup, DEFAULT_SETUP, finish, mixText } from '#sim';
-import type { CheckProgress, Retry, StageResult } from '../core/check/check.ts';
+import { openRun } from '#ui/files/current.ts';
+import type { CheckFailure, CheckProgress, CheckReport, Retry } from '../core/check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER, ruleChangeOf } from '../core/paper/changes.ts';
+import { nameOfChange } from '../core/paper/diff.ts';
 import { PAPER_SOURCE } from '../core/paper/source.ts';
+import { recordedFrames } from '../core/recording.ts';
 import { exerciseSource, isExercise } from '../exercises.ts';
 import SKELETON from '../programs/skeleton-ts.txt?raw';
 import { checkInSandbox, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
+import { firstDifference, scenesOfChange } from '../view/difference.ts';
+import { isStall, type OwnCatalogue } from '../view/verdict-text.ts';
 import { copyOf, type Programs, StoredPrograms } from './stored-programs.ts';
 
 export const OWN = 'own';
@@ -34,7 +40,7 @@ export interface Attempt {
   readonly id: string;
   readonly source: string;
   readonly isBusy: boolean;
-  readonly stages: readonly StageResult[];
+  readonly report?: CheckReport;
   readonly progress?: CheckProgress | undefined;
   readonly problem?: SandboxFailure;
   readonly hasPassed?: boolean;
@@ -137,7 +143,7 @@ async function attempt(
   const controller = new AbortController();
   cancelCheck = controller;
   const state = useWorkbench.getState();
-  const begun: Attempt = { id: state.selected, source: selectedSource(state), isBusy: true, stages: [] };
+  const begun: Attempt = { id: state.selected, source: selectedSource(state), isBusy: true };
   const update = (changes: Partial<Attempt>): void => {
     if (cancelCheck === controller) useWorkbench.setState(({ attempt: now }) => ({ attempt: now && { ...now, ...changes } }));
   };
@@ -152,12 +158,14 @@ async function attempt(
   update({ isBusy: false, progress: undefined });
 }
 
-/** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. */
-export function run(session: Session, recorded?: Scenario): Promise<void> {
+/** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. A changed rule may start from `given` logs. */
+export function run(session: Session, recorded?: Scenario, given?: ClusterSetup['given']): Promise<void> {
   return attempt(async ({ id, source }, _update, signal) => {
     const program = await sandboxedProgram(source);
     if (signal.aborted) return;
-    const cluster: ClusterSetup = isPaperVariant(id) ? PAPER_CLUSTER : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
+    const cluster: ClusterSetup = isPaperVariant(id)
+      ? { ...PAPER_CLUSTER, ...(given && { given, voters: given.length }) }
+      : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
     const scenario = recorded ?? { version: 1, name: 'own-raft', seed: 1, cluster, acts: [] };
     await session.openProgram(
       scenario,
@@ -172,21 +180,44 @@ export function run(session: Session, recorded?: Scenario): Promise<void> {
   });
 }
 
-/** Runs the stages. A failure opens one step before the mistake. */
-export function check(session: Session): Promise<void> {
-  return attempt(async ({ id, source }, update, signal) => {
-    const onProgress = (progress: CheckProgress) => update({ progress, stages: progress.stages });
+/** Runs the stages, and opens the finding that matters most. */
+export function check(session: Session, text: OwnCatalogue): Promise<void> {
+  return attempt(async (begun, update, signal) => {
+    const { id, source } = begun;
     const options = isPaperVariant(id) ? changeCheckOptions(id) : {};
-    const { stages, failure } = await checkInSandbox(source, { ...options, retry: retries.get(id) ?? options.retry }, onProgress, signal);
-    update({ stages, progress: undefined, hasPassed: failure === undefined });
-    if (failure === undefined) {
-      retries.delete(id);
-      if (isExercise(id)) programs.markSolved(id);
-      return;
-    }
-    const { scenario, retry, verdict } = failure;
-    retries.set(id, retry);
-    if (scenario.cluster.code !== undefined) sourcesOfRuns.set(scenario.cluster.code, source);
-    await session.openScenario(scenario, Math.max(0, verdict.frame - 1));
+    const report = await checkInSandbox(
+      source,
+      { ...options, retry: retries.get(id) ?? options.retry },
+      (progress) => update({ progress }),
+      signal,
+    );
+    const { failure, faults } = report;
+    update({ report, progress: undefined, hasPassed: failure === undefined });
+    const fault = faults.at(-1);
+    if (fault === undefined) retries.delete(id);
+    else retries.set(id, fault.retry);
+    if (failure === undefined) return isExercise(id) ? programs.markSolved(id) : undefined;
+    // A departure is often the cause of a stall, so it comes first then.
+    await openFinding(session, text, begun, fault === undefined || isStall(fault.verdict) ? failure : fault);
   });
+}
+
+/** The name of a changed rule to which its author has given none. */
+export function defaultName({ own, language }: OwnCatalogue, id: string): string {
+  return ruleChangeOf(copyOf(id)?.original ?? id)?.[language][0] ?? own.paper.changedRule;
+}
+
+/** Opens a finding one step before the mistake. The run of a changed rule has scenes, and opens before the change first acts. */
+export async function openFinding(
+  session: Session,
+  text: OwnCatalogue,
+  { id, source }: Attempt,
+  { scenario, verdict }: CheckFailure,
+): Promise<void> {
+  if (scenario.cluster.code !== undefined) sourcesOfRuns.set(scenario.cluster.code, source);
+  if (!isPaperVariant(id)) return session.openScenario(scenario, Math.max(0, verdict.frame - 1));
+  const frames = recordedFrames(scenario);
+  const step = firstDifference(frames)?.frame.number ?? verdict.frame;
+  const name = nameOfChange(source).trim() || defaultName(text, id);
+  await openRun(session, { ...scenario, name }, Math.max(0, step - 1), scenesOfChange(text, frames, verdict));
 }

@@ -1,6 +1,8 @@
 /** Writes one call of a program in the notation of the program's own language, for the page and for the command line. */
+
 import type { Frame } from '#sim';
 import { handlerName } from '#view/narrate';
+import { printsOf } from '../core/adapter/output.ts';
 
 type Call = NonNullable<Frame['handled']>[number];
 type State = Call['before'];
@@ -37,7 +39,7 @@ export function summarizeCall(call: Call): CallSummary {
     arguments: Object.entries(parametersOf(call.input)).map(([name, value]) => `${name}: ${notation(value)}`),
     result: done === undefined || done.result === null ? undefined : notation(done.result),
     effects: effects.flatMap((effect) => (effect.type === 'print' ? [] : effectText(effect))),
-    printed: effects.flatMap((effect) => (effect.type === 'print' ? effect.text : [])),
+    printed: done === undefined ? printsOf(call.line) : effects.flatMap((effect) => (effect.type === 'print' ? effect.text : [])),
     state: fields.map((field) => ({ field, before: before[field] ?? '', after: after && (after[field] ?? '') })),
   };
 }

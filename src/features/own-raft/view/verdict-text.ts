@@ -22,8 +22,13 @@ function isKeyOf<Table extends object>(table: Table, key: string): key is keyof 
   return Object.hasOwn(table, key);
 }
 
-/** `frame`: the frame of the mistake. */
-export function verdictText(text: OwnCatalogue, { rule, node, frame: step, field, found, expected }: Verdict, frame: Frame): VerdictText {
+/** `frame`: the frame of the mistake. For a changed rule, the advice on students' usual mistakes is left out. */
+export function verdictText(
+  text: OwnCatalogue,
+  { rule, node, frame: step, field, found, expected }: Verdict,
+  frame: Frame,
+  isChangedRule = false,
+): VerdictText {
   const { verdict: words, rules, outcomes } = text.own;
   if (isKeyOf(rules, rule)) {
     const [box, section] = RULE_SOURCES[rule];
@@ -40,7 +45,9 @@ export function verdictText(text: OwnCatalogue, { rule, node, frame: step, field
     return { title: words.violates(text.screen.property[field], step), rule: text.propertyMeans[field] };
   }
   const title = isStall({ rule, found }) ? words.stalls : words.fails(step);
-  return { title, rule: isKeyOf(outcomes, rule) ? outcomes[rule]({ node, seconds: found }) : rule };
+  const outcome = isKeyOf(outcomes, rule) ? outcomes[rule]({ node, seconds: found }) : rule;
+  // The first sentence says what happened, and the rest is advice.
+  return { title, rule: isChangedRule ? outcome.replace(/(?<=\.) .*|(?<=。).*/s, '') : outcome };
 }
 
 /** Returns true if the run failed by waiting in vain. No single call is then to blame. */

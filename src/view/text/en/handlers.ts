@@ -16,6 +16,7 @@ export const HANDLERS_EN = {
       `The program wrote a line that is not a JSON object; print debugging text to stderr. The line: ${detail}`,
     exited: (detail: string) => `The program’s process ended without an answer (${detail}).`,
     time: 'The call did not finish in time. Look for an endless loop, or for an output line that was not flushed.',
+    timeAt: (position: number) => `The call did not finish in time. Look for an endless loop near line ${position}.`,
     memory: 'The program ran out of memory.',
     'output-size': 'The output of one call is larger than 1 MB.',
     effects: 'One call had more than 1,000 effects. Look for a loop that sends, applies or prints without end.',

@@ -15,6 +15,7 @@ export const HANDLERS_ZH: Words<typeof HANDLERS_EN> = {
     'not-json': (detail) => `程序输出了一行不是 JSON 对象的内容；调试文字请写到 stderr。该行是：${detail}`,
     exited: (detail) => `程序的进程没有回答就结束了（${detail}）。`,
     time: '这次调用没有按时结束。请检查是否有死循环，或输出行是否没有刷新。',
+    timeAt: (position) => `这次调用没有按时结束。请检查第 ${position} 行附近是否有死循环。`,
     memory: '程序耗尽了内存。',
     'output-size': '一次调用的输出超过了 1 MB。',
     effects: '一次调用产生了超过 1,000 个效果。请检查是否有不停发送、应用或打印的循环。',

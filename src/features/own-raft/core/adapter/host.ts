@@ -21,8 +21,6 @@ export interface Saved {
   votedFor: number | null;
   /** `log[0]` is a placeholder. */
   log: LogEntry[];
-  /** Only for the built-in program, at its first start from given logs. */
-  given?: GivenVolatileState;
 }
 
 export interface Raft extends Saved {
@@ -75,14 +73,16 @@ export class Host {
     this.#class = raftClass;
   }
 
-  answer(line: string): string {
+  answer(input: string): string {
     this.#effects = [];
     try {
-      const result = JSON.stringify(this.#dispatch(JSON.parse(line))) ?? 'null';
+      const result = JSON.stringify(this.#dispatch(JSON.parse(input))) ?? 'null';
       return `{"result":${result},"effects":[${this.#effects.join()}],"state":${JSON.stringify(this.#state())}}`;
     } catch (error) {
       if (this.#effects.length > EFFECT_LIMIT) return '{"error":"","limit":"effects"}';
-      return JSON.stringify({ error: String(error), line: error instanceof Error ? this.#lineOf(error) : undefined });
+      const prints = this.#effects.filter((effect) => effect.startsWith('{"type":"print"')).map((effect) => JSON.parse(effect));
+      const line = error instanceof Error ? this.#lineOf(error) : undefined;
+      return JSON.stringify({ error: String(error), line, effects: prints.length === 0 ? undefined : prints });
     }
   }
 
@@ -98,7 +98,7 @@ export class Host {
       case 'timer':
         return void raft.onTimer(input.name);
       case 'command':
-        return raft.onCommand(input.command);
+        return requireBoolean(raft.onCommand(input.command));
       case 'requestVote':
         return raft.onRequestVote(input.args);
       case 'requestVoteReply':
@@ -120,17 +120,37 @@ export class Host {
     const env: Env = {
       id: node,
       peers: peers.slice(),
-      requestVote: (to, args) => this.#emit({ type: 'requestVote', to, args }),
-      appendEntries: (to, args) => this.#emit({ type: 'appendEntries', to, args }),
-      setTimer: (name, min, max = min) => this.#emit({ type: 'setTimer', name, min, max }),
+      requestVote: (to, args) => this.#send({ type: 'requestVote', to, args }),
+      appendEntries: (to, args) => this.#send({ type: 'appendEntries', to, args }),
+      setTimer: (name, min, max = min) => {
+        requireInteger('setTimer', 'min', min, 1);
+        requireInteger('setTimer', 'max', max ?? min, min);
+        this.#emit({ type: 'setTimer', name, min, max });
+      },
       clearTimer: (name) => this.#emit({ type: 'clearTimer', name }),
       persist: () => this.#persist(),
-      apply: (index, command) => this.#emit({ type: 'apply', index, command }),
+      apply: (index, command) => {
+        requireInteger('apply', 'index', index, 0);
+        if (command !== null && typeof command !== 'string') throw badArgument('apply', 'command', 'a string or null', command);
+        this.#emit({ type: 'apply', index, command });
+      },
       print: (text) => this.print(text),
     };
-    const raft = new this.#class(env, { currentTerm: saved.currentTerm, votedFor: saved.votedFor, log, ...(given && { given }) });
-    for (const name of HANDLERS) if (typeof raft[name] !== 'function') throw new TypeError(`the class has no method ${name}`);
+    const raft = new this.#class(env, { currentTerm: saved.currentTerm, votedFor: saved.votedFor, log });
+    for (const name of HANDLERS) {
+      if (typeof raft[name] !== 'function') throw new TypeError(`the class has no method ${name}`);
+      if (raft[name].constructor.name === 'AsyncFunction') throw new TypeError(`handlers must not be async, but ${name} is`);
+    }
     this.#raft = raft;
+    if (given !== undefined) continueFrom(raft, env, given);
+  }
+
+  /** Checks the arguments here, so that an error has the line of the call. */
+  #send(effect: Effect & { type: keyof typeof NUMBER_FIELDS }): void {
+    const { type, to, args } = effect;
+    if (!this.#peers.includes(to)) throw badArgument(type, 'to', `one of the numbers in env.peers, [${this.#peers.join(', ')}]`, to);
+    for (const name of NUMBER_FIELDS[type]) requireInteger(type, `args.${name}`, (args as unknown as Record<string, unknown>)?.[name], 0);
+    this.#emit(effect);
   }
 
   #persist(): void {
@@ -153,6 +173,43 @@ export class Host {
 }
 
 const HANDLERS = ['onTimer', 'onCommand', 'onRequestVote', 'onRequestVoteReply', 'onAppendEntries', 'onAppendEntriesReply'] as const;
+
+export const NUMBER_FIELDS = {
+  requestVote: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm'],
+  appendEntries: ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'leaderCommit'],
+} as const;
+
+function badArgument(method: string, name: string, expected: string, found: unknown): TypeError {
+  return new TypeError(`env.${method}: ${name} must be ${expected}, but is ${textOf(found)}`);
+}
+
+function requireInteger(method: string, name: string, value: unknown, least: number): void {
+  if (!Number.isInteger(value) || (value as number) < least) throw badArgument(method, name, `an integer of at least ${least}`, value);
+}
+
+function requireBoolean(result: unknown): boolean {
+  if (typeof result !== 'boolean') throw new TypeError(`onCommand must return true or false, but returned ${textOf(result)}`);
+  return result;
+}
+
+function textOf(value: unknown): string {
+  return (typeof value === 'number' ? `${value}` : (JSON.stringify(value) ?? 'undefined')).slice(0, 100);
+}
+
+/**
+ * Puts the paper's program, changed or not, into the volatile state of its row of given logs. A leader sends its first AppendEntries
+ * after a millisecond, so that the given state is seen.
+ */
+function continueFrom(raft: Raft & { applyCommitted?(): void }, env: Env, { commitIndex, leader }: GivenVolatileState): void {
+  raft.commitIndex = commitIndex;
+  raft.applyCommitted?.();
+  if (leader === undefined) return;
+  raft.role = 'leader';
+  raft.nextIndex = { ...leader.nextIndex };
+  raft.matchIndex = { ...leader.matchIndex };
+  env.clearTimer('election');
+  for (const peer of env.peers) env.setTimer(`heartbeat ${peer}`, 1);
+}
 
 /** Returns how `log` differs from `known`, and updates `known`. Entries are frozen, so the same object is the same entry. */
 function takeChange(known: LogEntry[], log: readonly LogEntry[]): LogChange | undefined {

@@ -1,7 +1,7 @@
 /** Reads and validates one output line of a program. Lines from a recording are untrusted too. */
 import type { AppendArgs, CompletedCall, Effect, LogChange, LogEntry, ProgramInput, ProgramProblem, ProgramState, SavedState } from '#node';
 import type { NodeId } from '#raft';
-import { EFFECT_LIMIT } from './host.ts';
+import { EFFECT_LIMIT, NUMBER_FIELDS } from './host.ts';
 
 /** The longest output line, in UTF-16 units. */
 export const LINE_LIMIT = 1_048_576;
@@ -16,8 +16,16 @@ const QUOTED = 300;
 const LIMITS = ['time', 'memory', 'output-size', 'effects', 'extra-line', 'recording-ended'] as const;
 
 /** Returns the line that stands for a call without an answer, so that a recording can hold it. */
-export function problemLine(kind: (typeof LIMITS)[number] | 'exited', text = ''): string {
-  return JSON.stringify({ error: text, limit: kind });
+export function problemLine(kind: (typeof LIMITS)[number] | 'exited', text = '', line?: number): string {
+  return JSON.stringify({ error: text, limit: kind, line });
+}
+
+/** Returns what a call has printed, also if the rest of its output is unusable. */
+export function printsOf(line: string): readonly string[] {
+  const { effects } = parseObject(line) ?? {};
+  return Array.isArray(effects)
+    ? effects.flatMap((effect) => (effect?.type === 'print' && typeof effect.text === 'string' ? [effect.text] : []))
+    : [];
 }
 
 /** Returns a line that has the same problem, and is short enough for a link. */
@@ -79,6 +87,7 @@ function reportedProblem({ error, limit, line }: Fields): ProgramProblem {
   const text = (typeof error === 'string' ? error : JSON.stringify(error)).slice(0, 10 * QUOTED);
   if (limit === 'exited') return { kind: 'exited', text };
   const kind = LIMITS.find((each) => each === limit);
+  if (kind === 'time' && Number.isSafeInteger(line)) return { kind, line: line as number };
   if (kind !== undefined) return { kind };
   return Number.isSafeInteger(line) ? { kind: 'exception', text, line: line as number } : { kind: 'exception', text };
 }
@@ -100,35 +109,37 @@ function readFields(output: Fields, context: OutputContext): Output {
 }
 
 function readResult(result: unknown, { type }: ProgramInput): CompletedCall['result'] {
-  if (type === 'command') return flag(result, 'result');
+  if (type === 'command') return flag(result, 'onCommand(…)');
   if (type !== 'requestVote' && type !== 'appendEntries') return null;
   const verdict = type === 'requestVote' ? 'voteGranted' : 'success';
-  if (!isObject(result)) throw new BadOutput('result', `{ term, ${verdict} }`, result);
-  whole(result.term, 'result.term');
-  flag(result[verdict], `result.${verdict}`);
+  if (!isObject(result)) throw new BadOutput('reply', `{ term, ${verdict} }`, result);
+  whole(result.term, 'reply.term');
+  flag(result[verdict], `reply.${verdict}`);
   return result as unknown as CompletedCall['result'];
 }
 
 function readState(state: Fields, before: ProgramState): ProgramState {
   const { role } = state;
   if (role !== 'follower' && role !== 'candidate' && role !== 'leader') {
-    throw new BadOutput('state.role', '"follower" | "candidate" | "leader"', role);
+    throw new BadOutput('role', '"follower" | "candidate" | "leader"', role);
   }
   const hasProgress = role === 'leader' && (isPresent(state.nextIndex) || isPresent(state.matchIndex));
   return {
     role,
-    currentTerm: whole(state.currentTerm, 'state.currentTerm'),
-    votedFor: vote(state.votedFor, 'state.votedFor'),
-    commitIndex: whole(state.commitIndex, 'state.commitIndex'),
-    entries: changed(before.entries, readLog(state.log, 'state.log', before.entries)),
-    nextIndex: hasProgress ? indexes(state.nextIndex, 'state.nextIndex') : undefined,
-    matchIndex: hasProgress ? indexes(state.matchIndex, 'state.matchIndex') : undefined,
+    currentTerm: whole(state.currentTerm, 'currentTerm'),
+    votedFor: vote(state.votedFor, 'votedFor'),
+    commitIndex: whole(state.commitIndex, 'commitIndex'),
+    entries: changed(before.entries, readLog(state.log, 'log', before.entries)),
+    nextIndex: hasProgress ? indexes(state.nextIndex, 'nextIndex') : undefined,
+    matchIndex: hasProgress ? indexes(state.matchIndex, 'matchIndex') : undefined,
   };
 }
 
-function readEffect(value: unknown, path: string, peers: readonly NodeId[], saved: SavedState): Effect {
-  const effect = object(value, path);
+function readEffect(value: unknown, place: string, peers: readonly NodeId[], saved: SavedState): Effect {
+  const effect = object(value, place);
   const { type } = effect;
+  // A student knows the method of `env`, and has never seen the list of effects.
+  const path = `env.${type}(…)`;
   switch (type) {
     case 'requestVote':
     case 'appendEntries':
@@ -152,14 +163,9 @@ function readEffect(value: unknown, path: string, peers: readonly NodeId[], save
     case 'print':
       return { type, text: text(effect.text, `${path}.text`) };
     default:
-      throw new BadOutput(`${path}.type`, 'requestVote | appendEntries | apply | setTimer | clearTimer | persist | print', type);
+      throw new BadOutput(`${place}.type`, 'requestVote | appendEntries | apply | setTimer | clearTimer | persist | print', type);
   }
 }
-
-const NUMBER_FIELDS = {
-  requestVote: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm'],
-  appendEntries: ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'leaderCommit'],
-} as const;
 
 function readArgs(args: Fields, path: string, type: keyof typeof NUMBER_FIELDS): Fields | AppendArgs {
   for (const name of NUMBER_FIELDS[type]) whole(args[name], `${path}.${name}`);

@@ -14,7 +14,7 @@ import type { Index, NodeId } from '#raft';
 import { EntryEncoder, messageOf, type RpcMessage } from './messages.ts';
 import { lastId, Observer } from './observer.ts';
 import { commonLength, readOutput, shortLine } from './output.ts';
-import { ELECTION_TIMER, Timers } from './timers.ts';
+import { Timers } from './timers.ts';
 
 /** A computation that yields input lines and is resumed with the program's output lines. */
 export type Dialogue<Result> = Generator<string, Result, string>;
@@ -47,7 +47,7 @@ export class ProgramProcess {
   constructor(config: NodeConfig, start: NodeInput & { type: 'start' }, saved: SavedState, out: Outbox, given?: GivenVolatileState) {
     this.#given = given;
     this.saved = saved;
-    this.timers = new Timers(start.seed, config.algorithm?.tick ?? 1_000, start.electionTimeout);
+    this.timers = new Timers(start.seed, config.algorithm?.tick ?? 1_000, start.electionTimeout, config.algorithm?.electionTimer);
     this.#config = config;
     this.#peers = config.initial.voters.filter((id) => id !== config.id);
     this.#out = out;
@@ -78,7 +78,7 @@ export class ProgramProcess {
     if (input.type === 'message') return (input.message as RpcMessage).rpc;
     if (input.type === 'request') return { type: 'command', command: decoder.decode(this.#table.entryOf(input.request)) };
     const isCampaign = input.type === 'admin' && input.op.type === 'campaign';
-    return isCampaign && this.timers.clear(ELECTION_TIMER) ? { type: 'timer', name: ELECTION_TIMER } : undefined;
+    return isCampaign && this.timers.clear(this.timers.electionTimer) ? { type: 'timer', name: this.timers.electionTimer } : undefined;
   }
 
   *#call(input: ProgramInput, isForced = false): Dialogue<HandlerCall> {
@@ -142,7 +142,7 @@ export class ProgramProcess {
   delta(): NodeDelta {
     const [state, saved, shown] = [this.#state, this.saved, this.#shown];
     const { votes, lead } = this.#observer;
-    const election = this.timers.progress(ELECTION_TIMER);
+    const election = this.timers.progress(this.timers.electionTimer);
     const heartbeats = this.timers.names().filter((name) => name.startsWith('heartbeat'));
     const pairs = this.#table.takeChanges();
     const common = shown === undefined ? 0 : commonLength(shown.state.entries, state.entries);

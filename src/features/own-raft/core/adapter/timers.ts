@@ -6,10 +6,11 @@ interface Timer {
   readonly due: number;
 }
 
-/** The timer that the stage draws and that a `campaign` command fires. */
+/** The timer that the stage draws and that a `campaign` command fires, unless the cluster names another. */
 export const ELECTION_TIMER = 'election';
 
 export class Timers {
+  readonly electionTimer: string;
   /** In the order in which they were set, which breaks ties. */
   readonly #timers = new Map<string, Timer>();
   readonly #random: Random;
@@ -18,7 +19,8 @@ export class Timers {
   #now = 0;
 
   /** `firstElection`: the length in ticks of the first election timer of a staged opening; 0 to draw it like any other. */
-  constructor(seed: number, tickMicros: number, firstElection: number) {
+  constructor(seed: number, tickMicros: number, firstElection: number, electionTimer: string = ELECTION_TIMER) {
+    this.electionTimer = electionTimer;
     this.#random = new Random(seed);
     this.#tickMicros = tickMicros;
     this.#firstElection = firstElection;
@@ -39,7 +41,7 @@ export class Timers {
   /** `min` and `max` are milliseconds. */
   set(name: string, min: number, max: number): void {
     let ticks = Math.ceil(((min + (max > min ? this.#random.below(max - min + 1) : 0)) * 1_000) / this.#tickMicros);
-    if (name === ELECTION_TIMER && this.#firstElection > 0) [ticks, this.#firstElection] = [this.#firstElection, 0];
+    if (name === this.electionTimer && this.#firstElection > 0) [ticks, this.#firstElection] = [this.#firstElection, 0];
     this.#timers.delete(name);
     this.#timers.set(name, { setAt: this.#now, due: this.#now + ticks });
   }

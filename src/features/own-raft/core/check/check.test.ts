@@ -7,7 +7,7 @@ import { RULE_SOURCES } from '../referee/rules.ts';
 import { type CheckFailure, type CheckOptions, check, finish } from './check.ts';
 
 function failureOf(source: string, options: CheckOptions = {}): CheckFailure | undefined {
-  return finish(check(native(source), options)).failure;
+  return finish(check(native(source), { departures: 'stop', ...options })).failure;
 }
 
 function withBug(name: string): string {

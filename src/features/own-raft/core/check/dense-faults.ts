@@ -7,7 +7,7 @@ import { FIRST_STAGE_WITH_CRASHES, type Trial } from './trial.ts';
 /** Continues a run up to frame `limit`. */
 export function addDenseFaults(trial: Trial, random: Random, limit: number): void {
   const eventsPerFault = pick(random, [4, 6, 10, 16]);
-  while (trial.failure === undefined && trial.head.number < limit) {
+  while (!trial.isOver && trial.head.number < limit) {
     const { head } = trial;
     const isIdle = head.flights.every(({ status }) => status !== 'flying');
     const acts = head.number >= head.nodes.length && (isIdle ? random.below(4) > 0 : random.below(eventsPerFault) === 0);

@@ -14,6 +14,9 @@ type Stall = (typeof STALLS)[number];
 export const PATIENCE = 60;
 /** For how many election timeouts an undisturbed leader must keep its term. */
 const STEADY_FOR = 4;
+/** The most events of one wait for progress, and the most timed ones of one steady period. Only a program that polls very often reaches them. */
+const MOST_WAITING = 200_000;
+const MOST_STEADY = 30_000;
 
 const decoder = new TextDecoder();
 
@@ -42,8 +45,9 @@ function leaderStall(nodes: readonly NodeView[]): readonly [Stall, NodeId] | und
 /** Fails the trial if a node starts an election although all follow one leader over healthy links. */
 export function holdSteady(trial: Trial): void {
   const { time, nodes } = trial.head;
+  const first = trial.timedEvents;
   const leader = agreedLeader(nodes)?.id;
-  while (trial.head.time < time + STEADY_FOR * trial.timeout && trial.step()) {
+  while (trial.head.time < time + STEADY_FOR * trial.timeout && trial.timedEvents < first + MOST_STEADY && trial.step()) {
     const { event, number } = trial.head;
     if (agreedLeader(trial.head.nodes)?.id !== leader) trial.fail(finding('unsteady', number, event.type === 'origin' ? 0 : event.node));
   }
@@ -91,20 +95,21 @@ function writeStall(nodes: readonly NodeView[], leaderId: NodeId, keys: readonly
 
 /** `missing` returns what has not happened yet. The reported run ends soon after the last progress. */
 function waitFor(trial: Trial, timeouts: number, missing: () => readonly [Stall, NodeId] | undefined): void {
-  const begun = trial.head.time;
+  const { time: begun, number: first } = trial.head;
   const seen = new Set<string>();
   let progressAt = trial.head;
   let stall = missing();
   while (stall !== undefined && trial.failure === undefined) {
     if (!seen.has(stall.join())) progressAt = trial.head;
     seen.add(stall.join());
-    if (trial.head.time > begun + timeouts * trial.timeout || !trial.step()) {
+    const isTooLong = trial.head.number >= first + MOST_WAITING;
+    if (isTooLong || trial.head.time > begun + timeouts * trial.timeout || !trial.step()) {
       const shownUntil = progressAt.time + (stall[0] === 'no-leader' ? 2 : 0.5) * trial.timeout;
       const end = Math.max(
         progressAt.number,
         trial.frames.findLastIndex(({ time }) => time <= shownUntil),
       );
-      const seconds = Math.round((timeouts * trial.timeout) / 1_000_000);
+      const seconds = Math.round((isTooLong ? trial.head.time - begun : timeouts * trial.timeout) / 1_000_000);
       const failure: Finding = { ...finding(stall[0], end, stall[1]), found: `${seconds}` };
       return trial.fail(failure, end);
     }

@@ -4,10 +4,12 @@
  * Removing commands from the first failing run leaves its idle time in place. So the search also makes new short runs that are dense with
  * faults, and changes the best run at random. Each attempt stops as soon as it is longer than the best.
  */
+
 import type { Timed } from '#proof';
 import { Random } from '#raft';
 import type { ClusterSetup } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
+import { playFamily } from './families.ts';
 import { STALLS } from './progress.ts';
 import { recover, type StageRun } from './stages.ts';
 import { type Subject, Trial } from './trial.ts';
@@ -17,6 +19,8 @@ const EVENTS_PER_STEP = 1_000;
 const MOST_EVENTS = 40_000;
 /** The longest new run. */
 const LONGEST_NEW_RUN = 120;
+/** A family's run is not shorter than this. */
+const SHORTEST_FAMILY_RUN = 60;
 /** The patience, in election timeouts, with which a shorter run without progress is sought. It is then confirmed with the full one. */
 const SHORT_PATIENCE = 8;
 
@@ -34,7 +38,7 @@ export function attemptOf({ run }: Trial): Attempt {
 export function replay(subject: Subject, stage: number, attempt: Attempt, limit: number, stopsAfterCommands = false): Trial {
   const trial = new Trial(subject, stage, attempt.cluster, attempt.seed);
   let next = 0;
-  while (trial.failure === undefined && trial.head.number < limit) {
+  while (!trial.isOver && trial.head.number < limit) {
     const command = attempt.timed[next];
     if (command === undefined && stopsAfterCommands) break;
     if (command !== undefined && trial.run.isTimeFor(command)) {
@@ -76,6 +80,12 @@ class Search {
   }
 
   tryNewRun(): number {
+    if (this.best.end > SHORTEST_FAMILY_RUN && this.#random.below(4) === 0) {
+      const trial = new Trial(this.#subject, this.best.stage, { ...this.#subject.cluster, voters: 5 }, this.#random.next() >>> 0);
+      trial.limit = this.best.end;
+      playFamily(trial, this.#random, this.#random.next() >>> 0);
+      return this.#continue(trial, this.best.end);
+    }
     const cluster = { ...this.#subject.cluster, voters: this.#random.below(4) === 0 ? this.best.run.cluster.voters : 3 };
     const trial = new Trial(this.#subject, this.best.stage, cluster, this.#random.next() >>> 0);
     return this.#continue(trial, Math.min(this.best.end, 12 + this.#random.below(LONGEST_NEW_RUN)));
@@ -134,7 +144,9 @@ class Search {
 /** Identifies a failure well enough to keep the search from drifting to another bug. */
 export function causeOf({ failure, head }: Trial): string {
   if (failure?.rule === 'violation') return failure.field;
-  return failure?.rule === 'program-failed' ? JSON.stringify(head.handled?.at(-1)?.problem) : (failure?.rule ?? '');
+  return failure?.rule === 'program-failed'
+    ? JSON.stringify(head.handled?.at(-1)?.problem)
+    : `${failure?.rule ?? ''}${failure?.isHarmless ? ' harmless' : ''}`;
 }
 
 /** Seeks fewer faults after which the healed cluster still makes no progress. */

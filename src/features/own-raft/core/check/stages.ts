@@ -1,8 +1,10 @@
 /** The five stages. A run is a function of its stage and its seed. */
+
 import { Driver, Oddities, pick, STRATEGIES, type Swarm, type Timed, type Trouble } from '#proof';
 import { type NodeId, Random } from '#raft';
-import type { Command } from '#sim';
+import type { Command, Frame } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
+import { playFamily } from './families.ts';
 import { awaitLeader, awaitWrites, heal, holdSteady, PATIENCE } from './progress.ts';
 import { FIRST_STAGE_WITH_CRASHES, type Subject, Trial } from './trial.ts';
 
@@ -19,14 +21,23 @@ export interface StageRun {
   readonly faults?: readonly Timed[];
 }
 
+/** The patience of a run in which only safety matters, in election timeouts. */
+const SAFETY_PATIENCE = 4;
+/** A program that polls gets this many election timeouts of faults, within this many events. */
+const POLLED_RUN = { timeouts: 6, events: 15_000 } as const;
+
+export function seedOfRun(seed: number, stage: Stage, number: number): number {
+  return new Random(seed, stage, number).next() >>> 0;
+}
+
 /** `number` counts the runs of a stage from 0. The first has three nodes. */
 export function stageRun(subject: Subject, stage: Stage, seed: number, number: number): StageRun {
-  const runSeed = new Random(seed, stage, number).next() >>> 0;
+  const runSeed = seedOfRun(seed, stage, number);
   const voters = number % 2 === 0 ? 3 : 5;
   if (stage > 2) {
-    const trial = (number % 3 === 0 ? denseRun : swarmRun)(subject, stage, runSeed, number);
+    const trial = (number % 6 === 5 ? familyRun : number % 3 === 0 ? denseRun : swarmRun)(subject, stage, runSeed, number);
     const faults = [...trial.run.timed];
-    recover(trial);
+    recover(trial, trial.isSafetyOnly ? SAFETY_PATIENCE : PATIENCE);
     return { trial, faults };
   }
   const trial = new Trial(subject, stage, { ...subject.cluster, voters }, runSeed);
@@ -65,6 +76,12 @@ function replicate(trial: Trial, all: readonly NodeId[]): void {
   awaitWrites(trial, all, ['h']);
 }
 
+function familyRun(subject: Subject, stage: Stage, seed: number, number: number): Trial {
+  const trial = new Trial(subject, stage, { ...subject.cluster, voters: 5 }, seed);
+  playFamily(trial, new Random(seed, 1), Math.floor(number / 6));
+  return trial;
+}
+
 function denseRun(subject: Subject, stage: Stage, seed: number, number: number): Trial {
   const random = new Random(seed, 1);
   const network = pick(random, [{}, {}, { reorder: true }, { reorder: true, duplicate: 300 }]);
@@ -81,7 +98,9 @@ function swarmRun(subject: Subject, stage: Stage, seed: number, number: number):
   const driver = new Driver(swarm, random, new Oddities(swarm, random));
   const events = stage === 5 ? 200 + random.below(1_000) : 200 + random.below(400);
   // Ticks that send nothing do not count, so that a program which polls a timer meets as many faults as any other.
-  for (let counted = 0; counted < events && trial.head.number < 5 * events && trial.failure === undefined; ) {
+  const hasTime = ({ number: frame, time }: Frame): boolean =>
+    frame < 5 * events || (frame < POLLED_RUN.events && time < POLLED_RUN.timeouts * trial.timeout);
+  for (let counted = 0; counted < events && hasTime(trial.head) && !trial.isOver; ) {
     const { event, flights, number: frame } = trial.head;
     const isIdle = event.type === 'origin' || event.type === 'boot' || (event.type === 'timer' && flights.at(-1)?.sentIn !== frame);
     const command = isIdle ? undefined : allowed(driver.next(trial.run), stage);

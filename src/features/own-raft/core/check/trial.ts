@@ -4,12 +4,24 @@ import { checkLinearizable, DrivenRun, History } from '#proof';
 import { recordRun, type Scenario } from '#scenario';
 import type { ClusterSetup, Command, Frame } from '#sim';
 import { Referee } from '../referee/referee.ts';
+import type { RuleId } from '../referee/rules.ts';
+import { Timing, type TimingProfile } from '../referee/timing.ts';
 
 /** The first stage with crashes. Before it, a program need not call `persist`. */
 export const FIRST_STAGE_WITH_CRASHES = 4;
 
-/** The most events of one run. */
-export const EVENT_LIMIT = 60_000;
+/** The most events of one run, not counting timers, the requests that they send and the replies to those. */
+const BUSY_LIMIT = 60_000;
+
+/** The most events of a run in which only safety matters, so that endless messages cannot hold up the search. */
+const SAFETY_RUN_LIMIT = 4_000;
+
+/** After these problems a program may be unable to answer again, or each attempt would take seconds. */
+const FATAL = ['time', 'memory', 'exited', 'not-json', 'extra-line', 'output-size'];
+
+export function isUnsafe({ rule }: { readonly rule: string }): boolean {
+  return rule === 'violation' || rule === 'not-linearizable';
+}
 
 /** The maximum number of configurations that the linearizability checker visits for one key. */
 const CONFIGURATIONS = 200_000;
@@ -21,9 +33,15 @@ export interface Subject {
   readonly cluster: ClusterSetup;
   /** False: only safety properties and progress are checked, so a program may depart from Figure 2. */
   readonly hasReferee: boolean;
+  /** What a first run has shown of the program's timers. */
+  readonly timing?: TimingProfile | undefined;
+  /** The rules from which a harmless departure does not end a run. */
+  readonly tolerated?: readonly RuleId[] | undefined;
+  /** True: a stall is no failure, and an exception only stops its node. */
+  readonly isSafetyOnly?: boolean | undefined;
 }
 
-export type Finding = Omit<Verdict, 'stage'>;
+export type Finding = Omit<Verdict, 'stage'> & { readonly isHarmless?: true };
 
 /** Returns a finding without values. */
 export function finding(rule: string, frame: number, node = 0): Finding {
@@ -37,13 +55,25 @@ export class Trial {
   failure: Finding | undefined;
   /** The last frame that a report of the failure needs. */
   end = 0;
-  /** An upper estimate of the program's election timeout, in microseconds. */
-  timeout = 300_000;
+  /** The frame at which the run ends without a failure. */
+  limit: number;
+  /** The events that the program's timers account for. */
+  timedEvents = 0;
+  readonly timing: Timing;
+  readonly isSafetyOnly: boolean;
   readonly #referee: Referee | undefined;
 
-  constructor({ program, hasReferee }: Subject, stage: number, cluster: ClusterSetup, seed: number) {
+  constructor(
+    { program, hasReferee, timing, tolerated, isSafetyOnly = false }: Subject,
+    stage: number,
+    cluster: ClusterSetup,
+    seed: number,
+  ) {
     this.stage = stage;
-    this.#referee = hasReferee ? new Referee(stage >= FIRST_STAGE_WITH_CRASHES) : undefined;
+    this.timing = new Timing(timing);
+    this.isSafetyOnly = isSafetyOnly;
+    this.limit = isSafetyOnly ? SAFETY_RUN_LIMIT : Number.POSITIVE_INFINITY;
+    this.#referee = hasReferee ? new Referee(stage >= FIRST_STAGE_WITH_CRASHES, this.timing, tolerated) : undefined;
     this.run = new DrivenRun(cluster, seed, (frame) => this.#watch(frame), { program });
   }
 
@@ -51,18 +81,37 @@ export class Trial {
     return this.run.head;
   }
 
-  /** Makes one frame. Returns false if the run has failed or no event is due. */
+  /** An upper estimate of the program's election timeout, in microseconds. */
+  get timeout(): number {
+    return 1_000 * this.timing.timeout;
+  }
+
+  /** The tolerated rules that the program has broken. */
+  get departures(): readonly RuleId[] {
+    return [...(this.#referee?.departures ?? [])];
+  }
+
+  get isOver(): boolean {
+    return this.failure !== undefined || this.head.number >= this.limit;
+  }
+
+  /** True if the last call had a problem after which the program should not be asked again. */
+  get isBroken(): boolean {
+    return FATAL.includes(this.head.handled?.at(-1)?.problem?.kind ?? '');
+  }
+
+  /** Makes one frame. Returns false if the run is over or no event is due. */
   step(): boolean {
-    return this.failure === undefined && this.run.step();
+    return !this.isOver && this.run.step();
   }
 
   act(...commands: readonly Command[]): void {
-    for (const command of commands) if (this.failure === undefined) this.run.act(command);
+    for (const command of commands) if (!this.isOver) this.run.act(command);
   }
 
   /** Keeps the first failure. */
   fail(failure: Finding, end: number = this.head.number): void {
-    if (this.failure !== undefined) return;
+    if (this.failure !== undefined || (this.isSafetyOnly && !isUnsafe(failure) && !this.isBroken)) return;
     this.failure = failure;
     this.end = end;
   }
@@ -79,7 +128,8 @@ export class Trial {
 
   /** Returns the failed run as a scenario that plays without the program. */
   recorded(): Scenario {
-    const verdict = { stage: this.stage, ...(this.failure as Finding) };
+    const { isHarmless: _, ...found } = this.failure as Finding;
+    const verdict = { stage: this.stage, ...found };
     return recordRun(this.run.scenario('own-raft'), this.frames.slice(0, this.end + 1), { verdict });
   }
 
@@ -90,11 +140,14 @@ export class Trial {
     const ruling = this.#referee?.judge(frame);
     if (ruling !== undefined) return this.fail(ruling, number);
     for (const call of frame.handled ?? []) {
-      if (call.problem !== undefined) return this.fail(finding('program-failed', number, frame.event.node), number);
-      for (const effect of call.effects) if (effect.type === 'setTimer') this.timeout = Math.max(this.timeout, effect.max * 1_000);
+      if (call.problem !== undefined) this.fail(finding('program-failed', number, frame.event.node), number);
+      else {
+        if (this.#referee === undefined) this.timing.note(call);
+        if (call.input.type === 'timer') this.timedEvents += 1 + 2 * call.effects.filter((effect) => 'args' in effect).length;
+      }
     }
     const [violation] = frame.violations;
     if (violation !== undefined) this.fail({ ...finding('violation', number, frame.event.node), field: violation.property }, number);
-    else if (number >= EVENT_LIMIT) this.fail(finding('too-busy', Math.min(number, 300)), Math.min(number, 300));
+    else if (number - this.timedEvents >= BUSY_LIMIT) this.fail(finding('too-busy', 300), 300);
   }
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { RULE_CHANGES } from '#scenario';
 import { edited, native } from '../../programs.testkit.ts';
-import { check, finish } from '../check/check.ts';
+import { type CheckOptions, check, finish } from '../check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER } from './changes.ts';
 import { PAPER_PROGRAM } from './program.ts';
 import { PAPER_SOURCE } from './source.ts';
@@ -40,7 +40,7 @@ test.each([
   ['ignore-heartbeats', 'unsteady', ''],
 ])('%s is shown by a short first run: %s %s', (id, rule, field) => {
   const change = RULE_CHANGES.find((each) => each.id === id);
-  const { stages, failure } = finish(check(native(changedSource(change)), changeCheckOptions(id)));
+  const { stages, failure } = finish(check(native(changedSource(change)), { ...changeCheckOptions(id), runs: RUNS }));
   expect(change.outcome).toBe(rule === 'violation' ? 'unsafe' : 'stalls');
   expect([stages.map(({ runs }) => runs), failure?.verdict]).toMatchObject([[1], { rule, field }]);
   expect(failure?.verdict.frame).toBeLessThan(160);
@@ -56,3 +56,37 @@ test.each(RULE_CHANGES.filter(({ outcome }) => outcome === 'harmless'))(
   },
   PATIENCE,
 );
+
+const askAbout = (edits: readonly (readonly [string, string])[], options: CheckOptions = {}) =>
+  finish(check(native(edited(PAPER_SOURCE, ...edits)), { ...changeCheckOptions(''), shrinks: false, ...options }));
+
+const OLD_REPLY = ["this.role !== 'leader' || args.term !== this.currentTerm", "this.role !== 'leader'"] as const;
+
+test('a stall does not hide a violation, and both are reported', () => {
+  const { failure, faults } = askAbout([['if (args.term < this.currentTerm) return { term: this.currentTerm, success: false };', '']]);
+  expect([failure?.verdict.rule, faults.map(({ verdict }) => verdict.rule)]).toEqual(['violation', ['unsteady', 'violation']]);
+});
+
+test('an index outside the log does not end the search for a violation', () => {
+  expect(askAbout([OLD_REPLY]).failure?.verdict.rule).toBe('violation');
+});
+
+test.each([
+  [
+    'trusts a reply of an earlier term',
+    [OLD_REPLY, ['this.nextIndex[from] = args.prevLogIndex;', 'this.nextIndex[from] = Math.max(1, args.prevLogIndex);']],
+  ],
+  ['keeps matchIndex across elections', [['this.matchIndex[peer] = 0;', 'this.matchIndex[peer] ??= 0;']]],
+  ['commits an entry of an earlier term', [[' && this.termAt(index) === this.currentTerm', '']]],
+] as const)(
+  'a program that %s is found unsafe by stage 3, with any of three seeds',
+  (_name, edits) => {
+    expect([1, 2, 3].map((seed) => askAbout(edits, { seed, stages: [3] }).failure?.verdict.rule)).toEqual(Array(3).fill('violation'));
+  },
+  PATIENCE,
+);
+
+test('a change that only stalls is also searched for a violation', () => {
+  const { faults, safetyRuns } = askAbout([['args.lastLogIndex >= this.lastIndex()', 'args.lastLogIndex > this.lastIndex()']], { runs: 6 });
+  expect([faults.map(({ verdict }) => verdict.rule), safetyRuns]).toEqual([['no-leader'], 18]);
+});

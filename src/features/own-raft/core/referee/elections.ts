@@ -2,12 +2,14 @@
 import type { VoteReply } from '#node';
 import { isUpToDate, lastId } from '../adapter/observer.ts';
 import { ELECTION_TIMER } from '../adapter/timers.ts';
-import { type Case, type Departure, departure, isMajority, isRetry } from './rules.ts';
+import { type Case, type Departure, departure, harmless, isMajority, isRetry, isSticky } from './rules.ts';
 
-/** How long a new candidate or leader may wait before its first requests, in milliseconds, so that a program can batch them. */
-export const SEND_WITHIN = 25;
+/** The parts of the election timeout for which a program may put off its first requests, and becoming leader. */
+const SEND_WITHIN = 1 / 12;
+const WIN_WITHIN = 1 / 4;
 
-export function checkVote({ input, before, after, result, record }: Case): Departure | undefined {
+export function checkVote(call: Case): Departure | undefined {
+  const { input, before, after, result, record } = call;
   if (input.type !== 'requestVote' || input.args.term < before.currentTerm) return undefined;
   const { term, candidateId, lastLogIndex, lastLogTerm } = input.args;
   const isFree = term > before.currentTerm || before.votedFor === null || before.votedFor === candidateId;
@@ -18,8 +20,8 @@ export function checkVote({ input, before, after, result, record }: Case): Depar
     return after.votedFor === candidateId ? undefined : departure('record-vote', 'votedFor', after.votedFor, candidateId);
   }
   // Once a term has a leader, no vote in it matters.
-  if (!isFree || !isQualified || record.followedIn === term) return undefined;
-  return departure('grant-vote', 'reply.voteGranted', false, true);
+  if (!isFree || !isQualified || record.followedIn === term || isSticky(call)) return undefined;
+  return harmless('grant-vote', 'reply.voteGranted', false, true);
 }
 
 export function checkVotedFor({ id, input, before, after, result }: Case): Departure | undefined {
@@ -52,8 +54,13 @@ export function checkRole(call: Case): Departure | undefined {
     if (!isStanding) return departure('needs-majority', 'role', after.role, before.role);
     return isMajority(grants.length + 1, record) ? undefined : departure('needs-majority', 'votes', grants.length + 1, `≥ ${needed}`);
   }
-  const hasWon = isStanding && after.role === 'candidate' && isMajority(grants.filter(Boolean).length + 1, record);
-  return hasWon ? departure('wins-election', 'role', after.role, 'leader') : undefined;
+  return undefined;
+}
+
+/** The rules of Figure 2 trigger independently, so the votes may be counted on a later tick. It runs before the call's own changes count. */
+export function checkWin({ clock, timing, record: { term } }: Case): Departure | undefined {
+  if (term.won === undefined || clock - term.won.clock <= WIN_WITHIN * timing.timeout) return undefined;
+  return { ...harmless('wins-election', 'role', 'candidate', 'leader'), frame: term.won.frame };
 }
 
 export function checkVoteRequests({ id, after, effects, record }: Case): Departure | undefined {
@@ -70,28 +77,31 @@ export function checkVoteRequests({ id, after, effects, record }: Case): Departu
 }
 
 /** Reports a candidate or leader that has left out a peer for too long. It runs before the call's own requests count. */
-export function checkFirstRequests({ before, clock, record: { term } }: Case): Departure | undefined {
-  if (term.unsent.size === 0 || clock - term.since.clock <= SEND_WITHIN) return undefined;
+export function checkFirstRequests({ before, clock, timing, record: { term } }: Case): Departure | undefined {
+  const limit = Math.round(SEND_WITHIN * timing.timeout);
+  if (term.unsent.size === 0 || clock - term.since.clock <= limit) return undefined;
   const [rule, request] =
     before.role === 'leader' ? (['first-heartbeat', 'appendEntries'] as const) : (['request-votes', 'requestVote'] as const);
-  return { ...departure(rule, `${request}(${[...term.unsent][0]}, …)`, '0×', '≥ 1×'), frame: term.since.frame };
+  return { ...harmless(rule, `${request}(${[...term.unsent][0]}, …)`, '0×', `≥ 1× / ${limit} ms`), frame: term.since.frame };
 }
 
 /**
  * A program may name its timers freely, or count ticks of one timer. So the checks look at what a timer does: an election must not come
  * from a timer that was already running when the node last heard from the leader or granted a vote.
  */
-export function checkTimers({ input, before, after, result, effects, timers, isForced, record }: Case): Departure | undefined {
+export function checkTimers({ input, before, after, result, effects, timers, isForced, record, timing }: Case): Departure | undefined {
   if (timers.length === 0 && after.role !== 'leader') return departure('election-timer', 'timers', '[]', `["${ELECTION_TIMER}"]`);
   if (timers.length === 0 && record.peers.length > 0) return departure('heartbeat-timer', 'timers', '[]', '["heartbeat"]');
   if (input.type === 'timer' && !isForced && after.currentTerm > before.currentTerm && record.unreset.names.has(input.name)) {
-    return { ...departure('reset-timer', `setTimer(${JSON.stringify(input.name)}, …)`, '0×', '1×'), frame: record.unreset.frame };
+    return { ...harmless('reset-timer', `setTimer(${JSON.stringify(input.name)}, …)`, '0×', '1×'), frame: record.unreset.frame };
   }
   // A new term may restart the timer, as it does in etcd.
-  if (after.currentTerm > before.currentTerm || after.role === 'leader' || !record.timers.includes(ELECTION_TIMER)) return undefined;
+  const name = timing.isPolled ? undefined : timing.electionTimer;
+  if (after.currentTerm > before.currentTerm || after.role === 'leader' || name === undefined || !record.timers.includes(name))
+    return undefined;
   const isRefused =
     (input.type === 'requestVote' && !(result as VoteReply).voteGranted) ||
     (input.type === 'appendEntries' && input.args.term < before.currentTerm);
-  const resets = isRefused && effects.some((effect) => effect.type === 'setTimer' && effect.name === ELECTION_TIMER);
-  return resets ? departure('keep-timer', `setTimer("${ELECTION_TIMER}", …)`, '1×', '0×') : undefined;
+  const resets = isRefused && effects.some((effect) => effect.type === 'setTimer' && effect.name === name);
+  return resets ? harmless('keep-timer', `setTimer(${JSON.stringify(name)}, …)`, '1×', '0×') : undefined;
 }

@@ -1,6 +1,7 @@
 /** The rules that the referee checks, each with its place in the paper. The texts state them; docs/own-raft.md lists what they allow. */
-import type { AppendArgs, CompletedCall, VoteArgs } from '#node';
+import type { AppendArgs, AppendReply, CompletedCall, VoteArgs, VoteReply } from '#node';
 import type { Index, NodeId, Term } from '#raft';
+import type { TimingProfile } from './timing.ts';
 
 /** For each rule: its box of Figure 2, and the section that explains it. */
 export const RULE_SOURCES = {
@@ -52,6 +53,21 @@ export const RULE_SOURCES = {
 
 export type RuleId = keyof typeof RULE_SOURCES;
 
+/** The rules that a program can break without harm to safety: the first seven always, the others in the ways that `harmless` marks. */
+export const HARMLESS_RULES = [
+  'grant-vote',
+  'wins-election',
+  'request-votes',
+  'first-heartbeat',
+  'reset-timer',
+  'keep-timer',
+  'accept-entries',
+  'progress-reset',
+  'store-entries',
+  'follower-commit',
+  'apply-order',
+] as const satisfies readonly RuleId[];
+
 /** A departure from a rule. The three texts are in the notation of the program, which is the same in every language. */
 export interface Departure {
   readonly rule: RuleId;
@@ -60,10 +76,16 @@ export interface Departure {
   readonly expected: string;
   /** The frame of the call that made the mistake, if it only shows in a later call. */
   readonly frame?: number;
+  readonly isHarmless?: true;
 }
 
 export function departure(rule: RuleId, field: string, found: unknown, expected: unknown): Departure {
   return { rule, field, found: String(found), expected: String(expected) };
+}
+
+/** A departure that cannot harm safety. A check returns it only if it has found no other, because the referee may go on after it. */
+export function harmless(rule: (typeof HARMLESS_RULES)[number], field: string, found: unknown, expected: unknown): Departure {
+  return { ...departure(rule, field, found, expected), isHarmless: true };
 }
 
 /** The referee's record of one node in its current term and role. */
@@ -75,6 +97,8 @@ export interface TermRecord {
   /** The peers that have not been sent this term's first request, and the call that began the role. */
   readonly unsent: Set<NodeId>;
   readonly since: { readonly clock: number; readonly frame: number };
+  /** The call after which the node, still a candidate, had the votes of a majority. */
+  won?: { readonly clock: number; readonly frame: number };
 }
 
 /** The referee's record of one process. */
@@ -85,6 +109,10 @@ export interface ProcessRecord {
   highestCommit: Index;
   /** The latest term in which the node received AppendEntries. */
   followedIn: Term;
+  /** The node's clock at the latest AppendEntries of a current leader. */
+  heardAt: number;
+  /** The highest index that a leader has reported as committed in an accepted request. */
+  leaderCommit: Index;
   /** The arguments of the requests that it has sent. */
   readonly sent: (VoteArgs | AppendArgs)[];
   /** The timers that were running before the current call. */
@@ -97,6 +125,7 @@ export interface ProcessRecord {
 export interface Case extends CompletedCall {
   readonly id: NodeId;
   readonly record: ProcessRecord;
+  readonly timing: TimingProfile;
   /** False in the stages before crashes, where a program need not call `persist`. */
   readonly checksPersistence: boolean;
 }
@@ -105,6 +134,25 @@ export type Check = (call: Case) => Departure | undefined;
 
 export function isMajority(count: number, { peers }: ProcessRecord): boolean {
   return 2 * count > peers.length + 1;
+}
+
+/** Section 6 lets a node ignore RequestVote, and its term, while it leads or within an election timeout of hearing from a leader. */
+export function isSticky({ input, before, result, clock, record, timing }: Case): boolean {
+  if (input.type !== 'requestVote' || (result as VoteReply).voteGranted) return false;
+  return before.role === 'leader' || clock - record.heardAt <= timing.timeout;
+}
+
+/** As in etcd, a request that begins below commitIndex is not stored, and a field of the reply tells the leader how far the log reaches. */
+export function isAnsweredFromCommit({ input, before, after, result }: CompletedCall): boolean {
+  if (input.type !== 'appendEntries' || !(result as AppendReply).success) return false;
+  return input.args.prevLogIndex < before.commitIndex && after.entries === before.entries && Object.keys(result as AppendReply).length > 2;
+}
+
+/** Returns the index up to which a successful reply vouches for the follower's log. */
+export function acknowledgedIndex(call: CompletedCall, { prevLogIndex, entries }: AppendArgs): Index {
+  const sent = prevLogIndex + entries.length;
+  const lacks = entries.some(({ term }, position) => call.after.entries[prevLogIndex + position]?.term !== term);
+  return lacks && isAnsweredFromCommit(call) ? Math.min(sent, call.before.commitIndex) : sent;
 }
 
 /** Returns true if the same request was sent before. A retry is always legal, because the network could have duplicated the original. */

@@ -2,7 +2,7 @@
 import type { AppendReply, VoteReply } from '#node';
 import { termOf } from '../adapter/observer.ts';
 import { commonLength } from '../adapter/output.ts';
-import { type Case, type Departure, departure } from './rules.ts';
+import { acknowledgedIndex, type Case, type Departure, departure, isSticky } from './rules.ts';
 
 export function checkStart({ input, before, after }: Case): Departure | undefined {
   if (input.type !== 'start') return undefined;
@@ -25,7 +25,7 @@ export function checkTerm(call: Case): Departure | undefined {
   if (is < was) return departure('term-monotonic', 'currentTerm', is, `≥ ${was}`);
   const seen = 'from' in input ? termOf(input) : 0;
   if (seen > was) {
-    if (is === was && isObsoleteReply(call)) return undefined;
+    if (is === was && (isObsoleteReply(call) || isSticky(call))) return undefined;
     if (is !== seen) return departure('higher-term', 'currentTerm', is, seen);
     return after.role === 'follower' ? undefined : departure('higher-term', 'role', after.role, 'follower');
   }
@@ -52,7 +52,8 @@ export function checkReply({ input, before, after, result }: Case): Departure | 
 }
 
 /** A crash falls between calls, so `persist` may come anywhere in the call that sends the message. */
-export function checkPersistence({ input, after, saved, result, effects, checksPersistence }: Case): Departure | undefined {
+export function checkPersistence(call: Case): Departure | undefined {
+  const { input, after, saved, result, effects, checksPersistence } = call;
   if (!checksPersistence) return undefined;
   const replies = input.type === 'requestVote' || input.type === 'appendEntries';
   if (replies || effects.some((effect) => 'args' in effect && effect.args.term === after.currentTerm)) {
@@ -64,6 +65,6 @@ export function checkPersistence({ input, after, saved, result, effects, checksP
   }
   if (input.type !== 'appendEntries' || !(result as AppendReply).success) return undefined;
   const stored = commonLength(saved.entries, after.entries);
-  if (stored >= input.args.prevLogIndex + input.args.entries.length) return undefined;
+  if (stored >= acknowledgedIndex(call, input.args)) return undefined;
   return departure('persist-log', `saved.log[${stored + 1}]`, entryText(saved.entries[stored]), entryText(after.entries[stored]));
 }

@@ -44,13 +44,13 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
     'A denied vote or a request from a stale leader does not restart the election timeout. Otherwise a node that cannot win delays those that can.',
   'follower-log': 'The log of a follower or candidate changes only through AppendEntries from the current leader.',
   'start-election': 'To start an election, a node increments currentTerm, becomes a candidate and votes for itself.',
-  'request-votes': 'A new candidate sends RequestVote to every other node at once.',
+  'request-votes': 'A new candidate sends RequestVote to every other node at once: within a twelfth of its election timeout.',
   'needs-majority':
     'Only a candidate with votes from a majority becomes leader. Each node counts once, and only for the term in which its vote was requested.',
   'wins-election':
-    'A candidate becomes leader as soon as it has votes from a majority, its own included. In a cluster of one, its own vote is enough.',
+    'A candidate becomes leader once it has votes from a majority, its own included, or within a quarter of its election timeout. In a cluster of one, its own vote is enough.',
   'accept-leader': 'A candidate that receives AppendEntries of its own term becomes a follower, even if the log check fails.',
-  'first-heartbeat': 'A new leader sends AppendEntries to every other node at once.',
+  'first-heartbeat': 'A new leader sends AppendEntries to every other node at once: within a twelfth of its election timeout.',
   'heartbeat-timer':
     'A leader repeats its heartbeats, so it always needs a running timer. A timer fires only once; set it again each time.',
   'leader-timeout': 'A leader does not start an election. Clear its election timer, or ignore it.',
@@ -94,7 +94,8 @@ export const OUTCOMES_EN: OutcomeTexts = {
     `Node ${node} did not apply its committed entries in ${seconds} s. Call apply for each entry up to commitIndex.`,
   unsteady: ({ node }) =>
     `Node ${node} ended a term whose leader was healthy and connected. Heartbeats must come well within the shortest election timeout.`,
-  'too-busy': () => 'One run needed more than 60,000 steps. Look for messages that answer each other without end.',
+  'too-busy': () =>
+    'One run needed more than 60,000 steps that no timer accounts for. Look for messages that answer each other without end.',
   'not-deterministic': ({ node }) =>
     `Node ${node} answered differently when the same run was repeated. A program must not use a clock, random numbers, the order of a hash map, or state that outlives a start.`,
   'not-linearizable': () => 'The answers that clients received are not linearizable.',

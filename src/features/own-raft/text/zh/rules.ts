@@ -35,11 +35,11 @@ export const RULES_ZH: typeof RULES_EN = {
   'keep-timer': '拒绝投票或收到过期领导者的请求不会重置选举超时。否则无法获胜的节点会拖延能够获胜的节点。',
   'follower-log': '跟随者或候选人的日志只会因当前领导者的 AppendEntries 而改变。',
   'start-election': '发起选举时，节点把 currentTerm 加 1，成为候选人并投票给自己。',
-  'request-votes': '新的候选人立即向其他每个节点发送 RequestVote。',
+  'request-votes': '新的候选人立即向其他每个节点发送 RequestVote：最迟在选举超时的十二分之一以内。',
   'needs-majority': '只有获得多数选票的候选人才能成为领导者。每个节点只计一次，且只计入请求该选票的任期。',
-  'wins-election': '候选人一旦获得多数选票（包括自己的一票）就成为领导者。在单节点集群中，自己的一票就足够。',
+  'wins-election': '候选人一旦获得多数选票（包括自己的一票）就成为领导者，最迟在选举超时的四分之一以内。在单节点集群中，自己的一票就足够。',
   'accept-leader': '候选人收到本任期的 AppendEntries 时成为跟随者，即使日志检查失败也是如此。',
-  'first-heartbeat': '新领导者立即向其他每个节点发送 AppendEntries。',
+  'first-heartbeat': '新领导者立即向其他每个节点发送 AppendEntries：最迟在选举超时的十二分之一以内。',
   'heartbeat-timer': '领导者要重复发送心跳，因此总需要一个正在运行的计时器。计时器只触发一次，每次都要重新设置。',
   'leader-timeout': '领导者不发起选举。请清除或忽略它的选举计时器。',
   'leader-sends': '只有领导者发送 AppendEntries。退位之后心跳计时器仍可能触发。',
@@ -63,7 +63,7 @@ export const OUTCOMES_ZH: OutcomeTexts = {
   'not-applied': ({ node, seconds }) =>
     `节点 ${node} 在 ${seconds} 秒内没有应用已提交的条目。请对 commitIndex 之前（含）的每个条目调用 apply。`,
   unsteady: ({ node }) => `节点 ${node} 结束了一个领导者正常且连通的任期。心跳间隔必须明显短于最短的选举超时。`,
-  'too-busy': () => '一次运行超过了 60,000 步。请检查是否有消息无休止地相互触发。',
+  'too-busy': () => '一次运行中与计时器无关的步骤超过了 60,000 步。请检查是否有消息无休止地相互触发。',
   'not-deterministic': ({ node }) =>
     `重复同一次运行时，节点 ${node} 给出了不同的回答。程序不得使用时钟、随机数、哈希表的遍历顺序或在重启后仍然存在的状态。`,
   'not-linearizable': () => '客户端收到的回答不满足线性一致性。',

@@ -1,0 +1,130 @@
+/** The report of `flotilla own`, as text and as JSON. */
+import type { CheckFailure, CheckOptions, CheckProgress, CheckReport, StageResult } from '#features/own-raft/core/check/check.ts';
+import type { Stage } from '#features/own-raft/core/check/stages.ts';
+import { OWN_EN } from '#features/own-raft/text/en.ts';
+import { type CallSummary, summarizeCall } from '#features/own-raft/view/call-summary.ts';
+import { resultsText } from '#features/own-raft/view/results.ts';
+import { isStall, verdictText } from '#features/own-raft/view/verdict-text.ts';
+import { fetchProgram } from '#programs';
+import { encodeLink, loadRunOptions, runScenario } from '#scenario';
+import type { Frame } from '#sim';
+import { EN } from '#view/text';
+
+/** Where `flotilla serve` shows the page by default. */
+const LOCAL_PAGE = 'http://127.0.0.1:8090/';
+/** The most effects, and the most prints, that are listed for the failing call. */
+const MOST_LISTED = 20;
+
+/** One finding in the JSON output. */
+export interface FailureReport {
+  readonly stage: number;
+  readonly rule: string;
+  readonly title: string;
+  readonly message: string;
+  readonly source: string | undefined;
+  readonly values: string | undefined;
+  readonly node: number;
+  readonly step: number;
+  readonly steps: number;
+  readonly call: CallSummary | undefined;
+  readonly link: string;
+  readonly trace: readonly string[] | undefined;
+}
+
+export interface DescribedReport extends Pick<CheckReport, 'stages' | 'unchecked'> {
+  readonly failure: FailureReport | undefined;
+  readonly faults: readonly FailureReport[];
+  readonly departures: readonly FailureReport[];
+}
+
+export async function describeReport({ stages, unchecked, ...found }: CheckReport, hasTrace: boolean): Promise<DescribedReport> {
+  const all = [...found.faults, ...found.departures];
+  const described = await Promise.all(all.map((failure) => describe(failure, hasTrace)));
+  const [faults, departures] = [described.slice(0, found.faults.length), described.slice(found.faults.length)];
+  return { stages, unchecked, faults, departures, failure: found.failure && described[all.indexOf(found.failure)] };
+}
+
+async function describe({ verdict, scenario, retry: { steps } }: CheckFailure, hasTrace: boolean): Promise<FailureReport> {
+  const { stage, rule, node, frame: step } = verdict;
+  const { frames, last } = runScenario(scenario, hasTrace ? steps : step, await loadRunOptions(scenario, fetchProgram));
+  const frame = frames[step] ?? last;
+  const { title, rule: message, source, values } = verdictText({ ...EN, own: OWN_EN }, verdict, frame);
+  const call = isStall(verdict) ? undefined : frame.handled?.at(-1);
+  const link = await encodeLink({ scenario, step: Math.max(0, step - 1) }, () => undefined);
+  const trace = hasTrace ? frames.flatMap(traceLines) : undefined;
+  return { stage, rule, title, message, source, values, node, step, steps, call: call && summarizeCall(call), link, trace };
+}
+
+function traceLines({ number, time, event, handled = [] }: Frame): readonly string[] {
+  if (event.type === 'origin') return [];
+  const head = `Step ${number}, ${Math.floor(time / 1_000)} ms`;
+  const command = event.type === 'command' ? [`${head}: ${JSON.stringify(event.command)}`] : [];
+  const calls = handled.map(summarizeCall).flatMap((call) => {
+    const [signature, ...details] = callLines(call, Number.POSITIVE_INFINITY, ({ before, after }) => before !== after);
+    return [`${head}, node ${event.node}: ${signature}`, ...details];
+  });
+  return command.length + calls.length === 0 ? [`${head}: no handler runs`] : [...command, ...calls];
+}
+
+function callLines(call: CallSummary, most: number, isShown: (row: CallSummary['state'][number]) => boolean): readonly string[] {
+  const hasFailed = call.state.some(({ after }) => after === undefined);
+  const rows = call.state
+    .filter(isShown)
+    .map(({ field, before, after = before }) => `${field}: ${before}${after === before ? '' : ` → ${after}`}`);
+  return [
+    `${call.handler}(${call.arguments.join(', ')})`,
+    ...(call.result === undefined ? [] : [`  returned  ${call.result}`]),
+    ...call.effects.slice(0, most).map((effect) => `  called    ${effect}`),
+    ...call.printed.slice(0, most).map((text) => `  printed   ${text.replaceAll('\n', '\n            ')}`),
+    ...(rows.length === 0 ? [] : [`  ${hasFailed ? 'state before the call ' : 'state    '} ${rows.join(', ')}`]),
+  ];
+}
+
+export function stageName(stage: Stage): string {
+  return OWN_EN.stage(stage, OWN_EN.stages[stage]);
+}
+
+export function stageLine({ stage, passed, runs, isSafeAndLive, departures }: StageResult): string {
+  const result = !isSafeAndLive ? OWN_EN.failed(runs) : departures.length > 0 ? OWN_EN.departed(departures) : OWN_EN.passed(runs);
+  return `${passed ? '✓' : '✗'} ${stageName(stage)}: ${result}`;
+}
+
+export function progressLine({ stage, runs, of, steps }: CheckProgress): string {
+  return `${stageName(stage)}: ${steps === undefined ? OWN_EN.running(runs, of) : OWN_EN.shrinking(steps)}`;
+}
+
+/** `serve`: the program that starts the page. */
+export function findingText({ title, rule, message, source, values, call, steps, link, trace }: FailureReport, serve: string): string {
+  return [
+    ...(trace === undefined ? [] : [...trace, '']),
+    `${title} [${rule}]`,
+    source === undefined ? message : `${message} (${source})`,
+    ...(values === undefined ? [] : [values]),
+    ...(call === undefined ? [] : ['', ...callLines(call, MOST_LISTED, () => true)]),
+    '',
+    `To see this run of ${steps} ${steps === 1 ? 'step' : 'steps'}, start \`${serve}\` and open this link. It contains none of your code.`,
+    LOCAL_PAGE + link,
+  ].join('\n');
+}
+
+/** The two results, and then each finding. The faults come last, because they matter most. */
+export function reportText(report: DescribedReport, serve: string): string {
+  const findings = [...report.departures, ...report.faults].map((finding) => `\n${findingText(finding, serve)}`);
+  return [...resultsText(OWN_EN, report), ...findings].join('\n');
+}
+
+export function jsonOf({ stages, failure, faults, departures, unchecked }: DescribedReport, { seed, allStages }: CheckOptions) {
+  const firstFailed = stages.findIndex(({ passed }) => !passed);
+  const listed = allStages || firstFailed < 0 ? stages : stages.slice(0, firstFailed + 1);
+  return {
+    passed: failure === undefined,
+    seed,
+    stages: listed.map(({ isSafeAndLive, ...result }) => ({ ...result, name: OWN_EN.stages[result.stage], safeAndLive: isSafeAndLive })),
+    failure: failure ?? null,
+    safeAndLive: faults.length === 0,
+    followsFigure2: faults.length + departures.length === 0,
+    faults,
+    departures,
+    unchecked,
+  };
+}

@@ -1,0 +1,92 @@
+/** Finds the call in which a changed program first decides differently from the paper's, and makes the scenes of its run. */
+import type { Frame } from '#sim';
+import { Host } from '../core/adapter/host.ts';
+import { type OutputContext, readOutput } from '../core/adapter/output.ts';
+import { Raft } from '../core/paper/raft.ts';
+import { type CallSummary, summarizeCall } from './call-summary.ts';
+import { type OwnCatalogue, type Verdict, verdictText } from './verdict-text.ts';
+
+export interface Difference {
+  readonly frame: Frame;
+  readonly node: number;
+  readonly original: CallSummary;
+  readonly changed: CallSummary;
+}
+
+export interface Scene {
+  readonly frame: number;
+  readonly name: string;
+  readonly note: string;
+}
+
+/** The most differences of one call that are put into sentences, and the most elections that get a scene. */
+const MOST_TOLD = 3;
+const MOST_ELECTIONS = 12;
+
+/** Gives each call to the unchanged program too. Up to the first difference both have had the same calls, so they are in the same state. */
+export function firstDifference(frames: readonly Frame[]): Difference | undefined {
+  const twins = new Map<number, { readonly host: Host } & Pick<OutputContext, 'peers' | 'saved'>>();
+  for (const frame of frames) {
+    if (frame.event.type === 'origin') continue;
+    const { node } = frame.event;
+    for (const call of frame.handled ?? []) {
+      const { input, before } = call;
+      const twin = input.type === 'start' ? { host: new Host(Raft), peers: input.peers, saved: input.saved } : twins.get(node);
+      if (twin === undefined) return undefined;
+      const line = twin.host.answer(JSON.stringify({ node, ...input }));
+      const output = readOutput(line, { ...twin, input, before });
+      if (output.problem !== undefined) return undefined;
+      twins.set(node, { ...twin, saved: output.saved });
+      if (line === call.line) continue;
+      const [original, changed] = [summarizeCall({ ...call, ...output, problem: undefined, timers: [] }), summarizeCall(call)];
+      if (decisionOf(original) !== decisionOf(changed)) return { frame, node, original, changed };
+    }
+  }
+  return undefined;
+}
+
+/** Prints and the order of effects are no decisions. */
+function decisionOf({ result, state, effects }: CallSummary): string {
+  return JSON.stringify([result, state, [...new Set(effects)].sort()]);
+}
+
+/** Where the change acts, and both decisions. */
+export function differenceText({ own }: OwnCatalogue, { frame, node, original, changed }: Difference): readonly string[] {
+  const words = own.paper.difference;
+  const title = words.title(node, changed.handler, frame.number);
+  if (changed.state.some(({ after }) => after === undefined)) return [title, words.throws];
+  const values = [
+    ...(original.result === changed.result ? [] : [words.value('reply', original.result ?? '', changed.result ?? '')]),
+    ...original.state.flatMap(({ field, after }) => {
+      const other = changed.state.find((row) => row.field === field)?.after;
+      return after && other && after !== other ? [words.value(field, after, other)] : [];
+    }),
+  ];
+  const effects = [
+    ...original.effects
+      .filter((effect) => !changed.effects.includes(effect))
+      .slice(0, 1)
+      .map(words.onlyOriginal),
+    ...changed.effects
+      .filter((effect) => !original.effects.includes(effect))
+      .slice(0, 1)
+      .map(words.onlyChanged),
+  ];
+  return [title, ...(values.length > 0 ? values : effects).slice(0, MOST_TOLD)];
+}
+
+/** A scene for each election, for the first difference, and for the failure. */
+export function scenesOfChange(text: OwnCatalogue, frames: readonly Frame[], verdict: Verdict): readonly Scene[] {
+  const { scenes: words } = text.own.paper;
+  const elections = frames.flatMap(({ number, facts }) =>
+    facts.flatMap((fact) => (fact.type === 'BecameLeader' ? [{ frame: number, name: words.elected(fact.node, fact.term), note: '' }] : [])),
+  );
+  const difference = firstDifference(frames);
+  const last = frames[verdict.frame];
+  const failure = last && verdictText(text, verdict, last, true);
+  return [
+    ...(difference ? [{ frame: difference.frame.number, name: words.difference, note: differenceText(text, difference).join(' ') }] : []),
+    ...(failure ? [{ frame: verdict.frame, name: failure.title, note: failure.rule }] : []),
+    ...elections.slice(-MOST_ELECTIONS),
+  ].sort((a, b) => a.frame - b.frame);
+}

@@ -1,0 +1,31 @@
+/** The results of a whole check, for the page and for the command line. */
+import type { CheckReport } from '../core/check/check.ts';
+import { isUnsafe } from '../core/check/trial.ts';
+import type { OwnCatalogue } from './verdict-text.ts';
+
+type OwnWords = OwnCatalogue['own'];
+
+/** The two results of a student's program, and the rules that could not be checked. */
+export function resultsText(
+  { results: words }: OwnWords,
+  { stages, unchecked }: Pick<CheckReport, 'stages' | 'unchecked'>,
+): readonly string[] {
+  const isSafeAndLive = stages.every((stage) => stage.isSafeAndLive);
+  const departures = [...new Set(stages.flatMap((stage) => stage.departures))];
+  const lines = [words.safeAndLive(isSafeAndLive), departures.length > 0 ? words.departs(departures) : words.follows(isSafeAndLive)];
+  return isSafeAndLive && unchecked.length > 0 ? [...lines, words.unchecked(unchecked)] : lines;
+}
+
+/** The two answers for a changed rule: safety and progress. */
+export function changeResultsText({ paper: words }: OwnWords, { stages, faults, safetyRuns }: CheckReport): readonly string[] {
+  const runs = stages.reduce((sum, stage) => sum + stage.runs, 0);
+  if (faults.length === 0) return [words.noViolation(runs)];
+  const other = faults.find(({ verdict }) => !isUnsafe(verdict));
+  const safety = faults.some(({ verdict }) => isUnsafe(verdict))
+    ? words.unsafe
+    : safetyRuns > 0
+      ? words.safeSoFar(safetyRuns)
+      : words.safetyUnknown;
+  const progress = other === undefined ? words.progressUnknown : other.verdict.rule === 'program-failed' ? words.crashes : words.stalls;
+  return [safety, progress];
+}
