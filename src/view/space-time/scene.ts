@@ -174,13 +174,16 @@ function boxesOf(dots: readonly DotItem[]): readonly Box[] {
 /** From this zoom on, every message may have a label. */
 const ALL_LABELS_FROM = 1.9;
 
+/** Replies share a label only within this many steps, so that the choice does not depend on where the drawn window begins. */
+const REPLY_SPAN = 16;
+
 /** Returns the arrows that get a label: one for each broadcast, and one for each kind of reply that a node gets about one entry. */
 function labelled(plan: SpaceTimePlan, arrows: readonly ArrowItem[]): readonly ArrowItem[] {
   if (plan.axis.zoom >= ALL_LABELS_FROM) return arrows;
   const seen = new Set<string>();
   return arrows.filter(({ from, story, labelPositions }) => {
     const { type, to, term, index, reject } = story.flight.message;
-    const group = messageShape(type) === 'reply' ? `${type} ${to} ${term} ${index} ${reject}` : `${type} ${from}`;
+    const group = messageShape(type) === 'reply' ? `${type} ${to} ${term} ${index} ${reject} ${Math.floor(from / REPLY_SPAN)}` : `${type} ${from}`;
     return labelPositions.length > 0 && !seen.has(group) && seen.add(group);
   });
 }

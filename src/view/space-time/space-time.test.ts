@@ -403,9 +403,9 @@ test('the Mermaid text tells votes, entries, losses and who wins, in the order o
   const text = mermaidText(index, frameAt, { from: 0, to: frames.length - 1, heartbeats: false }, EN);
   expect(text.startsWith('sequenceDiagram\n  participant N1 as Node 1\n')).toBe(true);
   expect(text).toMatch(new RegExp(`N${leader}->>N\\d: RequestVote, term 1`));
-  expect(text).toMatch(new RegExp(`N\\d-->>N${leader}: V ✓`));
-  expect(text).toMatch(new RegExp(`N${leader}-xN\\d: A `));
+  expect(text).toMatch(new RegExp(`N\\d-->>N${leader}: RequestVote reply, granted`));
+  expect(text).toMatch(new RegExp(`N${leader}-xN\\d: AppendEntries, term 1, a=1`));
   expect(text).toContain(`Note over N1,N5: ${cut}: `);
-  expect(text).not.toContain('♥');
+  expect(text).not.toContain('Heartbeat');
   expect(text.indexOf('wins the election')).toBeGreaterThan(text.indexOf('V ✓'));
 });
