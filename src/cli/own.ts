@@ -166,18 +166,12 @@ async function sourceOf({ values: { exec }, positionals }: Arguments<typeof SPEC
   if (file === undefined) throw new UsageError('Give a JavaScript or TypeScript file, or --exec, or --init.');
   if (/\.(py|go)$/.test(file)) throw new UsageError(`${file} is not JavaScript or TypeScript. Give the command that runs it with --exec.`);
   try {
-    const {
-      files,
-      skipped: [problem],
-    } = await openInput(await sourcesOfPaths([file]));
-    const [only] = files;
-    if (only === undefined || files.length > 1)
-      throw new Error(problem === undefined ? 'one file is needed' : INPUT_WORDS.en.problem(problem));
-    return { source: await only.readText(SOURCE_BYTES) };
+    const { files, skipped } = await openInput(await sourcesOfPaths([file]));
+    const [[only], [problem]] = [files, skipped];
+    if (only !== undefined && files.length === 1) return { source: await only.readText(SOURCE_BYTES) };
+    throw new CannotRun(problem === undefined ? `${file} cannot be read: one file is needed.` : INPUT_WORDS.en.problem(problem));
   } catch (error) {
-    throw new CannotRun(
-      `${file} cannot be read: ${error instanceof InputError ? INPUT_WORDS.en.problem(error.problem) : messageOf(error)}`,
-    );
+    throw error instanceof InputError ? new CannotRun(INPUT_WORDS.en.problem(error.problem)) : error;
   }
 }
 
