@@ -101,7 +101,7 @@ export default defineConfig({
           environment: 'node',
           include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
           exclude: ['**/*.browser.test.ts'],
-          setupFiles: ['scripts/testing/default-seed.ts', 'scripts/with-etcd.ts'],
+          setupFiles: ['scripts/testing/default-seed.ts'],
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of
           // 160 files took as much processor time as the tests themselves.
           isolate: false,
@@ -118,7 +118,7 @@ export default defineConfig({
           name: 'browser',
           include: ['src/**/*.browser.test.ts'],
           globalSetup: ['scripts/testing/node-hashes.ts'],
-          setupFiles: ['scripts/testing/default-seed.ts', 'scripts/with-etcd.ts'],
+          setupFiles: ['scripts/testing/default-seed.ts'],
           testTimeout: 180_000,
           hookTimeout: 60_000,
           browser: {

@@ -1,7 +1,7 @@
 /** What an animation frame of the built page costs, in a real browser, by the number of machines (in workers) and of messages in the air. */
 import type { Browser, Page } from 'playwright';
 import { type Act, encodeLink, presetScenario, runScenario, type Scenario } from '#scenario';
-import { DEFAULT_SETUP, type Frame, leaderOf, NEW_REGIONS, prepareWorld } from '#sim';
+import { DEFAULT_SETUP, type Frame, leaderOf, NEW_REGIONS } from '#sim';
 import { inBrowser } from './in-browser.ts';
 import { measurePlayback, openAtSpeed, type PlaybackCost } from './playback.ts';
 
@@ -54,7 +54,6 @@ export async function measureInside(
 export async function measureRegions(root: string, dist: string): Promise<FrameCost> {
   const regions = [...'abcdefghijklmnop'].map((from, at) => ({ from, on: [0, 1, 2].map((next) => ((at + next) % 4) + 1) }));
   const cluster = { ...DEFAULT_SETUP, ...NEW_REGIONS, voters: 4, tick: 100_000, electionTick: 10, heartbeatTick: 2, regions };
-  await prepareWorld(cluster);
   const empty: Scenario = { version: 1, name: 'sixteen regions', seed: 1, cluster, acts: [] };
   const isLed = ({ regions: all = [] }: Frame) => all.length === regions.length && all.every((own) => leaderOf(own) !== undefined);
   const led = runScenario(empty, 6_000).frames.find(isLed)?.number ?? 0;

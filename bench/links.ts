@@ -2,10 +2,10 @@
  * What strangers' links can cost: runs by chance and of ours, with options at the ends of their ranges, by count and by the clock.
  * `npm run bench -- --links 100000` measures this alone, and names the links that break a bound.
  */
-import { offerProgram } from '#node';
+
 import { fetchProgram } from '#programs';
 import { Random } from '#raft';
-import { decodeLink, encodeLink, PRESETS, preparePlay, preparePresets, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { decodeLink, encodeLink, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
 import { type ClusterSetup, type Command, HEARTBEAT_WAYS, LIMITS, LocalRun } from '#sim';
 import { type Context, type Figure, figure } from './benchmark.ts';
 
@@ -30,18 +30,17 @@ const WAYS = LIMITS.machines * (LIMITS.machines - 1);
 /** One event may look at each message twice and at each link once, and keep a list of each with what is new in it. */
 export const BOUNDS: LinkCost = { touched: 2 * LIMITS.flights + WAYS, kept: 2 ** 21, millis: 100 };
 const AGAIN = 5;
+const WITH_PROGRAMS = { program: await fetchProgram() };
 
 /** `seed`: of the first link. */
 export async function measureLinks(links: number, seed = 1): Promise<LinksCost> {
-  offerProgram(fetchProgram);
-  await preparePresets();
-  const presets = PRESETS.flatMap(({ id }) => presetScenario(id, undefined) ?? []);
+  const presets = PRESETS.flatMap(({ id }) => presetScenario(id, undefined, WITH_PROGRAMS) ?? []);
   let most: LinkCost = { touched: 0, kept: 0, millis: 0 };
   let opened = 0;
   const beyond: string[] = [];
   for (let number = seed; number < seed + links; number++) {
     const link = await linkOf(number, presets);
-    const read = decodeLink(link, presetScenario);
+    const read = decodeLink(link, (id, presetSeed) => presetScenario(id, presetSeed, WITH_PROGRAMS));
     if (!read.ok) continue;
     opened += 1;
     try {
@@ -58,7 +57,6 @@ export async function measureLinks(links: number, seed = 1): Promise<LinksCost> 
 
 /** What is slow is played again: only what is slow each time counts. */
 async function leastOf(scenario: Scenario): Promise<LinkCost> {
-  await preparePlay(scenario);
   let cost = costOf(scenario);
   for (let times = 1; times < AGAIN && cost.millis > BOUNDS.millis / 2; times++) {
     cost = { ...cost, millis: Math.min(cost.millis, costOf(scenario).millis) };
@@ -68,7 +66,7 @@ async function leastOf(scenario: Scenario): Promise<LinkCost> {
 
 /** Of each event by itself: acts come in turn with what the run does. */
 function costOf({ cluster, seed, acts }: Scenario): LinkCost {
-  const world = new LocalRun(cluster, seed);
+  const world = new LocalRun(cluster, seed, WITH_PROGRAMS);
   let most: LinkCost = { touched: 0, kept: 0, millis: 0 };
   for (let event = 0; event < EVENTS && !world.isFull(); event++) {
     const { touched, kept } = world.cost;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { PortableFile } from '#node';
 import type { Entry, NodeId } from '#raft';
 import { decodeLink, encodeLink, presetScenario, runScenario, type Scenario } from '#scenario';
-import { DEFAULT_SETUP, type Frame, LocalRun, lastIdOf, prepareWorld } from '#sim';
+import { DEFAULT_SETUP, type Frame, LocalRun, lastIdOf } from '#sim';
 import { logAxis } from '#view/log';
 import { Disk, decodeMetadata, directoryOf, encodeMetadata, packFile, recover, SharedLog, saveSnapshotFile, WAL } from '#wal';
 import { openDesk } from '../src/session/session.testkit.ts';
@@ -152,7 +152,6 @@ test.each([
 
 test('a disk that says of a region what is not so leaves keys that nobody has; who asks for one is refused, and the run goes on', async () => {
   const cluster = { ...SETUP, epochs: true, regions: [{ from: 'a', on: [1, 2, 3] }] };
-  await prepareWorld(cluster);
   const run = new LocalRun(cluster, 1);
   run.runTo(100);
   for (const node of [1, 2, 3]) {

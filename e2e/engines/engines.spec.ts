@@ -2,8 +2,8 @@
  * The core journey and 50 scenarios in the other engines that are found here; one that is not found is reported as skipped. In Chromium
  * phone.spec.ts and accessibility.spec.ts walk that journey, and session/machines/same-everywhere.browser.test.ts compares 200 scenarios.
  */
-import { offerProgram } from '#node';
-import { decodeLink, encodeLink, PRESETS, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { decodeLink, encodeLink, PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
+import type { RunOptions } from '#sim';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, test } from '../support/test.ts';
 import { ENGINES, type Engine, MISSING, type Place, type Role, type Screen } from './engines.ts';
@@ -15,20 +15,22 @@ const COMPARED = 50;
 const LOOKS = { intervals: [150] };
 
 /** The hash in Node of a frame of this scenario. */
-function inNode(scenario: Scenario, upTo: number): Omit<Place, 'link'> {
-  const { last } = runScenario(scenario, upTo);
+function inNode(scenario: Scenario, upTo: number, options?: RunOptions): Omit<Place, 'link'> {
+  const { last } = runScenario(scenario, upTo, options);
   return { frame: String(last.number), hash: last.hash.toString(16) };
 }
 
 /** Links to a frame of each, and that frame's hash in Node. */
 async function known(): Promise<readonly Place[]> {
-  offerProgram(loadPrograms);
+  const options = { program: await loadPrograms() };
   const places: Place[] = [];
   for (const { id } of PRESETS.slice(0, COMPARED)) {
-    await preparePresets(id);
-    const scenario = presetScenario(id, undefined) as Scenario;
-    const there = inNode(scenario, FRAMES);
-    places.push({ ...there, link: await encodeLink({ scenario, step: Number(there.frame) }, presetScenario) });
+    const scenario = presetScenario(id, undefined, options) as Scenario;
+    const there = inNode(scenario, FRAMES, options);
+    places.push({
+      ...there,
+      link: await encodeLink({ scenario, step: Number(there.frame) }, (name, seed) => presetScenario(name, seed, options)),
+    });
   }
   return places;
 }

@@ -1,5 +1,5 @@
 /** Many Raft groups on the same nodes: chosen by mouse, by keyboard and by touch, and all that they share in a real browser. */
-import { encodeLink, preparePlay, presetScenario, runScenario, type Scenario } from '#scenario';
+import { encodeLink, presetScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP } from '#sim';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
@@ -33,7 +33,6 @@ async function openPanel(page: Page, press = (what: Locator) => what.click()): P
 const region = (page: Page, name: RegExp) => page.getByRole('radiogroup', { name: 'Region shown' }).getByRole('radio', { name });
 
 test('sixteen regions on four nodes are one worker and one database a node, and come out as they do in Node', async ({ page }) => {
-  await preparePlay(SIXTEEN);
   const cluster = new ClusterPage(page);
   await cluster.open(await encodeLink({ scenario: SIXTEEN, step: 590 }, presetScenario));
   for (let step = 0; step < 3; step += 1) {

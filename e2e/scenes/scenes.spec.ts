@@ -6,20 +6,7 @@
  * E2E_SCENES_SHOTS=DIR saves a screenshot of each scene, and E2E_SCENES_LANG=zh walks in Chinese.
  */
 import fc from 'fast-check';
-import { offerProgram, prepareProgram } from '#node';
-import {
-  COURSE,
-  PRESETS,
-  placeAfter,
-  placeAt,
-  playCourse,
-  preparePlay,
-  readScenarioFile,
-  restOf,
-  runScenarioFile,
-  stopsOf,
-  wantedAct,
-} from '#scenario';
+import { COURSE, PRESETS, placeAfter, placeAt, playCourse, readScenarioFile, restOf, runScenarioFile, stopsOf, wantedAct } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
@@ -61,9 +48,7 @@ async function open(page: Page, place: string, parameters: Record<string, string
 
 async function walkPreset(page: Page, { id, text }, place: string, inspect: Inspect): Promise<void> {
   const { file } = readScenarioFile(text);
-  offerProgram(loadPrograms);
-  await Promise.all([prepareProgram(), preparePlay(file)]);
-  const run = runScenarioFile(file);
+  const run = runScenarioFile(file, { program: await loadPrograms() });
   const cluster = await open(page, place, {}, `#${id}`);
   // Scenes at one frame are shown as one.
   const scenes = run.steps.filter((scene, i) => run.steps[i + 1]?.frame !== scene.frame);
@@ -73,8 +58,8 @@ async function walkPreset(page: Page, { id, text }, place: string, inspect: Insp
   }
 }
 
-function playLesson(id: string) {
-  const playing = playCourse(id, 'en');
+async function playLesson(id: string) {
+  const playing = playCourse(id, 'en', { program: await loadPrograms() });
   for (;;) {
     const { done, value } = playing.next();
     if (done) return value;
@@ -82,7 +67,7 @@ function playLesson(id: string) {
 }
 
 async function walkLesson(page: Page, { id, kind }, place: string, inspect: Inspect): Promise<void> {
-  const run = playLesson(id);
+  const run = await playLesson(id);
   const { steps } = run;
   const look = (at, isAsked) => {
     const step = steps[at.step];

@@ -25,7 +25,6 @@ export default defineConfig({
     name: 'mutants',
     environment: 'node',
     include: process.env.MUTANTS_OWN_TESTS ? OWN_TESTS : [...(TESTS[floor] ?? [])],
-    setupFiles: floor === 'raft' ? [] : ['scripts/with-etcd.ts'],
     // Slow, and it should not take luck to see a mistake.
     exclude: [
       '**/properties.test.ts',

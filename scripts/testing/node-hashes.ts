@@ -2,9 +2,10 @@
  * Before the browser tests: plays every preset and 200 random scenarios in Node, and hands the browser their hashes. A run that comes
  * out otherwise there is not the same run.
  */
-import '../with-etcd.ts';
+
 import type { TestProject } from 'vitest/node';
-import { PRESETS, preparePresets, presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { PRESETS, presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 
 /** Frames of each run; and an earlier place, as far as random runs go on real workers (each of their events is a round trip). */
 const LONG = 400;
@@ -26,14 +27,13 @@ declare module 'vitest' {
 }
 
 export async function setup(project: TestProject): Promise<void> {
-  await preparePresets();
   const seeds = Array.from({ length: RANDOM }, (_, i) => i + 1);
-  const presets = PRESETS.map(({ id }) => known(id, presetScenario(id, undefined) as Scenario, LONG));
+  const presets = PRESETS.map(({ id }) => known(id, presetScenario(id, undefined, WITH_PROGRAMS) as Scenario, LONG));
   project.provide('knownRuns', [...presets, ...seeds.map((seed) => known(seed, randomScenario(seed), SHORT))]);
 }
 
 function known(scenario: string | number, played: Scenario, onWorkers: number): KnownRun {
-  const { frames, last } = runScenario(played, LONG);
+  const { frames, last } = runScenario(played, LONG, WITH_PROGRAMS);
   const early = frames[Math.min(onWorkers, last.number)] ?? last;
   return {
     scenario,

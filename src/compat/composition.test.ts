@@ -1,4 +1,4 @@
-/** Every test loads the layers afresh, without the program that the suite's setup file registers. */
+/** Every test loads the layers afresh, so that a registered program does not reach other tests. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Scenario } from '#scenario';
 import type { Frame } from '#sim';

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import type { ClientOp } from '#node';
-import { PRESETS, preparePresets, presetScenario, randomScenario } from '#scenario';
+import { PRESETS, presetScenario, randomScenario } from '#scenario';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { isLinearizable } from './brute-force.testkit.ts';
 import { History } from './calls.ts';
 import { callsByKey, checkLinearizable } from './linearizability.ts';
 import { NEVER, type Operation, type OperationResult } from './operation.ts';
-
-await preparePresets();
 
 const put = (key: string, value: string): ClientOp => ({ type: 'put', key, value });
 const get = (key: string): ClientOp => ({ type: 'get', key });
@@ -92,7 +91,7 @@ test('equals the definition, tried out literally, on 20,000 random small histori
 
 test('what clients saw in every preset is linearizable, patched or not, unless a disk or a clock is beyond the model or a rule is broken', () => {
   for (const { id } of PRESETS) {
-    const scenario = presetScenario(id, undefined);
+    const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
     if (scenario === undefined || scenario.cluster.brokenRules.length > 0) continue;
     const run = playedOnce(scenario, 1_500);
     const { nodes, violations } = run.frames.at(-1) ?? expect.unreachable();

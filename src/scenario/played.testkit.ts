@@ -2,8 +2,10 @@
  * Presets and runs by chance, as many tests look at them. One process goes through many files of tests: it plays each run once and keeps its
  * frames, which are values.
  */
+
 import type { FrameNumber } from '#sim';
 import { framesOfActs } from './frames-of-acts.ts';
+import { WITH_PROGRAMS } from './programs.testkit.ts';
 import { runScenario, type ScenarioRun } from './run.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -18,7 +20,7 @@ export function playedOnce(scenario: Scenario, upTo: FrameNumber = framesOfActs(
   let run = runs.get(key);
   if (run === undefined || run.upTo < upTo) {
     const most = Math.max(upTo, framesOfActs(scenario) + AFTERWARDS, IN_ALL);
-    run = { upTo: most, frames: runScenario(scenario, most).frames };
+    run = { upTo: most, frames: runScenario(scenario, most, WITH_PROGRAMS).frames };
     runs.set(key, run);
   }
   const frames = run.frames.slice(0, upTo + 1);

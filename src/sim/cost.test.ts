@@ -5,7 +5,6 @@ import { BYTES } from './cost.ts';
 import { LocalRun } from './local-run.ts';
 import { run, settledRun, until } from './run.testkit.ts';
 import { DEFAULT_SETUP, LIMITS } from './setup.ts';
-import { prepareWorld } from './world.ts';
 
 const MACHINES = 101;
 const WAYS = MACHINES * (MACHINES - 1);
@@ -34,7 +33,6 @@ test('a change of all links looks at each message once, with as many machines an
 test('where many groups are on these machines a change of links is worked out once for all, and new groups have it too', async () => {
   const [all, keys] = [ids.slice(0, 50), Array.from({ length: LIMITS.regions - 1 }, (_, i) => `k${String(i).padStart(2, '0')}`)];
   const cluster = { ...DEFAULT_SETUP, voters: MACHINES, regions: keys.map((from) => ({ from, on: [1, 2, 3] })) };
-  await prepareWorld(cluster);
   const world = new LocalRun(cluster, 1);
   world.step();
   const doneOnce = (command: Command) => {
@@ -61,7 +59,6 @@ test.each([{ liveness: true }, { placement: true }])(
       ...watch,
       regions: [{ from: 'a', on: [1, 2, 3] }],
     };
-    await prepareWorld(cluster);
     const world = new LocalRun(cluster, 1);
     let before = 0;
     while (world.head.support === undefined && world.head.placement === undefined) {

@@ -1,4 +1,5 @@
 /** Edits by mouse change the text as the author expects, and never the run or the answers. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { COURSE } from '../course/library.ts';
@@ -6,6 +7,7 @@ import { questionsOf, runLesson } from '../course/own-lesson.ts';
 import { lessonPlayed } from '../course/played.testkit.ts';
 import type { CourseRun } from '../course/taking.ts';
 import { plainOf } from '../plain-text.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { editableCopy } from './copy.ts';
 import { addCard, moveCard, type Position, removeCard, updateCard, withRun } from './edits.ts';
 import { type Card, type CardText, cardsOf, type Outline, outlineOf } from './outline.ts';
@@ -29,7 +31,7 @@ steps:
 const LESSONS = COURSE.filter(({ kind }) => kind !== 'challenges');
 
 function runOf(source: string, language = 'en'): CourseRun {
-  const played = runLesson(source, language);
+  const played = runLesson(source, language, WITH_PROGRAMS);
   const isPlayable = played.ok || played.trouble?.code === 'no-scene';
   return (isPlayable && played.run) || expect.unreachable(`${JSON.stringify({ ...played, run: undefined })}\n${source}`);
 }

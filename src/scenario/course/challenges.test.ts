@@ -1,8 +1,10 @@
 /** What a challenge reports about an attempt: which parts of its goal are met, and which commands it allows. */
+
 import { describe, expect, test } from 'vitest';
 import { GoalWatch } from '../file/lesson.ts';
 import { readScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { allowsCommand } from './challenge-rules.ts';
 import { COURSE } from './library.ts';
 import { lessonPlayed } from './played.testkit.ts';
@@ -19,7 +21,7 @@ function attempt(id: string, steps: readonly string[]): Outcome {
   const read = readScenarioFile(text.replace(/^ {2}start\n[\s\S]*/m, ['start', ...steps].map((step) => `  ${step}\n`).join('')));
   const file = read.ok ? read.file : expect.unreachable(JSON.stringify(read.problems));
   const goal = file.course.reached ?? expect.unreachable();
-  const { frames, start = 0, trouble } = runScenarioFile({ ...file, course: {} });
+  const { frames, start = 0, trouble } = runScenarioFile({ ...file, course: {} }, WITH_PROGRAMS);
   expect(trouble).toBeUndefined();
   const watch = new GoalWatch(goal, start);
   const isSolved = watch.look((number) => frames[number] ?? expect.unreachable(), frames.length - 1) !== undefined;

@@ -1,8 +1,10 @@
 /** Every lesson, challenge and misconception is played: its questions have one answer, its solution reaches the goal. */
+
 import { describe, expect, test } from 'vitest';
 import { type ReadScenarioFile, readScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
 import { PRESETS } from '../presets/library.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { COURSE } from './library.ts';
 
 const read = (text: string) => {
@@ -14,7 +16,7 @@ const read = (text: string) => {
 describe('the course', () => {
   test.each(COURSE.map(({ id, text }) => [id, text] as const))('%s is as it says', (id, text) => {
     const file = read(text);
-    const { trouble, expectations, steps, start } = runScenarioFile(file);
+    const { trouble, expectations, steps, start } = runScenarioFile(file, WITH_PROGRAMS);
     expect(trouble).toBeUndefined();
     expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
     expect(file.name).toBe(id);

@@ -1,7 +1,9 @@
 /** A user's lesson is played like a built-in one, and a solution is judged by replaying it. */
+
 import { describe, expect, test } from 'vitest';
 import { isLesson } from '../file/lesson-checks.ts';
 import { readScenarioFile } from '../file/read.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import { COURSE } from './library.ts';
@@ -13,7 +15,7 @@ import type { CourseRun } from './taking.ts';
 const HEAD = 'scenario: Mine\nseed: 11\nsteps:\n';
 
 function played(source: string): CourseRun {
-  const lesson = runLesson(source);
+  const lesson = runLesson(source, undefined, WITH_PROGRAMS);
   return lesson.ok ? lesson.run : expect.unreachable(JSON.stringify([lesson.problems, lesson.trouble]));
 }
 
@@ -86,7 +88,10 @@ describe('a solution', () => {
   test.each(COURSE.filter(({ kind }) => kind === 'challenges'))('of $id is accepted after a trip through a link', ({ text }) => {
     const run = played(text);
     const sent = fromCompact(JSON.parse(JSON.stringify(toCompact(run.scenario))));
-    expect(sent.ok && judgeSolution(run, sent.value)).toMatchObject({ type: 'solved', commands: run.file.course.best });
+    expect(sent.ok && judgeSolution(run, sent.value, undefined, WITH_PROGRAMS)).toMatchObject({
+      type: 'solved',
+      commands: run.file.course.best,
+    });
   });
 
   const run = played(

@@ -6,7 +6,8 @@ import type { Frame } from '#sim';
 import { DEFAULT_SETUP } from '#sim';
 import { BOOKMARKS_KEPT } from '../bookmark.ts';
 import { playedOnce } from '../played.testkit.ts';
-import { PRESETS, preparePresets, presetScenario } from '../presets/library.ts';
+import { PRESETS, presetScenario } from '../presets/library.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { runScenario } from '../run.ts';
 import { randomScenario } from '../sample/random.ts';
 import type { Act, Scenario } from '../scenario.ts';
@@ -14,8 +15,6 @@ import { FILE_VERBS } from './command.ts';
 import { printScenarioFile } from './print.ts';
 import { FILE_LIMIT, readScenarioFile, type ScenarioFile } from './read.ts';
 import { runScenarioFile } from './run.ts';
-
-await preparePresets();
 
 const FILES = resolve(import.meta.dirname, 'examples');
 
@@ -35,17 +34,17 @@ const hashes = (frames: readonly Frame[]) => frames.map(({ hash }) => hash);
 /** The file of the scenario gives the scenario back, and playing it the frames. */
 function comesBack(scenario: Scenario): void {
   const text = printScenarioFile({ scenario });
-  const run = runScenarioFile(read(text));
+  const run = runScenarioFile(read(text), WITH_PROGRAMS);
   expect(run.trouble).toBeUndefined();
   expect(run.scenario).toEqual(scenario);
   const wanted = hashes(playedOnce(scenario).frames);
   // Without acts there is nothing to play.
-  const frames = scenario.acts.length > 0 ? run.frames : runScenario(run.scenario).frames;
+  const frames = scenario.acts.length > 0 ? run.frames : runScenario(run.scenario, undefined, WITH_PROGRAMS).frames;
   expect(hashes(frames)).toEqual(wanted);
 }
 
 test.each(PRESETS.map(({ id }) => id))('%s, written as a file, is the same run', (id) => {
-  comesBack(presetScenario(id, undefined) as Scenario);
+  comesBack(presetScenario(id, undefined, WITH_PROGRAMS) as Scenario);
 });
 
 // Two hundred; a few at a time, since a machine may be busy with something else.
@@ -121,12 +120,12 @@ test('bookmarks become beats, and the moment shown is kept', () => {
 describe('the example files', () => {
   const names = readdirSync(FILES);
   test.each(names)('%s holds what it expects', (name) => {
-    const run = runScenarioFile(read(readFileSync(resolve(FILES, name), 'utf8')));
+    const run = runScenarioFile(read(readFileSync(resolve(FILES, name), 'utf8')), WITH_PROGRAMS);
     expect(run.trouble).toBeUndefined();
     expect(run.expectations.filter(({ ok }) => !ok)).toEqual([]);
     expect(run.expectations.length).toBeGreaterThan(0);
     // What came of it is a scenario like any other: links, undo and replay make the same frames.
-    const replay = runScenario(run.scenario, run.frames.length - 1);
+    const replay = runScenario(run.scenario, run.frames.length - 1, WITH_PROGRAMS);
     expect(hashes(replay.frames)).toEqual(hashes(run.frames));
   });
 });
@@ -136,7 +135,7 @@ test.each(['leader-crash', 'minority-partition', 'follower-far-behind', 'read-to
   (id) => {
     const text = PRESETS.find((each) => each.id === id)?.text ?? '';
     for (const seed of [7, 19, 35]) {
-      const run = runScenarioFile({ ...read(text), seed });
+      const run = runScenarioFile({ ...read(text), seed }, WITH_PROGRAMS);
       expect({ seed, trouble: run.trouble, failed: run.expectations.filter(({ ok }) => !ok) }).toEqual({
         seed,
         trouble: undefined,

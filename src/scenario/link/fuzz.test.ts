@@ -10,7 +10,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { Random } from '#raft';
 import { processorMillis } from '#testkit/sim/processor-time';
 import { readScenarioFile } from '../file/read.ts';
-import { PRESETS, preparePresets, presetScenario } from '../presets/library.ts';
+import { PRESETS, presetScenario } from '../presets/library.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { presetLinkLengths } from '../sample/link-length.ts';
 import { randomScenario } from '../sample/random.ts';
 import type { Scenario } from '../scenario.ts';
@@ -18,15 +19,15 @@ import { fromCompact, toCompact } from '../schema.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { changedSince, mutated, pick, roots, withAnotherValue } from './hostile.testkit.ts';
 
-await preparePresets();
-
 const EACH = 2_500;
 /** Milliseconds of one input. Only what is slow again and again counts: the machine has other things to do, too. */
 const SLOW = 100;
 const AGAIN = 5;
 
+const anyPreset = (id: string, seed: number | undefined): Scenario | undefined => presetScenario(id, seed, WITH_PROGRAMS);
+
 const SCENARIOS: readonly Scenario[] = [
-  ...PRESETS.map(({ id }) => presetScenario(id, undefined) as Scenario),
+  ...PRESETS.map(({ id }) => presetScenario(id, undefined, WITH_PROGRAMS) as Scenario),
   ...Array.from({ length: 20 }, (_, i) => randomScenario(i + 1)),
 ];
 const CODES = /^(too-long|unknown-preset|unknown-version|not-readable|cut-off|too-large|wrong-shape|bad-parameter)$/;
@@ -42,7 +43,7 @@ beforeAll(async () => {
           breakpoints: [{ breakpoint: { type: 'when', condition: 'nodes[1].term > 4' }, on: true, once: false }],
           bookmarks: [{ frame: 3, name: 'the crash: 50 %' }],
         },
-        i % 2 === 0 ? presetScenario : () => undefined,
+        i % 2 === 0 ? anyPreset : () => undefined,
       ),
     ),
   );
@@ -69,7 +70,7 @@ async function heldToTime<T>(input: string, read: (input: string) => T | Promise
 }
 
 async function readLink(fragment: string): Promise<'opened' | 'refused'> {
-  const decoded = await heldToTime(fragment, (text) => decodeLink(text, presetScenario));
+  const decoded = await heldToTime(fragment, (text) => decodeLink(text, anyPreset));
   if (!decoded.ok) {
     expect(decoded.problem.code).toMatch(CODES);
     // Where it is wrong is said in our words: nothing of the link comes through.
@@ -134,7 +135,7 @@ test('scenario files whose letters were changed', async () => {
 });
 
 test('links of presets are short, by name and written out', async () => {
-  const { named, packed } = await presetLinkLengths();
+  const { named, packed } = await presetLinkLengths(WITH_PROGRAMS);
   expect(named.largest).toBeLessThan(60);
   expect(packed.median).toBeLessThan(2_000);
   expect(packed.largest).toBeLessThan(8_000);

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { preparePresets, presetScenario } from './library.ts';
+import { presetScenario } from './library.ts';
 import { type PresetBeats, playPresetBeats } from './preset-beats.ts';
-
-await preparePresets();
 
 function beatsOf(id: string, seed?: number): PresetBeats {
   const pieces = playPresetBeats(id, seed ?? presetScenario(id, undefined)?.seed ?? expect.unreachable(id));

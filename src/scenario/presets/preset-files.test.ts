@@ -1,4 +1,5 @@
 /** Each preset is a scenario file: it reads, it tells what it says, and what it does is what it always did, with its own seed and others. */
+
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, NOTE_LENGTH } from '../bookmark.ts';
@@ -6,10 +7,9 @@ import { bookmarksOf } from '../bookmark-text.ts';
 import { printScenarioFile } from '../file/print.ts';
 import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
 import { runScenarioFile } from '../file/run.ts';
-import { PRESETS, preparePresets, presetScenario, presetWords } from './library.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
+import { PRESETS, presetScenario, presetWords } from './library.ts';
 import { fileOfRun } from './preset-file.ts';
-
-await preparePresets();
 
 /** Fingerprints of the acts with the preset's own seed, with 7 and with 19: a link `#id?seed=7` shows for ever what it showed. */
 const PINNED: readonly (readonly [id: string, own: number, withOwn: string, with7: string, with19: string])[] = [
@@ -95,7 +95,7 @@ function fileOf(id: string): ScenarioFile {
 }
 
 function fingerprint(id: string, seed: number | undefined): string {
-  const acts = presetScenario(id, seed)?.acts ?? expect.unreachable();
+  const acts = presetScenario(id, seed, WITH_PROGRAMS)?.acts ?? expect.unreachable();
   return createHash('sha256').update(JSON.stringify(acts, inOrder)).digest('hex').slice(0, 12);
 }
 
@@ -144,7 +144,7 @@ test.each(PINNED)('%s does what it did, with its seed %i and with others', (id, 
 });
 
 describe.each(PRESETS)('$id', ({ id, text, chapter }) => {
-  const run = runScenarioFile(fileOf(id));
+  const run = runScenarioFile(fileOf(id), WITH_PROGRAMS);
 
   test('tells what it says, with comments and expectations', () => {
     expect(run.trouble).toBeUndefined();
@@ -186,7 +186,7 @@ describe.each(PRESETS)('$id', ({ id, text, chapter }) => {
   });
 
   test('is the preset, whether it is opened or played to its end', () => {
-    expect(run.scenario).toEqual(presetScenario(id, undefined));
+    expect(run.scenario).toEqual(presetScenario(id, undefined, WITH_PROGRAMS));
   });
 });
 

@@ -4,19 +4,18 @@ import { readScenarioFile } from '../file/read.ts';
 import { runCommands, runScenarioFile } from '../file/run.ts';
 import { framesOfActs } from '../frames-of-acts.ts';
 import { playedOnce } from '../played.testkit.ts';
+import { WITH_PROGRAMS } from '../programs.testkit.ts';
 import { runScenario } from '../run.ts';
-import { PRESETS, preparePresets, presetFile, presetScenario } from './library.ts';
+import { PRESETS, presetFile, presetScenario } from './library.ts';
 import { openingScenario } from './opening.ts';
 
-await preparePresets();
-
-const opened = PRESETS.map((preset) => ({ id: preset.id, scenario: presetScenario(preset.id, undefined) }));
+const opened = PRESETS.map((preset) => ({ id: preset.id, scenario: presetScenario(preset.id, undefined, WITH_PROGRAMS) }));
 /** In these a rule is broken on purpose. */
 const BROKEN = opened.filter(({ scenario }) => scenario?.cluster.brokenRules.length !== 0).map(({ id }) => id);
 
 /** The preset's run, and a while longer. */
 function playOn(id: string, frames: number) {
-  const scenario = presetScenario(id, undefined);
+  const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
   if (scenario === undefined) throw new Error(`no preset ${id}`);
   return { acts: scenario.acts, run: playedOnce(scenario, (scenario.acts.at(-1)?.after ?? 0) + frames) };
 }
@@ -177,16 +176,16 @@ test('async-writes commits at the leader what is not yet on its disk', () => {
 test.each(PRESETS.map((preset) => preset.id))('%s is a scenario with any seed', (id) => {
   const file = presetFile(id) ?? expect.unreachable();
   for (let seed = 100; seed < 110; seed++) {
-    const { scenario, frames } = runCommands({ ...file, seed });
+    const { scenario, frames } = runCommands({ ...file, seed }, WITH_PROGRAMS);
     expect(scenario).toMatchObject({ name: id, seed });
     // Without acts there was nothing to play.
-    const last = frames[framesOfActs(scenario)] ?? runScenario(scenario).last;
+    const last = frames[framesOfActs(scenario)] ?? runScenario(scenario, undefined, WITH_PROGRAMS).last;
     // Where a rule is broken anything may happen, but it does.
     if (!BROKEN.includes(id) && id !== LEASE) expect(last.violations).toEqual([]);
     if (seed > 100) continue;
     // Its acts alone make the same run again.
-    expect(presetScenario(id, seed)).toEqual(scenario);
-    expect(runScenario(scenario).last.hash).toBe(last.hash);
+    expect(presetScenario(id, seed, WITH_PROGRAMS)).toEqual(scenario);
+    expect(runScenario(scenario, undefined, WITH_PROGRAMS).last.hash).toBe(last.hash);
   }
 });
 

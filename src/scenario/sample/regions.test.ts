@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { preparePlay } from '../file/run.ts';
-import { preparePresets, presetScenario } from '../presets/library.ts';
+import { presetScenario } from '../presets/library.ts';
 import { runScenario } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import { randomScenario } from './random.ts';
@@ -32,7 +31,6 @@ function withSplits(seed: number): Scenario {
 }
 
 test('whatever is done while regions split, each keeps every property of Raft, and has its keys for itself', async () => {
-  await preparePlay(onRegions(1));
   let born = 0;
   for (let seed = 1; seed <= 60; seed += 1) {
     const scenario = withSplits(seed);
@@ -58,7 +56,6 @@ test('whatever is done while regions split, each keeps every property of Raft, a
 });
 
 test('whatever is done to nodes that many groups share, each group keeps every property of Raft', async () => {
-  await preparePlay(onRegions(1));
   for (let seed = 1; seed <= 60; seed += 1) {
     const scenario = onRegions(seed);
     const { last } = runScenario(scenario, (scenario.acts.at(-1)?.after ?? 0) + 600);
@@ -70,7 +67,6 @@ test('whatever is done to nodes that many groups share, each group keeps every p
 });
 
 test('where a region has moved away a client hears RegionNotFound and finds it; a member that missed the move asks placement, and goes', async () => {
-  await preparePresets('region-forgotten');
   const { frames } = runScenario(presetScenario('region-forgotten', undefined) as Scenario, 900);
   const { calls = [], nodes = [] } = frames.at(-1)?.regions?.[0] ?? {};
   expect(calls.slice(-3).map(({ result }) => result && ('reason' in result ? result.reason : 'value' in result && result.value))).toEqual([

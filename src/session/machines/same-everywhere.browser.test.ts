@@ -1,20 +1,20 @@
 /** The same scenario is the same run in Node and in this browser, in process and on workers over IndexedDB. */
+
 import { type Remote, wrap } from 'comlink';
 import { expect, inject, test } from 'vitest';
 import type { NodeConfig, NodeInput, NodeWorker } from '#node';
 import { fetchProgram } from '#programs';
 import type { NodeId } from '#raft';
-import { preparePresets, presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { presetScenario, randomScenario, runScenario, type Scenario } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { loadEngine } from '../run/engine.ts';
 import { SimulatedRun } from '../run/simulated-run.ts';
 import type { MachineHost, MachineRoom } from './machines.ts';
 
-await preparePresets();
-
 const runs = inject('knownRuns');
 
 function scenarioOf(name: string | number): Scenario {
-  return typeof name === 'number' ? randomScenario(name) : (presetScenario(name, undefined) as Scenario);
+  return typeof name === 'number' ? randomScenario(name) : (presetScenario(name, undefined, WITH_PROGRAMS) as Scenario);
 }
 
 test('there are at least 200 random scenarios and six presets to compare', () => {
@@ -23,8 +23,14 @@ test('there are at least 200 random scenarios and six presets to compare', () =>
 });
 
 test('every preset and every random scenario has the hash in this browser that it has in Node, twice', () => {
-  const here = runs.map(({ scenario, long }) => ({ scenario, hash: runScenario(scenarioOf(scenario), long.frame).last.hash }));
-  const again = runs.map(({ scenario, long }) => ({ scenario, hash: runScenario(scenarioOf(scenario), long.frame).last.hash }));
+  const here = runs.map(({ scenario, long }) => ({
+    scenario,
+    hash: runScenario(scenarioOf(scenario), long.frame, WITH_PROGRAMS).last.hash,
+  }));
+  const again = runs.map(({ scenario, long }) => ({
+    scenario,
+    hash: runScenario(scenarioOf(scenario), long.frame, WITH_PROGRAMS).last.hash,
+  }));
   const inNode = runs.map(({ scenario, long }) => ({ scenario, hash: long.hash }));
   expect(here).toEqual(inNode);
   expect(again).toEqual(inNode);

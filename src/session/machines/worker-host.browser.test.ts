@@ -1,15 +1,14 @@
 import { afterEach, expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
-import { PRESETS, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { PRESETS, presetScenario, runScenario, type Scenario } from '#scenario';
 import { DEFAULT_SETUP, nodeConfig } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { loadEngine } from '../run/engine.ts';
 import { SimulatedRun } from '../run/simulated-run.ts';
 import { memoryStorage, openDesk, shown, testBreath } from '../session.testkit.ts';
 import { databaseName, deleteDatabase, type Identity, sweepDatabases } from './databases.ts';
 import type { DiskFiles } from './machines.ts';
 import { workerRoom } from './worker-room.ts';
-
-await preparePresets();
 
 let made = 0;
 
@@ -77,7 +76,7 @@ const MOST = 400;
 /** Presets of which each has a kind of command that none before it had, those with the most kinds first. All of them, and random runs, are played on workers by same-everywhere.browser.test.ts. */
 function presetsForEachCommand(): readonly string[] {
   const kinds = PRESETS.map(({ id }) => {
-    const { acts } = presetScenario(id, undefined) as Scenario;
+    const { acts } = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
     return { id, types: new Set(acts.filter(({ after }) => after < MOST).map(({ command }) => command.type)) };
   });
   const seen = new Set<string>();
@@ -92,8 +91,8 @@ function presetsForEachCommand(): readonly string[] {
 }
 
 test.each(presetsForEachCommand())('preset %s makes the same frames on workers over IndexedDB as in process', async (id) => {
-  const scenario = presetScenario(id, undefined) as Scenario;
-  const local = runScenario(scenario, MOST);
+  const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
+  const local = runScenario(scenario, MOST, WITH_PROGRAMS);
   const world = await playOnWorkers(scenario, MOST);
   expect(world.frames.head()).toBe(local.last.number);
   expect(world.frames.last().hash).toBe(local.last.hash);

@@ -1,14 +1,14 @@
 /** Play by meaning, without a clock: pictures of 16 ms follow each other as fast as this machine makes them. */
+
 import { expect, test } from 'vitest';
-import { PRESETS, preparePresets, randomScenario, readScenarioFile, runScenarioFile } from '#scenario';
+import { PRESETS, randomScenario, readScenarioFile, runScenarioFile } from '#scenario';
 import type { FrameNumber } from '#sim';
 import { leaderOf, MOMENTS, type Moment } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { lastBoot } from '../run/acts.ts';
 import { openDesk, testRoom } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
 import { isSame, type Lookahead, type Narration, Pacer } from './pacer.ts';
-
-await preparePresets();
 
 const PICTURE = 16;
 /** The story of one preset is as long as its figure. */
@@ -26,7 +26,7 @@ function firstSceneOf(text: string): FrameNumber {
   const read = readScenarioFile(text);
   const file = read.ok ? read.file : expect.unreachable();
   const first = file.steps.findIndex(({ action }) => action.type === 'beat');
-  return runScenarioFile({ ...file, steps: file.steps.slice(0, first + 1) }).beats[0]?.frame ?? expect.unreachable();
+  return runScenarioFile({ ...file, steps: file.steps.slice(0, first + 1) }, WITH_PROGRAMS).beats[0]?.frame ?? expect.unreachable();
 }
 
 /** Plays until all is calm, or so many seconds, and gives what was told and how long it stood. */

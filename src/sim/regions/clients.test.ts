@@ -2,11 +2,9 @@ import { expect, test } from 'vitest';
 import { LocalRun } from '../local-run.ts';
 import { leaderOf } from '../role.ts';
 import { DEFAULT_SETUP, NEW_REGIONS } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 
 test('a client whose region has a member on no machine is told so, and others are asked', async () => {
   const cluster = { ...DEFAULT_SETUP, ...NEW_REGIONS, voters: 4, regions: [{ from: 'a', on: [1, 2, 3] }] };
-  await prepareWorld(cluster);
   const run = new LocalRun(cluster, 1);
   while (leaderOf(run.head) === undefined) run.step();
   const changes = [{ type: 'ConfChangeAddNode', nodeId: 9 }] as const;

@@ -4,7 +4,6 @@ import type { Frame } from '../frame.ts';
 import { LocalRun } from '../local-run.ts';
 import { leaderOf } from '../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 import { labRules } from './placement/rules.ts';
 import { inWeather } from './weather.testkit.ts';
 
@@ -23,7 +22,6 @@ const BOTH: ClusterSetup = {
   placement: true,
   regions: [...'abcdef'].map((from, at) => ({ from, on: [0, 1, 2].map((next) => ((at + next) % 4) + 1) })),
 };
-await prepareWorld(BOTH);
 const ROUND = BOTH.tick * BOTH.heartbeatTick;
 const REPAIR_DELAY = labRules(BOTH).down;
 

@@ -4,7 +4,6 @@ import type { Frame } from '../frame.ts';
 import { leaderOf } from '../index.ts';
 import { LocalRun } from '../local-run.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 import { regionFrame } from './region-frame.ts';
 
 const TWO: ClusterSetup = {
@@ -16,7 +15,6 @@ const TWO: ClusterSetup = {
     { from: 't', on: [1, 3, 4] },
   ],
 };
-await prepareWorld(TWO);
 
 const put = (key: string, node = 1, value = '1'): Command => ({ type: 'request', node, op: { type: 'put', key, value } });
 

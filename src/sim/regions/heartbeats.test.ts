@@ -5,7 +5,6 @@ import type { Flight, Frame } from '../frame.ts';
 import { LocalRun } from '../local-run.ts';
 import { leaderOf } from '../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP, LIMITS } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 
 /** TiKV's timing: a tick of 1 s, a heartbeat every other one. As many regions as a run may have, on three of four machines each. */
 const IDLE: ClusterSetup = {
@@ -19,7 +18,6 @@ const IDLE: ClusterSetup = {
     on: [0, 1, 2].map((next) => ((at + next) % 4) + 1),
   })),
 };
-await prepareWorld(IDLE);
 const SECONDS = 2;
 
 const sentIn = ({ regions = [], number }: Frame): readonly Flight[] =>

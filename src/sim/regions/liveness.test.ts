@@ -5,7 +5,6 @@ import type { Frame } from '../frame.ts';
 import { LocalRun } from '../local-run.ts';
 import { leaderOf } from '../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 
 /** CockroachDB's timing: a heartbeat and a round a second. Its election timeouts are shorter, of 4 ticks. */
 const WATCHED: ClusterSetup = {
@@ -24,7 +23,6 @@ const WATCHED: ClusterSetup = {
     on: [0, 1, 2].map((next) => ((at + next) % 4) + 1),
   })),
 };
-await prepareWorld(WATCHED);
 const SECOND = 1_000_000;
 const TIMEOUT = 2 * WATCHED.electionTick * WATCHED.tick;
 

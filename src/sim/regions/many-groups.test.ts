@@ -7,7 +7,6 @@ import { leaderOf } from '../index.ts';
 import { LocalRun } from '../local-run.ts';
 import { type ClusterSetup, DEFAULT_SETUP, nodeConfig, regionSetup } from '../setup.ts';
 import { type SimEvent, Simulation, type World } from '../simulation.ts';
-import { prepareWorld } from '../world.ts';
 import { ManyGroups, seedOfRegion } from './groups.ts';
 import { regionFrame } from './region-frame.ts';
 
@@ -27,7 +26,6 @@ const TWELVE: ClusterSetup = {
   flushJitter: 0,
   regions: [...'abcdefghijkl'].map((from, at) => ({ from, on: [0, 1, 2].map((next) => ((at + next) % 4) + 1) })),
 };
-await prepareWorld(TWO);
 
 const put = (key: string, node: NodeId = 1): Command => ({ type: 'request', node, op: { type: 'put', key, value: '1' } });
 const inRegion = (run: LocalRun, region: number): Frame => regionFrame(run.head, region);

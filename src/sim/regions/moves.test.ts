@@ -5,11 +5,9 @@ import type { Frame } from '../frame.ts';
 import { leaderOf } from '../index.ts';
 import { LocalRun } from '../local-run.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 import { regionFrame } from './region-frame.ts';
 
 const ONE: ClusterSetup = { ...DEFAULT_SETUP, voters: 4, epochs: true, regions: [{ from: 'a', on: [1, 2, 3] }] };
-await prepareWorld(ONE);
 
 const put = (key: string, node = 1, value = '1'): Command => ({ type: 'request', node, op: { type: 'put', key, value } });
 

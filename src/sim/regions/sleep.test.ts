@@ -7,7 +7,6 @@ import type { Frame } from '../frame.ts';
 import { LocalRun } from '../local-run.ts';
 import { leaderOf } from '../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 import { regionFrame } from './region-frame.ts';
 
 /** TiKV's options, ten times as fast. */
@@ -24,7 +23,6 @@ const SLEEPY: ClusterSetup = {
   hibernate: true,
   regions: [{ from: 'a', on: [1, 2, 3] }],
 };
-await prepareWorld(SLEEPY);
 const MINUTE = 60_000_000;
 
 function until(run: LocalRun, is: (frame: Frame) => boolean): Frame {

@@ -5,14 +5,11 @@ import type { Command } from '../command.ts';
 import type { NodeView } from '../frame.ts';
 import { unborn } from '../machine.ts';
 import { DEFAULT_SETUP } from '../setup.ts';
-import { prepareWorld } from '../world.ts';
 import { Borders, isBare } from './monitor-borders.ts';
 import { placementFindings } from './monitor-placement.ts';
 import type { Operator } from './placement/operator.ts';
 import { labRules, type Scheduler } from './placement/rules.ts';
 import { inWeather } from './weather.testkit.ts';
-
-await prepareWorld({ regions: [{ from: 'a', on: [1] }], etcd: false });
 
 /** More: `npm run regions-chaos`, five million events of which are a test (scripts/campaign.testkit.ts). */
 test('a member that a split has just made acknowledges nothing that is not on its slow disk', () => {

@@ -55,7 +55,7 @@ class PassingRun extends LocalRun {
   }
 }
 
-/** `acts`: how many; `more`: of the cluster; `look`: sees each frame, and the run keeps none. Must be awaited before: prepareWorld. */
+/** `acts`: how many; `more`: of the cluster; `look`: sees each frame, and the run keeps none. */
 export function inWeather(seed: number, acts: number, more: Partial<ClusterSetup> = {}, look?: (frame: Frame) => void): Weather {
   const chance = new Random(seed, 0x7e9);
   const setup = { ...setupBy(chance), ...more };

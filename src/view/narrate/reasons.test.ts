@@ -1,13 +1,13 @@
 /** Nothing that the core decided is told without its reason: all presets, and 100 runs by chance. */
+
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, preparePresets, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { settledRun, until } from '#testkit/sim/run';
 import { EN } from '../text/en.ts';
 import { narrate } from './narrate.ts';
-
-await preparePresets();
 
 /** Facts that the core reports where it had a choice. */
 const CHOICES: ReadonlySet<string> = new Set([
@@ -58,7 +58,7 @@ test('all presets and 100 runs by chance: every choice of the core has its becau
   const seen = new Set<string>();
   // The paper's algorithm is not the core: its narration reports calls, and the rules panel gives the reasons.
   const holes = PRESETS.filter(({ text }) => !text.includes('algorithm: paper')).flatMap(({ id }) => {
-    const scenario = presetScenario(id, undefined) as Scenario;
+    const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
     return holesOf(scenario, framesOfActs(scenario) + 300, seen);
   });
   for (let seed = 1; seed <= 100; seed++) {

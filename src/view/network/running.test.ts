@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
-import { preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { type Command, regionFrame } from '#sim';
 import { machineIn } from './running.ts';
-
-await preparePresets('two-regions');
 
 /** Regions on nodes 1, 2, 3 and on 1, 3, 4: how nodes 2 and 4 are, seen from each, when that has been done to them. */
 function seen(type: 'crash' | 'pause') {

@@ -1,14 +1,14 @@
 /** Every reference names a place that exists, and the sections that the rule's own comment names. */
+
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RuleName } from '#raft';
 import { ALL_RULES, MESSAGE_TYPES } from '#raft';
-import { framesOfActs, PRESETS, preparePresets, presetScenario, type Scenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, type Scenario } from '#scenario';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { groundsOf } from '../why/grounds.ts';
 import { EVENT_REFERENCES, FACT_REFERENCES, MESSAGE_REFERENCES, type Reference, RULE_REFERENCES } from './references.ts';
-
-await preparePresets();
 
 const source = (file: string): string => readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8');
 
@@ -69,7 +69,7 @@ test('every frame of every preset has a ground: at most three, none twice, and e
   const seen = new Set<string>();
   const wrong: string[] = [];
   for (const { id } of PRESETS) {
-    const scenario = presetScenario(id, undefined) as Scenario;
+    const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
     const { frames } = playedOnce(scenario, framesOfActs(scenario) + 300);
     for (const frame of frames.slice(1).filter(({ event }) => event.type !== 'elsewhere')) {
       const grounds = groundsOf(frame, frames[frame.number - 1]);

@@ -2,12 +2,10 @@
 import { expect, test } from 'vitest';
 import { CountedRun } from '#proof';
 import { BREAK_IDS, BREAKS, type BreakId, isOfRegions } from '#raft';
-import { framesOfActs, preparePresets, presetScenario, readScenarioFile, runScenario, runScenarioFile, type Scenario } from '#scenario';
+import { framesOfActs, presetScenario, readScenarioFile, runScenario, runScenarioFile, type Scenario } from '#scenario';
 import type { PropertyName } from '#sim';
 import { EN } from '../text/en.ts';
 import { REGION_EXAMPLES } from './rulebook.ts';
-
-await preparePresets('region-epochs');
 
 const BEGIN = `seed: 1
 cluster:

@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
-import { framesOfActs, PRESETS, preparePresets, presetScenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario } from '#scenario';
 import { DEFAULT_SETUP, entryAt, LocalRun, lastIndexOf, leaderOf, Moments, nodeIn, nodeOf, storedOn } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { requestState, shownRequests } from '../stage/client.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
 import { headline } from './headline.ts';
 import { splitMentions } from './mentions.ts';
 import { stepText } from './step-text.ts';
-
-await preparePresets();
 
 const sent = (frame, type) => frame.flights.filter(({ sentIn, message }) => sentIn === frame.number && message.type === type);
 
@@ -144,7 +143,7 @@ function expectTrue(frame, previous, seen) {
 test('every count, node and index in the headlines of the presets agrees with its frame', () => {
   const seen = new Set();
   for (const { id } of PRESETS) {
-    const scenario = presetScenario(id, undefined);
+    const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
     if (scenario.cluster.regions.length > 0) continue;
     const { frames } = playedOnce(scenario, framesOfActs(scenario) + 300);
     for (const frame of frames.slice(1, 600)) expectTrue(frame, frames[frame.number - 1], seen);

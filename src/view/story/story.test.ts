@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, preparePresets, presetScenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario } from '#scenario';
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { voteCount } from '../frame/election.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
 import { headline } from './headline.ts';
 import { stateText, suggestion } from './suggest.ts';
-
-await preparePresets();
 
 /** A headline is read at a glance. */
 const MOST_WORDS = 9;
@@ -20,7 +19,7 @@ const AFTERWARDS = 300;
 
 /** All moments of a preset, each with how it is told. */
 function momentsOf(id: string) {
-  const scenario = presetScenario(id, undefined) ?? expect.unreachable();
+  const scenario = presetScenario(id, undefined, WITH_PROGRAMS) ?? expect.unreachable();
   const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
   const moments = new Moments(scenario.cluster);
   for (const [before, frame] of frames.slice(1).map((frame, i) => [frames[i] as Frame, frame] as const)) moments.add(before, frame);
@@ -102,7 +101,7 @@ test('what is said of a majority is true', () => {
 });
 
 test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: a headline about votes gives the same count as the tally', (id) => {
-  const scenario = presetScenario(id, undefined) ?? expect.unreachable();
+  const scenario = presetScenario(id, undefined, WITH_PROGRAMS) ?? expect.unreachable();
   const { frames } = playedOnce(scenario, framesOfActs(scenario) + AFTERWARDS);
   const moments = new Moments(scenario.cluster);
   const seen: string[] = [];

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { MESSAGE_TYPES } from '#raft';
-import { framesOfActs, preparePresets, presetScenario } from '#scenario';
+import { framesOfActs, presetScenario } from '#scenario';
 import { DEFAULT_SETUP, LocalRun, SENT_TYPES } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { messageLabel } from '../frame/message-label.ts';
 import { factSentences } from '../narrate/facts.ts';
 import { narrate } from '../narrate/narrate.ts';
@@ -11,8 +12,6 @@ import { type Catalogue, noticeText } from './catalogue.ts';
 import { EN } from './en.ts';
 import { withMessageNames } from './message-names.ts';
 import { ZH } from './zh.ts';
-
-await preparePresets();
 
 const ETCD = withMessageNames<Catalogue>(EN, 'etcd');
 const PAPER_NAME = /RequestVote|AppendEntries|InstallSnapshot|(?<!Msg)TimeoutNow/;
@@ -42,7 +41,7 @@ test('etcd’s names are its identifiers in both languages, and other texts are 
 });
 
 test.each(['figure-7', 'figure-8'])('%s: sentences and tooltips use only the chosen names', (id) => {
-  const scenario = presetScenario(id, undefined) ?? expect.unreachable();
+  const scenario = presetScenario(id, undefined, WITH_PROGRAMS) ?? expect.unreachable();
   const { frames } = playedOnce(scenario, framesOfActs(scenario) + 100);
   const allText = (text: Catalogue): string =>
     JSON.stringify(

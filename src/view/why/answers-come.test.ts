@@ -1,12 +1,12 @@
 /** A call without a response has a cause, and it is named: all presets, and 200 random runs, once nothing is done any more. */
+
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, preparePresets, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { EN } from '../text/en.ts';
 import { whyNot } from './not.ts';
-
-await preparePresets();
 
 /** Frames after the last act at which it is asked. */
 const ASKED = [0, 3, 9, 27, 81, 243];
@@ -32,7 +32,7 @@ const NO_CAUSE = new Set(['soon', 'already', 'gave-up', 'unknown']);
 
 test('why there is no response is never answered by “nothing is missing”, nor by “it is committed”', () => {
   const seen = new Set<string>();
-  const found = PRESETS.flatMap(({ id }) => withoutCause(presetScenario(id, undefined) as Scenario, seen));
+  const found = PRESETS.flatMap(({ id }) => withoutCause(presetScenario(id, undefined, WITH_PROGRAMS) as Scenario, seen));
   for (let seed = 1; seed <= 200; seed++) found.push(...withoutCause(randomScenario(seed), seen));
   expect(found).toEqual([]);
   expect([...seen]).toEqual(expect.arrayContaining(['not-stored', 'forgotten', 'leader-changed', 'not-confirmed', 'too-late']));

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
-import { framesOfActs, PRESETS, preparePresets, presetScenario, randomScenario, type Scenario } from '#scenario';
+import { framesOfActs, PRESETS, presetScenario, randomScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { settledRun, until } from '#testkit/sim/run';
 import { extendCausality, happensBefore } from '../frame/causality.ts';
 import type { Chain } from './chain.ts';
 import { CHAIN_ROWS, causeChain, foldChain } from './chain.ts';
-
-await preparePresets();
 
 function chainsOf(frames: readonly Frame[]): (number: number) => Chain {
   const frameAt = (number: number) => frames[Math.min(number, frames.length - 1)] as Frame;
@@ -69,7 +68,7 @@ test('who lets a held message go stands in the chain of what it does', () => {
 
 test('every chain of every preset and of 30 runs by chance leads to a beginning, each link caused by the next', () => {
   const scenarios = [
-    ...PRESETS.map(({ id }) => presetScenario(id, undefined) as Scenario),
+    ...PRESETS.map(({ id }) => presetScenario(id, undefined, WITH_PROGRAMS) as Scenario),
     ...Array.from({ length: 30 }, (_, i) => randomScenario(i + 1)),
   ];
   const roots = new Set<string>();

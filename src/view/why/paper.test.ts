@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
-import { framesOfActs, playPresetBeats, preparePresets, presetScenario } from '#scenario';
+import { framesOfActs, playPresetBeats, presetScenario } from '#scenario';
 import { DEFAULT_SETUP, LocalRun } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { namedType } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';
 import { messageSentence } from '../network/inbox.ts';
@@ -13,8 +14,6 @@ import { nodeLine } from '../text-view/node-line.ts';
 import { paperGroundsOf } from './grounds.ts';
 import { whyNot } from './not.ts';
 import { questionsFor } from './not-questions.ts';
-
-await preparePresets();
 
 const ETCD_WORDS =
   /\bhint|may match|→\d|[Pp]robe|Replicate\b|Heartbeat|window|CheckQuorum|lease\b|snapshot|[Ll]earner|membership|configuration|no-op|proposal|ReadIndex|提示|探测|窗口|租约|快照|成员变更|undefined|NaN/;
@@ -48,7 +47,7 @@ function expectPaperWords(frames, setup) {
 }
 
 test.each(['paper-figure-7', 'paper-figure-8'])('%s is narrated and explained without etcd’s terms', (id) => {
-  const scenario = presetScenario(id, undefined);
+  const scenario = presetScenario(id, undefined, WITH_PROGRAMS);
   expectPaperWords(playedOnce(scenario, framesOfActs(scenario) + 30).frames, scenario.cluster);
 });
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { narrate } from '#view/narrate';
 import { EN } from '#view/text';
 import { addressOf, clientWay, extendEtcdHistory, foundingCommands, SIZES } from './index.ts';
@@ -11,10 +12,10 @@ const AFTERWARDS = 15;
 
 /** The preset, and its last write again while its first endpoint is down. */
 function played() {
-  const { acts, ...rest } = presetScenario('etcd-endpoints', undefined) as Scenario;
+  const { acts, ...rest } = presetScenario('etcd-endpoints', undefined, WITH_PROGRAMS) as Scenario;
   const again = acts.findLast(({ command }) => command.type === 'run') ?? expect.unreachable();
   const after = (acts.at(-1)?.after ?? 0) + ENDED;
-  return runScenario({ ...rest, acts: [...acts, { ...again, after }] }, after + AFTERWARDS);
+  return runScenario({ ...rest, acts: [...acts, { ...again, after }] }, after + AFTERWARDS, WITH_PROGRAMS);
 }
 
 test('a client goes from endpoint to endpoint: reads are repeated, writes are not, and who is not connected is passed over', () => {
@@ -56,8 +57,8 @@ test('gRPC and HTTP come to the same port of a member; members have another one'
 });
 
 test('the way of a client with one endpoint is seen while it runs and a little longer', () => {
-  const { acts, ...rest } = presetScenario('etcd-put', undefined) as Scenario;
-  const { frames, last } = runScenario({ ...rest, acts }, (acts.at(-1)?.after ?? 0) + ENDED);
+  const { acts, ...rest } = presetScenario('etcd-put', undefined, WITH_PROGRAMS) as Scenario;
+  const { frames, last } = runScenario({ ...rest, acts }, (acts.at(-1)?.after ?? 0) + ENDED, WITH_PROGRAMS);
   const frameAt = (number: number) => frames[number] as Frame;
   const { told } = extendEtcdHistory(undefined, frameAt, last.number);
   const states = frames.map((frame) => clientWay(told, frame, frameAt)[0]?.state ?? '');

@@ -1,6 +1,8 @@
 /** What the panel shows, on runs of real members. */
+
 import { expect, test } from 'vitest';
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import {
   bytesText,
   cellLabel,
@@ -20,7 +22,7 @@ const SETUP = { ...DEFAULT_SETUP, voters: 3, electionTick: 1_000, heartbeatTick:
 
 /** Command lines typed at the leader one after the other, each when the one before is done. */
 function played(...lines: readonly string[]) {
-  const run = new LocalRun(SETUP, 5);
+  const run = new LocalRun(SETUP, 5, WITH_PROGRAMS);
   const until = (happens: (frame: Frame) => boolean) => {
     while (!happens(run.step() ?? expect.unreachable()));
   };

@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
 import { chaosRun } from '#proof';
-import { PRESETS, preparePresets, presetScenario, type Scenario } from '#scenario';
+import { PRESETS, presetScenario, type Scenario } from '#scenario';
 import { LocalRun } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { isSame, toldBy, writtenDown, wrongSteps } from './order.testkit.ts';
-
-await preparePresets();
 
 /** Events that a run goes on for after the last thing that was done in it. */
 const AFTERWARDS = 200;
 
 function play({ cluster, seed, acts }: Scenario): void {
-  const run = new LocalRun(cluster, seed);
+  const run = new LocalRun(cluster, seed, WITH_PROGRAMS);
   for (const { after, command, at } of acts) {
     run.runTo(after);
     if (run.head.number === after) run.act(command, at);
@@ -23,7 +22,7 @@ const OF_ETCD = ['etcd-put', 'etcd-lock', 'etcd-watch', 'etcd-grow'];
 // The Inside view exists only for etcd's core.
 const SCENARIOS = PRESETS.filter(({ text }) => !text.includes('algorithm: paper'))
   .filter(({ id }) => !id.startsWith('etcd-') || OF_ETCD.includes(id))
-  .map(({ id }) => presetScenario(id, undefined) as Scenario)
+  .map(({ id }) => presetScenario(id, undefined, WITH_PROGRAMS) as Scenario)
   // Groups on the same machine write down one order together.
   .filter(({ cluster }) => cluster.regions.length === 0);
 

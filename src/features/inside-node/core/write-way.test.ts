@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { PRESETS, preparePresets, presetScenario, type Scenario } from '#scenario';
+import { PRESETS, presetScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { extendInsides, type Insides, smallSteps } from './index.ts';
 import { WRITE_STEPS, type WriteWay, wayOfWrite } from './write-way.ts';
-
-await preparePresets();
 
 interface Played {
   readonly insides: Insides;
@@ -14,7 +13,7 @@ interface Played {
 }
 
 function waysIn(id: string): Played {
-  const scenario = presetScenario(id, undefined) as Scenario;
+  const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
   const { frames, last } = playedOnce(scenario, (scenario.acts.at(-1)?.after ?? 0) + 200);
   const frameAt = (number: number) => frames[number] as Frame;
   const insides = extendInsides(undefined, scenario.cluster, frameAt, last.number);

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { PRESETS, preparePresets, presetScenario, type Scenario } from '#scenario';
+import { PRESETS, presetScenario, type Scenario } from '#scenario';
 import { type Frame, lastIndexOf, regionFrame, sentBy } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { extendInsides, machineOf, type SmallStep, smallSteps, writtenBy } from '../core/index.ts';
 import { innerAfter } from './inner.ts';
 import { insideScene } from './scene.ts';
-
-await preparePresets();
 
 /** Of clusters with many groups those in which regions begin, grow and move. */
 const OF_REGIONS = ['two-regions', 'region-split', 'region-first-vote', 'region-grows', 'region-moves'];
@@ -43,7 +42,7 @@ function wrongIn(id: string, frames: readonly Frame[], { cluster }: Scenario): r
 test('after its last small step a node holds what the frame says, in each region', () => {
   // The Inside view exists only for etcd's core.
   const wrong = PRESETS.filter(({ text }) => !text.includes('algorithm: paper')).flatMap(({ id }) => {
-    const scenario = presetScenario(id, undefined) as Scenario;
+    const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
     if (scenario.cluster.regions.length > 0 && !OF_REGIONS.includes(id)) return [];
     const { frames, last } = playedOnce(scenario);
     const regions = last.regions?.map((_region, at) => at + 1) ?? [1];

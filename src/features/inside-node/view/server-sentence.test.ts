@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { EN, fetchChinese } from '#view/text';
 import { extendInsides, smallSteps } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from './sentence.ts';
 
 test('a command that is typed goes through the etcd server, its core and its store, and back to the terminal', async () => {
-  const { cluster, ...scenario } = presetScenario('etcd-watch', undefined) as Scenario;
-  const { frames, last } = runScenario({ cluster, ...scenario });
+  const { cluster, ...scenario } = presetScenario('etcd-watch', undefined, WITH_PROGRAMS) as Scenario;
+  const { frames, last } = runScenario({ cluster, ...scenario }, undefined, WITH_PROGRAMS);
   const insides = extendInsides(undefined, cluster, (number) => frames[number] as Frame, last.number);
   for (const text of [
     { ...EN, ...INSIDE_WORDS.en },

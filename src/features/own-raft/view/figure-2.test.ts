@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario } from '#scenario';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { PAPER_SOURCE } from '../core/paper/source.ts';
 import { linesOfRule, RULE_GROUPS, rulesRunIn } from './figure-2.ts';
 
@@ -7,7 +8,7 @@ const RULES = Object.values(RULE_GROUPS).flat();
 
 /** Every rule that ran in a preset, as `node rule: values`. */
 function trace(id: string): readonly string[] {
-  const { frames } = runScenario(presetScenario(id, undefined), 130);
+  const { frames } = runScenario(presetScenario(id, undefined, WITH_PROGRAMS), 130, WITH_PROGRAMS);
   return frames.slice(1).flatMap((frame, before) => {
     const votes = frames[before].nodes[frame.event.node - 1]?.votes.filter(({ granted }) => granted).map((vote) => vote.id) ?? [];
     return [...rulesRunIn(frame, votes)].flatMap(([rule, values]) => values.map((each) => `${frame.event.node} ${rule}: ${each}`));

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { preparePlay, readScenarioFile, runScenarioFile } from '#scenario';
+import { readScenarioFile, runScenarioFile } from '#scenario';
 import { type Frame, LIMITS } from '#sim';
 import { columnLayout, extendWrites, keyLabel, newRegions, type Overview, overviewOf, rangeLayout } from './index.ts';
 import { SIZES } from './overview-layout.ts';
@@ -8,7 +8,6 @@ import { SIZES } from './overview-layout.ts';
 async function play(id: string) {
   const read = readScenarioFile(readFileSync(new URL(`../../../scenario/presets/${id}.raft`, import.meta.url), 'utf8'));
   const file = 'file' in read ? read.file : expect.unreachable();
-  await preparePlay(file);
   const { frames, scenario } = runScenarioFile(file);
   const at = (frame: Frame) => overviewOf(frame, scenario.cluster.zones);
   /** Returns the overview of the first frame that satisfies a condition. */

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
-import { preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { type Frame, leaderOf } from '#sim';
 import { extendWrites, heatOf, wouldStop } from './index.ts';
-
-await preparePresets('machine-gone');
 
 function framesOf(id: string, most?: number): readonly Frame[] {
   const scenario = presetScenario(id, undefined) as Scenario;

@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
-import { decodeLink, encodeLink, preparePresets, presetScenario, runScenario, type Scenario } from '#scenario';
+import { decodeLink, encodeLink, presetScenario, runScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { narrate } from '#view/narrate';
 import { EN } from '#view/text';
 import { diskOf, extendTraffic, regionsOf, sentBy, sentByAll } from './index.ts';
-
-await preparePresets();
 
 /** The run of a preset up to the frame that is the first of its kind. */
 function until(id: string, is: (frame: Frame) => boolean) {

@@ -5,7 +5,6 @@ import { LocalRun } from '../../local-run.ts';
 import { unborn } from '../../machine.ts';
 import { leaderOf } from '../../role.ts';
 import { type ClusterSetup, DEFAULT_SETUP } from '../../setup.ts';
-import { prepareWorld } from '../../world.ts';
 import { placementFindings } from '../monitor-placement.ts';
 import { inWeather } from '../weather.testkit.ts';
 import { NOW, placementOf, reported } from './placement.testkit.ts';
@@ -22,7 +21,6 @@ const SIX: ClusterSetup = {
   heartbeatTick: 5,
   regions: [...'abcdef'].map((from, at) => ({ from, on: [0, 1, 2].map((next) => ((at + next) % 4) + 1) })),
 };
-await prepareWorld(SIX);
 
 function until(run: LocalRun, is: (frame: Frame) => boolean): Frame {
   for (let step = 0; step < 20_000 && !is(run.head); step += 1) run.step();

@@ -1,12 +1,14 @@
 /** Whole etcd members on the machines of the simulation: what is typed at them, and what the log, the network and time make of it. */
+
 import { expect, test } from 'vitest';
 import { type Command, DEFAULT_SETUP, LocalRun, leaderOf } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 
 const SETUP = { ...DEFAULT_SETUP, voters: 3, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, etcd: true };
 
 /** A cluster whose members have all said who they are. */
 function cluster(setup: Partial<typeof SETUP> = {}): Lab {
-  const lab = new Lab(new LocalRun({ ...SETUP, ...setup }, 1));
+  const lab = new Lab(new LocalRun({ ...SETUP, ...setup }, 1, WITH_PROGRAMS));
   lab.wait(5);
   return lab;
 }

@@ -1,4 +1,5 @@
 /** Real etcd servers go on where the members of the lab stopped. */
+
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { env } from 'node:process';
 import { expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_SETUP, entriesOf, LocalRun, leaderOf } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { localUrl, realDirectory, startCommands } from './directory.ts';
 
 const SETUP = { ...DEFAULT_SETUP, voters: 3, electionTick: 1_000, heartbeatTick: 100, preVote: true, checkQuorum: true, etcd: true };
@@ -42,7 +44,7 @@ test.skipIf(!isInstalled)(
   'three real members start from the directories of the lab, with the same keys, values and revisions',
   { timeout: 400_000 },
   () => {
-    const run = new LocalRun(SETUP, 5);
+    const run = new LocalRun(SETUP, 5, WITH_PROGRAMS);
     while (run.head.time < 3_000_000) run.step();
     for (const line of ['put a 1', 'put b 2', 'put a 3', 'del b', 'put c "{}"', 'lease grant 600']) typed(run, `etcdctl ${line}`);
     const all = ['get', '--prefix', '', '-w', 'json'] as const;
