@@ -17,6 +17,11 @@ import { eventually, type Output, RealMember, skipsRealEtcd } from './real-etcd.
 
 const SEED = Number(env.FLOTILLA_SEED ?? 1);
 const FLAGS = ['--election-timeout=2000', '--heartbeat-interval=100', '--pre-vote=true', '--snapshot-count=20'];
+/**
+ * A real leader sends no heartbeats during an fsync. If a busy disk delays one beyond the election timeout, the followers elect another
+ * leader, and requests fail that succeed in the simulation. A killed process keeps its unsynced writes, so the crashes need no fsync.
+ */
+const REAL_FLAGS = ['--unsafe-no-fsync'];
 const MEMBERS = 4;
 /** The simulated machine on which commands are typed. */
 const CLIENT = MEMBERS + 1;
@@ -54,7 +59,7 @@ class Twins {
 
   async start(members: readonly RealMember[], cluster: readonly RealMember[], state: 'new' | 'existing', isLearner = false): Promise<void> {
     const flags = [...FLAGS, `--initial-cluster-state=${state}`];
-    await Promise.all(members.map((member) => member.start(flags, cluster, isLearner)));
+    await Promise.all(members.map((member) => member.start([...flags, ...REAL_FLAGS], cluster, isLearner)));
     for (const member of members) {
       const line = ['etcd', ...member.identity(cluster), '--advertise-client-urls', member.clientUrl, ...flags].join(' ');
       this.lab.ok(this.nodeOf(member), line);
@@ -70,7 +75,7 @@ class Twins {
   }
 
   async restart(members: readonly RealMember[]): Promise<void> {
-    await Promise.all(members.map((member) => member.start(FLAGS)));
+    await Promise.all(members.map((member) => member.start([...FLAGS, ...REAL_FLAGS])));
     for (const member of members) this.lab.act({ type: 'restart', node: this.nodeOf(member) });
     this.voters = [...this.voters, ...members];
     await this.settle();
@@ -191,10 +196,9 @@ async function randomRequests(twins: Twins, count: number): Promise<void> {
   for (let i = 0; i < count; i++) await twins.pick(requests)();
 }
 
-// The simulation is deterministic, so a retry can only hide an election that a stalled machine caused in the real cluster.
 test.skipIf(skipsRealEtcd)(
   'real and simulated members answer alike through crashes and membership changes',
-  { timeout: 400_000, retry: 2 },
+  { timeout: 400_000 },
   async () => {
     const members = await Promise.all(Array.from({ length: MEMBERS }, (_, i) => RealMember.create(`n${i + 1}`)));
     const [founders, newcomer] = [members.slice(0, -1), members.at(-1) as RealMember];
