@@ -14,6 +14,7 @@ import { windowlessOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
 import { NODE_FLAGS } from './scripts/testing/node-flags.ts';
 import { oneFileWorkers } from './scripts/testing/one-file-workers.ts';
+import { SLOW_TESTS } from './scripts/testing/slow-tests.ts';
 
 /** Loading a module of these floors does nothing by itself: so what only a lazily loaded panel takes from a floor's index comes with that panel. */
 const FLOORS = /\/src\/(input|raft|wal|node|sim|scenario|session|view)\//;
@@ -100,7 +101,8 @@ export default defineConfig({
           name: 'node',
           environment: 'node',
           include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
-          exclude: ['**/*.browser.test.ts'],
+          // Vitest does not pass its --exclude option on to projects, so the quick tier sets a variable.
+          exclude: ['**/*.browser.test.ts', ...(process.env.FLOTILLA_QUICK ? SLOW_TESTS : [])],
           setupFiles: ['scripts/testing/default-seed.ts'],
           // One process goes through many files: what a file changes beside its own modules it puts back. To load every module anew for each of
           // 160 files took as much processor time as the tests themselves.

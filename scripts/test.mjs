@@ -46,8 +46,7 @@ const STAGES = [
   },
 ];
 
-const SLOW_FILES = readFileSync(resolve(root, 'scripts/testing/slow-tests.txt'), 'utf8').match(/^[^#\s]\S*/gm);
-const QUICK_STAGES = [STAGES[0], { ...STAGES[1], command: vitest('node', ...SLOW_FILES.map((file) => `--exclude=${file}`)) }];
+const QUICK_STAGES = STAGES.slice(0, 2);
 
 const STAGE_NAMES = STAGES.map(({ name }) => name);
 
@@ -136,6 +135,7 @@ async function runStages(options) {
   const stages = (options.quick ? QUICK_STAGES : STAGES).filter(({ name, for: others }) =>
     [undefined, name, ...(others ?? [])].includes(options.only),
   );
+  if (options.quick) process.env.FLOTILLA_QUICK = 'yes';
   if (options['whole-campaigns']) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
   if (stages.some((stage) => stage.needsBrowser)) ensureBrowser({ mayInstall: !options['no-install'] });
   // Reports of an earlier run must never be counted for this one.
