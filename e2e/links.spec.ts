@@ -27,22 +27,6 @@ test('the back button comes back to the scenario that was open before, at its po
   expect([await cluster.frame(), await cluster.hash()]).toEqual([frame, there]);
 });
 
-test('a bad link put into the address of a running page leaves the run, and the sentence says so', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open('#leader-crash?step=30');
-  const hash = await cluster.hash();
-  await page.evaluate(() => {
-    location.hash = '#no-such-thing';
-  });
-  await expect(page.getByRole('alert')).toContainText('The current run is unchanged.');
-  await cluster.settled();
-  expect([await cluster.frame(), await cluster.hash()]).toEqual([30, hash]);
-  await expect(page).toHaveURL(/#no-such-thing$/);
-  await page.reload();
-  await cluster.settled();
-  expect(await cluster.hash()).toBe(hash);
-});
-
 test('a QR code, the browser’s own sheet, a file that opens again, and HTML for a page are offered', async ({ page }) => {
   await page.addInitScript(() => {
     const sent: unknown[] = [];

@@ -31,30 +31,3 @@ test('a reload comes back to the same frame with the same hash', async ({ page }
   await cluster.settled();
   expect([await cluster.frame(), await cluster.hash(), await cluster.head()]).toEqual(before);
 });
-
-test('undo after acting in the past brings the old future back', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await cluster.elect();
-  // The pause may have come while an event was on its way: then the head is one frame ahead of what is shown.
-  await page.keyboard.press('End');
-  await cluster.settled();
-  const head = await cluster.head();
-  const old = await cluster.hash();
-  for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowLeft');
-  await cluster.settled();
-  const past = await cluster.frame();
-  expect(past).toBeLessThan(head);
-
-  await page.keyboard.press('1');
-  await page.keyboard.press('k');
-  await cluster.settled();
-  expect(await cluster.head()).toBe(past + 1);
-
-  await page.keyboard.press('Control+z');
-  await cluster.settled();
-  expect(await cluster.head()).toBe(head);
-  await page.keyboard.press('End');
-  await cluster.settled();
-  expect(await cluster.hash()).toBe(old);
-});

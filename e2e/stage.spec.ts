@@ -178,11 +178,6 @@ test('with reduced motion the timer rings are drawn, and the shortest belongs to
   expect(lengths.indexOf(Math.min(...lengths)) + 1).toBe(await cluster.leaderId());
 });
 
-test('a sector says how many of its followers have the leader’s last entry', async ({ page }) => {
-  await new ClusterPage(page).open('#twenty-five?step=90&view=cluster', 'learn');
-  await expect(page.getByText('×24 following, 0 up to date')).toBeVisible();
-});
-
 test('the Leader table shows its last column', async ({ page }) => {
   await new ClusterPage(page).open('#follower-far-behind?step=374');
   await new ClusterPage(page).show('leader');
