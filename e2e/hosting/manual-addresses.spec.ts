@@ -44,7 +44,7 @@ const PROMISES = {
 };
 
 /** These open what the reader has just added to the source, or are the start of a longer address. */
-const NOT_ADDRESSES = ['?layout=lab&tab=terms', '?view=terms', '?lesson=lessons/13-two-crashes', '?embed', '?embed=1', '#v1'];
+const NOT_ADDRESSES = ['?view=terms', '?lesson=lessons/13-two-crashes', '?embed', '?embed=1', '#v1'];
 
 test('the manual prints no address that is not tried here', () => {
   const pages = [

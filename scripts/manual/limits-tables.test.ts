@@ -13,8 +13,9 @@ import {
   TRACE_LIMIT,
 } from '#scenario';
 import { DEFAULT_SETUP, GIVEN_LIMITS, LIMITS } from '#sim';
+import { HOMEWORK_LIMITS } from '../../src/features/homework/core/format.ts';
 import { INFLATED_LIMIT } from '../../src/scenario/link/deflate.ts';
-import { codeIn, matchesIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
+import { codeIn, constantIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
 
 const PAGE = 'docs/limits.md';
 
@@ -24,11 +25,6 @@ const UNITS: Readonly<Record<string, number>> = { '': 1, KiB: 2 ** 10, MiB: 2 **
 function parseQuantity(text: string): number {
   const [, digits = '', unit = ''] = /^([\d,]+) ?(\w*)$/.exec(text) ?? [];
   return Number.parseInt(digits.replaceAll(',', ''), 10) * (UNITS[unit] ?? Number.NaN);
-}
-
-/** Reads a constant that is private, or whose module needs a browser. */
-function constantIn(path: string, name: string): number {
-  return Number(matchesIn(path, new RegExp(`\\b${name}(?: =|:) (\\d[\\d_]*)`, 'g'))[0]?.replaceAll('_', ''));
 }
 
 const RUN_LIMIT_LABELS: Record<keyof typeof LIMITS, string> = {
@@ -86,6 +82,12 @@ test('the table of given logs gives their limits and the budget of the search', 
 
 test('the table of folders and archives gives every limit of the input module', () => {
   expect(rowsOf(PAGE, 'Input limit').map(([, value]) => parseQuantity(value?.text ?? ''))).toEqual(Object.values(INPUT_LIMITS));
+});
+
+test('the table of grading gives its limits', () => {
+  const { results, files, textBytes, containerBytes, keptGrading, solutionCommands, solutionNodes } = HOMEWORK_LIMITS;
+  const documented = rowsOf(PAGE, 'Grading limit').map(([, value]) => parseQuantity(value?.text ?? ''));
+  expect(documented).toEqual([results, files, textBytes, containerBytes, keptGrading, solutionCommands, solutionNodes]);
 });
 
 /** The settings under which an option has its widest range. */

@@ -34,6 +34,11 @@ export function matchesIn(path: string, pattern: RegExp): readonly string[] {
   return [...readFileSync(path, 'utf8').matchAll(pattern)].map(([, group = '']) => group);
 }
 
+/** Reads a constant that is private, or whose module needs a browser. */
+export function constantIn(path: string, name: string): number {
+  return Number(matchesIn(path, new RegExp(`\\b${name}(?: =|:) (\\d[\\d_]*)`, 'g'))[0]?.replaceAll('_', ''));
+}
+
 /** Reads a scenario file that consists of these `option: value` lines. */
 export function readOptions(lines: readonly string[]): ReadScenarioFile {
   return readScenarioFile(['scenario: options', 'cluster:', ...lines.map((line) => `  ${line}`)].join('\n'));
