@@ -69,6 +69,14 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
   });
 }
 
+test('the package has every picture of the README and of the served manual', () => {
+  const pictures = readdirSync(join(ROOT, 'docs/pictures'));
+  expect(readdirSync(installed('docs/pictures'))).toEqual(pictures);
+  const shown = textsIn(installed('dist/manual'), '.html').flatMap((html) => html.match(/(?<=<img src=")[^"]+/g) ?? []);
+  expect(shown).not.toEqual([]);
+  expect(readdirSync(installed('dist/manual'))).toEqual(expect.arrayContaining(shown));
+});
+
 test('own checks a program in the sandbox of the installed package', () => {
   copyFileSync(join(ROOT, 'src/features/own-raft/programs/reference.txt'), join(project, 'correct.js'));
   expect(run('npx --no -- flotilla own correct.js --runs 1')).toContain('✓ Stage 5');

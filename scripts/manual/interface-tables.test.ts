@@ -3,7 +3,7 @@ import '#testkit/page-features';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ALL_FEATURES } from '#features';
-import { COURSE, decodeLink, preparePresets, presetScenario, RUN_PARAMETERS, VIEW_NAMES } from '#scenario';
+import { COURSE, decodeLink, presetScenario, RUN_PARAMETERS, VIEW_NAMES } from '#scenario';
 import { SCREENS } from '#ui/screens/screen-list.ts';
 import { TAB_NAMES } from '#ui/tabs.ts';
 import { ACTION_IDS, SHORTCUTS } from '../../src/ui/actions/shortcuts.ts';
@@ -76,7 +76,6 @@ test('the table lists the values of each page parameter', () => {
 });
 
 test('the examples of run parameters open whole', async () => {
-  await preparePresets();
   const examples = codeIn(INTERFACE, 'Run parameter', 1).filter((code) => code.includes('='));
   expect(examples).not.toEqual([]);
   for (const example of examples) {

@@ -40,6 +40,6 @@ function sectionsOf(page: Page): readonly Section[] {
 /** Returns the text of a block, without its markup and the addresses of its links. */
 function wordsOf(block: Page['blocks'][number]): string {
   if (block.type === 'html') return '';
-  const text = block.raw.replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1').replace(/^\|[-:| ]+\|$|```\w*|\*\*|[`|]/gm, ' ');
-  return text.replace(/\s+/g, ' ').trim();
+  const text = block.raw.replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1').replace(/^\|[-:| ]+\|$|```\w*|\|/gm, ' ');
+  return text.replace(/\*\*|`/g, '').replace(/\s+/g, ' ').trim();
 }

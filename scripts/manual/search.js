@@ -31,8 +31,9 @@ function resultItem({ id, page, title, text, terms }) {
   const link = element('a', page === title ? page : `${page} › ${title}`);
   link.href = id;
   const at = Math.max(0, text.toLowerCase().indexOf(terms[0]));
-  const excerpt = `${at > BEFORE ? '…' : ''}${text.slice(Math.max(0, at - BEFORE), at + AFTER)}${at + AFTER < text.length ? '…' : ''}`;
-  return element('li', link, element('p', excerpt));
+  const before = at > BEFORE ? `…${text.slice(at - BEFORE, at).replace(/^\w* /, '')}` : text.slice(0, at);
+  const after = at + AFTER < text.length ? `${text.slice(at, at + AFTER).replace(/ \w*$/, '')}…` : text.slice(at);
+  return element('li', link, element('p', before + after));
 }
 
 async function search() {
@@ -42,6 +43,7 @@ async function search() {
   const found = index?.search(query).slice(0, MAX_RESULTS) ?? [];
   const count = found.length === 0 ? `Nothing was found for “${query}”.` : `Best matches: ${found.length}`;
   results.hidden = query === '';
+  window.scrollTo(0, 0);
   results.querySelector('p').textContent = index === undefined ? 'The search could not be loaded. Check the connection and reload.' : count;
   results.querySelector('ol').replaceChildren(...found.map(resultItem));
 }

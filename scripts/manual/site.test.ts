@@ -37,7 +37,7 @@ test('a page gets navigation, the policy, its images, and paths in place of link
   expect(html).toContain('<h2>Basics</h2><ul><li><a href="a.html" aria-current="page">A &amp; B</a></li></ul>');
   expect(html).toContain(`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`);
   expect(html).toContain(
-    '<a href="index.html#basics">Home</a>, the entry (<code>src/main.tsx</code>), <img src="public-favicon.svg" alt="Icon">',
+    '<a href="index.html#basics">Home</a>, the entry (<code>src/main.tsx</code>), <a class="picture" href="public-favicon.svg"><img src="public-favicon.svg" alt="Icon"></a>',
   );
   expect(html).toContain('<code>&lt;b&gt;</code>');
 });

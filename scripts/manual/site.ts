@@ -21,6 +21,8 @@ import { searchFiles } from './search-files.ts';
 const MIN_SECTIONS = 4;
 /** On a phone, a table with three or more columns and a longer cell shows its cells one below the other. */
 const MAX_NARROW_CELL = 60;
+/** So does a table with two columns whose first column would leave too little room for the second. */
+const MAX_NARROW_FIRST_CELL = 36;
 
 /** Returns the contents of each file of the manual by its name. `policy` is the Content-Security-Policy of the pages. */
 export function renderManual(pages: readonly Page[], policy: string, fontFaces = ''): ReadonlyMap<string, string | Buffer> {
@@ -123,14 +125,18 @@ function createRenderer(page: Page, pages: readonly Page[], headings: readonly H
     },
     image({ href, text }) {
       const target = resolveLink(page, href);
-      return `<img src="${escapeHtml(target === undefined ? href : imageFileName(target.path))}" alt="${escapeHtml(text)}">`;
+      const source = escapeHtml(target === undefined ? href : imageFileName(target.path));
+      // A picture of the whole page is unreadable on a phone, so it links to its full size.
+      return `<a class="picture" href="${source}"><img src="${source}" alt="${escapeHtml(text)}"></a>`;
     },
     // Code and tables can scroll sideways, so they must be reachable by keyboard.
     code({ text }) {
       return `<pre tabindex="0"><code>${escapeHtml(text)}</code></pre>\n`;
     },
     table({ header, rows }) {
-      const isStacked = header.length > 2 && rows.some((row) => row.some(({ tokens }) => plainText(tokens).length > MAX_NARROW_CELL));
+      const longest = (cells: readonly Tokens.TableCell[]): number => Math.max(...cells.map(({ tokens }) => plainText(tokens).length));
+      const isStacked =
+        longest(rows.flat()) > MAX_NARROW_CELL && (header.length > 2 || longest(rows.flatMap((row) => row.slice(0, 1))) > MAX_NARROW_FIRST_CELL);
       const renderRow = (cells: readonly Tokens.TableCell[]): string => {
         const html = cells.map((cell, column) => {
           const tag = cell.header ? 'th' : 'td';
