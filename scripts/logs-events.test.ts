@@ -13,7 +13,8 @@ const TEXT = LOGS_WORDS.en;
 const filesIn = (folder: string) =>
   readdirSync(folder).flatMap((name) => (name.endsWith('.log') ? [[name, readFileSync(join(folder, name), 'utf8')] as const] : []));
 const report = (files: ReturnType<typeof filesIn>) => reportOf(readTexts(files), undefined, { hasReplay: false });
-const REPORTS = [...RECORDED, ...readdirSync(STAGED).map((name) => join(STAGED, name))].map((folder) => report(filesIn(folder)));
+const FOLDERS = [...RECORDED, ...readdirSync(STAGED).map((name) => join(STAGED, name))];
+const REPORTS = FOLDERS.map((folder) => report(filesIn(folder)));
 const withCause = (code: string): readonly Report[] => {
   const found = REPORTS.filter(({ findings }) => findings[0]?.code === code && findings[0].certainty === 'shown');
   expect(found.length).toBeGreaterThan(0);
@@ -38,7 +39,10 @@ test('an isolated leader steps down, is not drawn as leader without a majority, 
 });
 
 test('the earliest start is listed like the others', () => {
-  for (const each of withCause('healthy-start'))
+  // The recording of a repair begins while some members are already running.
+  const fromStart = withCause('healthy-start').filter((each) => !FOLDERS[REPORTS.indexOf(each)]?.endsWith('.repair'));
+  expect(fromStart.length).toBeGreaterThanOrEqual(3);
+  for (const each of fromStart)
     expect(each.events.filter(({ type }) => type === 'started')).toHaveLength(each.members.filter(({ isMissing }) => !isMissing).length);
 });
 

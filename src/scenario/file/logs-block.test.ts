@@ -123,8 +123,8 @@ describe('a run from given logs', () => {
     expect(
       failures(`${logs}  expect electable 1\n  expect electable nobody\n  expect entry 3 on 1 is lost\n  expect logs impossible`),
     ).toEqual([
-      'Nodes 1 and 2 can win the next election.',
-      'Nodes 1 and 2 can win the next election.',
+      '(a) and (b) can win the next election.',
+      '(a) and (b) can win the next election.',
       'The log has no entry at that index.',
       'These logs can occur: a history with 2 leaders leads to them.',
     ]);

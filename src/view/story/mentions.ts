@@ -1,4 +1,5 @@
 /** Finds the nodes and log entries that a sentence names, in English and Chinese, so that pointing at them can highlight them. */
+import { MENTIONS_EN } from '../text/en/mentions.ts';
 import { MENTIONS_ZH } from '../text/zh/mentions.ts';
 
 export interface Mention {
@@ -12,11 +13,8 @@ export interface SentencePart {
   readonly mention?: Mention;
 }
 
-const LIST = String.raw`\d+(?:(?:, | and )\d+)*`;
-const NODE = String.raw`\b[Nn]odes ${LIST}|\b[Nn]ode \d+`;
-const ENTRY = String.raw`\b[Ee]ntries (?:up to \d+|\d+ to \d+|${LIST})|\b[Ee]ntry \d+`;
-const MENTION = new RegExp(`(${NODE}|${MENTIONS_ZH.node})|(${ENTRY}|${MENTIONS_ZH.entry})`, 'g');
-const RANGE = new RegExp(` to |${MENTIONS_ZH.range}`);
+const MENTION = new RegExp(`(${MENTIONS_EN.node}|${MENTIONS_ZH.node})|(${MENTIONS_EN.entry}|${MENTIONS_ZH.entry})`, 'g');
+const RANGE = new RegExp(`${MENTIONS_EN.range}|${MENTIONS_ZH.range}`);
 
 /** The most entries that one mention highlights: the last ones of its range. */
 const MAX_ENTRIES = 64;
