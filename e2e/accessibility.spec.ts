@@ -29,7 +29,17 @@ test('axe finds nothing to complain about in menus, dialogs and other windows', 
 });
 
 test('axe finds nothing to complain about on any screen, and no text is too small', async ({ page }) => {
-  for (const screen of ['learn', 'teach', 'assignment', 'grade', 'print', 'log-analysis', 'etcd-files', '?screen=code', '?lesson=lessons/04-log']) {
+  for (const screen of [
+    'learn',
+    'teach',
+    'assignment',
+    'grade',
+    'print',
+    'log-analysis',
+    'etcd-files',
+    '?screen=code',
+    '?lesson=lessons/04-log',
+  ]) {
     await page.goto(`./#${screen}`);
     await expect(page.getByRole('main')).toContainText(/\w/);
     await page.waitForLoadState('networkidle');

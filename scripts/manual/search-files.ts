@@ -41,5 +41,8 @@ function sectionsOf(page: Page): readonly Section[] {
 function wordsOf(block: Page['blocks'][number]): string {
   if (block.type === 'html') return '';
   const text = block.raw.replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1').replace(/^\|[-:| ]+\|$|```\w*|\|/gm, ' ');
-  return text.replace(/\*\*|`/g, '').replace(/\s+/g, ' ').trim();
+  return text
+    .replace(/\*\*|`/g, '')
+    .replace(/\s+/g, ' ')
+    .trim();
 }

@@ -136,7 +136,8 @@ function createRenderer(page: Page, pages: readonly Page[], headings: readonly H
     table({ header, rows }) {
       const longest = (cells: readonly Tokens.TableCell[]): number => Math.max(...cells.map(({ tokens }) => plainText(tokens).length));
       const isStacked =
-        longest(rows.flat()) > MAX_NARROW_CELL && (header.length > 2 || longest(rows.flatMap((row) => row.slice(0, 1))) > MAX_NARROW_FIRST_CELL);
+        longest(rows.flat()) > MAX_NARROW_CELL &&
+        (header.length > 2 || longest(rows.flatMap((row) => row.slice(0, 1))) > MAX_NARROW_FIRST_CELL);
       const renderRow = (cells: readonly Tokens.TableCell[]): string => {
         const html = cells.map((cell, column) => {
           const tag = cell.header ? 'th' : 'td';

@@ -183,7 +183,8 @@ function labelled(plan: SpaceTimePlan, arrows: readonly ArrowItem[]): readonly A
   const seen = new Set<string>();
   return arrows.filter(({ from, story, labelPositions }) => {
     const { type, to, term, index, reject } = story.flight.message;
-    const group = messageShape(type) === 'reply' ? `${type} ${to} ${term} ${index} ${reject} ${Math.floor(from / REPLY_SPAN)}` : `${type} ${from}`;
+    const group =
+      messageShape(type) === 'reply' ? `${type} ${to} ${term} ${index} ${reject} ${Math.floor(from / REPLY_SPAN)}` : `${type} ${from}`;
     return labelPositions.length > 0 && !seen.has(group) && seen.add(group);
   });
 }
