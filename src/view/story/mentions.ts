@@ -1,6 +1,6 @@
 /** Finds the nodes and log entries that a sentence names, in English and Chinese, so that pointing at them can highlight them. */
-import { MENTIONS_EN } from '../text/en/mentions.ts';
-import { MENTIONS_ZH } from '../text/zh/mentions.ts';
+import { MENTIONS_EN } from './text/en.ts';
+import { MENTIONS_ZH } from './text/zh.ts';
 
 export interface Mention {
   readonly type: 'node' | 'entry';
