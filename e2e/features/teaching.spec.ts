@@ -177,11 +177,17 @@ test('a lecture is presented as one, from its link in another browser', async ({
   await hall.goto(await shownLink(page));
   await expect(hall.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveText(['1. Welcome', '2. Leader crash']);
   await button(hall, 'Present the lecture').click();
-  for (const slide of [/Welcome/, /Five followers\./, /Leader crash/, /A leaderScene 1\//]) {
+  for (const slide of [/Five followers\./, /Leader crash/, /A leaderScene 1\//]) {
     await expect(region(hall, 'Presentation')).toContainText(slide);
     await hall.keyboard.press('PageDown');
   }
   await expect(region(hall, 'Presentation')).toContainText(/Scene 2\//);
+  await hall.reload();
+  await expect(region(hall, 'Presentation')).toContainText(/Scene 2\//);
+  // A part without questions has no voting card, so Q shows the link to the step.
+  await hall.keyboard.press('q');
+  await expect(hall.getByRole('dialog')).not.toContainText('Vote');
+  await hall.keyboard.press('Escape');
   await hall.keyboard.press('Escape');
   await expect(lessonArea(hall)).toContainText('Monday, part 2 of 2');
   await button(hall, 'Back to the lecture').click();

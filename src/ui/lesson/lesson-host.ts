@@ -18,6 +18,8 @@ interface Neighbour {
 export interface LessonHost {
   /** Names the lesson within the host's screen. After a reload or Back, that screen opens with it as the parameter `item`. */
   readonly item: string;
+  /** After a reload the lesson continues at the step that was reached, instead of at its beginning. */
+  readonly keepsPlace?: true;
   /** Stands above the lesson on every step, beside the way back to the host's screen. */
   readonly label?: string;
   /** Returns the index of the choice that was submitted for a question. Such a question is not asked again. */

@@ -33,7 +33,7 @@ export function ownProgress(lesson: OpenLesson): Progress {
 
 export function writeOwnProgress(lesson: OpenLesson, progress: Progress): void {
   openings.set(lesson, progress);
-  if (lesson.host === undefined) latest.set({ version: 1, source: lesson.source, progress });
+  if (lesson.host === undefined || lesson.host.keepsPlace) latest.set({ version: 1, source: lesson.source, progress });
 }
 
 function stored(source: string | undefined): Progress {

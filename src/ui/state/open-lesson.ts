@@ -32,6 +32,8 @@ interface State {
 }
 
 const SCREEN = 'lesson';
+/** The data of a route that asks a host to open its lesson again, in Present. */
+const RESUME_PRESENTATION = Symbol('resume presentation');
 
 const store = create<State>(() => ({ open: null, left: null, isAsking: false, challengeRule: null }));
 
@@ -62,10 +64,11 @@ export function setChallengeRule(challengeRule: ChallengeRule | null): void {
 
 /** Opens a lesson in place of the open screen. In Present, the presentation continues with it. */
 export function openLesson(lesson: OpenLesson, { replace = false }: { readonly replace?: boolean } = {}): void {
-  const { screen, parameters } = currentRoute();
+  const { screen, parameters, data } = currentRoute();
   const named: RouteParameters = lesson.source === undefined ? { lesson: `${lesson.kind}/${lesson.id}` } : {};
   const own = lesson.host === undefined ? named : { ...parameters, host: parameters.host ?? screen, item: lesson.host.item };
   if (parameters.from === SCREEN) navigate({ screen, parameters: { from: SCREEN, ...own }, data: lesson });
+  else if (data === RESUME_PRESENTATION) navigate({ screen: 'present', parameters: { from: SCREEN, ...own }, data: lesson }, { replace });
   else navigate({ screen: SCREEN, parameters: own, data: lesson }, { replace });
 }
 
@@ -101,10 +104,11 @@ export function followLessonRoute(session: Session): void {
   };
   const followRoute = (route: Route): void => {
     if (route !== currentRoute()) return;
-    const { host, from: _from, ...parameters } = route.parameters;
+    const { host, from, ...parameters } = route.parameters;
     const given = route.data as OpenLesson | undefined;
     // After a reload or Back, only the host can open its lesson again.
-    if (showsLesson(route) && host !== undefined && given === undefined) return navigate({ screen: host, parameters }, { replace: true });
+    if (showsLesson(route) && host !== undefined && given === undefined)
+      return navigate({ screen: host, parameters, data: from && RESUME_PRESENTATION }, { replace: true });
     if (showsLesson(route) && given === undefined && parameters.lesson === undefined) {
       // The session is still reading the link that holds the lesson.
       show(null);

@@ -53,7 +53,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
       )}
       <Suspense>{!isDetailed && <WaysOn />}</Suspense>
       <div className={styles.told}>
-        <p className={styles.scene}>{position.join(' · ')}</p>
+        <p className={styles.scene}>{position.filter(Boolean).join(' · ')}</p>
         <h2 className={styles.headline}>
           <Sentence>{headline}</Sentence>
         </h2>

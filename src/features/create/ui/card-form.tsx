@@ -34,7 +34,7 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
   const [card, setCard] = useState(initial);
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
-    const first = form.current?.querySelector<HTMLInputElement>('input, textarea');
+    const first = form.current?.querySelector('textarea');
     // On a phone, the focus would raise the keyboard over the form.
     if (matchMedia('(pointer: fine)').matches) {
       first?.focus({ preventScroll: true });

@@ -30,6 +30,7 @@ export function openPart(text: CreateText, lecture: Lecture, position: number): 
   if (part === undefined) return;
   openLessonSource(sourceOf(part) ?? '', {
     item: `${position + 1}`,
+    keepsPlace: true,
     label: words.place(title || words.untitled, position + 1, parts.length),
     closing: { label: words.back, onClick: leaveLesson },
     next: neighbour(position + 1),

@@ -13,13 +13,22 @@ export interface GradedResult extends Merged {
   readonly submitter?: Submitter;
 }
 
-export type Decisions = Partial<Omit<MergeRules, 'tasks'>>;
+export interface Decisions extends Partial<Omit<MergeRules, 'tasks'>> {
+  /** The id in the class list that the lecturer chose for a result that fits no single row, by `resultKey`. */
+  readonly assigned?: Readonly<Record<string, string>>;
+}
+
+/** Identifies a result, whichever of the student's files counts. */
+export function resultKey({ student, submitter }: GradedResult): string {
+  return submitter === undefined ? `typed ${studentKey(student)}` : `${submitter.system} ${submitter.id}`;
+}
 
 /** Something about a graded result that the lecturer should check. */
 export type Note = { readonly result: GradedResult } & (
   | { readonly kind: 'conflict' | 'merged' | 'shared-id' | 'not-listed' | 'ambiguous-row' }
   /** The typed id is not the submitter's. `owner`: the student of the list who has it. */
   | { readonly kind: 'other-id'; readonly owner: string | undefined }
+  | { readonly kind: 'assigned'; readonly row: ListedStudent }
   | { readonly kind: 'over-budget'; readonly key: string }
 );
 
@@ -59,7 +68,7 @@ export class Gradebook {
   /** The other students of the class list. */
   readonly missing: readonly MissingStudent[];
 
-  constructor(sheet: Worksheet, entries: readonly Entry[], { dropped = [], preferred = [] }: Decisions = {}, list?: ClassList) {
+  constructor(sheet: Worksheet, entries: readonly Entry[], { dropped = [], preferred = [], assigned = {} }: Decisions = {}, list?: ClassList) {
     const { tasks } = sheet;
     const roster = new Roster(list);
     const students = roster
@@ -82,7 +91,8 @@ export class Gradebook {
       ...students.flatMap(({ unused }) => unused),
       ...excess.map(({ source }): Rejection => ({ source, kind: 'too-many' })),
     ].sort((a, b) => compareText(a.source, b.source));
-    this.notes = [...this.#resultNotes(), ...(list === undefined ? [] : this.#assignRows(roster))];
+    const rowNotes = list === undefined ? [] : this.#assignRows(roster).map((note) => this.#applyChoice(note, assigned, list));
+    this.notes = [...this.#resultNotes(), ...rowNotes];
     this.missing = this.#missingOf(list?.students ?? [], roster);
   }
 
@@ -126,6 +136,17 @@ export class Gradebook {
       const owners = roster.withTypedId(result.student);
       return owners.includes(row) || (owners.length === 0 && !hasTypedIds) ? [] : [{ result, kind: 'other-id', owner: owners[0]?.name }];
     });
+  }
+
+  /** Gives a result without a row the one that the lecturer chose, unless another result has it. */
+  #applyChoice(note: Note, assigned: Readonly<Record<string, string>>, { students }: ClassList): Note {
+    const { kind, result } = note;
+    if (kind !== 'not-listed' && kind !== 'ambiguous-row') return note;
+    const chosen = assigned[resultKey(result)];
+    const row = students.find((each) => each.id === chosen && !this.listed.has(each));
+    if (row === undefined) return note;
+    this.listed.set(row, result);
+    return { result, kind: 'assigned', row };
   }
 
   /** The chart of one task. A lesson's question has a bar per choice. Variants differ, so other tasks have one per verdict. */

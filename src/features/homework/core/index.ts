@@ -11,7 +11,7 @@ export { fillList, scoreColumns } from './fill-list.ts';
 export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
 export { ASSIGNMENT_VERSION, HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES, withVersion } from './format.ts';
 export type { AnswerCount, Decisions, GradedResult, MissingStudent, Note } from './gradebook.ts';
-export { Gradebook } from './gradebook.ts';
+export { Gradebook, resultKey } from './gradebook.ts';
 export { earlierVersion } from './lesson-versions.ts';
 export type { LogQuestion, QuestionSpec } from './log-question.ts';
 export { FATES, generateQuestion, NEW_SERIES, nodesAnswer, POSSIBILITIES, seriesOf } from './log-question.ts';

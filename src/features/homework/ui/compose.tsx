@@ -9,7 +9,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { useAuthoredWork } from '#ui/files/authored-work.ts';
 import { StoredWork } from '#ui/files/stored-work.tsx';
 import { useText } from '#ui/session-context.tsx';
-import { type Assignment, HOMEWORK_LIMITS, type Item, pointsOf, type Section } from '../core/index.ts';
+import { type Assignment, fingerprintOf, HOMEWORK_LIMITS, type Item, pointsOf, type Section } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { AddChange } from './add-change.tsx';
@@ -38,6 +38,7 @@ export function Compose(): ReactNode {
       <section className={styles.card} aria-label={words.items}>
         <h2>{words.items}</h2>
         <p className={styles.hint}>{isEmpty ? words.empty : words.pointsAbout(HOMEWORK_LIMITS.points)}</p>
+        {homework.handedOut(fingerprintOf(draft)) !== undefined && <p>{words.handedOut}</p>}
         <ol className={styles.items}>
           {draft.items.map((_, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.

@@ -69,7 +69,7 @@ export function Grade(): ReactNode {
         {gradings.isTooLarge(fingerprint) && <p role="alert">{words.notKept(HOMEWORK_LIMITS.keptGrading)}</p>}
       </section>
       {outcome !== undefined && outcome.tables.length > 0 && <ClassListCard outcome={outcome} choices={choices} onChoose={choose} />}
-      {book !== undefined && book.notes.length > 0 && <Notes book={book} preferred={choices.preferred ?? []} onChoose={choose} />}
+      {book !== undefined && book.notes.length > 0 && <Notes book={book} decisions={choices} onChoose={choose} />}
       {book !== undefined && book.rejected.length > 0 && <Rejections book={book} />}
       {book !== undefined && book.results.length > 0 && (
         <>
@@ -84,7 +84,7 @@ export function Grade(): ReactNode {
 
 /** The other assignments whose results this browser keeps. */
 function OtherGradings({ except }: { readonly except: string }): ReactNode {
-  const { grade: words, untitled } = useWords(HOMEWORK_WORDS).homework;
+  const { grade: words, untitled, compose } = useWords(HOMEWORK_WORDS).homework;
   const stored = useStoredHomework();
   const others = gradings.fingerprints().filter((fingerprint) => fingerprint !== except);
   if (others.length === 0) return null;
@@ -98,7 +98,11 @@ function OtherGradings({ except }: { readonly except: string }): ReactNode {
             <li key={fingerprint}>
               <div className={styles.grow}>
                 <strong>{assignment === undefined ? words.unknownAssignment : assignment.title || untitled}</strong>
-                <small>{words.files(gradings.read(fingerprint).received.length)}</small>
+                <small>
+                  {words.files(gradings.read(fingerprint).received.length)}
+                  {assignment !== undefined && ` · ${compose.itemCount(assignment.items.length)}`}
+                  {assignment !== undefined && !stored.drafts().some(([, draft]) => draft === assignment) && ` · ${words.asHandedOut}`}
+                </small>
               </div>
               <Button onClick={() => void showView('grade', assignment)}>{words.open}</Button>
             </li>

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useText } from '#ui/session-context.tsx';
-import type { Decisions, Gradebook, Mark } from '../core/index.ts';
+import { type Decisions, type Gradebook, type Mark, type Note, resultKey } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { noteText, rejectionText, studentName, taskTitle } from '../view/index.ts';
 import styles from './grades.module.css';
@@ -125,7 +125,12 @@ export function AnswerChart({ book, onChoose }: DecisionProps): ReactNode {
   );
 }
 
-export function Notes({ book, preferred, onChoose }: DecisionProps & { readonly preferred: readonly string[] }): ReactNode {
+interface NotesProps extends DecisionProps {
+  readonly decisions: Decisions;
+}
+
+export function Notes({ book, decisions, onChoose }: NotesProps): ReactNode {
+  const { preferred = [] } = decisions;
   const all = useWords(HOMEWORK_WORDS).homework;
   const { notes: words } = all;
   return (
@@ -136,8 +141,9 @@ export function Notes({ book, preferred, onChoose }: DecisionProps & { readonly 
           const { source, student, conflict = [] } = note.result;
           const others = preferred.filter((each) => !conflict.some((version) => version.source === each));
           return (
-            <li key={`${conflict[0]?.source ?? source} ${note.kind} ${'key' in note && note.key}`}>
+            <li key={`${conflict[0]?.source ?? source} ${needsRow(note) || note.kind} ${'key' in note && note.key}`}>
               <strong>{words.who(studentName(note.result), student)}</strong> {noteText(all, note)}
+              {needsRow(note) && <RowChoice note={note} book={book} decisions={decisions} onChoose={onChoose} />}
               {note.kind === 'conflict' && (
                 <div className={shared.row}>
                   <label className={shared.field}>
@@ -157,6 +163,35 @@ export function Notes({ book, preferred, onChoose }: DecisionProps & { readonly 
         })}
       </ul>
     </section>
+  );
+}
+
+const needsRow = ({ kind }: Note): boolean => kind === 'not-listed' || kind === 'ambiguous-row' || kind === 'assigned';
+
+/** Gives a result with a mistyped id to a student of the class list who has none. */
+function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: Note }): ReactNode {
+  const { notes: words } = useWords(HOMEWORK_WORDS).homework;
+  const chosen = note.kind === 'assigned' ? [note.row] : [];
+  const rows = new Map([...chosen, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
+  const choose = (id: string): void => {
+    const { [resultKey(note.result)]: _former, ...others } = assigned ?? {};
+    onChoose({ assigned: id === '' ? others : { ...others, [resultKey(note.result)]: id } });
+  };
+  if (rows.size === 0) return null;
+  return (
+    <div className={shared.row}>
+      <label className={shared.field}>
+        {words.assignTo}
+        <select value={chosen[0]?.id ?? ''} onChange={({ target }) => choose(target.value)}>
+          <option value="">{words.nobody}</option>
+          {[...rows].map(([id, name]) => (
+            <option key={id} value={id}>
+              {words.who(name, id)}
+            </option>
+          ))}
+        </select>
+      </label>
+    </div>
   );
 }
 

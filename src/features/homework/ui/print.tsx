@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { HOMEWORK_LIMITS, NEW_SERIES, pointsOf, type QuestionSpec, seriesOf, type Worksheet } from '../core/index.ts';
+import { type Assignment, fingerprintOf, HOMEWORK_LIMITS, NEW_SERIES, pointsOf, type QuestionSpec, seriesOf, type Worksheet } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { dueText } from './due-text.ts';
@@ -26,6 +26,12 @@ interface Variant {
 /** Returns 0 unless the text is a whole number from 1 to `most`. */
 function wholeNumber(text: string, most: number): number {
   return /^\d+$/.test(text) && Number(text) <= most ? Number(text) : 0;
+}
+
+/** An assignment always begins with the same series, so that a key printed later fits the sheets. */
+function firstSeries(assignment: Assignment | undefined): number {
+  const seed = assignment === undefined ? Math.floor(Math.random() * HIGHEST_SERIES) : Number.parseInt(fingerprintOf(assignment).slice(0, 8), 16);
+  return NEW_SERIES + (seed % (HIGHEST_SERIES - NEW_SERIES));
 }
 
 /** Generates one variant per task of the event loop, so that the page stays responsive. */
@@ -60,7 +66,7 @@ export function Print(): ReactNode {
   const sheet = useWorksheet(printed);
   const [spec, setSpec] = useState(FIRST_SPEC);
   const [countText, setCount] = useState(assignment === undefined ? '4' : '1');
-  const [seriesText, setSeries] = useState(() => `${NEW_SERIES + Math.floor(Math.random() * (HIGHEST_SERIES - NEW_SERIES))}`);
+  const [seriesText, setSeries] = useState(() => `${firstSeries(assignment)}`);
   const [count, series] = [wholeNumber(countText, HOMEWORK_LIMITS.printedVariants), wholeNumber(seriesText, HIGHEST_SERIES)];
   const variants = useVariants(printed === undefined ? spec : sheet, series, series === 0 ? 0 : count);
   return (

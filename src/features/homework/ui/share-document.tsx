@@ -73,7 +73,7 @@ export function ShareDocument({ document, readLatest = () => document, onShare }
       <p role="status" className={styles.hint}>
         {isCopied !== undefined && (isCopied ? words.copied : words.byHand)} {link.length > LONG_LINK && longLink}
       </p>
-      <LocalAddress />
+      {!isResult(document) && <LocalAddress />}
       <DownloadHint />
     </>
   );

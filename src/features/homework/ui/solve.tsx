@@ -136,6 +136,7 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
   const { solve: words } = useWords(HOMEWORK_WORDS).homework;
   const [student, setStudent] = useState('');
   const [name, setName] = useState('');
+  const former = homework.lastResult(sheet.fingerprint);
   return (
     <form
       className={styles.card}
@@ -145,6 +146,7 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
       }}
     >
       <p>{words.about}</p>
+      {former !== undefined && Object.keys({ ...former.answers, ...former.solutions }).length > 0 && <p>{words.staysWith(former.student)}</p>}
       <div className={styles.row}>
         <label className={`${styles.field} ${styles.grow}`}>
           {words.student}

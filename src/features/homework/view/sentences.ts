@@ -65,6 +65,8 @@ export function noteText({ notes: words }: HomeworkWords, note: Note): string {
       return words.notListed;
     case 'ambiguous-row':
       return words.ambiguousRow;
+    case 'assigned':
+      return words.assigned(words.who(note.row.name, note.row.id));
     case 'over-budget':
       return words.overBudget(note.key);
   }

@@ -9,6 +9,7 @@ import {
   type LessonStep,
   type Place,
   type Question,
+  readScenarioFile,
   restOf,
   stopsOf,
 } from '#scenario';
@@ -36,6 +37,13 @@ export function usePresentedLesson(): CourseId | null {
   return open?.kind === 'challenges' ? null : open;
 }
 
+/** Whether the audience votes in this lesson. All built-in lessons ask questions; a scenario in a lecture does not. */
+export function asksQuestions({ source }: CourseId): boolean {
+  if (source === undefined) return true;
+  const read = readScenarioFile(source);
+  return read.ok && read.file.steps.some(({ action }) => action.type === 'ask');
+}
+
 /** Takes the lesson that is open to the hall: from where it was left, or with how to vote. */
 export function useHall(): void {
   const session = useSession();
@@ -60,7 +68,7 @@ export function useHall(): void {
 
 function startOf({ of, steps }: CourseRun): number {
   const step = stepReached(of);
-  return step === 0 ? COVER : stopsOf(steps).findIndex((stop) => stop.step === step);
+  return step === 0 && asksQuestions(of) ? COVER : stopsOf(steps).findIndex((stop) => stop.step === step);
 }
 
 export interface HallScene {

@@ -1,6 +1,6 @@
 /** The run for a room: the picture and one sentence, and controls that go when nobody moves. Fetched when somebody presents. */
 
-import { type ReactNode, Suspense, useEffect, useState } from 'react';
+import { type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { isLocalAddress, linkForStudents } from '#page/student-address.ts';
 import { languageOfAddress } from '#ui/language/language.ts';
@@ -9,7 +9,7 @@ import { stepReached } from '#ui/lesson/progress.ts';
 import { lazy } from '#ui/loading/lazy.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { momentAddress } from '#ui/share/moment.ts';
-import { STOPS, useHall, usePresentedLesson } from './hall.ts';
+import { asksQuestions, STOPS, useHall, usePresentedLesson } from './hall.ts';
 import { HallStage } from './hall-stage.tsx';
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
@@ -26,7 +26,8 @@ const QrCode = lazy(async () => (await import('#ui/share/qr.tsx')).QrCode);
 export function Present() {
   const { present } = useText();
   const lesson = usePresentedLesson();
-  const [beginsWithCard] = useState(() => lesson !== null && stepReached(lesson) === 0);
+  const hasVotes = useMemo(() => lesson !== null && asksQuestions(lesson), [lesson]);
+  const [beginsWithCard] = useState(() => lesson !== null && hasVotes && stepReached(lesson) === 0);
   useHall();
   const show = useShow(lesson === null ? BEATS : STOPS, beginsWithCard);
   const speaker = useSpeaker(show);
@@ -40,7 +41,7 @@ export function Present() {
       <Ink key={show.page} on={show.ink} />
       <Laser />
       <PresenterControls show={show} still={still} onSpeaker={speaker.open} blocked={speaker.blocked} />
-      {show.qr && (lesson === null ? <MomentCode /> : <CardCode />)}
+      {show.qr && (hasVotes ? <CardCode /> : <MomentCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}
     </section>
   );
