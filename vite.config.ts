@@ -5,6 +5,7 @@ import { playwright } from '@vitest/browser-playwright';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { compiledAhead } from './scripts/build/compiled-ahead.ts';
+import { playedPresets } from './scripts/build/played-presets.ts';
 import { preloadLinks } from './scripts/build/preload-links.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
 import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
@@ -60,7 +61,10 @@ export default defineConfig({
     contentSecurityPolicy,
     // The manual embeds the page.
     manual(`${POLICY}; frame-src 'self'`),
-    ...[compiledAhead(), preloadLinks(), previews(), notices.main, serviceWorker()].map((plugin) => ({ ...plugin, apply: productOnly })),
+    ...[compiledAhead(), playedPresets(), preloadLinks(), previews(), notices.main, serviceWorker()].map((plugin) => ({
+      ...plugin,
+      apply: productOnly,
+    })),
   ],
   worker: {
     format: 'es',

@@ -13,6 +13,7 @@ import { firstSceneFrame, preparePlay, scenarioOfFile } from '../file/run.ts';
 import { loadRunOptions } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import type { StageView } from '../stage-view.ts';
+import { playedPreset } from './played.ts';
 import { TEXTS } from './texts.ts';
 
 /** In the order in which they are listed. */
@@ -104,7 +105,7 @@ export function presetStart(scenario: Scenario, options?: RunOptions): FrameNumb
     JSON.stringify(presetScenario(name, seed === file.seed ? undefined : seed, options)) !== JSON.stringify(scenario)
   )
     return undefined;
-  return firstSceneFrame({ ...file, seed }, options);
+  return playedPreset(file, seed)?.beats[0]?.frame ?? firstSceneFrame({ ...file, seed }, options);
 }
 
 /** The bug that an implementation has really had by breaking that rule, as a run with this one rule broken. */
@@ -125,14 +126,14 @@ export async function loadPresetOptions(id: string, loadProgram: ProgramLoader):
 }
 
 /** A cached result is valid only for the program that produced it. */
-interface PlayedPreset extends RunOptions {
+interface CachedPreset extends RunOptions {
   readonly scenario: Scenario;
 }
 
 /** Played ones: links, sharing and reseeding ask for the same few again and again. */
-const own = new Map<string, PlayedPreset>();
+const own = new Map<string, CachedPreset>();
 /** With another seed than their own, newest last; as many as KEPT. */
-const reseeded = new Map<string, PlayedPreset>();
+const reseeded = new Map<string, CachedPreset>();
 const KEPT = 32;
 
 /**
@@ -147,7 +148,7 @@ export function presetScenario(id: string, seed: number | undefined, options: Ru
   const played = seed === undefined ? own : reseeded;
   const known = played.get(key);
   if (known !== undefined && known.program === program) return known.scenario;
-  const scenario = scenarioOfFile(seed === undefined ? file : { ...file, seed }, { program });
+  const scenario = playedPreset(file, seed)?.scenario ?? scenarioOfFile(seed === undefined ? file : { ...file, seed }, { program });
   played.set(key, { scenario, program });
   const [oldest] = reseeded.keys();
   if (oldest !== undefined && reseeded.size > KEPT) reseeded.delete(oldest);

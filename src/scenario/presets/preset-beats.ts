@@ -4,6 +4,7 @@ import type { ScenarioFile } from '../file/read.ts';
 import { type Beat, playScenarioFile } from '../file/run.ts';
 import type { Scenario } from '../scenario.ts';
 import { presetFile } from './library.ts';
+import { playedPreset } from './played.ts';
 
 export interface PresetBeats {
   /** The run that the beats are moments of: the preset, with the seed asked for. */
@@ -24,6 +25,8 @@ export function* playPresetBeats(
 ): Generator<FrameNumber, PresetBeats | undefined> {
   const file = presetFile(id);
   if (file === undefined) return undefined;
+  const played = playedPreset(file, seed);
+  if (played !== undefined) return { ...played, beats: played.beats.map((beat) => inLanguage(beat, file, language)) };
   // To read it has taken some time already.
   yield 0;
   const { scenario, beats, expectations } = yield* playScenarioFile({ ...file, seed }, options);

@@ -1,5 +1,5 @@
 /** Opens runs: at page load from the address or the saved state, and later from presets, links and scenarios. */
-import { openingScenario, type Scenario } from '#scenario';
+import { type LinkContent, openingScenario, type Scenario } from '#scenario';
 import { type FrameNumber, LIMITS } from '#sim';
 import type { SessionEdges } from '../edges.ts';
 import type { History } from '../history/history.ts';
@@ -10,7 +10,8 @@ import type { Player } from '../playback/player.ts';
 import { clampSpeed } from '../playback/playhead.ts';
 import { lastBoot, lastCommonFrame } from '../run/acts.ts';
 import type { RegionRun } from '../run/region-run.ts';
-import { enterRun, notify, SPEED, update } from '../state/store.ts';
+import type { SimulatedRun } from '../run/simulated-run.ts';
+import { enterRun, notify, SPEED, stop, update } from '../state/store.ts';
 import { applyLinkContent, type LinkTarget } from './link-state.ts';
 
 /** The parts of a session that opening a run uses. */
@@ -145,7 +146,7 @@ export class Opener {
   }
 
   async #restoreOrOpenAddress(): Promise<void> {
-    const { session, edges, links, keeper, run, player, ownsRun } = this.#context;
+    const { session, edges, links, keeper, player, ownsRun } = this.#context;
     await edges.lease?.decided;
     const saved = edges.slot.read();
     const address = edges.address.read();
@@ -164,17 +165,43 @@ export class Opener {
     // This is not the run that another tab may own, so it needs a lease of its own.
     await edges.lease?.startAnew();
     const link = other ?? (address === '' ? undefined : await links.decodeAddress(address, edges.slot.runs));
-    if (link?.ok === true) {
-      await run.begin(link.value.scenario);
-      await this.#open(link.value.scenario, link.value.step);
-      return applyLinkContent(session, link.value);
-    }
+    if (link?.ok === true) return this.#openFirstLink(link.value);
     await this.#open(openingScenario(), lastBoot(openingScenario()));
     this.#startFrame = player.cursor();
     session.store.setState({ isFirst: link === undefined });
     if (link?.ok !== false) return;
     keeper.hold(address);
     notify(session.store, `link.${link.problem.code}`, link.problem.detail);
+  }
+
+  /** Shows the linked step as soon as it is computed. The steps up to the link's last command follow while the session is busy. */
+  async #openFirstLink(link: LinkContent): Promise<void> {
+    const { session, links, run, player, publish } = this.#context;
+    const { scenario } = link;
+    await run.begin(scenario);
+    const step = link.step ?? (await links.presetStart(scenario)) ?? lastBoot(scenario);
+    let isShown = false;
+    const show = (world: SimulatedRun): void => {
+      isShown = true;
+      run.take(world);
+      this.#enterNewRun();
+      const frame = run.frames().at(step);
+      player.show(frame.number, frame.time);
+      if (link.step === undefined) this.#startFrame = frame.number;
+      applyLinkContent(session, link);
+      publish();
+    };
+    const showEarly = (world: SimulatedRun): void => {
+      show(world);
+      update(session.store, { status: 'busy' });
+    };
+    // A link's region may come into being only later, and a program's link holds the recording of the whole run.
+    const needsWholeRun = (link.region ?? 1) > 1 || scenario.cluster.code !== undefined;
+    const built = await run.make(scenario, step, 'keep-partial', needsWholeRun ? undefined : showEarly);
+    if (built === undefined) return;
+    if (!isShown) show(built);
+    else if (built.isFull()) stop(session.store, 'limit-kept');
+    this.#keepUnfinishedAsBranch(scenario, step);
   }
 
   /** Restores the run, the position and the branches from before a reload. Returns false if the saved state cannot be read. */

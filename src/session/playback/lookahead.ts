@@ -115,7 +115,8 @@ export class RunLookahead implements Lookahead {
   /** Returns the frames that reach further. Stepping extends the run but not the copy, so either can be ahead. */
   #known(): Frames {
     const own = this.#run.frames();
-    const copied = this.#current()?.frames;
+    // Only `look` builds a copy, so opening a link, stepping and constant speed cost no second run.
+    const copied = this.#copiedScenario === this.#run.scenario() ? this.#copy?.frames : undefined;
     return copied !== undefined && copied.head() > own.head() ? copied.seenBy(own.region()) : own;
   }
 

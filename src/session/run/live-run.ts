@@ -169,7 +169,12 @@ export class LiveRun implements Run {
   }
 
   /** Makes the world of `scenario` up to `head`, on local machines of its own; undefined if the build was cancelled. Frames that it has in common with this run are the same objects. */
-  async make(scenario: Scenario, head: FrameNumber, onCancel: OnCancel): Promise<SimulatedRun | undefined> {
+  async make(
+    scenario: Scenario,
+    head: FrameNumber,
+    onCancel: OnCancel,
+    onHead?: (unfinished: SimulatedRun) => void,
+  ): Promise<SimulatedRun | undefined> {
     this.setBusy();
     this.#cancelReason = undefined;
     const begun = this.#scheduler.millis();
@@ -182,7 +187,7 @@ export class LiveRun implements Run {
       return onCancel === 'ignore' || this.#cancelReason === undefined;
     };
     const engine = await loadEngine(scenario.cluster, this.#loadProgram);
-    const world = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#scheduler, onProgress, engine);
+    const world = await SimulatedRun.build(scenario, head, this.#known(scenario, head), this.#scheduler, onProgress, engine, onHead);
     update(this.#store, { opening: null });
     return this.#cancelReason === undefined || onCancel === 'ignore' || (this.#cancelReason === 'stopped' && onCancel === 'keep-partial')
       ? world

@@ -42,6 +42,7 @@ export class SimulatedRun {
   /**
    * Runs the scenario on local machines up to frame `head`, or on to the frame of its last act. `known`: frames of an earlier
    * run that had the same beginning; those objects are used again, so what is on the screen stays identical. Left early, it is a run up to there.
+   * `onHead` is called at frame `head` if later commands remain; the same run then goes on growing.
    */
   static async build(
     scenario: Scenario,
@@ -50,8 +51,10 @@ export class SimulatedRun {
     scheduler: Scheduler,
     onProgress: ProgressCallback,
     engine: Engine,
+    onHead?: (unfinished: SimulatedRun) => void,
   ): Promise<SimulatedRun> {
     const world = SimulatedRun.origin(scenario, known[0], engine);
+    world.#scenario = scenario;
     const target = Math.min(Math.max(head, scenario.acts.length === 0 ? 0 : framesOfActs(scenario)), LIMITS.frames);
     let sliceEnd = scheduler.millis() + SLICE;
     let acts = 0;
@@ -63,7 +66,9 @@ export class SimulatedRun {
         acts += 1;
       }
       if (!(engine.program?.isRemote ? await world.#stepRemotely(known[next]) : world.#stepLocally(known[next]))) break;
-      if (scheduler.millis() < sliceEnd) continue;
+      const isShown = onHead !== undefined && next === head && head < target;
+      if (isShown) onHead(world);
+      else if (scheduler.millis() < sliceEnd) continue;
       await scheduler.pause();
       if (!onProgress(world.frames.head(), target)) break;
       sliceEnd = scheduler.millis() + SLICE;

@@ -1,11 +1,13 @@
 /** Chooses the headline and the reason under the stage. */
-import type { Session, SessionState } from '#session';
+import { useEffect, useSyncExternalStore } from 'react';
+import { Part, type Session, type SessionState } from '#session';
 import type { Frame, FrameNumber, Moment } from '#sim';
-import { narrate } from '#view/narrate';
-import { headline, isStartingPoint, lineAsked, type StepText, stateText, stepText } from '#view/story';
+import { headline, isStartingPoint, lineAsked, type StepText, stateText } from '#view/story';
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
 import { useFirstPageText, useFrame, useSession, useSessionState, useTextIfLoaded } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
+
+export const STEP_TEXTS = new Part(() => import('./step-texts.ts'));
 
 export interface ShownNarration extends StepText {
   /** The step that "Why?" explains; 0 if the text is about no event. */
@@ -22,6 +24,8 @@ export function useNarration(isDetailed: boolean): ShownNarration {
   const session = useSession();
   const firstPage = useFirstPageText();
   const text = useTextIfLoaded();
+  const texts = useSyncExternalStore(STEP_TEXTS.subscribe, () => STEP_TEXTS.code());
+  useEffect(() => void STEP_TEXTS.fetch(), []);
   const isOpening = useSessionState(({ status }) => status === 'opening');
   const held = useSessionState((state) => (isHolding(state) ? state.telling : undefined));
   const current = useFrame();
@@ -30,16 +34,16 @@ export function useNarration(isDetailed: boolean): ShownNarration {
   if (isOpening) return about(firstPage.story.state.opening);
   if (held === undefined) {
     if (isStartingPoint(current)) {
-      return { headline: firstPage.story.state.start, reason: text && narrate(frame, previous, text).what, step: frame.number };
+      return { headline: firstPage.story.state.start, reason: text && texts?.narrate(frame, previous, text).because, step: frame.number };
     }
-    return text === undefined ? about('') : { ...stepText(frame, previous, text, isDetailed), step: frame.number };
+    return text && texts ? { ...texts.stepText(frame, previous, text, isDetailed), step: frame.number } : about('');
   }
   if (held.isPrelude) return about(firstPage.story.state.prelude);
   const isLeaderless = current.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
   if (held.moment === null || held.calm || (held.isPast && isLeaderless)) return about(stateText(firstPage, current, session.setup()));
   return {
     headline: heldHeadline(session, firstPage, held.moment, current),
-    reason: text && heldReason(session, text, held.moment, frame, previous),
+    reason: text && texts && heldReason(session, text, held.moment, frame, texts.stepText(frame, previous, text)),
     step: frame.number,
   };
 }
@@ -53,11 +57,10 @@ const SELF_EXPLANATORY: ReadonlySet<Moment['type']> = new Set<Moment['type']>([
   ...(['candidate', 'crash', 'fault', 'heal', 'machine', 'partition', 'pause', 'resume', 'step-down', 'typed', 'win', 'write'] as const),
 ]);
 
-function heldReason(session: Session, text: Catalogue, moment: Moment, frame: Frame, previous: Frame | undefined): string | undefined {
+function heldReason(session: Session, text: Catalogue, moment: Moment, frame: Frame, step: StepText): string | undefined {
   // Under a response stands the command line that it answers.
   const asked = lineAsked(moment, session.moments(), (number) => session.frame(number));
   if (asked !== undefined) return asked;
-  const step = stepText(frame, previous, text);
   const isRepeated = step.headline === text.story.sentence(heldHeadline(session, text, moment, frame));
   if (isRepeated || (moment.parts.length === 1 && SELF_EXPLANATORY.has(moment.type))) return step.reason;
   return text.screen.sentences([step.headline, ...(step.reason === undefined ? [] : [step.reason])]);
