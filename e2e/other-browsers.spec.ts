@@ -1,7 +1,9 @@
 /** Keyboards, input methods and browser features that the test machine lacks, imitated in Chromium. */
+
 import { readFile } from 'node:fs/promises';
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
+import { nodeWorkers } from './support/workers.ts';
 
 /** Replaces every text node with `<font>` elements, as Chrome's translator does, but keeps the words. */
 function translate(page: Page): Promise<number> {
@@ -90,7 +92,7 @@ test('without URL.parse, nodes run in workers and an embed talks to its page', a
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.elect();
-  await expect.poll(() => page.workers().length).toBeGreaterThanOrEqual(5);
+  await expect.poll(() => nodeWorkers(page).length).toBeGreaterThanOrEqual(5);
   await page.addInitScript(() => addEventListener('message', () => Object.assign(window, { hasMessage: true })));
   await page.goto('./embed-example.html');
   await page.waitForFunction(() => 'hasMessage' in window);

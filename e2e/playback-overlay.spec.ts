@@ -16,6 +16,8 @@ test('an animation frame without an event does not change the ring’s elements'
   const cluster = await openElection(page);
   await cluster.button('Play').click();
   await expect(page.locator(OVERLAY)).toBeVisible();
+  // The elements move until the worker's first picture is on the screen.
+  await expect(page.locator('[data-message][opacity="1"]')).toHaveCount(0);
   const { quiet, changed, pictures } = await page.evaluate(async (overlay) => {
     const canvas = document.querySelector(overlay) as HTMLCanvasElement;
     const step = () => document.querySelector('[data-frame]')?.getAttribute('data-frame');
@@ -60,11 +62,25 @@ test('playback starts with each message where it was, and a moving message can b
   const opacityAt = (canvas: HTMLCanvasElement, { x, y }: typeof point) => {
     const { left, top, width } = canvas.getBoundingClientRect();
     const scale = canvas.width / width;
-    return canvas.getContext('2d')?.getImageData((x - left) * scale, (y - top) * scale, 1, 1).data[3];
+    // The worker owns the canvas, so its picture is read from a copy.
+    const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');
+    copy?.drawImage(canvas, 0, 0);
+    return copy?.getImageData((x - left) * scale, (y - top) * scale, 1, 1).data[3];
   };
   await expect.poll(() => page.locator(OVERLAY).evaluate(opacityAt, point)).toBe(255);
   await expect(message).toHaveAttribute('opacity', '0');
   await page.mouse.click(point.x, point.y);
   await expect(cluster.button('Play')).toBeVisible();
   await expect(page.locator(`[data-message="${id}"]`)).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('where the worker cannot be loaded, the elements themselves move', async ({ page }) => {
+  await page.route(/overlay-worker/, (route) => route.abort());
+  const cluster = await openElection(page);
+  const message = page.locator('[data-message]').first();
+  const before = await message.getAttribute('transform');
+  await cluster.button('Play').click();
+  await expect(message).not.toHaveAttribute('transform', before);
+  await expect(page.locator('[data-message][opacity="1"]').first()).toBeAttached();
+  await expect(page.locator(OVERLAY)).toHaveCount(0);
 });

@@ -106,7 +106,7 @@ test('a preset opens inside its node with the scene’s text and start button, a
   const cluster = new ClusterPage(page);
   await cluster.open('#inside-write', 'learn');
   await expect(steps(page)).toContainText('Step 1 of 13');
-  await expect(page.getByText('Steps 1 to 5: the leader', { exact: true })).toBeVisible();
+  await expect(page.getByText(/ · Steps 1 to 5: the leader$/)).toBeVisible();
   await expect(cluster.button('Start')).toBeVisible();
   const [label, diskRow] = await Promise.all(
     ['power failure', 'On disk'].map((text) => inside(page).locator('svg').getByText(text).boundingBox()),

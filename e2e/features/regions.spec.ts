@@ -4,6 +4,7 @@ import { DEFAULT_SETUP } from '#sim';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
 
 /** Leaders of the first preset before anything fails: region 1 has node 1, region 2 has node 3. */
 const LED = '#two-regions?step=60&view=cluster';
@@ -39,7 +40,7 @@ test('sixteen regions on four nodes are one worker and one database a node, and 
     await cluster.button('Next event').click();
     await cluster.settled();
   }
-  await expect.poll(() => page.workers().length).toBe(4);
+  await expect.poll(() => nodeWorkers(page).length).toBe(4);
   const databases = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name ?? ''));
   expect(databases.filter((name) => name.startsWith('flotilla/'))).toHaveLength(4);
   await expect(segment(page, /./)).toHaveCount(16);
@@ -67,7 +68,7 @@ test('a region that is chosen, by mouse or by keyboard, is what the whole page s
   await expect(region(page, /^Region 1/)).toBeChecked();
   await expect(cluster.node(1)).toHaveAccessibleName(/^Node 1, leader, /);
 
-  await cluster.node(4).click();
+  await cluster.node(4).press('Enter');
   await page.keyboard.press('k');
   await expect(cluster.node(4)).toHaveAccessibleName(/crashed/);
   await page.keyboard.press('k');

@@ -1,10 +1,12 @@
 /** The second visit needs no network; the copy survives ordinary use and faults; a newer build waits for the user; embeds store nothing. */
+
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
 import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
 
 test.use({ serviceWorkers: 'allow', savesData: false });
 
@@ -73,7 +75,7 @@ test('after one visit the page opens without a network, elects a leader on its w
   const assets = readdirSync(join(DIST, 'assets')).filter((file) => !file.endsWith('.map'));
   expect(await storedFiles(page)).toEqual(expect.arrayContaining(assets.map((file) => `assets/${file}`)));
   await cluster.elect();
-  expect(page.workers().length).toBeGreaterThanOrEqual(5);
+  expect(nodeWorkers(page).length).toBeGreaterThanOrEqual(5);
   await cluster.show('why');
   await expect(page.locator('#why-heading')).toBeVisible();
   await cluster.show('disk');

@@ -4,6 +4,7 @@ import { shortLived, windowlessOptions } from '../../scripts/testing/find-browse
 import { ClusterPage } from '../support/cluster-page.ts';
 import { duplicate } from '../support/duplicate-tab.ts';
 import { test as base, chromium, expect, INSECURE_HOST, type Page, watch } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
 
 const test = base.extend<{ cluster: ClusterPage }>({
   cluster: async ({ baseURL }, use) => {
@@ -97,7 +98,7 @@ test('a duplicate that takes a busy tab for closed steps back, and keeps its cha
 
   await whileFirstIsBusy(() => second.settled());
   await expect(second.page.getByText(READ_ONLY)).toBeVisible();
-  await expect.poll(() => second.page.workers()).toHaveLength(0);
+  await expect.poll(() => nodeWorkers(second.page)).toHaveLength(0);
 
   await whileFirstIsBusy(async () => {
     await second.page.keyboard.press('1');

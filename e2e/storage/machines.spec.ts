@@ -1,5 +1,6 @@
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
 
 /** Bytes of every page of every file in the databases whose names end in `/node`. */
 async function pagesOf(cluster: ClusterPage, node: number): Promise<number[]> {
@@ -33,7 +34,7 @@ test('every node is a worker of its own over a database of its own, and a restar
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.elect();
-  await expect.poll(() => page.workers().length).toBe(5);
+  await expect.poll(() => nodeWorkers(page).length).toBe(5);
   const databases = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name ?? ''));
   expect(databases.filter((name) => name.startsWith('flotilla/'))).toHaveLength(5);
 
@@ -53,11 +54,11 @@ test('every node is a worker of its own over a database of its own, and a restar
   await cluster.button('Crash').click();
   await cluster.settled();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
-  await expect.poll(() => page.workers().length).toBe(4);
+  await expect.poll(() => nodeWorkers(page).length).toBe(4);
   expect(holds(await pagesOf(cluster, leader), '"lighthouse","amber"')).toBe(true);
 
   await cluster.button('Restart').click();
   await cluster.settled();
-  await expect.poll(() => page.workers().length).toBe(5);
+  await expect.poll(() => nodeWorkers(page).length).toBe(5);
   await expect(cluster.node(leader)).toHaveAccessibleName(/follower, term \d+, [1-9]\d* entr/);
 });

@@ -2,11 +2,13 @@
  * Data of earlier releases still opens whole. Each file in releases/ is the browser storage that a build of that commit wrote
  * in Chromium, with the frame and hash that it showed. Never regenerate them.
  */
+
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { lessonCards, lessonText } from '../support/authoring.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, type Page, test } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
 
 type Items = Readonly<Record<string, string>>;
 
@@ -89,7 +91,7 @@ for (const release of ['4f67b71', 'ff16131']) {
       await cluster.open(stored.fragment);
       expect([await cluster.frame(), await cluster.hash()]).toEqual([stored.frame, stored.hash]);
       await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-      await expect.poll(() => page.workers().length).toBe(4);
+      await expect.poll(() => nodeWorkers(page).length).toBe(4);
       return { page, cluster, rebuilt: page.getByText('磁盘已根据运行重建') };
     };
     // Without the databases the page says that it rebuilt the disks, so its silence below means that it read them.

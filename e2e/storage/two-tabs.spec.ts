@@ -3,6 +3,7 @@
 import { ClusterPage } from '../support/cluster-page.ts';
 import { duplicate } from '../support/duplicate-tab.ts';
 import { expect, type Page, test } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
 
 const LOOKS = 'This cluster is open in another tab; this tab is read-only.';
 const TAKEN = 'The other tab was closed; the run continues here.';
@@ -33,7 +34,7 @@ test('a duplicated tab shows the same run, looks at all of it, and changes nothi
   await second.page.keyboard.press('End');
   await second.settled();
   expect(await second.hash()).toBe(hash);
-  expect(second.page.workers()).toHaveLength(0);
+  expect(nodeWorkers(second.page)).toHaveLength(0);
 
   await second.page.keyboard.press('Home');
   await second.settled();
@@ -42,7 +43,7 @@ test('a duplicated tab shows the same run, looks at all of it, and changes nothi
   await second.button('Dismiss').click();
   await second.page.keyboard.press('ArrowRight');
   await expect(second.page.getByText(LOOKS)).toBeVisible();
-  expect([await second.head(), second.page.workers().length]).toEqual([head, 0]);
+  expect([await second.head(), nodeWorkers(second.page).length]).toEqual([head, 0]);
 });
 
 for (const [how, leave] of [
@@ -75,7 +76,7 @@ for (const [how, leave] of [
     await second.page.keyboard.press('ArrowRight');
     await expect.poll(() => second.head()).toBe(head + 1);
     // The step is shown before the workers have taken over. One node is crashed.
-    await expect.poll(() => second.page.workers().length).toBe(4);
+    await expect.poll(() => nodeWorkers(second.page).length).toBe(4);
   });
 }
 
@@ -112,7 +113,7 @@ test('the same link in two ordinary tabs is two clusters', async ({ page, contex
   await second.pause();
   for (const tab of [first, second]) {
     await expect(tab.page.getByText(LOOKS)).toHaveCount(0);
-    expect(tab.page.workers().length).toBeGreaterThan(0);
+    expect(nodeWorkers(tab.page).length).toBeGreaterThan(0);
   }
 });
 
@@ -130,9 +131,9 @@ test('tabs that open, close and die in turn: never two that have machines on one
       await tab.page.keyboard.press('End');
       await tab.page.keyboard.press('ArrowRight');
     }
-    await expect.poll(() => tabs.filter((tab) => tab.page.workers().length > 0).length).toBeGreaterThan(0);
+    await expect.poll(() => tabs.filter((tab) => nodeWorkers(tab.page).length > 0).length).toBeGreaterThan(0);
     for (const tab of tabs) await tab.settled();
-    const writers = tabs.filter((tab) => tab.page.workers().length > 0);
+    const writers = tabs.filter((tab) => nodeWorkers(tab.page).length > 0);
     expect(writers).toHaveLength(1);
     const [leaving] = tabs.splice(tabs.indexOf(writers[0] ?? first), 1);
     if (leaving === undefined) throw new Error('somebody writes');

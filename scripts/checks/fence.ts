@@ -57,7 +57,7 @@ const RIGHTS: readonly Rights[] = [
   { of: /^ui\/share\/qr\.tsx$/, may: ['#view/', 'react', 'uqr'] },
   { of: /^features\/export\/ui\/film\.ts$/, may: ['#session', '#sim', ...KIT_IMPORTS, 'mediabunny'] },
   { of: /^ui\/controls\/anchored\.ts$/, may: ['react', '@floating-ui/dom'] },
-  { of: /^ui\/picture\/embedded-fonts\.ts$/, may: ['@fontsource-variable/'] },
+  { of: /^ui\/(picture\/embedded-fonts|stage\/overlay\/overlay-worker)\.ts$/, may: ['@fontsource-variable/'] },
   { of: /^ui\/editor\//, may: [...UI, ...EDITOR] },
   // Through the layer's index, the worker would carry the simulator and every preset.
   { of: /^ui\/given\/history-worker\.ts$/, may: ['#scenario/possible', '#sim'] },

@@ -22,7 +22,7 @@ export function pageAddress(): string {
 }
 
 export function isEmbedded(): boolean {
-  return pageParameter('embed') !== null;
+  return location.search.includes('embed') && pageParameter('embed') !== null;
 }
 
 export function reloadPage(): void {

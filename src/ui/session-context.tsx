@@ -58,8 +58,8 @@ const ThrottledContext = createContext(false);
 const throttledStores = new WeakMap<Session, StoreApi<SessionState>>();
 
 /** Its children follow playback about ten times a second. While the run is paused they are exact. */
-export function Throttled({ children }: { readonly children: ReactNode }) {
-  return <ThrottledContext value={true}>{children}</ThrottledContext>;
+export function Throttled({ when = true, children }: { readonly when?: boolean; readonly children: ReactNode }) {
+  return <ThrottledContext value={when}>{children}</ThrottledContext>;
 }
 
 function useSessionStore(): StoreApi<SessionState> {

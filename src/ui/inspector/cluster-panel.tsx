@@ -52,22 +52,12 @@ export function ClusterPanel() {
 const NodeRow = memo(function NodeRow({ node }: { readonly node: NodeView }) {
   const { screen } = useText();
   const session = useSession();
-  const picks = usePicks();
   const setup = useSetup();
   const role = roleOf(node);
   return (
     <tr>
       <th scope="row">
-        <label className={styles.pick}>
-          <input
-            type="checkbox"
-            data-pick={node.id}
-            checked={picks.includes(node.id)}
-            aria-label={screen.cluster.pick(node.id)}
-            onChange={() => togglePick(session, node.id)}
-          />
-          {node.id}
-        </label>
+        <Pick node={node.id} />
       </th>
       <td>
         <button type="button" className={styles.role} onClick={() => session.select({ type: 'node', node: node.id })}>
@@ -85,6 +75,24 @@ const NodeRow = memo(function NodeRow({ node }: { readonly node: NodeView }) {
       <td className="number">{lastIndexOf(node.log)}</td>
       <td className="number">{node.commit}</td>
     </tr>
+  );
+});
+
+const Pick = memo(function Pick({ node }: { readonly node: number }) {
+  const { screen } = useText();
+  const session = useSession();
+  const isPicked = usePicks().includes(node);
+  return (
+    <label className={styles.pick}>
+      <input
+        type="checkbox"
+        data-pick={node}
+        checked={isPicked}
+        aria-label={screen.cluster.pick(node)}
+        onChange={() => togglePick(session, node)}
+      />
+      {node}
+    </label>
   );
 });
 

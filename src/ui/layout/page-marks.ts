@@ -12,7 +12,8 @@ export function useMarks(session: Session): RefObject<HTMLElement | null> {
     const mark = () => {
       const { cursor, head, status, playing } = session.store.getState();
       const now = ++turn;
-      Object.assign(element.dataset, { frame: cursor, head, hash: session.frame(cursor).hash.toString(16), settled: false });
+      const marks = { frame: `${cursor}`, head: `${head}`, hash: session.frame(cursor).hash.toString(16), settled: 'false' };
+      for (const [name, value] of Object.entries(marks)) if (element.dataset[name] !== value) element.dataset[name] = value;
       if (playing || status !== 'ready') return;
       void Promise.all([session.settled(), scenesAreKnown(session)]).then(() => {
         if (now === turn) element.dataset.settled = 'true';

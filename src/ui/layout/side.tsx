@@ -7,7 +7,7 @@ import { useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { LogPanel } from '../log/log-panel.tsx';
-import { Throttled, useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
@@ -43,9 +43,7 @@ export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
     <div className={styles.side} data-part="side">
       {hasLogs && (
         <div className={styles.logs} data-part="logs">
-          <Throttled>
-            <LogPanel />
-          </Throttled>
+          <LogPanel />
         </div>
       )}
       <div className={styles.head} data-paper="no">
@@ -123,7 +121,7 @@ function Inspector(): ReactNode {
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard. */}
       <div key={tool ?? `${hasSelection}`} ref={box} className={styles.body} tabIndex={0}>
-        {tool !== null ? <Tool name={tool} /> : <Throttled>{hasSelection ? <DetailsPanel /> : <Overview />}</Throttled>}
+        {tool !== null ? <Tool name={tool} /> : hasSelection ? <DetailsPanel /> : <Overview />}
       </div>
     </>
   );
@@ -180,9 +178,7 @@ export function Events(): ReactNode {
             <InboxPanel />
           </div>
         ) : (
-          <Throttled>
-            <EventsPanel />
-          </Throttled>
+          <EventsPanel />
         )}
       </Suspense>
     </div>

@@ -7,7 +7,7 @@ import { type FeatureId, features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { MayWait } from '../loading/not-loaded.tsx';
 import { mainView } from '../main-view/view-list.ts';
-import { useFirstPageText, useSession, useSetup } from '../session-context.tsx';
+import { Throttled, useFirstPageText, useSession, useSetup } from '../session-context.tsx';
 import { useIsNarrow, useIsWide, useLayoutName } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, openTab, sidePanel, useSidePanel } from '../tabs.ts';
@@ -62,7 +62,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       data-controls={embed?.controls.join(' ')}
     >
       {mode !== 'hidden' && (
-        <>
+        <Throttled>
           <MayWait>{header}</MayWait>
           <MayWait>
             <div className={styles.middle} data-part="middle">
@@ -95,7 +95,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
           )}
           <MayWait>{footer}</MayWait>
           <MayWait>{aside}</MayWait>
-        </>
+        </Throttled>
       )}
       {children}
     </main>

@@ -9,7 +9,7 @@ import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#v
 import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useView } from '../current-view.ts';
-import { useFirstPageText, useSetup } from '../session-context.tsx';
+import { useFirstPageText, useSessionState, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
 import { FOLD_FROM } from './columns.ts';
 import styles from './log-grid.module.css';
@@ -34,6 +34,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
   const text = useFirstPageText();
   const { screen } = text;
   const id = useId();
+  const playing = useSessionState((state) => state.playing);
   const lit = useHighlight();
   const isBroken = useMemo(() => brokenAt(frame), [frame]);
   const axis = useMemo(() => logAxis(frame), [frame]);
@@ -65,6 +66,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
       className={styles.sheet}
       style={{ ...sizes, ...heights, width: width + padding(width - view.width, column) } as CSSProperties}
       data-place={place}
+      data-playing={playing}
       data-compact={geometry.isCompact}
       data-content={!geometry.showsCommands ? 'term' : geometry.cell < 29 ? 'line' : 'both'}
     >

@@ -5,12 +5,15 @@
 import type { RefObject } from 'react';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { SpaceTimePlan } from '#view/space-time';
-import { currentSpan, scrollToShow, timePosition } from '#view/space-time';
+import { currentSpan, scrollToShow } from '#view/space-time';
 import { useFrame, useSession, useSessionState, useShownTime } from '../session-context.tsx';
 import { setOptions, useOptions } from './options.ts';
 
-/** The playhead stands at this part of the window while it is followed. */
+/** The part of the window at which a step is brought into view. */
 const AHEAD = 0.66;
+/** During playback the playhead moves between these parts of the window. */
+const PAGE_START = 0.4;
+const PAGE_END = 0.85;
 
 type Span = readonly [number, number];
 
@@ -35,11 +38,8 @@ export function useWindow(plan: SpaceTimePlan, seen: number, scroller: RefObject
     if (element !== null) setSlot(Math.floor((down ? element.scrollTop : element.scrollLeft) / step));
   }, [scroller, down, step]);
   const scrollTo = useCallback(
-    (position: number) => {
-      const element = scroller.current;
-      if (element === null) return;
-      if (down) element.scrollTop = position;
-      else element.scrollLeft = position;
+    (position: number, behavior: ScrollBehavior = 'instant') => {
+      scroller.current?.scrollTo({ [down ? 'top' : 'left']: position, behavior });
       onScroll();
     },
     [scroller, down, onScroll],
@@ -51,7 +51,17 @@ export function useWindow(plan: SpaceTimePlan, seen: number, scroller: RefObject
     },
     [scroller, down, seen, scrollTo],
   );
-  usePlayhead(plan, playhead, (position) => scrollTo(position - seen * AHEAD), reveal);
+  // Scrolling with every event would repaint the diagram all the time, so the window moves on when the playhead nears its end.
+  const pageStart = useRef<number>(undefined);
+  const follow = (position: number | undefined): void => {
+    const start = pageStart.current;
+    if (position === undefined) pageStart.current = undefined;
+    else if (start === undefined || position < start || position > start + seen * PAGE_END) {
+      pageStart.current = Math.max(0, position - seen * (start === undefined ? AHEAD : PAGE_START));
+      scrollTo(pageStart.current, start === undefined || matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth');
+    }
+  };
+  usePlayhead(plan, playhead, follow, reveal);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another shape or scale of the picture has other positions.
   useLayoutEffect(onScroll, [seen, down, plan.axis.mode, plan.axis.zoom]);
   return { playhead, from: Math.max(0, (slot - 2) * step), to: (slot + 5) * step, onScroll, reveal };
@@ -74,46 +84,29 @@ export function useVisibleRange(scroller: RefObject<HTMLDivElement | null>, down
   return playing ? WHOLE_AXIS : [from, from + seen];
 }
 
-/** Moves the playhead's line: at every picture while playing, at once when it rests. */
+/** Moves the playhead's line with each event. `follow` gets its position, or undefined while the window does not follow it. */
 function usePlayhead(
   plan: SpaceTimePlan,
   line: RefObject<HTMLDivElement | null>,
-  follow: (position: number) => void,
+  follow: (position: number | undefined) => void,
   reveal: (span: Span) => void,
 ): void {
-  const session = useSession();
   const playing = useSessionState((state) => state.playing);
   const following = useOptions().follow;
-  const latest = useRef({ plan, follow });
   const frame = useFrame();
   const now = useShownTime(frame);
-  const place = useCallback(
-    (position: number) => {
-      const { down } = latest.current.plan;
-      if (line.current !== null) line.current.style.transform = down ? `translateY(${position}px)` : `translateX(${position}px)`;
-    },
-    [line],
-  );
   useLayoutEffect(() => {
-    latest.current = { plan, follow };
-    if (!playing) place(currentSpan(plan, frame, now)[1]);
+    const [, position] = currentSpan(plan, frame, now);
+    if (line.current !== null) {
+      line.current.dataset.glides = `${playing}`;
+      line.current.style.transform = plan.down ? `translateY(${position}px)` : `translateX(${position}px)`;
+    }
+    follow(playing && following ? position : undefined);
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a rest at another moment, or another picture of it, is brought into view.
   useEffect(() => {
     if (!playing) reveal(currentSpan(plan, frame, now));
   }, [frame, now, playing, reveal, plan.axis.mode, plan.axis.zoom, plan.heartbeats, plan.hidesFuture]);
-  useEffect(() => {
-    if (!playing) return;
-    let handle = 0;
-    const tick = () => {
-      const position = timePosition(latest.current.plan.axis, session.now());
-      place(position);
-      if (following) latest.current.follow(position);
-      handle = requestAnimationFrame(tick);
-    };
-    handle = requestAnimationFrame(tick);
-    return () => cancelAnimationFrame(handle);
-  }, [playing, following, session, place]);
 }
 
 /** Who scrolls by hand while it plays wants to look elsewhere: the window stops following. */

@@ -5,28 +5,29 @@ import type { NodeId } from '#raft';
 import type { Flight, Frame } from '#sim';
 import { partitionGroups } from '#view/network';
 import type { StageLayout } from '#view/stage';
-import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, partitionWalls } from '#view/stage';
+import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, levelOf, partitionWalls } from '#view/stage';
 import { magnified } from '../controls/magnified.ts';
 import { useBox } from '../controls/use-box.ts';
 import { lazy } from '../loading/lazy.ts';
-import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { Throttled, useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
 import { ClientLines, ClientPlate } from './flight/client-layer.tsx';
 import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
 import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
-import type { Partition } from './labels/use-annotations.ts';
+import type { Annotated, Partition } from './labels/use-annotations.ts';
 import { useAnnotations } from './labels/use-annotations.ts';
-import { useFrameLabels } from './labels/use-frame-labels.ts';
+import { type FrameLabels, useFrameLabels } from './labels/use-frame-labels.ts';
 import { ManyLabels, ManyLayer } from './many-layer.tsx';
 import { Motion, MotionContext } from './motion.ts';
 import { DrawingMark } from './network/drawing-mark.tsx';
 import { useDrawing } from './network/lasso.ts';
 import { LinkLayer } from './network/link-layer.tsx';
+import type { NodeModel } from './node/node-lines.ts';
 import { Nodes, useNodeModels } from './node/nodes.tsx';
+import { useOverlay } from './overlay/use-overlay.ts';
 import { StageMenus } from './stage-menus.tsx';
-import { useOverlay } from './use-overlay.ts';
 import { VoteLines } from './vote-lines.tsx';
 import { Above } from './zoom/above.tsx';
 import { useChosen } from './zoom/focus.ts';
@@ -47,6 +48,18 @@ const TOUCH = matchMedia('(pointer: coarse), (max-width: 899px)');
 
 /** `isInset`: another view fills the stage, and the ring is drawn small, without words or zoom. */
 export function ClusterView({ isInset = false }: { readonly isInset?: boolean }) {
+  const session = useSession();
+  const { zoom } = useLook();
+  const level = useSessionState(({ cursor }) => levelOf(session.frame(cursor).nodes.length, isInset ? 1 : zoom));
+  // A large cluster has several events in each animation frame. Its messages and timers follow every one of them on the overlay.
+  return (
+    <Throttled when={level === 'arc' || level === 'field'}>
+      <Ring isInset={isInset} />
+    </Throttled>
+  );
+}
+
+function Ring({ isInset }: { readonly isInset: boolean }) {
   const session = useSession();
   const { screen } = useFirstPageText();
   // The static picture of the first visit lies where the ring will be, so its size lets the ring be drawn at once.
@@ -77,7 +90,7 @@ export function ClusterView({ isInset = false }: { readonly isInset?: boolean })
 function Picture({ layout }: { readonly layout: StageLayout }) {
   const session = useSession();
   const { screen } = useFirstPageText();
-  const [frame] = useShownFrame();
+  const [frame, previous] = useShownFrame();
   const dots = useRef<ReadonlyMap<number, { readonly x: number; readonly y: number }>>(new Map());
   const selectMessage = useCallback(
     (message: number) => {
@@ -89,13 +102,18 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
   const playing = useSessionState((state) => state.playing);
   const drawing = useDrawing(layout, frame, () => session.select(null));
   const partition = usePartition(frame, layout);
-  const flights = useFlightsDrawn(frame, layout);
-  const hasCanvas = layout.sectors.length > 0 || flights.length > CANVAS_ABOVE;
+  const models = useNodeModels(frame, previous);
+  const annotated = useAnnotations(frame, layout, models, partition);
+  const labels = useFrameLabels(frame, layout, models, annotated.space);
+  const drawnFlights = useFlightsDrawn(layout);
+  const hasCanvas = layout.sectors.length > 0 || drawnFlights(frame).length > CANVAS_ABOVE;
   const { width, height } = layout;
   const overlay = useOverlay(layout, selectMessage);
   return (
     <>
-      {hasCanvas && <FlightCanvas flights={flights} walls={partition.walls} layout={layout} found={dots} />}
+      {hasCanvas && (
+        <FlightCanvas frame={frame} flightsOf={drawnFlights} walls={partition.walls} layout={layout} space={labels.space} found={dots} />
+      )}
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot hold a picture. */}
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: F walks through the messages on the canvas. */}
       <svg
@@ -116,7 +134,12 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
       >
         <Hatch />
         <rect className={styles.ground} width={width} height={height} {...drawing.handlers} />
-        <Layers layout={layout} partition={partition} inside={drawing.inside} withMessages={!hasCanvas} onSelectMessage={selectMessage} />
+        <Layers
+          {...{ layout, partition, models, annotated, labels }}
+          inside={drawing.inside}
+          withMessages={!hasCanvas}
+          onSelectMessage={selectMessage}
+        />
         <DrawingMark drawing={drawing} layout={layout} />
       </svg>
     </>
@@ -126,6 +149,9 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
 interface LayersProps {
   readonly layout: StageLayout;
   readonly partition: Partition;
+  readonly models: readonly NodeModel[];
+  readonly annotated: Annotated;
+  readonly labels: FrameLabels;
   /** The nodes inside the loop that is being drawn. */
   readonly inside: readonly NodeId[];
   /** False if the messages are drawn on a canvas. */
@@ -134,14 +160,11 @@ interface LayersProps {
 }
 
 /** From back to front: areas and lines, nodes, labels, messages. Each label is placed in the space that the earlier ones leave. */
-function Layers({ layout, partition, inside, withMessages, onSelectMessage }: LayersProps) {
+function Layers({ layout, partition, models, annotated, labels, inside, withMessages, onSelectMessage }: LayersProps) {
   const session = useSession();
   const [frame, previous] = useShownFrame();
   const link = useSessionState(({ selection }) => (selection?.type === 'link' ? selection : undefined));
   const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
-  const models = useNodeModels(frame, previous);
-  const annotated = useAnnotations(frame, layout, models, partition);
-  const labels = useFrameLabels(frame, layout, models, annotated.space);
   const { places, voterSets, sides } = annotated;
   const isCrowd = layout.sectors.length > 0;
   return (
@@ -180,15 +203,12 @@ function Layers({ layout, partition, inside, withMessages, onSelectMessage }: La
   );
 }
 
-/** All messages; in a field only those of the chosen nodes, since its bundles tell of the others. */
-function useFlightsDrawn(frame: Frame, layout: StageLayout): readonly Flight[] {
+/** Returns a function that picks the messages to draw: all, but in a field only those of the chosen nodes, since bundles show the others. */
+function useFlightsDrawn({ level }: StageLayout): (frame: Frame) => readonly Flight[] {
   const chosen = useChosen();
   const selection = useSessionState((state) => state.selection);
-  return useMemo(() => {
-    if (layout.level !== 'field') return frame.flights;
-    const nodes = selection?.type === 'node' ? [selection.node, ...chosen] : chosen;
-    return flightsOf(frame.flights, nodes, selection?.type === 'message' ? selection.message : 0);
-  }, [frame.flights, layout.level, chosen, selection]);
+  const nodes = selection?.type === 'node' ? [selection.node, ...chosen] : chosen;
+  return ({ flights }) => (level === 'field' ? flightsOf(flights, nodes, selection?.type === 'message' ? selection.message : 0) : flights);
 }
 
 function usePartition(frame: Frame, layout: StageLayout): Partition {

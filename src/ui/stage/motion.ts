@@ -5,10 +5,11 @@
 
 import { createContext, useContext, useLayoutEffect, useRef } from 'react';
 import type { Session } from '#session';
-import type { VirtualTime } from '#sim';
+import type { Frame, VirtualTime } from '#sim';
 import type { Pace } from '#view/stage';
-import { Overlay } from './overlay.ts';
-import { Sprites } from './sprite.ts';
+import { shownFrame } from '../state/shown-frame.ts';
+import { Overlay } from './overlay/overlay.ts';
+import { Sprites } from './overlay/sprites.ts';
 
 /** The state of the loop in one animation frame. */
 export interface Moment {
@@ -23,12 +24,14 @@ export interface Moment {
   /** Present during playback. Painters then draw on it, and leave the DOM alone. */
   readonly overlay: Overlay | undefined;
   readonly sprites: Sprites;
+  /** During playback, the latest frame. The elements of a large cluster follow it with a short delay. */
+  readonly latest?: Frame | undefined;
 }
 
 /** Returns true to ask for another animation frame. */
 type Painter = (moment: Moment) => unknown;
 
-type Layer = 'nodes' | 'messages';
+type Layer = 'dots' | 'nodes' | 'messages';
 
 /** Real milliseconds a single step takes to be shown. */
 const GLIDE = 280;
@@ -43,7 +46,7 @@ export class Motion {
   readonly overlay = new Overlay();
   #sprites = new Sprites();
   readonly #session: Session;
-  readonly #painters = { nodes: new Set<Painter>(), messages: new Set<Painter>() };
+  readonly #painters = { dots: new Set<Painter>(), nodes: new Set<Painter>(), messages: new Set<Painter>() };
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
   #shown: VirtualTime = 0;
   #glide: { readonly from: VirtualTime; readonly to: VirtualTime; readonly begun: number } | undefined;
@@ -73,7 +76,7 @@ export class Motion {
       this.#still.removeEventListener('change', wake);
       cancelAnimationFrame(this.#handle);
       this.#handle = 0;
-      this.overlay.close();
+      this.overlay.dispose();
     };
   }
 
@@ -100,7 +103,7 @@ export class Motion {
 
   #frame(real: number): void {
     this.#handle = 0;
-    const { playing, cursor } = this.#session.store.getState();
+    const { playing, cursor, region } = this.#session.store.getState();
     const still = this.#still.matches;
     // With reduced motion, timers change with each event and stand still in between.
     const target = still && playing ? this.#session.frame(cursor).time : this.#session.now();
@@ -117,15 +120,26 @@ export class Motion {
     this.#shown = now;
     this.#cursor = cursor;
     this.#wasPlaying = playing;
-    if (playing && !this.#hasOverlay && !still) this.#sprites = new Sprites();
+    const hadOverlay = this.#hasOverlay;
     // With reduced motion nothing moves between events, so the elements are enough.
     this.#hasOverlay = playing && !still && this.overlay.begin();
     if (!this.#hasOverlay) this.overlay.close();
-    const overlay = this.#hasOverlay ? this.overlay : undefined;
-    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed, overlay, sprites: this.#sprites };
-    let wantsMore = playing || isGliding;
-    for (const painter of [...this.#painters.nodes, ...this.#painters.messages]) if (painter(moment) === true) wantsMore = true;
-    if (wantsMore) this.wake();
+    else if (!hadOverlay) this.#sprites = new Sprites();
+    const latest = playing ? shownFrame(this.#session, cursor, region) : undefined;
+    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed, overlay: undefined, sprites: this.#sprites, latest };
+    if (this.#hasOverlay) {
+      this.#paint({ ...moment, overlay: this.overlay });
+      this.overlay.end();
+    }
+    // The elements keep moving until the overlay is on the screen, so that nothing blinks.
+    const wantsMore = !this.overlay.isShown() && this.#paint(this.#hasOverlay ? { ...moment, elapsed: 0 } : moment);
+    if (playing || isGliding || wantsMore) this.wake();
+  }
+
+  /** Returns true if a painter asks for another animation frame. */
+  #paint(moment: Moment): boolean {
+    const { dots, nodes, messages } = this.#painters;
+    return [...dots, ...nodes, ...messages].map((painter) => painter(moment)).includes(true);
   }
 
   #glideTo(target: VirtualTime, cursor: number, real: number): VirtualTime {

@@ -1,6 +1,6 @@
 /** The line of all frames: marks for what happened, lanes for how it was, and a slider over them. */
 
-import { memo, useMemo } from 'react';
+import { type FormEvent, memo, useLayoutEffect, useMemo, useRef } from 'react';
 import type { PlacedMark } from '#view/timeline';
 import { lineEnd, placeMarks } from '#view/timeline';
 import { useBox } from '../controls/use-box.ts';
@@ -15,31 +15,40 @@ import { useAllMarks } from './scrubber-marks.ts';
 const GAP = 16;
 
 export function Scrubber() {
-  const session = useSession();
-  const { screen } = useFirstPageText();
-  const cursor = useSessionState((state) => state.cursor);
-  const head = useSessionState((state) => state.head);
   const [line, { width }] = useBox();
-  const end = lineEnd(head);
+  const end = useSessionState(({ head }) => lineEnd(head));
   return (
     <div className={styles.scrubber}>
       <div ref={line} className={styles.line}>
         <Marks width={width} end={end} />
         <ScrubberLanes end={end} width={width} />
-        <input
-          className={styles.slider}
-          type="range"
-          min={0}
-          max={end}
-          step={1}
-          value={cursor}
-          aria-label={screen.transport.scrubber}
-          aria-valuetext={screen.transport.position(cursor, head)}
-          onChange={(event) => session.seek(Number(event.target.value))}
-        />
+        <Slider end={end} />
       </div>
     </div>
   );
+}
+
+/** React rewrites the name and type of an input whenever its props change, so the position is set on the element. */
+function Slider({ end }: { readonly end: number }) {
+  const session = useSession();
+  const { transport } = useFirstPageText().screen;
+  const cursor = useSessionState((state) => state.cursor);
+  const head = useSessionState((state) => state.head);
+  const input = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => {
+    if (input.current === null) return;
+    if (input.current.max !== `${end}`) input.current.max = `${end}`;
+    input.current.valueAsNumber = cursor;
+    input.current.setAttribute('aria-valuetext', transport.position(cursor, head));
+  }, [cursor, head, end, transport]);
+  return useMemo(() => {
+    const seek = ({ currentTarget }: FormEvent<HTMLInputElement>): void => {
+      session.seek(currentTarget.valueAsNumber);
+      // The line may extend beyond the last step.
+      currentTarget.valueAsNumber = session.store.getState().cursor;
+    };
+    return <input ref={input} className={styles.slider} type="range" min={0} step={1} aria-label={transport.scrubber} onInput={seek} />;
+  }, [session, transport]);
 }
 
 const Marks = memo(function Marks({ width, end }: { readonly width: number; readonly end: number }) {

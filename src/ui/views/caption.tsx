@@ -3,7 +3,7 @@ import { type ReactNode, Suspense } from 'react';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
-import { Throttled, useSessionState } from '../session-context.tsx';
+import { useSessionState } from '../session-context.tsx';
 import { useLesson } from '../state/open-lesson.ts';
 import { useScenes } from '../state/scene.ts';
 import { Strip } from '../story/strip.tsx';
@@ -30,9 +30,7 @@ export function Caption({ tells }: { readonly tells: 'story' | 'events' }): Reac
       data-grows={!isDetailed && (lesson !== null || isAtScene)}
     >
       {isDetailed ? (
-        <Throttled>
-          <Strip isDetailed />
-        </Throttled>
+        <Strip isDetailed />
       ) : lesson === null ? (
         <Strip isDetailed={false} />
       ) : (

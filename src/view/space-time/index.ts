@@ -2,7 +2,7 @@
 
 export type { Shape } from '../drawing/shapes.ts';
 export type { Axis, AxisIndex, AxisMode } from './axis.ts';
-export { axisLength, EMPTY_AXIS, extendAxis, framePosition, placeAt, timePosition } from './axis.ts';
+export { axisLength, EMPTY_AXIS, extendAxis, framePosition, placeAt } from './axis.ts';
 export type { Cone, ConePart } from './cone.ts';
 export { coneOf, conePart, coneVeils, pathShapes, shortPath } from './cone.ts';
 export type { LaneChoice } from './lanes.ts';

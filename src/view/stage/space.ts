@@ -55,6 +55,11 @@ export class Space {
     this.#discs.push({ x, y, radius });
   }
 
+  /** The rectangles that are taken. */
+  areas(): readonly Area[] {
+    return [...(this.#base?.areas() ?? []), ...this.#areas];
+  }
+
   isFree(area: Area): boolean {
     const { left, right, top, bottom } = this.bounds;
     const { x, y, width, height } = area;

@@ -38,6 +38,8 @@ export function Ways({ scene, turn }: { readonly scene: InsideScene; readonly tu
 
 /** Milliseconds on the way. */
 const LASTS = 620;
+/** The straight pieces by which a load follows its way. */
+const SAMPLES = 24;
 
 /** What goes along the ways of a step; it stands above the parts, and is gone when it has come. */
 export function Loads({ scene, turn }: { readonly scene: InsideScene; readonly turn: string }) {
@@ -55,18 +57,12 @@ function Load({ path, text }: { readonly path: string; readonly text: string }) 
   const mark = useRef<SVGGElement>(null);
   useEffect(() => {
     const length = line.current?.getTotalLength() ?? 0;
-    let [handle, began] = [0, 0];
-    const draw = (now: number) => {
-      began ||= now;
-      const part = Math.min(1, (now - began) / LASTS);
-      // Slow, fast, slow.
-      const point = line.current?.getPointAtLength(length * part * part * (3 - 2 * part));
-      mark.current?.setAttribute('transform', `translate(${point?.x ?? 0} ${point?.y ?? 0})`);
-      mark.current?.setAttribute('opacity', part < 1 ? '1' : '0');
-      if (part < 1) handle = requestAnimationFrame(draw);
-    };
-    handle = requestAnimationFrame(draw);
-    return () => cancelAnimationFrame(handle);
+    const keyframes = Array.from({ length: SAMPLES + 1 }, (_, i) => {
+      const point = line.current?.getPointAtLength((length * i) / SAMPLES);
+      return { transform: `translate(${point?.x ?? 0}px, ${point?.y ?? 0}px)`, opacity: 1 };
+    });
+    const animation = mark.current?.animate(keyframes, { duration: LASTS, easing: 'ease-in-out' });
+    return () => animation?.cancel();
   }, []);
   const width = 14 + text.length * 7.4;
   return (

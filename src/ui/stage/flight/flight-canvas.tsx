@@ -1,74 +1,77 @@
-/** Many messages at once: one canvas of dots instead of elements. A click takes the nearest. */
+/** Many messages at once, as dots: on a canvas under the picture while paused, and on the overlay during playback. */
 
-import { useMemo, useRef } from 'react';
-import type { Flight } from '#sim';
-import { pairKey } from '#sim';
-import type { MessageShape } from '#view/frame';
-import { messageKind, messageShape } from '#view/frame';
-import type { LinkCurve, Point, StageLayout, Wall } from '#view/stage';
-import { curvePoint, flightPose, linkCurve, placeOf, wallPart } from '#view/stage';
-import { useColours } from '../../controls/theme.ts';
+import { type ReactNode, type RefObject, useMemo, useRef } from 'react';
+import { type Flight, type Frame, pairKey } from '#sim';
+import { type MessageShape, messageKind, messageShape } from '#view/frame';
+import type { LinkCurve, Point, Space, StageLayout, Wall } from '#view/stage';
+import { curvePoint, detailOf, flightPose, linkCurve, NODE_SIZE, placeOf, wallPart } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import styles from '../cluster-view.module.css';
 import { usePainter } from '../motion.ts';
+import { circlePath, clearCanvas, paintSprite, rectPath, type Sprite } from '../overlay/paint.ts';
 
 interface FlightCanvasProps {
-  readonly flights: readonly Flight[];
+  readonly frame: Frame;
+  /** Returns the messages of a frame that are drawn. */
+  readonly flightsOf: (frame: Frame) => readonly Flight[];
   readonly walls: readonly Wall[];
   readonly layout: StageLayout;
-  /** Where the pictures of this loop put each message, for finding the nearest to a click. */
-  readonly found: { current: ReadonlyMap<number, { readonly x: number; readonly y: number }> };
+  /** Holds the labels, which no dot may cover. */
+  readonly space: Space;
+  /** Receives the place of each message, for finding the nearest to a click. */
+  readonly found: RefObject<ReadonlyMap<number, Point>>;
 }
 
 const DOT = 4;
 
-/** One way over the stage, and how far (0..1) what is lost on it gets. */
+/** The way from one node to another, and how far (0..1) a lost message gets on it. */
 interface Way {
   readonly curve: LinkCurve;
   readonly lostAt: number | undefined;
 }
 
-/** What is painted stays in the colours it was painted in: other colours, another canvas. */
-export function FlightCanvas(props: FlightCanvasProps) {
-  return <Dots key={useColours()} {...props} />;
-}
-
-function Dots({ flights, walls, layout, found }: FlightCanvasProps) {
+export function FlightCanvas({ frame, flightsOf, walls, layout, space, found }: FlightCanvasProps): ReactNode {
   const { screen } = useFirstPageText();
   const lit = useHighlight().messages;
   const canvas = useRef<HTMLCanvasElement>(null);
-  const colours = useRef(new Map<string, string>());
+  const isBlank = useRef(true);
   const ways = useMemo(() => ({ layout, walls, of: new Map<number, Way>() }), [layout, walls]).of;
-  usePainter(({ now, still }) => {
+  const mask = useMemo(() => maskOf(layout, space), [layout, space]);
+  usePainter(({ now, still, overlay, sprites, latest = frame }) => {
     const element = canvas.current;
     const context = element?.getContext('2d');
-    if (element === null || context === null || context === undefined) return;
-    const places = new Map<number, { x: number; y: number }>();
-    fit(element, context, layout);
+    if (!element || !context) return;
+    if (!isBlank.current) clearCanvas(context);
+    const flights = flightsOf(latest);
+    isBlank.current = overlay !== undefined || flights.length === 0;
+    const places = new Map<number, Point>();
     for (const flight of flights) {
       const { from, to, type } = flight.message;
-      const key = pairKey(from, to);
-      const way = ways.get(key) ?? wayOf(layout, walls, from, to);
-      ways.set(key, way);
-      const pose = flightPose(flight, now, { still, lostAt: way.lostAt });
-      const place = curvePoint(way.curve, pose.part);
-      places.set(flight.id, place);
-      context.globalAlpha = pose.opacity;
-      const paint = colour(element, colours.current, messageKind(type));
-      if (pose.crossed) cross(context, place, paint);
-      else dot(context, place, messageShape(type), paint);
-      if (lit.has(flight.id)) ring(context, place, paint);
+      const way = ways.get(pairKey(from, to)) ?? wayOf(layout, walls, from, to);
+      ways.set(pairKey(from, to), way);
+      const { part, opacity, crossed } = flightPose(flight, now, { still, lostAt: way.lostAt });
+      const { x, y } = curvePoint(way.curve, part);
+      places.set(flight.id, { x, y });
+      const [kind, shape, isLit] = [messageKind(type), crossed ? 'cross' : messageShape(type), lit.has(flight.id)] as const;
+      const sprite = sprites.get(`dot ${kind} ${shape} ${isLit}`, () =>
+        dotSprite(getComputedStyle(element).getPropertyValue(`--message-${kind}`).trim(), shape, isLit),
+      );
+      if (overlay === undefined) paintSprite(context, element.width / layout.width, sprite, { x, y, opacity });
+      else overlay.paint(sprite, { x, y, opacity });
     }
+    if (flights.length > 0) overlay?.paint(mask, { x: 0, y: 0, erases: true });
     found.current = places;
-  });
+  }, 'dots');
   return (
     <canvas
       ref={canvas}
       className={styles.canvas}
+      width={Math.round(layout.width * window.devicePixelRatio)}
+      height={Math.round(layout.height * window.devicePixelRatio)}
       style={{ width: layout.width, height: layout.height }}
       role="img"
-      aria-label={screen.stage.messagesMany(flights.length)}
+      aria-label={screen.stage.messagesMany(flightsOf(frame).length)}
     />
   );
 }
@@ -77,56 +80,20 @@ function wayOf(layout: StageLayout, walls: readonly Wall[], from: number, to: nu
   return { curve: linkCurve(layout, from, to), lostAt: wallPart(walls, placeOf(layout, from), placeOf(layout, to)) };
 }
 
-/** Lost here. */
-function cross(context: CanvasRenderingContext2D, { x, y }: Point, paint: string): void {
-  context.strokeStyle = paint;
-  context.lineWidth = 2;
-  context.beginPath();
-  context.moveTo(x - DOT, y - DOT);
-  context.lineTo(x + DOT, y + DOT);
-  context.moveTo(x + DOT, y - DOT);
-  context.lineTo(x - DOT, y + DOT);
-  context.stroke();
+/** The nodes and labels. The overlay lies above them, so dots are erased there. */
+function maskOf(layout: StageLayout, space: Space): Sprite {
+  const nodes = layout.places.map(({ x, y }, i) => circlePath(NODE_SIZE[detailOf(layout, i + 1)].radius, x, y));
+  const labels = space.areas().map(({ x, y, width, height }) => rectPath(x - width / 2, y - height / 2, width, height));
+  return [{ fill: 'black', d: [...nodes, ...labels].join('') }];
 }
 
-/** It belongs to what is selected. */
-function ring(context: CanvasRenderingContext2D, { x, y }: Point, paint: string): void {
-  context.strokeStyle = paint;
-  context.lineWidth = 1.5;
-  context.beginPath();
-  context.arc(x, y, 2 * DOT, 0, 2 * Math.PI);
-  context.stroke();
-}
-
-/** Requests are full, replies hollow, a snapshot is larger. */
-function dot(context: CanvasRenderingContext2D, { x, y }: Point, shape: MessageShape, paint: string): void {
-  const size = shape === 'box' ? 1.6 * DOT : DOT;
-  if (shape === 'reply') {
-    context.strokeStyle = paint;
-    context.lineWidth = 2;
-    context.strokeRect(x - size + 1, y - size + 1, 2 * size - 2, 2 * size - 2);
-    return;
-  }
-  context.fillStyle = paint;
-  context.fillRect(x - size, y - size, 2 * size, 2 * size);
-}
-
-function fit(element: HTMLCanvasElement, context: CanvasRenderingContext2D, layout: StageLayout): void {
-  const ratio = window.devicePixelRatio;
-  const width = Math.round(layout.width * ratio);
-  const height = Math.round(layout.height * ratio);
-  if (element.width !== width || element.height !== height) {
-    element.width = width;
-    element.height = height;
-  }
-  context.setTransform(ratio, 0, 0, ratio, 0, 0);
-  context.clearRect(0, 0, layout.width, layout.height);
-}
-
-function colour(element: HTMLCanvasElement, known: Map<string, string>, kind: string): string {
-  const there = known.get(kind);
-  if (there !== undefined) return there;
-  const value = getComputedStyle(element).getPropertyValue(`--message-${kind}`).trim();
-  known.set(kind, value);
-  return value;
+/** Requests are full, replies hollow, a snapshot is larger, and a lost message is a cross. A ring marks what belongs to the selection. */
+function dotSprite(colour: string, shape: MessageShape | 'cross', isLit: boolean): Sprite {
+  const square = (half: number): string => rectPath(-half, -half, 2 * half, 2 * half);
+  const d = shape === 'cross' ? `M${-DOT} ${-DOT}L${DOT} ${DOT}M${DOT} ${-DOT}L${-DOT} ${DOT}` : square(DOT - 1);
+  const dot =
+    shape === 'cross' || shape === 'reply'
+      ? { stroke: colour, lineWidth: 2, d }
+      : { fill: colour, d: square(shape === 'box' ? 1.6 * DOT : DOT) };
+  return isLit ? [dot, { stroke: colour, lineWidth: 1.5, d: circlePath(2 * DOT) }] : [dot];
 }

@@ -3,8 +3,9 @@ import { useCallback, useRef, useState } from 'react';
 import type { FlightPose, MessagePose, Space, Trip } from '#view/stage';
 import { SIGN, Traffic, travellerOf } from '#view/stage';
 import { draw, type Moment, usePainter } from '../motion.ts';
-import type { Overlay } from '../overlay.ts';
-import { paintSprite, type Sprite } from '../sprite.ts';
+import type { Overlay } from '../overlay/overlay.ts';
+import type { Sprite } from '../overlay/paint.ts';
+import { readSprite } from '../overlay/sprites.ts';
 
 /** Real milliseconds in which a message covers about two thirds of the way to a new spot. */
 const GLIDE = 45;
@@ -82,13 +83,17 @@ function paintMark(overlay: Overlay, { elapsed, sprites }: Moment, mark: Mark, t
   if (mark.read?.trip !== trip || mark.read.look !== look) {
     const { kind, reject, status, arrived, selected, lit, cause } = dataset;
     const name = [look, kind, reject, status, arrived, selected, lit, cause, part.innerHTML].join();
-    mark.read = { trip, look, sprite: sprites.get(name, part, pose.crossed ? 'path, text' : 'path:not([data-cross]), text') };
+    mark.read = {
+      trip,
+      look,
+      sprite: sprites.get(name, () => readSprite(part, pose.crossed ? 'path, text' : 'path:not([data-cross]), text')),
+    };
   }
   mark.age += elapsed;
   if (dataset.arrived === 'true') mark.landed += elapsed;
   const gone = Math.min(1, mark.landed / LANDING) ** 2;
   const opacity = (trip.isSelected ? 1 : pose.opacity) * Math.min(1, mark.age / LEAVING) * (1 - gone);
-  paintSprite(overlay.at(pose, 1 - 0.7 * gone), mark.read.sprite, opacity);
+  overlay.paint(mark.read.sprite, { x: pose.x, y: pose.y, scale: 1 - 0.7 * gone, opacity });
   if (dataset.arrived === 'false')
     overlay.addTarget(Number(dataset.message), { ...pose, ...(pose.hasLabel ? (trip.label ?? SIGN) : SIGN) });
 }

@@ -8,7 +8,7 @@ import type { Detail, NodeWordsPlace, Point } from '#view/stage';
 import { NODE_SIZE } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { usePainter } from '../motion.ts';
-import { paintPath } from '../sprite.ts';
+import { readSprite } from '../overlay/sprites.ts';
 import { NodeFace } from './node-face.tsx';
 import type { NodeModel } from './node-lines.ts';
 import { roleWords } from './node-lines.ts';
@@ -94,11 +94,11 @@ function Breath({ halo, place }: { readonly halo: RefObject<SVGCircleElement | n
   usePainter(({ overlay, sprites, pace, elapsed }) => {
     const circle = halo.current;
     held.current = pace === 'holding' && Number.isFinite(elapsed) ? held.current + elapsed : 0;
-    if (overlay === undefined || held.current === 0 || !circle?.parentElement) return;
-    const [shape] = sprites.get(`halo ${circle.r.baseVal.value}`, circle.parentElement, `.${styles.halo}`);
-    if (shape === undefined || !('path' in shape)) return;
-    const depth = Math.sin((Math.PI * held.current) / BREATH) ** 2;
-    paintPath(overlay.at(place), { ...shape.brush, fill: undefined, lineWidth: 3 }, shape.path, depth);
+    const group = circle?.parentElement;
+    if (overlay === undefined || held.current === 0 || !group) return;
+    const outline = () => readSprite(group, `.${styles.halo}`).map((shape) => ({ ...shape, fill: undefined, lineWidth: 3 }));
+    const opacity = Math.sin((Math.PI * held.current) / BREATH) ** 2;
+    overlay.paint(sprites.get(`halo ${circle.getAttribute('r')}`, outline), { x: place.x, y: place.y, opacity });
   });
   return null;
 }

@@ -4,14 +4,14 @@
  */
 
 import { type RefObject, useRef } from 'react';
-import type { NodeView } from '#sim';
+import type { Frame, NodeView } from '#sim';
 import type { Role } from '#view/frame';
 import { quorumLeft, timerMillis } from '#view/frame';
 import type { Detail, Point } from '#view/stage';
 import { arcPath, earliestArc, NODE_SIZE, timerArc } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { draw, type Moment, usePainter } from '../motion.ts';
-import { eraseSprite, paintPath, paintSprite } from '../sprite.ts';
+import { readSprite } from '../overlay/sprites.ts';
 import styles from './node-timer.module.css';
 
 interface NodeTimerProps {
@@ -28,8 +28,8 @@ export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
   const radius = NODE_SIZE[detail].timer;
   const earliest = earliestArc(node, setup);
   const look = `timer ${role} ${detail} ${node.paused} ${earliest}`;
-  useArc(arc, { place, offset: 0, look, term: detail === 'small' ? node.term : undefined }, ({ now, rushing }) =>
-    arcPath(radius, rushing && role === 'leader' ? 1 : timerArc(node, now, setup)),
+  useArc(arc, { place, offset: 0, look, term: detail === 'small' ? node.term : undefined }, ({ now, rushing, latest }) =>
+    arcPath(radius, rushing && role === 'leader' ? 1 : timerArc(latestOf(node, latest), now, setup)),
   );
   // Server logs say nothing about timers.
   if (node.health !== 'up' || setup.logs) return null;
@@ -47,6 +47,12 @@ export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
       {role === 'leader' && setup.checkQuorum && detail !== 'small' && <QuorumClock node={node} at={radius} place={place} />}
     </g>
   );
+}
+
+/** Returns the node's latest state, unless that has another role than the one that is drawn. */
+function latestOf(node: NodeView, latest: Frame | undefined): NodeView {
+  const newer = latest?.nodes[node.id - 1];
+  return newer?.state === node.state && newer.health === node.health ? newer : node;
 }
 
 /** The milliseconds left on a node's election timer, centred on `at`. It is shown with reduced motion, where the arc changes only with events. */
@@ -69,7 +75,9 @@ function QuorumClock({ node, at, place }: { readonly node: NodeView; readonly at
   const pie = useRef<SVGPathElement>(null);
   const setup = useSetup();
   const offset = at * 0.76;
-  useArc(pie, { place, offset, look: 'quorum' }, ({ now }) => arcPath(CLOCK / 2, quorumLeft(node, now, setup) ?? 0));
+  useArc(pie, { place, offset, look: 'quorum' }, ({ now, latest }) =>
+    arcPath(CLOCK / 2, quorumLeft(latestOf(node, latest), now, setup) ?? 0),
+  );
   return (
     <g transform={`translate(${offset.toFixed(1)} ${offset.toFixed(1)})`} data-mark="quorum">
       <circle className={styles.clock} r={CLOCK + 2} />
@@ -101,13 +109,20 @@ function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look, te
     const hasMoved = rest.current.place.x !== place.x || rest.current.place.y !== place.y;
     rest.current = { place, millis: hasMoved ? 0 : rest.current.millis + elapsed };
     const isOnOverlay = overlay !== undefined && rest.current.millis >= MOVING;
-    draw(arc.current, { d: isOnOverlay ? '' : pathAt(moment) });
+    // During playback a moving node keeps one arc, so that the element does not change between events.
+    if (isOnOverlay) draw(arc.current, { d: '' });
+    else if (overlay === undefined || !arc.current?.getAttribute('d')) draw(arc.current, { d: pathAt(moment) });
     if (!isOnOverlay) return;
-    const [shape, ...marks] = sprites.get(look, group, ':scope > path');
-    const context = overlay.at({ x: place.x + offset, y: place.y + offset });
-    if (shape !== undefined) paintPath(context, shape.brush, new Path2D(pathAt(moment)));
-    paintSprite(context, marks);
-    if (term !== undefined && group.parentElement !== null)
-      eraseSprite(context, sprites.get(`term ${term}`, group.parentElement, '[data-mark="term"] rect'));
+    const at = { x: place.x + offset, y: place.y + offset };
+    overlay.paint(
+      sprites.get(look, () => readSprite(group, ':scope > path')),
+      { ...at, d: pathAt(moment) },
+    );
+    const node = group.parentElement;
+    if (term === undefined || node === null) return;
+    overlay.paint(
+      sprites.get(`term ${term}`, () => readSprite(node, '[data-mark="term"] rect')),
+      { ...at, erases: true },
+    );
   });
 }

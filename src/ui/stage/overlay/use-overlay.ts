@@ -1,7 +1,7 @@
 import { type MouseEvent, type PointerEvent, useContext, useLayoutEffect, useRef } from 'react';
 import type { Size } from '#view/stage';
-import { useColours } from '../controls/theme.ts';
-import { MotionContext } from './motion.ts';
+import { useColours } from '../../controls/theme.ts';
+import { MotionContext } from '../motion.ts';
 
 /** Lays the overlay over the picture, and lets the user click a message on it. Spread the result on the picture's `svg` element. */
 export function useOverlay({ width, height }: Size, onSelectMessage: (id: number) => void) {

@@ -1,0 +1,61 @@
+/** Reads sprites from SVG elements, so that the moving picture cannot differ from the paused one. */
+import { type Brush, type Caption, circlePath, type Outline, rectPath, type Sprite } from './paint.ts';
+
+/** A cache holds at most this many sprites before it starts again. */
+const KEPT = 500;
+
+/** Reading a style makes the browser compute all pending ones, so each look is read only once. */
+export class Sprites {
+  readonly #known = new Map<string, Sprite>();
+
+  /** `look` must name everything that the sprite's appearance depends on. */
+  get(look: string, create: () => Sprite): Sprite {
+    let sprite = this.#known.get(look);
+    if (sprite === undefined) {
+      if (this.#known.size >= KEPT) this.#known.clear();
+      sprite = create();
+      this.#known.set(look, sprite);
+    }
+    return sprite;
+  }
+}
+
+/** Returns the shapes and texts in `group` that match `selector`. */
+export function readSprite(group: Element, selector: string): Sprite {
+  return [...group.querySelectorAll<SVGGraphicsElement>(selector)].map((element) => readShape(element, group));
+}
+
+function readShape(element: SVGGraphicsElement, group: Element): Outline | Caption {
+  const style = getComputedStyle(element);
+  const paint = (value: string): string | undefined => (value === 'none' ? undefined : value);
+  const brush: Brush = {
+    fill: paint(style.fill),
+    stroke: paint(style.stroke),
+    lineWidth: Number.parseFloat(style.strokeWidth),
+    lineCap: style.strokeLinecap as CanvasLineCap,
+    lineJoin: style.strokeLinejoin as CanvasLineJoin,
+    dash: style.strokeDasharray === 'none' ? [] : style.strokeDasharray.split(',').map(Number.parseFloat),
+    opacity: Number(style.opacity),
+  };
+  if (element instanceof SVGTextElement) {
+    const y = Number.parseFloat(element.getAttribute('dy') ?? '0') * Number.parseFloat(style.fontSize);
+    return { ...brush, text: element.textContent ?? '', font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, y };
+  }
+  const { a, b, c, d, e, f } = transformWithin(element, group);
+  return { ...brush, d: pathDataOf(element), transform: { a, b, c, d, e, f } };
+}
+
+function pathDataOf(element: SVGGraphicsElement): string {
+  const length = (name: string): number => Number(element.getAttribute(name));
+  if (element instanceof SVGCircleElement) return circlePath(length('r'));
+  if (element instanceof SVGRectElement) return rectPath(length('x'), length('y'), length('width'), length('height'), length('rx'));
+  return element.getAttribute('d') ?? '';
+}
+
+/** Unlike `getCTM`, this needs no layout and works for hidden elements. */
+function transformWithin(element: Element | null, group: Element): DOMMatrix {
+  if (element === group || !(element instanceof SVGGraphicsElement)) return new DOMMatrix();
+  const matrix = transformWithin(element.parentElement, group);
+  for (const each of element.transform.baseVal) matrix.multiplySelf(each.matrix);
+  return matrix;
+}
