@@ -15,10 +15,15 @@ interface NodeFaultsProps {
   readonly frame: Frame;
 }
 
+/** The list is longer than the inspector, so it scrolls up as it opens. */
+function revealList(list: HTMLElement | null): void {
+  list?.scrollIntoView({ block: 'nearest' });
+}
+
 export function NodeFaults({ node, frame }: NodeFaultsProps) {
   const { menu } = useText().faults;
   return (
-    <section className={styles.box} aria-label={menu.title}>
+    <section ref={revealList} className={styles.box} aria-label={menu.title}>
       <ul className={styles.offers}>
         {FAULT_OFFERS.map((offer) => (
           <Offer key={offer} offer={offer} node={node} frame={frame} />

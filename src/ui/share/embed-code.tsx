@@ -8,11 +8,12 @@ import { embedHtml, oembedJson } from './embed-html.ts';
 import { withoutPreview } from './moment.ts';
 import styles from './share.module.css';
 
-export function EmbedCode({ link, onCopied }: { readonly link: string; readonly onCopied: (done: boolean) => void }) {
+export function EmbedCode({ link }: { readonly link: string }) {
   const text = useText();
   const { share } = text;
   const name = useSessionState((state) => state.name);
   const [oembed, setOembed] = useState(false);
+  const [copy, setCopy] = useState<{ readonly code: string; readonly isDone: boolean }>();
   if (link === '') return null;
   const code = (oembed ? oembedJson : embedHtml)(withoutPreview(link), share.embedTitle(scenarioWords(text, name).title));
   return (
@@ -27,11 +28,14 @@ export function EmbedCode({ link, onCopied }: { readonly link: string; readonly 
         onFocus={(event) => event.target.select()}
       />
       <div className={styles.ways}>
-        <Button onClick={() => void copyText(code).then(onCopied)}>{share.copy}</Button>
+        <Button onClick={() => void copyText(code).then((isDone) => setCopy({ code, isDone }))}>{share.copyCode}</Button>
         <Button aria-pressed={oembed} onClick={() => setOembed(!oembed)}>
           {share.oembed}
         </Button>
       </div>
+      <p className={styles.muted} role="status">
+        {copy?.code === code && (copy.isDone ? share.codeCopied : share.copyByHand)}
+      </p>
     </div>
   );
 }

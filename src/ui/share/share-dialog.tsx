@@ -70,6 +70,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
         <Button aria-expanded={more === 'embed'} onClick={() => turn('embed')}>
           {share.embed}
         </Button>
+        <Button onClick={() => openDialog('export', 'picture')}>{share.image}</Button>
         <Button onClick={() => openDialog('export')}>{exports.open}</Button>
       </div>
       <LocalAddress />
@@ -79,7 +80,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
           <QrCode text={link} />
         </Suspense>
       )}
-      {more === 'embed' && <EmbedCode link={link} onCopied={(done) => say(done ? 'copied' : 'by-hand')} />}
+      {more === 'embed' && <EmbedCode link={link} />}
     </Dialog>
   );
 }

@@ -1,7 +1,7 @@
 /** Asks why something does not happen; the answer stands in the panel "Why". For any panel that shows something missing. */
 import type { Question } from '#view/why';
 import { questionText } from '#view/why';
-import { Button } from '../controls/button.tsx';
+import { TextButton } from '../controls/button.tsx';
 import { useFrame, useSession, useText } from '../session-context.tsx';
 import { askWhyNot, useHasKnownRules } from './asking.ts';
 
@@ -12,8 +12,8 @@ export function WhyNotButton({ question }: { readonly question: Question }) {
   if (!useHasKnownRules()) return null;
   const full = questionText(text, frame, question);
   return (
-    <Button kind="plain" title={full} onClick={() => askWhyNot(session, question)}>
+    <TextButton title={full} onClick={() => askWhyNot(session, question)}>
       {text.why.not.short[question.type]} <span className="hidden-text">{full}</span>
-    </Button>
+    </TextButton>
   );
 }

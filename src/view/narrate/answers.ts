@@ -122,5 +122,5 @@ export function narrateHeartbeatAnswer(scene: Scene, message: Message): Narratio
     sentTo(scene, message.from) ?? (paused(before) && !paused(after) ? reasons.unpaused(message.from) : undefined),
     commitText(scene),
   );
-  return say(t.heartbeatAnswer(message.from), reasons.alive(message.from), so ?? reasons.aliveSo());
+  return say(t.heartbeatAnswer(message.from, message.to), reasons.alive(message.from), so ?? reasons.aliveSo());
 }

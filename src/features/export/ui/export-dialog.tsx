@@ -18,7 +18,7 @@ interface ExportProps {
 
 export function ExportDialog({ onClose, part }: ExportProps) {
   const { exports: words } = useText();
-  useEffect(() => void document.getElementById(`export-${part}`)?.scrollIntoView(), [part]);
+  useEffect(() => void document.getElementById(`export-${part}`)?.scrollIntoView({ block: 'center' }), [part]);
   return (
     <Dialog title={words.title} onClose={onClose} className={styles.dialog}>
       <FileSection />

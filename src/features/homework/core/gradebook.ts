@@ -68,7 +68,12 @@ export class Gradebook {
   /** The other students of the class list. */
   readonly missing: readonly MissingStudent[];
 
-  constructor(sheet: Worksheet, entries: readonly Entry[], { dropped = [], preferred = [], assigned = {} }: Decisions = {}, list?: ClassList) {
+  constructor(
+    sheet: Worksheet,
+    entries: readonly Entry[],
+    { dropped = [], preferred = [], assigned = {} }: Decisions = {},
+    list?: ClassList,
+  ) {
     const { tasks } = sheet;
     const roster = new Roster(list);
     const students = roster

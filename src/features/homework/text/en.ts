@@ -67,7 +67,8 @@ export const HOMEWORK_EN = {
     points: 'Points',
     pointsAbout: (most: number) =>
       `An item is worth up to ${most} points, which its questions share equally. By default each question is worth one.`,
-    handedOut: 'Students may have this version. If you change an item or its points, they need the new link, and their earlier results are graded separately.',
+    handedOut:
+      'Students may have this version. If you change an item or its points, they need the new link, and their earlier results are graded separately.',
     drafts: 'Your lessons and challenges',
     addDraft: 'Add from your list',
     update: 'Use the edited lesson',

@@ -3,7 +3,16 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { type Assignment, fingerprintOf, HOMEWORK_LIMITS, NEW_SERIES, pointsOf, type QuestionSpec, seriesOf, type Worksheet } from '../core/index.ts';
+import {
+  type Assignment,
+  fingerprintOf,
+  HOMEWORK_LIMITS,
+  NEW_SERIES,
+  pointsOf,
+  type QuestionSpec,
+  seriesOf,
+  type Worksheet,
+} from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
 import { dueText } from './due-text.ts';
@@ -30,7 +39,8 @@ function wholeNumber(text: string, most: number): number {
 
 /** An assignment always begins with the same series, so that a key printed later fits the sheets. */
 function firstSeries(assignment: Assignment | undefined): number {
-  const seed = assignment === undefined ? Math.floor(Math.random() * HIGHEST_SERIES) : Number.parseInt(fingerprintOf(assignment).slice(0, 8), 16);
+  const seed =
+    assignment === undefined ? Math.floor(Math.random() * HIGHEST_SERIES) : Number.parseInt(fingerprintOf(assignment).slice(0, 8), 16);
   return NEW_SERIES + (seed % (HIGHEST_SERIES - NEW_SERIES));
 }
 

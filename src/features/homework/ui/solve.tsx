@@ -146,7 +146,9 @@ function SignIn({ sheet }: { readonly sheet: Worksheet }): ReactNode {
       }}
     >
       <p>{words.about}</p>
-      {former !== undefined && Object.keys({ ...former.answers, ...former.solutions }).length > 0 && <p>{words.staysWith(former.student)}</p>}
+      {former !== undefined && Object.keys({ ...former.answers, ...former.solutions }).length > 0 && (
+        <p>{words.staysWith(former.student)}</p>
+      )}
       <div className={styles.row}>
         <label className={`${styles.field} ${styles.grow}`}>
           {words.student}

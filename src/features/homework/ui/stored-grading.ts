@@ -36,7 +36,8 @@ function parseReceived({ table, ...item }: Omit<Received, 'table'> & { table?: s
 function parseGrading(text: string): Grading | undefined {
   const { version, received, choices } = JSON.parse(text);
   const { dropped = [], preferred = [], assigned = {}, list = '', column = '', idColumn = '' } = choices;
-  const isValid = version === 1 && [list, column, idColumn, ...Object.values(assigned)].every(isText) && dropped.every(isText) && preferred.every(isText);
+  const isValid =
+    version === 1 && [list, column, idColumn, ...Object.values(assigned)].every(isText) && dropped.every(isText) && preferred.every(isText);
   return isValid ? { received: received.map(parseReceived), choices } : undefined;
 }
 

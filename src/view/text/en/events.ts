@@ -127,7 +127,7 @@ export const EVENTS_EN = {
   learnsCommit: (from: Index, to: Index, applied: boolean) => `It ${learns(from, to, applied)}`,
   heartbeat: (node: NodeId, leader: NodeId) => `Node ${node} receives a heartbeat from node ${leader}.`,
   heartbeatSo: () => 'It resets its election timer.',
-  heartbeatAnswer: (from: NodeId) => `Node ${from} replies to the heartbeat.`,
+  heartbeatAnswer: (from: NodeId, to: NodeId) => `Node ${to} receives a heartbeat reply from node ${from}.`,
 
   snapshotArrives: (node: NodeId, leader: NodeId, index: Index) => `Node ${node} installs node ${leader}’s snapshot up to entry ${index}.`,
   snapshotBecause: () => 'The leader has compacted the entries that this node needs next.',

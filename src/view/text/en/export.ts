@@ -163,8 +163,7 @@ export const EXPORT_EN = {
     current: (view: string) => `Current view: ${view}`,
     views: { 'space-time': 'Space-time diagram of several steps', logs: 'Complete logs', timeline: 'Timeline' },
     about: {
-      stage: (_steps: number) =>
-        'Saves what the stage shows now, without its controls. To save another view, close this dialog and switch to it.',
+      stage: (_steps: number) => 'Saves what the stage shows now, without its controls.',
       'space-time': (steps: number) =>
         `The messages and events of these steps (at most ${whole(steps)}), with the current diagram settings.`,
       logs: (_steps: number) => 'The complete logs of all nodes at the current step.',

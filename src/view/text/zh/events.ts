@@ -96,7 +96,7 @@ const REPLICATION = {
   learnsCommit: (from, to, applied) => `它得知${entries(from, to)} 已提交，${applied ? '并将其应用' : '稍后将应用'}。`,
   heartbeat: (node, leader) => `节点 ${node} 收到节点 ${leader} 的心跳。`,
   heartbeatSo: () => '它重置选举计时器。',
-  heartbeatAnswer: (from) => `节点 ${from} 响应心跳。`,
+  heartbeatAnswer: (from, to) => `节点 ${to} 收到节点 ${from} 的心跳响应。`,
 
   snapshotArrives: (node, leader, index) => `节点 ${node} 安装节点 ${leader} 发来的快照（截至条目 ${index}）。`,
   snapshotBecause: () => '该节点接下来需要的条目已被领导者压缩。',

@@ -162,7 +162,7 @@ export const EXPORT_ZH: Exports = {
     current: (view) => `当前视图：${view}`,
     views: { 'space-time': '多个步骤的时空图', logs: '完整日志', timeline: '时间线' },
     about: {
-      stage: () => '保存主视图当前显示的内容，不含控件。要保存其他视图，请关闭此对话框并切换到该视图。',
+      stage: () => '保存主视图当前显示的内容，不含控件。',
       'space-time': (steps) => `这些步骤中的消息和事件，最多 ${whole(steps)} 步，使用时空图的当前设置。`,
       logs: () => '当前步骤下所有节点的完整日志。',
       timeline: () => '整个运行：标记、任期、角色、故障和客户端。',
