@@ -17,7 +17,7 @@ test('an animation frame without an event does not change the ring’s elements'
   await cluster.button('Play').click();
   await expect(page.locator(OVERLAY)).toBeVisible();
   // The elements move until the worker's first picture is on the screen.
-  await expect(page.locator('[data-message][opacity="1"]')).toHaveCount(0);
+  await expect(page.locator('[data-message][opacity^="1"]')).toHaveCount(0);
   const { quiet, changed, pictures } = await page.evaluate(async (overlay) => {
     const canvas = document.querySelector(overlay) as HTMLCanvasElement;
     const step = () => document.querySelector('[data-frame]')?.getAttribute('data-frame');
@@ -81,6 +81,6 @@ test('where the worker cannot be loaded, the elements themselves move', async ({
   const before = await message.getAttribute('transform');
   await cluster.button('Play').click();
   await expect(message).not.toHaveAttribute('transform', before);
-  await expect(page.locator('[data-message][opacity="1"]').first()).toBeAttached();
+  await expect(page.locator('[data-message][opacity^="1"]').first()).toBeAttached();
   await expect(page.locator(OVERLAY)).toHaveCount(0);
 });

@@ -13,7 +13,10 @@ export function playedPresets(): Plugin {
     name: 'played-presets',
     enforce: 'pre',
     buildStart() {
-      printed = promisify(execFile)(process.execPath, ['scripts/run.mjs', 'scripts/build/print-presets.ts'], { cwd: ROOT, maxBuffer: 2 ** 24 });
+      printed = promisify(execFile)(process.execPath, ['scripts/run.mjs', 'scripts/build/print-presets.ts'], {
+        cwd: ROOT,
+        maxBuffer: 2 ** 24,
+      });
     },
     load: {
       filter: { id: TABLE },
