@@ -49,6 +49,8 @@ const DIGIT = 6.5;
 const LETTER = 7;
 /** The row of indexes and the label of the majority line. */
 const HEADER_AND_FOOTER = 40;
+/** The height of all rows that the panel beside the stage shows without scrolling, in a window of 768 pixels. */
+const PANEL_ROWS = 212;
 /** The main view leaves room for this many entries, so that a short log does not move as it grows. */
 const RESERVED_COLUMNS = 5;
 
@@ -82,7 +84,8 @@ export function logGeometry(place: LogPlace, box: { readonly width: number; read
   const columns = isMain ? Math.max(needed, Math.min(RESERVED_COLUMNS, Math.floor(free / column))) : needed;
   const rail = isMain ? 10 : 4;
   const tallest = isMain ? clamp(column * 0.9, 34, 84) + rail : (content.rows < 8 || place === 'side' ? 34 : 19) + rail;
-  const row = place === 'panel' ? tallest : clamp((box.height - HEADER_AND_FOOTER) / content.rows, isMain ? 22 : 18, tallest);
+  const panelRow = Math.min(tallest, Math.max(COMMAND_CELL + rail, Math.floor(PANEL_ROWS / content.rows)));
+  const row = place === 'panel' ? panelRow : clamp((box.height - HEADER_AND_FOOTER) / content.rows, isMain ? 22 : 18, tallest);
   const cell = row - (row < 28 ? Math.min(rail, isMain ? 7 : 3) : rail);
   const isOneLine = cell < COMMAND_CELL;
   const room = column - 4 - (isOneLine ? 14 : 0);
