@@ -70,8 +70,9 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
 }
 
 test('the package has every picture of the README and of the served manual', () => {
-  const pictures = readdirSync(join(ROOT, 'docs/pictures'));
-  expect(readdirSync(installed('docs/pictures'))).toEqual(pictures);
+  // The other pictures are only in the served manual, which keeps the package within its size.
+  const ofReadme = readFileSync(installed('README.md'), 'utf8').match(/(?<=docs\/pictures\/)[^)]+/g) ?? [];
+  expect(readdirSync(installed('docs/pictures'))).toEqual(ofReadme.toSorted());
   const shown = textsIn(installed('dist/manual'), '.html').flatMap((html) => html.match(/(?<=<img src=")[^"]+/g) ?? []);
   expect(shown).not.toEqual([]);
   expect(readdirSync(installed('dist/manual'))).toEqual(expect.arrayContaining(shown));

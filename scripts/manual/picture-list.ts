@@ -81,11 +81,11 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
 export const ANIMATION = {
   name: 'election-and-partition',
   address: '?embed=1&controls=none#minority-partition?step=5',
-  width: 960,
-  height: 520,
+  width: 760,
+  height: 460,
   /** Steps through the run. `take` records a frame that is shown for that many milliseconds. */
   async play(page: Page, take: (millis: number) => Promise<void>): Promise<void> {
-    for (let step = 5; step <= 140; step += step < 20 ? 2 : 4) {
+    for (let step = 5; step <= 140; step += step < 20 ? 3 : 6) {
       await page.evaluate((number) => location.replace(`#minority-partition?step=${number}`), step);
       await page.locator(`[data-settled="true"][data-frame="${step}"]`).waitFor();
       await page.waitForTimeout(150);
