@@ -17,7 +17,17 @@ import {
   runScenario,
   verdictsOf,
 } from '#scenario';
-import { type ClusterSetup, type Command, entriesOf, entryAt, type Frame, type GivenLogs, LocalRun, NEW_CLUSTER } from '#sim';
+import {
+  type ClusterSetup,
+  type Command,
+  entriesOf,
+  entryAt,
+  type Frame,
+  type GivenLogs,
+  LocalRun,
+  NEW_CLUSTER,
+  type RunOptions,
+} from '#sim';
 import { History } from './calls.ts';
 import { checkLinearizable } from './linearizability.ts';
 
@@ -34,9 +44,9 @@ const textOf = (logs: GivenLogs): string => printLogs(logs).join(' / ');
 const termsOf = ({ nodes }: Frame): readonly (readonly number[])[] => nodes.map(({ log }) => entriesOf(log).map(({ term }) => term));
 
 /** Leaders change often and reach few followers, so that logs diverge. Nodes that are given as down stay down. */
-function* chaos(cluster: ClusterSetup, seed: number, events: number): Generator<Frame> {
+function* chaos(cluster: ClusterSetup, seed: number, events: number, options: RunOptions = {}): Generator<Frame> {
   const random = new Random(seed, 7);
-  const run = new LocalRun(cluster, seed, { forgets: true });
+  const run = new LocalRun(cluster, seed, { ...options, forgets: true });
   const ids = run.head.nodes.map(({ id }) => id);
   while (run.head.number < events) {
     const { nodes } = run.head;
@@ -55,7 +65,7 @@ function* chaos(cluster: ClusterSetup, seed: number, events: number): Generator<
         op: { type: 'put', key: 'x', value: `${run.head.number}` },
       },
       { type: 'campaign', node },
-      { type: 'crash', node, survive: { keep: random.below(2), tornBytes: 0 } },
+      { type: 'crash', node, ...(cluster.algorithm === undefined && { survive: { keep: random.below(2), tornBytes: 0 } }) },
       { type: 'heal-all' },
       { type: 'heal-all' },
       isolate(node),
@@ -110,6 +120,33 @@ test('logs of runs are never called impossible once their terms and votes are re
     expect(possibilityOf(logsOfTerms(logs.map(({ entries }) => entries.map(({ term }) => term)))).verdict, textOf(logs)).not.toBe(
       'impossible',
     );
+}, 600_000);
+
+test('logs of runs of the paper’s algorithm are never called impossible, with or without their terms and votes', async () => {
+  const program = await fetchProgram({ algorithm: 'paper' });
+  const states = new Map<string, GivenLogs>();
+  for (let seed = 0; seed < 12 * SCALE; seed++) {
+    const cluster: ClusterSetup = { ...NEW_CLUSTER, voters: [3, 5, 5, 4, 3, 7][seed % 6] ?? 3, algorithm: 'paper' };
+    for (const frame of chaos(cluster, seed, 250 * cluster.voters, { program })) {
+      const state = logsOfFrame(frame);
+      const key = JSON.stringify(termsOf(frame));
+      if (state.ok && !states.has(key)) states.set(key, state.logs);
+    }
+  }
+  const verdicts = { possible: 0, impossible: 0, unknown: 0 };
+  let diverging = 0;
+  for (const logs of states.values()) {
+    const terms = logs.map(({ entries }) => entries.map(({ term }) => term));
+    if (terms.some((a) => terms.some((b) => a.some((term, at) => term !== (b[at] ?? term))))) diverging += 1;
+    for (const asked of [logs, logsOfTerms(terms)]) {
+      const { verdict } = possibilityOf(asked, undefined, 'paper');
+      verdicts[verdict] += 1;
+      expect(verdict, textOf(asked)).not.toBe('impossible');
+    }
+  }
+  if (SCALE > 1) process.stdout.write(`${JSON.stringify({ ...verdicts, diverging })}\n`);
+  expect(diverging).toBeGreaterThan(20 * SCALE);
+  expect(verdicts.possible).toBeGreaterThan(0.95 * 2 * states.size);
 }, 600_000);
 
 test('exactly the nodes that can win become leader when they campaign', () => {
