@@ -53,6 +53,9 @@ export type RaftClass = new (env: Env, saved: Saved) => Raft;
 /** The most effects of one call. */
 export const EFFECT_LIMIT = 1_000;
 
+/** The most timers whose JSON is kept. */
+const TIMERS_KEPT = 100;
+
 type Input = ProgramInput & { readonly node: number };
 
 /** Runs one node. `answer` takes an input line and returns the output line; it never throws. */
@@ -66,6 +69,9 @@ export class Host {
   /** The logs that the last `state` and the last `persist` described, with the placeholder. */
   #reported: LogEntry[] = [];
   #persisted: LogEntry[] = [];
+  /** Encoding takes most of the sandbox's time, so the JSON of a state or a timer that repeats is used again. */
+  #lastState: { readonly values: readonly unknown[]; readonly json: string } | undefined;
+  readonly #timers = new Map<string, { readonly min: number; readonly max: number; readonly json: string }>();
 
   /** `lineOf` returns the line of the program's source that threw an error. */
   constructor(raftClass: RaftClass, lineOf: (error: Error) => number | undefined = () => undefined) {
@@ -76,8 +82,9 @@ export class Host {
   answer(input: string): string {
     this.#effects = [];
     try {
-      const result = JSON.stringify(this.#dispatch(JSON.parse(input))) ?? 'null';
-      return `{"result":${result},"effects":[${this.#effects.join()}],"state":${JSON.stringify(this.#state())}}`;
+      const value = this.#dispatch(JSON.parse(input));
+      const result = value === undefined ? 'null' : (JSON.stringify(value) ?? 'null');
+      return `{"result":${result},"effects":[${this.#effects.join()}],"state":${this.#state()}}`;
     } catch (error) {
       if (this.#effects.length > EFFECT_LIMIT) return '{"error":"","limit":"effects"}';
       const prints = this.#effects.filter((effect) => effect.startsWith('{"type":"print"')).map((effect) => JSON.parse(effect));
@@ -117,16 +124,14 @@ export class Host {
     this.#reported = log.slice();
     this.#persisted = log.slice();
     this.#raft = undefined;
+    this.#lastState = undefined;
+    this.#timers.clear();
     const env: Env = {
       id: node,
       peers: peers.slice(),
       requestVote: (to, args) => this.#send({ type: 'requestVote', to, args }),
       appendEntries: (to, args) => this.#send({ type: 'appendEntries', to, args }),
-      setTimer: (name, min, max = min) => {
-        requireInteger('setTimer', 'min', min, 1);
-        requireInteger('setTimer', 'max', max ?? min, min);
-        this.#emit({ type: 'setTimer', name, min, max });
-      },
+      setTimer: (name, min, max = min) => this.#setTimer(name, min, max),
       clearTimer: (name) => this.#emit({ type: 'clearTimer', name }),
       persist: () => this.#persist(),
       apply: (index, command) => {
@@ -149,8 +154,22 @@ export class Host {
   #send(effect: Effect & { type: keyof typeof NUMBER_FIELDS }): void {
     const { type, to, args } = effect;
     if (!this.#peers.includes(to)) throw badArgument(type, 'to', `one of the numbers in env.peers, [${this.#peers.join(', ')}]`, to);
-    for (const name of NUMBER_FIELDS[type]) requireInteger(type, `args.${name}`, (args as unknown as Record<string, unknown>)?.[name], 0);
+    for (const name of NUMBER_FIELDS[type]) {
+      const value = (args as unknown as Record<string, number>)?.[name] as number;
+      if (!Number.isInteger(value) || value < 0) requireInteger(type, `args.${name}`, value, 0);
+    }
     this.#emit(effect);
+  }
+
+  #setTimer(name: string, min: number, max: number): void {
+    let known = this.#timers.get(name);
+    if (known === undefined || known.min !== min || known.max !== max) {
+      requireInteger('setTimer', 'min', min, 1);
+      requireInteger('setTimer', 'max', max ?? min, min);
+      known = { min, max, json: JSON.stringify({ type: 'setTimer', name, min, max }) };
+      if (this.#timers.size < TIMERS_KEPT) this.#timers.set(name, known);
+    }
+    this.#emit(known.json);
   }
 
   #persist(): void {
@@ -159,16 +178,22 @@ export class Host {
     this.#emit({ type: 'persist', currentTerm, votedFor, log: takeChange(this.#persisted, log) });
   }
 
-  #emit(effect: Effect): void {
+  #emit(effect: Effect | string): void {
     if (this.#effects.length > EFFECT_LIMIT) throw new RangeError('too many effects');
-    this.#effects.push(JSON.stringify(effect));
+    this.#effects.push(typeof effect === 'string' ? effect : JSON.stringify(effect));
   }
 
-  #state(): object {
+  #state(): string {
     const { role, currentTerm, votedFor, commitIndex, log, nextIndex, matchIndex } = this.#raft as Raft;
-    const state = { role, currentTerm, votedFor, commitIndex, log: takeChange(this.#reported, log) };
-    if (role !== 'leader') return state;
-    return { ...state, nextIndex: byPeer(nextIndex, this.#peers), matchIndex: byPeer(matchIndex, this.#peers) };
+    const change = takeChange(this.#reported, log);
+    const values: unknown[] = [role, currentTerm, votedFor, commitIndex, change];
+    const next = role === 'leader' ? byPeer(nextIndex, this.#peers, values) : undefined;
+    const match = role === 'leader' ? byPeer(matchIndex, this.#peers, values) : undefined;
+    if (this.#lastState === undefined || !isSame(values, this.#lastState.values)) {
+      const json = JSON.stringify({ role, currentTerm, votedFor, commitIndex, log: change, nextIndex: next, matchIndex: match });
+      this.#lastState = { values, json };
+    }
+    return this.#lastState.json;
   }
 }
 
@@ -224,9 +249,22 @@ function takeChange(known: LogEntry[], log: readonly LogEntry[]): LogChange | un
   return { from, entries };
 }
 
-function byPeer(indexes: Record<number, number> | undefined, peers: readonly number[]): object | undefined {
+function isSame(a: readonly unknown[], b: readonly unknown[]): boolean {
+  let at = a.length;
+  if (at !== b.length) return false;
+  while (at > 0 && a[at - 1] === b[at - 1]) at--;
+  return at === 0;
+}
+
+/** Also appends the indexes to `values`. */
+function byPeer(indexes: Record<number, number> | undefined, peers: readonly number[], values: unknown[]): object | undefined {
+  values.push(indexes === undefined || indexes === null);
   if (indexes === undefined || indexes === null) return undefined;
   const picked: Record<number, number | undefined> = {};
-  for (const peer of peers) picked[peer] = indexes instanceof Map ? indexes.get(peer) : indexes[peer];
+  const isMap = indexes instanceof Map;
+  for (const peer of peers) {
+    picked[peer] = isMap ? indexes.get(peer) : indexes[peer];
+    values.push(picked[peer]);
+  }
   return picked;
 }
