@@ -34,7 +34,7 @@ export async function benchmark({ root, isSmoke }: Context): Promise<readonly Fi
   const bounded = (bounds: Figure, most: number): Figure => ({ ...bounds, isFailure: !isSmoke && bounds.value > most });
   return [
     bounded(figure('steps of the reported run, median', median(steps) ?? 0), 20),
-    figure('steps of the reported run, most', Math.max(...steps)),
+    bounded(figure('steps of the reported run, most', Math.max(...steps)), 100),
     figure('passing all stages natively: CPU time', passing, 'ms'),
     bounded(figure('the same in the sandbox, as a multiple', sandboxed / passing), 3),
     figure('finding and shrinking a bug, median: CPU time', median(millis) ?? 0, 'ms'),

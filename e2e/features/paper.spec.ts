@@ -1,5 +1,6 @@
 /** The paper's algorithm in the page: a new cluster, its rules beside the stage, and changing one. */
-import { decodeLink, runScenario } from '#scenario';
+import { decodeLink, encodeLink, parseLogs, RULE_CHANGES, runScenario } from '#scenario';
+import { DEFAULT_SETUP } from '#sim';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { loadPrograms } from '../support/programs.ts';
@@ -85,4 +86,33 @@ test('the commit rule is changed, and the violation is stepped through in a fres
   await button(fresh.page, 'Go to the violation').click();
   await expect.poll(() => fresh.frame()).toBe(step);
   await expect(fresh.page.getByText(/Violated: Leader Completeness/i).first()).toBeVisible();
+});
+
+test('a change is checked from given logs, and its run becomes a lesson that runs no code', async ({ page }) => {
+  test.setTimeout(600_000);
+  const cluster = new ClusterPage(page);
+  const read = parseLogs('1: 1 2; commit 2\n2: 1 2; commit 2\n3: 1 1 1');
+  const given = read.ok ? read.logs : [];
+  const scenario = {
+    version: 1,
+    name: 'Logs',
+    seed: 1,
+    cluster: { ...DEFAULT_SETUP, voters: 3, algorithm: 'paper', given },
+    acts: [],
+  } as const;
+  await page.goto(`./${await encodeLink({ scenario, step: 3 }, () => undefined)}&screen=code&exercise=longer-log-wins`);
+  await cluster.settled();
+  await page.getByRole('checkbox', { name: 'Start from the given logs' }).check();
+  await button(page, 'Is it still correct?').click();
+  await expect(page.getByText('Every run started from the given logs.')).toBeVisible(SLOW);
+  await expect(verdict(page)).toContainText('is violated in step');
+
+  await button(page, 'Make a lesson').click();
+  const workers: string[] = [];
+  page.on('worker', (worker) => workers.push(worker.url()));
+  await button(page, 'Preview as a student').click();
+  await expect(page.getByText(RULE_CHANGES.find(({ id }) => id === 'longer-log-wins')?.en[1] ?? 'no such change').first()).toBeVisible();
+  await button(page, /^(Next|Continue)$/).click();
+  await expect.poll(() => cluster.frame()).toBeGreaterThan(3);
+  expect(workers.filter((url) => url.includes('sandbox'))).toEqual([]);
 });

@@ -14,7 +14,7 @@ import {
 } from '#scenario';
 import { DEFAULT_SETUP, GIVEN_LIMITS, LIMITS } from '#sim';
 import { HOMEWORK_LIMITS } from '../../src/features/homework/core/format.ts';
-import { INFLATED_LIMIT } from '../../src/scenario/link/deflate.ts';
+import { INFLATED_LIMIT } from '../../src/scenario/pack/deflate.ts';
 import { codeIn, constantIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
 
 const PAGE = 'docs/limits.md';

@@ -160,6 +160,8 @@ export interface CompletedCall extends CallBase {
   readonly saved: SavedState;
   /** The names of the timers that are running after this call. */
   readonly timers: readonly string[];
+  /** True if the call set the program's election timer, whatever its name. */
+  readonly setsElectionTimer?: boolean;
 }
 
 export interface FailedCall extends CallBase {

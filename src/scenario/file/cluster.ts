@@ -19,6 +19,7 @@ import { type CourseHead, HIDDEN, readGoal } from './lesson.ts';
 import { LineReader, microsOf, unquoted, writeTime } from './line.ts';
 import { meantBy } from './meant.ts';
 import { FileTrouble } from './problem.ts';
+import { type FileRecording, readRecording } from './recording.ts';
 import { readViewSetting } from './view.ts';
 import { writeText } from './write.ts';
 
@@ -33,6 +34,7 @@ export interface Header {
   title?: string;
   summary?: string;
   chapter?: Chapter;
+  recording?: FileRecording;
   course?: CourseHead;
 }
 
@@ -52,6 +54,7 @@ export const SETTINGS: Record<Setting, true> = {
   seed: true,
   show: true,
   view: true,
+  recording: true,
   lesson: true,
   challenge: true,
   goal: true,
@@ -75,6 +78,7 @@ export function readHeader(header: Header, key: string, value: string, at: numbe
     header.chapter = { name, place: Number(place) };
   } else if (key === 'seed') header.seed = wholeOf(value, 0xffff_ffff, at);
   else if (key === 'show') header.show = wholeOf(value, LIMITS.frames, at);
+  else if (key === 'recording') header.recording = readRecording(value, at, line);
   else if (key === 'view') header.view = readViewSetting(new LineReader(value, at, new Set()));
   else header.course = { ...header.course, [key]: courseValue(key as keyof CourseHead, value, at, line) };
 }

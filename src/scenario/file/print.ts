@@ -2,7 +2,9 @@
 import type { FrameNumber } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
 import { printLogs } from '../given/rows.ts';
+import { deflate } from '../pack/deflate.ts';
 import type { Act, Scenario } from '../scenario.ts';
+import { toCompact } from '../schema.ts';
 import { formatView, type StageView } from '../stage-view.ts';
 import { writeOptions } from './cluster.ts';
 import { writeTime } from './line.ts';
@@ -37,6 +39,16 @@ export function printScenarioFile({ scenario, show, view, bookmarks = [] }: Prin
     ...(steps.length === 0 ? [] : ['steps:', ...steps.map(({ text }) => `  ${text}`)]),
     '',
   ].join('\n');
+}
+
+/** As `printScenarioFile`, but also for a run that has a recording. */
+export async function printWithRecording(run: Printed): Promise<string> {
+  const { scenario } = run;
+  const { code, electionTimer: _, algorithm, ...options } = scenario.cluster;
+  if (code === undefined) return printScenarioFile(run);
+  const cluster = algorithm === 'paper' ? { ...options, algorithm } : options;
+  const payload = await deflate(JSON.stringify(toCompact(scenario)));
+  return `${printScenarioFile({ ...run, scenario: { ...scenario, cluster } })}recording: "v1/${payload}"\n`;
 }
 
 export function beatsOf(bookmarks: readonly Bookmark[]): readonly Beat[] {

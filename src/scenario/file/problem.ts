@@ -53,7 +53,8 @@ export type FileProblemCode =
   | 'bad-row-text'
   | 'too-many-rows'
   | 'too-many-entries'
-  | 'bad-files';
+  | 'bad-files'
+  | 'bad-recording';
 
 export interface FileProblem {
   /** From 1, as people count. */

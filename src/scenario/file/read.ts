@@ -44,6 +44,7 @@ import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
 import { LogsBlock } from './logs-block.ts';
 import { meantBy } from './meant.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
+import { type FileRecording, withRecordedProgram } from './recording.ts';
 import { tidyLine } from './tidy.ts';
 import { readViewStep, type ViewStep } from './view.ts';
 
@@ -110,6 +111,8 @@ export interface ScenarioFile {
   /** The view that the scenario opens with; absent: the default of its cluster. */
   readonly view?: StageView;
   readonly steps: readonly FileStep[];
+  /** The run of a changed or a user's program, which the steps must follow. */
+  readonly recording?: FileRecording;
   /** What stands in the library's list. */
   readonly title: string;
   readonly summary: string;
@@ -206,10 +209,11 @@ class FileReader {
     if (this.#header.title !== undefined) this.#header.name ??= this.#header.title;
     if (this.#header.name === undefined && this.#problems.length === 0) this.#tell(1, new FileTrouble('missing', 1, 'scenario'));
     if (this.#problems.length > 0 || cluster === undefined) return { ok: false, problems: this.#problems.sort((a, b) => a.line - b.line) };
-    const { name = '', seed = 1, show, view, title = name, summary = '', chapter, course = {} } = this.#header;
+    const { name = '', seed = 1, show, view, title = name, summary = '', chapter, course = {}, recording } = this.#header;
+    const run = recording === undefined ? { cluster } : { cluster: withRecordedProgram(cluster, recording), recording };
     return {
       ok: true,
-      file: { name, seed, cluster, show, ...(view && { view }), steps: this.#steps, title, summary, chapter, course, zh: this.#zh },
+      file: { name, seed, ...run, show, ...(view && { view }), steps: this.#steps, title, summary, chapter, course, zh: this.#zh },
     };
   }
 

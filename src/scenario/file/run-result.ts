@@ -37,6 +37,8 @@ export type RunTroubleCode =
   | 'no-scene'
   /** `found` is a command that `algorithm: paper` lacks. */
   | 'not-in-paper'
+  /** The file leaves the run of its `recording`, whose last frame is `found`. */
+  | 'not-recorded'
   /** The solution of a challenge does not reach its goal, or needs another number of commands than it says. */
   | 'not-reached'
   | 'other-best';

@@ -16,6 +16,7 @@ import { type Ask, answered, GoalWatch } from './lesson.ts';
 import type { NodeRef } from './line.ts';
 import { labelName } from './logs-block.ts';
 import type { Action, FileStep, Moment, PointRef, ScenarioFile } from './read.ts';
+import { isRecordedRun } from './recording.ts';
 import type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode, RunWarning } from './run-result.ts';
 import type { ViewStep } from './view.ts';
 import { writeCommand } from './write.ts';
@@ -154,10 +155,12 @@ class FilePlayer implements Cast {
       if (!(error instanceof Trouble)) throw error;
       trouble = { line: error.line ?? at, code: error.code, frame: this.#head.number, found: error.found };
     }
-    const { name, seed, cluster } = this.#file;
+    const { name, seed, cluster, recording } = this.#file;
     const made: Scenario = { version: 1, name, seed, cluster, acts: this.#acts };
     const checked = fromCompact(toCompact(made));
     if (!checked.ok) trouble ??= { line: 1, code: 'no-run', frame: this.#head.number, found: checked.problem.detail };
+    if (recording !== undefined && checked.ok && !isRecordedRun(checked.value, recording))
+      trouble ??= { line: recording.line, code: 'not-recorded', frame: this.#head.number, found: `${recording.lastFrame}` };
     const scenario = checked.ok ? checked.value : { ...made, acts: [] };
     const scenes = this.#steps.filter(({ inside }) => inside === undefined);
     const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
@@ -289,6 +292,9 @@ class FilePlayer implements Cast {
 
   *#step({ line, text, moment, action }: FileStep): Generator<FrameNumber, void> {
     this.#isRecorded = moment.type === 'step' && action.type === 'command';
+    const { recording } = this.#file;
+    // A student cannot give commands in a recorded run.
+    if (recording !== undefined && (action.type === 'you' || action.type === 'start')) giveUp('not-recorded', `${recording.lastFrame}`);
     if (action.type === 'beat' && moment.type === 'step') return this.#scene(action, line, moment.frame);
     if (action.type === 'wait' && moment.type === 'step') return yield* this.#runTo(moment.frame);
     if (action.type === 'command' || moment.type !== 'now') this.#sceneFrame = undefined;
@@ -387,6 +393,7 @@ class FilePlayer implements Cast {
       case 'step':
         if (this.#hasPassed(moment.frame)) throw new Trouble('passed');
         while (this.#head.number < moment.frame) {
+          this.#requireAnswers();
           if (this.#run.step() === undefined) throw new Trouble('quiet', `${moment.frame}`);
           yield this.#head.number;
         }
@@ -459,6 +466,12 @@ class FilePlayer implements Cast {
   #makeOne(): Frame | undefined {
     if (this.#head.number >= LIMITS.frames) throw new Trouble('limit-frames', `${LIMITS.frames}`);
     if (this.#run.isFull()) throw new Trouble('limit-kept', '');
+    this.#requireAnswers();
     return this.#run.step();
+  }
+
+  #requireAnswers(): void {
+    const { recording } = this.#file;
+    if (recording !== undefined && this.#head.number >= recording.lastFrame) giveUp('not-recorded', `${recording.lastFrame}`);
   }
 }

@@ -2,9 +2,9 @@
 import { LIMITS } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
 import { bookmarkOf, NOTE_AFTER } from '../bookmark-text.ts';
+import { deflate, inflate } from '../pack/deflate.ts';
+import { readJson } from '../pack/json.ts';
 import { formatView, parseView } from '../stage-view.ts';
-import { deflate, inflate } from './deflate.ts';
-import { readJson } from './json.ts';
 
 /** The parameters of a link, by name. */
 export async function writeBookmarks(

@@ -15,13 +15,13 @@
 import { LIMITS } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
 import { BREAKPOINTS_KEPT, readSet, type SetBreakpoint, writeSet } from '../condition/breakpoint-text.ts';
+import { deflate, INFLATED_LIMIT, inflate } from '../pack/deflate.ts';
+import { readJson } from '../pack/json.ts';
 import { type Decoded, problem } from '../problem.ts';
 import type { Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import { formatView, isViewAvailable, parseView, type StageView } from '../stage-view.ts';
 import { readBookmarks, writeBookmarks } from './bookmarks.ts';
-import { deflate, INFLATED_LIMIT, inflate } from './deflate.ts';
-import { readJson } from './json.ts';
 import { decodeLessonPath, encodeLessonLink, LESSON_PATH, type LinkedLesson } from './lesson-link.ts';
 import { repairFragment } from './repair.ts';
 

@@ -6,9 +6,9 @@
  */
 import { isChallenge } from '../file/lesson-checks.ts';
 import { readScenarioFile } from '../file/read.ts';
+import { deflate, inflate } from '../pack/deflate.ts';
 import { type Decoded, problem } from '../problem.ts';
 import type { Scenario } from '../scenario.ts';
-import { deflate, inflate } from './deflate.ts';
 
 export const LESSON_PATH = 'lesson/';
 

@@ -4,10 +4,10 @@ import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { DEFAULT_SETUP, LIMITS, TICK_PER_MILLE } from '#sim';
 import { readTrace, writeTrace } from '../file/trace.ts';
+import { INFLATED_LIMIT } from '../pack/deflate.ts';
 import { runScenario } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import { decodeLink, encodeLink, FRAGMENT_LIMIT } from './codec.ts';
-import { INFLATED_LIMIT } from './deflate.ts';
 
 const packed = (text: string) => deflateRawSync(text).toString('base64url');
 const v1 = (fields: object) => `#v1/${packed(JSON.stringify({ n: 'x', s: 1, c: {}, a: [], ...fields }))}`;

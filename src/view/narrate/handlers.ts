@@ -115,7 +115,7 @@ function replyText({ id, t, text }: Scene, rpc: Extract<Rpc, { reply: unknown }>
 }
 
 /** Describes what a call changed and sent. */
-function changes({ text }: Scene, { input, before, after, effects }: CompletedCall): readonly (string | undefined)[] {
+function changes({ text }: Scene, { input, before, after, effects, setsElectionTimer }: CompletedCall): readonly (string | undefined)[] {
   const words = text.handlers;
   const ofType = <Type extends Effect['type']>(type: Type) =>
     effects.filter((effect): effect is Effect & { type: Type } => effect.type === type);
@@ -139,7 +139,7 @@ function changes({ text }: Scene, { input, before, after, effects }: CompletedCa
     after.commitIndex === before.commitIndex ? undefined : words.commitIndex(before.commitIndex, after.commitIndex),
     applied.length === 0 ? undefined : words.applies(applied.length, applied.at(-1) ?? 0),
     ...sends.map(([to, name]) => (to.length === 0 ? undefined : words.sends(name, to))),
-    ofType('setTimer').some(({ name }) => name === 'election') ? words.setsElectionTimer() : undefined,
+    setsElectionTimer ? words.setsElectionTimer() : undefined,
   ];
 }
 

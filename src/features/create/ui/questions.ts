@@ -12,13 +12,19 @@ const FRAMES_PER_NODE = 120;
 
 /** The questions about the step shown. The look ahead ends before the next command, which a student could not foresee. */
 export async function offersOf(session: Session, text: CreateText): Promise<readonly Offer[]> {
-  const scenario = session.scenario();
+  const scenario = session.portableScenario();
   const { cursor, region } = session.store.getState();
   const nextCommand = scenario.acts.find(({ after }) => after >= cursor)?.after ?? Number.POSITIVE_INFINITY;
-  const last = Math.min(nextCommand, cursor + FRAMES_PER_NODE * session.frame(cursor).nodes.length);
+  const { code, given, algorithm } = scenario.cluster;
+  const last = Math.min(
+    nextCommand,
+    code?.recording?.frames ?? Number.POSITIVE_INFINITY,
+    cursor + FRAMES_PER_NODE * session.frame(cursor).nodes.length,
+  );
   const { frames } = runScenario(scenario, last, await loadRunOptions(scenario, features().loadProgram));
   const aboutRun = suggestionsAt(frames, cursor, region).map((suggestion) => offerOf(text, suggestion));
-  return [...aboutRun, ...logOffersOf(text, session.frame(cursor), scenario.cluster.given, scenario.cluster.algorithm)];
+  // The answers about logs assume the unchanged rules.
+  return code === undefined ? [...aboutRun, ...logOffersOf(text, session.frame(cursor), given, algorithm)] : aboutRun;
 }
 
 export function multipleChoiceCard({ create: { questions: words } }: CreateText): CardText {

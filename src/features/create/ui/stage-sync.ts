@@ -6,7 +6,7 @@ import {
   NOTE_LENGTH,
   type Outline,
   type Position,
-  printScenarioFile,
+  printWithRecording,
   type Scenario,
   scenesIn,
   withLogs,
@@ -193,9 +193,9 @@ export function positionOf(session: Session): Position {
 
 /** Returns the outline with the run that the stage shows. A draft without scenes can take over any run. */
 export async function withShownRun(session: Session, outline: Outline): Promise<Outline | undefined> {
-  const scenario = { ...session.scenario(), name: outline.title };
+  const scenario = { ...session.portableScenario(), name: outline.title };
   const common = lastCommonFrame(outline.scenario, scenario);
   if (common === SAME_RUN) return outline;
   if (common !== OTHER_RUN) return withRun(outline, scenario, common);
-  return scenesIn(outline.rows).length > 0 ? undefined : (await analyse(printScenarioFile({ scenario })))?.outline;
+  return scenesIn(outline.rows).length > 0 ? undefined : (await analyse(await printWithRecording({ scenario })))?.outline;
 }

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { newWorkId } from '#page/work/store.ts';
-import { printScenarioFile } from '#scenario';
+import { printWithRecording } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -32,9 +32,9 @@ export function TeachScreen() {
   const { title = words.templates.lesson } = useScenario();
   const { scenes, tells } = useScenes();
   const [problem, setProblem] = useState('');
-  const fromRun = () => {
+  const fromRun = async () => {
     const bookmarks = scenes.filter(({ frame }) => frame <= tells);
-    startDraft(printScenarioFile({ scenario: { ...session.scenario(), name: title }, bookmarks }), false);
+    startDraft(await printWithRecording({ scenario: { ...session.portableScenario(), name: title }, bookmarks }), false);
   };
   const openFile = (picked: File) =>
     withOneFile(text, picked, setProblem, async (file) => {
@@ -49,7 +49,7 @@ export function TeachScreen() {
         <WorkList />
         <ul className={styles.cards}>
           <StartOption {...words.start.lesson} onClick={() => startDraft(lessonTemplate(words))} />
-          <StartOption {...words.start.run} onClick={fromRun} />
+          <StartOption {...words.start.run} onClick={() => void fromRun()} />
           <StartOption {...words.start.logs} onClick={() => startDraft(logsTemplate(words))} />
           <StartOption {...words.start.challenge} onClick={() => startDraft(challengeTemplate(words))} />
           <StartOption {...words.start.copy} onClick={() => navigate({ screen: 'learn' })} />

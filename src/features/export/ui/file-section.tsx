@@ -2,8 +2,8 @@
 
 import { type DragEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { navigate } from '#page/route.ts';
-import type { FileProblem, FileRun, ScenarioFile } from '#scenario';
-import { FILE_LIMIT, fileOfRun, isLesson, loadPresetOptions, readScenarioFile } from '#scenario';
+import type { FileProblem, FileRun, LinkContent, ScenarioFile } from '#scenario';
+import { FILE_LIMIT, fileOfRun, isLesson, loadPresetOptions, printWithRecording, readScenarioFile } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
 import { type Finding, RaftEditor } from '#ui/editor/raft-editor.tsx';
@@ -20,6 +20,12 @@ import { closeDialog } from '#ui/state/page-dialogs.ts';
 import { fileProblemText, fileStem } from '#view/export';
 import styles from './export.module.css';
 import { FileHelp } from './file-help.tsx';
+
+async function fileOf({ scenario, step, view, bookmarks = [] }: LinkContent): Promise<string> {
+  const printed = { scenario, show: step, view, bookmarks };
+  if (scenario.cluster.code !== undefined) return printWithRecording(printed);
+  return fileOfRun(printed, await loadPresetOptions(scenario.name, features().loadProgram));
+}
 
 export function FileSection() {
   const text = useText();
@@ -38,9 +44,7 @@ export function FileSection() {
     setContent(next);
   };
   const write = async () => {
-    const { scenario, step, view, bookmarks = [] } = currentRun(session);
-    if (scenario.cluster.code !== undefined) return say(text.handlers.noFile, true);
-    const written = fileOfRun({ scenario, show: step, view, bookmarks }, await loadPresetOptions(scenario.name, features().loadProgram));
+    const written = await fileOf(currentRun(session));
     if (written.length > FILE_LIMIT) return say(words.tooLarge(FILE_LIMIT / 1_024), true);
     show(written);
   };

@@ -3,7 +3,7 @@ import type { Program } from '#node';
 import { problemLine } from '../core/adapter/output.ts';
 import { cachedProgram } from '../core/answer-cache.ts';
 import type { CheckOptions, CheckProgress, CheckReport } from '../core/check/check.ts';
-import type { Request, Response } from './protocol.ts';
+import type { Cluster, Request, Response } from './protocol.ts';
 import type { SourceProblem } from './sandbox.ts';
 
 /** Seconds without a message after which a call is stuck, and after which loading has failed. */
@@ -83,6 +83,21 @@ export async function checkInSandbox(
   const report = await worker.request<CheckReport>({ type: 'check', options }, onProgress);
   worker.close();
   return report;
+}
+
+/** Returns the cluster with the program's election timer. A program that gets stuck has none; its run shows the problem. */
+export async function clusterForProgram(source: string, cluster: Cluster, signal: AbortSignal): Promise<Cluster> {
+  const worker = new SandboxWorker();
+  signal.addEventListener('abort', () => worker.close());
+  try {
+    await worker.open(source);
+    return await worker.request<Cluster>({ type: 'find-timer', cluster });
+  } catch (error) {
+    if (error instanceof SandboxError && error.failure.kind === 'stuck') return cluster;
+    throw error;
+  } finally {
+    worker.close();
+  }
 }
 
 /** Compiles `source`, and returns a program for `Session.openProgram`. */

@@ -1,6 +1,7 @@
 /** The worker that holds the sandbox: the only place in the page where a user's code runs. */
 import { type Connection, connectedProgram } from '../core/adapter/program-node.ts';
 import { check } from '../core/check/check.ts';
+import { withElectionTimer } from '../core/check/probe.ts';
 import type { Request, Response } from './protocol.ts';
 import { openSandbox } from './sandbox.ts';
 
@@ -27,10 +28,9 @@ async function handle(request: Request): Promise<(Response & { type: 'done' })['
     return opened.problem;
   }
   if (request.type === 'lines') return request.lines.map(answer).at(-1);
-  const checking = check(
-    connectedProgram(() => answer),
-    request.options,
-  );
+  const program = connectedProgram(() => answer);
+  if (request.type === 'find-timer') return withElectionTimer(program, request.cluster);
+  const checking = check(program, request.options);
   let step = checking.next();
   for (; !step.done; step = checking.next()) {
     if (performance.now() - reportedAt > REPORT_EVERY) report({ type: 'progress', progress: step.value });

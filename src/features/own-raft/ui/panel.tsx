@@ -1,6 +1,6 @@
 /** The Code screen: Run and Check, their result, the calls of the step, and the editor. */
 
-import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { navigate, setRouteParameters, useRoute } from '#page/route.ts';
 import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
@@ -150,6 +150,9 @@ function Toolbar() {
   const { panel: words, exercises, paper } = own;
   const { selected, linked, attempt } = useWorkbench();
   const { sources } = usePrograms();
+  const [startsFromGiven, setStartsFromGiven] = useState(false);
+  const offered = isPaperVariant(selected) ? given : undefined;
+  const start = startsFromGiven ? offered : undefined;
   const others = Object.keys({ ...sources, ...linked }).filter((id) => id.startsWith('link-') || copyOf(id) !== undefined);
   const titleOf = (id: string): string => {
     const copy = copyOf(id);
@@ -171,13 +174,16 @@ function Toolbar() {
         <optgroup label={paper.questions}>{[PAPER, ...RULE_CHANGES.map(({ id }) => id)].map(option)}</optgroup>
         {others.map(option)}
       </select>
-      <Button onClick={() => void run(session)}>{words.run}</Button>
-      {given !== undefined && isPaperVariant(selected) && (
-        <Button onClick={() => void run(session, undefined, given)}>{paper.runOnGiven}</Button>
-      )}
-      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session, text))}>
+      <Button onClick={() => void run(session, undefined, start)}>{words.run}</Button>
+      <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session, text, start))}>
         {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
       </Button>
+      {offered !== undefined && (
+        <label className={styles.row}>
+          <input type="checkbox" checked={startsFromGiven} onChange={() => setStartsFromGiven(!startsFromGiven)} />
+          {paper.fromGiven}
+        </label>
+      )}
     </div>
   );
 }

@@ -59,7 +59,11 @@ function Findings({ attempt }: { readonly attempt: Attempt }) {
   );
 }
 
-function statusText({ own, handlers }: OwnCatalogue, { id, isBusy, problem, report, hasPassed }: Attempt, isEdited: boolean): string {
+function statusText(
+  { own, handlers }: OwnCatalogue,
+  { id, isBusy, problem, report, hasPassed, givenLogs }: Attempt,
+  isEdited: boolean,
+): string {
   if (problem?.kind === 'source') return own.sourceProblem(problem.line, problem.text);
   if (problem?.kind === 'unavailable') return own.panel.unavailable(problem.text);
   if (problem !== undefined) return problem.kind === 'stuck' ? handlers.problem.time : own.panel.cancelled;
@@ -77,7 +81,13 @@ function statusText({ own, handlers }: OwnCatalogue, { id, isBusy, problem, repo
         ]
       : []),
   ];
-  const result = (isPaperVariant(id) ? changeResultsText(own, report) : [...ofStages, ...resultsText(own, report)]).join(' ');
+  const ofLogs = [
+    ...(givenLogs === undefined ? [] : [own.paper.startedFromGiven]),
+    ...(givenLogs === 'impossible' && !hasPassed ? [own.paper.impossibleGiven] : []),
+  ];
+  const result = (isPaperVariant(id) ? [...changeResultsText(own, report), ...ofLogs] : [...ofStages, ...resultsText(own, report)]).join(
+    ' ',
+  );
   return isEdited ? own.panel.beforeEdit(result) : result;
 }
 

@@ -1,8 +1,9 @@
-/** Copies a link to the open run, with or without the source that made it, and saves the editor's code as a file. */
+/** Copies a link to the open run, with or without the source that made it, makes a lesson of it, and saves the editor's code as a file. */
 
 import { useState } from 'react';
+import { navigate } from '#page/route.ts';
 import { linkForStudents } from '#page/student-address.ts';
-import { encodeLink, FRAGMENT_LIMIT, type Scenario, SOURCE_LIMIT } from '#scenario';
+import { encodeLink, FILE_LIMIT, FRAGMENT_LIMIT, printWithRecording, type Scenario, SOURCE_LIMIT } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -25,7 +26,7 @@ function withSource(scenario: Scenario, source: string | undefined): Scenario {
 
 export function Share() {
   const session = useSession();
-  const words = useWords(OWN_WORDS).own.panel;
+  const { panel: words, paper } = useWords(OWN_WORDS).own;
   const setup = useSetup();
   const [ofRun, selected] = [sourceOfRun(setup), useSelectedSource()];
   // A change may have got its name after its run.
@@ -40,6 +41,12 @@ export function Share() {
     if (await copyText(link)) setResult({ of: setup, text: included === undefined ? words.copied : words.copiedWithCode });
     else setResult({ of: setup, text: words.copyByHand, link });
   };
+  const makeLesson = async () => {
+    const scenario = withSource(session.portableScenario(), source);
+    const data = await printWithRecording({ scenario, bookmarks: session.store.getState().bookmarks });
+    if (data.length > FILE_LIMIT || (source?.length ?? 0) > SOURCE_LIMIT) setResult({ of: setup, text: paper.tooLongForLesson });
+    else navigate({ screen: 'create', data });
+  };
   const shown = result?.of === setup ? result : undefined;
   return (
     <div className={styles.row}>
@@ -51,6 +58,11 @@ export function Share() {
       {source !== undefined && (
         <Button kind="plain" onClick={() => void copy(source)}>
           {words.copyWithCode}
+        </Button>
+      )}
+      {setup.code && setup.algorithm === 'paper' && (
+        <Button kind="plain" onClick={() => void makeLesson()}>
+          {paper.makeLesson}
         </Button>
       )}
       <Button kind="plain" onClick={() => save('raft.ts', selected)}>

@@ -2,19 +2,19 @@
 
 import { create } from 'zustand';
 import { useWorkStore, workStore } from '#page/work/store.ts';
-import type { Scenario } from '#scenario';
+import { possibilityOf, type Scenario } from '#scenario';
 import type { Session } from '#session';
-import { type ClusterSetup, DEFAULT_SETUP, finish, mixText } from '#sim';
+import { type ClusterSetup, DEFAULT_SETUP, finish, type GivenLogs, mixText } from '#sim';
 import { openRun } from '#ui/files/current.ts';
 import type { CheckFailure, CheckProgress, CheckReport, Retry } from '../core/check/check.ts';
-import { changeCheckOptions, changedSource, PAPER_CLUSTER, ruleChangeOf } from '../core/paper/changes.ts';
-import { nameOfChange } from '../core/paper/diff.ts';
+import { changeCheckOptions, changedSource, paperCluster, ruleChangeOf } from '../core/paper/changes.ts';
+import { nameOfChange, withoutName } from '../core/paper/diff.ts';
 import { PAPER_SOURCE } from '../core/paper/source.ts';
 import { recordedFrames } from '../core/recording.ts';
 import { exerciseSource, isExercise } from '../exercises.ts';
 import SKELETON from '../programs/skeleton-ts.txt?raw';
-import { checkInSandbox, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
-import { firstDifference, scenesOfChange } from '../view/difference.ts';
+import { checkInSandbox, clusterForProgram, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
+import { firstDifference, noteOfChange, scenesOfChange } from '../view/difference.ts';
 import { isStall, type OwnCatalogue } from '../view/verdict-text.ts';
 import { copyOf, type Programs, StoredPrograms } from './stored-programs.ts';
 
@@ -44,6 +44,8 @@ export interface Attempt {
   readonly progress?: CheckProgress | undefined;
   readonly problem?: SandboxFailure;
   readonly hasPassed?: boolean;
+  /** Present if the check started from given logs: whether the unchanged rules can reach them. */
+  readonly givenLogs?: 'possible' | 'impossible' | 'unknown';
 }
 
 interface Workbench {
@@ -65,8 +67,12 @@ export const useWorkbench = create<Workbench>(() => ({
   target: undefined,
 }));
 
+/** The states that the search for a history of given logs may visit. It runs on the page's thread. */
+const SEARCH_BUDGET = 5_000;
+
 /** The source behind each run that this page has made. */
 const sourcesOfRuns = new WeakMap<NonNullable<ClusterSetup['code']>, string>();
+/** By program and given logs. */
 const retries = new Map<string, Retry>();
 let cancelCheck: AbortController | undefined;
 
@@ -159,14 +165,12 @@ async function attempt(
 }
 
 /** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. A changed rule may start from `given` logs. */
-export function run(session: Session, recorded?: Scenario, given?: ClusterSetup['given']): Promise<void> {
+export function run(session: Session, recorded?: Scenario, given?: GivenLogs): Promise<void> {
   return attempt(async ({ id, source }, _update, signal) => {
-    const program = await sandboxedProgram(source);
+    const fresh: ClusterSetup = isPaperVariant(id) ? paperCluster(given) : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
+    const [program, cluster] = await Promise.all([sandboxedProgram(source), clusterForProgram(source, recorded?.cluster ?? fresh, signal)]);
     if (signal.aborted) return;
-    const cluster: ClusterSetup = isPaperVariant(id)
-      ? { ...PAPER_CLUSTER, ...(given && { given, voters: given.length }) }
-      : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
-    const scenario = recorded ?? { version: 1, name: 'own-raft', seed: 1, cluster, acts: [] };
+    const scenario: Scenario = { version: 1, name: 'own-raft', seed: 1, acts: [], ...recorded, cluster };
     await session.openProgram(
       scenario,
       recorded === undefined ? cluster.voters : session.store.getState().cursor,
@@ -180,22 +184,24 @@ export function run(session: Session, recorded?: Scenario, given?: ClusterSetup[
   });
 }
 
-/** Runs the stages, and opens the finding that matters most. */
-export function check(session: Session, text: OwnCatalogue): Promise<void> {
+/** Runs the stages, and opens the finding that matters most. A changed rule may start from `given` logs. */
+export function check(session: Session, text: OwnCatalogue, given?: GivenLogs): Promise<void> {
   return attempt(async (begun, update, signal) => {
     const { id, source } = begun;
-    const options = isPaperVariant(id) ? changeCheckOptions(id) : {};
+    const options = isPaperVariant(id) ? changeCheckOptions(id, given) : {};
+    const start = `${id} ${JSON.stringify(given)}`;
     const report = await checkInSandbox(
       source,
-      { ...options, retry: retries.get(id) ?? options.retry },
+      { ...options, retry: retries.get(start) ?? options.retry },
       (progress) => update({ progress }),
       signal,
     );
     const { failure, faults } = report;
     update({ report, progress: undefined, hasPassed: failure === undefined });
+    if (given !== undefined) update({ givenLogs: possibilityOf(given, SEARCH_BUDGET, 'paper').verdict });
     const fault = faults.at(-1);
-    if (fault === undefined) retries.delete(id);
-    else retries.set(id, fault.retry);
+    if (fault === undefined) retries.delete(start);
+    else retries.set(start, fault.retry);
     if (failure === undefined) return isExercise(id) ? programs.markSolved(id) : undefined;
     // A departure is often the cause of a stall, so it comes first then.
     await openFinding(session, text, begun, fault === undefined || isStall(fault.verdict) ? failure : fault);
@@ -219,5 +225,7 @@ export async function openFinding(
   const frames = recordedFrames(scenario);
   const step = firstDifference(frames)?.frame.number ?? verdict.frame;
   const name = nameOfChange(source).trim() || defaultName(text, id);
-  await openRun(session, { ...scenario, name }, Math.max(0, step - 1), scenesOfChange(text, frames, verdict));
+  const prepared = builtInSource(id) === withoutName(source) ? ruleChangeOf(id)?.[text.language][1] : undefined;
+  const opening = { name, note: prepared ?? noteOfChange(text, source) };
+  await openRun(session, { ...scenario, name }, Math.max(0, step - 1), scenesOfChange(text, frames, verdict, opening));
 }

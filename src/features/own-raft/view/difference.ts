@@ -2,6 +2,7 @@
 import type { Frame } from '#sim';
 import { Host } from '../core/adapter/host.ts';
 import { type OutputContext, readOutput } from '../core/adapter/output.ts';
+import { diffOfChange } from '../core/paper/diff.ts';
 import { Raft } from '../core/paper/raft.ts';
 import { type CallSummary, summarizeCall } from './call-summary.ts';
 import { type OwnCatalogue, type Verdict, verdictText } from './verdict-text.ts';
@@ -22,6 +23,8 @@ export interface Scene {
 /** The most differences of one call that are put into sentences, and the most elections that get a scene. */
 const MOST_TOLD = 3;
 const MOST_ELECTIONS = 12;
+/** The most characters of a change that a slide quotes. */
+const LONGEST_QUOTE = 240;
 
 /** Gives each call to the unchanged program too. Up to the first difference both have had the same calls, so they are in the same state. */
 export function firstDifference(frames: readonly Frame[]): Difference | undefined {
@@ -75,8 +78,21 @@ export function differenceText({ own }: OwnCatalogue, { frame, node, original, c
   return [title, ...(values.length > 0 ? values : effects).slice(0, MOST_TOLD)];
 }
 
-/** A scene for each election, for the first difference, and for the failure. */
-export function scenesOfChange(text: OwnCatalogue, frames: readonly Frame[], verdict: Verdict): readonly Scene[] {
+/** Quotes a short change, and counts the lines of a longer one. */
+export function noteOfChange({ own }: OwnCatalogue, source: string): string {
+  const { scenes: words } = own.paper;
+  const diff = diffOfChange(source);
+  const quoted = diff.map(({ sign, text }) => (sign === '-' ? words.removed : words.added)(text)).join(' ');
+  return quoted.length <= LONGEST_QUOTE ? quoted : words.lines(diff.length);
+}
+
+/** A scene for each election, for the first difference, and for the failure. `opening` introduces the change once the nodes have started. */
+export function scenesOfChange(
+  text: OwnCatalogue,
+  frames: readonly Frame[],
+  verdict: Verdict,
+  opening?: Omit<Scene, 'frame'>,
+): readonly Scene[] {
   const { scenes: words } = text.own.paper;
   const elections = frames.flatMap(({ number, facts }) =>
     facts.flatMap((fact) => (fact.type === 'BecameLeader' ? [{ frame: number, name: words.elected(fact.node, fact.term), note: '' }] : [])),
@@ -84,9 +100,11 @@ export function scenesOfChange(text: OwnCatalogue, frames: readonly Frame[], ver
   const difference = firstDifference(frames);
   const last = frames[verdict.frame];
   const failure = last && verdictText(text, verdict, last, true);
+  const started = Math.max(0, frames.findIndex(({ event }) => event.type !== 'origin' && event.type !== 'boot') - 1);
   return [
+    ...(opening ? [{ ...opening, frame: started }] : []),
     ...(difference ? [{ frame: difference.frame.number, name: words.difference, note: differenceText(text, difference).join(' ') }] : []),
     ...(failure ? [{ frame: verdict.frame, name: failure.title, note: failure.rule }] : []),
-    ...elections.slice(-MOST_ELECTIONS),
+    ...elections.filter(({ frame }) => frame !== verdict.frame && frame !== difference?.frame.number).slice(-MOST_ELECTIONS),
   ].sort((a, b) => a.frame - b.frame);
 }

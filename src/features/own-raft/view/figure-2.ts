@@ -34,9 +34,10 @@ function* rulesOfCall(call: Call, votes: readonly number[], nodes: number): Gene
   const { input, before, after, effects } = call;
   const term = 'reply' in input ? input.reply.term : 'args' in input ? input.args.term : 0;
   if (term > before.currentTerm) yield ['newer-term', compare('term', term, 'currentTerm', before.currentTerm)];
-  if (input.type === 'timer' && input.name === 'election')
+  if (input.type === 'timer' && after.currentTerm > before.currentTerm)
     yield ['start-election', `currentTerm ${before.currentTerm} → ${after.currentTerm}`];
-  else if (input.type === 'timer') yield ['heartbeat', `→ ${input.name.replace('heartbeat ', 'n')}`];
+  else if (input.type === 'timer')
+    yield ['heartbeat', `→ ${effects.flatMap((effect) => ('to' in effect ? `n${effect.to}` : [])).join(', ')}`];
   else if (input.type === 'command' && call.result === true) yield ['command', `log[${after.entries.length}].term = ${after.currentTerm}`];
   else if (input.type === 'requestVote') yield voteRule(input, call);
   else if (input.type === 'appendEntries') yield* appendRules(input, call);

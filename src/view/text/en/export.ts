@@ -46,9 +46,12 @@ const PROBLEMS = {
   'too-many-rows': (most: string) => `Given logs have one row for each of the nodes 1 to at most ${most}.`,
   'too-many-entries': (most: string) => `A given log has at most ${most} entries.`,
   'bad-files': (path: string) => `“${path}” is not a log file, its content is not base64, or it is too large.`,
+  'bad-recording': () => 'This recording is damaged, or comes from a newer version of Flotilla.',
 };
 
 const TROUBLES = {
+  'not-recorded': (last: string) =>
+    `This run is a recording that ends at step ${last}. Its cluster, seed and commands cannot change, and students cannot give commands.`,
   'never-happened': () => 'The condition of this step never becomes true.',
   passed: () => 'The time of this step has already passed.',
   quiet: (frame: string) => `The cluster is idle before step ${frame}.`,

@@ -25,7 +25,6 @@ export const HANDLERS_EN = {
     'recording-ended': 'The recording has no answer for this call.',
   },
   etcdOnly: 'This panel describes etcd’s Raft. The nodes of this run have a different program.',
-  noFile: 'A scenario file cannot hold the run of your own program. Share its link, or save its trace.',
   ownProgram: 'Your own program',
   fails: (node: NodeId, handler: string) => `Node ${node} stops in ${handler}.`,
   starts: (node: NodeId) => `Node ${node} starts.`,

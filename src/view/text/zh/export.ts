@@ -50,9 +50,11 @@ const PROBLEMS: Exports['problem'] = {
   'too-many-rows': (most) => `给定日志每个节点一行，节点编号从 1 开始，最大为 ${most}。`,
   'too-many-entries': (most) => `给定的日志最多有 ${most} 个条目。`,
   'bad-files': (path) => `“${path}”不是日志文件，或内容不是 base64，或太大。`,
+  'bad-recording': () => '这份录制已损坏，或来自更新版本的 Flotilla。',
 };
 
 const TROUBLES: Exports['trouble'] = {
+  'not-recorded': (last) => `这次运行是一份录制，到第 ${last} 步结束。它的集群、种子和命令不能更改，学生也不能发出命令。`,
   'never-happened': () => '该步骤的条件始终未满足。',
   passed: () => '该步骤指定的时间已过。',
   quiet: (frame) => `集群在第 ${frame} 步之前已进入空闲。`,

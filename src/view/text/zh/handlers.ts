@@ -24,7 +24,6 @@ export const HANDLERS_ZH: Words<typeof HANDLERS_EN> = {
     'recording-ended': '录制中没有这次调用的回答。',
   },
   etcdOnly: '此面板描述的是 etcd 的 Raft。这次运行的节点使用的是另一个程序。',
-  noFile: '场景文件无法保存你自己程序的运行。请分享它的链接，或保存它的轨迹。',
   ownProgram: '你自己的程序',
   fails: (node, handler) => `节点 ${node} 在 ${handler} 中停止。`,
   starts: (node) => `节点 ${node} 启动。`,

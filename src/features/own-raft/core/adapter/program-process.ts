@@ -39,6 +39,8 @@ export class ProgramProcess {
   readonly #table = new KeyValue();
   /** The client calls that this process accepted and has not answered. */
   readonly #pending = new Set<number>();
+  /** The timers, other than the election timer, that were set by a call that sent AppendEntries. */
+  readonly #heartbeats = new Set<string>();
   #state: ProgramState;
   #applied: Index = 0;
   /** The state that the last delta described; undefined before the first. */
@@ -91,10 +93,12 @@ export class ProgramProcess {
       return { input, line: shortLine(line, problem), clock, isForced, before, problem };
     }
     const { result, effects, after, saved } = output;
-    for (const effect of effects) this.#changeTimers(effect);
+    const sendsAppends = effects.some(({ type }) => type === 'appendEntries');
+    for (const effect of effects) this.#changeTimers(effect, sendsAppends);
     const timers = this.timers.names();
     if (timers.length > TIMERS_AT_ONCE) return { input, line, clock, isForced, before, problem: { kind: 'timers' } };
-    const call: CompletedCall = { input, line, clock, isForced, before, result, effects, after, saved, timers };
+    const setsElectionTimer = effects.some((effect) => effect.type === 'setTimer' && effect.name === this.timers.electionTimer);
+    const call: CompletedCall = { input, line, clock, isForced, before, result, effects, after, saved, timers, setsElectionTimer };
     this.#state = after;
     this.saved = saved;
     this.#observer.note(call, this.#out.facts);
@@ -108,9 +112,16 @@ export class ProgramProcess {
     return call;
   }
 
-  #changeTimers(effect: Effect): void {
-    if (effect.type === 'setTimer') this.timers.set(effect.name, effect.min, effect.max);
-    else if (effect.type === 'clearTimer') this.timers.clear(effect.name);
+  #changeTimers(effect: Effect, sendsAppends: boolean): void {
+    if (effect.type === 'clearTimer') this.timers.clear(effect.name);
+    if (effect.type !== 'setTimer') return;
+    this.timers.set(effect.name, effect.min, effect.max);
+    if (sendsAppends && effect.name !== this.timers.electionTimer) this.#heartbeats.add(effect.name);
+  }
+
+  /** In a cluster that names no election timer, the usual names apply. The frame hashes of such links depend on that. */
+  #isHeartbeat(name: string): boolean {
+    return this.#config.algorithm?.electionTimer === undefined ? name.startsWith('heartbeat') : this.#heartbeats.has(name);
   }
 
   #perform(effect: Effect): void {
@@ -143,7 +154,7 @@ export class ProgramProcess {
     const [state, saved, shown] = [this.#state, this.saved, this.#shown];
     const { votes, lead } = this.#observer;
     const election = this.timers.progress(this.timers.electionTimer);
-    const heartbeats = this.timers.names().filter((name) => name.startsWith('heartbeat'));
+    const heartbeats = this.timers.names().filter((name) => this.#isHeartbeat(name));
     const pairs = this.#table.takeChanges();
     const common = shown === undefined ? 0 : commonLength(shown.state.entries, state.entries);
     const isLogChanged = shown === undefined || common < Math.max(shown.state.entries.length, state.entries.length);

@@ -39,6 +39,7 @@ describe('the reported run', () => {
     ['commits an entry of an earlier term', 25],
     ['always truncates', 20],
     ['never decrements nextIndex', 70],
+    ['commits up to its own last entry', 100],
   ])('of a program that %s has at most %i steps, and its recording has the same frames', async (name, most) => {
     const source = withBug(name);
     const { scenario, retry } = failureOf(source) ?? expect.unreachable();

@@ -4,8 +4,8 @@
  */
 import { pick } from '#proof';
 import type { NodeId, Random } from '#raft';
-import { type Command, lastIndexOf, type NodeView } from '#sim';
-import type { Trial } from './trial.ts';
+import { type ClusterSetup, type Command, lastIndexOf, type NodeView } from '#sim';
+import { FIRST_STAGE_WITH_CRASHES, sized, type Trial } from './trial.ts';
 
 /** A program that polls needs many events for each election, so a script ends at this frame. */
 const MOST_EVENTS = 30_000;
@@ -19,8 +19,8 @@ class Script {
   readonly random: Random;
   /** The nodes in random order. */
   readonly nodes: readonly NodeId[];
-  /** A link that stays open, so that a held message on it is not lost. */
-  kept: readonly [NodeId, NodeId] | undefined;
+  /** The links that stay open, so that a held message on them is not lost. */
+  kept: readonly (readonly [NodeId, NodeId])[] = [];
   #writes = 0;
 
   constructor(trial: Trial, random: Random) {
@@ -54,7 +54,7 @@ class Script {
     const isOpen = (from: NodeId, to: NodeId): boolean =>
       (from === centre && peers.includes(to)) ||
       (to === centre && peers.includes(from)) ||
-      (from === this.kept?.[0] && to === this.kept[1]);
+      this.kept.some((link) => from === link[0] && to === link[1]);
     const cut = this.nodes.flatMap((from) => this.nodes.filter((to) => to !== from && !isOpen(from, to)).map((to) => [from, to] as const));
     this.act({ type: 'topology', cut });
   }
@@ -79,6 +79,21 @@ class Script {
     for (let i = 0; i < count; i++) this.act({ type: 'request', node, op: { type: 'put', key: `k${++this.#writes}`, value: '1' } });
   }
 
+  /** Holds a follower's latest reply to AppendEntries, and returns its id. */
+  holdReply(follower: NodeId, leader: NodeId): number | undefined {
+    const held = this.trial.head.flights.findLast(
+      ({ message: { from, to, type } }) => from === follower && to === leader && type === 'MsgAppResp',
+    );
+    if (held === undefined) return undefined;
+    this.act({ type: 'hold', message: held.id });
+    this.kept = [...this.kept, [follower, leader]];
+    return held.id;
+  }
+
+  deliver(message: number | undefined): void {
+    if (message !== undefined && this.trial.head.flights.some(({ id }) => id === message)) this.act({ type: 'deliver', message });
+  }
+
   /** Runs until the followers' logs end as the leader's does. */
   replicate(leader: NodeId, followers: readonly NodeId[]): void {
     const isLevel = (id: NodeId): boolean => compareLogs(this.node(id), this.node(leader)) === 0;
@@ -93,6 +108,7 @@ function compareLogs({ log: a }: NodeView, { log: b }: NodeView): number {
 
 /** A leader's entries reach one follower and are overwritten. It is elected again, and may get that follower's old reply only then. */
 function reelection(script: Script, turn: number): void {
+  if (turn % 4 === 3) return doubleReelection(script);
   const [leader = 1, follower = 2, rival = 3, fourth = 4, fifth = 5] = script.nodes;
   const count = 2 + script.random.below(3);
   script.elect(leader, [follower, rival, fourth, fifth]);
@@ -100,14 +116,8 @@ function reelection(script: Script, turn: number): void {
   script.connect(leader, [follower]);
   script.write(leader, count);
   script.replicate(leader, [follower]);
-  const isReply = ({ from, to, type }: { from: NodeId; to: NodeId; type: string }): boolean =>
-    from === follower && to === leader && type === 'MsgAppResp';
-  const held = turn % 2 === 1 ? undefined : script.trial.head.flights.findLast(({ message }) => isReply(message));
+  const held = turn % 2 === 1 ? undefined : script.holdReply(follower, leader);
   if (held === undefined) script.settle();
-  else {
-    script.act({ type: 'hold', message: held.id });
-    script.kept = [follower, leader];
-  }
   script.elect(rival, [leader, fourth, fifth]);
   script.write(rival, 1);
   script.replicate(rival, [leader, fourth, fifth]);
@@ -115,10 +125,37 @@ function reelection(script: Script, turn: number): void {
   script.connect(leader, [rival]);
   script.write(leader, count);
   script.replicate(leader, [rival]);
-  if (script.trial.head.flights.some(({ id }) => id === held?.id)) script.act({ type: 'deliver', message: held?.id ?? 0 });
+  script.deliver(held);
   script.settle();
-  script.kept = undefined;
+  script.kept = [];
   script.elect(fourth, [follower, fifth]);
+}
+
+/** The same happens twice, so that the leader's old replies come from a majority. */
+function doubleReelection(script: Script): void {
+  const [leader = 1, first = 2, second = 3, fourth = 4, fifth = 5] = script.nodes;
+  const others = [first, second, fourth, fifth];
+  const loseEntries = (follower: NodeId, rival: NodeId): number | undefined => {
+    script.elect(leader, others);
+    script.settle();
+    script.connect(leader, [follower]);
+    script.write(leader, 4);
+    script.replicate(leader, [follower]);
+    const held = script.holdReply(follower, leader);
+    const peers = script.nodes.filter((id) => id !== rival);
+    script.elect(rival, peers);
+    script.write(rival, 1);
+    script.replicate(rival, peers);
+    return held;
+  };
+  const replies = [loseEntries(first, second), loseEntries(second, fourth)];
+  script.elect(leader, others);
+  script.connect(leader, []);
+  script.write(leader, 1);
+  for (const reply of replies) script.deliver(reply);
+  script.settle();
+  script.kept = [];
+  script.elect(fourth, [first, second, fifth]);
 }
 
 /** Figure 8 of the paper: an entry of an earlier term reaches a majority, and a leader that lacks it is elected. */
@@ -161,10 +198,42 @@ function divergingLogs(script: Script): void {
   }
 }
 
+/** A follower lags, catches up and may restart, and only then gets the first request that was sent to it. Three nodes suffice. */
+export function playLateRequest(trial: Trial, random: Random): void {
+  trial.boot();
+  const script = new Script(trial, random);
+  const [leader = 1, follower = 2, ...others] = script.nodes;
+  const request = () =>
+    trial.head.flights.find(({ status, message }) => status === 'flying' && message.to === follower && message.type === 'MsgApp');
+  script.elect(leader, [follower, ...others]);
+  script.settle();
+  script.connect(leader, others);
+  script.write(leader, 2);
+  script.until(() => script.node(leader).commit === lastIndexOf(script.node(leader).log), trial.timeout);
+  script.connect(leader, [follower]);
+  script.until(() => request() !== undefined, trial.timeout);
+  const message = request()?.id;
+  if (message === undefined) return;
+  script.act({ type: 'hold', message });
+  script.replicate(leader, [follower]);
+  if (trial.stage >= FIRST_STAGE_WITH_CRASHES) {
+    script.act({ type: 'crash', node: follower });
+    script.act({ type: 'restart', node: follower });
+    script.until(() => script.node(follower).health === 'up', ROUND_TRIP);
+  }
+  script.deliver(message);
+  script.settle();
+}
+
 const FAMILIES: readonly ((script: Script, turn: number) => void)[] = [reelection, figure8, divergingLogs];
+
+/** The families need five nodes, which given logs may not have. */
+export function fitsFamilies(cluster: ClusterSetup): boolean {
+  return sized(cluster, 5).voters === 5;
+}
 
 /** Plays a run on a new trial of five nodes. The families take turns by `number`. */
 export function playFamily(trial: Trial, random: Random, number: number): void {
-  while (trial.head.nodes.some(({ incarnation }) => incarnation === 0) && trial.step());
+  trial.boot();
   FAMILIES[number % FAMILIES.length]?.(new Script(trial, random), Math.floor(number / FAMILIES.length));
 }

@@ -9,7 +9,7 @@ import type { Timed } from '#proof';
 import { Random } from '#raft';
 import type { ClusterSetup } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
-import { playFamily } from './families.ts';
+import { fitsFamilies, playFamily, playLateRequest } from './families.ts';
 import { STALLS } from './progress.ts';
 import { recover, type StageRun } from './stages.ts';
 import { type Subject, Trial } from './trial.ts';
@@ -80,11 +80,17 @@ class Search {
   }
 
   tryNewRun(): number {
-    if (this.best.end > SHORTEST_FAMILY_RUN && this.#random.below(4) === 0) {
+    if (this.best.end > SHORTEST_FAMILY_RUN && fitsFamilies(this.#subject.cluster) && this.#random.below(4) === 0) {
       const trial = new Trial(this.#subject, this.best.stage, { ...this.#subject.cluster, voters: 5 }, this.#random.next() >>> 0);
       trial.limit = this.best.end;
       playFamily(trial, this.#random, this.#random.next() >>> 0);
       return this.#continue(trial, this.best.end);
+    }
+    if (this.best.end > LONGEST_NEW_RUN && this.#subject.cluster.given === undefined && this.#random.below(8) === 0) {
+      const trial = new Trial(this.#subject, this.best.stage, { ...this.#subject.cluster, voters: 3 }, this.#random.next() >>> 0);
+      trial.limit = LONGEST_NEW_RUN;
+      playLateRequest(trial, this.#random);
+      return this.#continue(trial, LONGEST_NEW_RUN);
     }
     const cluster = { ...this.#subject.cluster, voters: this.#random.below(4) === 0 ? this.best.run.cluster.voters : 3 };
     const trial = new Trial(this.#subject, this.best.stage, cluster, this.#random.next() >>> 0);

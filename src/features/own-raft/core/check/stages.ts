@@ -4,9 +4,9 @@ import { Driver, Oddities, pick, STRATEGIES, type Swarm, type Timed, type Troubl
 import { type NodeId, Random } from '#raft';
 import type { Command, Frame } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
-import { playFamily } from './families.ts';
+import { fitsFamilies, playFamily } from './families.ts';
 import { awaitLeader, awaitWrites, heal, holdSteady, PATIENCE } from './progress.ts';
-import { FIRST_STAGE_WITH_CRASHES, type Subject, Trial } from './trial.ts';
+import { FIRST_STAGE_WITH_CRASHES, type Subject, sized, Trial } from './trial.ts';
 
 export const STAGES = [1, 2, 3, 4, 5] as const;
 export type Stage = (typeof STAGES)[number];
@@ -35,12 +35,17 @@ export function stageRun(subject: Subject, stage: Stage, seed: number, number: n
   const runSeed = seedOfRun(seed, stage, number);
   const voters = number % 2 === 0 ? 3 : 5;
   if (stage > 2) {
-    const trial = (number % 6 === 5 ? familyRun : number % 3 === 0 ? denseRun : swarmRun)(subject, stage, runSeed, number);
+    const isFamily = number % 6 === 5 && fitsFamilies(subject.cluster);
+    const trial = (isFamily ? familyRun : number % 3 === 0 ? denseRun : swarmRun)(subject, stage, runSeed, number);
     const faults = [...trial.run.timed];
     recover(trial, trial.isSafetyOnly ? SAFETY_PATIENCE : PATIENCE);
     return { trial, faults };
   }
   const trial = new Trial(subject, stage, { ...subject.cluster, voters }, runSeed);
+  if (subject.cluster.given !== undefined) {
+    trial.boot();
+    heal(trial);
+  }
   (stage === 1 ? elect : replicate)(trial, idsOf(trial));
   return { trial };
 }
@@ -49,8 +54,9 @@ function idsOf(trial: Trial): readonly NodeId[] {
   return trial.head.nodes.map(({ id }) => id);
 }
 
-/** Cuts a node off, and returns the others. */
+/** Cuts a node off, and returns the others. Fewer than three nodes stay together, because the others would be no majority. */
 function isolate(trial: Trial, node: NodeId): readonly NodeId[] {
+  if (trial.head.nodes.length < 3) return idsOf(trial);
   const others = idsOf(trial).filter((id) => id !== node);
   trial.act({ type: 'partition', groups: [[node], others] });
   return others;
@@ -114,7 +120,7 @@ function swarmRun(subject: Subject, stage: Stage, seed: number, number: number):
 
 /** Ends all faults. The cluster must then commit a write, and the clients' history must be linearizable. */
 export function recover(trial: Trial, patience: number = PATIENCE): void {
-  while (trial.head.nodes.some(({ incarnation }) => incarnation === 0) && trial.step());
+  trial.boot();
   heal(trial);
   awaitWrites(trial, idsOf(trial), ['end'], patience);
   trial.checkHistory();
@@ -142,7 +148,7 @@ function drawSwarm({ cluster }: Subject, stage: Stage, random: Random, number: n
   const clients = { clientRetries: pick(random, [0, 0, 3]), callTimeout: pick(random, [100_000, 1_000_000]) };
   const voters = pick(random, stage === 5 ? [1, 2, 3, 3, 3, 3, 4, 5, 5, 5] : [3, 3, 5]);
   return {
-    cluster: { ...cluster, voters, ...(isTimed && random.below(4) > 0 ? {} : network), ...(stage === 5 && clients) },
+    cluster: { ...sized(cluster, voters), ...(isTimed && random.below(4) > 0 ? {} : network), ...(stage === 5 && clients) },
     strategy,
     troubles: troubles.length > 0 ? troubles : ['partition'],
     oddities: stage === 5 && random.below(4) === 0 ? ['clocks'] : [],

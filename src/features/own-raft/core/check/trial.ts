@@ -41,6 +41,11 @@ export interface Subject {
   readonly isSafetyOnly?: boolean | undefined;
 }
 
+/** Given logs fix the size of their cluster. */
+export function sized(cluster: ClusterSetup, voters: number): ClusterSetup {
+  return { ...cluster, voters: cluster.given?.length ?? voters };
+}
+
 export type Finding = Omit<Verdict, 'stage'> & { readonly isHarmless?: true };
 
 /** Returns a finding without values. */
@@ -74,7 +79,7 @@ export class Trial {
     this.isSafetyOnly = isSafetyOnly;
     this.limit = isSafetyOnly ? SAFETY_RUN_LIMIT : Number.POSITIVE_INFINITY;
     this.#referee = hasReferee ? new Referee(stage >= FIRST_STAGE_WITH_CRASHES, this.timing, tolerated) : undefined;
-    this.run = new DrivenRun(cluster, seed, (frame) => this.#watch(frame), { program });
+    this.run = new DrivenRun(sized(cluster, cluster.voters), seed, (frame) => this.#watch(frame), { program });
   }
 
   get head(): Frame {
@@ -103,6 +108,12 @@ export class Trial {
   /** Makes one frame. Returns false if the run is over or no event is due. */
   step(): boolean {
     return !this.isOver && this.run.step();
+  }
+
+  /** Runs until every node has started, except those that are given as down. */
+  boot(): void {
+    const { given } = this.run.cluster;
+    while (this.head.nodes.some(({ id, incarnation }) => incarnation === 0 && !given?.[id - 1]?.down) && this.step());
   }
 
   act(...commands: readonly Command[]): void {

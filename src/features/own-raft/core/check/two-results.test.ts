@@ -1,8 +1,11 @@
 /** "Safe and live" and "follows Figure 2" are separate results, and neither depends on a program's style. */
 import { describe, expect, test } from 'vitest';
+import type { Program } from '#node';
+import { LocalRun, type NodeView } from '#sim';
 import { BUGS } from '../../bugs.testkit.ts';
 import { edited, native, REFERENCE, SAFE_PROGRAMS, withRenamedTimers } from '../../programs.testkit.ts';
-import { type CheckOptions, type CheckReport, check, finish } from './check.ts';
+import { type CheckOptions, type CheckReport, check, finish, OWN_CLUSTER } from './check.ts';
+import { withElectionTimer } from './probe.ts';
 
 const reportOf = (source: string, options: CheckOptions = {}): CheckReport => finish(check(native(source), { shrinks: false, ...options }));
 const editsOf = (name: string) => BUGS.find(([each]) => each === name)?.slice(2) ?? expect.unreachable(name);
@@ -31,6 +34,22 @@ describe('timer names', () => {
       expect(summaryOf(finish(check(withRenamedTimers(source, rename), options)))).toEqual(summaryOf(reportOf(source, options)));
     },
   );
+
+  test('do not change the timers that the stage draws, or that the narration mentions', () => {
+    const shownOf = (program: Program) => {
+      const run = new LocalRun(withElectionTimer(program, OWN_CLUSTER), 1, { program });
+      run.runTo(60);
+      const timersOf = (node: NodeView) => [node.electionElapsed, node.electionTimeout, node.heartbeatElapsed];
+      return run.frames.map(({ nodes, handled = [] }) => ({
+        timers: nodes.map(timersOf),
+        isSet: handled.some((call) => call.problem === undefined && call.setsElectionTimer),
+      }));
+    };
+    const usual = shownOf(native(REFERENCE));
+    expect(shownOf(withRenamedTimers(REFERENCE, rename))).toEqual(usual);
+    expect([1, 2].map((at) => usual.some(({ timers }) => timers.some((each) => (each[at] ?? 0) > 0)))).toEqual([true, true]);
+    expect(usual.some(({ isSet }) => isSet)).toBe(true);
+  });
 
   test.each(SAFE_PROGRAMS.filter(([name]) => !name.includes('slow-loop')))('do not change the runs of %s', (_name, source) => {
     const options = { shrinks: false, runs: 2, stages: [5] } as const;

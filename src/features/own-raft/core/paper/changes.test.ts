@@ -1,6 +1,6 @@
 /** The built-in program under the checker, and the ten changed rules. `FLOTILLA_OWN_RUNS=500` gives the full evidence. */
 import { expect, test } from 'vitest';
-import { RULE_CHANGES } from '#scenario';
+import { parseLogs, RULE_CHANGES } from '#scenario';
 import { edited, native } from '../../programs.testkit.ts';
 import { type CheckOptions, check, finish } from '../check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER } from './changes.ts';
@@ -82,6 +82,49 @@ test.each([
   'a program that %s is found unsafe by stage 3, with any of three seeds',
   (_name, edits) => {
     expect([1, 2, 3].map((seed) => askAbout(edits, { seed, stages: [3] }).failure?.verdict.rule)).toEqual(Array(3).fill('violation'));
+  },
+  PATIENCE,
+);
+
+const CONFLICT = 'index <= this.lastIndex() && this.termAt(index) !== entry.term';
+
+test.each([
+  ['truncates at every entry', [CONFLICT, 'true']],
+  ['truncates at every entry that it has', [CONFLICT, 'index <= this.lastIndex()']],
+  ['keeps a conflicting last entry', [CONFLICT, CONFLICT.replace('<=', '<')]],
+  ['wins an election with half of the votes', ['2 * count >', '2 * count >=']],
+  ['counts a vote of an earlier term', ["!== 'candidate' || args.term", "!== 'candidate' && args.term"]],
+  ['trusts only replies of earlier terms', ["!== 'leader' || args.term !==", "!== 'leader' || args.term ==="]],
+] as const)(
+  'a program that %s is found unsafe by the default runs',
+  (_name, edit) => {
+    expect(askAbout([edit]).failure?.verdict.rule).toBe('violation');
+  },
+  PATIENCE,
+);
+
+const FIGURE_8 = '1: 1 2\n2: 1 2\n3: 1\n4: 1\n5: 1 3; down';
+
+function askFrom(rows: string, source: string, runs: number) {
+  const read = parseLogs(rows);
+  const given = read.ok ? read.logs : expect.unreachable();
+  return { given, ...finish(check(native(source), { ...changeCheckOptions('', given), runs })) };
+}
+
+test.each(['1: 1 1', '1: 1\n2: 1 2', '1: 1 3 3; commit 1; leader\n2: 1 2 2; down\n3: 1 3\n4: 1; term 3', FIGURE_8])(
+  'the unchanged program passes all stages from the logs %j',
+  (rows) => {
+    const { failure, stages } = askFrom(rows, PAPER_SOURCE, 6);
+    expect([failure?.verdict, stages.length]).toEqual([undefined, 5]);
+  },
+  PATIENCE,
+);
+
+test(
+  'a violation that is found from given logs starts from them, also after it is shortened',
+  () => {
+    const { failure, given } = askFrom(FIGURE_8, edited(PAPER_SOURCE, [' && this.termAt(index) === this.currentTerm', '']), 40);
+    expect(failure).toMatchObject({ verdict: { rule: 'violation' }, scenario: { cluster: { voters: 5, given } } });
   },
   PATIENCE,
 );

@@ -42,7 +42,11 @@ export const PAPER_EN = {
   changedRule: 'A changed rule',
   yourChange: (lines: number): string => `The change (${lines} ${lines === 1 ? 'line' : 'lines'})`,
   changeName: 'Name',
-  runOnGiven: 'Run on the given logs',
+  fromGiven: 'Start from the given logs',
+  startedFromGiven: 'Every run started from the given logs.',
+  impossibleGiven: 'Figure 2 cannot reach these logs, so a failure need not come from the change.',
+  makeLesson: 'Make a lesson',
+  tooLongForLesson: 'This run or its code is too long for a lesson.',
   difference: {
     title: (node: number, handler: string, step: number): string => `The change first acts in step ${step}, in ${handler} on node ${node}.`,
     value: (field: string, original: string, changed: string): string =>
@@ -58,6 +62,9 @@ export const PAPER_EN = {
   scenes: {
     elected: (node: number, term: number): string => `Node ${node} leads term ${term}`,
     difference: 'The change acts',
+    removed: (code: string): string => `Removed: “${code}”`,
+    added: (code: string): string => `Added: “${code}”`,
+    lines: (count: number): string => `The program differs from the paper’s in ${count} ${count === 1 ? 'line' : 'lines'}.`,
   },
   course: { title: 'Change a rule', own: 'Edit the paper’s algorithm, and see whether it is still correct.' },
 };

@@ -43,7 +43,11 @@ export const PAPER_ZH: typeof PAPER_EN = {
   changedRule: '修改过的规则',
   yourChange: (lines) => `修改内容（${lines} 行）`,
   changeName: '名称',
-  runOnGiven: '在给定日志上运行',
+  fromGiven: '从给定日志开始',
+  startedFromGiven: '每次运行都从给定日志开始。',
+  impossibleGiven: '按图 2 不可能出现这些日志，所以失败未必由这处修改引起。',
+  makeLesson: '制作课程',
+  tooLongForLesson: '这次运行或它的代码太长，无法制作成课程。',
   difference: {
     title: (node, handler, step) => `修改首次起作用是在第 ${step} 步，节点 ${node} 的 ${handler} 中。`,
     value: (field, original, changed) => `按图 2，${field} = ${original}；修改后为 ${changed}。`,
@@ -58,6 +62,9 @@ export const PAPER_ZH: typeof PAPER_EN = {
   scenes: {
     elected: (node, term) => `节点 ${node} 成为任期 ${term} 的领导者`,
     difference: '修改起作用',
+    removed: (code) => `删除：“${code}”`,
+    added: (code) => `添加：“${code}”`,
+    lines: (count) => `该程序与论文的程序有 ${count} 行不同。`,
   },
   course: { title: '修改规则', own: '编辑论文的算法，看看它是否仍然正确。' },
 };
