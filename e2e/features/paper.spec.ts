@@ -112,7 +112,9 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   page.on('worker', (worker) => workers.push(worker.url()));
   await button(page, 'Preview as a student').click();
   await expect(page.getByText(RULE_CHANGES.find(({ id }) => id === 'longer-log-wins')?.en[1] ?? 'no such change').first()).toBeVisible();
-  await button(page, /^(Next|Continue)$/).click();
-  await expect.poll(() => cluster.frame()).toBeGreaterThan(3);
+  await button(page, 'Start').click();
+  await expect(page.getByText(/^The change first acts in step/).first()).toBeVisible();
+  await button(page, 'Continue').click();
+  await expect(page.getByText(/^Violated: Leader Completeness/i).first()).toBeVisible();
   expect(workers.filter((url) => url.includes('sandbox'))).toEqual([]);
 });
