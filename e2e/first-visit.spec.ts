@@ -107,7 +107,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await told(/The leader, node \d, crashes/);
   await told(/is still down\. Restart it/);
   // What the crash has lost is told under the crash, not under the headline after it.
-  expect(await all()).not.toMatch(/election timers are running.*had not reached the disk/);
+  expect(await all()).not.toMatch(/election timers are running.*had not been synced/);
   await goOn(/^Restart node/, DESK);
   await told(/Now partition the network/);
   await goOn('Partition', PHONE);

@@ -39,8 +39,7 @@ test('an isolated leader steps down, is not drawn as leader without a majority, 
 });
 
 test('the earliest start is listed like the others', () => {
-  // The recording of a repair begins while some members are already running.
-  const fromStart = withCause('healthy-start').filter((each) => !FOLDERS[REPORTS.indexOf(each)]?.endsWith('.repair'));
+  const fromStart = withCause('healthy-start');
   expect(fromStart.length).toBeGreaterThanOrEqual(3);
   for (const each of fromStart)
     expect(each.events.filter(({ type }) => type === 'started')).toHaveLength(each.members.filter(({ isMissing }) => !isMissing).length);

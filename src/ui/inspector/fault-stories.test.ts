@@ -22,7 +22,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'a crash that takes what was not flushed',
     'leader-crash',
     [
-      'Node 3 crashes\\. 2 writes had not reached the disk and are lost\\.',
+      'Node 3 crashes\\. 2 disk writes had not been synced and are lost\\.',
       'Node 3 restarts; .*It reads 7 records of its log\\. Its log ends at entry 2 of term 1\\.',
     ],
   ],
@@ -98,7 +98,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'lying-disk',
     [
       'From now on node 1’s disk reports success for fsync without writing\\. This is outside Raft’s fault model',
-      'Node 1 crashes\\. 3 writes had not reached the disk and are lost\\.',
+      'Node 1 crashes\\. 3 disk writes had not been synced and are lost\\.',
       'Violated: Leader completeness, at node \\d in term \\d, entry \\d\\. If an entry is committed .*Expected: node 1’s disk lost synced writes\\. This is outside Raft’s fault model\\.',
     ],
   ],

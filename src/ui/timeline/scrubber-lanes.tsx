@@ -89,8 +89,8 @@ function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: 
               style={{
                 left: `${from * 100}%`,
                 width: `${(to - from) * 100}%`,
-                background: `var(--term-${look.slot})`,
-                color: `var(--term-${look.slot}-ink)`,
+                background: `color-mix(in srgb, var(--term-${look.slot}) ${piece.leader === 0 ? 35 : 100}%, var(--surface))`,
+                color: piece.leader === 0 ? 'var(--ink)' : `var(--term-${look.slot}-ink)`,
               }}
             >
               {piece.term > 0 &&

@@ -221,7 +221,7 @@ export const EVENTS_EN = {
   crashSo: (lost: number) =>
     lost === 0
       ? 'All its writes were persisted.'
-      : `${lost === 1 ? 'One write' : `${lost} writes`} had not reached the disk and ${lost === 1 ? 'is' : 'are'} lost.`,
+      : `${lost === 1 ? 'One disk write' : `${lost} disk writes`} had not been synced and ${lost === 1 ? 'is' : 'are'} lost.`,
   restart: (node: NodeId) => `Node ${node} restarts.`,
   pause: (node: NodeId) => `Node ${node} is paused.`,
   pauseSo: () => 'Messages to it are queued.',

@@ -176,7 +176,7 @@ const REQUESTS = {
 
 const ACTS = {
   crash: (node) => `节点 ${node} 宕机。`,
-  crashSo: (lost) => (lost === 0 ? '它的所有写入都已持久化。' : `${lost} 次写入尚未落盘，已丢失。`),
+  crashSo: (lost) => (lost === 0 ? '它的所有写入都已持久化。' : `${lost} 次磁盘写入尚未同步，已丢失。`),
   restart: (node) => `节点 ${node} 重启。`,
   pause: (node) => `节点 ${node} 暂停。`,
   pauseSo: () => '发给它的消息将排队等待。',
