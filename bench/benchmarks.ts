@@ -17,6 +17,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'scale', target: 'node', summary: 'time and memory at ten times the run length and cluster size' },
   { name: 'proof', target: 'node', summary: 'chaos, breadth-first search and the linearizability check' },
   { name: 'own-raft', target: 'node', summary: 'checking a user’s Raft: passing, finding planted bugs, and the sandbox' },
+  { name: 'own-pass', target: 'node', summary: 'the elapsed time of a full pass of `flotilla own` on all cores', isLong: true },
   { name: 'open-link', target: 'node', summary: 'replaying a link' },
   { name: 'link-lengths', target: 'node', summary: 'lengths of links' },
   { name: 'links', target: 'node', summary: 'the costliest event in random links with extreme options' },
