@@ -160,7 +160,7 @@ export const SCREEN_EN = {
     title: 'Logs',
     index: 'index',
     caption: 'Logs of all nodes by index',
-    empty: 'No entries yet. The first leader appends the first one.',
+    empty: 'No entries yet.',
     compactedTo: (index: Index) => `1–${index} compacted on all nodes`,
     snapshot: (index: Index, term: Term) => `snapshot up to ${index}, term ${term}`,
     cell: (index: Index, term: Term, state: string, what: string) => `Entry ${index}, term ${term}, ${state}: ${what}`,

@@ -217,7 +217,7 @@ export const SCREEN_ZH: Screen = {
     title: '日志',
     index: '索引',
     caption: '各节点的日志（按索引）',
-    empty: '暂无日志条目。首任领导者将追加第一个条目。',
+    empty: '还没有日志条目。',
     compactedTo: (index) => `1–${index} 已在所有节点上压缩`,
     snapshot: (index, term) => `快照截至 ${index}，任期 ${term}`,
     cell: (index, term, state, what) => `条目 ${index}，任期 ${term}，${state}：${what}`,
