@@ -303,3 +303,13 @@ test('a key can be given to another act, is swapped where it had one, and is rem
   await expect(page.getByRole('dialog')).toHaveCount(0);
   expect(await cluster.frame()).toBeLessThan(40);
 });
+
+test('Space pauses after a click on a command, and does not give the command again', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=30', 'learn');
+  await cluster.button('Write a value').click();
+  await expect(cluster.button('Pause')).toBeVisible();
+  await page.keyboard.press('Space');
+  await expect(cluster.button('Play')).toBeVisible();
+  await expect(page.getByRole('gridcell', { name: /x ?= ?8/ })).toHaveCount(0);
+});

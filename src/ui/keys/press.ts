@@ -9,6 +9,13 @@ import { bound } from './bindings.ts';
 import { isSwitchedOff } from './single-keys.ts';
 import { isTextField, typesWithAlt } from './text-field.ts';
 
+let clicked: WeakRef<EventTarget> | undefined;
+
+/** Remembers whether the focus came by the pointer. At the next key it is too late to ask, because a key makes any focus visible. */
+export function noteFocus({ target }: FocusEvent): void {
+  clicked = target instanceof Element && !target.matches(':focus-visible') ? new WeakRef(target) : undefined;
+}
+
 export function press(event: KeyboardEvent, session: Session): void {
   const { key, target } = event;
   if (key === 'Escape' && isTextField(target) && !closedEditorPopup(event)) (target as HTMLElement).blur();
@@ -58,7 +65,8 @@ function digitOf({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): number | und
 function isLeftToControl({ target, key, ctrlKey, metaKey }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || !(target instanceof HTMLElement)) return false;
   // A click leaves the focus behind, but the keys go to the page; who came with Tab presses what has the focus.
-  if (key === ' ') return target.closest('button:focus-visible, input:focus-visible, summary:focus-visible, [role="grid"]') !== null;
+  if (key === ' ')
+    return target.closest('[role="grid"]') !== null || (target.matches('button, input, summary') && target !== clicked?.deref());
   if (key === 'Enter') return target.closest('button, input, [role="grid"]') !== null;
   return target instanceof HTMLInputElement && (key.startsWith('Arrow') || key === 'Home' || key === 'End');
 }

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useSession } from '../session-context.tsx';
-import { press } from './press.ts';
+import { noteFocus, press } from './press.ts';
 
 /** Runs the shortcuts on the surrounding session while it is mounted. */
 export function ShortcutListener(): null {
@@ -8,7 +8,11 @@ export function ShortcutListener(): null {
   useEffect(() => {
     const listen = (event: KeyboardEvent) => press(event, session);
     window.addEventListener('keydown', listen);
-    return () => window.removeEventListener('keydown', listen);
+    window.addEventListener('focusin', noteFocus);
+    return () => {
+      window.removeEventListener('keydown', listen);
+      window.removeEventListener('focusin', noteFocus);
+    };
   }, [session]);
   return null;
 }
