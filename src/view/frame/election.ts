@@ -1,7 +1,7 @@
 /** Timers and votes: how much of a node's time is left, and how far a candidate has come. */
 
 import type { NodeId } from '#raft';
-import { RULES } from '#raft';
+import { type BreakId, brokenRules } from '#raft';
 import { type Flight, type Frame, leaderOf, type NodeView, tickOf, type VirtualTime } from '#sim';
 
 export interface Timing {
@@ -88,23 +88,26 @@ function answering(flights: readonly Flight[], candidate: NodeId, voter: NodeId)
   );
 }
 
-/** The votes of a candidate or pre-candidate; undefined for anybody else. */
-export function voteCount(frame: Frame, node: NodeView): VoteCount | undefined {
+/** The votes of a candidate or pre-candidate; undefined for anybody else. `broken`: the cluster's broken rules, which may change the quorum. */
+export function voteCount(frame: Frame, node: NodeView, broken: readonly BreakId[] = []): VoteCount | undefined {
   if (node.health !== 'up') return undefined;
   if (node.state !== 'StateCandidate' && node.state !== 'StatePreCandidate') return undefined;
   const { voters, votersOutgoing } = node.conf;
   const configurations = votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters];
-  return { pre: node.state === 'StatePreCandidate', rings: configurations.map((ids) => voteRing(frame, node, ids)) };
+  return {
+    pre: node.state === 'StatePreCandidate',
+    rings: configurations.map((ids) => voteRing(frame, node, ids, brokenRules(broken).quorumSize(ids.length))),
+  };
 }
 
-function voteRing(frame: Frame, node: NodeView, voters: readonly NodeId[]): VoteRing {
+function voteRing(frame: Frame, node: NodeView, voters: readonly NodeId[], needed: number): VoteRing {
   const votes = new Map(node.votes.map((vote) => [vote.id, vote.granted]));
   const dots = voters.map((id): VoteDot => {
     const vote = votes.get(id);
     if (vote !== undefined) return { id, state: vote ? 'granted' : 'refused' };
     return { id, state: answering(frame.flights, node.id, id) ? 'answering' : 'asked' };
   });
-  return { dots, granted: dots.filter((dot) => dot.state === 'granted').length, needed: RULES.quorumSize(voters.length) };
+  return { dots, granted: dots.filter((dot) => dot.state === 'granted').length, needed };
 }
 
 /** The leader of a newer term than that of this leader, who has not heard of it yet; undefined for who leads alone, and for anybody else. */

@@ -2,6 +2,7 @@
 
 import type { Frame } from '#sim';
 import { halvesOf, hasMajority } from '#sim';
+import { successorOf } from '../frame/election.ts';
 import { commitReason } from './answers.ts';
 import { narrateCampaign } from './campaign.ts';
 import { failureText } from './failure.ts';
@@ -23,7 +24,9 @@ export function narrateTimer(scene: Scene): Narration {
   const aborted = transferee !== 0 && after?.leadTransferee === 0;
   const check = aborted ? reasons.transferOver(transferee) : hasPassedCheck(scene) ? reasons.leaderCheck() : undefined;
   const beats = sentNow(frame, id).filter((flight) => flight.message.type === 'MsgHeartbeat').length;
-  if (beats > 0) return say(t.heartbeatsSent(id, beats), sentences(scene, reasons.leaderTick(), check), t.heartbeatsSo());
+  const isStale = after !== undefined && successorOf(frame, after) !== undefined;
+  const sends = isStale ? t.staleHeartbeatsSent(id, after.term) : t.heartbeatsSent(id, beats);
+  if (beats > 0) return say(sends, sentences(scene, reasons.leaderTick(), check), t.heartbeatsSo());
   // An etcd server handles its clients' requests on its own timer.
   const request = after?.server === undefined ? reasons.timerDue() : reasons.serverRequest();
   const [fresh, [sent]] = [appended(scene), sentNow(frame, id)];

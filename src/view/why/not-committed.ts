@@ -22,7 +22,7 @@ export function whyNotCommitted(asked: Asked, context: WhyNotContext): WhyNot {
   const eyes =
     leader === undefined
       ? [{ title: words.eyes.nobody, checks: [nobody] }]
-      : [leaderEyes(asked, leader, context), othersEyes(asked, leader, context)];
+      : [leaderEyes(asked, leader, context), ...(termAt(leader, index, term) === term ? [othersEyes(asked, leader, context)] : [])];
   if (committed?.term === term) return { title, reason: 'commit-forgotten', answer: words.committed.forgotten(committed.node), eyes };
   if (committed !== undefined) return { title, reason: 'superseded', answer: words.committed.superseded(index, committed.term), eyes };
   const answer = answerOf(title, eyes, { reason: 'not-stored', answer: words.committed.notRecounted });
@@ -80,9 +80,14 @@ function leaderEyes({ index, term }: Asked, leader: NodeView, { frame, text }: W
   const checks = [
     check(true, 'no-leader', words.someoneLeads, words.leads(id, leader.term)),
     check(has, 'not-in-leaders-log', words.committed.inLog, inLog),
-    check(decides(halves), 'not-stored', words.committed.majority, words.committed.storedOn(halves), { rule: 'quorumSize' }),
-    termCheck(index, term, leader, text.why.not.committed),
   ];
+  // Acknowledgements at this index are for the leader's own entry, so they say nothing about another one.
+  if (has) {
+    checks.push(
+      check(decides(halves), 'not-stored', words.committed.majority, words.committed.storedOn(halves), { rule: 'quorumSize' }),
+      termCheck(index, term, leader, text.why.not.committed),
+    );
+  }
   return { title: stale ? words.eyes.stale(id, leader.term) : words.eyes.leader(id), checks };
 }
 

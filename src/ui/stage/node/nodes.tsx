@@ -41,7 +41,14 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);
     const news = nodeNews(frame, previous, node.id, setup);
-    return { node, role: crashed ? 'down' : roleOf(node), crashed, standing: rivals?.get(node.id), votes: voteCount(frame, node), news };
+    return {
+      node,
+      role: crashed ? 'down' : roleOf(node),
+      crashed,
+      standing: rivals?.get(node.id),
+      votes: voteCount(frame, node, setup.brokenRules),
+      news,
+    };
   });
 }
 

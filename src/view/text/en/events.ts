@@ -83,6 +83,7 @@ export const EVENTS_EN = {
   stepsDownNoQuorum: (node: NodeId) => `Node ${node} steps down.`,
   heartbeatsSent: (node: NodeId, count: number) =>
     count === 1 ? `The leader, node ${node}, sends a heartbeat.` : `The leader, node ${node}, sends ${count} heartbeats.`,
+  staleHeartbeatsSent: (node: NodeId, term: number) => `Node ${node}, the stale leader of term ${term}, still sends heartbeats.`,
   heartbeatsSo: () => 'Followers that receive one reset their election timers.',
   timer: (node: NodeId) => `Node ${node}’s clock ticks.`,
   sends: (node: NodeId, type: string, to: NodeId) => `Node ${node} sends ${type} to node ${to}.`,

@@ -56,6 +56,7 @@ const ELECTIONS = {
   alreadyLeads: '它已经是领导者。',
   stepsDownNoQuorum: (node) => `节点 ${node} 退位。`,
   heartbeatsSent: (node, count) => `领导者节点 ${node} 发出 ${count} 个心跳。`,
+  staleHeartbeatsSent: (node, term) => `节点 ${node} 是任期 ${term} 的过期领导者，仍在发送心跳。`,
   heartbeatsSo: () => '收到心跳的跟随者会重置选举计时器。',
   timer: (node) => `节点 ${node} 的时钟前进一个 tick。`,
   sends: (node, type, to) => tight(`节点 ${node} 向节点 ${to} 发送 ${type}。`),
