@@ -27,6 +27,8 @@ export const ETCD_EN = {
   run: 'Run',
   interrupt: 'Ctrl-C',
   interruptMeans: 'Interrupt the running command',
+  running: (count: number) => (count === 1 ? 'a command is running' : `${count} commands are running`),
+  printedBy: (line: string) => `from ${line}:`,
   exit: (code: string) => `exit code ${code}`,
   restart: 'The node crashed, and its commands ended.',
   memberLog: {

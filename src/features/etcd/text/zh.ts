@@ -25,6 +25,8 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   run: '运行',
   interrupt: 'Ctrl-C',
   interruptMeans: '中断正在运行的命令',
+  running: (count) => `${count} 条命令正在运行`,
+  printedBy: (line) => `来自 ${line}：`,
   exit: (code) => `退出码 ${code}`,
   restart: '机器已宕机，其上的命令随之结束。',
   memberLog: {

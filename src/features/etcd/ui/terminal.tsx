@@ -21,11 +21,12 @@ interface TerminalProps {
 
 export function Terminal({ node, told, until, status, isChosen, onRun }: TerminalProps) {
   const { etcd: words, screen } = useWords(ETCD_WORDS);
-  const { parts } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
+  const { parts, running } = useMemo(() => terminalAt(told, node, until), [told, node, until]);
   return (
     <section className={styles.terminal} aria-label={words.terminal(node)} data-chosen={isChosen}>
       <p className={styles.title}>
         <b>n{node}</b> {status !== undefined && screen.role[status]}
+        {running.length > 0 && ` · ${words.running(running.length)}`}
       </p>
       {parts.length > 0 ? (
         <Transcript node={node} parts={parts} isWhole={isChosen} />
@@ -111,7 +112,17 @@ function Block({ node, block: { command, output }, isNewest }: BlockProps) {
   );
 }
 
-const Part = memo(function Part({ kind, text, frame }: TerminalPart) {
+const Part = memo(function Part({ source, ...part }: TerminalPart) {
+  const { etcd: words } = useWords(ETCD_WORDS);
+  return (
+    <>
+      {source !== undefined && <pre data-kind="note">{words.printedBy(source)}</pre>}
+      <PartText {...part} />
+    </>
+  );
+});
+
+function PartText({ kind, text, frame }: TerminalPart) {
   const { etcd: words } = useWords(ETCD_WORDS);
   if (kind === 'input') return <pre data-kind="input">{`> ${text}`}</pre>;
   if (kind === 'exit') return <pre data-kind="note">{words.exit(text)}</pre>;
@@ -127,7 +138,7 @@ const Part = memo(function Part({ kind, text, frame }: TerminalPart) {
       </pre>
     ),
   );
-});
+}
 
 /** A table that a scene prints starts folded, so that it fits on a slide. A table that the user asked for starts as etcdctl prints it. */
 function Table({ text, frame }: { readonly text: string; readonly frame: FrameNumber }) {

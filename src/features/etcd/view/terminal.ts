@@ -11,6 +11,8 @@ export interface TerminalPart {
   /** What was typed or printed; of `exit` the code. */
   readonly text: string;
   readonly frame: FrameNumber;
+  /** The command that printed this, where that is not the one under which it stands. Set on the first of several such parts. */
+  readonly source?: string;
 }
 
 export interface TerminalView {
@@ -28,6 +30,8 @@ export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNu
   const parts: TerminalPart[] = [];
   let running: readonly number[] = [];
   const reading = new Set<number>();
+  const lines = new Map<number, string>();
+  let lastJob: number | undefined;
   for (const { frame, node, fact } of told) {
     if (frame > until) break;
     if (node !== member) continue;
@@ -38,9 +42,14 @@ export function terminalAt(told: readonly Told[], member: NodeId, until: FrameNu
     } else if (fact.type === 'JobStarted') {
       running = [...running, fact.job];
       parts.push({ kind: 'command', text: fact.line, frame });
-    } else if (fact.type === 'Printed')
-      parts.push({ kind: !fact.isError ? 'output' : fact.text.startsWith(NOTE_PREFIX) ? 'note' : 'error', text: fact.text, frame });
-    else if (fact.type === 'JobWaits') reading.add(fact.job);
+      lines.set(fact.job, fact.line);
+      lastJob = fact.job;
+    } else if (fact.type === 'Printed') {
+      const kind = !fact.isError ? 'output' : fact.text.startsWith(NOTE_PREFIX) ? 'note' : 'error';
+      const source = fact.job === lastJob ? undefined : lines.get(fact.job);
+      parts.push({ kind, text: fact.text, frame, ...(source !== undefined && { source }) });
+      lastJob = fact.job;
+    } else if (fact.type === 'JobWaits') reading.add(fact.job);
     else if (fact.type === 'JobInput') {
       reading.delete(fact.job);
       parts.push({ kind: 'input', text: fact.line, frame });
