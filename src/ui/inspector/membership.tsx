@@ -1,9 +1,10 @@
 /** Who is in the cluster, as the leader knows it, and the changes that Raft can make to that. */
 
-import { useState } from 'react';
-import type { ConfChangeTransition, ConfChangeType, ConfState } from '#raft';
-import { type Command, leaderOf } from '#sim';
-import { CommandButton } from '../actions/buttons.tsx';
+import { type ReactNode, useState } from 'react';
+import type { ConfChangeTransition, ConfChangeType, ConfState, NodeId } from '#raft';
+import { type Command, type Frame, leaderOf } from '#sim';
+import { ActionButton, CommandButton } from '../actions/buttons.tsx';
+import { MEMBERSHIP_ACTIONS } from '../actions/node-actions.ts';
 import { useFrame, useText } from '../session-context.tsx';
 import { usePicks } from '../state/picks.ts';
 import styles from './panels.module.css';
@@ -56,6 +57,18 @@ export function Membership() {
       </label>
     </section>
   );
+}
+
+/** The changes that would take one node into the leader's configuration, or from learner to voter. */
+export function MembershipActions({ node, frame }: { readonly node: NodeId; readonly frame: Frame }): ReactNode {
+  const text = useText();
+  const conf = leaderOf(frame)?.conf;
+  if (conf === undefined || conf.voters.includes(node)) return null;
+  return MEMBERSHIP_ACTIONS.slice(0, conf.learners.includes(node) ? 1 : 2).map((action) => (
+    <ActionButton key={action.label(text)} action={action} node={node}>
+      {action.label(text)}
+    </ActionButton>
+  ));
 }
 
 function Configuration({ conf }: { readonly conf: ConfState }) {

@@ -21,6 +21,7 @@ import { WhyNotButton } from '../why/why-not-button.tsx';
 import { Fact } from './cluster-panel.tsx';
 import { CrashMenu } from './crash-menu.tsx';
 import { FollowerProgress } from './leader-panel.tsx';
+import { MembershipActions } from './membership.tsx';
 import faultStyles from './node-faults.module.css';
 import { NodeFaults } from './node-faults.tsx';
 import { InForce, LastStart, NoticedHere, Stopped } from './node-faults-state.tsx';
@@ -176,6 +177,7 @@ function NodeActions({ node, frame }: NodeDetailProps) {
           {act.isolate}
         </ActionButton>
         <EtcdOnly>
+          <MembershipActions node={id} frame={frame} />
           <Button onClick={() => lookInside(session, id)}>{views.lookInside}</Button>
           <Button aria-expanded={opened === 'faults'} onClick={() => toggle('faults')}>
             {faults.menu.show} <Icon name="down" size={16} />

@@ -21,9 +21,11 @@ function revealList(list: HTMLElement | null): void {
 }
 
 export function NodeFaults({ node, frame }: NodeFaultsProps) {
-  const { menu } = useText().faults;
+  const { faults, screen } = useText();
+  const { menu } = faults;
   return (
     <section ref={revealList} className={styles.box} aria-label={menu.title}>
+      <h4>{screen.node(node.id)}</h4>
       <ul className={styles.offers}>
         {FAULT_OFFERS.map((offer) => (
           <Offer key={offer} offer={offer} node={node} frame={frame} />

@@ -66,5 +66,6 @@ function staysOnSelection(session: Session, { type }: Selection): boolean {
   // Events are selected in the space-time diagram to see their causes, which needs its full width.
   if (type === 'event' && (pane === 'events' || tool === 'why' || (!isOpened && currentView(session).name === 'space-time'))) return true;
   if (pane === 'events') return showsFlights && type === 'message';
-  return tool !== null && (['rules', 'text', 'time'].includes(tool) || featureOf(tool)?.selects === true);
+  if (tool === 'rules' || tool === 'time') return type !== 'node';
+  return tool !== null && (tool === 'text' || featureOf(tool)?.selects === true);
 }

@@ -5,7 +5,7 @@ import { formatView, type LessonStep, type Point, parseView } from '#scenario';
 import { setLessonView } from '../current-view.ts';
 import { useSession } from '../session-context.tsx';
 import { leadInside } from '../stage/zoom/inside.ts';
-import { setAsking } from '../state/open-lesson.ts';
+import { setAsking, setHidesLogs } from '../state/open-lesson.ts';
 import { closeSidePanel, openTab } from '../tabs.ts';
 import { endViewChoice } from '../views/follow-scenes.ts';
 import './mark.css';
@@ -83,6 +83,11 @@ function useMark(name: 'guess' | 'point', selector: string | undefined): void {
 /** Hides what has not been explained yet. */
 export function useHidden(hidden: readonly string[]): void {
   useOnPage('hide', hidden.join(' '));
+  const hidesLogs = hidden.includes('logs');
+  useEffect(() => {
+    setHidesLogs(hidesLogs);
+    return () => setHidesLogs(false);
+  }, [hidesLogs]);
 }
 
 export function useOnPage(name: 'hide' | 'lesson' | 'point', value: string): void {

@@ -4,13 +4,15 @@ import { startTransition, useOptimistic } from 'react';
 import type { BreakId } from '#raft';
 import { realBugOf } from '#scenario';
 import type { CountReport } from '#session';
-import { bugReports, type Happenings, REGION_EXAMPLES, type RulebookEntry, switchBreak, upTo } from '#view/rulebook';
-import { TextButton } from '../controls/button.tsx';
+import { bugReports, type Happenings, REGION_EXAMPLES, type RulebookEntry, SEARCHED_BREAKS, switchBreak, upTo } from '#view/rulebook';
+import { Button, TextButton } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { scenarioWords } from '../state/library.ts';
 import { SourceText } from '../why/grounds.tsx';
 import styles from './rulebook.module.css';
+import { FIRST_CHANCE } from './search-fields.tsx';
+import { beginSearch } from './search-store.ts';
 import { openBroken, setBrokenRules } from './switching.ts';
 
 interface RuleEntryProps {
@@ -37,7 +39,7 @@ export function RuleEntry({ entry, broken, counted }: RuleEntryProps) {
       </h5>
       <p>{says}</p>
       <p className={styles.source}>
-        <code className={styles.code}>{rule}</code> <SourceText ground={{ ...source, rule }} />
+        <SourceText ground={{ ...source, rule }} />
       </p>
       <Counts rule={rule} isBroken={isBroken} counted={counted} />
       {breaks.length > 0 && (
@@ -72,6 +74,9 @@ function Form({ id, broken }: { readonly id: BreakId; readonly broken: readonly 
           {words.breakLabel(words.breakIt, does)} <code className={styles.code}>{id}</code>
         </span>
       </label>
+      {isOn && SEARCHED_BREAKS.includes(id) && (
+        <Button onClick={() => beginSearch(session, text, { brokenRules: broken, ...FIRST_CHANCE })}>{words.showHarm}</Button>
+      )}
       <p className={styles.who}>
         {who === undefined ? words.nobody : words.made(who)}
         {bugReports(id).map(({ label, url }) => (

@@ -1,5 +1,5 @@
 /** Find me a counterexample: what to look for, how, under which rules; then how far it is, and what was found. */
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { BreakId } from '#raft';
 import { brokenTitles, SEARCHED_BREAKS } from '#view/rulebook';
 import type { Catalogue } from '#view/text';
@@ -17,8 +17,15 @@ const SOUND = 'sound';
 
 export function SearchSection() {
   const { search: words } = useText().rulebook;
-  const hasSearched = useSearching(({ order }) => order !== undefined);
-  const [open, setOpen] = useState(hasSearched);
+  const order = useSearching((state) => state.order);
+  const [open, setOpen] = useState(order !== undefined);
+  const outcome = useRef<HTMLDivElement>(null);
+  // A search can also begin at a rule further down.
+  useEffect(() => {
+    if (order === undefined) return;
+    setOpen(true);
+    requestAnimationFrame(() => outcome.current?.scrollIntoView({ block: 'center' }));
+  }, [order]);
   return (
     <section className={styles.section} aria-labelledby="search-title">
       <h3 className={styles.title}>
@@ -29,7 +36,7 @@ export function SearchSection() {
       </h3>
       <p className={styles.hint}>{words.intro}</p>
       {open && <SearchForm />}
-      {open && <SearchOutcome />}
+      <div ref={outcome}>{open && <SearchOutcome />}</div>
     </section>
   );
 }

@@ -43,6 +43,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
     if (link !== '' && document.activeElement === field.current) field.current?.select();
   }, [link]);
   const copy = async () => {
+    if (more === 'embed') setMore(undefined);
     const isCopied = await copyText(link);
     say(isCopied ? 'copied' : 'by-hand');
     if (!isCopied) field.current?.focus();
@@ -54,7 +55,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
       <input ref={field} className={styles.link} readOnly value={link} aria-label={share.link} onFocus={(event) => event.target.select()} />
       {options}
       <p className={styles.said} role="status" data-said={said}>
-        {work.said?.text ?? (said === 'copied' ? share.copied : said === 'by-hand' ? share.copyByHand : '')}
+        {work.said?.text ?? (more === 'embed' ? '' : said === 'copied' ? share.copied : said === 'by-hand' ? share.copyByHand : '')}
       </p>
       {link.length > LONG_LINK && (
         <p className={styles.muted}>{isTooLong(link) ? share.tooLong(link.length, FRAGMENT_LIMIT) : share.long(link.length)}</p>

@@ -5,7 +5,8 @@ import type { Catalogue, FirstPageCatalogue } from '#view/text';
 /** A scenario that is no preset goes by its own name. */
 export function scenarioWords({ screen, language }: FirstPageCatalogue, name: string): PresetWords {
   const lesson = courseFile(name);
-  const title = lesson === undefined ? name || screen.untitled : saidIn(lesson.title, lesson, language);
+  const title =
+    lesson === undefined ? (name === 'own-raft' ? screen.ownRun : name || screen.untitled) : saidIn(lesson.title, lesson, language);
   return presetWords(name, language) ?? { title, summary: '', scenes: [] };
 }
 

@@ -28,6 +28,8 @@ interface State {
   readonly left: OpenLesson | null;
   /** A question is open. Until it is answered, the picture does not show what follows from the current state. */
   readonly isAsking: boolean;
+  /** The lesson has not introduced the logs yet, so each node shows its values instead. */
+  readonly hidesLogs: boolean;
   readonly challengeRule: ChallengeRule | null;
 }
 
@@ -35,7 +37,7 @@ const SCREEN = 'lesson';
 /** The data of a route that asks a host to open its lesson again, in Present. */
 const RESUME_PRESENTATION = Symbol('resume presentation');
 
-const store = create<State>(() => ({ open: null, left: null, isAsking: false, challengeRule: null }));
+const store = create<State>(() => ({ open: null, left: null, isAsking: false, hidesLogs: false, challengeRule: null }));
 
 export function useLesson(): State {
   return store();
@@ -47,6 +49,14 @@ export function useIsAsking(): boolean {
 
 export function setAsking(isAsking: boolean): void {
   store.setState({ isAsking });
+}
+
+export function useHidesLogs(): boolean {
+  return store((state) => state.hidesLogs);
+}
+
+export function setHidesLogs(hidesLogs: boolean): void {
+  store.setState({ hidesLogs });
 }
 
 /** Null unless a challenge is open. Controls use it to disable the commands that the challenge forbids. */

@@ -48,7 +48,7 @@ function Row({ branch, onCompare }: { readonly branch: Branch; readonly onCompar
   const { branches: words } = text.time;
   const { acts, parted, length } = branch;
   const first = acts[0];
-  const what = first === undefined ? words.noActs : actText(text, first.command, session.frame(parted));
+  const what = first === undefined ? words.noActs : actText(text, first.command, session.frame(parted)).replace(/[.。]$/, '');
   const name = `${what}, ${words.parted(parted)}`;
   return (
     <li className={styles.branch}>

@@ -10,6 +10,7 @@ import { switchView } from '../main-view/view-switch.tsx';
 import { LAB_SCREEN, SCREENS, useIsStudentScreen } from '../screens/screen-list.ts';
 
 import { useFirstPageText, useSession, useTextIfLoaded } from '../session-context.tsx';
+import { useCanGive } from '../state/allowed-commands.ts';
 import { toggleDiagramBelow, useIsNarrow } from '../state/layout.ts';
 import { present } from '../state/presenting.ts';
 import { openTab, panelWords, TOOL_NAMES, tabTitle } from '../tabs.ts';
@@ -17,6 +18,8 @@ import styles from './top-bar.module.css';
 
 /** The screens that have a button of their own in a wide header. */
 const IN_HEADER = ['learn', 'teach'];
+
+const ADD_NODE = { type: 'add-machine' } as const;
 
 export function ToolsMenu({ screen }: { readonly screen: FeatureScreen }): ReactNode {
   const text = useFirstPageText();
@@ -71,6 +74,12 @@ function RunTools(): ReactNode {
   const text = useFirstPageText();
   const session = useSession();
   const isNarrow = useIsNarrow();
+  const canGive = useCanGive();
+  // The new node's inspector offers to make it a member.
+  const addNode = async (): Promise<void> => {
+    await session.act(ADD_NODE);
+    session.select({ type: 'node', node: session.frame(session.store.getState().cursor).nodes.length });
+  };
   return (
     <div>
       {TOOL_NAMES.map((name) => (
@@ -82,6 +91,9 @@ function RunTools(): ReactNode {
           onClick={() => openTab(name)}
         />
       ))}
+      {fullText && canGive(ADD_NODE) && (
+        <MenuItem title={fullText.members.addMachine} about={fullText.members.addAbout} onClick={() => void addNode()} />
+      )}
       <MenuItem title={text.views.lookInside} onClick={() => switchView(session, 'inside')} />
       {!isNarrow && <MenuItem title={text.layout.side.diagramBelow} onClick={toggleDiagramBelow} />}
     </div>

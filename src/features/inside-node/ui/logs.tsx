@@ -86,20 +86,21 @@ export function Logs({ scene }: { readonly scene: InsideScene }) {
   );
 }
 
-/** The width of one bit, in pixels. */
-const BIT = 9;
+/** The width of one bit, in pixels. A small stage has only the room for one more entry. */
+const BIT = { roomy: 9, small: 6 };
 
 /** The damaged byte at the end of the disk's row, highest bit first, with the flipped bit marked. */
 function FlippedBit({ scene: { flipped, places } }: { readonly scene: InsideScene }) {
   const { inside: words } = useWords(INSIDE_WORDS);
   if (flipped === undefined) return null;
   const { x, y, width, height } = places.stations.disk;
+  const size = places.roomy ? BIT.roomy : BIT.small;
   const name = words.flipped(flipped.bit, flipped.offset);
   return (
-    <g className={styles.byte} transform={`translate(${x + width - 8 * BIT - 8} ${y + height / 2})`} data-flipped-bit={flipped.bit}>
+    <g className={styles.byte} transform={`translate(${x + width - 8 * size - 8} ${y + height / 2})`} data-flipped-bit={flipped.bit}>
       <title>{name}</title>
       {[7, 6, 5, 4, 3, 2, 1, 0].map((bit, place) => (
-        <rect key={bit} x={place * BIT} y={-7} width={BIT} height={14} data-flipped={bit === flipped.bit} />
+        <rect key={bit} x={place * size} y={-7} width={size} height={14} data-flipped={bit === flipped.bit} />
       ))}
       {places.roomy && (
         <text x={-6} dy="0.36em">

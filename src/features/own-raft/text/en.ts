@@ -58,6 +58,7 @@ export const OWN_EN = {
     showCode: 'Show in the code',
     step: (step: number): string => `Step ${step}`,
     nextStep: (step: number): string => `The mistake is in the next step, ${step}:`,
+    repeated: 'This run now uses the editor’s code. Step through it, or choose Check for a new verdict.',
     repeat: 'Repeat this run with the editor’s code',
     copyLink: 'Copy link',
     copyWithCode: 'Copy link with my code',

@@ -60,6 +60,7 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
     showCode: '在代码中显示',
     step: (step) => `第 ${step} 步`,
     nextStep: (step) => `错误发生在下一步，即第 ${step} 步：`,
+    repeated: '这次运行现在使用编辑器中的代码。可以单步查看，或选择“检查”获得新的结论。',
     repeat: '用编辑器中的代码重复这次运行',
     copyLink: '复制链接',
     copyWithCode: '复制含我的代码的链接',

@@ -217,8 +217,14 @@ function Step({ mistake }: { readonly mistake: Frame | undefined }) {
   const session = useSession();
   const { panel: words, paper } = useWords(OWN_WORDS).own;
   const current = useFrame();
-  const { algorithm, code } = useSetup();
+  const setup = useSetup();
+  const { algorithm, code } = setup;
   const isRecorded = code?.recording !== undefined;
+  const [repeated, setRepeated] = useState<typeof setup>();
+  const repeat = async (): Promise<void> => {
+    await run(session, session.scenario());
+    if (session.setup() !== setup) setRepeated(session.setup());
+  };
   const nextStep = algorithm === 'paper' ? paper.difference.next : words.nextStep;
   const frame = mistake?.number === current.number + 1 ? mistake : current;
   return (
@@ -228,9 +234,10 @@ function Step({ mistake }: { readonly mistake: Frame | undefined }) {
       <CallView frame={frame} />
       {isRecorded && (
         <div className={styles.row}>
-          <Button onClick={() => void run(session, session.scenario())}>{words.repeat}</Button>
+          <Button onClick={() => void repeat()}>{words.repeat}</Button>
         </div>
       )}
+      {repeated === setup && <p role="status">{words.repeated}</p>}
     </section>
   );
 }

@@ -19,6 +19,7 @@ import {
   WORDS,
 } from '#view/stage';
 import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
+import { useHidesLogs } from '../../state/open-lesson.ts';
 import { useFewWords } from '../../state/wording.ts';
 import type { NodeModel, Wording } from '../node/node-lines.ts';
 import { nodeLines } from '../node/node-lines.ts';
@@ -41,7 +42,7 @@ const numberSize = (count: number) => ({ width: codeWidth(`${count}`, 12) + 2, h
 
 /** `annotated` holds the nodes and the annotations. */
 export function useFrameLabels(frame: Frame, layout: StageLayout, models: readonly NodeModel[], annotated: Space): FrameLabels {
-  const wording: Wording = { text: useFirstPageText(), setup: useSetup(), few: useFewWords() };
+  const wording: Wording = { text: useFirstPageText(), setup: useSetup(), few: useFewWords(), withValues: useHidesLogs() };
   const selection = useSessionState((state) => state.selection);
   const hasFigures = useReducedMotion() && !layout.isInset;
   const space = annotated.fork();

@@ -27,6 +27,8 @@ export interface Wording {
   readonly text: FirstPageCatalogue;
   readonly setup: ClusterSetup;
   readonly few: boolean;
+  /** The title ends with the node's key-value pairs. */
+  readonly withValues?: boolean;
 }
 
 /** The node's role and zone: `name` in full, `title` as written beside the node. */
@@ -52,7 +54,14 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
   const { title, facts } = wordsOf({ ...wording, few }, model);
   const isNews = facts.length > 0 && (votes !== undefined || standing !== undefined);
   const cells = detail === 'full' && !few ? stripLength(node) : 0;
-  return { title, facts, isNews, isImportant: role !== 'follower' || node.paused, cells };
+  const values = wording.withValues && node.health === 'up' ? [...node.pairs].slice(0, 2).map(([key, value]) => `${key} = ${value}`) : [];
+  return {
+    title: [title ?? [], values].flat().join(' · ') || undefined,
+    facts,
+    isNews,
+    isImportant: role !== 'follower' || node.paused,
+    cells,
+  };
 }
 
 function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {

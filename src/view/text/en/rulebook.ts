@@ -382,6 +382,7 @@ export const RULEBOOK_EN = {
   seeIt: (title: string) => `Watch: ${title}`,
   nobody: 'No implementation is known to have had this bug.',
   made: (who: string) => `Real-world case: ${who}.`,
+  showHarm: 'Find what goes wrong',
   mend: 'Restore all rules',
 
   banner: {
@@ -437,7 +438,7 @@ export const RULEBOOK_EN = {
     outOfTime: 'The time limit was reached.',
     failed: 'The search failed.',
     failedWayOn: 'Try again. If it fails again, workers may not be available in this browser.',
-    found: (runs: number, events: number) => `Found after ${whole(runs)} runs and ${whole(events)} events.`,
+    found: (runs: number, events: number) => `Found after ${whole(runs)} ${runs === 1 ? 'run' : 'runs'} and ${whole(events)} events.`,
     small: (acts: number, frame: FrameNumber) =>
       `Shrunk to ${acts === 0 ? 'no actions' : acts === 1 ? '1 action' : `${acts} actions`}, ${frame} steps.`,
     notSmall: 'It could not be shrunk.',

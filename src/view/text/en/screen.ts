@@ -11,6 +11,7 @@ export const SCREEN_EN = {
   /** Sentences that follow one another. */
   sentences: (all: readonly string[]) => all.join(' '),
   untitled: 'Untitled scenario',
+  ownRun: 'Your Raft',
   opening: 'Leader election',
   openingMeans: 'Five nodes elect a leader.',
   close: 'Close',

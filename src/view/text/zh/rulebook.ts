@@ -326,6 +326,7 @@ export const RULEBOOK_ZH: Rulebook = {
   seeIt: (title) => `观看：${title}`,
   nobody: '尚无已知实现出现过此缺陷。',
   made: (who) => `真实案例：${who}。`,
+  showHarm: '查找会出什么错',
   mend: '恢复所有规则',
   banner: {
     title: '故意引入的错误行为：',

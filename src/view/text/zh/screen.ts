@@ -118,6 +118,7 @@ export const SCREEN_ZH: Screen = {
   pageTitle: 'Flotilla · Raft 实验室',
   sentences: (all) => all.join(''),
   untitled: '未命名场景',
+  ownRun: '你的 Raft',
   opening: '领导者选举',
   openingMeans: '五个节点选出一个领导者。',
   close: '关闭',
