@@ -51,7 +51,7 @@ export { lastAtMost } from './ordered.ts';
 export { pairKey } from './pair-key.ts';
 export { optionAgainstPaper } from './paper-options.ts';
 export type { Half } from './quorum.ts';
-export { decides, halvesOf, hasMajority, quorumIndex, storedOn } from './quorum.ts';
+export { decides, halvesOf, hasMajority, quorumIndex, quorumSizeWith, storedOn } from './quorum.ts';
 export type { Ended, Operator, Reason, Refusal } from './regions/placement/operator.ts';
 export type { PlacementRules, Scheduler } from './regions/placement/rules.ts';
 export type { StepName } from './regions/placement/steps.ts';

@@ -1,6 +1,6 @@
 /** Who counts for a decision, in each half of a configuration: a decision needs a majority of every half. */
-import type { ConfState, Index, NodeId } from '#raft';
-import { RULES } from '#raft';
+import type { BreakId, ConfState, Index, NodeId } from '#raft';
+import { brokenRules, RULES } from '#raft';
 import type { NodeView } from './frame.ts';
 
 export interface Half {
@@ -19,6 +19,11 @@ export function halvesOf(conf: ConfState, counts: (id: NodeId) => boolean): read
   });
   const incoming = half(conf.voters);
   return RULES.needsOutgoing(conf.votersOutgoing.length) ? [incoming, half(conf.votersOutgoing)] : [incoming];
+}
+
+/** The votes that the nodes themselves take for a quorum, given their broken rules. */
+export function quorumSizeWith(broken: readonly BreakId[], voters: number): number {
+  return brokenRules(broken).quorumSize(voters);
 }
 
 export function decides(halves: readonly Half[]): boolean {

@@ -1,8 +1,7 @@
 /** Timers and votes: how much of a node's time is left, and how far a candidate has come. */
 
-import type { NodeId } from '#raft';
-import { type BreakId, brokenRules } from '#raft';
-import { type Flight, type Frame, leaderOf, type NodeView, tickOf, type VirtualTime } from '#sim';
+import type { BreakId, NodeId } from '#raft';
+import { type Flight, type Frame, leaderOf, type NodeView, quorumSizeWith, tickOf, type VirtualTime } from '#sim';
 
 export interface Timing {
   /** Microseconds of one tick of a clock that is right. */
@@ -96,7 +95,7 @@ export function voteCount(frame: Frame, node: NodeView, broken: readonly BreakId
   const configurations = votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters];
   return {
     pre: node.state === 'StatePreCandidate',
-    rings: configurations.map((ids) => voteRing(frame, node, ids, brokenRules(broken).quorumSize(ids.length))),
+    rings: configurations.map((ids) => voteRing(frame, node, ids, quorumSizeWith(broken, ids.length))),
   };
 }
 
