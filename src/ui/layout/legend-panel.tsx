@@ -10,6 +10,7 @@ import { useFirstPageText, useFrame, useSetup } from '../session-context.tsx';
 import { MessageSample, Pill, Sign } from '../stage/flight/message-body.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { useLayoutName } from '../state/layout.ts';
+import { useLesson } from '../state/open-lesson.ts';
 import { useAllMarks } from '../timeline/scrubber-marks.ts';
 import styles from './legend-panel.module.css';
 import { LegendRow, TermSample } from './legend-row.tsx';
@@ -19,6 +20,7 @@ const DiagramRows = lazy(async () => (await import('../space-time/legend-rows.ts
 export function LegendPanel(): ReactNode {
   const { legend } = useFirstPageText().layout;
   const view = useView().name;
+  const { open: lesson, hidesLogs } = useLesson();
   const hasDiagram = useLayoutName() === 'debug' || view === 'space-time';
   return (
     <section aria-label={legend.title}>
@@ -28,9 +30,9 @@ export function LegendPanel(): ReactNode {
         {view === 'logs' && <LogRows />}
         <NodeRows />
         {view === 'cluster' && <MessageRows />}
-        {view !== 'logs' && <LogRows />}
+        {view !== 'logs' && !hidesLogs && <LogRows />}
         {hasDiagram && view !== 'space-time' && <DiagramRows />}
-        <TimelineRows />
+        {(lesson === null || lesson.kind === 'challenges') && <TimelineRows />}
       </dl>
     </section>
   );
@@ -54,12 +56,12 @@ function NodeRows(): ReactNode {
         <path className={styles.timer} d={arcPath(9, 0.6)} />
         <path className={styles.mark} d="M0 5.500v7" />
       </LegendRow>
-      <LegendRow name={legend.votes} means={legend.votesMeans}>
+      <LegendRow name={legend.votes} means={legend.votesMeans} topic="votes">
         {[-13, 0, 13].map((x) => (
           <circle key={x} className={styles.vote} cx={x} r="4.500" data-granted={x < 13} />
         ))}
       </LegendRow>
-      <LegendRow name={screen.term(1)} means={legend.shortTerm}>
+      <LegendRow name={screen.term(1)} means={legend.shortTerm} topic="terms">
         <TermSample>t1</TermSample>
       </LegendRow>
     </>

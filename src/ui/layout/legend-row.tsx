@@ -5,13 +5,15 @@ import styles from './legend-panel.module.css';
 interface LegendRowProps {
   readonly name: string;
   readonly means: string;
+  /** The row is left out while a lesson hides this. */
+  readonly topic?: 'terms' | 'votes';
   /** SVG shapes around the origin, at most 60 by 22 pixels. */
   readonly children: ReactNode;
 }
 
-export function LegendRow({ name, means, children }: LegendRowProps): ReactNode {
+export function LegendRow({ name, means, topic, children }: LegendRowProps): ReactNode {
   return (
-    <div className={styles.row}>
+    <div className={styles.row} data-topic={topic}>
       <dt>
         <svg className={styles.picture} width="60" height="22" viewBox="-30 -11 60 22" aria-hidden="true">
           {children}

@@ -42,6 +42,8 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
   const term = labels.find((label) => textWidth(label, 12) <= face.room);
   const width = term === undefined ? 12 : 6 + textWidth(term, 12);
   const { slot, striped } = termLook(node.term);
+  // A node that is down shows the term on its disk, which is 0 if the disk cannot be read.
+  const isTermUnknown = node.term === 0 && (role === 'down' || role === 'stopped');
   const selectTerm = (event: MouseEvent) => {
     if (onTerm === undefined) return;
     event.stopPropagation();
@@ -50,7 +52,7 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
   return (
     <>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keyboard selects a term in the node's details. */}
-      <g transform={`translate(0 ${shift + face.term})`} data-mark="term" onClick={selectTerm}>
+      <g transform={`translate(0 ${shift + face.term})`} data-mark="term" display={isTermUnknown ? 'none' : undefined} onClick={selectTerm}>
         <rect
           className={styles.term}
           x={-width / 2}
