@@ -23,6 +23,10 @@ const CLAIMS = [
     /^Node (\d+) (?:wins the election and )?becomes leader of term (\d+)/,
     ({ node }, [id, term]) => node(id).state === 'StateLeader' && node(id).term === term,
   ],
+  [
+    /^Node (\d+), the stale leader of term (\d+), still/,
+    ({ node, frame }, [id, term]) => node(id).state === 'StateLeader' && node(id).term === term && leaderOf(frame).term > term,
+  ],
   [/^Node (\d+) votes for node (\d+) in term (\d+)/, ({ node }, [id, vote, term]) => node(id).vote === vote && node(id).term === term],
   [
     /^Node (\d+) has persisted its vote for node (\d+) in term (\d+)/,

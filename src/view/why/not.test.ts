@@ -88,7 +88,7 @@ describe('why is this entry not committed?', () => {
     const answer = ask(world, committed(leader, 2, term));
     expect(answer.reason).toBe('superseded');
     // No check may count the acknowledgements of the entry that replaced it.
-    expect(JSON.stringify(answer.eyes)).not.toMatch(/acknowledged|commits it/);
+    expect(JSON.stringify(ask(world, committed(asked, 2, term)).eyes)).not.toMatch(/acknowledged|commits it/);
     expect(answer.answer).toMatch(/^It will never be committed: a different entry, from term \d, is already committed at index 2\.$/);
   });
 

@@ -5,7 +5,7 @@ import type { OverlayFrame, OverlayReply } from './protocol.ts';
 
 /** Pixels by which a click may miss a moving message. */
 const SLACK = 4;
-/** The worker holds about this many sprites; then their numbers are given anew. */
+/** The worker holds about this many sprites; then their numbers are reused. */
 const MOST_SPRITES = 1_000;
 
 export class Overlay {

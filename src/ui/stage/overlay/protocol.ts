@@ -4,7 +4,7 @@ import type { Placement, Sprite } from './paint.ts';
 export interface OverlayFrame {
   /** Comes with the first frame after the overlay has opened. `ratio`: canvas pixels for one unit of the picture. */
   readonly opens?: { readonly id: number; readonly canvas: OffscreenCanvas; readonly ratio: number } | undefined;
-  /** The sprites that the worker does not have yet, by their numbers. A number may be given anew. */
+  /** The sprites that the worker does not have yet, by their numbers. A number may be reused. */
   readonly sprites: ReadonlyMap<number, Sprite>;
   /** From back to front. */
   readonly marks: readonly (readonly [sprite: number, placement: Placement])[];
