@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Random } from '#raft';
 import { electableOf, fateOf, logsOfTerms, possibilityOf, runScenario, withStatedTerms } from '#scenario';
 import { entriesOf } from '#sim';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { explanationOf } from '../view/index.ts';
 import { QUESTION_KINDS, QUESTION_SIZES } from './format.ts';
 import { generateQuestion, seriesOf } from './log-question.ts';
@@ -13,7 +14,7 @@ const termsOf = (logs) => logs.map(({ entries }) => entries.map(({ term }) => te
 
 /** Counts what the follower rejects when the paper's algorithm really runs. */
 function rejectionsInRun(question): string {
-  const delivered = runScenario(scenarioOf(question, 'x'), 200).frames.flatMap(({ event }) => event.flight?.message ?? []);
+  const delivered = runScenario(scenarioOf(question, 'x'), 200, WITH_PROGRAMS).frames.flatMap(({ event }) => event.flight?.message ?? []);
   return `${delivered.filter(({ from, reject }) => from === question.node && reject).length}`;
 }
 
@@ -48,7 +49,7 @@ describe.each(QUESTION_SIZES.flatMap((nodes) => QUESTION_KINDS.map((question) =>
 
 test('the link of a variant starts a run from its logs', () => {
   const question = generateQuestion({ question: 'entry', nodes: 5 }, 3);
-  const { nodes } = runScenario(scenarioOf(question, 'x'), 5).frames.at(-1);
+  const { nodes } = runScenario(scenarioOf(question, 'x'), 5, WITH_PROGRAMS).frames.at(-1);
   expect(nodes.map(({ log }) => entriesOf(log).map(({ term }) => term))).toEqual(termsOf(question.logs));
 });
 

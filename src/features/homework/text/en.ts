@@ -225,7 +225,7 @@ export const HOMEWORK_EN = {
     otherId: (student: string, owner: string) =>
       `The typed id ${student} ${owner === '' ? 'is not the submitter’s in the class list' : `belongs to ${owner}`}. The score goes to the submitter.`,
     assignTo: 'Give the score to',
-    nobody: 'Nobody',
+    nobody: 'No student',
     assigned: (student: string) => `You gave this score to ${student}.`,
     notListed: 'This student is not in the class list, so the score is not filled in.',
     ambiguousRow: 'The id fits several rows of the class list, or several submitters typed it. The score is not filled in.',

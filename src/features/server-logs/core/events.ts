@@ -109,6 +109,11 @@ function alarmsOf(run: ObservedRun): readonly ReportedEvent[] {
     const type = fact.type === 'disarmed' ? 'disarmed' : 'alarm';
     if (member === undefined || latest.get(alarm) === type) return [];
     latest.set(alarm, type);
-    return [{ type, at: fact.at, member: member.label, line: placeOf(fact), alarm }];
+    // All members apply an alarm at nearly the same time. Their clocks cannot tell which was first, so their names decide.
+    const [first] = lines
+      .filter((each) => each.fact.type === fact.type && each.alarm === alarm && Math.abs(each.fact.at - fact.at) <= SECOND / 20)
+      .flatMap((each) => (each.member === undefined ? [] : [{ at: each.fact.at, member: each.member.label, line: placeOf(each.fact) }]))
+      .sort((a, b) => Number(a.member > b.member) - Number(a.member < b.member));
+    return first === undefined ? [] : [{ type, ...first, alarm }];
   });
 }
