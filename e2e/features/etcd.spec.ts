@@ -62,6 +62,7 @@ test('a database is filled, and brought back, by what is typed', async ({ page }
   const terminals = new Terminals(page);
   await terminals.type('for i in 1 2 3 4 5 6 7; do dd if=/dev/zero bs=1024 count=24 | etcdctl put big; done', 'database space exceeded');
   await expect(workbenchOf(page)).toContainText('Alarm NOSPACE: all members reject writes');
+  await expect(workbenchOf(page)).toContainText('big = \\x00\\x00');
   await terminals.at(2);
   await terminals.type('etcdctl put other 1', 'database space exceeded');
   await terminals.type('etcdctl compact 4', 'compacted revision 4');

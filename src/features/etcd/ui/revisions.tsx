@@ -4,7 +4,7 @@ import type { EntryId } from '#raft';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { ETCD_WORDS } from '../text/index.ts';
-import { cellLabel, clipped, type StoreCell, type StoreScene } from '../view/index.ts';
+import { cellLabel, clipped, escapeControls, type StoreCell, type StoreScene } from '../view/index.ts';
 import styles from './etcd.module.css';
 
 interface RevisionsProps {
@@ -121,7 +121,9 @@ const MOST_READ = 12;
 export function Read({ revision, isRefused, isCurrent = false, table }: ReadProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   if (isRefused) return <p className={styles.read}>{words.refused(revision)}</p>;
-  const pairs = table.slice(0, MOST_READ).map(([key, value]) => `${key} = ${value.length > 24 ? `${value.slice(0, 23)}…` : value || '""'}`);
+  const pairs = table
+    .slice(0, MOST_READ)
+    .map(([key, value]) => `${escapeControls(key)} = ${clipped(escapeControls(clipped(value))) || '""'}`);
   return (
     <p className={styles.read}>
       {!isCurrent && words.reads(revision)}{' '}

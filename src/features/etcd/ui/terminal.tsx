@@ -73,7 +73,7 @@ const Transcript = memo(function Transcript({ node, parts, isWhole }: Transcript
 interface BlockProps {
   readonly node: NodeId;
   readonly block: CommandBlock;
-  /** Only the newest output scrolls by itself, so only it needs the keyboard's focus. */
+  /** Only the newest command and output scroll by themselves, so only they need the keyboard's focus. */
   readonly isNewest: boolean;
 }
 
@@ -82,7 +82,7 @@ function Block({ node, block: { command, output }, isNewest }: BlockProps) {
   return (
     <div className={styles.block}>
       {command !== undefined && (
-        <pre className={styles.command}>
+        <pre className={styles.command} tabIndex={isNewest ? 0 : undefined}>
           <span>n{node}$ </span>
           <b data-command={command}>
             {command.split(/(?<!\S)(-\S+)/).map((piece, i) =>

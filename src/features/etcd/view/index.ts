@@ -12,7 +12,7 @@ export type { NamedLog, RealMember } from './recording.ts';
 export { recordingOf, termsOf, toldOf, votedOf } from './recording.ts';
 export type { StoreCell, StoreColumn, StoreScene } from './scene.ts';
 export { bytesText, cellLabel, clipped, leftOf, readAt, storeScene } from './scene.ts';
-export { factsOf, printable, warningsOf } from './store-files.ts';
+export { escapeControls, factsOf, printable, warningsOf } from './store-files.ts';
 export { foldTable, outputRuns } from './table.ts';
 export type { CommandBlock, TerminalPart, TerminalView } from './terminal.ts';
 export { commandBlocks, terminalAt, withoutPrompt } from './terminal.ts';

@@ -36,11 +36,17 @@ export function factsOf({ storeFiles: words }: EtcdWords, database: Database): r
   return facts.filter(([, value]) => value !== '');
 }
 
+const hex = (character: string): string => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
+
+/** Replaces control characters, which fonts cannot draw, by `\n` or `\xNN`. */
+export function escapeControls(text: string): string {
+  return text.replace(/\p{Cc}/gu, (control) => (control === '\n' ? '\\n' : hex(control)));
+}
+
 /** Returns UTF-8 as text, and control characters and the bytes of binary data as `\xNN`. */
 export function printable(bytes: Bytes): string {
   const text = textOfBytes(bytes);
-  const hex = (character: string) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
   // A value that was cut may end within a character.
   const isBinary = (bytes.length > 3 ? text.slice(0, -1) : text).includes('\ufffd');
-  return isBinary ? bytes.replace(/[^ -~]/g, hex) : text.replace(/\p{Cc}/gu, (control) => (control === '\n' ? '\\n' : hex(control)));
+  return isBinary ? bytes.replace(/[^ -~]/g, hex) : escapeControls(text);
 }
