@@ -360,9 +360,10 @@ test('a large screen enlarges nodes, logs and words alike, and what is drawn or 
   }
   await page.mouse.up();
   await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
-  await cluster.node(1).click({ button: 'right' });
-  const [menu, one] = [await boxOf(page.getByRole('menu').first()), await boxOf(timer(1))];
-  expect(Math.abs(menu.x - (one.x + one.width / 2))).toBeLessThan(60);
+  const one = await boxOf(timer(1));
+  await page.mouse.click(one.x + one.width / 2, one.y + one.height / 2, { button: 'right' });
+  const menu = await boxOf(page.getByRole('menu').first());
+  expect(Math.abs(menu.x - (one.x + one.width / 2))).toBeLessThan(20);
 });
 
 test('who asks for less motion sees nothing move, whatever is done', async ({ page }) => {

@@ -130,7 +130,9 @@ test('an assignment file opens for answering, and its results are graded in anot
 
 test('a cut link says so', async ({ page }) => {
   await page.goto(`./${new URL(golden('links-v1.txt').split('\n')[0]).hash.slice(0, -40)}`);
-  await expect(page.getByRole('alert')).toHaveText('The link cannot be opened. The link is incomplete or damaged.');
+  await expect(page.getByRole('alert')).toHaveText(
+    'The link cannot be opened. The link is incomplete or damaged. Ask for the whole link, or for the file.',
+  );
 });
 
 test('variants are printed in black and white, with the key on its own page', async ({ page }) => {

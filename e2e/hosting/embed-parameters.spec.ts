@@ -8,7 +8,16 @@ const role = (type, name) => (page: Page) => page.getByRole(type, { name, exact:
 
 /** The query and link, what must be in sight, and what must be absent. */
 const CASES = [
-  ['#leader-crash', [role('grid', /^Logs/), role('heading', 'A leader'), role('button', 'Start')], [role('button', 'Share')]],
+  [
+    '#leader-crash',
+    [
+      role('grid', /^Logs/),
+      role('heading', 'Entry 1 is committed.'),
+      (page) => page.getByText('Scene 1/8 · A leader'),
+      role('button', 'Start'),
+    ],
+    [role('button', 'Share')],
+  ],
   ['#figure-7', [view('logs'), role('slider', /./)], []],
   ['&view=space-time#figure-7', [view('space-time')], []],
   ['&view=etcd#figure-7', [view('logs'), (page) => page.getByRole('alert').filter({ hasText: 'no view “etcd”' })], []],

@@ -1,5 +1,5 @@
 /** A part of the page that cannot be fetched costs that part alone, and comes when the network is back. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, OFTEN, type Page, test } from '../support/test.ts';
@@ -8,24 +8,38 @@ test.use({ savesData: false });
 
 const ASSETS = join(resolve(import.meta.dirname, '../..', process.env.E2E_DIST ?? 'dist'), 'assets');
 
+/** The workers' scripts and the chunks that they import, directly or not. The page shares no chunk with a worker. */
+function workerFiles(files: readonly string[]): ReadonlySet<string> {
+  const found = new Set(files.filter((file) => /(^|-)worker-.{8}\.js$/.test(file)));
+  for (const file of found) {
+    const source = readFileSync(join(ASSETS, file), 'utf8');
+    for (const other of files) if (other.endsWith('.js') && source.includes(other)) found.add(other);
+  }
+  return found;
+}
+
 /**
- * Every file that the build has made for later: all but what the page names itself, other pages, workers, the languages not read here, what writes films, and
- * what only clusters of another kind need (many Raft groups, etcd servers and their logs, Raft programs and their sandbox).
+ * Every file that the build has made for later: all but what the page names itself, other pages, workers, the languages not read here, what writes films
+ * and pictures, and what only clusters of another kind need (many Raft groups, etcd servers and their logs, Raft programs and their sandbox).
  */
 async function laterParts(page: Page): Promise<readonly string[]> {
   const html = await (await page.request.get('./')).text();
-  return readdirSync(ASSETS).filter(
+  const files = readdirSync(ASSETS);
+  const ofWorkers = workerFiles(files);
+  return files.filter(
     (file) =>
       /\.(js|css)$/.test(file) &&
-      !/^(embed-app|speaker-app|worker|search-worker|history-worker|zh|worker-room|src|multi-raft-engine|machine|program|raft|log-link|algorithm|emscripten|ffi|module)-|-worker-/.test(
+      !/^(embed-app|speaker-app|embedded-fonts|zh|worker-room|src|multi-raft-engine|machine|program|raft|log-link|algorithm|emscripten|ffi|module)-/.test(
         file,
       ) &&
+      !ofWorkers.has(file) &&
       !html.includes(file),
   );
 }
 
 test('each part that comes later is refused once: the run goes on, and the second try works', async ({ page }) => {
   const parts = await laterParts(page);
+  expect(parts.length).toBeGreaterThan(50);
   const asked = new Map<string, number>();
   await page.route('**/assets/*', (route) => {
     const file = basename(new URL(route.request().url()).pathname);

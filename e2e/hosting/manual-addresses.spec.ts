@@ -24,9 +24,6 @@ const PROMISES = {
       .locator('[data-frame="120"]')
       .getByRole('tabpanel', { name: 'Inspector' })
       .getByRole('heading', { name: /^Node \d/ }),
-  '?view=cluster&layout=learn#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
-  '?view=cluster&layout=debug#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
-  '?layout=lab#twenty-five?step=60': run('', 60),
   '?embed=1&controls=step,scrub,play#leader-crash?step=30': (page: Page) => page.locator('[data-frame="30"]').getByRole('slider'),
   '?tab=own-raft': editor('Begin here'),
   '?tab=own-raft&exercise=two-votes': editor('This program has one bug'),
@@ -41,6 +38,13 @@ const PROMISES = {
   '#print': heading('Print'),
   '#log-analysis': (page: Page) => page.getByText('Drop log files here'),
   '#etcd-files': (page: Page) => page.getByRole('button', { name: 'Choose a folder…' }),
+};
+
+/** Addresses that the manuals of earlier releases printed. */
+const EARLIER_PROMISES = {
+  '?view=cluster&layout=learn#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
+  '?view=cluster&layout=debug#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
+  '?layout=lab#twenty-five?step=60': run('', 60),
 };
 
 /** These open what the reader has just added to the source, or are the start of a longer address. */
@@ -61,7 +65,7 @@ test('the manual prints no address that is not tried here', () => {
   expect([...new Set(addresses)].sort()).toEqual(Object.keys(PROMISES).sort());
 });
 
-for (const [address, promised] of Object.entries(PROMISES)) {
+for (const [address, promised] of Object.entries({ ...PROMISES, ...EARLIER_PROMISES })) {
   test(`${address} opens what the manual says`, async ({ page }) => {
     await page.goto(`./${address}`);
     await new ClusterPage(page).settled();

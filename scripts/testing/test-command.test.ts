@@ -18,14 +18,15 @@ function runTestCommand(...args: readonly string[]) {
 test('--help lists the options and runs nothing', () => {
   const { stdout, status } = runTestCommand('--help', '--no-install');
   expect(status).toBe(0);
-  expect(stdout.match(/--[a-z-]+/g)).toEqual(['--only', '--no-install', '--install-engines', '--whole-campaigns', '--help']);
+  expect(stdout.match(/--[a-z-]+/g)).toEqual(['--only', '--quick', '--no-install', '--install-engines', '--whole-campaigns', '--help']);
 });
 
 test.each([
   [[], '--no-install forbids installing one'],
   [['--install-engines'], 'contradict'],
   [['--only=everything'], '--only is one of check, unit, browser, build, e2e.'],
-  [['--quick'], "'--quick'"],
+  [['--quick', '--only=unit'], '--quick cannot be combined'],
+  [['--fast'], "'--fast'"],
 ])('--no-install with %j fails before the first stage', (args, message) => {
   expect(runTestCommand('--no-install', ...args)).toMatchObject({
     status: 1,
