@@ -123,7 +123,7 @@ export function Read({ revision, isRefused, isCurrent = false, table }: ReadProp
   if (isRefused) return <p className={styles.read}>{words.refused(revision)}</p>;
   const pairs = table
     .slice(0, MOST_READ)
-    .map(([key, value]) => `${escapeControls(key)} = ${clipped(escapeControls(clipped(value))) || '""'}`);
+    .map(([key, value]) => `${escapeControls(key)} = ${clipped(escapeControls(clipped(value)), 24) || '""'}`);
   return (
     <p className={styles.read}>
       {!isCurrent && words.reads(revision)}{' '}

@@ -104,8 +104,8 @@ function sorted(table: ReadonlyMap<string, string>): readonly (readonly [string,
 /** Characters of a key or a value that one line has room for. */
 const MOST_SHOWN = 80;
 
-export function clipped(text: string): string {
-  return text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN - 1)}…` : text;
+export function clipped(text: string, length = MOST_SHOWN): string {
+  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
 }
 
 /** Characters of a value that a cell of the revisions table shows. */
