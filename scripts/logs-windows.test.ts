@@ -1,4 +1,4 @@
-/** An excerpt of a recording gives the true cause or says that it cannot tell. `docs/server-logs.md` states the shares measured here. */
+/** An excerpt of a recording gives the true cause or says that it cannot tell. `docs/verification.md` states the shares measured here. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
@@ -67,7 +67,7 @@ test('the manual gives the share of each outcome, and at least 90% are true wher
     (some) =>
       `| ${some.length} | ${(['cause', 'effect', 'unknown', 'wrong'] as const).map((outcome) => `${percent(some, outcome)}%`).join(' | ')} |`,
   );
-  const manual = readFileSync(join(import.meta.dirname, '../docs/server-logs.md'), 'utf8');
+  const manual = readFileSync(join(import.meta.dirname, '../docs/verification.md'), 'utf8');
   expect(manual.match(/\| \d+ (?:\| \d+% ){4}\|/g)).toEqual(measured);
   expect(percent(bothSides, 'cause')).toBeGreaterThanOrEqual(90);
 });
