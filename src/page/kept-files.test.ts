@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { expiredIds, KEPT_FILES_LIMITS, keepFiles, keptFiles, newFilesId } from './kept-files.ts';
 
 const NOW = Date.parse('2026-12-26T12:00:00Z');
@@ -11,6 +11,9 @@ test('only the newest sets of the last day are kept', () => {
 });
 
 test('without IndexedDB nothing is kept, and nothing throws', async () => {
+  // Test files share a process, and some install a fake IndexedDB.
+  vi.stubGlobal('indexedDB', undefined);
+  onTestFinished(() => void vi.unstubAllGlobals());
   const id = newFilesId();
   expect(await keepFiles(id, [{ path: 'a.log', blob: new Blob(['a']) }])).toBe(false);
   expect(await keptFiles(id)).toBeUndefined();
