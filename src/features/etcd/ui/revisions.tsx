@@ -121,13 +121,18 @@ const MOST_READ = 12;
 export function Read({ revision, isRefused, isCurrent = false, table }: ReadProps) {
   const { etcd: words } = useWords(ETCD_WORDS);
   if (isRefused) return <p className={styles.read}>{words.refused(revision)}</p>;
-  const pairs = table
-    .slice(0, MOST_READ)
-    .map(([key, value]) => `${escapeControls(key)} = ${clipped(escapeControls(clipped(value)), 24) || '""'}`);
+  const pairs = table.slice(0, MOST_READ).map(([key, value]) => `${escapeControls(key)} = ${shortValue(value) || '""'}`);
   return (
     <p className={styles.read}>
       {!isCurrent && words.reads(revision)}{' '}
       <code>{pairs.length === 0 ? words.empty : pairs.join(', ') + (table.length > MOST_READ ? ', …' : '')}</code>
     </p>
   );
+}
+
+/** Characters of a value in the list of keys and values. */
+const VALUE_LENGTH = 24;
+
+function shortValue(value: string): string {
+  return clipped(escapeControls(value.slice(0, VALUE_LENGTH + 1)), VALUE_LENGTH);
 }
