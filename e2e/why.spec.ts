@@ -75,14 +75,14 @@ test('etcd vs. paper: a paused step says how they differ; ordinary steps and pla
   const sentence = /In etcd, a new leader appends a no-op entry at once; in the paper,/;
   const wins = ({ facts }: Frame) => facts.some(({ type }) => type === 'BecameLeader');
   const difference = page.getByRole('complementary', { name: 'etcd vs. paper' });
-  await test.step('in the narration and in the Why panel', async () => {
+  await test.step('with More detail, as a link in the narration and in the Why panel', async () => {
     const cluster = await openAt(page, await momentOfPreset('calm-election', wins));
-    await expect(narration(page)).toContainText(sentence);
+    await expect(narration(page).getByRole('button', { name: 'etcd vs. paper' })).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('w');
     await expect(difference).toContainText(sentence);
     await cluster.button('Next event').click();
     await expect(difference).toHaveCount(0);
-    await expect(narration(page)).not.toContainText('In etcd');
+    await expect(narration(page)).not.toContainText('etcd vs. paper');
   });
   await test.step('in the default layout, behind a link that is gone during playback', async () => {
     await new ClusterPage(page).open(await momentOf(figureEight().scenario, wins), 'learn');
@@ -94,6 +94,13 @@ test('etcd vs. paper: a paused step says how they differ; ordinary steps and pla
     await expect(link).toHaveCount(0);
     await expect(difference).toHaveCount(0);
   });
+});
+
+test('the comparison with the paper leaves room for the next event in the narration', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openAt(page, '#minority-partition?step=72');
+  await expect(narration(page).getByRole('button', { name: 'etcd vs. paper' })).toBeVisible();
+  await expect(narration(page).getByText(/^About to happen/)).toBeInViewport({ ratio: 1 });
 });
 
 /** The step of a preset with the most causes behind it. */

@@ -18,7 +18,7 @@ import { Upcoming } from './upcoming.tsx';
 import { isHolding, useNarration } from './use-narration.ts';
 import { WaysOn } from './ways-on.tsx';
 
-/** `isDetailed`: adds the event's further effects, the comparison with the paper, and the next event. */
+/** `isDetailed`: adds the event's further effects and the next event. */
 export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNode {
   const session = useSession();
   const text = useFirstPageText();
@@ -62,9 +62,8 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
           <span>
             <Sentence>{(isDetailed ? reason : (note ?? idea?.text ?? reason)) ?? ''}</Sentence>
           </span>
-          <Suspense>{step > 0 && <WhyLinks step={step} withDifference={!isDetailed} />}</Suspense>
+          <Suspense>{step > 0 && <WhyLinks step={step} />}</Suspense>
         </p>
-        <Suspense>{isDetailed && <Difference />}</Suspense>
         {isDetailed && <Upcoming />}
       </div>
       <Announcer text={isAtScene && !isDetailed ? `${scene.name}. ${note ?? ''}` : headline} step={step} />
@@ -72,7 +71,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   );
 }
 
-function WhyLinks({ step, withDifference }: { readonly step: FrameNumber; readonly withDifference: boolean }): ReactNode {
+function WhyLinks({ step }: { readonly step: FrameNumber }): ReactNode {
   const session = useSession();
   const { layout, differences } = useText();
   const difference = useDifference();
@@ -87,16 +86,11 @@ function WhyLinks({ step, withDifference }: { readonly step: FrameNumber; readon
       <button type="button" className={styles.why} data-needs-page="" aria-label={layout.ask.title} title={layout.ask.title} onClick={ask}>
         {layout.ask.button}
       </button>
-      {withDifference && difference !== undefined && (
+      {difference !== undefined && (
         <button type="button" className={styles.why} data-needs-page="" title={difference} onClick={() => askDifference(session)}>
           {differences.title}
         </button>
       )}
     </>
   );
-}
-
-function Difference(): ReactNode {
-  const difference = useDifference();
-  return difference !== undefined && <p className={styles.difference}>{difference}</p>;
 }
