@@ -1,5 +1,7 @@
 /** The body of a screen without a run: a scrolling column under the header. */
+
 import { type ComponentProps, type ReactNode, useEffect } from 'react';
+import { offerFocus } from '../controls/offer-focus.ts';
 import { useMarks } from '../layout/page-marks.ts';
 import { useSession } from '../session-context.tsx';
 import styles from './screen-page.module.css';
@@ -15,7 +17,7 @@ export function ScreenPage({ label, width = 'text', className = '', children, ..
   const root = useMarks(useSession());
   // The control that opened the screen may be gone, and the arrow keys should scroll the new one.
   useEffect(() => {
-    if (root.current?.contains(document.activeElement) === false) root.current.focus({ preventScroll: true });
+    if (root.current?.contains(document.activeElement) === false) offerFocus(root.current);
   }, [root]);
   return (
     <main ref={root} className={`${styles.page} ${className}`} aria-label={label} tabIndex={-1} {...rest}>

@@ -1,0 +1,33 @@
+/** Content that appears on its own does not take the focus from an open menu, which would close the menu. */
+import { ClusterPage } from './support/cluster-page.ts';
+import { expect, test } from './support/test.ts';
+
+test('a menu stays open when the screen behind it finishes loading', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash');
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/assets/*.js', (route) => released.then(() => route.continue()));
+  await page.evaluate(() => location.assign('#grade'));
+  await expect(page.getByRole('button', { name: /^Back to / })).toBeVisible();
+  const menu = await cluster.menu('settings');
+  await expect(page.getByRole('main')).toHaveCount(0);
+  release();
+  await expect(page.getByRole('main')).toBeVisible();
+  await expect(menu.getByRole('button', { name: 'Help', exact: true })).toBeFocused();
+});
+
+test('a menu stays open when a lesson finishes playing an answer', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('', 'remembered');
+  await cluster.button('Learn').click();
+  await page.getByRole('link', { name: /Leader election/ }).click();
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  await expect(lesson).toContainText('Which node will time out first?');
+  await page.keyboard.press('3');
+  const menu = await cluster.menu('settings');
+  await expect(lesson).toContainText('Correct. Node 3 has not heard from a leader');
+  await expect(menu.getByRole('button', { name: 'Help', exact: true })).toBeFocused();
+});
