@@ -49,7 +49,7 @@ test('server-logs.md lists every diagnosis, in order of precedence', () => {
 });
 
 test('regions.md lists every heartbeat mode', () => {
-  expect(tableRows('regions', 'Options', 1).flatMap(([mode]) => codeSpans(mode))).toEqual(HEARTBEAT_WAYS);
+  expect(tableRows('regions', 'Options').flatMap(([mode]) => codeSpans(mode))).toEqual(HEARTBEAT_WAYS);
 });
 
 test('formats.md lists every key in browser storage', () => {
