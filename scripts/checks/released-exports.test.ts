@@ -7,9 +7,6 @@ const RELEASED = read('released-exports.txt')
   .split(/\r?\n/)
   .map((line) => line.split(' '));
 
-/** Only the first release had these. The checker's worker now belongs to the Calls feature, and moments have replaced marks. */
-const MISSING = { session: ['KeyCalls', 'Mark', 'MarkType', 'CallChecker'] };
-
 /** Types do not exist at run time, so their names are read from the source. The type check ensures that each one is declared. */
 function exportedNames(source) {
   const code = source.replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
@@ -23,5 +20,5 @@ test.each(['raft', 'wal', 'node', 'sim', 'scenario', 'proof', 'session'])('%s ke
   const released = RELEASED.filter(([owner]) => owner === layer);
   expect(released.length).toBeGreaterThan(10);
   const missing = released.filter(([, kind, name]) => (kind === 'value' ? module[name] === undefined : !names.includes(name)));
-  expect(missing.map(([, , name]) => name)).toEqual(MISSING[layer] ?? []);
+  expect(missing.map(([, , name]) => name)).toEqual([]);
 });

@@ -44,3 +44,16 @@ test('runTwice executes a run twice', () => {
 test('Session is the class of sessions', async () => {
   expect((await openDesk()).session).toBeInstanceOf(Session);
 });
+
+test('marks lists the key frames of a session, and stays the same array until one is added', async () => {
+  const { session } = await openDesk({ fragment: '#leader-crash?step=0' });
+  const marks = session.marks();
+  const types = marks.map(({ type }) => type).filter((type) => type !== 'commit' && type !== 'act');
+  expect(types.join(' ')).toBe('election election leader crash election election leader restart');
+  const wins = session.moments().filter(({ type }) => type === 'win');
+  expect(marks.filter(({ type }) => type === 'leader').map(({ frame }) => frame)).toEqual(wins.map(({ frame }) => frame));
+  expect(session.marks()).toBe(marks);
+  await session.runTo(session.store.getState().head);
+  await session.act({ type: 'crash', node: 1 });
+  expect(session.marks().slice(marks.length)).toMatchObject([{ type: 'crash', node: 1 }]);
+});

@@ -14,7 +14,7 @@
  * opening/   opening presets and links, and restoring after a reload
  * keep/      the address bar and the saved state
  * machines/  nodes in workers, and their databases
- * beside/    searches in background workers
+ * beside/    searches and checks in background workers
  * offline/   the page's side of the service worker
  * disk/      import and export of data directories
  *
@@ -33,6 +33,8 @@ export type { DiskPicture, FilePicture, RecordPicture } from '#node';
 export type { Upcoming } from '#sim';
 export { attempt, attemptNow } from './attempt.ts';
 export { Beside } from './beside/beside.ts';
+export { CallChecker } from './beside/check-host.ts';
+export type { KeyCalls } from './beside/check-protocol.ts';
 export { RuleCounter, startExploring, startSearch } from './beside/search-host.ts';
 export type {
   CountReport,
@@ -62,6 +64,7 @@ export { presenterLine, speakerLine } from './presenter-channel.ts';
 export { RecordedSession, type Recording } from './recorded-session.ts';
 export { reportRefusal } from './refusals.ts';
 export { lastCommonFrame } from './run/acts.ts';
+export type { Mark, MarkType } from './run/marks.ts';
 export { trustOwnScripts } from './script-addresses.ts';
 export type { ListedBreakpoint, Notice, Opening, Selection, SessionState } from './state/store.ts';
 export { SPEED } from './state/store.ts';

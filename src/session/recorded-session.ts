@@ -2,6 +2,7 @@
  * A run that is there as a whole, to be looked at: what real machines did, read from their logs. All ways through time work as in any run.
  * What would need a simulation is refused with the notice `recorded`.
  */
+
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#scenario';
 import { type ClusterSetup, type Frame, type FrameNumber, type Moment, type Pace, paceOf, type Upcoming, type VirtualTime } from '#sim';
@@ -12,6 +13,7 @@ import { Player } from './playback/player.ts';
 import { clampSpeed } from './playback/playhead.ts';
 import type { StopCondition } from './playback/stop-condition.ts';
 import { Frames } from './run/frames.ts';
+import { type Mark, marksOf } from './run/marks.ts';
 import type { Run } from './run/run.ts';
 import type { Session } from './session.ts';
 import { Bookmarks } from './state/bookmarks.ts';
@@ -152,6 +154,10 @@ export class RecordedSession implements Pick<Session, keyof Session> {
 
   moments(): readonly Moment[] {
     return this.#frames.moments();
+  }
+
+  marks(): readonly Mark[] {
+    return marksOf(this.#frames);
   }
 
   settled(): Promise<void> {

@@ -25,6 +25,7 @@ import { Player } from './playback/player.ts';
 import type { StopCondition } from './playback/stop-condition.ts';
 import { isRecorded, limitReached } from './run/act-limits.ts';
 import { actsUpTo } from './run/acts.ts';
+import { type Mark, marksOf } from './run/marks.ts';
 import { Previewer } from './run/preview.ts';
 import { RegionRun } from './run/region-run.ts';
 import { UserPrograms } from './run/user-programs.ts';
@@ -345,6 +346,11 @@ export class Session {
   /** What there is to tell of the run so far, ascending by frame; the same list until something is added. */
   moments(): readonly Moment[] {
     return this.#run.frames().moments();
+  }
+
+  /** @deprecated Use `moments`. */
+  marks(): readonly Mark[] {
+    return marksOf(this.#run.frames());
   }
 
   /** Resolves when no work is pending: every act, step and opening asked for so far has been done. */

@@ -1,8 +1,8 @@
 /** The verdict of each key, from a worker that is started when a panel asks and checks only keys whose calls have changed. */
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { CallChecker } from '#session';
 import type { CallRecord } from '#sim';
 import { callsByKey, type KeyVerdict } from '../view/index.ts';
-import { CallChecker } from './check-host.ts';
 
 /** Between two questions, however fast calls come. Milliseconds. */
 const PACE = 200;

@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ClientResult } from '#node';
 import type { CallRecord } from '#sim';
-import { FakeWorker, useFakeWorkers } from '#testkit/session/beside/fake-worker';
-import { checkKeys, PAGE_BUDGET } from '../core/check.ts';
-import type { CheckReply } from '../core/protocol.ts';
 import { CallChecker } from './check-host.ts';
+import type { CheckReply } from './check-protocol.ts';
+import { checkKeys, PAGE_BUDGET } from './check-work.ts';
+import { FakeWorker, useFakeWorkers } from './fake-worker.testkit.ts';
 
 afterEach(() => {
   vi.unstubAllGlobals();

@@ -1,6 +1,6 @@
 /** The page's side of the worker that checks client histories: what was asked last is answered, and whatever was asked before it ends at once. */
-import { Beside } from '#session';
-import type { CheckReply, CheckRequest, KeyCalls } from '../core/protocol.ts';
+import { Beside } from './beside.ts';
+import type { CheckReply, CheckRequest, KeyCalls } from './check-protocol.ts';
 
 /** A worker that a browser kills for want of memory says nothing. Far more than one key takes; milliseconds. */
 const PATIENCE = 60_000;
@@ -36,7 +36,7 @@ export class CallChecker {
   }
 
   #start(): Beside<CheckRequest, CheckReply> {
-    return new Beside(() => new Worker(new URL('../core/calls-worker.ts', import.meta.url), { type: 'module' }), {
+    return new Beside(() => new Worker(new URL('./calls-worker.ts', import.meta.url), { type: 'module' }), {
       patience: PATIENCE,
       heard: ({ id, key, verdict }) => {
         if (id !== this.#asked) return true;
