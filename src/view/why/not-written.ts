@@ -2,7 +2,7 @@
 import { decodeRequest } from '#node';
 import type { Entry, EntryId, Message } from '#raft';
 import type { ClientCall, Frame, NodeView } from '#sim';
-import { entryAt, firstIndexOf, lastIndexOf, nodeOf } from '#sim';
+import { entryAt, firstIndexOf, lastIndexOf, nodeIn, nodeOf } from '#sim';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
 import type { Cause, Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
 import { check, flightText, isPaper, lookBack, upCheck } from './not-checks.ts';
@@ -70,10 +70,10 @@ function entriesOf({ call, node: id }: ClientCall, asked: Frame, context: WhyNot
 
 /** Where the copies of the request are that no log holds: in flight, waiting for a follower's disk, or lost. Never empty. */
 function unappended(title: string, call: ClientCall, asked: Frame, context: WhyNotContext): readonly WhyNot[] {
-  const { frame, text } = context;
+  const { frame } = context;
   const carries = ({ entries }: Message): boolean => entries.some((entry) => isOfCall(entry, call.call));
   const isProposal = (message: Message): boolean => message.type === 'MsgProp' && carries(message);
-  const lost: Cause = { reason: 'not-in-log', detail: text.why.not.served.notInLog };
+  const lost: Cause = { reason: 'not-in-log', detail: lossText(call, asked, context) };
   const forwarded = [asked, ...deliveriesOf(context, isProposal, asked.number)].reverse().map((reached): Cause => {
     const { state, lead } = nodeOf(reached.nodes, handlerIn(reached)) as NodeView;
     const forwards = state === 'StateFollower' && lead !== 0 && !isPaper(context) && !context.setup.disableProposalForwarding;
@@ -84,4 +84,21 @@ function unappended(title: string, call: ClientCall, asked: Frame, context: WhyN
   const appends = frame.flights.filter(({ message, status }) => message.type === 'MsgApp' && status === 'flying' && carries(message));
   const causes = [...forwarded, ...appends.map((flight) => flightText(context, flight))];
   return causes.map(({ reason, detail }) => ({ title, reason, answer: detail, eyes: [] }));
+}
+
+/** Names the step at which a log last lost the call's entry. Without such a step, the request never reached a log. */
+function lossText({ call }: ClientCall, asked: Frame, context: WhyNotContext): string {
+  const { served } = context.text.why.not;
+  const removedIndex = (frame: Frame): number | undefined => {
+    const [before, after] = [context.frameAt(frame.number - 1), frame].map(({ nodes }) => nodeOf(nodes, nodeIn(frame))?.log);
+    if (before === undefined || after === undefined || before === after) return undefined;
+    for (let index = lastIndexOf(before); index >= firstIndexOf(before); index--) {
+      const entry = entryAt(before, index) as Entry;
+      if (entryAt(after, index)?.term === entry.term) break;
+      if (isOfCall(entry, call)) return index;
+    }
+    return undefined;
+  };
+  const removal = lookBack(context, (frame) => removedIndex(frame) !== undefined, asked.number + 1);
+  return removal === undefined ? served.notInLog : served.removed(nodeIn(removal), removedIndex(removal) ?? 0, removal.number);
 }

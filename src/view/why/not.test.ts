@@ -390,6 +390,27 @@ test('a leader is not asked why it does not lead', () => {
 
 describe('why is this call not answered?', () => {
   const served = (call: number): Question => ({ type: 'not-served', call });
+
+  test('a write was lost on its way to the leader', () => {
+    const { world, leader } = settledRun();
+    world.act(put(next(leader)));
+    until(world, ({ flights }) => flights.some(({ message }) => message.type === 'MsgProp'));
+    world.act({ type: 'drop', message: world.head.flights.find(({ message }) => message.type === 'MsgProp').id });
+    pass(world, 100_000);
+    expect(ask(world, served(1)).answer).toContain('it was lost before a leader appended it.');
+  });
+
+  test('the entry of a write was overwritten', () => {
+    const { world, leader } = settledRun({ callTimeout: 10_000_000 });
+    world.act({ type: 'partition', groups: [[leader], others(leader)] });
+    world.act(put(leader));
+    pass(world, 1_000_000);
+    world.act({ type: 'heal-all' });
+    until(world, ({ nodes }) => entryAt(nodes[leader - 1].log, 2).term > 1);
+    const overwritten = world.head.number;
+    pass(world, 100_000);
+    expect(ask(world, served(1)).answer).toContain(`its entry 2 was removed from node ${leader}’s log at step ${overwritten}.`);
+  });
   const lastCall = (world: LocalRun) => world.head.calls.at(-1)?.call ?? 0;
 
   test('a read at the leader waits for a majority to echo its heartbeats, then it is answered', () => {

@@ -286,7 +286,9 @@ export const WHY_EN = {
       inSnapshot: (id: NodeId) =>
         `Node ${id} installed a snapshot that covers the entry, so it never applied the entry and has no result to return: the client has to retry the same request.`,
       notExecuted: (index: Index, applied: Index) => `Entry ${index} is committed; the applied index is still ${applied}.`,
-      notInLog: 'No log contains the request: it was lost before a leader appended it, or its entry was overwritten.',
+      notInLog: 'No log contains the request: it was lost before a leader appended it.',
+      removed: (id: NodeId, index: Index, frame: FrameNumber) =>
+        `No log contains the request any more: its entry ${index} was removed from node ${id}’s log at step ${frame}.`,
       knowsLeader: (id: NodeId) => `Node ${id} knows a leader`,
       itLeads: (id: NodeId) => `Node ${id} is the leader.`,
       follows: (lead: NodeId) => `It follows node ${lead}.`,
