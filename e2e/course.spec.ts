@@ -343,3 +343,18 @@ test('a misconception has a short link, and leads to the lesson that explains it
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/\?lesson=misconceptions\/03-only-one-leader$/);
   await context.close();
 });
+
+test('the goal of a challenge never stands over the previous run', async ({ page }) => {
+  await new ClusterPage(page).open('#leader-crash');
+  const scenarioAtGoal = page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        new MutationObserver(() => {
+          if (document.querySelector('section[aria-label="Lesson"]'))
+            resolve(document.querySelector('header [aria-label^="Scenario: "]').getAttribute('aria-label'));
+        }).observe(document.body, { childList: true, subtree: true });
+        location.assign('#?lesson=challenges/17-quorum-lost-for-good');
+      }),
+  );
+  expect(await scenarioAtGoal).toMatch(/quorum/i);
+});

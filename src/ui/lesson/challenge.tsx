@@ -31,7 +31,8 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
     setChallengeRule((command) => allowsCommand(file.course, command));
     return () => setChallengeRule(null);
   }, [file]);
-  const { used, progress, outcome, restart } = useAttempt(run);
+  const { isOpen, used, progress, outcome, restart } = useAttempt(run);
+  if (!isOpen) return null;
   const isSolved = outcome.type === 'solved';
   const verdict = verdictText(words, outcome, best);
   // The explanation comes after the first command, so that it does not give the solution away. The hint takes its place.

@@ -8,6 +8,8 @@ import { type OpenRun, openLessonRun } from './course-run.ts';
 import { reach } from './progress.ts';
 
 interface Attempt {
+  /** The stage shows the challenge's run, and no longer the previous one. */
+  readonly isOpen: boolean;
   /** The player's commands so far; up to the goal, if it is reached. */
   readonly used: number;
   readonly progress: GoalProgress | undefined;
@@ -45,6 +47,7 @@ export function useAttempt(run: OpenRun): Attempt {
     of.host?.onEnd?.();
   }, [session, of, solvedAt]);
   return {
+    isOpen,
     used: outcome.type === 'solved' ? outcome.commands : (acts?.length ?? 0),
     progress: watch?.progress,
     outcome,
