@@ -17,7 +17,7 @@ export const COMPARING_EN = {
   commit: 'Committed up to',
   node: 'Node',
   log: 'Log',
-  side: (role: string, term: Term, commit: Index) => `${role}, term ${term}, commit index ${commit}`,
+  side: (role: string, term: Term, commit: Index) => `${role}, term\u00a0${term}, commit index\u00a0${commit}`,
   missing: 'does not exist',
   sameLog: 'same log',
   logsPart: (index: Index) => `differs from index ${index}:`,
