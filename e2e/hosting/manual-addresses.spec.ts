@@ -15,7 +15,6 @@ const editor = (text: string) => (page: Page) => page.getByRole('textbox', { nam
 
 const PROMISES = {
   '#leader-crash': run('Leader crash'),
-  '#leader-crash?seed=7&step=120': run('Leader crash', 120),
   '#figure-7': run('Figure 7'),
   '#figure-7?step=352&view=cluster': run('Figure 7', 352, 'cluster'),
   '?view=logs#figure-8': run('Figure 8', undefined, 'logs'),
@@ -42,6 +41,7 @@ const PROMISES = {
 
 /** Addresses that the manuals of earlier releases printed. */
 const EARLIER_PROMISES = {
+  '#leader-crash?seed=7&step=120': run('Leader crash', 120),
   '?view=cluster&layout=learn#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
   '?view=cluster&layout=debug#leader-crash?step=30': run('Leader crash', 30, 'cluster'),
   '?layout=lab#twenty-five?step=60': run('', 60),
