@@ -2,6 +2,7 @@
  * A part of the page that comes after the page itself. A request that fails costs that part alone: it is asked for again by itself, at
  * growing intervals, at once when the network is back, and whenever a person says so.
  */
+import { attempt } from './attempt.ts';
 
 /** Milliseconds until the first try after a failure, and at most between two. */
 const FIRST_WAIT = 2_000;
@@ -9,6 +10,17 @@ const LONGEST_WAIT = 60_000;
 
 /** `missing`: the last try has failed, and another will follow. */
 export type PartState = 'coming' | 'missing' | 'here';
+
+/** The loads in progress. */
+const loads = new Set<Promise<unknown>>();
+let pause: Promise<unknown> | undefined;
+
+/** Runs `work` once the loads in progress have ended, and starts no other load until `work` resolves or `timeout` milliseconds pass. */
+export async function whileNotLoading(work: () => Promise<void>, timeout: number): Promise<void> {
+  pause ??= attempt(() => Promise.allSettled(loads).then(work), timeout);
+  await pause;
+  pause = undefined;
+}
 
 export class Part<Code> {
   #state: PartState = 'coming';
@@ -46,7 +58,10 @@ export class Part<Code> {
   async #untilHere(): Promise<Code> {
     for (let wait = FIRST_WAIT; ; wait = Math.min(2 * wait, LONGEST_WAIT)) {
       try {
-        this.#code = await this.#load();
+        if (pause !== undefined) await pause;
+        const load = this.#load();
+        loads.add(load);
+        this.#code = await load.finally(() => loads.delete(load));
         await missingStyles();
         this.#tell('here');
         return this.#code;

@@ -3,6 +3,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { reloadPage } from '#page/address.ts';
 import { attempt } from '../attempt.ts';
+import { whileNotLoading } from '../part.ts';
 import type { CopyReport, WorkerRequest } from './protocol.ts';
 import type { OfflineState, OfflineStatus } from './state.ts';
 
@@ -78,9 +79,19 @@ function pageBuild(): string | undefined {
 }
 
 async function switchTo(worker: ServiceWorker): Promise<void> {
-  // The worker is already active if another tab has made it take over.
-  if (worker.state === 'installed') await attempt(() => ask(worker, 'give the page'), SWITCH_TIMEOUT);
+  // The worker is already active if another tab has made it take over. Requests to the old worker can stall the change in Chromium.
+  if (worker.state === 'installed') await whileNotLoading(() => handOver(worker), SWITCH_TIMEOUT);
   reloadPage();
+}
+
+/** Resolves once a reload gets the waiting worker's page. */
+async function handOver(worker: ServiceWorker): Promise<void> {
+  await ask(worker, 'give the page');
+  if (await ask<boolean>(worker, 'asked for?')) return;
+  // Without a complete copy, the worker replaces the active one. In Chromium, a reload during that change can hang.
+  while (worker.state === 'installed' || worker.state === 'activating') {
+    await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
+  }
 }
 
 function ask<Reply>(worker: ServiceWorker, request: WorkerRequest): Promise<Reply> {
