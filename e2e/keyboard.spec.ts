@@ -243,7 +243,10 @@ test('the palette finds every command and does it', async ({ page }) => {
 });
 
 test('keys typed while the palette loads are kept, and none of them runs as a shortcut', async ({ page }) => {
-  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
   await page.route(/\/palette-results-[^/]*\.js$/, (route) => released.then(() => route.continue()));
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=40');

@@ -13,15 +13,14 @@ import { ensureBrowser } from './testing/find-browser.mjs';
 const root = resolve(import.meta.dirname, '..');
 const results = resolve(root, 'test-results');
 const node = (script, ...args) => [process.execPath, [resolve(root, script), ...args]];
-const vitest = (project, ...args) =>
+const vitest = (project, report = project) =>
   node(
     'node_modules/vitest/vitest.mjs',
     'run',
     `--project=${project}`,
     '--reporter=default',
     '--reporter=json',
-    `--outputFile.json=test-results/${project}.json`,
-    ...args,
+    `--outputFile.json=test-results/${report}.json`,
   );
 
 const countVitest = (report) => ({
@@ -33,7 +32,15 @@ const countPlaywright = ({ stats }) => ({ passed: stats.expected, failed: stats.
 
 const STAGES = [
   { name: 'check', command: node('scripts/check.mjs') },
-  { name: 'unit', command: vitest('node'), report: 'node.json', count: countVitest },
+  { name: 'unit', command: vitest('node'), env: { FLOTILLA_QUICK: 'yes' }, report: 'node.json', count: countVitest },
+  {
+    name: 'slow',
+    command: vitest('node', 'slow').with(0, process.env.FLOTILLA_SLOW_TESTS_NODE || process.execPath),
+    env: { FLOTILLA_SLOW: 'yes' },
+    for: ['unit'],
+    report: 'slow.json',
+    count: countVitest,
+  },
   { name: 'browser', command: vitest('browser'), report: 'browser.json', count: countVitest, needsBrowser: true },
   { name: 'build', command: node('node_modules/vite/bin/vite.js', 'build', '--logLevel=warn'), for: ['e2e'] },
   {
@@ -56,7 +63,7 @@ Runs these stages in order: ${STAGE_NAMES.join(', ')}. The last line is "N passe
 If no browser is found, says so and installs Chromium; on a terminal it asks first.
 
 Options:
-  --only STAGE       run one stage (e2e builds first)
+  --only STAGE       run one stage (unit includes slow; e2e builds first)
   --quick            run check, and the unit tests that need no browser, real server or long campaign
   --no-install       never install a browser; fail if a stage needs one and there is none
   --install-engines  try to install Firefox and WebKit with apt-get, for the cross-browser tests
@@ -64,8 +71,9 @@ Options:
   -h, --help         print this text
 
 Environment:
-  FLOTILLA_CHROMIUM       the browser's executable
-  FLOTILLA_EXTERNAL_DATA  a folder of optional test data; without it those tests are skipped (recordings/README.md)
+  FLOTILLA_CHROMIUM         the browser's executable
+  FLOTILLA_SLOW_TESTS_NODE  another Node executable, for the slow unit tests only
+  FLOTILLA_EXTERNAL_DATA    a folder of optional test data; without it those tests are skipped (recordings/README.md)
 
 Exit code: 0 if everything passed, otherwise 1.`;
 
@@ -113,7 +121,7 @@ function run(stage, place, { length }) {
   console.log(`\n── ${stage.name}: stage ${place + 1} of ${length}, after ${minutes(BEGAN)}`);
   const began = performance.now();
   const [program, args] = stage.command;
-  const { status } = spawnSync(program, args, { cwd: root, stdio: 'inherit' });
+  const { status } = spawnSync(program, args, { cwd: root, stdio: 'inherit', env: { ...process.env, ...stage.env } });
   const counts = stage.count === undefined ? { passed: 0, failed: 0, skipped: 0 } : counted(stage);
   const failed = status !== 0 && counts.failed === 0 ? 1 : counts.failed;
   return { name: stage.name, ...counts, failed, seconds: (performance.now() - began) / 1000 };
@@ -135,7 +143,6 @@ async function runStages(options) {
   const stages = (options.quick ? QUICK_STAGES : STAGES).filter(({ name, for: others }) =>
     [undefined, name, ...(others ?? [])].includes(options.only),
   );
-  if (options.quick) process.env.FLOTILLA_QUICK = 'yes';
   if (options['whole-campaigns']) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
   if (stages.some((stage) => stage.needsBrowser)) ensureBrowser({ mayInstall: !options['no-install'] });
   // Reports of an earlier run must never be counted for this one.

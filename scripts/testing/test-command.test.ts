@@ -24,7 +24,7 @@ test('--help lists the options and runs nothing', () => {
 test.each([
   [[], '--no-install forbids installing one'],
   [['--install-engines'], 'contradict'],
-  [['--only=everything'], '--only is one of check, unit, browser, build, e2e.'],
+  [['--only=everything'], '--only is one of check, unit, slow, browser, build, e2e.'],
   [['--quick', '--only=unit'], '--quick cannot be combined'],
   [['--fast'], "'--fast'"],
 ])('--no-install with %j fails before the first stage', (args, message) => {
