@@ -15,7 +15,10 @@ test('the quick tier leaves out only files that exist, and every test of a real 
 
 test('in the quick tier, Vitest selects every unit test file except the slow ones', () => {
   const command = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--project=node'];
-  const listed = execFileSync(process.execPath, command, { env: { ...process.env, FLOTILLA_QUICK: 'yes', FLOTILLA_SLOW: '' }, encoding: 'utf8' });
+  const listed = execFileSync(process.execPath, command, {
+    env: { ...process.env, FLOTILLA_QUICK: 'yes', FLOTILLA_SLOW: '' },
+    encoding: 'utf8',
+  });
   const selected = listed.replaceAll('\\', '/').match(/(?:src|scripts)\/\S+\.test\.ts/g) ?? [];
   const quick = TESTS.filter((path) => !path.endsWith('.browser.test.ts') && !SLOW_TESTS.includes(path));
   expect(selected.toSorted()).toEqual(quick.toSorted());
