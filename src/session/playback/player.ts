@@ -96,7 +96,7 @@ export class Player {
       this.#pacer.begin(this.cursor(), this.#now);
       this.#publishNarration(this.#pacer.telling(this.cursor()));
     }
-    this.#store.setState({ playing: true, notice: null });
+    this.#store.setState({ playing: true, notice: null, steppedFrom: null, isStepping: false });
     if (this.#run.isResting()) void this.#queue.enqueue(() => this.#run.goLive());
   }
 
@@ -136,20 +136,24 @@ export class Player {
 
   /** One event forward; at the head it is made. */
   async next(): Promise<void> {
-    if (!this.isAtHead()) return this.seek(this.#nextInRegion(1));
+    if (!this.isAtHead()) return this.#stepTo(this.#nextInRegion(1));
     return this.#queue.enqueue(async () => {
-      if (!this.isAtHead()) return this.seek(this.#nextInRegion(1));
+      if (!this.isAtHead()) return this.#stepTo(this.#nextInRegion(1));
       const last = this.#run.head() + EVENTS_PER_TURN;
       let result = await this.#run.step();
       while (result === 'stepped' && this.#isElsewhere(this.#run.head()) && this.#run.head() < last) result = await this.#run.step();
-      if (result !== 'quiet') this.seek(this.#run.head());
+      if (result !== 'quiet') this.#stepTo(this.#run.head());
       await this.#run.goLive();
     });
   }
 
   /** One event back. */
   previous(): void {
-    this.seek(this.#nextInRegion(-1));
+    this.#stepTo(this.#nextInRegion(-1));
+  }
+
+  #stepTo(number: FrameNumber): void {
+    this.seek(number, this.cursor());
   }
 
   /** The next frame that way in which something happens in the region that is looked at. */
@@ -164,11 +168,11 @@ export class Player {
   }
 
   /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */
-  seek(number: FrameNumber): void {
+  seek(number: FrameNumber, steppedFrom: FrameNumber | null = null): void {
     this.#requestCount += 1;
     this.#store.setState({ playing: false });
     const frame = this.#run.frames().at(Math.floor(number));
-    this.show(frame.number, frame.time);
+    this.show(frame.number, frame.time, steppedFrom);
   }
 
   /**
@@ -254,7 +258,8 @@ export class Player {
   }
 
   /** Puts the playhead on a frame. During playback it continues from `now`, if that is later than the frame. */
-  show(cursor: FrameNumber, now: VirtualTime): void {
+  show(cursor: FrameNumber, now: VirtualTime, steppedFrom: FrameNumber | null = null): void {
+    update(this.#store, steppedFrom === null ? { steppedFrom } : { steppedFrom, isStepping: true });
     const frame = this.#run.frames().at(cursor);
     this.#cursor = frame.number;
     this.#now = Math.max(frame.time, now);

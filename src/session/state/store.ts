@@ -48,6 +48,10 @@ export interface SessionState {
   /** The last frame that exists. */
   readonly head: FrameNumber;
   readonly playing: boolean;
+  /** The frame that the last move started from, if that move was a step by hand; otherwise null. */
+  readonly steppedFrom: FrameNumber | null;
+  /** True from a step by hand until playback starts or another run opens. */
+  readonly isStepping: boolean;
   /** The name of what is being looked for at the live end; null = nothing. */
   readonly lookingFor: string | null;
   /** Playback slows down near moments (playback/pacer.ts); otherwise its speed is constant. */
@@ -97,6 +101,8 @@ export function createSessionStore(): StoreApi<SessionState> {
     cursor: 0,
     head: 0,
     playing: false,
+    steppedFrom: null,
+    isStepping: false,
     lookingFor: null,
     byMeaning: false,
     tempo: 1,
@@ -130,7 +136,7 @@ export function update(store: StoreApi<SessionState>, next: Partial<SessionState
 
 /** Publishes that another run is open. Call it after the frames have been replaced. */
 export function enterRun(store: StoreApi<SessionState>, runId: number): void {
-  store.setState({ runId, selection: null });
+  store.setState({ runId, selection: null, isStepping: false });
 }
 
 export function notify(store: StoreApi<SessionState>, code: string, detail: string): void {
