@@ -193,36 +193,38 @@ const wordsOf = (page: Page) =>
     return [texts, ...labels].join('\n');
   });
 
-for (const [id, goOn, answer] of [
-  ['02-election', 0, /node 3.{0,40}(about|candidate|first)|timer (is about|fires)/i],
-  ['06-partition', 1, /two leaders|2 leaders|can elect|cannot commit/i],
-  ['07-majority-is-not-enough', 2, /(cannot|can’t) commit|not committed/i],
-  ['08-returner', 0, /repeated elections|keeps? increasing/i],
-] as const) {
-  test(`nothing on the page answers the first question of ${id}, nor on the wall of a hall`, async ({ page }) => {
-    await calm(page);
-    await page.goto(`./?lesson=lessons/${id}&tab=text`);
-    const cluster = new ClusterPage(page);
-    const lesson = lessonOf(page);
-    await expect(lesson).toBeVisible();
-    await expect(page.getByRole('article', { name: 'State as text' })).toBeVisible();
-    for (let i = 0; i < goOn; i += 1) await lesson.getByRole('button', { name: i === 0 ? 'Start' : 'Continue' }).click();
-    const question = await lesson
-      .getByRole('group')
-      .locator('legend')
-      .evaluate((legend) => legend.firstChild?.textContent ?? '');
-    await cluster.settled();
-    expect(await wordsOf(page)).not.toMatch(answer);
-    await page.keyboard.press('p');
-    const wall = page.getByRole('region', { name: 'Presentation' });
-    await expect(wall).toBeVisible();
-    // Where the lesson has not begun, how to vote comes first.
-    for (let i = goOn === 0 ? 0 : 1; i < 2; i += 1) await page.keyboard.press('ArrowRight');
-    await expect(wall).toContainText(question);
-    await cluster.settled();
-    expect(await wordsOf(page)).not.toMatch(answer);
-  });
-}
+test('nothing on the page or in Present gives away the answer to a lesson’s first question', async ({ page, firstVisit }) => {
+  for (const [id, goOn, answer] of [
+    ['02-election', 0, /node 3.{0,40}(about|candidate|first)|timer (is about|fires)/i],
+    ['06-partition', 1, /two leaders|2 leaders|can elect|cannot commit/i],
+    ['07-majority-is-not-enough', 2, /(cannot|can’t) commit|not committed/i],
+    ['08-returner', 0, /repeated elections|keeps? increasing/i],
+  ] as const) {
+    await firstVisit(id, async () => {
+      await calm(page);
+      await page.goto(`./?lesson=lessons/${id}&tab=text`);
+      const cluster = new ClusterPage(page);
+      const lesson = lessonOf(page);
+      await expect(lesson).toBeVisible();
+      await expect(page.getByRole('article', { name: 'State as text' })).toBeVisible();
+      for (let i = 0; i < goOn; i += 1) await lesson.getByRole('button', { name: i === 0 ? 'Start' : 'Continue' }).click();
+      const question = await lesson
+        .getByRole('group')
+        .locator('legend')
+        .evaluate((legend) => legend.firstChild?.textContent ?? '');
+      await cluster.settled();
+      expect(await wordsOf(page)).not.toMatch(answer);
+      await page.keyboard.press('p');
+      const wall = page.getByRole('region', { name: 'Presentation' });
+      await expect(wall).toBeVisible();
+      // Where the lesson has not begun, how to vote comes first.
+      for (let i = goOn === 0 ? 0 : 1; i < 2; i += 1) await page.keyboard.press('ArrowRight');
+      await expect(wall).toContainText(question);
+      await cluster.settled();
+      expect(await wordsOf(page)).not.toMatch(answer);
+    });
+  }
+});
 
 test('a hall is asked, sees the answer played, and goes on to the next lesson; the speaker has the replies', { tag: '@windows' }, async ({
   page,

@@ -1,4 +1,4 @@
-/** Every kind of link is opened from every screen, and Back, Forward and a reload then show what they should. */
+/** Links are opened from every screen, and Back, Forward and a reload then show what they should. */
 import { readFileSync } from 'node:fs';
 import { deflate, encodeLink, openingScenario } from '#scenario';
 import { GOLDEN_LESSON } from '#testkit/scenario/link/golden-lesson-links';
@@ -75,12 +75,20 @@ async function expectOnly(page: Page, screen: Screen, when: string): Promise<voi
 
 const follow = (page: Page, fragment: string) => page.evaluate((link) => location.assign(link), fragment);
 
+/** Two kinds of link for each screen, in rotation, so that every kind is opened from several screens. E2E_LINKS=all tries every pair. */
+function linksFrom(screen: Screen) {
+  const links = Object.entries(LINKS);
+  const first = (2 * Object.keys(WAYS).indexOf(screen)) % links.length;
+  const rotated = [...links.slice(first), ...links.slice(0, first)].filter(([kind]) => kind !== screen);
+  return process.env.E2E_LINKS === 'all' ? rotated : rotated.slice(0, 2);
+}
+
 for (const [screen, [address, ...clicks]] of Object.entries(WAYS) as [Screen, readonly [string, ...(string | RegExp)[]]][]) {
-  test(`each kind of link opens from ${screen}, and Back, Forward and a reload work`, async ({ page }) => {
+  test(`links open from ${screen}, and Back, Forward and a reload work`, async ({ page }) => {
     await page.goto(`./${address}`);
     for (const name of clicks) await click(page, name);
     await expectOnly(page, screen, 'at first');
-    for (const [kind, link] of Object.entries(LINKS).filter(([kind]) => kind !== screen) as [Screen, string][]) {
+    for (const [kind, link] of linksFrom(screen) as [Screen, string][]) {
       await page.evaluate(() => Reflect.set(window, 'isSameDocument', true));
       await follow(page, link);
       await expectOnly(page, kind, `the ${kind} link`);
@@ -154,20 +162,22 @@ test('a command survives a visit to another screen, by the header and by Back', 
   await expect(crashed).toBeVisible();
 });
 
-for (const [address, message] of [
-  ['#calm-election?screen=quiz&quiz=abc', 'no screen “quiz”'],
-  ['#quiz/v1/abc?level=2', 'link'],
-  ['#?lesson=lessons/99-later', 'no lesson “lessons/99-later”'],
-  ['#?exercise=later', 'no exercise “later”'],
-] as const) {
-  test(`${address} from a later version is explained, and survives a reload`, async ({ page }) => {
-    await page.goto(`./${address}`);
-    const parts = address.split(/[#?&]/).filter(Boolean);
-    for (const _load of [1, 2]) {
-      await expect(page.getByRole('alert').filter({ hasText: message })).toBeVisible();
-      await expect(page.locator('[data-settled="true"]')).toHaveCount(1);
-      await page.reload();
-      expect(page.url().split(/[#?&]/)).toEqual(expect.arrayContaining(parts));
-    }
-  });
-}
+test('an address from a later version is explained, and survives a reload', async ({ page, firstVisit }) => {
+  for (const [address, message] of [
+    ['#calm-election?screen=quiz&quiz=abc', 'no screen “quiz”'],
+    ['#quiz/v1/abc?level=2', 'link'],
+    ['#?lesson=lessons/99-later', 'no lesson “lessons/99-later”'],
+    ['#?exercise=later', 'no exercise “later”'],
+  ] as const) {
+    await firstVisit(address, async () => {
+      await page.goto(`./${address}`);
+      const parts = address.split(/[#?&]/).filter(Boolean);
+      for (const _load of [1, 2]) {
+        await expect(page.getByRole('alert').filter({ hasText: message })).toBeVisible();
+        await expect(page.locator('[data-settled="true"]')).toHaveCount(1);
+        await page.reload();
+        expect(page.url().split(/[#?&]/)).toEqual(expect.arrayContaining(parts));
+      }
+    });
+  }
+});

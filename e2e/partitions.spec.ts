@@ -59,25 +59,6 @@ function link(page: Page, a: number, b: number) {
   return page.getByRole('button', { name: new RegExp(`^Link between nodes ${a} and ${b}(,|$)`) });
 }
 
-test('three lassos make three groups, each with its name and what it can do', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await cluster.open();
-  await lasso(cluster, 2);
-  await expect(told(page)).toContainText('Network partition: {1, 3, 4, 5} and {2}.');
-  await lasso(cluster, 5);
-  await expect(told(page)).toContainText('Network partition: {1, 3, 4}, {2} and {5}.');
-  await expect(page.getByText('3 of 5: can elect and commit')).toBeVisible();
-  await expect(page.getByText(/^1 of 5(: cannot commit| ✗)$/)).toHaveCount(2);
-  await lasso(cluster, 4);
-  await expect(page.getByText('3 of 5: can elect and commit')).toHaveCount(0);
-  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
-
-  await page.keyboard.press('Shift+X');
-  await expect(page.getByText(/of 5: cannot commit/)).toHaveCount(0);
-  await page.keyboard.press('Control+z');
-  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
-});
-
 test('a line across the stage cuts what it crosses, in one act that undo takes back and a link brings along', async ({ page, browser }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
@@ -100,7 +81,7 @@ test('a line across the stage cuts what it crosses, in one act that undo takes b
   await context.close();
 });
 
-test('one way, a line cuts only what crosses it from its left; Escape puts the tool away', async ({ page }) => {
+test('a one-way line cuts only from its left, Escape ends drawing, and three lassos make three labelled groups', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('x');
@@ -111,6 +92,23 @@ test('one way, a line cuts only what crosses it from its left; Escape puts the t
   await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Escape');
   await expect(cluster.button('Partition')).toHaveAttribute('aria-expanded', 'false');
+
+  await page.keyboard.press('Control+z');
+  await cluster.settled();
+  await lasso(cluster, 2);
+  await expect(told(page)).toContainText('Network partition: {1, 3, 4, 5} and {2}.');
+  await lasso(cluster, 5);
+  await expect(told(page)).toContainText('Network partition: {1, 3, 4}, {2} and {5}.');
+  await expect(page.getByText('3 of 5: can elect and commit')).toBeVisible();
+  await expect(page.getByText(/^1 of 5(: cannot commit| ✗)$/)).toHaveCount(2);
+  await lasso(cluster, 4);
+  await expect(page.getByText('3 of 5: can elect and commit')).toHaveCount(0);
+  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
+
+  await page.keyboard.press('Shift+X');
+  await expect(page.getByText(/of 5: cannot commit/)).toHaveCount(0);
+  await page.keyboard.press('Control+z');
+  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
 });
 
 test('the table of groups parts the nodes by keyboard alone, in one act', async ({ page }) => {

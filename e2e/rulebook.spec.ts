@@ -29,7 +29,7 @@ async function searchForLong(page: Page): Promise<void> {
   await expect(page.getByText(/[1-9]\d* runs?, [\d,]+ events, [\d,]+ per second/)).toBeVisible();
 }
 
-test('a rule says what it is for, how often it decided up to the step shown, and shows when it last said no', async ({ page }) => {
+test('a rule shows its purpose, its count and its last effect, and is found by a word', async ({ page }) => {
   const cluster = await open(page, '#split-vote?step=40');
   const vote = rule(page, 'One vote per term');
   await expect(vote).toContainText('Each node votes for at most one candidate in a given term, first-come-first-served.');
@@ -45,10 +45,7 @@ test('a rule says what it is for, how often it decided up to the step shown, and
   await cluster.button('Previous event').click();
   await expect(vote).toContainText(`up to step ${last - 1}.`);
   await expect(vote.getByRole('button', { name: `Show step ${last}: One vote per term` })).toHaveCount(0);
-});
 
-test('a rule is found by a word, and by the number of its broken form', async ({ page }) => {
-  await open(page);
   const find = page.getByRole('searchbox', { name: 'Find a rule' });
   await find.fill('cloudflare');
   await expect(page.getByRole('listitem', { name: 'A leader needs a quorum' })).toBeVisible();

@@ -91,7 +91,7 @@ test('a file that people write is played, its expectations are answered, and und
   await expect(cluster.button(/^Scenario: Leader election/)).toBeVisible();
 });
 
-test('mistakes are told with their lines while one types, and lead to their place', async ({ page }) => {
+test('errors name their line and lead to it; a step that cannot run, a binary file and a large file are refused', async ({ page }) => {
   const cluster = await openFiles(page, '#calm-election');
   await write(page, 'scenario: x\nsteps:\n  crash odl\n  when trem > 2: heal-all');
   await expect(part(page).getByText('2 lines have errors.')).toBeVisible();
@@ -109,10 +109,7 @@ test('mistakes are told with their lines while one types, and lead to their plac
   await page.keyboard.type('term > 2: heal-all');
   await expectText(page, 'scenario: x\nsteps:\n  crash 1\n  when term > 2: heal-all');
   await expect(part(page).getByText('No errors: 2 steps.')).toBeVisible();
-});
 
-test('a step that waits in vain, a file that is none and one that is too large are sentences', async ({ page }) => {
-  const cluster = await openFiles(page, '#calm-election');
   await write(page, 'scenario: x\nsteps:\n  drop MsgSnap');
   await cluster.button('Play and open').click();
   await expect(part(page).getByText('Line 3: No MsgSnap is in flight at this moment.')).toBeVisible();

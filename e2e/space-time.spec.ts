@@ -231,21 +231,25 @@ const PLACES = [
   { name: 'an embed', size: { width: 800, height: 500 }, address: `?embed${FIGURE_8}`, hasToolbar: false },
 ] as const;
 
-for (const { name, size, address, hasToolbar } of PLACES) {
-  test(`in ${name}, every lane and the current event are visible, and no text is covered or cut`, async ({ page }) => {
-    await page.setViewportSize(size);
-    await page.goto(`./${address}`);
-    const cluster = new SpaceTimePage(page);
-    await expect(cluster.event(/^Step 150: /)).toHaveAttribute('aria-current', 'step');
-    await expect(cluster.event(/^Lane of node \d/)).toHaveCount(5);
-    await expect(cluster.diagram.getByText('AppendEntries', { exact: true }).and(page.locator('[class*="_word_"]')).last()).toBeInViewport({
-      ratio: 1,
+test('in every place, all lanes and the current event are visible, and no text is covered or clipped', async ({ page, firstVisit }) => {
+  for (const { name, size, address, hasToolbar } of PLACES) {
+    await firstVisit(name, async () => {
+      await page.setViewportSize(size);
+      await page.goto(`./${address}`);
+      const cluster = new SpaceTimePage(page);
+      await expect(cluster.event(/^Step 150: /)).toHaveAttribute('aria-current', 'step');
+      await expect(cluster.event(/^Lane of node \d/)).toHaveCount(5);
+      await expect(
+        cluster.diagram.getByText('AppendEntries', { exact: true }).and(page.locator('[class*="_word_"]')).last(),
+      ).toBeInViewport({
+        ratio: 1,
+      });
+      await expect.poll(() => layoutFaults(cluster.diagram)).toEqual([]);
+      await expect(cluster.diagram.getByRole('button', { name: 'Zoom in' })).toHaveCount(hasToolbar ? 1 : 0);
+      expect(await page.evaluate(() => document.scrollingElement?.scrollHeight)).toBeLessThanOrEqual(size.height);
     });
-    await expect.poll(() => layoutFaults(cluster.diagram)).toEqual([]);
-    await expect(cluster.diagram.getByRole('button', { name: 'Zoom in' })).toHaveCount(hasToolbar ? 1 : 0);
-    expect(await page.evaluate(() => document.scrollingElement?.scrollHeight)).toBeLessThanOrEqual(size.height);
-  });
-}
+  }
+});
 
 test('while a lesson asks a question, the diagram ends at the current frame', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

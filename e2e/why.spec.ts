@@ -71,7 +71,12 @@ test('why: a refused vote by its rule, a long chain of causes, and each step in 
   });
 });
 
-test('etcd vs. paper: a paused step says how they differ; ordinary steps and playback do not', async ({ page }) => {
+test('etcd vs. paper: a paused step names the difference beside the next event; ordinary steps and playback do not', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openAt(page, '#minority-partition?step=72');
+  await expect(narration(page).getByRole('button', { name: 'etcd vs. paper' })).toBeVisible();
+  await expect(narration(page).getByText(/^About to happen/)).toBeInViewport({ ratio: 1 });
+
   const sentence = /In etcd, a new leader appends a no-op entry at once; in the paper,/;
   const wins = ({ facts }: Frame) => facts.some(({ type }) => type === 'BecameLeader');
   const difference = page.getByRole('complementary', { name: 'etcd vs. paper' });
@@ -94,13 +99,6 @@ test('etcd vs. paper: a paused step says how they differ; ordinary steps and pla
     await expect(link).toHaveCount(0);
     await expect(difference).toHaveCount(0);
   });
-});
-
-test('the comparison with the paper leaves room for the next event in the narration', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await openAt(page, '#minority-partition?step=72');
-  await expect(narration(page).getByRole('button', { name: 'etcd vs. paper' })).toBeVisible();
-  await expect(narration(page).getByText(/^About to happen/)).toBeInViewport({ ratio: 1 });
 });
 
 /** The step of a preset with the most causes behind it. */

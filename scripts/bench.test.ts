@@ -1,4 +1,4 @@
-/** The benchmark command, and a smoke run of every benchmark that needs no browser (the others: e2e/benchmarks.spec.ts). Nothing is timed. */
+/** The benchmark command, and a smoke run of every benchmark that needs no browser. Nothing is timed. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';

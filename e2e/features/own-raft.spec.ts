@@ -144,17 +144,18 @@ test.describe('with the service worker', () => {
   });
 });
 
-const executablePath = findFirefox();
-if (executablePath !== undefined) {
-  test('Check and Run work in Firefox', async ({ baseURL }) => {
-    const browser = await firefox.launch({ channel: 'moz-firefox', executablePath });
-    try {
-      const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
-      await open(page, new URL('./', baseURL).href);
-      await expect(editor(page)).toContainText('Begin here', SLOW);
-      await checkAndRunExercise(page);
-    } finally {
-      await browser.close();
-    }
-  });
-}
+test('Check and Run work in Firefox', async ({ baseURL }) => {
+  const executablePath = findFirefox();
+  // biome-ignore lint/suspicious/noSkippedTests: Firefox is optional, except in CI.
+  test.skip(executablePath === undefined && !process.env.CI, 'Firefox is not installed; try npm test -- --install-engines.');
+  expect(executablePath, 'CI must test in Firefox').toBeDefined();
+  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath });
+  try {
+    const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
+    await open(page, new URL('./', baseURL).href);
+    await expect(editor(page)).toContainText('Begin here', SLOW);
+    await checkAndRunExercise(page);
+  } finally {
+    await browser.close();
+  }
+});

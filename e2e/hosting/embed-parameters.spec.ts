@@ -30,32 +30,40 @@ const CASES = [
   ['&layout=debug#leader-crash?step=30', [role('button', 'Write a value'), view('cluster')], []],
 ];
 
-for (const viewport of [
+const SIZES = [
   { width: 1200, height: 700 },
   { width: 800, height: 480 },
-]) {
-  test.describe(`${viewport.width}x${viewport.height}`, () => {
-    test.use({ viewport, reducedMotion: 'reduce' });
-    for (const [address, shown, absent] of CASES) {
-      test(`embed=1${address}`, async ({ page }) => {
-        await page.goto(`./?embed=1${address}`);
-        await new ClusterPage(page).settled();
+];
+
+test('each parameter has its effect in a large and in a small frame', async ({ page, firstVisit }) => {
+  for (const [i, [address, shown, absent]] of CASES.entries()) {
+    await firstVisit(`embed=1${address}`, async () => {
+      // Each case loads at one size and is then resized to the other.
+      const sizes = i % 2 === 0 ? SIZES : SIZES.toReversed();
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.setViewportSize(sizes[0]);
+      await page.goto(`./?embed=1${address}`);
+      await new ClusterPage(page).settled();
+      for (const size of sizes) {
+        await page.setViewportSize(size);
         for (const part of [...shown, role('button', /Flotilla/)]) await expect(part(page)).toBeInViewport();
         for (const part of absent) await expect(part(page)).toHaveCount(0);
         for (const node of await page.locator('[data-mark="node"] > :first-child').all()) await expect(node).toBeInViewport({ ratio: 0.7 });
-        await expect.poll(() => layoutFaults(page)).toEqual([]);
-      });
-    }
-  });
-}
+        await expect.poll(() => layoutFaults(page), `${size.width} pixels wide`).toEqual([]);
+      }
+    });
+  }
+});
 
-for (const height of [160, 300, 600]) {
-  test(`height=${height} makes an embed that high, with every node in it`, async ({ page }) => {
-    await page.goto(`./?embed=1&height=${height}#leader-crash`);
-    const cluster = new ClusterPage(page);
-    await cluster.settled();
-    expect((await cluster.root.boundingBox()).height).toBe(height);
-    await expect(page.locator('[data-mark="node"]')).toHaveCount(5);
-    await expect.poll(() => layoutFaults(page)).toEqual([]);
-  });
-}
+test('height=N makes an embed that high, with every node in it', async ({ page, firstVisit }) => {
+  for (const height of [160, 300, 600]) {
+    await firstVisit(`height=${height}`, async () => {
+      await page.goto(`./?embed=1&height=${height}#leader-crash`);
+      const cluster = new ClusterPage(page);
+      await cluster.settled();
+      expect((await cluster.root.boundingBox()).height).toBe(height);
+      await expect(page.locator('[data-mark="node"]')).toHaveCount(5);
+      await expect.poll(() => layoutFaults(page)).toEqual([]);
+    });
+  }
+});

@@ -101,10 +101,42 @@ test('a run tells its page of a broken property', async ({ page }) => {
   await expect.poll(async () => (await told(page, 'violation')).length).toBeGreaterThan(0);
 });
 
-test('hostile messages do nothing', async ({ page }) => {
+test('only the page around is obeyed, and only with the origin that the address names', async ({ page }) => {
+  await around(page, '&origin=https://elsewhere.example', '#calm-election?step=40');
+  await say(page, { flotilla: 1, type: 'seek', step: 10 });
+  // A frame of the same page that is not the parent.
+  await page.evaluate(() => {
+    const other = document.createElement('iframe');
+    other.title = 'other';
+    document.body.append(other);
+    const script = 'parent.frames[0].postMessage({ flotilla: 1, type: "seek", step: 11 }, "*")';
+    (other.contentWindow as unknown as { eval: (code: string) => void } | null)?.eval(script);
+  });
+  await inside(page).getByRole('button', { name: 'Next event' }).click();
+  await expect(shown(page)).toHaveAttribute('data-frame', '41');
+  expect(await told(page, 'frame')).toEqual([]);
+});
+
+test('messages from a sibling frame and malformed messages do nothing', async ({ page }) => {
   const thrown: string[] = [];
   page.on('pageerror', (error) => thrown.push(String(error)));
   await around(page, '', '#calm-election?step=40');
+  await page.evaluate(async () => {
+    const other = document.createElement('iframe');
+    other.title = 'other';
+    document.body.append(other);
+    const script = 'parent.frames[0].postMessage({ flotilla: 1, type: "seek", step: 11 }, "*")';
+    (other.contentWindow as unknown as { eval: (code: string) => void } | null)?.eval(script);
+  });
+  // Messages arrive in their order: when this one is heeded, the other has been refused.
+  await say(page, { flotilla: 1, type: 'seek', step: 20 });
+  await expect(shown(page)).toHaveAttribute('data-frame', '20');
+  const steps = (await told(page, 'frame')).map(({ step }) => step);
+  expect(steps).toContain(20);
+  expect(steps).not.toContain(11);
+
+  await say(page, { flotilla: 1, type: 'seek', step: 40 });
+  await expect(shown(page)).toHaveAttribute('data-frame', '40');
   const hostile: readonly unknown[] = [
     null,
     'pause',
@@ -133,37 +165,4 @@ test('hostile messages do nothing', async ({ page }) => {
   // Fifty a second: how many that makes depends on the machine.
   expect(Number(await shown(page).getAttribute('data-frame'))).toBeLessThan(40 + 1_000);
   expect(thrown).toEqual([]);
-});
-
-test('only the page around is obeyed, and only with the origin that the address names', async ({ page }) => {
-  await around(page, '&origin=https://elsewhere.example', '#calm-election?step=40');
-  await say(page, { flotilla: 1, type: 'seek', step: 10 });
-  // A frame of the same page that is not the parent.
-  await page.evaluate(() => {
-    const other = document.createElement('iframe');
-    other.title = 'other';
-    document.body.append(other);
-    const script = 'parent.frames[0].postMessage({ flotilla: 1, type: "seek", step: 11 }, "*")';
-    (other.contentWindow as unknown as { eval: (code: string) => void } | null)?.eval(script);
-  });
-  await inside(page).getByRole('button', { name: 'Next event' }).click();
-  await expect(shown(page)).toHaveAttribute('data-frame', '41');
-  expect(await told(page, 'frame')).toEqual([]);
-});
-
-test('a frame beside it is not obeyed, though it has the right origin', async ({ page }) => {
-  await around(page, '', '#calm-election?step=40');
-  await page.evaluate(async () => {
-    const other = document.createElement('iframe');
-    other.title = 'other';
-    document.body.append(other);
-    const script = 'parent.frames[0].postMessage({ flotilla: 1, type: "seek", step: 11 }, "*")';
-    (other.contentWindow as unknown as { eval: (code: string) => void } | null)?.eval(script);
-  });
-  // Messages arrive in their order: when this one is heeded, the other has been refused.
-  await say(page, { flotilla: 1, type: 'seek', step: 20 });
-  await expect(shown(page)).toHaveAttribute('data-frame', '20');
-  const steps = (await told(page, 'frame')).map(({ step }) => step);
-  expect(steps).toContain(20);
-  expect(steps).not.toContain(11);
 });

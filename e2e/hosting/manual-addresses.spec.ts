@@ -50,7 +50,7 @@ const EARLIER_PROMISES = {
 /** These open what the reader has just added to the source, or are the start of a longer address. */
 const NOT_ADDRESSES = ['?view=terms', '?lesson=lessons/13-two-crashes', '?embed', '?embed=1', '#v1'];
 
-test('the manual prints no address that is not tried here', () => {
+test('every address in the manual opens what the manual says', async ({ page, firstVisit }) => {
   const pages = [
     'README.md',
     ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : [])),
@@ -63,15 +63,15 @@ test('the manual prints no address that is not tried here', () => {
     .map(([, code, url]) => (code ?? url).replaceAll('&amp;', '&'))
     .filter((address) => !/[A-Z]{2}|…|\/$/.test(address) && !aliases.includes(address.split('/')[0]) && !NOT_ADDRESSES.includes(address));
   expect([...new Set(addresses)].sort()).toEqual(Object.keys(PROMISES).sort());
-});
 
-for (const [address, promised] of Object.entries({ ...PROMISES, ...EARLIER_PROMISES })) {
-  test(`${address} opens what the manual says`, async ({ page }) => {
-    await page.goto(`./${address}`);
-    await new ClusterPage(page).settled();
-    await expect(promised(page)).toBeVisible();
-  });
-}
+  for (const [address, promised] of Object.entries({ ...PROMISES, ...EARLIER_PROMISES })) {
+    await firstVisit(address, async () => {
+      await page.goto(`./${address}`);
+      await new ClusterPage(page).settled();
+      await expect(promised(page)).toBeVisible();
+    });
+  }
+});
 
 test('every link from the manual into the page opens its run or screen without a notice', async ({ page }) => {
   const sources = readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? readFileSync(`docs/${name}`, 'utf8') : []));

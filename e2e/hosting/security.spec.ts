@@ -5,9 +5,13 @@ import { DEFAULT_SETUP } from '#sim';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { expect, test } from '../support/test.ts';
 
-test('the built page has a policy that lets nothing in but its own files', async ({ request }) => {
-  const page = (await (await request.get('./')).text()).replaceAll('&#39;', "'");
-  const policy = /<meta http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(page)?.[1]?.split('; ');
+test('the policy admits only the page’s own files, and the browser refuses markup, other scripts, evaluation and connections', async ({
+  page,
+  request,
+  complaints,
+}) => {
+  const html = (await (await request.get('./')).text()).replaceAll('&#39;', "'");
+  const policy = /<meta http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1]?.split('; ');
   expect(policy).toEqual(
     expect.arrayContaining([
       "default-src 'none'",
@@ -22,13 +26,8 @@ test('the built page has a policy that lets nothing in but its own files', async
   );
   expect(policy?.join()).not.toContain('unsafe');
   // The policy holds for what comes after it.
-  expect(page.indexOf('Content-Security-Policy')).toBeLessThan(page.indexOf('<script'));
-});
+  expect(html.indexOf('Content-Security-Policy')).toBeLessThan(html.indexOf('<script'));
 
-test('the policy is in force: markup, inline scripts, foreign scripts, evaluation and connections are refused by the browser', async ({
-  page,
-  complaints,
-}) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   const outcomes = await page.evaluate(async () => {

@@ -2,10 +2,9 @@
  * Walks the scenes of presets and lessons on the page, in Present and embedded. No text or control may be covered or clipped, and what a
  * scene points at must be visible.
  *
- * By default it walks a seeded sample. E2E_SCENES=all walks every file at every size, E2E_SCENES=figure-7,04-log only those files.
+ * By default it walks a fixed sample. E2E_SCENES=all walks every file at every size, E2E_SCENES=figure-7,04-log only those files.
  * E2E_SCENES_SHOTS=DIR saves a screenshot of each scene, and E2E_SCENES_LANG=zh walks in Chinese.
  */
-import fc from 'fast-check';
 import { COURSE, PRESETS, placeAfter, placeAt, playCourse, readScenarioFile, restOf, runScenarioFile, stopsOf, wantedAct } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { loadPrograms } from '../support/programs.ts';
@@ -23,15 +22,26 @@ const PLACES = ['page', 'present', 'embed'] as const;
 const FILES = [...PRESETS.map((preset) => ({ ...preset, kind: 'preset' })), ...COURSE.filter(({ kind }) => kind !== 'challenges')];
 const { E2E_SCENES: chosen, E2E_SCENES_SHOTS: shots, E2E_SCENES_LANG: language = 'en' } = process.env;
 
-/** The sample has these files everywhere at one size, and other walks at random. */
-const ALWAYS = ['figure-7', 'etcd-put', 'machine-gone', '04-log'];
-const SAMPLED = 24;
+/** The file, place and width of each default walk. Every place occurs at every size. */
+const SAMPLE = [
+  'figure-7 page 1280',
+  'etcd-put present 1280',
+  'machine-gone embed 1280',
+  '12b-inside-a-write page 1366',
+  'unasked-read present 1366',
+  '06-partition embed 1366',
+  'log-replication page 390',
+  'exactly-once present 390',
+  'paper-figure-7 embed 390',
+  '12-restored-backup page 1920',
+  '04-log present 1920',
+  'cut-at-damage embed 1920',
+];
 
 function walks() {
   const all = FILES.flatMap((file) => PLACES.flatMap((place) => SIZES.map((size) => ({ file, place, size }))));
   if (chosen !== undefined) return all.filter(({ file }) => chosen === 'all' || chosen.split(',').includes(file.id));
-  const sample = new Set(fc.sample(fc.nat(all.length - 1), { seed: 1, numRuns: SAMPLED, unbiased: true }));
-  return all.filter(({ file, size }, i) => sample.has(i) || (ALWAYS.includes(file.id) && size === SIZES[0]));
+  return SAMPLE.map((name) => all.find(({ file, place, size }) => name === `${file.id} ${place} ${size.width}`));
 }
 
 type Inspect = (name: string, frame: number, subjects: readonly Subject[]) => Promise<void>;

@@ -96,7 +96,7 @@ test('a directory is downloaded, the node forgets, the directory is loaded, and 
   expect([await elsewhere.frame(), await elsewhere.hash()]).toEqual([frame, hash]);
 });
 
-test('the disk of another node is loaded, and the node refuses to start, with the reason', async ({ page }) => {
+test('a node refuses to start from another node’s disk, and files that are not a disk change nothing', async ({ page }) => {
   const cluster = await openDisk(page);
   await show(page, 1);
   await download(cluster, 1);
@@ -111,10 +111,7 @@ test('the disk of another node is loaded, and the node refuses to start, with th
   await cluster.settled();
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped/);
   await expect(page.getByText('belongs to another member or cluster (member ID 1)').first()).toBeVisible();
-});
 
-test('what is no disk is refused with a sentence, and nothing changes', async ({ page }) => {
-  const cluster = await openDisk(page);
   await cluster.node(3).click();
   await page.keyboard.press('k');
   await cluster.settled();

@@ -16,6 +16,8 @@ declare global {
   }
 }
 
+const SEED = Number(process.env.FLOTILLA_SEED ?? 1);
+
 let served: ServedHarness;
 let profile: string;
 
@@ -32,10 +34,9 @@ test('60 workers killed at random moments while they write lose nothing that the
   const context = await chromium.launchPersistentContext(profile, launchOptions());
   const page = await context.newPage();
   await page.goto(served.url);
-  const seed = Date.now() % 2 ** 32;
-  const report = await page.evaluate((dice) => window.harness.killWorkers(60, dice), seed);
+  const report = await page.evaluate((dice) => window.harness.killWorkers(60, dice), SEED);
   await context.close();
-  console.log(`seed ${seed}: ${JSON.stringify(report)}`);
+  console.log(`seed ${SEED}: ${JSON.stringify(report)}`);
   expect(report).toMatchObject({ kills: 60, lost: 0, torn: 0, stuck: 0 });
   expect(report.acknowledged).toBeGreaterThan(60);
 });
@@ -89,15 +90,14 @@ class Witness {
 
 test('10 kills of the whole browser while it writes lose nothing that it acknowledged', async () => {
   const witness = new Witness();
-  const seed = Date.now() % 2 ** 32;
-  console.log(`seed ${seed}`);
+  console.log(`seed ${SEED}`);
   let [last, written] = [0, 0];
   for (let kill = 0; kill <= 10; kill += 1) {
     witness.look();
     const browser = await BrowserProcess.open(profile, served.url);
     last = Math.max(last, await witness.judge(browser.page));
     const before = witness.acknowledged.length;
-    if (kill < 10) await witness.write(browser.page, last + 1, (seed / (kill + 1)) % 200);
+    if (kill < 10) await witness.write(browser.page, last + 1, (SEED + 73 * kill) % 200);
     written += witness.acknowledged.length - before;
     last = Math.max(last, ...witness.acknowledged);
     await browser.kill();

@@ -51,8 +51,9 @@ for (const follows of [true, false]) {
     await expect(work(first)).toHaveText(follows ? [/^Week 3x/] : [/^Week 3/, /^xAssignment · 0 items/]);
   });
 
-  for (const form of ['file', 'link']) {
-    test(`${older} hands in every saved answer as a ${form}`, async ({ context, page }) => {
+  // Handing in reads the other tab's answers, so a tab that has missed them can try only one form.
+  for (const forms of follows ? [['file', 'link']] : [['file'], ['link']]) {
+    test(`${older} hands in every saved answer as a ${forms.join(' and as a ')}`, async ({ context, page }) => {
       await page.goto('./#assignment');
       await button(page, 'Add questions').click();
       await expect(link(page)).toHaveValue(/homework=/);
@@ -67,8 +68,8 @@ for (const follows of [true, false]) {
       await expect.poll(() => isStored(first, '"1.1"')).toBe(true);
       await second.close();
       await expect(region(first, 'Hand in')).toContainText(follows ? '1 question still' : '2 questions still');
-      if (form === 'file') expect(JSON.parse(await download(first, 'Download file')).answers).toEqual({ '1.1': '2' });
-      else {
+      if (forms.includes('file')) expect(JSON.parse(await download(first, 'Download file')).answers).toEqual({ '1.1': '2' });
+      if (forms.includes('link')) {
         await first.evaluate(() => {
           navigator.clipboard.writeText = async (text) => void Object.assign(window, { copied: text });
         });

@@ -27,6 +27,8 @@ interface Tabs {
   /** Playwright's own fixture: all that the configuration and `test.use` say of a context. */
   readonly _combinedContextOptions: BrowserContextOptions;
   readonly tab: ReusedTab;
+  /** Runs one row of a table as a named step, in a tab without stored data or history. */
+  readonly firstVisit: (name: string, body: () => Promise<void>) => Promise<void>;
 }
 
 /** Tabs that wait for the next journey with the same options. E2E_NEW_TABS=yes: every journey has a new one. */
@@ -44,6 +46,13 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
     const kept = [...waiting.values()].map(({ page }) => page.context());
     for (const context of browser.contexts()) if (!kept.includes(context)) await context.close();
   },
+  firstVisit: ({ tab }, use) =>
+    use((name, body) =>
+      base.step(name, async () => {
+        if (tab.page.url() !== 'about:blank') await base.expect.poll(() => tab.reset(), 'the tab is reset').toBe(true);
+        await body();
+      }),
+    ),
   context: ({ tab }, use) => use(tab.page.context()),
   page: ({ tab }, use) => use(tab.page),
   watched: [
