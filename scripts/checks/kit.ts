@@ -35,7 +35,7 @@ const KIT_PARTS = [
   'text-view/text-panel.tsx',
   'text/announcer.tsx',
   'timeline/scrubber-marks.ts',
-  'views/stage.tsx',
+  'views/slide-stage.tsx',
 ];
 
 export const KIT_IMPORTS: readonly string[] = [...SUPPORTED, ...KIT_FOLDERS.map((folder) => `${folder}/`), ...KIT_PARTS].map(

@@ -18,13 +18,17 @@ interface CellProps {
   readonly column: number;
   readonly selected: boolean;
   readonly lit: boolean;
+  /** The cell shows only its term. */
+  readonly isFolded: boolean;
+  /** The narration is about this cell. */
+  readonly isSubject: boolean;
   /** A broken property is about it. */
   readonly broken: boolean;
   readonly onSelect: (index: number, term: number) => void;
 }
 
 export const LogCellView = memo(
-  function LogCellView({ id, cell, left, letters, column, selected, lit, broken, onSelect }: CellProps) {
+  function LogCellView({ id, cell, left, letters, column, selected, lit, isFolded, isSubject, broken, onSelect }: CellProps) {
     const text = useFirstPageText();
     const name = useCellName(cell);
     if (cell.type !== 'entry') {
@@ -39,6 +43,8 @@ export const LogCellView = memo(
           aria-label={name}
           title={name}
           data-broken={broken}
+          data-folded={isFolded}
+          data-subject={isSubject}
           style={{ left }}
         >
           {lost !== undefined && <del className={styles.gone}>{lost}</del>}
@@ -67,7 +73,8 @@ export const LogCellView = memo(
         data-striped={look.striped}
         data-lit={lit}
         data-arrived={cell.arrived}
-        data-fresh={cell.fresh}
+        data-folded={isFolded}
+        data-subject={isSubject}
         style={paint}
         onClick={() => onSelect(cell.index, cell.term)}
       >
@@ -81,6 +88,8 @@ export const LogCellView = memo(
     a.left === b.left &&
     a.letters === b.letters &&
     a.selected === b.selected &&
+    a.isFolded === b.isFolded &&
+    a.isSubject === b.isSubject &&
     a.lit === b.lit &&
     a.broken === b.broken &&
     a.id === b.id &&
@@ -91,8 +100,7 @@ export const LogCellView = memo(
         a.cell.state === b.cell.state &&
         a.cell.stable === b.cell.stable &&
         a.cell.struck === b.cell.struck &&
-        a.cell.arrived === b.cell.arrived &&
-        a.cell.fresh === b.cell.fresh
+        a.cell.arrived === b.cell.arrived
       : a.cell.index === b.cell.index && (a.cell.type === 'missing' && a.cell.lost) === (b.cell.type === 'missing' && b.cell.lost)),
 );
 

@@ -1,24 +1,41 @@
 /** The log grid: one row for each node, one column for each index. Only the columns in sight are rendered. */
 
-import { type CSSProperties, type RefObject, useEffect, useId, useMemo } from 'react';
+import { type CSSProperties, type RefObject, useContext, useEffect, useId, useMemo } from 'react';
 import type { Index } from '#raft';
-import { type Frame, leaderOf } from '#sim';
+import { type Frame, leaderOf, type NodeView } from '#sim';
 import { lettersOf } from '#view/drawing';
 import { successorOf } from '#view/frame';
 import type { AppendCheck, AxisColumn, LogAxis, LogGeometry, LogPlace } from '#view/log';
-import { axisColumns, brokenAt, columnOf, logAxis, logGeometry, logRows, recentCommandLetters, rowMembers } from '#view/log';
+import {
+  axisColumns,
+  brokenAt,
+  columnFrom,
+  columnLeft,
+  columnOf,
+  columnOffset,
+  commonPrefixEnd,
+  logAxis,
+  logGeometry,
+  logRows,
+  recentCommandLetters,
+  rowMembers,
+} from '#view/log';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useView } from '../current-view.ts';
 import { useFirstPageText, useSessionState, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
+import { SlideContext } from '../state/slide.ts';
+import { useStepSubject } from '../state/step-subject.ts';
 import { FOLD_FROM } from './columns.ts';
+import { inColumn } from './in-column.ts';
 import styles from './log-grid.module.css';
 import { LogRowView } from './log-row.tsx';
-import { QuorumLine } from './quorum-line.tsx';
+import { QuorumLine, UncommittedHint } from './quorum-line.tsx';
 import { revealColumn, useWalk } from './use-walk.ts';
 
 /** Columns rendered beyond each edge of the viewport. */
 const SPARE = 6;
+const DIGIT_WIDTH = 8;
 
 interface LogGridProps {
   readonly frame: Frame;
@@ -31,44 +48,42 @@ interface LogGridProps {
 }
 
 export function LogGrid({ frame, previous, place, checks, view, box }: LogGridProps) {
-  const text = useFirstPageText();
-  const { screen } = text;
+  const { screen } = useFirstPageText();
+  const slide = useContext(SlideContext);
+  const subject = useStepSubject();
   const id = useId();
   const playing = useSessionState((state) => state.playing);
   const lit = useHighlight();
   const isBroken = useMemo(() => brokenAt(frame), [frame]);
   const axis = useMemo(() => logAxis(frame), [frame]);
   const isFolded = frame.nodes.length >= FOLD_FROM;
-  const geometry = logGeometry(place, view, {
-    columns: axis.columns,
-    rows: rowMembers(frame, isFolded).length,
-    hasSnapshots: axis.snapshots,
-    highestTerm: Math.max(...frame.nodes.map(({ term }) => term)),
-    lastIndex: axis.last,
-    commandLetters: recentCommandLetters(text, frame),
-    labelLetters: Math.max(0, ...(useSetup().given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2))),
-  });
+  const geometry = useGeometry(frame, axis, place, view);
   const { column, names, snapshots, stats, width } = geometry;
-  const columns = axisColumns(
-    axis,
-    Math.max(0, Math.floor(view.left / column) - SPARE),
-    Math.ceil((view.left + view.width) / column) + SPARE,
-  );
+  const firstColumn = columnFrom(geometry, view.left);
+  const columns = axisColumns(axis, Math.max(0, firstColumn - SPARE), columnFrom(geometry, view.left + view.width) + SPARE);
   const rows = logRows(frame, previous, columns, isFolded);
   const { press, active } = useWalk(id, rows, axis, geometry, box);
   const pointed = usePointedIndex(place, axis, geometry, box);
-  const firstSeen = columns.find((each) => 'index' in each && each.column * column >= view.left);
+  const firstSeen = columns.find((each) => 'index' in each && each.column >= firstColumn);
   const leader = leaderOf(frame);
   const sizes = { '--names': `${names}px`, '--snapshots': `${snapshots}px`, '--column': `${column}px`, '--stats': `${stats}px` };
   const heights = { '--row': `${geometry.row}px`, '--cell': `${geometry.cell}px`, '--cell-font': `${geometry.fontSize}px` };
   return (
     <div
       className={styles.sheet}
-      style={{ ...sizes, ...heights, width: width + padding(width - view.width, column) } as CSSProperties}
+      style={
+        {
+          ...sizes,
+          ...heights,
+          '--folded': `${geometry.foldedColumn}px`,
+          width: width + padding(width - view.width, geometry),
+        } as CSSProperties
+      }
       data-place={place}
       data-playing={playing}
       data-compact={geometry.isCompact}
-      data-content={!geometry.showsCommands ? 'term' : geometry.cell < 29 ? 'line' : 'both'}
+      data-commit={geometry.showsCommit}
+      data-content={!geometry.showsCommands ? 'term' : geometry.isOneLine ? 'line' : 'both'}
     >
       {/* biome-ignore lint/a11y/useSemanticElements: a table cannot leave out the columns that are not seen. */}
       <div
@@ -79,10 +94,9 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
         aria-rowcount={rows.length + 1}
         aria-activedescendant={active}
         tabIndex={0}
-        data-asked={frame.event.type === 'command' && frame.event.command.type === 'request'}
         onKeyDown={press}
       >
-        <IndexRow axis={axis} columns={columns} geometry={geometry} pointed={pointed} />
+        <IndexRow axis={axis} columns={columns} geometry={geometry} pointed={pointed} leader={leader} />
         {rows.map((row, i) => (
           <LogRowView
             key={row.node.id}
@@ -92,6 +106,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
             axis={axis}
             geometry={geometry}
             lit={lit}
+            subject={row.members.includes(subject.node ?? 0) ? subject.index : undefined}
             isBroken={isBroken}
             leader={leader}
             check={checks.find(({ node }) => node === row.node.id)}
@@ -100,8 +115,9 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
           />
         ))}
       </div>
-      {pointed !== undefined && <span className={styles.pointed} style={{ left: names + snapshots + columnOf(axis, pointed) * column }} />}
-      <QuorumLine frame={frame} axis={axis} geometry={geometry} view={view} />
+      {pointed !== undefined && <span className={styles.pointed} {...inColumn(geometry, columnOf(axis, pointed))} />}
+      {place === 'main' && !slide?.hasLargeRing && <QuorumLine frame={frame} axis={axis} geometry={geometry} view={view} />}
+      {place === 'panel' && <UncommittedHint frame={frame} left={view.left + names} />}
       {axis.columns === 0 && !axis.snapshots && view.width > 240 && (
         <p className={styles.empty} style={{ width: Math.min(320, (place === 'main' ? width : view.width) - stats - names - 12) }}>
           {screen.log.empty}
@@ -111,9 +127,24 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
   );
 }
 
+function useGeometry(frame: Frame, axis: LogAxis, place: LogPlace, view: LogGridProps['view']): LogGeometry {
+  return logGeometry(place, view, {
+    columns: axis.columns,
+    prefixColumns: columnOf(axis, commonPrefixEnd(frame)) + 1,
+    rows: rowMembers(frame, frame.nodes.length >= FOLD_FROM).length,
+    hasSnapshots: axis.snapshots,
+    highestTerm: Math.max(...frame.nodes.map(({ term }) => term)),
+    lastIndex: axis.last,
+    commandLetters: recentCommandLetters(useFirstPageText(), frame),
+    labelLetters: Math.max(0, ...(useSetup().given ?? []).map(({ label }) => (label === undefined ? 0 : lettersOf(label) + 2))),
+    hidesStates: useSetup().algorithm !== undefined,
+    hidesProgress: useContext(SlideContext)?.showsProgress === false,
+  });
+}
+
 /** Returns the space to add after the last column, so that the names cut no column when the grid is scrolled to its end. */
-function padding(hidden: number, column: number): number {
-  return hidden <= 0 ? 0 : (column - (hidden % column)) % column;
+function padding(hidden: number, geometry: LogGeometry): number {
+  return hidden <= 0 ? 0 : columnOffset(geometry, columnFrom(geometry, hidden)) - hidden;
 }
 
 /** Returns the index that the scene highlights, if a log has it, and scrolls to it. */
@@ -132,11 +163,15 @@ interface IndexRowProps {
   readonly columns: readonly AxisColumn[];
   readonly geometry: LogGeometry;
   readonly pointed: Index | undefined;
+  readonly leader: NodeView | undefined;
 }
 
-function IndexRow({ axis, columns, geometry, pointed }: IndexRowProps) {
+function IndexRow({ axis, columns, geometry, pointed, leader }: IndexRowProps) {
   const { screen, stage, views } = useFirstPageText();
-  const { names, snapshots, column: width, stats, labelEvery, isCompact } = geometry;
+  const { stats, labelEvery, isCompact, showsCommands, foldedColumns, nextColumn } = geometry;
+  const hasLabel = (column: number, index: Index): boolean =>
+    (showsCommands && column >= foldedColumns) || index % labelEvery === 0 || (index < 10 && labelEvery <= 2);
+  const pointsPastEnd = leader?.progress.some(({ id, next }) => id !== leader.id && next > axis.last);
   const first = axis.snapshots ? 3 : 2;
   return (
     // biome-ignore lint/a11y/useSemanticElements: part of the grid above.
@@ -148,7 +183,7 @@ function IndexRow({ axis, columns, geometry, pointed }: IndexRowProps) {
       {axis.snapshots && (
         // biome-ignore lint/a11y/useSemanticElements: the same.
         <span className={styles.snapshotHead} role="columnheader" tabIndex={-1} aria-colindex={2} aria-label={stage.log.snapshots}>
-          {isCompact ? views.logs.shortStates.StateSnapshot : stage.log.snapshots}
+          {isCompact ? views.logs.shortSnapshot : stage.log.snapshots}
         </span>
       )}
       {columns.map((column) => (
@@ -162,11 +197,16 @@ function IndexRow({ axis, columns, geometry, pointed }: IndexRowProps) {
           aria-label={'index' in column ? `${column.index}` : undefined}
           title={'hole' in column ? stage.log.hole(column.hole.from, column.hole.to) : undefined}
           data-pointed={'index' in column && column.index === pointed}
-          style={{ left: names + snapshots + column.column * width }}
+          {...inColumn(geometry, column.column)}
         >
-          {'hole' in column ? '…' : (column.index % labelEvery === 0 || (column.index < 10 && labelEvery <= 2)) && column.index}
+          {'hole' in column ? '…' : hasLabel(column.column, column.index) && column.index}
         </span>
       ))}
+      {pointsPastEnd && `${axis.last + 1}`.length * DIGIT_WIDTH <= nextColumn && (
+        <span className={styles.index} style={{ left: columnLeft(geometry, axis.columns), width: nextColumn }} aria-hidden="true">
+          {axis.last + 1}
+        </span>
+      )}
       {stats > 0 && (
         <span className={styles.stats} aria-hidden="true">
           {Object.values(views.logs.columns).map((title) => (

@@ -5,11 +5,17 @@ import styles from './log-panel.module.css';
 
 const STATES = ['unstable', 'stable', 'committed'] as const;
 
-export const LogLegend = memo(function LogLegend({ withProgress }: { readonly withProgress: boolean }) {
+interface LogLegendProps {
+  readonly withProgress: boolean;
+  /** Limits the legend to three items. */
+  readonly isBrief: boolean;
+}
+
+export const LogLegend = memo(function LogLegend({ withProgress, isBrief }: LogLegendProps) {
   const { screen, views } = useFirstPageText();
   return (
     <ul className={styles.legend}>
-      {STATES.map((state) => (
+      {STATES.slice(isBrief && withProgress ? -1 : 0).map((state) => (
         <li key={state} data-mark={`entry ${state}`}>
           <span className={styles.swatch} data-state={state} aria-hidden="true" />
           {screen.log.legend[state]}

@@ -1,5 +1,5 @@
 /** The logs of all nodes with their legend: as the main view of the stage, beside another view, or as a panel. */
-import { Suspense } from 'react';
+import { Suspense, useContext } from 'react';
 import type { AppendCheck, LogPlace } from '#view/log';
 import { appendChecks } from '#view/log';
 import { Button } from '../controls/button.tsx';
@@ -7,6 +7,7 @@ import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
+import { SlideContext } from '../state/slide.ts';
 import { HISTOGRAM_FROM } from './columns.ts';
 import { useIsEditingLogs, useMayEditLogs } from './editing.ts';
 import { LogGrid } from './log-grid.tsx';
@@ -30,12 +31,15 @@ function Logs({ place }: { readonly place: LogPlace }) {
   const follow = useFollow();
   const mayEdit = useMayEditLogs() && place === 'main';
   const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';
-  const checks = place === 'main' ? appendChecks(frame, previous) : NO_CHECKS;
+  const slide = useContext(SlideContext);
+  const hasProgress = place === 'main' && slide?.showsProgress !== false;
+  // A check that is still to come is marked only if the sentence under the logs explains it.
+  const checks = hasProgress ? appendChecks(frame, previous).filter(({ result }, i) => i === 0 || result !== 'pending') : NO_CHECKS;
   return (
     <section className={styles.panel} aria-label={screen.log.title} data-place={place} data-histogram={hasHistogram}>
       <header className={styles.head}>
         {place === 'panel' && <h2>{screen.log.title}</h2>}
-        <LogLegend withProgress={place === 'main'} />
+        <LogLegend withProgress={hasProgress} isBrief={slide !== undefined} />
         {!follow.following && (
           <Button kind="plain" onClick={follow.follow}>
             {screen.log.followEnd}

@@ -1,7 +1,8 @@
 /** A log row's figures and marks: the node's commit index, the leader's progress entry, and the AppendEntries check. */
 import type { NodeView } from '#sim';
-import { type AppendCheck, columnOf, type LogAxis, type LogGeometry } from '#view/log';
+import { type AppendCheck, columnLeft, columnOf, columnOffset, type LogAxis, type LogGeometry } from '#view/log';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
+import { inColumn } from './in-column.ts';
 import styles from './log-grid.module.css';
 import { NextSign } from './log-legend.tsx';
 
@@ -15,11 +16,15 @@ interface LogProgressProps {
 
 export function LogProgress({ node, leader, check, axis, geometry }: LogProgressProps) {
   const { logs: words } = useFirstPageText().views;
-  const { names, snapshots, column, isCompact, hasMarks } = geometry;
+  const { hasMarks, nextColumn } = geometry;
   const progress = leader?.id === node.id ? undefined : leader?.progress.find(({ id }) => id === node.id);
   // Only etcd's leader has progress states.
   const state = useSetup().algorithm === undefined ? progress?.state : undefined;
-  const leftOf = (index: number) => names + snapshots + (index > axis.last ? axis.columns : columnOf(axis, index)) * column;
+  const end = columnLeft(geometry, axis.columns);
+  const centreOf = (index: number): number => {
+    const column = columnOf(axis, index);
+    return index > axis.last ? end + nextColumn / 2 : (columnLeft(geometry, column) + columnLeft(geometry, column + 1)) / 2;
+  };
   const hasColumn = (index: number) => index === axis.last + 1 || axis.spans.some(({ from, to }) => from <= index && index <= to);
   const label = [
     words.commitIndex(node.id, node.commit),
@@ -28,15 +33,18 @@ export function LogProgress({ node, leader, check, axis, geometry }: LogProgress
   return (
     <>
       {hasMarks && progress !== undefined && (
-        <span className={styles.match} style={{ width: (columnOf(axis, progress.match) + 1) * column }} />
+        <span className={styles.match} style={{ width: columnOffset(geometry, columnOf(axis, progress.match) + 1) }} />
       )}
-      {hasMarks && progress !== undefined && hasColumn(progress.next) && <NextSign className={styles.next} left={leftOf(progress.next)} />}
-      {check !== undefined && hasColumn(check.prevLogIndex) && (
+      {hasMarks && progress !== undefined && hasColumn(progress.next) && (
+        <NextSign className={styles.next} left={centreOf(progress.next)} />
+      )}
+      {hasMarks && progress?.next === axis.last + 1 && <span className={styles.nextSlot} style={{ left: end, width: nextColumn - 2 }} />}
+      {check !== undefined && check.prevLogIndex <= axis.last && hasColumn(check.prevLogIndex) && (
         <span
           className={styles.check}
           data-check={check.result}
           data-index={check.prevLogIndex}
-          style={{ left: leftOf(check.prevLogIndex) }}
+          {...inColumn(geometry, columnOf(axis, check.prevLogIndex))}
         >
           <CheckSign result={check.result} />
         </span>
@@ -46,7 +54,7 @@ export function LogProgress({ node, leader, check, axis, geometry }: LogProgress
         <b>{node.commit}</b>
         <span>{progress?.next}</span>
         <span>{progress?.match}</span>
-        <span>{state && (isCompact ? words.shortStates[state] : words.states[state])}</span>
+        <span>{state && words.states[state]}</span>
       </span>
     </>
   );

@@ -6,6 +6,7 @@ import type { NodeView } from '#sim';
 import type { Lit } from '#view/frame';
 import { isLit, roleOf } from '#view/frame';
 import type { AppendCheck, LogAxis, LogGeometry, LogRow } from '#view/log';
+import { columnLeft } from '#view/log';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
@@ -13,8 +14,6 @@ import { LogCellView } from './log-cell.tsx';
 import styles from './log-grid.module.css';
 import { LogProgress } from './log-progress.tsx';
 import { cellId } from './use-walk.ts';
-
-/** Only the Logs view draws it, so it is no part of the first page. */
 
 interface LogRowViewProps {
   readonly gridId: string;
@@ -24,6 +23,8 @@ interface LogRowViewProps {
   readonly axis: LogAxis;
   readonly geometry: LogGeometry;
   readonly lit: Lit;
+  /** The index in this row that the narration is about. */
+  readonly subject: Index | undefined;
   readonly isBroken: (node: NodeId, index: Index) => boolean;
   readonly leader: NodeView | undefined;
   readonly check: AppendCheck | undefined;
@@ -33,10 +34,22 @@ interface LogRowViewProps {
   readonly seenFrom: Index;
 }
 
-export function LogRowView({ gridId, row, place, axis, geometry, lit, isBroken, leader, check, stale, seenFrom }: LogRowViewProps) {
+export function LogRowView({
+  gridId,
+  row,
+  place,
+  axis,
+  geometry,
+  lit,
+  subject,
+  isBroken,
+  leader,
+  check,
+  stale,
+  seenFrom,
+}: LogRowViewProps) {
   const session = useSession();
   const { node, members } = row;
-  const left = geometry.names + geometry.snapshots;
   const chosen = useSessionState((state) => (state.selection?.type === 'entry' ? state.selection : undefined));
   const select = useCallback(
     (index: number, term: number) => session.select({ type: 'entry', node: node.id, term, index }),
@@ -61,7 +74,9 @@ export function LogRowView({ gridId, row, place, axis, geometry, lit, isBroken, 
           id={cellId(gridId, node.id, cell.index)}
           cell={cell}
           column={cell.column + (axis.snapshots ? 3 : 2)}
-          left={left + cell.column * geometry.column}
+          left={columnLeft(geometry, cell.column)}
+          isFolded={cell.column < geometry.foldedColumns}
+          isSubject={cell.index === subject}
           letters={geometry.letters}
           selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
           lit={cell.type === 'entry' && isLit(lit, cell)}

@@ -53,7 +53,7 @@ export function MatchHistogram({ frame }: { readonly frame: Frame }) {
       </svg>
       {laggards.length > 0 && (
         <p className={styles.laggards}>
-          {words.laggards}{' '}
+          {words.laggards}
           {laggards.slice(0, 8).map(({ id, match }) => (
             <TextButton data-low="" key={id} onClick={() => session.select({ type: 'node', node: id })}>
               {words.laggard(id, match)}

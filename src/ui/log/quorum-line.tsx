@@ -3,8 +3,10 @@
  * and it does not mean committed (section 5.4.2): the gap to the highest commit index is shaded.
  */
 
+import type { ReactNode } from 'react';
+import type { Index } from '#raft';
 import { entryAt, type Frame, leaderOf } from '#sim';
-import { columnOf, type LogAxis, type LogGeometry, majorityStable } from '#view/log';
+import { columnLeft, columnOf, type LogAxis, type LogGeometry, majorityStable } from '#view/log';
 import { configurationOf } from '#view/network';
 import { TextButton } from '../controls/button.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
@@ -25,15 +27,11 @@ const LABEL_WIDTH = { alone: 136, withLink: 290 };
 
 export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
   const { stage, views } = useFirstPageText();
-  const isPaused = useSessionState((state) => !state.playing);
-  const isAsking = useIsAsking();
-  const hasKnownRules = useHasKnownRules();
-  const index = majorityStable(frame.nodes, configurationOf(frame));
-  const commit = Math.max(...frame.nodes.map((node) => node.commit));
-  const endOf = (last: number) => geometry.names + geometry.snapshots + (columnOf(axis, last) + 1) * geometry.column - 2;
+  const { index, commit, canAsk } = useMajority(frame);
+  const endOf = (last: number) => columnLeft(geometry, columnOf(axis, last) + 1) - 2;
   const at = endOf(index);
   if (columnOf(axis, index) < 0 || at - view.left < geometry.names || at > view.left + view.width) return null;
-  const hasLink = commit < index && isPaused && !isAsking && hasKnownRules && view.width > LABEL_WIDTH.withLink;
+  const hasLink = canAsk && view.width > LABEL_WIDTH.withLink;
   const needed = hasLink ? LABEL_WIDTH.withLink : LABEL_WIDTH.alone;
   const fitsBefore = at - view.left > needed;
   const fitsAfter = view.left + view.width - at > needed;
@@ -53,6 +51,27 @@ export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
       </span>
     </>
   );
+}
+
+/** Beside the ring, which draws the progress towards a majority itself, the logs only offer the question. */
+export function UncommittedHint({ frame, left }: { readonly frame: Frame; readonly left: number }): ReactNode {
+  const { index, commit, canAsk } = useMajority(frame);
+  if (!canAsk) return null;
+  return (
+    <span className={styles.majorityWord} style={{ left }}>
+      <WhyNotCommitted frame={frame} index={index} commit={commit} />
+    </span>
+  );
+}
+
+/** Returns the last index on a majority, the highest commit index, and whether the user can ask why they differ. */
+function useMajority(frame: Frame): { readonly index: Index; readonly commit: Index; readonly canAsk: boolean } {
+  const isPaused = useSessionState((state) => !state.playing);
+  const isAsking = useIsAsking();
+  const hasKnownRules = useHasKnownRules();
+  const index = majorityStable(frame.nodes, configurationOf(frame));
+  const commit = Math.max(...frame.nodes.map((node) => node.commit));
+  return { index, commit, canAsk: commit < index && isPaused && !isAsking && hasKnownRules };
 }
 
 function WhyNotCommitted({ frame, index, commit }: { readonly frame: Frame; readonly index: number; readonly commit: number }) {

@@ -3,7 +3,7 @@
 import type { KeyboardEvent } from 'react';
 import { useEffect } from 'react';
 import type { LogAxis, LogGeometry, LogRow } from '#view/log';
-import { columnOf } from '#view/log';
+import { columnLeft, columnOf, columnOffset } from '#view/log';
 import { useSession, useSessionState } from '../session-context.tsx';
 
 /** The id of a cell's element, for `aria-activedescendant`. */
@@ -14,8 +14,8 @@ export function cellId(gridId: string, node: number, index: number): string {
 /** Scrolls the grid just far enough to show a column. */
 export function revealColumn(box: HTMLElement | null, column: number, geometry: LogGeometry): void {
   if (box === null) return;
-  const start = column * geometry.column;
-  const end = geometry.names + geometry.snapshots + start + geometry.column + geometry.stats;
+  const start = columnOffset(geometry, column);
+  const end = columnLeft(geometry, column + 1) + geometry.stats;
   if (start < box.scrollLeft) box.scrollLeft = Math.max(0, start);
   else if (end > box.scrollLeft + box.clientWidth) box.scrollLeft = end - box.clientWidth;
 }

@@ -3,7 +3,7 @@
  * The bar, banners and notices take rows of their own, so that nothing lies over the picture.
  */
 
-import { type ReactNode, Suspense } from 'react';
+import { type ReactNode, Suspense, useContext } from 'react';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { SideLogs } from '../log/log-panel.tsx';
@@ -11,6 +11,7 @@ import { mainView } from '../main-view/view-list.ts';
 import { useSetup } from '../session-context.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { InsideGestures } from '../stage/zoom/ways-in.ts';
+import { SlideContext } from '../state/slide.ts';
 import { useFollowScenes } from './follow-scenes.ts';
 import { usePaper } from './print.ts';
 import { RegionBar } from './region-bar.tsx';
@@ -27,26 +28,26 @@ interface StageProps {
   readonly bar?: ReactNode;
   /** Shows the logs beside the main view. False where a panel next to the stage shows them. */
   readonly withLogs: boolean;
-  /** An audience sees this stage. */
-  readonly isPresented?: boolean;
 }
 
-export function Stage({ bar, withLogs, isPresented = false }: StageProps) {
+export function Stage({ bar, withLogs }: StageProps) {
   const view = mainView(useView().name);
   const { brokenRules, algorithm } = useSetup();
   const paper = usePaper();
   useFollowScenes();
+  const slide = useContext(SlideContext);
+  const isSplit = view.name === 'logs' && slide?.hasLargeRing === true;
   const hasLogs = withLogs && view.withLogs;
   return (
     <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name}>
       {bar}
       {brokenRules.length > 0 && <RulesBanner />}
       {algorithm === 'paper' && <PaperBanner />}
-      <StageNotices isPresented={isPresented} />
+      <StageNotices isPresented={slide !== undefined} />
       <div className={styles.picture} data-part="picture">
         {view.name !== 'regions' && <RegionBar />}
         <div className={styles.body}>
-          <div className={styles.views} data-inset={view.Body !== undefined} data-logs={hasLogs}>
+          <div className={styles.views} data-inset={view.Body !== undefined} data-split={isSplit} data-logs={hasLogs}>
             {view.Body !== undefined && (
               <div className={styles.main} data-part="main-view">
                 <Suspense>
@@ -55,7 +56,7 @@ export function Stage({ bar, withLogs, isPresented = false }: StageProps) {
               </div>
             )}
             <div className={styles.ring} data-part="ring">
-              <ClusterView isInset={view.Body !== undefined} />
+              <ClusterView isInset={view.Body !== undefined && !isSplit} />
             </div>
             {hasLogs && (
               <div className={styles.logs} data-part="side-logs">

@@ -4,7 +4,7 @@
  */
 import type { Index } from '#raft';
 import type { Frame } from '#sim';
-import { lastIndexOf } from '#sim';
+import { entryAt, lastIndexOf } from '#sim';
 
 /** Neighbouring indexes in neighbouring columns. `column` is the column of `from`; a hole lies before every span but the first. */
 export interface AxisSpan {
@@ -73,4 +73,18 @@ export function axisColumns(axis: LogAxis, first: number, last: number): readonl
     for (let column = start; column <= end; column++) columns.push({ column, index: span.from + column - span.column });
   });
   return columns;
+}
+
+/** Returns the end of the common committed prefix: the last committed index up to which no logs conflict. A log may end before it. */
+export function commonPrefixEnd({ nodes }: Frame): Index {
+  const newest = nodes.reduce((best, node) => (node.commit > best.commit ? node : best));
+  let end = newest.commit;
+  for (const { log } of nodes) {
+    // By Log Matching, two logs are identical up to the last index at which their terms agree.
+    for (let index = Math.min(end, lastIndexOf(log)); index > Math.max(log.snapshot.index, newest.log.snapshot.index); index--) {
+      if (entryAt(log, index)?.term === entryAt(newest.log, index)?.term) break;
+      end = index - 1;
+    }
+  }
+  return end;
 }

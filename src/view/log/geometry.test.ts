@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logGeometry } from './geometry.ts';
+import { columnFrom, columnOffset, logGeometry } from './geometry.ts';
 
 const content = (columns, rows, more = {}) => ({
   columns,
@@ -24,25 +24,41 @@ test.each([
 
 test('the twelve columns of Figure 7 fit on a phone', () => {
   expect(logGeometry('main', { width: 390, height: 240 }, content(12, 7)).width).toBeLessThanOrEqual(390);
+  const paper = content(12, 7, { labelLetters: 3, hidesStates: true });
+  expect(logGeometry('main', { width: 390, height: 240 }, paper).width).toBeLessThanOrEqual(390);
 });
 
-test('as a log grows, its cells lose their commands before the grid scrolls', () => {
+test('logs that diverge over many indexes are compared by their terms, while they fit', () => {
   const stages = Array.from({ length: 80 }, (_, i) => logGeometry('main', { width: 900, height: 400 }, content(i + 1, 5))).map(
     ({ showsCommands, width }) => `${showsCommands ? 'commands' : 'terms'}, ${width > 900 ? 'scrolls' : 'whole'}`,
   );
-  expect([...new Set(stages)]).toEqual(['commands, whole', 'terms, whole', 'terms, scrolls']);
+  expect([...new Set(stages)]).toEqual(['commands, whole', 'terms, whole', 'commands, scrolls']);
 });
 
-test('a panel shrinks its cells to show a whole log, and shows the last commands of one that cannot fit', () => {
-  const box = { width: 410, height: 0 };
-  expect(logGeometry('panel', box, content(12, 7)).width).toBeLessThanOrEqual(410);
-  expect(logGeometry('panel', box, content(200, 5)).showsCommands).toBe(true);
+test.each([
+  ['the panel at 1366x768', 'panel', { width: 422, height: 0 }, 9],
+  ['a phone', 'side', { width: 390, height: 170 }, 8],
+  ['the Logs view of a phone', 'main', { width: 390, height: 300 }, 7],
+  ['the Logs view', 'main', { width: 1076, height: 440 }, 40],
+])('in %s, the newest entries keep their commands and the committed prefix is folded', (_where, place, box, fitting) => {
+  for (let columns = 2; columns <= 200; columns++) {
+    const geometry = logGeometry(place, box, content(columns, 5, { prefixColumns: columns - 2 }));
+    expect(geometry).toMatchObject({ showsCommands: true, isOneLine: false });
+    expect(geometry.foldedColumns).toBeLessThanOrEqual(columns - 2);
+    if (columns <= fitting) expect(geometry.width).toBeLessThanOrEqual(box.width);
+    for (const column of [0, 1, columns - 1]) expect(columnFrom(geometry, columnOffset(geometry, column))).toBe(column);
+  }
+});
+
+test('a short log fills the Logs view', () => {
+  const { width, row } = logGeometry('main', { width: 1300, height: 700 }, content(3, 5));
+  expect(Math.min(width / 1300, (5 * row) / 700)).toBeGreaterThan(0.9);
 });
 
 test('long indexes are labelled less often instead of overlapping', () => {
   expect(logGeometry('main', { width: 900, height: 400 }, content(500, 5, { lastIndex: 10_500 }))).toMatchObject({
-    column: 14,
-    labelEvery: 5,
+    foldedColumn: 18,
+    labelEvery: 2,
   });
 });
 

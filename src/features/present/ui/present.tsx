@@ -10,13 +10,13 @@ import { lazy } from '#ui/loading/lazy.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { momentAddress } from '#ui/share/moment.ts';
 import { asksQuestions, STOPS, useHall, usePresentedLesson } from './hall.ts';
-import { HallStage } from './hall-stage.tsx';
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
 import styles from './present.module.css';
 import { PresenterControls } from './presenter-controls.tsx';
 import { SceneWords } from './scene-words.tsx';
 import { BEATS } from './show.ts';
+import { Slide } from './slide.tsx';
 import { useSpeaker } from './speaker.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
@@ -37,7 +37,7 @@ export function Present() {
   return (
     <section className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
       {lesson === null ? <SceneWords hasSpeakerWindow={speaker.isInUse} /> : <HallWords />}
-      <HallStage />
+      <Slide />
       <Ink key={show.page} on={show.ink} />
       <Laser />
       <PresenterControls show={show} still={still} onSpeaker={speaker.open} blocked={speaker.blocked} />

@@ -12,21 +12,22 @@ interface SceneWordsProps {
   readonly hasSpeakerWindow: boolean;
 }
 
-/** Within a scene, the title is its name and the second line is its note or the step's headline. Otherwise they are the step's own text. */
+/** At a scene's own step, the title is its name and the second line is its note or the step's headline. Otherwise they are the step's own text. */
 export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
   const text = useText();
   const frame = useFrame();
   const { headline, reason } = useNarration(false);
   const isNotePrivate = useSessionState(({ bookmarks }) => bookmarks.length > 0) && hasSpeakerWindow;
   const { scene, place, of } = useScene(frame.number);
-  const note = scene?.frame === frame.number && !isNotePrivate ? scene.note : undefined;
-  const [title, line] = scene === undefined ? [headline, reason] : [scene.name, note ?? headline];
+  const isAtScene = scene?.frame === frame.number;
+  const note = isAtScene && !isNotePrivate ? scene.note : undefined;
+  const [title, line] = isAtScene ? [scene.name, note ?? headline] : [headline, reason];
   return (
-    <section className={styles.words} aria-label={text.screen.narration.label}>
+    <section className={styles.words} aria-label={text.screen.narration.label} data-narrates={!isAtScene}>
       <p className={styles.title}>{title}</p>
       {scene !== undefined && <p className={styles.place}>{text.present.beat(place, of)}</p>}
       <p className={styles.sentence}>{line}</p>
-      <Announcer text={scene === undefined ? title : (line ?? title)} step={frame.number} />
+      <Announcer text={isAtScene ? (line ?? title) : title} step={frame.number} />
     </section>
   );
 }

@@ -18,7 +18,7 @@ export const VIEWS_EN = {
   logs: {
     columns: { commit: 'commit', next: 'next', match: 'match', state: 'state' },
     states: { StateProbe: 'probe', StateReplicate: 'replicate', StateSnapshot: 'snapshot' },
-    shortStates: { StateProbe: 'probe', StateReplicate: 'repl.', StateSnapshot: 'snap.' },
+    shortSnapshot: 'snap.',
     commitIndex: (node: NodeId, index: Index) => `Node ${node}’s commit index is ${index}`,
     progress: (leader: NodeId, node: NodeId, next: Index, match: Index, state: string | undefined) =>
       `Leader ${leader} tracks node ${node}: nextIndex ${next}, matchIndex ${match}${state === undefined ? '' : `, ${state}`}`,

@@ -18,7 +18,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
   logs: {
     columns: { commit: '提交', next: 'next', match: 'match', state: '状态' },
     states: { StateProbe: '探测', StateReplicate: '复制', StateSnapshot: '快照' },
-    shortStates: { StateProbe: '探测', StateReplicate: '复制', StateSnapshot: '快照' },
+    shortSnapshot: '快照',
     commitIndex: (node, index) => `节点 ${node} 的提交索引为 ${index}`,
     progress: (leader, node, next, match, state) =>
       `领导者 ${leader} 记录的节点 ${node} 进度：nextIndex ${next}，matchIndex ${match}${state === undefined ? '' : `，${state}`}`,

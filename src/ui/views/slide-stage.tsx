@@ -1,15 +1,17 @@
 /** The stage for a projector: laid out for a small screen and drawn large, so that 12-pixel text is at least 20 pixels high. */
-import { useEffect } from 'react';
-import { useBox } from '#ui/controls/use-box.ts';
-import { speakToRoom } from '#ui/state/wording.ts';
-import { Stage } from '#ui/views/stage.tsx';
-import styles from './present.module.css';
+import { type ReactNode, useEffect, useMemo } from 'react';
+import { useBox } from '../controls/use-box.ts';
+import { SlideContext, type SlideLayout } from '../state/slide.ts';
+import { speakToRoom } from '../state/wording.ts';
+import styles from './slide-stage.module.css';
+import { Stage } from './stage.tsx';
 
 const MIN_SCALE = 20 / 12;
 /** The height at which the stage is laid out, and the size below which its parts would overlap. */
 const LAYOUT = { height: 340, min: { width: 400, height: 240 } };
 
-export function HallStage() {
+export function SlideStage({ showsProgress, hasLargeRing }: SlideLayout): ReactNode {
+  const slide = useMemo(() => ({ showsProgress, hasLargeRing }), [showsProgress, hasLargeRing]);
   useEffect(speakToRoom, []);
   const [box, { width, height }] = useBox();
   const scale = Math.max(1, Math.min(Math.max(MIN_SCALE, height / LAYOUT.height), width / LAYOUT.min.width, height / LAYOUT.min.height));
@@ -18,7 +20,9 @@ export function HallStage() {
     <div ref={box} className={styles.frame}>
       {width > 0 && (
         <div className={styles.scaled} style={{ width: size, height: size, transform: `scale(${scale})` }}>
-          <Stage withLogs={true} isPresented={true} />
+          <SlideContext value={slide}>
+            <Stage withLogs={true} />
+          </SlideContext>
         </div>
       )}
     </div>
