@@ -15,6 +15,7 @@ async function openExport(page: Page, fragment: string): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
   await cluster.open(fragment);
   await cluster.button('Share').click();
+  await page.getByText('More options').click();
   await cluster.button('Files and export…').click();
   await expect(page.getByRole('dialog', { name: 'Files and export' })).toBeVisible();
   return cluster;

@@ -127,7 +127,6 @@ test('the palette knows everyday words, the QR code fits a projector, and Presen
   await page.keyboard.press('Escape');
   await page.setViewportSize({ width: 1280, height: 720 });
   await cluster.button('Share').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'QR code' }).click();
   await expect(page.getByRole('img', { name: /^QR code/ })).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
   await cluster.button('Present').click();
@@ -146,6 +145,7 @@ test('a link that is sent to a chat tells its title and has a picture, and opens
   await cluster.open('#leader-crash?step=60');
   const hash = await cluster.hash();
   await cluster.button('Share').click();
+  await page.getByText('More options').click();
   await page.getByRole('checkbox', { name: /in chat apps$/ }).check();
   const field = page.getByRole('textbox', { name: 'Link' });
   await expect(field).toHaveValue(/\/s\/leader-crash\.html#leader-crash\?step=60$/);

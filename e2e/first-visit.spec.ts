@@ -103,6 +103,8 @@ test('a newcomer is carried from the first election to a healed partition in six
   await told(/Node \d wins after counting \d of 5 votes/);
   for (const key of '++') await page.keyboard.press(key);
   await told(/Five nodes have elected a leader\. Try crashing it\./);
+  await expect(page.locator('[data-kind="strong"]', { hasText: 'Crash the leader' })).toHaveCount(1);
+  await expect(story.getByText('Next', { exact: true })).toBeVisible();
   await goOn('Crash the leader', PHONE);
   await told(/The leader, node \d, crashes/);
   await told(/is still down\. Restart it/);

@@ -264,6 +264,7 @@ test('a link carries the layout only when asked to', async ({ page, browser }) =
   const link = page.getByRole('textbox', { name: 'Link' });
   await expect(link).toHaveValue(/#/);
   expect(await link.inputValue()).not.toContain('layout');
+  await page.getByText('More options').click();
   await page.getByRole('checkbox', { name: 'Opens with More detail' }).check();
   await expect(link).toHaveValue(/\?layout=lab#/);
 

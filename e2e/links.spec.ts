@@ -39,12 +39,14 @@ test('a QR code, the browser’s own sheet, a file that opens again, and HTML fo
   const hash = await cluster.hash();
   await cluster.button('Share').click();
   const menu = page.getByRole('dialog', { name: 'Share this step' });
-  await menu.getByRole('button', { name: 'QR code' }).click();
+  await expect(menu.getByRole('button', { name: 'Copy link' })).toBeVisible();
+  await expect(menu.getByRole('checkbox')).toHaveCount(0);
   const code = menu.getByRole('img', { name: 'QR code of this step' });
   await expect(code).toBeVisible();
   const link = await menu.getByRole('textbox', { name: 'Link' }).inputValue();
   expect(link).toMatch(/#leader-crash\?step=30$/);
   expect(await readQr(code)).toBe(link);
+  await menu.getByText('More options').click();
   await menu.getByRole('button', { name: 'Send …' }).click();
   await expect.poll(() => page.evaluate(() => Reflect.get(window, 'sent'))).toEqual([{ url: link }]);
   await menu.getByRole('button', { name: 'Embed' }).click();
@@ -94,6 +96,7 @@ test('a link may open in a layout, at a panel and in a language, which is not re
   await cluster.open('#leader-crash?step=30', 'debug');
   await cluster.show('rules');
   await cluster.button('Share').click();
+  await page.getByText('More options').click();
   await page.getByRole('checkbox', { name: /Opens with More detail and the space-time/ }).check();
   await page.getByRole('checkbox', { name: 'Opens with the Rules panel' }).check();
   await page.getByRole('checkbox', { name: /^Opens in English/ }).check();

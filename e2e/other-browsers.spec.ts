@@ -76,6 +76,7 @@ test('without a clipboard the link is selected; exports mark CSV as UTF-8, repor
   await page.keyboard.press('Escape');
   await page.evaluate(() => Object.defineProperty(window, 'parent', { value: {} }));
   await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByText('More options').click();
   await page.getByRole('button', { name: /^Files and export/ }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /CSV/ }).first().click();

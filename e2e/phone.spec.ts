@@ -49,6 +49,17 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.button('Next event').tap();
   await expect.poll(() => cluster.hash()).toBe(hash);
 
+  // After a step by hand, a command leaves the run paused, and can be undone.
+  await cluster.button(/^Close/).tap();
+  await cluster.button('Write a value').tap();
+  const written = page.locator('[role="gridcell"][data-subject="true"]');
+  await expect(written.getByText(/^x=/)).toBeInViewport({ ratio: 1 });
+  await expect(cluster.button('Play')).toBeVisible();
+  await page.keyboard.press('j');
+  await expect(panel.getByRole('button', { name: 'Drop', exact: true })).toBeInViewport({ ratio: 1 });
+  await cluster.button('Undo').tap();
+  await expect.poll(() => cluster.hash()).toBe(hash);
+
   await cluster.button('Share').tap();
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(/#v1\//);
   await page.keyboard.press('Escape');
@@ -61,4 +72,34 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });
   // The ratio of a fully visible SVG element has a single-precision rounding error.
   for (const node of await page.getByRole('button', { name: /^Node \d, / }).all()) await expect(node).toBeInViewport({ ratio: 1 - 1e-6 });
+});
+
+test('the longest narration is whole, and a sheet does not outlast its subject', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=5', 'learn');
+  await cluster.follow('#leader-crash?step=116');
+  await expect(cluster.button('Undo')).toHaveCount(0);
+  const caption = page.locator('[data-part="sentence"]');
+  await expect(caption.getByText(/^Scene \d\/\d$/)).toBeVisible();
+  const sheet = page.getByRole('tabpanel');
+  await page.keyboard.press('j');
+  await expect(sheet).toBeVisible();
+  await cluster.button('Play').tap();
+  await expect(sheet).toHaveCount(0);
+  await cluster.button('Pause').tap();
+
+  await caption.getByText('Why?').tap();
+  await expect(sheet).toBeVisible();
+  const hidden = await caption.evaluate((element) => {
+    const words = 'The leader sends AppendEntries. '.repeat(7);
+    const pad = (part, length) => part.append(words.slice(0, Math.max(0, length - part.textContent.length)));
+    pad(element.querySelector('h2'), 90);
+    pad(element.querySelector('h2 + p > span'), 200);
+    return element.scrollHeight - element.clientHeight;
+  });
+  expect(hidden).toBe(0);
+  await cluster.button('Learn').tap();
+  await page.locator('a[href*="04-log"]').tap();
+  await expect(page.getByText(/^The leader records every write/)).toBeVisible();
+  await expect(sheet).toHaveCount(0);
 });

@@ -88,7 +88,7 @@ export class ClusterPage {
 
   /** Opens a menu of the header or the time row, unless it is open. */
   async menu(name: 'tools' | 'settings' | 'time' | 'speed'): Promise<Locator> {
-    const button = this.page.locator(`[data-menu="${name}"]`);
+    const button = this.page.locator(`[data-menu="${name === 'settings' && this.isNarrow() ? 'tools' : name}"]`);
     if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
     return this.page.getByRole('dialog');
   }

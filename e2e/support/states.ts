@@ -120,7 +120,7 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   await walk.open('#leader-crash?step=60', 'lab');
   await walk.menu(library, 'the library');
   await walk.menu(layout.menus.tools, 'the tools');
-  await walk.menu(layout.menus.settings, 'the settings');
+  if (!walk.cluster.isNarrow()) await walk.menu(layout.menus.settings, 'the settings');
   await walk.menu(layout.menus.partition, 'the partitions');
   await walk.menu(
     saying((rest) => `${screen.transport.step} ${rest}`),
@@ -128,8 +128,8 @@ export async function lookAtTheDialogs(page: Page, text: Catalogue, look: Look):
   );
   await walk.menu(screen.top.safe, 'the safety properties');
   await walk.cluster.button(screen.top.share).click();
+  await page.getByText(text.share.more).click();
   await page.getByText(text.share.embed, { exact: true }).click();
-  await walk.cluster.button(text.share.qr).click();
   await look('sharing', page, DIALOG);
   await walk.cluster.button(exports.open).click();
   await walk.dialog(exports.title, 'files and export');

@@ -20,7 +20,7 @@ export function DetailsPanel() {
     }
     case 'message': {
       const flight = frame.flights.find((each) => each.id === selection.message);
-      return flight === undefined ? <Nothing text={screen.details.gone} /> : <MessageDetail flight={flight} frame={frame} />;
+      return flight === undefined ? <Nothing text={screen.details.nothing} /> : <MessageDetail flight={flight} frame={frame} />;
     }
     case 'link':
       return <LinkDetail key={`${selection.from}-${selection.to}`} a={selection.from} b={selection.to} frame={frame} />;

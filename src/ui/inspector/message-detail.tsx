@@ -37,8 +37,8 @@ export function MessageDetail({ flight, frame }: MessageDetailProps) {
         <KindChip type={namedType(message)} />
         {words.direction(message.from, message.to)}
       </h3>
-      <Fields fields={messageFields(message, naming, isEtcd)} />
       <MessageActions flight={flight} />
+      <Fields fields={messageFields(message, naming, isEtcd)} />
       <AskWhatIf flight={flight} />
       <dl className={styles.facts}>
         <Fact name={fields.sent}>{fields.at(screen.millis(flight.sentAt), flight.sentIn)}</Fact>

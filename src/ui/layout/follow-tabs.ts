@@ -1,12 +1,13 @@
 /** Keeps the side panel and the run in step: the inspector follows the selection, and some places select something or change the view. */
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { pageParameter } from '#page/address.ts';
 import { isViewAvailable, type ViewName } from '#scenario';
 import type { Selection, Session } from '#session';
 import { leaderOf } from '#sim';
 import { currentView } from '../current-view.ts';
 import { switchView } from '../main-view/view-switch.tsx';
-import { changeSidePanel, featureOf, openTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
+import { useLesson } from '../state/open-lesson.ts';
+import { changeSidePanel, closeSidePanel, featureOf, openTab, sidePanel, TAB_NAMES, type TabName, useSidePanel } from '../tabs.ts';
 
 const LINKED_TAB = TAB_NAMES.find((tab) => tab === pageParameter('tab'));
 if (LINKED_TAB !== undefined) openTab(LINKED_TAB);
@@ -15,6 +16,7 @@ const LINKED_REQUEST = sidePanel().request;
 const handled = new WeakSet<object>();
 
 export function useFollowTabs(session: Session): void {
+  useCloseForLesson();
   const request = useSidePanel((state) => state.request);
   useEffect(() => {
     if (request === null || handled.has(request)) return;
@@ -29,11 +31,28 @@ export function useFollowTabs(session: Session): void {
   }, [session, request]);
   useEffect(
     () =>
-      session.store.subscribe(({ selection }, before) => {
+      session.store.subscribe(({ selection, cursor }, before) => {
         if (selection !== before.selection) followSelection(session, selection);
+        else if (cursor > before.cursor && isMessageGone(session)) session.select(null);
       }),
     [session],
   );
+}
+
+/** Returns true if the selection is a message that is not in flight at the step shown. */
+export function isMessageGone(session: Session): boolean {
+  const { selection, cursor } = session.store.getState();
+  return selection?.type === 'message' && !session.frame(cursor).flights.some(({ id }) => id === selection.message);
+}
+
+/** A lesson begins with the panel closed, unless its link opens it. This runs before the effect with which a step opens a panel. */
+function useCloseForLesson(): void {
+  const { open: lesson } = useLesson();
+  useLayoutEffect(() => {
+    if (lesson === null || handled.has(lesson)) return;
+    handled.add(lesson);
+    if (!lesson.resumes || sidePanel().request !== LINKED_REQUEST) closeSidePanel();
+  }, [lesson]);
 }
 
 /** A view that the link or the user has chosen stays. */

@@ -11,6 +11,7 @@ import { useFirstPageText, useSession, useSessionState } from '../session-contex
 import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
+import { isMessageGone } from './follow-tabs.ts';
 import { LegendPanel } from './legend-panel.tsx';
 import styles from './side.module.css';
 import { Tool } from './tools.tsx';
@@ -101,7 +102,8 @@ function MoreDetail(): ReactNode {
 function Inspector(): ReactNode {
   const text = useFirstPageText();
   const tool = useSidePanel((state) => state.tool);
-  const hasSelection = useSessionState(({ selection }) => selection !== null);
+  const session = useSession();
+  const hasSelection = useSessionState(({ selection }) => selection !== null && !isMessageGone(session));
   const box = useRef<HTMLDivElement>(null);
   const request = useSidePanel((state) => state.request);
   // The control that opened a tool is often gone, and the focus with it.

@@ -1,6 +1,6 @@
 /** All ways to give this very moment to somebody else. */
 
-import { Suspense, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { sourcesOfFiles } from '#input';
 import { FRAGMENT_LIMIT } from '#scenario';
 import { Button } from '../controls/button.tsx';
@@ -23,7 +23,7 @@ const QrCode = lazy(async () => (await import('./qr.tsx')).QrCode);
 
 interface ShareProps {
   readonly onClose: () => void;
-  /** `qr` and `embed` are open at once. */
+  /** `embed` opens the dialog at the embed code. */
   readonly part: string | undefined;
 }
 
@@ -32,7 +32,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
   const session = useSession();
   // Before the link is made: it is that of a moment.
   useEffect(() => session.pause(), [session]);
-  const [more, setMore] = useState(part);
+  const [showsEmbed, setShowsEmbed] = useState(part === 'embed');
   const { link, lesson, said, say, options } = useMoment();
   const heading = lesson === null ? share : lesson.kind === 'challenges' ? share.challenge : share.lesson;
   const work = useWork();
@@ -43,45 +43,56 @@ export function ShareDialog({ onClose, part }: ShareProps) {
     if (link !== '' && document.activeElement === field.current) field.current?.select();
   }, [link]);
   const copy = async () => {
-    if (more === 'embed') setMore(undefined);
+    setShowsEmbed(false);
     const isCopied = await copyText(link);
     say(isCopied ? 'copied' : 'by-hand');
     if (!isCopied) field.current?.focus();
   };
-  const turn = (to: string) => setMore(more === to ? undefined : to);
   return (
     <Dialog title={heading.title} onClose={onClose} className={styles.share}>
       <p className={styles.muted}>{heading.text}</p>
-      <input ref={field} className={styles.link} readOnly value={link} aria-label={share.link} onFocus={(event) => event.target.select()} />
-      {options}
+      <div className={styles.linkRow}>
+        <input
+          ref={field}
+          className={styles.link}
+          readOnly
+          value={link}
+          aria-label={share.link}
+          onFocus={(event) => event.target.select()}
+        />
+        <Button kind="strong" onClick={() => void copy()}>
+          {share.copy}
+        </Button>
+      </div>
       <p className={styles.said} role="status" data-said={said}>
-        {work.said?.text ?? (more === 'embed' ? '' : said === 'copied' ? share.copied : said === 'by-hand' ? share.copyByHand : '')}
+        {work.said?.text ?? (showsEmbed ? '' : said === 'copied' ? share.copied : said === 'by-hand' ? share.copyByHand : '')}
       </p>
       {link.length > LONG_LINK && (
-        <p className={styles.muted}>{isTooLong(link) ? share.tooLong(link.length, FRAGMENT_LIMIT) : share.long(link.length)}</p>
+        <div className={styles.linkRow}>
+          <p className={styles.muted}>{isTooLong(link) ? share.tooLong(link.length, FRAGMENT_LIMIT) : share.long(link.length)}</p>
+          {!isTooLong(link) && <SaveFile link={link} />}
+        </div>
       )}
-      <div className={styles.ways}>
-        <Button onClick={() => void copy()}>{share.copy}</Button>
-        <Button aria-expanded={more === 'qr'} onClick={() => turn('qr')}>
-          {share.qr}
-        </Button>
-        {'share' in navigator && <Button onClick={() => void send(link)}>{share.send}</Button>}
-        <SaveFile link={link} />
-        <OpenFile work={work} onOpened={onClose} />
-        <Button aria-expanded={more === 'embed'} onClick={() => turn('embed')}>
-          {share.embed}
-        </Button>
-        <Button onClick={() => openDialog('export', 'picture')}>{share.image}</Button>
-        <Button onClick={() => openDialog('export')}>{exports.open}</Button>
-      </div>
+      <div className={styles.qrBox}>{link !== '' && <QrCode text={link} />}</div>
       <LocalAddress />
-      <DownloadHint />
-      {more === 'qr' && (
-        <Suspense>
-          <QrCode text={link} />
-        </Suspense>
-      )}
-      {more === 'embed' && <EmbedCode link={link} />}
+      <details className={styles.more} open={part === 'embed'}>
+        <summary>{share.more}</summary>
+        <div>
+          {options}
+          <div className={styles.ways}>
+            {'share' in navigator && <Button onClick={() => void send(link)}>{share.send}</Button>}
+            <SaveFile link={link} />
+            <OpenFile work={work} onOpened={onClose} />
+            <Button aria-expanded={showsEmbed} onClick={() => setShowsEmbed(!showsEmbed)}>
+              {share.embed}
+            </Button>
+            <Button onClick={() => openDialog('export', 'picture')}>{share.image}</Button>
+            <Button onClick={() => openDialog('export')}>{exports.open}</Button>
+          </div>
+          <DownloadHint />
+          {showsEmbed && <EmbedCode link={link} />}
+        </div>
+      </details>
     </Dialog>
   );
 }

@@ -7,12 +7,13 @@ import { actionContext } from '../actions/context.ts';
 import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
 import { dropDrawingTool } from '../stage/network/drawing-tool.ts';
 
-/** `playsOn`: starts playback after the command, to show its effect. */
+/** `playsOn`: starts playback after the command, to show its effect, unless the user is stepping by hand. */
 export function doAct(session: Session, act: StageAct, playsOn = true): void {
   const [action, context] = [STAGE_ACTIONS[act], actionContext(session)];
   if (!('command' in action) || !isEnabled(action, context)) return runAction(action, context);
   dropDrawingTool(session);
-  void session.act(action.command(context) as Command).then(() => playsOn && session.play());
+  const startsPlayback = playsOn && !context.state.isStepping;
+  void session.act(action.command(context) as Command).then(() => startsPlayback && session.play());
 }
 
 export function commandsOf(session: Session): readonly Command[] {

@@ -14,6 +14,7 @@ import { commandsOf, doAct } from './acts.ts';
 import { Sentence } from './sentence.tsx';
 import { StartButton } from './start-button.tsx';
 import styles from './story.module.css';
+import { UndoButton } from './undo-button.tsx';
 import { Upcoming } from './upcoming.tsx';
 import { isHolding, useNarration } from './use-narration.ts';
 import { WaysOn } from './ways-on.tsx';
@@ -34,7 +35,9 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const note = isAtScene ? scene.note : undefined;
   const idea = isCalm ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
   const position = [
-    ...(scene === undefined ? [] : [story.scene(place, of), scene.name]),
+    ...(scene === undefined ? [] : [story.scene(place, of)]),
+    // A scene's name describes its own step, and may be untrue of the next.
+    ...(isAtScene ? [scene.name] : []),
     ...(leap > 0 ? [story.state.later(text.screen.millis(leap))] : []),
   ];
   return (
@@ -45,8 +48,13 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
         </Button>
       )}
       {isAtStart && <StartButton />}
-      {next !== undefined && idea === undefined && !isAtStart && !isDetailed && (
-        <Button kind="strong" data-moves-run="play" label={story.nextHint} onClick={() => session.play(next.frame)}>
+      {next !== undefined && !isAtStart && !isDetailed && (
+        <Button
+          kind={idea === undefined ? 'strong' : 'quiet'}
+          data-moves-run="play"
+          label={story.nextHint}
+          onClick={() => session.play(next.frame)}
+        >
           {story.next}
           <Icon name="forward" size={18} />
         </Button>
@@ -63,6 +71,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
             <Sentence>{(isDetailed ? reason : (note ?? idea?.text ?? reason)) ?? ''}</Sentence>
           </span>
           <Suspense>{step > 0 && <WhyLinks step={step} />}</Suspense>
+          <UndoButton />
         </p>
         {isDetailed && <Upcoming />}
       </div>

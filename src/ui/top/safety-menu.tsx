@@ -3,6 +3,7 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
 import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSetup } from '../session-context.tsx';
+import { useIsNarrow } from '../state/layout.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './top-bar.module.css';
 
@@ -13,6 +14,7 @@ export function SafetyMenu() {
   const { screen } = text;
   const { violations } = useShownFrame()[0];
   const setup = useSetup();
+  const isNarrow = useIsNarrow();
   const first = violations[0];
   const { brokenRules } = setup;
   // A program can fail its check without violating a property. "No violation" beside that failure would mislead.
@@ -27,10 +29,14 @@ export function SafetyMenu() {
       tone={first === undefined ? 'good' : 'violation'}
       align="end"
       face={
-        <>
-          <Icon name={first === undefined ? 'check' : 'alert'} size={16} />
-          <span className={styles.word}>{chip}</span>
-        </>
+        isNarrow ? (
+          <span className={styles.verdict}>{first === undefined ? screen.top.safe : screen.top.unsafe}</span>
+        ) : (
+          <>
+            <Icon name={first === undefined ? 'check' : 'alert'} size={16} />
+            <span>{chip}</span>
+          </>
+        )
       }
     >
       <div className={styles.safety}>

@@ -17,9 +17,7 @@ import { Seed } from './seed.tsx';
 import styles from './settings-menu.module.css';
 
 export function SettingsMenu({ of }: { readonly of: FeatureScreen }): ReactNode {
-  const hasRun = of.showsRun;
-  const { layout, screen, palette, language } = useFirstPageText();
-  const keyOf = useWrittenKey();
+  const { layout } = useFirstPageText();
   return (
     <Menu
       title={layout.menus.settings}
@@ -29,6 +27,17 @@ export function SettingsMenu({ of }: { readonly of: FeatureScreen }): ReactNode 
       tone="bare"
       face={<Icon name="more" size={20} />}
     >
+      <SettingsItems of={of} />
+    </Menu>
+  );
+}
+
+export function SettingsItems({ of }: { readonly of: FeatureScreen }): ReactNode {
+  const hasRun = of.showsRun;
+  const { layout, screen, palette, language } = useFirstPageText();
+  const keyOf = useWrittenKey();
+  return (
+    <>
       <MenuItem title={screen.top.help} shortcut={keyOf('help')} onClick={() => openDialog('help')} />
       <MenuItem
         title={layout.menus.manual}
@@ -40,7 +49,7 @@ export function SettingsMenu({ of }: { readonly of: FeatureScreen }): ReactNode 
         <Choices />
         {hasRun && <Seed />}
       </div>
-    </Menu>
+    </>
   );
 }
 

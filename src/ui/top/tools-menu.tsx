@@ -1,4 +1,4 @@
-/** The Tools menu: the other screens and kinds of cluster, and the tools that open in place of the inspector. */
+/** The Tools menu: the other screens and kinds of cluster, and the tools that open in place of the inspector. On a phone it also holds the settings. */
 import type { ReactNode } from 'react';
 import { LAB, navigate } from '#page/route.ts';
 import { Icon } from '../controls/icon.tsx';
@@ -14,6 +14,7 @@ import { useCanGive } from '../state/allowed-commands.ts';
 import { toggleDiagramBelow, useIsNarrow } from '../state/layout.ts';
 import { present } from '../state/presenting.ts';
 import { openTab, panelWords, TOOL_NAMES, tabTitle } from '../tabs.ts';
+import { SettingsItems } from './settings-menu.tsx';
 import styles from './top-bar.module.css';
 
 /** The screens that have a button of their own in a wide header. */
@@ -30,13 +31,19 @@ export function ToolsMenu({ screen }: { readonly screen: FeatureScreen }): React
       title={tools}
       name="tools"
       tone="bare"
-      align={screen === LAB_SCREEN ? 'start' : 'end'}
+      align={screen === LAB_SCREEN && !isNarrow ? 'start' : 'end'}
       {...(isNarrow ? { label: tools, face: <Icon name="menu" size={20} /> } : { face: tools, hasArrow: true })}
     >
       <div className={styles.toolColumns}>
         <Destinations hasRun={screen.showsRun} />
         {screen.showsRun && <RunTools />}
       </div>
+      {isNarrow && (
+        <>
+          <hr />
+          <SettingsItems of={screen} />
+        </>
+      )}
     </Menu>
   );
 }

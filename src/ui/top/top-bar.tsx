@@ -40,7 +40,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
             {screenNamed('teach').title[language]}
           </Button>
         )}
-        <ToolsMenu screen={screen} />
+        {!isNarrow && <ToolsMenu screen={screen} />}
       </div>
       {!hasTitle && !isNarrow && <span className={styles.space} />}
       {screen.showsRun && <SafetyMenu />}
@@ -61,7 +61,7 @@ export function TopBar({ screen }: { readonly screen: FeatureScreen }): ReactNod
             {isNarrow ? <Icon name="share" /> : words.top.share}
           </Button>
         )}
-        <SettingsMenu of={screen} />
+        {isNarrow ? <ToolsMenu screen={screen} /> : <SettingsMenu of={screen} />}
       </div>
     </header>
   );

@@ -4,6 +4,7 @@ import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { useSessionState } from '../session-context.tsx';
+import { useIsNarrow } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { useScenes } from '../state/scene.ts';
 import { Strip } from '../story/strip.tsx';
@@ -13,7 +14,8 @@ const Lesson = lazy(async () => (await import('../lesson/lesson.tsx')).Lesson);
 
 /**
  * The layout sets its height (`--sentence`). A lesson or a scene's note may make it higher. The text of other steps scrolls instead, so
- * that the stage keeps its size while the user steps. `tells`: `events` is the detailed narration.
+ * that the stage keeps its size while the user steps; on a phone the rare text that is too long makes it higher too.
+ * `tells`: `events` is the detailed narration.
  */
 export function Caption({ tells }: { readonly tells: 'story' | 'events' }): ReactNode {
   const { open: lesson } = useLesson();
@@ -21,13 +23,14 @@ export function Caption({ tells }: { readonly tells: 'story' | 'events' }): Reac
   const isAtScene = useSessionState(({ playing, cursor }) => !playing && scenes.some(({ frame }) => frame === cursor));
   const isEditingLogs = useIsEditingLogs();
   const view = useView().name;
+  const isNarrow = useIsNarrow();
   const isDetailed = tells === 'events';
   return (
     <div
       className={styles.caption}
       data-yields={isEditingLogs && view === 'logs'}
       data-part="sentence"
-      data-grows={!isDetailed && (lesson !== null || isAtScene)}
+      data-grows={!isDetailed && (lesson !== null || isAtScene || isNarrow)}
     >
       {isDetailed ? (
         <Strip isDetailed />

@@ -1,7 +1,7 @@
 /** The row above the stage: the view switch, and the one-click commands. */
 
 import { type ReactNode, useEffect } from 'react';
-import { actText, isDown, type StageAct, suggestion } from '#view/story';
+import { actText, isDown, type StageAct } from '#view/story';
 import { isEnabled } from '../actions/action.ts';
 import { actionContext } from '../actions/context.ts';
 import { STAGE_ACTIONS } from '../actions/stage-actions.ts';
@@ -13,7 +13,7 @@ import { useFirstPageText, useSession, useSessionState, useText } from '../sessi
 import { dropDrawingTool, toggleOneWay, useDrawingTool } from '../stage/network/drawing-tool.ts';
 import { useIsNarrow, useMoreDetail } from '../state/layout.ts';
 import { useChallengeRule } from '../state/open-lesson.ts';
-import { commandsOf, doAct } from '../story/acts.ts';
+import { doAct } from '../story/acts.ts';
 import { openTab } from '../tabs.ts';
 import { PartitionMenu } from './partition-menu.tsx';
 import styles from './stage-bar.module.css';
@@ -75,16 +75,9 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
   const text = useFirstPageText();
   const label = useSessionState(({ cursor }) => actText(text, command, session.frame(cursor)));
   const isNarrow = useIsNarrow();
-  const rule = useChallengeRule();
+  // The rule of a challenge decides which commands are enabled.
+  useChallengeRule();
   const canRun = useSessionState(({ status }) => status !== 'opening' && isEnabled(STAGE_ACTIONS[command], actionContext(session)));
-  // A challenge has its own goal, so no command is suggested during one.
-  const isSuggested = useSessionState(
-    ({ telling, cursor, playing }) =>
-      rule === null &&
-      playing &&
-      telling.calm &&
-      suggestion(text, session.frame(cursor), commandsOf(session), session.setup()).act === command,
-  );
   return (
     <Button
       className={styles.command}
@@ -93,7 +86,6 @@ function StageCommand({ command, isPressed, playsOn }: StageCommandProps) {
       title={command === 'partition' || command === 'heal' ? text.views.commandKeys[command] : label}
       aria-pressed={isPressed}
       data-act={command}
-      kind={isSuggested && isPressed !== true ? 'strong' : 'quiet'}
       // The second click of a double click would undo Isolate with Heal.
       onClick={({ detail }) => (detail < 2 || command === 'write') && doAct(session, command, playsOn)}
     >

@@ -61,6 +61,7 @@ export const SCREEN_EN = {
     anotherSeed: 'Random seed',
     rulesBroken: (state: string, rules: number) => `${state}, ${rules === 1 ? 'one rule' : `${rules} rules`} broken`,
     safe: 'No violation',
+    unsafe: 'Violation',
     violated: (property: string) => `Violated: ${property}`,
     safetyTitle: 'Safety properties',
     share: 'Share',
@@ -217,7 +218,6 @@ export const SCREEN_EN = {
   details: {
     title: 'Details',
     nothing: 'Select a node, message, link or log entry to see its details.',
-    gone: 'This message is no longer in flight.',
     goneEntry: 'This entry is not in the log at this step.',
     state: 'State',
     role: 'Role',

@@ -29,6 +29,7 @@ export const SHARE_EN = {
   copied: 'Copied to the clipboard.',
   copyByHand: 'Copy the link from this field.',
   qr: 'QR code',
+  more: 'More options',
   qrLabel: 'QR code of this step',
   qrTooLong: (length: number, most: number) =>
     `This link has ${length} characters; a QR code that phones can read has at most ${most}. Send the link or the file.`,

@@ -73,7 +73,6 @@ const TRANSPORT: Screen['transport'] = {
 const DETAILS: Screen['details'] = {
   title: '详情',
   nothing: '选择节点、消息、链路或日志条目以查看详情。',
-  gone: '该消息已不在传输中。',
   goneEntry: '在这一步，该条目不在日志中。',
   state: '状态',
   role: '角色',
@@ -165,6 +164,7 @@ export const SCREEN_ZH: Screen = {
     seed: '种子',
     anotherSeed: '随机种子',
     rulesBroken: (state, rules) => `${state}，已破坏 ${rules} 条规则`,
+    unsafe: '有违规',
     safe: '无违规',
     violated: (property) => `违反：${property}`,
     safetyTitle: '安全性质',

@@ -29,6 +29,7 @@ export const SHARE_ZH: Words<typeof SHARE_EN> = {
   copied: '已复制到剪贴板。',
   copyByHand: '请从此文本框复制链接。',
   qr: '二维码',
+  more: '更多选项',
   qrLabel: '当前步骤的二维码',
   qrTooLong: (length, most) => `此链接有 ${length} 个字符，而手机可识别的二维码最多容纳 ${most} 个。请改为发送链接或文件。`,
   send: '发送……',

@@ -1,0 +1,34 @@
+/** Offers to undo the user's last action, beside the narration. */
+import type { ReactNode } from 'react';
+import type { Act } from '#scenario';
+import { isEnabled, runAction } from '../actions/action.ts';
+import { actionContext } from '../actions/context.ts';
+import { TIME_ACTIONS } from '../actions/time-actions.ts';
+import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { runState } from '../state/run-state.ts';
+import styles from './story.module.css';
+
+/** The commands with which the run was opened. Opening a run can be undone too, but is no action on the cluster. */
+const opened = runState<{ readonly acts?: readonly Act[] }>({}, (_, session) => ({ acts: session.scenario().acts }));
+
+export function UndoButton(): ReactNode {
+  const session = useSession();
+  const { transport } = useFirstPageText().screen;
+  const { acts: original } = opened.useValue();
+  const hasActed = useSessionState(() => {
+    const { acts } = session.scenario();
+    return acts.length !== original?.length || JSON.stringify(acts.at(-1)) !== JSON.stringify(original.at(-1));
+  });
+  const isOffered = useSessionState(({ canUndo }) => canUndo && hasActed && isEnabled(TIME_ACTIONS.undo, actionContext(session)));
+  if (!isOffered) return null;
+  return (
+    <button
+      type="button"
+      className={`${styles.why} ${styles.undo}`}
+      data-needs-page=""
+      onClick={() => runAction(TIME_ACTIONS.undo, actionContext(session))}
+    >
+      <span>{transport.undo}</span>
+    </button>
+  );
+}
