@@ -53,7 +53,7 @@ test('a lesson is written by mouse, and answered from its link in a new profile 
 test('a draft is reordered and previewed, survives a reload, and is not replaced by a link', async ({ page }) => {
   await startDraft(page, /^New lesson/, 'Mine');
   await addScene(page, 'First', 'The first text.');
-  await new ClusterPage(page).inTimeMenu('Next key event');
+  await new ClusterPage(page).inTimeMenu('Next headline');
   await addScene(page, 'Second', 'The second text.');
   await button(page, 'Move item 2 up').click();
   await expect(lessonCards(page)).toHaveText([/^Second/, /^First/]);

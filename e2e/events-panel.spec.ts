@@ -15,6 +15,7 @@ test('the Events panel follows the current event, and can be scrolled away from 
   await expect(events.getByRole('listitem').first()).toBeInViewport({ ratio: 1 });
   await expect(current).toHaveCount(0);
 
+  await events.getByRole('checkbox', { name: 'All events' }).check();
   for (const step of [400, 100]) {
     await slider.fill(`${step}`);
     await expect(current).toContainText(`${step}`);
@@ -25,7 +26,6 @@ test('the Events panel follows the current event, and can be scrolled away from 
   await new ClusterPage(page).inTimeMenu('Go to the latest step');
   const root = page.locator('[data-frame]');
   const head = Number(await root.getAttribute('data-head'));
-  await events.getByRole('checkbox').check();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(async () => Number(await root.getAttribute('data-frame'))).toBeGreaterThan(head + 20);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();

@@ -165,7 +165,7 @@ test('every key of the map does what the map says', async ({ page }) => {
     await press('Shift+W');
     await page.keyboard.press('Escape');
     await cluster.show('events');
-    const heartbeats = page.getByRole('checkbox', { name: 'Heartbeats' });
+    const heartbeats = page.getByRole('checkbox', { name: 'All events' });
     const on = await heartbeats.isChecked();
     await page.keyboard.press('h');
     await expect(heartbeats).toBeChecked({ checked: !on });

@@ -60,8 +60,8 @@ const command =
     const hash = await cluster.hash();
     await cluster.button(name).first().click();
     await expect.poll(() => cluster.hash()).not.toBe(hash);
-    // Without More detail, a command starts playback.
-    if (cluster.page.url().includes('layout=learn')) await cluster.button('Pause').click();
+    await cluster.settled();
+    if (await cluster.button('Pause').isVisible()) await cluster.button('Pause').click();
   };
 
 const TIME_MOVES = [play, seek, press('ArrowRight', 6), press('ArrowLeft', 3)];
@@ -113,7 +113,7 @@ test('an embed: every pause equals its link in a fresh page', async ({ page, bro
   }
 });
 
-test('the headline is the step’s event, and pointing at a node in it highlights that node', async ({ page }) => {
+test('pointing at a node in the headline highlights it; the arrows go by key events, and . and , by every event', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=8', 'learn');
   const headline = page.getByRole('region', { name: 'What just happened' }).getByRole('heading');
@@ -122,4 +122,13 @@ test('the headline is the step’s event, and pointing at a node in it highlight
   await expect(page.locator('[data-mark="node"][data-lit="true"]')).toHaveAccessibleName(/^Node 3, /);
   await page.mouse.move(0, 0);
   await expect(page.locator('[data-mark="node"][data-lit="true"]')).toHaveCount(0);
+
+  for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowRight');
+  await expect(headline).toHaveText('Node 3 wins the election and becomes leader of term 1.');
+  for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowLeft');
+  await expect(headline).toHaveText('Node 3 becomes a candidate and starts term 1.');
+  await page.keyboard.press('.');
+  await expect(cluster.root).toHaveAttribute('data-frame', '8');
+  for (const key of ',,') await page.keyboard.press(key);
+  await expect(cluster.root).toHaveAttribute('data-frame', '6');
 });

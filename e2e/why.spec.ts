@@ -117,7 +117,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     const cluster = await openAt(page, await momentOfPreset('minority-partition', twoApart));
     await page.keyboard.press('Shift+W');
     await cluster.button('Why is entry 2 of term 1 not committed?').click();
-    await expect(answer(page)).toContainText('It is acknowledged by nodes 2 and 3 (2 so far, needs 3).');
+    await expect(answer(page)).toContainText('It is acknowledged by nodes 2 and 3 (2 of 3 needed).');
     await expect(answer(page).getByRole('list', { name: 'What node 2, the leader, knows' }).getByRole('img', { name: 'no' })).toHaveCount(
       1,
     );
@@ -169,9 +169,7 @@ test('why not: an entry is not committed, a node does not lead or send, a read h
     await cluster.button('Send').click();
     await cluster.settled();
     await cluster.button(/^Why no response\? Why is there no response to get/).click();
-    await expect(answer(page)).toContainText(
-      `A heartbeat sent after the read arrived was acknowledged by node ${leader} (1 so far, needs 3).`,
-    );
+    await expect(answer(page)).toContainText(`A heartbeat sent after the read arrived was acknowledged by node ${leader} (1 of 3 needed).`);
     await expect(answer(page)).toContainText('thesis §6.4');
   });
 });

@@ -84,7 +84,7 @@ describe('why something does not happen', () => {
       'joint-and-the-new-are-cut-off',
       80,
       write('put a = 1'),
-      'no node of the new configuration (0 so far, needs 2) and nodes 1, 2 and 3 of the old one',
+      'no node of the new configuration (0 of 2 needed) and nodes 1, 2 and 3 of the old one',
     ],
     [
       'votes-slower-than-elections',

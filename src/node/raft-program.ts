@@ -147,6 +147,8 @@ interface CallBase {
   readonly clock: number;
   /** True for a timer that a `campaign` command fired early. */
   readonly isForced: boolean;
+  /** True if the program is the unchanged built-in one, whose reasons are known. */
+  readonly isBuiltIn?: boolean;
   /** For `start`: the saved state, as a follower. */
   readonly before: ProgramState;
 }

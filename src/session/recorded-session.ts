@@ -5,7 +5,17 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Scenario } from '#scenario';
-import { type ClusterSetup, type Frame, type FrameNumber, type Moment, type Pace, paceOf, type Upcoming, type VirtualTime } from '#sim';
+import {
+  type ClusterSetup,
+  type Frame,
+  type FrameNumber,
+  type KeyEvents,
+  type Moment,
+  type Pace,
+  paceOf,
+  type Upcoming,
+  type VirtualTime,
+} from '#sim';
 import { animationFrames } from './browser.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
 import { Pacer } from './playback/pacer.ts';
@@ -113,6 +123,11 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     this.#player.previous();
   }
 
+  stepToKeyEvent(direction: 1 | -1): Promise<void> {
+    this.pause();
+    return this.#player.stepToKeyEvent(direction);
+  }
+
   seek(number: FrameNumber): void {
     this.#player.seek(number);
   }
@@ -154,6 +169,10 @@ export class RecordedSession implements Pick<Session, keyof Session> {
 
   moments(): readonly Moment[] {
     return this.#frames.moments();
+  }
+
+  keyEvents(): KeyEvents {
+    return this.#frames.keyEvents();
   }
 
   marks(): readonly Mark[] {

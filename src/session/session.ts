@@ -9,7 +9,7 @@ import { loadOfferedProgram } from '#compat';
 import { type DirectoryFile, type DiskPicture, directoryOf, type Program } from '#node';
 import type { NodeId } from '#raft';
 import { type LinkedLesson, openingScenario, type Scenario, type StageView } from '#scenario';
-import type { ClusterSetup, Command, Frame, FrameNumber, Moment, Upcoming, VirtualTime } from '#sim';
+import type { ClusterSetup, Command, Frame, FrameNumber, KeyEvents, Moment, Upcoming, VirtualTime } from '#sim';
 import type { SessionEdges } from './edges.ts';
 import type { Branch } from './history/branches.ts';
 import { History } from './history/history.ts';
@@ -144,6 +144,12 @@ export class Session {
   /** One event back and stop there. */
   previous(): void {
     this.#player.previous();
+  }
+
+  /** Goes to the next or the previous key event; in an idle cluster, by one round of heartbeats. */
+  stepToKeyEvent(direction: 1 | -1): Promise<void> {
+    this.pause();
+    return this.#player.stepToKeyEvent(direction);
   }
 
   /** Shows that frame (clamped to 0..head) and stops there. No simulation, no worker. */
@@ -346,6 +352,10 @@ export class Session {
   /** What there is to tell of the run so far, ascending by frame; the same list until something is added. */
   moments(): readonly Moment[] {
     return this.#run.frames().moments();
+  }
+
+  keyEvents(): KeyEvents {
+    return this.#run.frames().keyEvents();
   }
 
   /** @deprecated Use `moments`. */

@@ -47,3 +47,16 @@ test('a headline never comes before its event is drawn, however slow the machine
   expect(told.size).toBeGreaterThan(3);
   session.dispose();
 });
+
+test('quick presses reach the same key event as slow ones, and the run knows that it is being stepped', async () => {
+  const presses = [1, 1, 1, 1, -1, 1, 1] as const;
+  const [{ session: slow }, { session: quick }] = [await openDesk(), await openDesk()];
+  for (const direction of presses) await slow.stepToKeyEvent(direction);
+  await Promise.all(presses.map((direction) => quick.stepToKeyEvent(direction)));
+  const { cursor, steppedFrom } = slow.store.getState();
+  expect(slow.keyEvents().frames().slice(5)).toEqual([steppedFrom, cursor]);
+  expect(quick.store.getState()).toMatchObject({ cursor, head: cursor, steppedFrom, isStepping: true });
+  quick.play();
+  expect(quick.store.getState()).toMatchObject({ steppedFrom: null, isStepping: false });
+  for (const session of [slow, quick]) session.dispose();
+});

@@ -27,6 +27,9 @@ const EVENTS_PER_REPORT = 50;
 /** Events made in one go before whoever else waits in the queue gets a turn. */
 const EVENTS_PER_TURN = 100;
 
+/** The most events that one step to a key event makes. A sleeping region may never have another. */
+const EVENTS_PER_STEP = 3_000;
+
 /** While play waits for the machines, panels are drawn at one of so many animation frames: every answer waits for the drawing. */
 const PICTURES_BEHIND = 4;
 
@@ -50,6 +53,9 @@ export class Player {
   #wanted: VirtualTime = 0;
   /** Incremented by every navigation request. A search ends when it changes. */
   #requestCount = 0;
+
+  /** The steps to key events that are waiting in the queue or making events. */
+  #queuedSteps = 0;
 
   readonly #pacer: Pacer;
   /** The last frame that play may show now. */
@@ -150,6 +156,42 @@ export class Player {
   /** One event back. */
   previous(): void {
     this.#stepTo(this.#nextInRegion(-1));
+  }
+
+  /** Goes to the adjacent key event. Presses that arrive while events are being made take effect afterwards, in their order. */
+  async stepToKeyEvent(direction: 1 | -1): Promise<void> {
+    if (this.#queuedSteps === 0 && this.#stepWithinRun(direction)) return;
+    this.#queuedSteps += 1;
+    await this.#queue.enqueue(async () => {
+      try {
+        if (this.#stepWithinRun(direction)) return;
+        await this.#stepBeyondRun();
+      } finally {
+        this.#queuedSteps -= 1;
+      }
+      // Starting the workers takes time, so it follows the last of several quick presses.
+      if (this.#queuedSteps === 0) await this.#run.goLive();
+    });
+  }
+
+  /** Returns false if the run has not reached the key event yet. A breakpoint on the way stops the step. */
+  #stepWithinRun(direction: 1 | -1): boolean {
+    const [keyEvents, from] = [this.#run.frames().keyEvents(), this.cursor()];
+    const to = direction === 1 ? keyEvents.stopAfter(from) : keyEvents.stopBefore(from);
+    if (to === undefined) return false;
+    this.#stepTo(direction === 1 ? (this.#stopWithin(from, to - 1) ?? to) : to);
+    return true;
+  }
+
+  async #stepBeyondRun(): Promise<void> {
+    const [request, last] = [this.#requestCount, this.#run.head() + EVENTS_PER_STEP];
+    while (this.#run.head() < last && (await this.#run.step()) !== 'quiet') {
+      if (request !== this.#requestCount || this.#stepWithinRun(1)) return;
+      await this.#run.yieldIfDue();
+    }
+    if (request !== this.#requestCount) return;
+    this.#stepTo(this.#run.head());
+    if (this.#run.head() >= last) notify(this.#store, 'no-key-event', '');
   }
 
   #stepTo(number: FrameNumber): void {

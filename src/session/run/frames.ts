@@ -1,6 +1,6 @@
 /** Every frame so far, by number and by time. Looking back is an index. */
 
-import type { ClusterSetup, Frame, FrameNumber, Moment, VirtualTime } from '#sim';
+import type { ClusterSetup, Frame, FrameNumber, KeyEvents, Moment, VirtualTime } from '#sim';
 import { lastAtMost, Moments, regionFrame, regionSetup } from '#sim';
 
 /** Invariant: frame n stands at place n; times never fall. */
@@ -83,6 +83,10 @@ export class Frames {
     let number = from + 1;
     while (this.at(number).violations.length === violations.length) number += 1;
     return this.at(number);
+  }
+
+  keyEvents(): KeyEvents {
+    return this.#moments.keyEvents;
   }
 
   /** What there is to tell, ascending by frame; the same list until something is added. */

@@ -1,4 +1,4 @@
-/** What is worth telling of one frame: at most one thing, the weightiest. */
+/** Decides whether an event matters, and names the most important thing that happened in it. */
 import { type AnyFact, type ClientOp, decodeRequest } from '#node';
 import { type Entry, type Index, NONE, type NodeId } from '#raft';
 import type { Command } from '../command.ts';
@@ -7,18 +7,24 @@ import type { Frame, NodeView } from '../frame.ts';
 import { entryAt } from '../log-view.ts';
 import { storedOn } from '../quorum.ts';
 import { nodeOf } from '../role.ts';
+import { isMinorEvent } from './minor-events.ts';
 import { type Happening, MOMENTS, type MomentType } from './moment.ts';
 import { isSplitVote } from './split-vote.ts';
 
-type Told = Partial<Omit<Happening, 'type' | 'frame' | 'time'>> & { readonly type: MomentType };
+type Finding = Partial<Omit<Happening, 'type' | 'frame' | 'time'>> & { readonly type: MomentType };
 
-/** Undefined for heartbeats, timers, flushes and whatever else changes nothing that people would tell. */
+/** Returns undefined for routine events, such as a heartbeat or an acknowledgement that no majority needs. */
 export function happeningIn(previous: Frame, frame: Frame): Happening | undefined {
-  let best: Told | undefined;
-  for (const told of toldOf(previous, frame)) {
-    if (best === undefined || MOMENTS[told.type].weight > MOMENTS[best.type].weight) best = told;
+  let best: Finding | undefined;
+  for (const finding of findingsOf(previous, frame)) {
+    if (best === undefined || MOMENTS[finding.type].weight > MOMENTS[best.type].weight) best = finding;
   }
-  if (best === undefined) return undefined;
+  if (best !== undefined) return happeningOf(frame, best);
+  const [before, after] = [nodeOf(previous.nodes, nodeIn(frame)), nodeOf(frame.nodes, nodeIn(frame))];
+  return isMinorEvent(previous, frame, before, after) ? happeningOf(frame, { type: 'minor' }) : undefined;
+}
+
+export function happeningOf(frame: Frame, finding: Finding): Happening {
   return {
     frame: frame.number,
     time: frame.time,
@@ -31,7 +37,7 @@ export function happeningIn(previous: Frame, frame: Frame): Happening | undefine
     of: 0,
     command: undefined,
     property: undefined,
-    ...best,
+    ...finding,
   };
 }
 
@@ -40,7 +46,7 @@ export function nodeIn({ event }: Frame): NodeId {
   return event.type === 'origin' ? NONE : event.node;
 }
 
-function* toldOf(previous: Frame, frame: Frame): Generator<Told> {
+function* findingsOf(previous: Frame, frame: Frame): Generator<Finding> {
   const broken = frame.violations[previous.violations.length];
   if (broken !== undefined) yield { type: 'violation', property: broken.property, node: broken.nodes[0] ?? NONE, index: broken.index };
   if (frame.event.type === 'command') yield* actOf(previous, frame, frame.event.command, frame.event.note !== undefined);
@@ -51,15 +57,15 @@ function* toldOf(previous: Frame, frame: Frame): Generator<Told> {
   yield* roleOfNode(before, after, previous, frame);
   yield* logOfNode(before, after, previous);
   for (const fact of frame.facts) {
-    const told = factTold(fact, after);
-    if (told !== undefined) yield told;
+    const finding = findingOfFact(fact, after);
+    if (finding !== undefined) yield finding;
   }
   if (before.vote !== after.vote || before.term !== after.term) {
     if (isSplitVote(frame) && !isSplitVote(previous)) yield { type: 'split-vote' };
   }
 }
 
-function* actOf(previous: Frame, frame: Frame, command: Command, isVain: boolean): Generator<Told> {
+function* actOf(previous: Frame, frame: Frame, command: Command, isVain: boolean): Generator<Finding> {
   if (isVain) return;
   if (command.type === 'request') {
     if (command.op.type !== 'get') yield { type: 'write', op: command.op, command };
@@ -75,7 +81,7 @@ function* actOf(previous: Frame, frame: Frame, command: Command, isVain: boolean
   yield { type, command, other: wasLeader ? nodeIn(frame) : NONE };
 }
 
-function* roleOfNode(before: NodeView, after: NodeView, previous: Frame, frame: Frame): Generator<Told> {
+function* roleOfNode(before: NodeView, after: NodeView, previous: Frame, frame: Frame): Generator<Finding> {
   if (after.health === 'stopped' && before.health === 'up') yield { type: 'stop' };
   if (after.health !== 'up') return;
   if (after.state === 'StateLeader' && before.state !== 'StateLeader') {
@@ -111,7 +117,7 @@ function entryIn(
   return found;
 }
 
-function* logOfNode(before: NodeView, after: NodeView, previous: Frame): Generator<Told> {
+function* logOfNode(before: NodeView, after: NodeView, previous: Frame): Generator<Finding> {
   if (after.health !== 'up' || before.incarnation !== after.incarnation) return;
   if (after.commit > before.commit && after.state === 'StateLeader' && previous.nodes.every(({ commit }) => commit < after.commit)) {
     const { index, op, kind } = entryIn(after, before.commit, after.commit);
@@ -127,7 +133,7 @@ function* logOfNode(before: NodeView, after: NodeView, previous: Frame): Generat
   }
 }
 
-function factTold(fact: AnyFact, node: NodeView): Told | undefined {
+function findingOfFact(fact: AnyFact, node: NodeView): Finding | undefined {
   switch (fact.type) {
     case 'VoteCast':
       return fact.voteType === 'MsgVote' ? { type: 'vote', other: fact.candidate, term: node.term } : undefined;

@@ -1,5 +1,6 @@
 /** What people would tell of a run, and how fast it is played. */
 export { happeningIn, nodeIn } from './happening.ts';
+export { hasUnsavedState, type KeyEvents } from './key-events.ts';
 export type { Happening, Moment, MomentType } from './moment.ts';
 export { MOMENTS } from './moment.ts';
 export { Moments } from './moments.ts';

@@ -1,7 +1,4 @@
-/**
- * The moments of a run: what a person would tell of it. One list gives the headline, the marks of the timeline, the pace of play, the step to
- * the next moment and the scenes of a run that has none of its own.
- */
+/** A moment is a group of key events that playback shows under one headline. Moments set Auto speed and the marks of the timeline. */
 import type { ClientOp } from '#node';
 import type { Index, NodeId, Term } from '#raft';
 import type { Command, FrameNumber, VirtualTime } from '../command.ts';
@@ -47,6 +44,8 @@ export const MOMENTS = {
   mismatch: { weight: 2, hold: 1.2 },
   store: { weight: 1, hold: 1.2 },
   compaction: { weight: 1, hold: 1.2 },
+  /** A key event without a headline of its own in playback. */
+  minor: { weight: 0, hold: 0 },
   /** Many of the same, told in brief. */
   writes: { weight: 4, hold: 1.6 },
   'no-majority': { weight: 4, hold: 1.6 },

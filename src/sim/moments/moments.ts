@@ -1,7 +1,7 @@
 /** The moments of a run that grows: what was told is not told again in other words. */
 import type { Frame } from '../frame.ts';
 import type { ClusterSetup } from '../setup.ts';
-import { happeningIn } from './happening.ts';
+import { KeyEvents } from './key-events.ts';
 import { type Happening, MOMENTS, type Moment } from './moment.ts';
 import { type Pace, paceOf } from './pace.ts';
 import { tell } from './telling.ts';
@@ -13,6 +13,7 @@ const DECISIVE = 5;
 
 export class Moments {
   readonly pace: Pace;
+  readonly keyEvents: KeyEvents;
   readonly #happenings: Happening[] = [];
   /** Told for good: those of the happenings before `#open`. */
   readonly #settled: Moment[] = [];
@@ -21,11 +22,12 @@ export class Moments {
 
   constructor(setup: ClusterSetup) {
     this.pace = paceOf(setup);
+    this.keyEvents = new KeyEvents(setup);
   }
 
   add(previous: Frame, frame: Frame): void {
-    const happening = happeningIn(previous, frame);
-    if (happening === undefined) return;
+    const happening = this.keyEvents.add(previous, frame);
+    if (happening === undefined || happening.type === 'minor') return;
     this.#settle(happening);
     this.#happenings.push(happening);
     this.#told = undefined;

@@ -12,14 +12,24 @@ export const TIME_ACTIONS = {
     inRecording: 'works',
     label: ({ actions }) => actions.next,
     key: 'ArrowRight',
-    otherKeys: ['.'],
-    run: ({ session, page }) => page.walkInside(session, 1) || session.next(),
+    run: ({ session, page }) => page.walkInside(session, 1) || page.stepOnce(session, 1),
   },
   previous: {
     inRecording: 'works',
     label: ({ actions }) => actions.previous,
     key: 'ArrowLeft',
-    otherKeys: [','],
+    run: ({ session, page }) => page.walkInside(session, -1) || page.stepOnce(session, -1),
+  },
+  nextEvent: {
+    inRecording: 'works',
+    label: ({ actions }) => actions.nextEvent,
+    key: '.',
+    run: ({ session, page }) => page.walkInside(session, 1) || session.next(),
+  },
+  previousEvent: {
+    inRecording: 'works',
+    label: ({ actions }) => actions.previousEvent,
+    key: ',',
     run: ({ session, page }) => page.walkInside(session, -1) || session.previous(),
   },
   nextOfKind: { label: ({ actions }) => actions.nextOfKind, key: '>', run: step('chosen', 'forward') },
@@ -93,8 +103,8 @@ function travel(direction: 'undo' | 'redo'): { applies: (context: ActionContext)
 }
 
 /** The same key also stops a search or a slow opening. */
-function togglePlay({ session, state: { playing, lookingFor, opening } }: ActionContext): void {
-  if (playing || lookingFor !== null || opening !== null) session.pause();
+function togglePlay({ session, page, state: { playing, lookingFor, opening } }: ActionContext): void {
+  if (playing || lookingFor !== null || opening !== null) page.pauseAtHeadline(session);
   else session.play();
 }
 

@@ -1,16 +1,15 @@
-/** Everything that happened, in plain sentences; each a click back to its frame. Only the rows that are seen are made. */
+/** Lists the key events of the run, or all events. A click on a row shows its step. Only the visible rows are rendered. */
 
 import { memo, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
 import type { Frame } from '#sim';
 import { concerns } from '#view/frame';
-import { narrate } from '#view/narrate';
+import { keyStepText, stepText } from '#view/story';
 import { placeAtMost } from '#view/timeline';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useCauses } from '../stage/flight/causes.ts';
 import type { Cause } from '../stage/flight/flight-mark.tsx';
 import { useHeartbeats } from '../state/heartbeats.ts';
 import { useIsAsking } from '../state/open-lesson.ts';
-import { useRunIndex } from '../state/run-index.ts';
 import { NotYet } from '../why/not-yet.tsx';
 import styles from './events-panel.module.css';
 
@@ -29,7 +28,7 @@ export function EventsPanel() {
         {(logs === undefined || logs.hasIndexes) && (
           <label className={styles.toggle}>
             <input type="checkbox" checked={heartbeats} onChange={(event) => setHeartbeats(event.target.checked)} />
-            {screen.events.heartbeats}
+            {screen.events.all}
           </label>
         )}
       </header>
@@ -40,12 +39,12 @@ export function EventsPanel() {
 
 function EventList({ all }: { readonly all: boolean }) {
   const session = useSession();
-  const told = useRunIndex((index) => index.told);
-  const count = useRunIndex(({ last }) => (all ? last.number + 1 : told.length));
-  const current = useSessionState(({ cursor }) => (all ? cursor : placeAtMost(told, cursor)));
+  const keyFrames = useSessionState(() => session.keyEvents().frames());
+  const count = useSessionState(({ head }) => (all ? head + 1 : keyFrames.length));
+  const current = useSessionState(({ cursor }) => (all ? cursor : placeAtMost(keyFrames, cursor)));
   const selection = useSessionState((state) => state.selection);
   const cause = useCauses(selection?.type === 'event' ? selection.frame : undefined);
-  const frameAt = (place: number) => (all ? place : (told[place] ?? 0));
+  const frameAt = (place: number) => (all ? place : (keyFrames[place] ?? 0));
   const { box, list, first, last, onScroll } = useRows(count, current);
   const rows = [];
   for (let place = first; place <= last; place++) {
@@ -55,6 +54,7 @@ function EventList({ all }: { readonly all: boolean }) {
       <EventRow
         key={number}
         frame={frame}
+        isKeyEvent={!all}
         place={place}
         current={place === current}
         ahead={place > current}
@@ -129,6 +129,8 @@ function reveal(view: Viewport, place: number, count: number): Viewport {
 
 interface EventRowProps {
   readonly frame: Frame;
+  /** The row stands for a key event, which can include an earlier frame. */
+  readonly isKeyEvent: boolean;
   readonly place: number;
   readonly current: boolean;
   /** Known, but after the frame shown: we are looking back. */
@@ -139,11 +141,12 @@ interface EventRowProps {
   readonly cause: Cause;
 }
 
-const EventRow = memo(function EventRow({ frame, place, current, ahead, lit, cause }: EventRowProps) {
+const EventRow = memo(function EventRow({ frame, isKeyEvent, place, current, ahead, lit, cause }: EventRowProps) {
   const session = useSession();
   const text = useText();
   const { number } = frame;
-  const { what } = narrate(frame, number === 0 ? undefined : session.frame(number - 1), text);
+  const previous = number === 0 ? undefined : session.frame(number - 1);
+  const { headline: what } = isKeyEvent ? keyStepText(session, number, text) : stepText(frame, previous, text);
   const { event } = frame;
   return (
     <li className={styles.row} style={{ top: place * ROW, height: ROW }}>

@@ -22,7 +22,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'a crash that takes what was not flushed',
     'leader-crash',
     [
-      'Node 3 crashes\\. 2 disk writes had not been synced and are lost\\.',
+      'Node 3 crashes\\. .*Its latest entries were not on disk yet, so its log ends at entry 2\\.',
       'Node 3 restarts; .*It reads 7 records of its log\\. Its log ends at entry 2 of term 1\\.',
     ],
   ],
@@ -72,18 +72,18 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     [
       `One bit on node 1’s disk flips\\. It is in ${WAL}, at byte 151\\. It can be detected only at the next restart\\.`,
       `Node 1 cannot restart\\. Record 6 \\(entry\\), in ${WAL} at byte 120, does not match its checksum\\. ${STAYS_DOWN}`,
-      'Entry 5 is committed\\.',
+      'x=4 is committed\\.',
     ],
   ],
   [
     'a flipped bit in the tail',
     'flipped-tail',
-    [`Node 1 cannot restart\\. Record 11, in ${WAL} at byte 288, cannot be read\\. ${STAYS_DOWN}`, 'Entry 5 is committed\\.'],
+    [`Node 1 cannot restart\\. Record 11, in ${WAL} at byte 288, cannot be read\\. ${STAYS_DOWN}`, 'x=4 is committed\\.'],
   ],
   [
     'a flipped bit in the header',
     'flipped-header',
-    [`Node 1 cannot restart\\. Record 1, in ${WAL} at byte 0, differs from what was written\\. ${STAYS_DOWN}`, 'Entry 5 is committed\\.'],
+    [`Node 1 cannot restart\\. Record 1, in ${WAL} at byte 0, differs from what was written\\. ${STAYS_DOWN}`, 'x=4 is committed\\.'],
   ],
   [
     'a flipped bit in a snapshot',
@@ -98,7 +98,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
     'lying-disk',
     [
       'From now on node 1’s disk reports success for fsync without writing\\. This is outside Raft’s fault model',
-      'Node 1 crashes\\. 3 disk writes had not been synced and are lost\\.',
+      'Node 1 crashes\\. .*Its latest entries were not on disk yet, so its log ends at entry \\d\\.',
       'Violated: Leader completeness, at node \\d in term \\d, entry \\d\\. If an entry is committed .*Expected: node 1’s disk lost synced writes\\. This is outside Raft’s fault model\\.',
     ],
   ],
@@ -147,7 +147,7 @@ const STORIES: readonly (readonly [fault: string, preset: string, sentences: rea
   [
     'asynchronous storage writes',
     'async-writes',
-    ['An fsync on node 3 now takes 100 ms\\.', 'Entry 5 is committed\\.', 'Node 3 has persisted entr(y|ies) 5.*\\.'],
+    ['An fsync on node 3 now takes 100 ms\\.', 'x=4 is committed\\.', 'Node 3 has persisted (x=4|entries 5.*)\\.'],
   ],
   [
     'a client without an answer that asks again',

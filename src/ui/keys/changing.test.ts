@@ -34,10 +34,10 @@ test('a key that has another act is told, and swapped only when that is wanted',
 
 test('a second key for the same act gives way to an act that wants it', () => {
   waitForKey('crash');
-  pressWhileWaiting(pressed('.'));
-  expect(useChanging.getState()).toMatchObject({ type: 'taken', by: 'next' });
+  pressWhileWaiting(pressed('='));
+  expect(useChanging.getState()).toMatchObject({ type: 'taken', by: 'faster' });
   swap();
-  expect([actOf('.'), actOf('ArrowRight'), keyOf('next')]).toEqual(['crash', 'next', 'ArrowRight']);
+  expect([actOf('='), actOf('+'), keyOf('faster')]).toEqual(['crash', 'faster', '+']);
 });
 
 test('what cannot be bound is refused, and Esc leaves all as it was', () => {

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import { pageParameter } from '#page/address.ts';
 import { json, preference } from '#page/storage.ts';
-import { useLesson } from './open-lesson.ts';
+import { isLessonOpen, useLesson } from './open-lesson.ts';
 
 /** The values of the page parameter `layout`. `lab` turns on More detail, and `debug` also the space-time diagram under the ring. */
 export const LAYOUTS = ['learn', 'lab', 'debug'] as const;
@@ -31,6 +31,10 @@ export function useLayoutName(): LayoutName {
 
 export function useMoreDetail(): boolean {
   return useLayoutName() !== 'learn';
+}
+
+export function hasMoreDetail(): boolean {
+  return useLayoutStore.getState() !== 'learn' && !isLessonOpen();
 }
 
 function setLayout(name: LayoutName): void {

@@ -43,6 +43,10 @@ export function useLesson(): State {
   return store();
 }
 
+export function isLessonOpen(): boolean {
+  return store.getState().open !== null;
+}
+
 export function useIsAsking(): boolean {
   return store().isAsking;
 }

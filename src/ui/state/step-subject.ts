@@ -1,19 +1,17 @@
 /** The node and the log cell that the sentence under the stage is about. */
-import type { Index, NodeId } from '#raft';
-import { lastIndexOf, nodeOf } from '#sim';
+import { type StepSubject, subjectOf } from '#view/story';
+import { useSession, useSessionState } from '../session-context.tsx';
 import { useShownFrame } from './shown-frame.ts';
 
-export interface StepSubject {
-  readonly node: NodeId | undefined;
-  /** An index in that node's log. */
-  readonly index: Index | undefined;
-}
+const NO_SUBJECT: StepSubject = { node: undefined, index: undefined };
 
+/** During playback only a held headline about one event has a subject, because a mark that followed every event would flicker. */
 export function useStepSubject(): StepSubject {
-  const [{ event, nodes }, previous] = useShownFrame();
-  const node = event.type === 'origin' ? undefined : nodeOf(nodes, event.node);
-  const before = node && nodeOf(previous?.nodes, node.id);
-  if (node === undefined || before === undefined) return { node: node?.id, index: undefined };
-  if (node.commit > before.commit) return { node: node.id, index: node.commit };
-  return { node: node.id, index: node.log !== before.log || node.stable > before.stable ? lastIndexOf(node.log) : undefined };
+  const session = useSession();
+  const step = useSessionState(({ playing, byMeaning, cursor, telling: { moment, calm, isPast } }) => {
+    if (!playing) return cursor;
+    return byMeaning && !calm && !isPast && moment?.parts.length === 1 && moment.type !== 'vote' ? moment.frame : 0;
+  });
+  const [{ number }] = useShownFrame(step);
+  return number === 0 ? NO_SUBJECT : subjectOf(session, number);
 }

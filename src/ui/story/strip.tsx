@@ -38,7 +38,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
     ...(scene === undefined ? [] : [story.scene(place, of)]),
     // A scene's name describes its own step, and may be untrue of the next.
     ...(isAtScene ? [scene.name] : []),
-    ...(leap > 0 ? [story.state.later(text.screen.millis(leap))] : []),
+    ...(leap > 0 ? [story.state.fastForward] : []),
   ];
   return (
     <section className={styles.strip} aria-label={text.screen.narration.label} data-playing={playing} data-at-scene={isAtScene}>
@@ -68,7 +68,7 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
         {isDetailed && note !== undefined && <p className={styles.reason}>{note}</p>}
         <p className={styles.reason}>
           <span>
-            <Sentence>{(isDetailed ? reason : (note ?? idea?.text ?? reason)) ?? ''}</Sentence>
+            <Sentence>{(isDetailed ? reason : (note ?? reason ?? idea?.text)) ?? ''}</Sentence>
           </span>
           <Suspense>{step > 0 && <WhyLinks step={step} />}</Suspense>
           <UndoButton />

@@ -1,9 +1,8 @@
 /** Chooses the headline and the reason under the stage. */
 import { useEffect, useSyncExternalStore } from 'react';
-import { Part, type Session, type SessionState } from '#session';
-import type { Frame, FrameNumber, Moment } from '#sim';
-import { headline, isStartingPoint, lineAsked, type StepText, stateText } from '#view/story';
-import type { Catalogue, FirstPageCatalogue } from '#view/text';
+import { Part, type SessionState } from '#session';
+import type { FrameNumber } from '#sim';
+import { headline, isStartingPoint, lostWriteBefore, type StepText, stateText } from '#view/story';
 import { useFirstPageText, useFrame, useSession, useSessionState, useTextIfLoaded } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 
@@ -36,32 +35,20 @@ export function useNarration(isDetailed: boolean): ShownNarration {
     if (isStartingPoint(current)) {
       return { headline: firstPage.story.state.start, reason: text && texts?.narrate(frame, previous, text).because, step: frame.number };
     }
-    return text && texts ? { ...texts.stepText(frame, previous, text, isDetailed), step: frame.number } : about('');
+    if (text === undefined || texts === undefined) return about('');
+    return {
+      ...(isDetailed ? texts.stepText(frame, previous, text, true) : texts.keyStepText(session, frame.number, text)),
+      step: frame.number,
+    };
   }
   if (held.isPrelude) return about(firstPage.story.state.prelude);
+  const loss = lostWriteBefore(session, current.number);
+  if (loss !== undefined && text && texts) return { ...texts.lostWriteText(session, loss, current, text), step: loss };
   const isLeaderless = current.nodes.every(({ state, health }) => health !== 'up' || state !== 'StateLeader');
   if (held.moment === null || held.calm || (held.isPast && isLeaderless)) return about(stateText(firstPage, current, session.setup()));
   return {
-    headline: heldHeadline(session, firstPage, held.moment, current),
-    reason: text && texts && heldReason(session, text, held.moment, frame, texts.stepText(frame, previous, text)),
+    headline: headline(firstPage, held.moment, (number) => session.frame(number), current.number),
+    reason: text && texts?.heldReason(session, held.moment, text),
     step: frame.number,
   };
-}
-
-function heldHeadline(session: Session, text: FirstPageCatalogue, moment: Moment, { number }: Frame): string {
-  return headline(text, moment, (each) => session.frame(each), number);
-}
-
-/** The headlines of these moments already say what happened and to whom. */
-const SELF_EXPLANATORY: ReadonlySet<Moment['type']> = new Set<Moment['type']>([
-  ...(['candidate', 'crash', 'fault', 'heal', 'machine', 'partition', 'pause', 'resume', 'step-down', 'typed', 'win', 'write'] as const),
-]);
-
-function heldReason(session: Session, text: Catalogue, moment: Moment, frame: Frame, step: StepText): string | undefined {
-  // Under a response stands the command line that it answers.
-  const asked = lineAsked(moment, session.moments(), (number) => session.frame(number));
-  if (asked !== undefined) return asked;
-  const isRepeated = step.headline === text.story.sentence(heldHeadline(session, text, moment, frame));
-  if (isRepeated || (moment.parts.length === 1 && SELF_EXPLANATORY.has(moment.type))) return step.reason;
-  return text.screen.sentences([step.headline, ...(step.reason === undefined ? [] : [step.reason])]);
 }

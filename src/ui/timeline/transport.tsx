@@ -5,6 +5,7 @@ import { Icon } from '../controls/icon.tsx';
 import { Menu } from '../controls/menu.tsx';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { useIsNarrow } from '../state/layout.ts';
+import { pauseAtHeadline, stepOnce } from '../time/step.ts';
 import { Scrubber } from './scrubber.tsx';
 import { Speed, useSpeedText } from './speed.tsx';
 import { TimeMenu } from './time-menu.tsx';
@@ -47,18 +48,18 @@ export function Steps({ withEnds = false }: { readonly withEnds?: boolean }): Re
           <Icon name="start" size={20} />
         </Button>
       )}
-      <Button kind="icon" label={transport.previous} disabled={atStart} onClick={() => session.previous()}>
+      <Button kind="icon" label={transport.previous} disabled={atStart} onClick={() => void stepOnce(session, -1)}>
         <Icon name="previous" size={20} />
       </Button>
       <Button
         kind="strong"
         className={styles.play}
         label={playing ? transport.pause : transport.play}
-        onClick={() => (playing ? session.pause() : session.play())}
+        onClick={() => (playing ? pauseAtHeadline(session) : session.play())}
       >
         <Icon name={playing ? 'pause' : 'play'} size={22} />
       </Button>
-      <Button kind="icon" label={transport.next} onClick={() => void session.next()}>
+      <Button kind="icon" label={transport.next} onClick={() => void stepOnce(session, 1)}>
         <Icon name="next" size={20} />
       </Button>
       {withEnds && (

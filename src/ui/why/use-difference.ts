@@ -1,11 +1,11 @@
 import { differenceAt, differenceText } from '#view/differences';
 import { useSessionState, useText } from '../session-context.tsx';
-import { useShownFrame } from '../state/shown-frame.ts';
+import { useExplainedFrame } from './use-explained-frame.ts';
 
 /** Returns the "In etcd, …; in the paper, …" sentence for the step shown. Undefined during playback, where it would flicker. */
 export function useDifference(): string | undefined {
   const text = useText();
-  const [frame, previous] = useShownFrame();
+  const [frame, previous] = useExplainedFrame();
   const playing = useSessionState((state) => state.playing);
   const difference = playing ? undefined : differenceAt(frame, previous);
   return difference && differenceText(text, difference);

@@ -4,11 +4,11 @@ import { useEffect, useRef } from 'react';
 import { narrate } from '#view/narrate';
 import { useText } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
-import { useShownFrame } from '../state/shown-frame.ts';
 import { type Part, useAsking, useHasKnownRules } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
 import { useDifference } from './use-difference.ts';
+import { useExplainedFrame } from './use-explained-frame.ts';
 import styles from './why.module.css';
 import { WhyNotSection } from './why-not-section.tsx';
 
@@ -40,7 +40,7 @@ function useFocus(part: Part): RefObject<HTMLHeadingElement | null> {
 
 function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElement | null> }) {
   const text = useText();
-  const [frame, previous] = useShownFrame();
+  const [frame, previous] = useExplainedFrame();
   const { what, because } = narrate(frame, previous, text);
   const difference = useDifference();
   const hasKnownRules = useHasKnownRules();

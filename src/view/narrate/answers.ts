@@ -3,10 +3,11 @@ import type { Index, Message, NodeId } from '#raft';
 import { RULES } from '#raft';
 import type { NodeView } from '#sim';
 import { decides, entryAt, lastIndexOf, quorumIndex, storedOn } from '#sim';
+import { namedType } from '../frame/looks.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Narration, Scene } from './scene.ts';
-import { commitText, factOf, say, sentNow } from './scene.ts';
-import { newerReason, sentences } from './terms.ts';
+import { commitText, factOf, isFigure2, leaderName, say, sentNow, writeName } from './scene.ts';
+import { narrateHigherTerm, sentences } from './terms.ts';
 
 /** MsgAppResp. */
 export function narrateAppendAnswer(scene: Scene, message: Message): Narration {
@@ -14,39 +15,45 @@ export function narrateAppendAnswer(scene: Scene, message: Message): Narration {
   const { reasons } = text;
   const deaf = deafReason(scene, message);
   if (deaf !== undefined) return deaf;
-  if (factOf(scene, 'AppendRejectionReceived') !== undefined) return narrateRejection(scene, message);
-  const what = t.acked(id, message.from, message.index);
-  if (before === undefined || after === undefined) return say(what);
+  if (message.reject) return narrateRejection(scene, message);
+  const received = t.receives(id, text.messageName('MsgAppResp'), message.from);
+  if (before === undefined || after === undefined) return say(received);
   const commit = commitText(scene);
-  const more = sentences(scene, sentTo(scene, message.from), handsOver(scene, message));
+  const effect = sentences(scene, sentTo(scene, message.from), handsOver(scene, message));
+  const match = reasons.ackNews(message.from, message.index);
   if (commit !== undefined) {
-    const tell = reasons.commitsTell(after.commit - before.commit, after.applied >= after.commit);
-    return say(commit, sentences(scene, what, commitReason(scene, message.from, message.index)), sentences(scene, tell, more));
+    const count = after.commit - before.commit;
+    const next = isFigure2(scene) ? reasons.commitsLater() : reasons.commitsTell(count, after.applied >= after.commit);
+    return { ...say(commit, commitReason(scene, message.from, message.index), sentences(scene, match, next)), effect };
   }
-  const old = before.progress.find((peer) => peer.id === message.from)?.match ?? 0;
-  const news = message.index > old ? reasons.ackNews(message.from, message.index) : reasons.ackNothingNew(message.from, old);
-  return say(what, sentences(scene, news, notCommitted(text, after, message.index)), more);
+  const old = matchOf(before, message.from);
+  if (message.index <= old) return { ...say(received, reasons.ackNothingNew(message.from, old)), effect };
+  const what = t.acked(leaderName(scene), message.from, message.index, writeName(scene, message.index, message.index));
+  return { ...say(what, notCommitted(text, after, message.index), match), effect };
 }
 
-function narrateRejection(scene: Scene, message: Message): Narration {
-  const { t, id, after, text } = scene;
+function matchOf(leader: NodeView | undefined, id: NodeId): Index {
+  return leader?.progress.find((peer) => peer.id === id)?.match ?? 0;
+}
+
+function narrateRejection(scene: Scene, { from, index, logTerm, rejectHint }: Message): Narration {
+  const { t, id, before, after, frame, text } = scene;
   const { reasons } = text;
-  const progress = factOf(scene, 'ProgressDecreased') === undefined ? undefined : after?.progress.find((peer) => peer.id === message.from);
-  const because = reasons.refusedBecause(message.from, message.index, { term: message.logTerm, index: message.rejectHint });
-  const so = snapshotSent(scene) ?? (progress === undefined ? reasons.nothingChanges() : reasons.probes(progress.next));
-  const stale = progress === undefined ? reasons.refusedStale(message.from) : undefined;
-  return say(t.learnsRejection(id, message.from, message.index), sentences(scene, because, stale), so);
+  const what = t.learnsRejection(id, from, index);
+  const [was = 0, next = 0] = [before, after].map((node) => node?.progress.find((peer) => peer.id === from)?.next);
+  const decreased = factOf(scene, 'ProgressDecreased');
+  if (isFigure2(scene) ? next >= was : decreased === undefined) return say(what, reasons.refusedStale(from));
+  const hint = isFigure2(scene) ? undefined : reasons.refusedHint({ term: logTerm, index: rejectHint });
+  const retry = sentNow(frame, id).find(({ message }) => message.to === from && message.type === 'MsgApp');
+  return say(what, snapshotSent(scene) ?? reasons.probes(retry === undefined ? next : retry.message.index + 1), hint);
 }
 
-/** A node that cannot make anything of an answer: it leads no more, or the sender is no member. */
+/** Narrates a reply that the node cannot use, because it is no longer the leader or the sender is not a member. */
 function deafReason(scene: Scene, message: Message): Narration | undefined {
-  const { t, id, before, after, text } = scene;
-  const newer = newerReason(scene);
-  if (newer !== undefined && after !== undefined) {
-    const so = before?.state === 'StateLeader' ? text.reasons.stepsDown(after.term) : text.reasons.newerSo();
-    return say(t.newerTerm(id, after.term), newer, so);
-  }
-  const told = t.receives(id, scene.text.messageName(message.type), message.from);
+  const { t, id, before, text } = scene;
+  const higher = narrateHigherTerm(scene);
+  if (higher !== undefined) return higher;
+  const told = t.receives(id, text.messageName(namedType(message)), message.from);
   if (factOf(scene, 'NoProgress') !== undefined) return say(told, text.reasons.notMember(message.from), text.reasons.nothingChanges());
   if (before?.state !== 'StateLeader') return say(told, text.reasons.notLeading(), text.reasons.nothingChanges());
   const known = before.progress.some((peer) => peer.id === message.from);
@@ -60,7 +67,7 @@ export function commitReason({ before, after, text: { reasons, rulebook } }: Sce
   const halves = storedOn(asCounted(before, after, from, match), commit);
   if (!decides(halves)) return reasons.brokenRule(rulebook.rule.quorumSize.title);
   return RULES.mayCommit(entryAt(log, commit)?.term ?? log.snapshot.term, term)
-    ? reasons.commits(commit, halves, term)
+    ? reasons.commits(commit, halves, term, commit - before.commit)
     : reasons.brokenRule(rulebook.rule.mayCommit.title);
 }
 
@@ -77,7 +84,7 @@ function notCommitted({ reasons }: Catalogue, leader: NodeView, index: Index): s
   const counted = quorumIndex(leader);
   const term = entryAt(leader.log, counted)?.term ?? 0;
   if (counted > commit && !RULES.mayCommit(term, leader.term)) return reasons.olderTerm(counted, term, leader.term);
-  const open = Math.min(Math.max(index, commit + 1), lastIndexOf(leader.log));
+  const open = Math.min(index, lastIndexOf(leader.log));
   return open <= commit ? reasons.committedBefore(commit) : reasons.notEnough(open, storedOn(leader, open));
 }
 
@@ -113,14 +120,19 @@ export function narrateHeartbeatAnswer(scene: Scene, message: Message): Narratio
   const { reasons } = text;
   const deaf = deafReason(scene, message);
   if (deaf !== undefined) return deaf;
+  // In Figure 2 the reply to a heartbeat also acknowledges the log.
+  if (matchOf(after, message.from) > matchOf(before, message.from)) return narrateAppendAnswer(scene, message);
   const answers = sentNow(frame, id).filter((flight) => flight.message.type === 'MsgReadIndexResp').length;
   const reads = answers + frame.facts.filter((fact) => fact.type === 'ReadServed').length;
   const paused = (node: NodeView | undefined) => node?.progress.find((peer) => peer.id === message.from)?.paused === true;
-  const so = sentences(
+  const effect = sentences(
     scene,
     reads > 0 ? reasons.readsConfirmed(reads) : undefined,
     sentTo(scene, message.from) ?? (paused(before) && !paused(after) ? reasons.unpaused(message.from) : undefined),
     commitText(scene),
   );
-  return say(t.heartbeatAnswer(message.from, message.to), reasons.alive(message.from), so ?? reasons.aliveSo());
+  return {
+    ...say(t.heartbeatAnswer(message.from, message.to), reasons.alive(message.from), effect ? undefined : reasons.aliveSo()),
+    effect,
+  };
 }

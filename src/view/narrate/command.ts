@@ -7,9 +7,10 @@ import { namedType } from '../frame/looks.ts';
 import { majorityText } from '../network/partition-text.ts';
 import type { MemberChange } from '../text/en/events.ts';
 import { narrateCampaign } from './campaign.ts';
-import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, restartText } from './faults.ts';
+import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, restartReason, restartText } from './faults.ts';
+import { proposalResult } from './proposal.ts';
 import type { Narration, Scene } from './scene.ts';
-import { appended, factOf, opText, say } from './scene.ts';
+import { factOf, isFigure2, opText, say } from './scene.ts';
 
 /** A command that speaks HTTP to the port at which etcdctl speaks gRPC. */
 const SAME_PORT = /\bcurl\b.*:2379/;
@@ -21,8 +22,14 @@ export function narrateCommand(scene: Scene, event: CommandEvent): Narration {
   const what = commandText(scene, command);
   if (note !== undefined) return say(what, scene.t.note[note]);
   const campaign = command.type === 'campaign' ? narrateCampaign(scene) : undefined;
-  if (campaign !== undefined) return say(what, campaign.because, campaign.what);
-  return say(what, dropReason(scene) ?? (event.by && scene.t.byPlacement()), SO[command.type]?.(scene));
+  if (campaign !== undefined) return { ...campaign, what, result: campaign.what };
+  if (command.type === 'restart') return say(what, restartReason(scene), SO.restart?.(scene));
+  const isRefused = isFigure2(scene) && factOf(scene, 'RequestDropped') !== undefined;
+  const because = isRefused ? scene.text.reasons.onlyLeaderAccepts() : (dropReason(scene) ?? (event.by && scene.t.byPlacement()));
+  const narration = say(what, because, SO[command.type]?.(scene));
+  const proposal = scene.before?.state === 'StateLeader' ? proposalResult(scene) : undefined;
+  if (proposal === undefined || command.type === 'request') return { ...narration, ...proposal };
+  return { ...narration, effect: proposal.result };
 }
 
 /** What a command led to at once, where that is worth a sentence. */
@@ -33,6 +40,8 @@ const SO: Partial<Record<Command['type'], (scene: Scene) => string | undefined>>
   pause: (scene) => scene.t.pauseSo(),
   partition: sidesSo,
   topology: sidesSo,
+  'heal-all': (scene) => scene.t.healAllSo(),
+  drop: dropSo,
   request: requestSo,
   'transfer-leader': (scene) => (factOf(scene, 'TransferStarted') === undefined ? undefined : scene.t.transferSo()),
   snapshot: (scene) => {
@@ -43,6 +52,12 @@ const SO: Partial<Record<Command['type'], (scene: Scene) => string | undefined>>
 
 function filterSo({ frame, text }: Scene): string | undefined {
   return frame.links.some(({ drops, holds }) => drops.length + holds.length > 0) ? text.faults.told.filterSo() : undefined;
+}
+
+function dropSo({ frame: { event, flights }, t }: Scene): string | undefined {
+  const id = event.type === 'command' && 'message' in event.command ? event.command.message : 0;
+  const message = flights.find((flight) => flight.id === id)?.message;
+  return message && t.dropSo(message.to, message.type === 'MsgApp' && message.entries.length > 0);
 }
 
 function sidesSo({ frame, text }: Scene): string | undefined {
@@ -59,8 +74,6 @@ export function dropReason({ frame, t }: { readonly frame: Frame; readonly t: Sc
 function requestSo(scene: Scene): string | undefined {
   const { t, id, after, frame } = scene;
   if (dropReason(scene) !== undefined) return t.dropped(id);
-  const fresh = appended(scene);
-  if (fresh !== undefined) return t.proposes(id, fresh.from, fresh.to);
   const passed = frame.flights.some((flight) => flight.sentIn === frame.number && flight.message.from === id);
   return passed && after !== undefined && after.lead !== 0 && after.lead !== id ? t.passesOn(id, after.lead) : undefined;
 }

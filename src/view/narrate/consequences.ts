@@ -39,6 +39,10 @@ function transferEnded({ leadTransferee }: NodeView, after: NodeView): boolean {
 export function timerText(scene: Scene): string | undefined {
   const { before, after, frame, text } = scene;
   if (frame.event.type !== 'deliver' || before?.health !== 'up' || after?.state !== 'StateFollower' || !after.promotable) return undefined;
+  if (frame.handled !== undefined) {
+    const isReset = frame.handled.some((call) => call.problem === undefined && call.setsElectionTimer === true);
+    return isReset ? text.reasons.timerReset() : text.reasons.timerContinues();
+  }
   const { type, term } = frame.event.flight.message;
   const asked = type === 'MsgVote' && factOf(scene, 'VoteCast') === undefined;
   if (before.term < after.term) return text.reasons.timerReset();

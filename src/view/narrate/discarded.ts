@@ -4,9 +4,7 @@ import type { Entry } from '#raft';
 import { type ClientCall, entriesOf, entryAt, type Frame, type LogView, lastIndexOf, type NodeView, nodeIn, nodeOf } from '#sim';
 import { cellText } from '../log/cell-text.ts';
 import type { Catalogue, FirstPageCatalogue } from '../text/catalogue.ts';
-
-/** Letters of a write that a sentence has room for. */
-const MAX_LETTERS = 20;
+import { MAX_WRITE_LETTERS } from './scene.ts';
 
 export interface DiscardedWrite {
   readonly entry: Entry;
@@ -16,9 +14,7 @@ export interface DiscardedWrite {
 
 /** A write counts as discarded only when no log and no message in flight has a copy, because any copy can still be committed. */
 export function discardedWrites(frame: Frame, previous: Frame | undefined): readonly DiscardedWrite[] {
-  const [before, after] = [nodeOf(previous?.nodes, nodeIn(frame)), nodeOf(frame.nodes, nodeIn(frame))];
-  if (before === undefined || after === undefined || before.log === after.log) return [];
-  return removedEntries(before.log, after.log, frame).flatMap((entry) => {
+  return removedEntries(frame, previous).flatMap((entry) => {
     const request = callOf(entry);
     const isWrite = request !== undefined || (entry.type === 'EntryNormal' && entry.data && nameRequest(entry.data));
     const call = frame.calls.find((each) => each.call === request);
@@ -32,7 +28,11 @@ function callOf({ type, data }: Entry): number | undefined {
   return type === 'EntryNormal' && data !== undefined ? decodeRequest(data)?.call : undefined;
 }
 
-function removedEntries(before: LogView, after: LogView, { nodes }: Frame): readonly Entry[] {
+/** Returns the entries that the frame's event has removed from its node's log, other than by compaction. */
+export function removedEntries(frame: Frame, previous: Frame | undefined): readonly Entry[] {
+  const { nodes } = frame;
+  const [before, after] = [nodeOf(previous?.nodes, nodeIn(frame))?.log, nodeOf(nodes, nodeIn(frame))?.log];
+  if (before === undefined || after === undefined || before === after) return [];
   const removed: Entry[] = [];
   for (let index = lastIndexOf(before); index > before.snapshot.index; index--) {
     const entry = entryAt(before, index) as Entry;
@@ -66,7 +66,7 @@ function isSameData(a: Entry, b: Entry): boolean {
 }
 
 export function discardedHeadline(text: FirstPageCatalogue, [first, ...others]: readonly DiscardedWrite[]): string | undefined {
-  return first && text.story.headline.discarded(cellText(text, first.entry, MAX_LETTERS), others.length);
+  return first && text.story.headline.discarded(cellText(text, first.entry, MAX_WRITE_LETTERS), others.length);
 }
 
 /** Says whether the writes were committed, and what their clients know. */

@@ -1,10 +1,11 @@
 /** What a person did to a machine, its clock, its disk or its transport, and what came of it at once. */
 import type { Command, CommandOf } from '#sim';
-import { LIMITS, TICK_PER_MILLE } from '#sim';
+import { LIMITS, lastIdOf, TICK_PER_MILLE } from '#sim';
 import { failureText } from './failure.ts';
 import { recoverySteps } from './recovery.ts';
 import type { Scene } from './scene.ts';
 import { factOf } from './scene.ts';
+import { sentences } from './terms.ts';
 
 /** The plain crash keeps nothing. A tear is whole units of 8 bytes. */
 export function crashText({ t, text }: Scene, { node, survive }: CommandOf<'crash'>): string {
@@ -20,6 +21,14 @@ export function restartText(scene: Scene, { node }: CommandOf<'restart'>): strin
   const back = factOf(scene, 'Recovered');
   if (back === undefined) return scene.t.restart(node);
   return words.restarts(node, back.last.index, back.cut !== undefined, back.setAside.length);
+}
+
+/** Explains an ordinary restart. Returns undefined if the node found damage or did not start; FAULT_SO then has the details. */
+export function restartReason(scene: Scene): string | undefined {
+  const { t, after } = scene;
+  const recovered = factOf(scene, 'Recovered');
+  const isDamaged = recovered !== undefined && (recovered.cut !== undefined || recovered.setAside.length > 0);
+  return after?.health !== 'up' || after.state !== 'StateFollower' || isDamaged ? undefined : t.restartReason(after.term, after.commit);
 }
 
 /** As quick as all the others: it is healed. */
@@ -41,6 +50,24 @@ export function reportText({ text }: Scene, command: CommandOf<'report-unreachab
     : words.snapshotReport(command.node, command.peer, command.ok);
 }
 
+/** Says what a crash has cost the node: nothing, only its commit index, or state that it had not synced. */
+function crashLossText(scene: Scene): string | undefined {
+  const { t, before, after } = scene;
+  if (before === undefined || after === undefined) return undefined;
+  const [was, is] = [lastIdOf(before.log), lastIdOf(after.log)];
+  const losses = sentences(
+    scene,
+    before.term !== after.term || before.vote !== after.vote ? t.crashLosesVote(after.term) : undefined,
+    was.index !== is.index || was.term !== is.term ? t.crashLosesEntries(is) : undefined,
+  );
+  return sentences(
+    scene,
+    before.state === 'StateLeader' ? t.crashOfLeader() : undefined,
+    losses ?? t.crashKeepsState(),
+    after.commit < before.commit ? t.crashLosesCommit() : undefined,
+  );
+}
+
 type So = (scene: Scene) => string | undefined;
 
 const REPORTED = ['PeerUnreachable', 'SnapshotSucceeded', 'SnapshotFailed'] as const;
@@ -57,7 +84,7 @@ export const FAULT_SO: Partial<Record<Command['type'], So>> = {
     const words = scene.text.faults.told;
     if (crashed === undefined || scene.frame.event.type !== 'command' || scene.frame.event.command.type !== 'crash') return undefined;
     if ((scene.frame.event.command.survive?.tornBytes ?? 0) >= 8 && crashed.lostOps > 0) return words.tornSo();
-    return crashed.keptOps > 0 && crashed.lostOps === 0 ? words.luckySo() : scene.t.crashSo(crashed.lostOps);
+    return crashed.keptOps > 0 && crashed.lostOps === 0 ? words.luckySo() : crashLossText(scene);
   },
   restart: (scene) => {
     const stopped = factOf(scene, 'Stopped');

@@ -1,17 +1,23 @@
 /**
- * Narrates the calls of a Raft program. The program may be wrong, so each sentence states only what a call received, returned or changed.
+ * Narrates the calls of a user's or a changed Raft program as a trace. The program may be wrong, so each sentence states only what a call received, returned or changed.
  * `because` gives the values that Figure 2 compares, and never claims that the program compared them.
  */
 import type { AppendReply, CompletedCall, Effect, HandlerCall, LogEntry, Rpc, VoteReply } from '#node';
+import type { Frame } from '#sim';
 import { commandText } from './command.ts';
 import { problemText } from './failure.ts';
 import { type Narration, type Scene, say } from './scene.ts';
 import { sentences } from './terms.ts';
 
-/** Returns undefined for a frame in which no program was asked. */
+/** True if the frame has calls of a program whose reasons are unknown. */
+export function isTraced({ handled }: Frame): boolean {
+  return handled?.some(({ isBuiltIn }) => isBuiltIn !== true) === true;
+}
+
+/** Returns undefined for a frame that is not narrated as a trace. */
 export function narrateHandlers(scene: Scene): Narration | undefined {
   const { frame, text, t, id } = scene;
-  if (frame.handled === undefined) return undefined;
+  if (frame.handled === undefined || !isTraced(frame)) return undefined;
   const command = frame.event.type === 'command' ? frame.event.command : undefined;
   const handled = joinHeartbeats(frame.handled);
   const call = handled.at(-1);
@@ -24,7 +30,11 @@ export function narrateHandlers(scene: Scene): Narration | undefined {
   if (call.problem !== undefined) return say(text.handlers.fails(id, handlerName(call)), problemText(text, call.problem));
   const told = narrateCall(scene, call);
   const what = command === undefined ? told.what : commandText(scene, command);
-  return say(what, sentences(scene, ...earlier, told.because), sentences(scene, ...changes(scene, call)) ?? text.reasons.nothingChanges());
+  return say(
+    what,
+    sentences(scene, ...earlier, told.because),
+    sentences(scene, ...changes(scene, call)) ?? text.handlers.noVisibleChange(),
+  );
 }
 
 /** A leader with a heartbeat timer for each follower (`heartbeat 2`) is described as sending one round of heartbeats. */
@@ -108,10 +118,11 @@ function narrateRpc(scene: Scene, rpc: Rpc, { before, after, result }: Completed
 }
 
 function replyText({ id, t, text }: Scene, rpc: Extract<Rpc, { reply: unknown }>): string {
-  if (rpc.type === 'requestVoteReply') return rpc.reply.voteGranted ? t.voteCounted(id, rpc.from) : t.refusalCounted(id, rpc.from);
+  if (rpc.type === 'requestVoteReply')
+    return rpc.reply.voteGranted ? t.voteCounted(id, rpc.from, false) : t.refusalCounted(id, rpc.from, false);
   const { prevLogIndex, entries } = rpc.args;
   if (!rpc.reply.success) return text.handlers.rejection(id, rpc.from, prevLogIndex);
-  return t.acked(id, rpc.from, prevLogIndex + entries.length);
+  return text.handlers.success(id, rpc.from, prevLogIndex + entries.length);
 }
 
 /** Describes what a call changed and sent. */

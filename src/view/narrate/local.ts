@@ -1,14 +1,15 @@
 /** What a machine does by itself, in sentences: its timer, its disk, what the transport tells it. */
 
+import type { Message } from '#raft';
 import type { Frame } from '#sim';
-import { halvesOf, hasMajority } from '#sim';
+import { hasMajority } from '#sim';
 import { successorOf } from '../frame/election.ts';
 import { commitReason } from './answers.ts';
-import { narrateCampaign } from './campaign.ts';
+import { narrateCampaign, narrateWin } from './campaign.ts';
 import { failureText } from './failure.ts';
 import { reportSo } from './faults.ts';
 import type { Narration, Scene } from './scene.ts';
-import { appended, commitText, committedAsLeader, factOf, say, sentNow } from './scene.ts';
+import { appended, commitText, committedAsLeader, factOf, isFigure2, leaderName, say, sentNow, writeName } from './scene.ts';
 import { sentences } from './terms.ts';
 
 /** The node's own timer: an election timeout, a heartbeat, a quorum check. */
@@ -26,7 +27,9 @@ export function narrateTimer(scene: Scene): Narration {
   const beats = sentNow(frame, id).filter((flight) => flight.message.type === 'MsgHeartbeat').length;
   const isStale = after !== undefined && successorOf(frame, after) !== undefined;
   const sends = isStale ? t.staleHeartbeatsSent(id, after.term) : t.heartbeatsSent(id, beats);
-  if (beats > 0) return say(sends, sentences(scene, reasons.leaderTick(), check), t.heartbeatsSo());
+  const repeat = isFigure2(scene) ? narrateRepeat(scene) : undefined;
+  if (repeat !== undefined) return repeat;
+  if (beats > 0) return { ...say(sends, sentences(scene, reasons.leaderTick(), check), t.heartbeatsSo()), effect: newCommitText(scene) };
   // An etcd server handles its clients' requests on its own timer.
   const request = after?.server === undefined ? reasons.timerDue() : reasons.serverRequest();
   const [fresh, [sent]] = [appended(scene), sentNow(frame, id)];
@@ -34,6 +37,23 @@ export function narrateTimer(scene: Scene): Narration {
   if (sent !== undefined) return say(t.sends(id, text.messageName(sent.message.type), sent.message.to), sentences(scene, request, check));
   const waits = after?.state === 'StateLeader' && after.heartbeatElapsed === 0 && after.flushDue > 0 && after.progress.length > 1;
   return say(t.timer(id), sentences(scene, waits ? reasons.heartbeatsWait() : reasons.timerOf(), check));
+}
+
+/** In Figure 2 the heartbeat timer sends all entries that a follower has not acknowledged. */
+function narrateRepeat(scene: Scene): Narration | undefined {
+  const { t, id, frame, text } = scene;
+  const messages = sentNow(frame, id).flatMap(({ message, copyOf }) => (message.entries.length > 0 && copyOf === 0 ? message : []));
+  if (messages.length === 0) return undefined;
+  const receivers = messages.map(({ to }) => to).sort((a, b) => a - b);
+  return { ...say(t.sendsAgain(leaderName(scene), receivers), text.reasons.repeats()), effect: newCommitText(scene) };
+}
+
+/** Mentions the commit index in the messages just sent, if it is news to a receiver. */
+function newCommitText({ frame, id, text }: Scene): string | undefined {
+  const isNews = ({ to, commit }: Message): boolean =>
+    frame.nodes.some((node) => node.id === to && node.health === 'up' && node.commit < commit);
+  const news = sentNow(frame, id).find(({ status, message }) => status !== 'lost' && isNews(message));
+  return news && text.reasons.announcesCommit(news.message.commit);
 }
 
 /** CheckQuorum, when it passes, counts who was active and then takes all others for inactive; without it nobody ever becomes that. */
@@ -52,15 +72,17 @@ export function narrateStored(scene: Scene): Narration {
   const stopped = factOf(scene, 'Stopped');
   if (stopped !== undefined) return say(t.stopped(id), failureText(text, stopped.failure));
   if (before === undefined || after === undefined) return say(t.stored(id), reasons.onDisk.other);
-  if (factOf(scene, 'BecameLeader') !== undefined) return narrateWin(scene);
+  if (factOf(scene, 'BecameLeader') !== undefined) return narrateWin(scene, id);
+  const campaign = factOf(scene, 'BecameCandidate') && narrateCampaign(scene);
+  if (campaign !== undefined) return campaign;
   if (frame.event.type === 'stored' && frame.event.thread === 'apply')
-    return say(t.applied(id, before.applied + 1, after.applied), reasons.applied(), commitText(scene));
+    return { ...say(t.applied(id, before.applied + 1, after.applied), reasons.applied()), effect: commitText(scene) };
   const leads = committedAsLeader(scene) && after.commit > before.commit;
   const because = leads ? commitReason(scene, id, after.durable.last.index) : reasons.onDisk[waitedForDisk(scene)];
   const sent = sentNow(frame, id).length;
   const [stored, commit] = [storedText(scene, before.durable, after.durable), commitText(scene)];
   if (leads && commit !== undefined) return say(commit, sentences(scene, stored, because));
-  return say(stored, because, sentences(scene, commit, sent > 0 && after.state !== 'StateLeader' ? t.storedSends(sent) : undefined));
+  return { ...say(stored, because, sent > 0 && after.state !== 'StateLeader' ? t.storedSends(sent) : undefined), effect: commit };
 }
 
 /** Returns what the end of this disk write has released. */
@@ -74,23 +96,15 @@ function waitedForDisk(scene: Scene): 'reply' | 'ownVote' | 'ownCopy' | 'other' 
 
 type Durable = Frame['nodes'][number]['durable'];
 
-function storedText({ t, id }: Scene, was: Durable, disk: Durable): string {
+function storedText(scene: Scene, was: Durable, disk: Durable): string {
+  const { t, id } = scene;
+  const first = was.last.index + 1;
   const { index } = disk.snapshot;
   if (index > was.snapshot.index && disk.last.index <= Math.max(index, was.last.index)) return t.storedSnapshot(id, index);
-  if (disk.last.index > was.last.index) return t.storedEntries(id, was.last.index + 1, disk.last.index);
+  if (disk.last.index > was.last.index) return t.storedEntries(id, first, disk.last.index, writeName(scene, first, disk.last.index));
   if (disk.last.term !== was.last.term) return t.storedEntries(id, disk.last.index, disk.last.index);
   if (disk.vote !== 0 && (disk.vote !== was.vote || disk.term !== was.term)) return t.storedVote(id, disk.vote, disk.term);
   return disk.term === was.term ? t.stored(id) : t.storedTerm(id, disk.term);
-}
-
-/** Its own vote, now on disk, was the one that it still needed. */
-function narrateWin(scene: Scene): Narration {
-  const { t, id, after, before, text } = scene;
-  const [half] = after === undefined ? [] : halvesOf(after.conf, () => true);
-  const granted = factOf(scene, 'VotesCounted')?.granted ?? 1;
-  const alone = half === undefined || half.voters.length === 1;
-  const because = alone ? t.standsAlone() : text.reasons.wins(granted, half.voters.length, half.needed);
-  return say(t.wins(id, after?.term ?? before?.term ?? 0), because, t.winsSo());
 }
 
 /** The transport tells the sender of a snapshot how that ended, or that a connection is broken. */

@@ -17,7 +17,7 @@ test('an election is told from the timer to the win, with reasons', () => {
   expect(told.some(({ what }) => what === 'Node 2 votes for node 1 in term 1.')).toBe(true);
   expect(told.at(-1)).toMatchObject({
     what: 'Node 1 wins the election and becomes leader of term 1.',
-    because: '3 of 5 voters voted for it; a majority is 3.',
+    because: expect.stringMatching(/^A majority has voted for it: nodes 1, \d and \d\.$/),
   });
 });
 
@@ -66,10 +66,8 @@ test('a commit is told with what made it one', () => {
   world.act({ type: 'request', node: leader, op: { type: 'put', key: 'x', value: '1' } });
   const frame = until(world, ({ nodes }) => nodes[leader - 1]?.commit === 2);
   const { what, because, so } = tell(frame, world.frames);
-  expect(what).toBe('Entry 2 is committed.');
-  expect(because).toMatch(
-    /^Node \d acknowledges entries up to 2\. Entry 2 is from the leader’s current term 1 and acknowledged by nodes \d, \d and \d \(a majority\)\.$/,
-  );
+  expect(what).toBe('x=1 is committed.');
+  expect(because).toMatch(/^A majority has entry 2 \(nodes \d, \d and \d\), and it is from the leader’s own term 1\.$/);
   expect(so).toContain('The leader applies it and notifies its followers.');
   expect(so).toContain('The client receives the response to put x = 1: done.');
 });

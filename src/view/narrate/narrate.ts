@@ -13,8 +13,9 @@ import { narrateDelivery } from './delivery.ts';
 import { discardedFate, discardedHeadline, discardedWrites } from './discarded.ts';
 import { factSentences } from './facts.ts';
 import { failureText } from './failure.ts';
-import { narrateHandlers } from './handlers.ts';
+import { isTraced, narrateHandlers } from './handlers.ts';
 import { narrateFeedback, narrateStored, narrateTimer } from './local.ts';
+import { proposalResult } from './proposal.ts';
 import { recoverySteps } from './recovery.ts';
 import type { Narration, Scene } from './scene.ts';
 import { factOf, opText, resultText, say } from './scene.ts';
@@ -23,11 +24,11 @@ import { violationText } from './violation.ts';
 
 /** `previous` is the frame before, undefined for the first. */
 export function narrate(frame: Frame, previous: Frame | undefined, text: Catalogue): Narration {
-  const { what, because, so, details, outcomes } = narrateParts(frame, previous, text);
+  const { what, because, so, result, effect, details, outcomes } = narrateParts(frame, previous, text);
   const discarded = discardedWrites(frame, previous);
   const headline = discardedHeadline(text, discarded);
   const loss = [headline && text.story.sentence(headline), discardedFate(text, frame, discarded)];
-  return { what, because, so: sentences({ text }, so, details, ...loss, outcomes) };
+  return { what, because, so: sentences({ text }, result, effect, so, details, ...loss, outcomes) };
 }
 
 interface NarrationParts extends Narration {
@@ -45,19 +46,16 @@ export function narrateParts(frame: Frame, previous: Frame | undefined, text: Ca
     frame.facts.filter(({ type }) => type === 'EndpointTried'),
   );
   const told = narrateHandlers(scene) ?? narrateEtcdProcess(scene) ?? narrateClient(scene, way) ?? narrateEvent(scene);
-  const details = sentences(
-    scene,
-    ...way.filter((sentence) => sentence !== told.what),
-    frame.handled === undefined ? timerText(scene) : undefined,
-    snapshotText(scene),
-  );
+  const details = sentences(scene, ...way.filter((sentence) => sentence !== told.what), isTraced(frame) ? undefined : timerText(scene));
   const outcomes = sentences(
     scene,
     ...factSentences(
       text,
       frame.facts.filter(({ type }) => type === 'ClusterRecovered'),
     ),
+    snapshotText(scene),
     membershipText(scene),
+    frame.event.type === 'retry' || factOf(scene, 'AutoLeaveProposed') !== undefined ? proposalResult(scene)?.result : undefined,
     answerText(scene),
     repeatedText(scene),
     violationText(text, frame, previous),
@@ -184,6 +182,7 @@ function narrateBoot(scene: Scene): Narration {
   const { t, id, after } = scene;
   const stopped = factOf(scene, 'Stopped');
   if (stopped !== undefined) return say(t.stopped(id), failureText(scene.text, stopped.failure));
+  if (after?.state === 'StateLeader') return say(scene.text.story.sentence(scene.text.story.headline.startsAsLeader(id)));
   const recovered = factOf(scene, 'Recovered');
   if (recovered === undefined || after === undefined || after.incarnation <= 1) return say(t.booted(id), t.bootedBecause());
   return say(

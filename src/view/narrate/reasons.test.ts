@@ -56,8 +56,7 @@ function holesOf(scenario: Scenario, frames: number, seen: Set<string>): readonl
 
 test('all presets and 100 runs by chance: every choice of the core has its because', () => {
   const seen = new Set<string>();
-  // The paper's algorithm is not the core: its narration reports calls, and the rules panel gives the reasons.
-  const holes = PRESETS.filter(({ text }) => !text.includes('algorithm: paper')).flatMap(({ id }) => {
+  const holes = PRESETS.flatMap(({ id }) => {
     const scenario = presetScenario(id, undefined, WITH_PROGRAMS) as Scenario;
     return holesOf(scenario, framesOfActs(scenario) + 300, seen);
   });
@@ -87,7 +86,7 @@ test('an append of a term that is over is told as such, also where the core answ
   );
   const told = narrate(stale, world.frames[stale.number - 1], EN);
   expect(told.what).toMatch(/^Node \d rejects node \d’s message from stale term 1\.$/);
-  expect(told.because).toMatch(/^The message is from a stale term \(1\); this node is in term \d\.$/);
+  expect(told.because).toMatch(/^It is in term \d, and a node accepts nothing from an earlier term\.$/);
   expect(told.so).toMatch(/^It replies with its own term, \d, to make node \d step down\.$/);
 });
 
@@ -99,5 +98,5 @@ test('an acknowledgement that commits nothing says how many are missing', () => 
     ({ event }) => event.type === 'deliver' && event.flight.message.type === 'MsgAppResp' && event.flight.message.index === 2,
   );
   const { because } = narrate(first, world.frames[first.number - 1], EN);
-  expect(because).toMatch(/Entry 2 is not committed yet: acknowledged by nodes \d and \d \(2 so far, needs 3\)\.$/);
+  expect(because).toMatch(/^It knows of 2 copies of entry 2, on nodes \d and \d\. A majority is 3\.$/);
 });

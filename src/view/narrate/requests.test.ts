@@ -62,7 +62,7 @@ test('a message to stand that comes a second time is of a term that is over', ()
   world.act({ type: 'duplicate', message: asked.flights.find(({ message }) => message.type === 'MsgTimeoutNow')?.id ?? 0 });
   const told = tellFact(world, 'LowerTermIgnored');
   expect(told).toMatch(
-    /rejects node \d’s message from stale term \d\. The message is from a stale term \(\d\); this node is in term \d\. It sends no reply\./,
+    /ignores node \d’s message from stale term \d\. It is in term \d, and a node accepts nothing from an earlier term\. It sends no reply\./,
   );
 });
 

@@ -3,8 +3,9 @@ import type { Message } from '#raft';
 import { RULES } from '#raft';
 import type { NodeView } from '#sim';
 import { entryAt } from '#sim';
+import { proposalResult } from './proposal.ts';
 import type { Narration, Scene } from './scene.ts';
-import { appended, factOf, say, sentNow } from './scene.ts';
+import { factOf, say, sentNow } from './scene.ts';
 
 /** MsgProp. */
 export function narrateProposal(scene: Scene, { from }: Message): Narration {
@@ -16,8 +17,8 @@ export function narrateProposal(scene: Scene, { from }: Message): Narration {
   if (before?.state !== 'StateLeader') return say(what, reasons.passesOn(before?.lead ?? 0), t.passesOn(id, before?.lead ?? 0));
   const refused = factOf(scene, 'ConfChangeIgnored');
   const because = refused === undefined ? reasons.leads(before.term) : reasons.confChangeIgnored[refused.reason.type];
-  const fresh = appended(scene);
-  return say(what, because, fresh === undefined ? reasons.dropsSo() : reasons.proposes(fresh.from, fresh.to));
+  const proposal = proposalResult(scene);
+  return { ...say(what, because, proposal === undefined ? reasons.dropsSo() : undefined), ...proposal };
 }
 
 /** Why a proposal came to nothing; undefined when it did not. */

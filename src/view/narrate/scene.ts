@@ -1,14 +1,20 @@
 /** What a sentence is made from, and the words for things that many sentences share. */
+import { decodeRequest } from '#node';
 import type { Index, NodeId } from '#raft';
 import { assertNever } from '#raft';
 import type { Command, Frame, NodeView } from '#sim';
-import { lastIndexOf } from '#sim';
+import { entryAt, lastIndexOf } from '#sim';
+import { commandText } from '../log/cell-text.ts';
 import type { Catalogue, EventText, FirstPageCatalogue } from '../text/catalogue.ts';
 
 export interface Narration {
   readonly what: string;
   readonly because: string | undefined;
   readonly so: string | undefined;
+  /** A consequence that matters more than the event, and so becomes the headline of its step. */
+  readonly result?: string | undefined;
+  /** Consequences that the picture shows. Unlike `so`, they are mentioned without More detail too. */
+  readonly effect?: string | undefined;
 }
 
 export type AnyFact = Frame['facts'][number];
@@ -50,7 +56,31 @@ export function commitText(scene: Scene): string | undefined {
   const { before, after, t } = scene;
   if (before === undefined || after === undefined || after.commit <= before.commit) return undefined;
   const from = before.commit + 1;
-  return committedAsLeader(scene) ? t.commits(from, after.commit) : t.learnsCommit(from, after.commit, after.applied >= after.commit);
+  const write = writeName(scene, from, after.commit);
+  return committedAsLeader(scene)
+    ? t.commits(from, after.commit, write)
+    : t.learnsCommit(from, after.commit, after.applied >= after.commit, write);
+}
+
+/** Letters of a write that a sentence has room for. */
+export const MAX_WRITE_LETTERS = 20;
+
+/** Returns a name such as `x=7` if these entries of the node's log are exactly one write. */
+export function writeName({ after, text }: Scene, from: Index, to: Index): string | undefined {
+  const entry = from === to && after !== undefined ? entryAt(after.log, to) : undefined;
+  const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
+  return op?.type === 'put' ? commandText(text, op, MAX_WRITE_LETTERS) : undefined;
+}
+
+/** Returns the subject of a sentence about a leader: "The leader", or its number if another node also claims to lead. */
+export function leaderName({ frame, id, t }: Scene): string {
+  const isSole = frame.nodes.every((node) => (node.health === 'up' && node.state === 'StateLeader') === (node.id === id));
+  return t.leader(id, isSole);
+}
+
+/** True if the node runs a program of Figure 2 instead of etcd's core. */
+export function isFigure2({ frame }: Scene): boolean {
+  return frame.handled !== undefined;
 }
 
 /** What was appended to the node's log: first and last index, or undefined. */

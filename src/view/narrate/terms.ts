@@ -1,31 +1,43 @@
-/** What the terms of messages do before anything else is looked at: newer ones take over, older ones mean nothing. */
+/** Narrates the comparison of terms, which precedes the handling of every message. */
 import type { Message } from '#raft';
+import { messageShape, namedType } from '../frame/looks.ts';
 import type { Narration, Scene } from './scene.ts';
-import { factOf, say } from './scene.ts';
+import { factOf, isFigure2, say } from './scene.ts';
 
-/** The message is of a term that is over; undefined when it is not. Vote questions have their own answers. */
+/** Returns undefined unless the message belongs to an earlier term. A vote request that gets a reply is narrated as a refusal. */
 export function narrateStale(scene: Scene, message: Message): Narration | undefined {
+  const { t, id, before, text, frame } = scene;
+  const input = frame.handled?.at(-1)?.input;
+  if (before === undefined || message.term === 0 || message.term > before.term || message.type === 'MsgPreVote') return undefined;
+  // In Figure 2 a reply is stale if its request was.
+  const term = input !== undefined && 'reply' in input ? input.args.term : message.term;
+  if (term >= before.term) return undefined;
+  const isIgnored = factOf(scene, 'LowerTermIgnored') !== undefined || (isFigure2(scene) && messageShape(message.type) === 'reply');
+  if (!isIgnored && namedType(message) !== 'MsgApp' && message.type !== 'MsgHeartbeat') return undefined;
+  const effect = isIgnored ? text.reasons.staleSo() : text.reasons.staleToLeader(message.from, before.term);
+  return { ...say(t.staleMessage(id, message.from, term, !isIgnored), text.reasons.stale(before.term)), effect };
+}
+
+/** Narrates a reply whose only effect is its higher term; undefined for other replies. */
+export function narrateHigherTerm(scene: Scene): Narration | undefined {
   const { t, id, before, text } = scene;
-  if (before === undefined || message.term === 0 || message.term >= before.term || message.type === 'MsgPreVote') return undefined;
-  const ignored = factOf(scene, 'LowerTermIgnored') !== undefined;
-  const answered = message.type === 'MsgApp' || message.type === 'MsgHeartbeat';
-  if (!ignored && !answered) return undefined;
-  const so = ignored ? text.reasons.staleSo() : text.reasons.staleToLeader(message.from, before.term);
-  return say(t.staleMessage(id, message.from, message.term), text.reasons.stale(before.term, message.term), so);
-}
-
-/** Why the node is in a newer term now, when this message brought one. */
-export function newerReason(scene: Scene): string | undefined {
   const higher = factOf(scene, 'HigherTermReceived');
-  return higher === undefined ? undefined : scene.text.reasons.newer(higher.from, higher.messageTerm, higher.term);
+  if (higher === undefined) return undefined;
+  const what = before?.state === 'StateLeader' ? t.stepsDown(id, higher.messageTerm) : t.newerTerm(id, higher.messageTerm);
+  return say(what, sentences(scene, text.reasons.newer(higher.from, higher.messageTerm, higher.term), text.reasons.newerSo()));
 }
 
-/** The reason of its new term, or of its being a candidate no longer; undefined when the message changed neither. */
-export function leaderReason(scene: Scene, { from, term }: Message): string | undefined {
-  const newer = newerReason(scene);
-  if (newer !== undefined) return newer;
-  const candidate = scene.before?.state === 'StateCandidate' || scene.before?.state === 'StatePreCandidate';
-  return candidate ? scene.text.reasons.candidateFollows(from, term) : undefined;
+/** Describes the change of role or term that a request has caused, in addition to its own result. */
+export function roleChange(scene: Scene, { from, term }: Message): Pick<Narration, 'result' | 'effect'> {
+  const { t, id, before, after, text } = scene;
+  if (before === undefined || after?.state !== 'StateFollower') return {};
+  const higher = factOf(scene, 'HigherTermReceived');
+  const wasCandidate = before.state === 'StateCandidate' || before.state === 'StatePreCandidate';
+  if (higher === undefined) return wasCandidate ? { effect: text.reasons.candidateFollows(from, term) } : {};
+  if (before.state === 'StateLeader') return { result: t.stepsDown(id, term), effect: text.reasons.newer(from, term, higher.term) };
+  if (wasCandidate) return { effect: text.reasons.candidateAdopts(term) };
+  // The sentence about a vote names its term.
+  return factOf(scene, 'VoteCast') === undefined ? { effect: text.reasons.adopts(term) } : {};
 }
 
 /** Sentences, one after the other; undefined when there is none. */

@@ -2,11 +2,11 @@
 
 import type { Message } from '#raft';
 import { assertNever, RULES } from '#raft';
-import { halvesOf, nodeOf } from '#sim';
-import { narrateCampaign } from './campaign.ts';
+import { nodeOf } from '#sim';
+import { grantedVotes, narrateCampaign, narrateWin } from './campaign.ts';
 import type { FactOf, Narration, Scene } from './scene.ts';
 import { factOf, say } from './scene.ts';
-import { newerReason, sentences } from './terms.ts';
+import { narrateHigherTerm, sentences } from './terms.ts';
 
 /** MsgVote and MsgPreVote. */
 export function narrateVoteRequest(scene: Scene, message: Message): Narration {
@@ -19,7 +19,7 @@ export function narrateVoteRequest(scene: Scene, message: Message): Narration {
   }
   const rejected = factOf(scene, 'VoteRejected');
   if (rejected === undefined) return say(t.receives(id, scene.text.messageName(message.type), message.from));
-  return say(t.refuses(id, message.from), refusalReason(scene, rejected, message), sentences(scene, movesOn(scene), tally(scene, message)));
+  return say(t.refuses(id, message.from), refusalReason(scene, rejected, message), tally(scene, message));
 }
 
 function narrateCast({ t, id, text }: Scene, message: Message, cast: FactOf<'VoteCast'>): Narration {
@@ -64,17 +64,8 @@ function tally({ frame, text }: Scene, { from, term, type }: Message): string | 
   const state = type === 'MsgPreVote' ? 'StatePreCandidate' : 'StateCandidate';
   const own = type === 'MsgPreVote' ? term - 1 : term;
   if (candidate?.health !== 'up' || candidate.state !== state || candidate.term !== own) return undefined;
-  const granted = new Set(candidate.votes.filter((vote) => vote.granted).map((vote) => vote.id));
-  const [half] = halvesOf(candidate.conf, (id) => granted.has(id));
+  const [half] = grantedVotes(candidate);
   return half === undefined ? undefined : text.reasons.tallyOf(from, half.have.length, half.needed);
-}
-
-/** The question brought a newer term, whatever the answer. */
-function movesOn(scene: Scene): string | undefined {
-  const higher = factOf(scene, 'HigherTermReceived');
-  if (higher === undefined) return undefined;
-  const { reasons } = scene.text;
-  return scene.before?.state === 'StateLeader' ? reasons.stepsDown(higher.messageTerm) : reasons.movesOn(higher.messageTerm);
 }
 
 /** MsgVoteResp and MsgPreVoteResp. */
@@ -83,31 +74,25 @@ export function narrateVoteAnswer(scene: Scene, message: Message): Narration {
   const { reasons } = text;
   const counted = factOf(scene, 'VotesCounted');
   if (counted === undefined || before === undefined || after === undefined) {
-    const newer = newerReason(scene);
-    if (newer !== undefined && after !== undefined) return say(t.newerTerm(id, after.term), newer, reasons.newerSo());
-    return say(
-      t.tooLate(message.from, before?.state === 'StateLeader' && !message.reject),
-      reasons.answerLate[before?.state ?? 'StateFollower'](id),
-      reasons.nothingChanges(),
+    return (
+      narrateHigherTerm(scene) ??
+      say(
+        t.tooLate(message.from, before?.state === 'StateLeader' && !message.reject),
+        reasons.answerLate[before?.state ?? 'StateFollower'](id),
+        reasons.nothingChanges(),
+      )
     );
   }
-  const [half] = halvesOf(before.conf, () => true);
-  const voters = half?.voters.length ?? 0;
-  const needed = half?.needed ?? 0;
-  if (factOf(scene, 'BecameLeader') !== undefined) {
-    return say(t.wins(id, after.term), reasons.wins(counted.granted, voters, needed), t.winsSo());
-  }
+  const voters = before.conf.voters.length;
+  if (factOf(scene, 'BecameLeader') !== undefined) return narrateWin(scene, message.from);
   const campaign = narrateCampaign(scene);
   if (campaign !== undefined) return { ...campaign, because: reasons.preVoteWon(counted.granted, voters) };
   if (factOf(scene, 'BecameFollower') !== undefined) {
-    return say(t.loses(id), reasons.loses(counted.rejected, voters), reasons.losesSo(after.term));
+    return { ...say(t.loses(id), reasons.loses(counted.rejected, voters)), effect: reasons.losesSo(after.term) };
   }
-  const what = message.reject ? t.refusalCounted(id, message.from) : t.voteCounted(id, message.from);
-  const repeated = before.votes.some((vote) => vote.id === message.from);
-  return say(
-    what,
-    sentences(scene, repeated ? reasons.countedBefore(message.from) : undefined, reasons.waits(id, counted.granted, needed)),
-  );
+  const what = (message.reject ? t.refusalCounted : t.voteCounted)(id, message.from, message.type === 'MsgPreVoteResp');
+  const repeated = before.votes.some((vote) => vote.id === message.from) ? reasons.countedBefore(message.from) : undefined;
+  return say(what, sentences(scene, repeated, reasons.waits(grantedVotes(after))));
 }
 
 /** MsgTimeoutNow. */
@@ -119,5 +104,5 @@ export function narrateTimeoutNow(scene: Scene, { from }: Message): Narration {
   const campaign = narrateCampaign(scene);
   if (campaign === undefined) return say(told, text.reasons.timeoutNow(from));
   if (factOf(scene, 'ElectionStarted') === undefined) return say(told, campaign.because, campaign.what);
-  return say(campaign.what, `${told} ${text.reasons.timeoutNow(from)}`, campaign.so);
+  return { ...campaign, because: sentences(scene, told, text.reasons.timeoutNow(from)) };
 }

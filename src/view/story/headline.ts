@@ -1,7 +1,7 @@
 /** The headline of a moment: what people would say of it, of what has happened up to the frame shown. */
 
 import type { Message, NodeId } from '#raft';
-import { type Command, type Frame, type FrameNumber, type Happening, type Moment, nodeOf } from '#sim';
+import { type Command, entryAt, type Frame, type FrameNumber, type Happening, type Moment, nodeOf } from '#sim';
 import { voteCount } from '../frame/election.ts';
 import { namedType } from '../frame/looks.ts';
 import { commandText } from '../log/cell-text.ts';
@@ -46,7 +46,7 @@ export function headline(text: FirstPageCatalogue, moment: Moment, frameAt: (num
     case 'commit':
       return words.commit(what, first.have, first.of);
     case 'store':
-      return words.store(ids, what);
+      return words.store(holdersOf(first, frameAt(first.frame), frameAt(cursor)), what);
     case 'configuration': {
       const conf = nodeOf(frameAt(first.frame).nodes, node)?.conf;
       return words.configuration(conf?.voters ?? [], conf?.learners ?? [], (conf?.votersOutgoing.length ?? 0) > 0);
@@ -68,6 +68,8 @@ export function headline(text: FirstPageCatalogue, moment: Moment, frameAt: (num
       const committed = shown.filter(({ type }) => type === 'commit').length;
       return committed > 0 || last.type !== 'printed' ? words.writes(committed) : printed(text, last, frameAt);
     }
+    case 'minor':
+      return '';
     case 'no-majority':
       return words.noMajority(last.term);
     default:
@@ -75,7 +77,17 @@ export function headline(text: FirstPageCatalogue, moment: Moment, frameAt: (num
   }
 }
 
-/** While the candidate's tally is on the stage, the headline gives the same count and names the granted votes that it lacks. */
+/** Returns the nodes that have the entry on disk in the frame `now`, including the leader. */
+function holdersOf({ node, index }: Happening, { nodes }: Frame, now: Frame): readonly NodeId[] {
+  const holder = nodeOf(nodes, node);
+  const term = holder && entryAt(holder.log, index)?.term;
+  const holders = now.nodes.filter(
+    ({ log, stable }) => log.snapshot.index >= index || (stable >= index && entryAt(log, index)?.term === term),
+  );
+  return holders.map(({ id }) => id);
+}
+
+/** While the candidate's tally is on the stage, the headline gives the same count. */
 function votes({ story }: FirstPageCatalogue, parts: readonly Happening[], voters: readonly NodeId[], frame: Frame): string {
   const { other, term } = parts[0] as Happening;
   const candidate = nodeOf(frame.nodes, other);
@@ -83,8 +95,7 @@ function votes({ story }: FirstPageCatalogue, parts: readonly Happening[], voter
   const [ring, outgoing] = count === undefined || count.pre ? [] : count.rings;
   if (ring === undefined) return story.headline.vote(voters, other);
   if (outgoing !== undefined) return story.headline.votesJoint(other);
-  const uncounted = ring.dots.filter(({ id, state }) => state !== 'granted' && voters.includes(id));
-  return story.headline.votesCounted(other, ring.granted, uncounted.length);
+  return story.headline.votesCounted(other, ring.granted, ring.needed);
 }
 
 type Change = (command: Command, message: Message | undefined, nameOf: MessageNamer) => string;
@@ -133,7 +144,7 @@ function printed({ story }: FirstPageCatalogue, { frame, node }: Happening, fram
 type Simple = Exclude<
   Moment['type'],
   | ('violation' | 'win' | 'crash' | 'partition' | 'heal' | 'step-down' | 'write' | 'commit' | 'store' | 'vote')
-  | ('configuration' | 'fault' | 'network' | 'split' | 'transfer' | 'typed' | 'printed' | 'writes' | 'no-majority')
+  | ('configuration' | 'fault' | 'network' | 'split' | 'transfer' | 'typed' | 'printed' | 'writes' | 'no-majority' | 'minor')
 >;
 
 interface Who {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { fetchProgram } from '#programs';
 import { framesOfActs, PRESETS, presetScenario } from '#scenario';
-import { DEFAULT_SETUP, entryAt, LocalRun, lastIndexOf, leaderOf, Moments, nodeIn, nodeOf, storedOn } from '#sim';
+import { DEFAULT_SETUP, entriesOf, entryAt, LocalRun, lastIndexOf, leaderOf, Moments, nodeIn, nodeOf, storedOn } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { cellText } from '../log/cell-text.ts';
 import { requestState, shownRequests } from '../stage/client.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
@@ -39,7 +40,10 @@ const CLAIMS = [
   [/^Node (\d+) has persisted term (\d+)/, ({ node }, [id, term]) => node(id).durable.term === term],
   [/^Node (\d+) has persisted entr\w+ (?:\d+ to )?(\d+)/, ({ node }, [id, last]) => node(id).durable.last.index === last],
   [/^Node (\d+) has persisted its snapshot up to entry (\d+)/, ({ node }, [id, index]) => node(id).durable.snapshot.index === index],
-  [/^Node (\d+) becomes a follower in term (\d+)/, ({ node }, [id, term]) => node(id).state === 'StateFollower' && node(id).term === term],
+  [
+    /^Node (\d+) (?:steps down and )?becomes a follower in term (\d+)/,
+    ({ node }, [id, term]) => node(id).state === 'StateFollower' && node(id).term === term,
+  ],
   [
     /^Node (\d+) follows node (\d+), the leader of term (\d+)/,
     ({ node }, [id, lead, term]) => node(id).lead === lead && node(id).term === term,
@@ -70,7 +74,7 @@ const CLAIMS = [
     ({ node, was }, [id, from, to = from]) => was(id).applied === from - 1 && node(id).applied === to,
   ],
   [
-    /^Node (\d+) acknowledges (?:entry|entries up to) (\d+)/,
+    /^Node \d+ learns that node (\d+) has (?:entry|entries up to) (\d+)/,
     ({ message }, [id, index]) => message.from === id && message.index === index && !message.reject,
   ],
   [
@@ -78,7 +82,7 @@ const CLAIMS = [
     ({ message }, [id, index]) => message.from === id && message.index === index && message.reject,
   ],
   [
-    /^Node (\d+)’s log matches node (\d+)’s up to entry (\d+)/,
+    /^Node (\d+) confirms that its log matches node (\d+)’s up to entry (\d+)/,
     ({ node, message }, [id, from, index]) => message.from === from && lastIndexOf(node(id).log) >= index,
   ],
   [
@@ -86,8 +90,9 @@ const CLAIMS = [
     ({ node, frame }, [id, count]) => node(id).state === 'StateLeader' && sent(frame, 'MsgHeartbeat').length === count,
   ],
   [
-    /^Node \d+ rejects node (\d+)’s message from stale term (\d+)/,
-    ({ node, id, message }, [from, term]) => message.from === from && message.term === term && node(id).term > term,
+    /^Node \d+ (?:rejects|ignores) node (\d+)’s message from stale term (\d+)/,
+    ({ node, id, message }, [from, term]) =>
+      message.from === from && (message.rpc?.args.term ?? message.term) === term && node(id).term > term,
   ],
   [/^Node (\d+) installs node \d+’s snapshot up to entry (\d+)/, ({ node }, [id, index]) => node(id).log.snapshot.index === index],
   [/^Node \d+ ignores the snapshot up to entry (\d+)/, ({ message }, [index]) => message.snapshot.metadata.index === index],
@@ -99,9 +104,22 @@ const CLAIMS = [
   [/^Node \d+ can serve the read once entry (\d+)/, ({ message }, [index]) => message.index === index],
 ];
 
+/** Returns the headline with numbers in place of "The leader" and a write's name: once for each entry of that name. */
+function readings(shown, frame) {
+  const node = nodeOf(frame.nodes, nodeIn(frame));
+  const text = shown.replace(/^The leader (?=[a-z])/, `Node ${leaderOf(frame)?.id} `);
+  const name = /\S+=[^\s]*[^\s.]/.exec(text)?.[0];
+  const entries = name && node ? entriesOf(node.log).filter((entry) => cellText(EN, entry, 20) === name) : [];
+  return entries.length === 0
+    ? [text]
+    : entries.map(({ index }) => text.replace(name, `${text.startsWith(name) ? 'E' : 'e'}ntry ${index}`));
+}
+
 function expectTrue(frame, previous, seen) {
-  const { headline: text, reason = '' } = stepText(frame, previous, EN);
+  const { headline: shown, reason = '' } = stepText(frame, previous, EN);
   const id = nodeIn(frame);
+  const texts = readings(shown, frame);
+  const [text] = texts;
   const message = frame.event.flight?.message;
   const context = { frame, id, message, node: (each) => nodeOf(frame.nodes, each), was: (each) => nodeOf(previous.nodes, each) };
   const label = `step ${frame.number}: ${text} ${reason}`;
@@ -120,21 +138,28 @@ function expectTrue(frame, previous, seen) {
   for (const node of named) expect(involved, label).toContain(node);
   const claim = CLAIMS.find(([form]) => form.test(text));
   if (claim !== undefined) {
-    const numbers = claim[0]
-      .exec(text)
-      .slice(1)
-      .map((each) => each && Number(each));
-    expect(claim[1](context, numbers), label).toBe(true);
+    const numbersIn = (reading) =>
+      claim[0]
+        .exec(reading)
+        .slice(1)
+        .map((each) => each && Number(each));
+    expect(
+      texts.some((reading) => claim[1](context, numbersIn(reading))),
+      label,
+    ).toBe(true);
     seen.add(claim);
   } else if (!/client|is discarded|are discarded/.test(text)) {
-    expect(text.replace(/[Nn]ode \d+|region \d+|heartbeat \d+|at \S+\.$/g, ''), `a number without a check, ${label}`).not.toMatch(/\d/);
+    expect(
+      text.replace(/[Nn]odes? \d+((, | and )\d+)*|region \d+|heartbeat \d+|at \S+\.$/g, ''),
+      `a number without a check, ${label}`,
+    ).not.toMatch(/\d/);
   }
-  const tally = /Node (\d+) has (\d+) of the (\d+) votes/.exec(reason);
+  const tally = /It has (\d+) votes?/.exec(reason);
   if (tally !== null)
     expect(
-      context.node(Number(tally[1])).votes.filter(({ granted }) => granted),
+      context.node(id).votes.filter(({ granted }) => granted),
       label,
-    ).toHaveLength(Number(tally[2]));
+    ).toHaveLength(Number(tally[1]));
   if (/reply had to wait/.test(reason)) expect([...sent(frame, 'MsgAppResp'), ...sent(frame, 'MsgVoteResp')], label).not.toEqual([]);
   if (/nothing to send/.test(reason))
     expect(
@@ -181,7 +206,8 @@ test.each([undefined, 'paper'])('and so do those of random runs with faults, alg
     for (const moment of moments.all().filter(({ type }) => type === 'commit')) {
       const { frame, node, index } = moment.parts[0];
       const [{ have, voters }] = storedOn(nodeOf(run.frames[frame].nodes, node), index);
-      expect(headline(EN, moment, (number) => run.frames[number], frame)).toContain(`${have.length} of ${voters.length} acknowledged`);
+      expect(headline(EN, moment, (number) => run.frames[number], frame)).toContain('a majority has it');
+      expect(2 * have.length).toBeGreaterThan(voters.length);
     }
   }
   expect(seen.size).toBeGreaterThan(5);

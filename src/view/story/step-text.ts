@@ -1,9 +1,11 @@
-/** The text of a paused step. It depends only on the step's frame and the one before, so it is the same however the step was reached. */
-import type { Frame } from '#sim';
+/** The text of a paused step. It depends only on the frames up to the step, so it is the same however the step was reached. */
+import { type Frame, type FrameNumber, hasUnsavedState, nodeIn, nodeOf } from '#sim';
 import { discardedFate, discardedHeadline, discardedWrites } from '../narrate/discarded.ts';
+import { isTraced } from '../narrate/handlers.ts';
 import { narrateParts } from '../narrate/narrate.ts';
 import { sentences } from '../narrate/terms.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import type { NarratedRun } from './narrated-run.ts';
 
 export interface StepText {
   /** The step's event. A violation or a discarded write takes its place, and the event then opens the reason. */
@@ -11,21 +13,70 @@ export interface StepText {
   readonly reason: string | undefined;
 }
 
-/** `isDetailed`: the reason also lists everything that follows from the event. */
+/** Describes the event of one frame. `isDetailed`: the reason also lists everything that follows from it. */
 export function stepText(frame: Frame, previous: Frame | undefined, text: Catalogue, isDetailed = false): StepText {
-  const { what, because, so, details, outcomes } = narrateParts(frame, previous, text);
+  const { what, because, so, result, effect, details, outcomes } = narrateParts(frame, previous, text);
   const { story, screen } = text;
   const join = (...parts: readonly (string | undefined)[]): string | undefined => sentences({ text }, ...parts);
-  // The reason of a program's call only lists its arguments, so its effects belong beside it.
-  const hasEffects = isDetailed || because === undefined || frame.handled !== undefined;
-  const reason = join(because, hasEffects ? so : undefined, isDetailed ? details : undefined);
+  // The reason of a traced call only lists its arguments, so its effects belong beside it.
+  const hasEffects = isDetailed || because === undefined || isTraced(frame);
+  const reason = join(because, effect, hasEffects ? so : undefined, isDetailed ? details : undefined);
   const discarded = discardedWrites(frame, previous);
   const [loss, fate] = [discardedHeadline(text, discarded), discardedFate(text, frame, discarded)];
   const violation = frame.violations[previous?.violations.length ?? 0];
   if (violation !== undefined) {
     const headline = story.sentence(story.headline.violation(violation.property, screen.property[violation.property]));
-    return { headline, reason: join(what, reason, loss && story.sentence(loss), fate, outcomes) };
+    return { headline, reason: join(what, result, reason, loss && story.sentence(loss), fate, outcomes) };
   }
-  if (loss !== undefined) return { headline: story.sentence(loss), reason: join(fate, what, isDetailed ? reason : undefined, outcomes) };
-  return { headline: what, reason: join(reason, outcomes) };
+  if (loss !== undefined)
+    return { headline: story.sentence(loss), reason: join(fate, what, result, isDetailed ? reason : effect, outcomes) };
+  return { headline: result ?? what, reason: join(result && what, reason, outcomes) };
+}
+
+/** Describes a step to someone who moves by key events: a decision and its disk write are one step, and other nodes' waits are named. */
+export function keyStepText(run: NarratedRun, step: FrameNumber, text: Catalogue): StepText {
+  const { decision = step, waiting = [] } = run.keyEvents().at(step) ?? {};
+  const frame = run.frame(step);
+  const decided = decision === step ? frame : withAppliedIndex(run.frame(decision), frame);
+  const { headline, reason } = stepText(decided, decision === 0 ? undefined : run.frame(decision - 1), text);
+  const later = decision === step ? undefined : narrateParts(frame, run.frame(step - 1), text).outcomes;
+  const node = nodeOf(frame.nodes, nodeIn(frame));
+  const isWriting = frame.told === undefined && frame.handled === undefined && node?.state !== 'StateLeader' && hasUnsavedState(node);
+  const wait = isWriting && node !== undefined && node.flushDue > 0 ? text.reasons.waitsForDisk(node.id) : undefined;
+  return { headline, reason: sentences({ text }, reason, later, wait, ...waitingTexts(run, waiting, text)) };
+}
+
+/** A node applies committed entries after its disk write, so by the `later` frame "will apply" has become "applies". */
+function withAppliedIndex(decision: Frame, later: Frame): Frame {
+  const node = nodeOf(later.nodes, nodeIn(later));
+  return { ...decision, nodes: decision.nodes.map((each) => (each.id === node?.id ? { ...each, applied: node.applied } : each)) };
+}
+
+export function eventText(run: NarratedRun, step: FrameNumber, text: Catalogue): StepText {
+  return stepText(run.frame(step), step === 0 ? undefined : run.frame(step - 1), text);
+}
+
+/** Names the decisions that the picture already shows, although their key events are yet to come. */
+function waitingTexts(run: NarratedRun, decisions: readonly FrameNumber[], text: Catalogue): readonly string[] {
+  const kinds = decisions.map((step) => routineWrite(run.frame(step - 1), run.frame(step)));
+  const routine = (['vote', 'entries'] as const).flatMap((kind) => {
+    const ids = decisions.filter((_, position) => kinds[position] === kind).map((step) => nodeIn(run.frame(step)));
+    return ids.length === 0 ? [] : text.reasons.stillWriting[kind](ids.sort((a, b) => a - b));
+  });
+  const others = decisions.filter((_, position) => kinds[position] === undefined);
+  return [...routine, ...others.map((step) => otherDecisionText(run, step, text))];
+}
+
+function otherDecisionText(run: NarratedRun, step: FrameNumber, text: Catalogue): string {
+  const { what, result, effect } = narrateParts(run.frame(step), run.frame(step - 1), text);
+  return text.reasons.meanwhile(sentences({ text }, what, result, effect) ?? what);
+}
+
+/** Returns what a follower is writing, if it has only voted or only appended. */
+function routineWrite(previous: Frame, frame: Frame): 'vote' | 'entries' | undefined {
+  const [before, after] = [previous, frame].map(({ nodes }) => nodeOf(nodes, nodeIn(frame)));
+  if (before?.state !== 'StateFollower' || after?.state !== 'StateFollower' || before.commit !== after.commit) return undefined;
+  if (frame.facts.some(({ type }) => type === 'VoteCast')) return 'vote';
+  const overwrites = frame.facts.some((fact) => fact.type === 'ConflictFound' && fact.existingTerm > 0);
+  return before.term === after.term && before.log !== after.log && !overwrites ? 'entries' : undefined;
 }

@@ -112,15 +112,12 @@ test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: a headline about
     const ring = candidate && voteCount(frame, candidate)?.rings[0];
     if (moment?.type !== 'vote' || candidate === undefined || ring === undefined) continue;
     const [english = '', chinese] = [EN, ZH].map((text) => headline(text, moment, (number) => frames[number] as Frame, frame.number));
-    const [, tally, more = '0'] = /^Node \d: (\d votes?) counted(?:, (\d) more granted)?$/.exec(english) ?? [];
-    expect(EN.stage.node.votes(ring.granted, ring.needed)).toBe(`${tally}, needs ${ring.needed}`);
-    expect(chinese).toContain(ZH.stage.node.votes(ring.granted, ring.needed).split('，')[0]);
-    const supporters = frame.nodes.filter(({ term, vote }) => term === candidate.term && vote === candidate.id);
-    expect(ring.granted + Number(more)).toBeLessThanOrEqual(supporters.length);
+    expect(english).toBe(`Node ${candidate.id} collects votes: ${ring.granted} of ${ring.needed} needed`);
+    expect(chinese).toContain(`已得 ${ring.granted} 票，需要 ${ring.needed} 票`);
     seen.push(english);
   }
   expect(seen.length).toBeGreaterThan(0);
-  if (id === 'calm-election') expect(seen.join('\n')).toMatch(/1 vote counted, 4 more granted[\s\S]*2 votes counted, 3 more granted/);
+  if (id === 'calm-election') expect(seen.join('\n')).toMatch(/1 of 3 needed[\s\S]*2 of 3 needed/);
 });
 
 test('scene counters and vote counts have different forms', () => {

@@ -3,6 +3,7 @@ import { decodeRequest } from '#node';
 import type { Entry, EntryId, Message } from '#raft';
 import type { ClientCall, Frame, NodeView } from '#sim';
 import { entryAt, firstIndexOf, lastIndexOf, nodeIn, nodeOf } from '#sim';
+import { removedEntries } from '../narrate/discarded.ts';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
 import type { Cause, Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
 import { check, flightText, isPaper, lookBack, upCheck } from './not-checks.ts';
@@ -73,12 +74,12 @@ function unappended(title: string, call: ClientCall, asked: Frame, context: WhyN
   const { frame } = context;
   const carries = ({ entries }: Message): boolean => entries.some((entry) => isOfCall(entry, call.call));
   const isProposal = (message: Message): boolean => message.type === 'MsgProp' && carries(message);
-  const lost: Cause = { reason: 'not-in-log', detail: lossText(call, asked, context) };
+  const lost = (): Cause => ({ reason: 'not-in-log', detail: lossText(call, asked, context) });
   const forwarded = [asked, ...deliveriesOf(context, isProposal, asked.number)].reverse().map((reached): Cause => {
     const { state, lead } = nodeOf(reached.nodes, handlerIn(reached)) as NodeView;
     const forwards = state === 'StateFollower' && lead !== 0 && !isPaper(context) && !context.setup.disableProposalForwarding;
-    const cause = forwards ? missingMessage(context, reached, lead, isProposal) : lost;
-    return cause.reason === 'lost' ? lost : cause;
+    const cause = forwards ? missingMessage(context, reached, lead, isProposal) : undefined;
+    return cause === undefined || cause.reason === 'lost' ? lost() : cause;
   });
   // A leader sends an entry before it has persisted it, so after its crash the entry may exist only in flight.
   const appends = frame.flights.filter(({ message, status }) => message.type === 'MsgApp' && status === 'flying' && carries(message));
@@ -89,16 +90,8 @@ function unappended(title: string, call: ClientCall, asked: Frame, context: WhyN
 /** Names the step at which a log last lost the call's entry. Without such a step, the request never reached a log. */
 function lossText({ call }: ClientCall, asked: Frame, context: WhyNotContext): string {
   const { served } = context.text.why.not;
-  const removedIndex = (frame: Frame): number | undefined => {
-    const [before, after] = [context.frameAt(frame.number - 1), frame].map(({ nodes }) => nodeOf(nodes, nodeIn(frame))?.log);
-    if (before === undefined || after === undefined || before === after) return undefined;
-    for (let index = lastIndexOf(before); index >= firstIndexOf(before); index--) {
-      const entry = entryAt(before, index) as Entry;
-      if (entryAt(after, index)?.term === entry.term) break;
-      if (isOfCall(entry, call)) return index;
-    }
-    return undefined;
-  };
+  const removedIndex = (frame: Frame): number | undefined =>
+    removedEntries(frame, context.frameAt(frame.number - 1)).findLast((entry) => isOfCall(entry, call))?.index;
   const removal = lookBack(context, (frame) => removedIndex(frame) !== undefined, asked.number + 1);
   return removal === undefined ? served.notInLog : served.removed(nodeIn(removal), removedIndex(removal) ?? 0, removal.number);
 }

@@ -48,7 +48,7 @@ describe('why is this entry not committed?', () => {
     const answer = ask(world, committed(leader, 2, term));
     expect(answer.reason).toBe('not-stored');
     const pair = [leader, next(leader)].sort((a, b) => a - b);
-    expect(answer.answer).toBe(`It is acknowledged by nodes ${pair[0]} and ${pair[1]} (2 so far, needs 3).`);
+    expect(answer.answer).toBe(`It is acknowledged by nodes ${pair[0]} and ${pair[1]} (2 of 3 needed).`);
     expect(checksOf(answer)).toEqual([true, true, false, true]);
     const cut = next(leader, 2);
     const seen = answer.eyes[1]?.checks.find((each) => each.claim.startsWith(`Node ${cut} `));
@@ -260,7 +260,7 @@ describe('why is this node not leader?', () => {
     until(world, ({ nodes }) => nodes[behind - 1]?.votes.some((vote) => !vote.granted) === true);
     const answer = ask(world, leads(behind));
     expect(answer.reason).toBe('votes');
-    expect(answer.answer).toBe(`It has votes from node ${behind} (1 so far, needs 3).`);
+    expect(answer.answer).toBe(`It has votes from node ${behind} (1 of 3 needed).`);
     const refused = answer.eyes[1]?.checks.find((each) => each.rule === 'isUpToDate');
     expect(refused?.detail).toMatch(/^Node \d denied its vote: Node \d’s log ends at entry 1 of term \d; its own ends at entry 2/);
   });
@@ -418,7 +418,7 @@ describe('why is this call not answered?', () => {
     world.act(get(leader));
     const waits = ask(world, served(lastCall(world)));
     expect(waits.reason).toBe('not-confirmed');
-    expect(waits.answer).toBe(`A heartbeat sent after the read arrived was acknowledged by node ${leader} (1 so far, needs 3).`);
+    expect(waits.answer).toBe(`A heartbeat sent after the read arrived was acknowledged by node ${leader} (1 of 3 needed).`);
     until(world, ({ calls }) => calls.at(-1)?.status === 'answered');
     expect(ask(world, served(lastCall(world))).reason).toBe('already');
   });
@@ -430,7 +430,7 @@ describe('why is this call not answered?', () => {
     pass(world, 60_000);
     const answer = ask(world, served(lastCall(world)));
     expect(answer.reason).toBe('not-confirmed');
-    expect(answer.answer).toMatch(/^A heartbeat sent after the read arrived was acknowledged by nodes \d and \d \(2 so far, needs 3\)\.$/);
+    expect(answer.answer).toMatch(/^A heartbeat sent after the read arrived was acknowledged by nodes \d and \d \(2 of 3 needed\)\.$/);
   });
 
   test('a new leader has committed nothing in its own term', () => {

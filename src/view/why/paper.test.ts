@@ -60,7 +60,7 @@ test('reads and refused requests are explained by the paper’s rules', async ()
   const frame = run.act({ type: 'request', node: (leader % 5) + 1, op: { type: 'put', key: 'x', value: '1' } });
   const context = { frame, frameAt: (number) => run.frames[number], setup, text: EN };
   expect(whyNot({ type: 'not-served', call: 1 }, context).answer).toMatch(
-    /committed and applied\. It is acknowledged by node \d \(1 so far/,
+    /committed and applied\. It is acknowledged by node \d \(1 of 3 needed/,
   );
   expect(whyNot({ type: 'not-served', call: 2 }, context).answer).toMatch(/dropped the request\. It was not the leader\.$/);
   run.runTo(70);

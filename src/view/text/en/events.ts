@@ -2,7 +2,8 @@
 import type { ConfChangeTransition, EntryId, Index, NodeId, Term } from '#raft';
 import type { Command, CommandNote, LossReason, PlacementReach } from '#sim';
 
-const entries = (from: Index, to: Index): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
+/** `write`: the name of a single entry, such as `x=7`. */
+const entries = (from: Index, to: Index, write?: string): string => write ?? (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
 const upTo = (index: Index): string => (index === 1 ? 'entry 1' : `entries up to ${index}`);
 const list = (ids: readonly NodeId[]): string =>
   ids.length === 1 ? `node ${ids[0]}` : `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
@@ -14,9 +15,9 @@ const linksText = (cut: readonly (readonly [NodeId, NodeId])[]): string => {
   return shown.map(([from, to]) => `${from} ${has(to, from) ? '⇄' : '→'} ${to}`).join(', ');
 };
 /** `applied`: in the same event; else when its disk or its apply thread has come so far. */
-const learns = (from: Index, to: Index, applied: boolean): string => {
+const learns = (from: Index, to: Index, applied: boolean, write?: string): string => {
   const one = from === to;
-  return `learns that ${entries(from, to)} ${one ? 'is' : 'are'} committed and ${applied ? 'applies' : 'will apply'} ${one ? 'it' : 'them'}.`;
+  return `learns that ${entries(from, to, write)} ${one ? 'is' : 'are'} committed, and ${applied ? 'applies' : 'will apply'} ${one ? 'it' : 'them'}.`;
 };
 const joined = (parts: readonly string[]): string =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
@@ -95,11 +96,14 @@ export const EVENTS_EN = {
   votesSo: () => 'The vote is persisted before the reply is sent, so a restart cannot lead to a second vote.',
   refuses: (node: NodeId, candidate: NodeId) => `Node ${node} rejects node ${candidate}’s vote request.`,
   ignoresVote: (node: NodeId, candidate: NodeId) => `Node ${node} ignores node ${candidate}’s vote request.`,
-  voteCounted: (node: NodeId, from: NodeId) =>
-    node === from ? `Node ${node} counts its own vote, which is now persisted.` : `Node ${node} receives node ${from}’s vote.`,
-  refusalCounted: (node: NodeId, from: NodeId) => `Node ${from} denies node ${node} its vote.`,
+  voteCounted: (node: NodeId, from: NodeId, pre: boolean) => `Node ${node} receives node ${from}’s ${pre ? 'pre-vote' : 'vote'}.`,
+  refusalCounted: (node: NodeId, from: NodeId, pre: boolean) =>
+    `Node ${node} learns that node ${from} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
   wins: (node: NodeId, term: Term) => `Node ${node} wins the election and becomes leader of term ${term}.`,
-  winsSo: () => 'It appends a no-op entry for its term and replicates it.',
+  winsSo: (isAlone: boolean) => `It appends a no-op entry for its term${isAlone ? '' : ' and replicates it'}.`,
+  announces: () => 'It announces itself with heartbeats.',
+  leader: (node: NodeId, isSole: boolean) => (isSole ? 'The leader' : `Node ${node}`),
+  stepsDown: (node: NodeId, term: Term) => `Node ${node} steps down and becomes a follower in term ${term}.`,
   loses: (node: NodeId) => `Node ${node} loses the election.`,
   /** `won`: a vote for a node that leads by now. Other replies to vote requests may be late for other reasons. */
   tooLate: (from: NodeId, won: boolean) =>
@@ -107,27 +111,28 @@ export const EVENTS_EN = {
 
   follows: (node: NodeId, leader: NodeId, term: Term) => `Node ${node} follows node ${leader}, the leader of term ${term}.`,
   newerTerm: (node: NodeId, term: Term) => `Node ${node} becomes a follower in term ${term}.`,
-  staleMessage: (node: NodeId, from: NodeId, messageTerm: Term) =>
-    `Node ${node} rejects node ${from}’s message from stale term ${messageTerm}.`,
+  staleMessage: (node: NodeId, from: NodeId, messageTerm: Term, reject: boolean) =>
+    `Node ${node} ${reject ? 'rejects' : 'ignores'} node ${from}’s message from stale term ${messageTerm}.`,
 
-  appends: (node: NodeId, from: Index, to: Index) => `Node ${node} appends ${entries(from, to)} from the leader.`,
+  appends: (node: NodeId, from: Index, to: Index, write?: string) => `Node ${node} appends ${entries(from, to, write)}.`,
+  sendsAgain: (subject: string, ids: readonly NodeId[]) => `${subject} sends entries to ${list(ids)} again.`,
   replaces: (node: NodeId, from: Index) => `Node ${node} overwrites its log starting at entry ${from}.`,
   replacesBecause: (index: Index, own: Term, leaders: Term) =>
     `Entry ${index} conflicts: its term is ${own} here and ${leaders} on the leader. Followers adopt the leader’s entries.`,
   agrees: (node: NodeId, leader: NodeId, index: Index) =>
-    `Node ${node}’s log matches node ${leader}’s${index > 0 ? ` up to entry ${index}` : ''}.`,
+    `Node ${node} confirms that its log matches node ${leader}’s${index > 0 ? ` up to entry ${index}` : ''}.`,
   rejectsAppend: (node: NodeId, leader: NodeId, name: string) => `Node ${node} rejects ${name} from node ${leader}.`,
   learnsRejection: (node: NodeId, from: NodeId, index: Index) =>
     `Node ${node} learns that node ${from}’s log has no matching entry ${index}.`,
-  acked: (node: NodeId, from: NodeId, index: Index) => {
-    if (node === from) return `Node ${node} has persisted ${upTo(index)} locally.`;
-    return index === 0 ? `Node ${from} acknowledges an empty log.` : `Node ${from} acknowledges ${upTo(index)}.`;
-  },
-  commits: (from: Index, to: Index) => `${from === to ? `Entry ${from} is` : `Entries ${from} to ${to} are`} committed.`,
-  nodeLearnsCommit: (node: NodeId, from: Index, to: Index, applied: boolean) => `Node ${node} ${learns(from, to, applied)}`,
-  learnsCommit: (from: Index, to: Index, applied: boolean) => `It ${learns(from, to, applied)}`,
+  acked: (subject: string, from: NodeId, index: Index, write?: string) =>
+    `${subject} learns that node ${from} has ${write ?? upTo(index)}.`,
+  commits: (from: Index, to: Index, write?: string) =>
+    `${from === to ? `${write ?? `Entry ${from}`} is` : `Entries ${from} to ${to} are`} committed.`,
+  lowersCommit: (node: NodeId, index: Index) => `Node ${node} lowers its commit index to ${index}.`,
+  nodeLearnsCommit: (node: NodeId, from: Index, to: Index, applied: boolean, write?: string) =>
+    `Node ${node} ${learns(from, to, applied, write)}`,
+  learnsCommit: (from: Index, to: Index, applied: boolean, write?: string) => `It ${learns(from, to, applied, write)}`,
   heartbeat: (node: NodeId, leader: NodeId) => `Node ${node} receives a heartbeat from node ${leader}.`,
-  heartbeatSo: () => 'It resets its election timer.',
   heartbeatAnswer: (from: NodeId, to: NodeId) => `Node ${to} receives a heartbeat reply from node ${from}.`,
 
   snapshotArrives: (node: NodeId, leader: NodeId, index: Index) => `Node ${node} installs node ${leader}’s snapshot up to entry ${index}.`,
@@ -147,8 +152,11 @@ export const EVENTS_EN = {
   askedToTransfer: (node: NodeId, target: NodeId) => `Node ${node} receives a request to transfer leadership to node ${target}.`,
   transferSo: () => 'Until the transfer is complete, it accepts no proposals.',
   proposal: (node: NodeId, from: NodeId) => `Node ${node} receives a proposal forwarded by node ${from}.`,
-  proposes: (node: NodeId, from: Index, to: Index) =>
-    `Node ${node} appends ${entries(from, to)} to its log and replicates ${from === to ? 'it' : 'them'}.`,
+  /** `sent`: how many of the `followers` it sends the entries to at once. */
+  proposes: (subject: string, from: Index, to: Index, sent: number, followers: number, write?: string) => {
+    const receivers = sent === 1 ? 'one follower' : `${sent === followers ? 'all' : sent} followers`;
+    return `${subject} appends ${entries(from, to, write)}${sent === 0 ? '' : ` and sends ${from === to ? 'it' : 'them'} to ${receivers}`}.`;
+  },
   passesOn: (node: NodeId, leader: NodeId) => `Node ${node} forwards it to the leader, node ${leader}.`,
   dropped: (node: NodeId) => `Node ${node} drops the request.`,
   droppedBecause: {
@@ -167,7 +175,7 @@ export const EVENTS_EN = {
 
   stored: (node: NodeId) => `Node ${node} completes a disk write.`,
   storedSnapshot: (node: NodeId, index: Index) => `Node ${node} has persisted its snapshot up to entry ${index}.`,
-  storedEntries: (node: NodeId, from: Index, to: Index) => `Node ${node} has persisted ${entries(from, to)}.`,
+  storedEntries: (node: NodeId, from: Index, to: Index, write?: string) => `Node ${node} has persisted ${entries(from, to, write)}.`,
   storedVote: (node: NodeId, candidate: NodeId, term: Term) =>
     `Node ${node} has persisted its vote for ${node === candidate ? 'itself' : `node ${candidate}`} in term ${term}.`,
   storedTerm: (node: NodeId, term: Term) => `Node ${node} has persisted term ${term}.`,
@@ -219,10 +227,14 @@ export const EVENTS_EN = {
   answered: (what: string, result: string) => `The client receives the response to ${what}: ${result}.`,
 
   crash: (node: NodeId) => `Node ${node} crashes.`,
-  crashSo: (lost: number) =>
-    lost === 0
-      ? 'All its writes were persisted.'
-      : `${lost === 1 ? 'One disk write' : `${lost} disk writes`} had not been synced and ${lost === 1 ? 'is' : 'are'} lost.`,
+  crashOfLeader: () => 'It was the leader, so its heartbeats stop.',
+  crashKeepsState: () => 'Its term, vote and log are safe on disk.',
+  crashLosesVote: (term: Term) => `Its latest term or vote was not on disk yet; the disk has term ${term}.`,
+  crashLosesEntries: (last: EntryId) =>
+    `Its latest entries were not on disk yet, so its log ${last.index === 0 ? 'is empty' : `ends at entry ${last.index}`}.`,
+  crashLosesCommit: () => 'It forgets its latest commit index, which a node learns again after a restart.',
+  restartReason: (term: Term, commit: Index) =>
+    `It loads term ${term}, its vote and its log from disk, and starts as a follower with commit index ${commit}.`,
   restart: (node: NodeId) => `Node ${node} restarts.`,
   pause: (node: NodeId) => `Node ${node} is paused.`,
   pauseSo: () => 'Messages to it are queued.',
@@ -282,6 +294,9 @@ export const EVENTS_EN = {
   topology: (cut: readonly (readonly [NodeId, NodeId])[]) =>
     cut.length === 0 ? 'The network heals.' : `Links are cut: ${linksText(cut)}. All others are open.`,
   holdAll: (on: boolean) => (on ? 'From now on every message is held.' : 'All held messages are released.'),
+  healAllSo: () => 'No link is cut any more.',
+  dropSo: (to: NodeId, hasEntries: boolean) =>
+    `It never reaches node ${to}.${hasEntries ? ' A leader sends entries again until the follower acknowledges them.' : ''}`,
   healAll: () => 'The network heals.',
   /** Only what is set is said. */
   link: (from: NodeId, to: NodeId, both: boolean, settings: LinkSettings) => {

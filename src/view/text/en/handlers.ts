@@ -49,6 +49,9 @@ export const HANDLERS_EN = {
   acceptsEmpty: (node: NodeId, leader: NodeId, name: string) => `Node ${node} accepts an empty ${name} from node ${leader}.`,
   rejection: (node: NodeId, from: NodeId, index: Index) =>
     `Node ${node} learns that node ${from} rejected its request with prevLogIndex ${index}.`,
+  success: (node: NodeId, from: NodeId, index: Index) =>
+    `Node ${node} learns that node ${from} accepted its request${index === 0 ? '' : ` up to entry ${index}`}.`,
+  noVisibleChange: () => 'It sends no request, and keeps its role, term, log and indexes.',
   leads: (node: NodeId, term: Term) => `Node ${node} becomes leader of term ${term}.`,
   isNow: (role: ProgramRole, term: Term) => `It is now ${role === 'leader' ? 'the' : 'a'} ${role} in term ${term}.`,
   deletes: (from: Index, to: Index) => `It deletes ${entries(from, to)}.`,

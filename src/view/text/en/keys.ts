@@ -36,8 +36,10 @@ export const KEYS_EN = {
 /** The labels of the actions that have a key. */
 export const ACTIONS_EN = {
   play: 'Play or pause',
-  next: 'Next event',
-  previous: 'Previous event',
+  next: 'Step forward',
+  previous: 'Step back',
+  nextEvent: 'Next event',
+  previousEvent: 'Previous event',
   nextOfKind: 'Next step of the selected kind',
   previousOfKind: 'Previous step of the selected kind',
   nextDelivery: 'Next delivery',

@@ -8,26 +8,42 @@ export const nodes = (ids: readonly NodeId[]): string =>
     : `${ids.length === 1 ? 'node' : 'nodes'} ${ids.length < 3 ? ids.join(' and ') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`}`;
 export const logEnd = ({ index, term }: EntryId): string => (index === 0 ? 'is empty' : `ends at entry ${index} of term ${term}`);
 
-/** A count toward a quorum: "nodes 1 and 4 (2 so far, needs 3)". In joint consensus there are two of them, the new configuration's first. */
+/** A count toward a quorum: "nodes 1 and 4 (2 of 3 needed)". In joint consensus there are two of them, the new configuration's first. */
 export interface CountText {
   readonly have: readonly NodeId[];
   readonly needed: number;
 }
 
 const count = ({ have, needed }: CountText, where: string): string =>
-  `${nodes(have)}${where} (${have.length < needed ? `${have.length} so far, needs ${needed}` : 'a majority'})`;
+  `${nodes(have)}${where} (${have.length < needed ? `${have.length} of ${needed} needed` : 'a majority'})`;
 export const counts = ([one, old]: readonly CountText[]): string => {
   if (one === undefined) return nodes([]);
   return old === undefined ? count(one, '') : `${count(one, ' of the new configuration')} and ${count(old, ' of the old one')}`;
 };
 
+/** The most nodes that a sentence lists; more are counted. */
+const MAX_NAMED = 7;
+const some = (ids: readonly NodeId[]): string => (ids.length > MAX_NAMED ? `${ids.length} nodes` : nodes(ids));
+
+const sources = (ids: readonly NodeId[], preposition: string): string =>
+  ids.length === 0 || ids.length > MAX_NAMED ? '' : `, ${preposition} ${nodes(ids)}`;
+
+/** Returns the only half of a configuration; undefined in joint consensus. */
+const soleHalf = (halves: readonly CountText[]): CountText | undefined => (halves.length === 1 ? halves[0] : undefined);
+
+const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
+  const both = own.index === 0 ? 'both are empty' : `both end at entry ${own.index} of term ${own.term}`;
+  const ends = theirs.index === own.index && theirs.term === own.term ? both : `it ${logEnd(theirs)}, and the voter’s ${logEnd(own)}`;
+  return `node ${candidate}’s log is at least as up-to-date: ${ends}`;
+};
+
 export const REASONS_EN = {
   // Votes.
   grants: (term: Term, candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `It has not voted for another candidate in term ${term}, and node ${candidate}’s log, which ${logEnd(theirs)}, is at least as up-to-date as its own, which ${logEnd(own)}.`,
+    `It had not voted in term ${term}, and ${upToDate(candidate, theirs, own)}.`,
   grantsAgain: (term: Term, candidate: NodeId) => `It already voted for node ${candidate} in term ${term} and repeats its reply.`,
   grantsPre: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `The term is higher than its own, and node ${candidate}’s log, which ${logEnd(theirs)}, is at least as up-to-date as its own, which ${logEnd(own)}.`,
+    `The term is higher than its own, and ${upToDate(candidate, theirs, own)}.`,
   grantsPreSo: () => 'A pre-vote is not binding: its term, vote and election timer do not change.',
   logBehind: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
     `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)} and is more up-to-date: ${own.term === theirs.term ? 'it is longer' : 'its last term is higher'}.`,
@@ -40,12 +56,25 @@ export const REASONS_EN = {
   inLeaseSo: (term: Term) => `It sends no reply and stays in term ${term}.`,
   tallyOf: (candidate: NodeId, granted: number, needed: number) =>
     `So node ${candidate} still has ${granted} of the ${needed} votes it needs.`,
-  movesOn: (term: Term) => `It still updates its term to ${term}.`,
-  stepsDown: (term: Term) => `It was the leader and steps down: term ${term} is higher.`,
-  countedBefore: (from: NodeId) => `Node ${from} already replied; only its first reply counts.`,
-  waits: (node: NodeId, granted: number, needed: number) =>
-    `Node ${node} has ${granted} of the ${needed} votes it needs, and keeps waiting.`,
-  wins: (granted: number, voters: number, needed: number) => `${granted} of ${voters} voters voted for it; a majority is ${needed}.`,
+  adopts: (term: Term) => `It adopts the higher term ${term}.`,
+  candidateAdopts: (term: Term) => `Term ${term} is higher than its own, so it becomes a follower.`,
+  countedBefore: (from: NodeId) => `Node ${from} has replied before, and counts only once.`,
+  needsVotes: (halves: readonly CountText[]) => {
+    const half = soleHalf(halves);
+    return `It votes for itself, and needs a majority${half === undefined ? ' of both configurations' : `: ${half.needed} ${half.needed === 1 ? 'vote' : 'votes'}`}.`;
+  },
+  waits: (halves: readonly CountText[]) => {
+    const half = soleHalf(halves);
+    if (half === undefined) return `It has the votes of ${counts(halves)}.`;
+    const { have, needed } = half;
+    return `It has ${have.length} ${have.length === 1 ? 'vote' : 'votes'}${sources(have, 'from')}. A majority is ${needed}.`;
+  },
+  wins: (halves: readonly CountText[]) => {
+    const half = soleHalf(halves);
+    return half === undefined ? `It has the votes of ${counts(halves)}.` : `A majority has voted for it: ${some(half.have)}.`;
+  },
+  winsWithoutMajority: (halves: readonly CountText[]) =>
+    `It has only the votes of ${counts(halves)}, but a rule is broken on purpose in this cluster.`,
   loses: (rejected: number, voters: number) => `${rejected} of ${voters} voters denied their votes, so it can no longer win a majority.`,
   losesSo: (term: Term) => `It returns to follower state in term ${term}.`,
   /** `node`: who gets it; the sentence before is about who sent it. */
@@ -64,18 +93,20 @@ export const REASONS_EN = {
   brokenRule: (title: string) => `The rule “${title}” would have prevented this, but it is broken on purpose in this cluster.`,
 
   // Terms.
-  stale: (own: Term, theirs: Term) => `The message is from a stale term (${theirs}); this node is in term ${own}.`,
+  stale: (own: Term) => `It is in term ${own}, and a node accepts nothing from an earlier term.`,
   staleSo: () => 'It sends no reply.',
   staleToLeader: (from: NodeId, term: Term) => `It replies with its own term, ${term}, to make node ${from} step down.`,
   newer: (from: NodeId, theirs: Term, own: Term) => `Node ${from}’s message has a higher term (${theirs}) than its own (${own}).`,
   newerSo: () => 'A node that sees a higher term adopts it and becomes a follower.',
-  candidateFollows: (leader: NodeId, term: Term) => `Node ${leader} is already the leader of term ${term}, so it ends its candidacy.`,
+  candidateFollows: (leader: NodeId, term: Term) => `Node ${leader} has won term ${term}, so this candidate becomes a follower.`,
+  onlyLeaderSends: () => 'Only the leader of a term sends such a message.',
+  sentBeforeCrash: (from: NodeId) => `Node ${from} sent the message before it went down.`,
 
   // Appends.
   fits: (index: Index, term: Term) =>
-    index === 0 ? 'There is no earlier entry to check.' : `The preceding entry ${index} has term ${term}, as on the leader.`,
-  agrees: (index: Index, term: Term) =>
-    index === 0 ? 'There is no earlier entry to check.' : `Entry ${index} has term ${term}, as on the leader.`,
+    index === 0
+      ? 'The message starts at the beginning of the log, so there is no earlier entry to check.'
+      : `Its entry ${index} has term ${term}, as on the leader, so the logs match up to there.`,
   alreadyCommitted: (index: Index, commit: Index) =>
     `The message starts after entry ${index}, but all entries up to ${commit} are already committed here.`,
   alreadyCommittedSo: (commit: Index) => `It replies that its log matches up to entry ${commit}.`,
@@ -89,33 +120,48 @@ export const REASONS_EN = {
       : `Its reply has a hint: the logs may match at entry ${index}${term > 0 ? ` of term ${term}` : ''}.`,
   acceptedSo: () => 'It acknowledges the entries once they are persisted.',
   knewSo: () => 'It already has these entries and acknowledges them.',
-  refusedBecause: (from: NodeId, index: Index, hint: EntryId) =>
-    `Node ${from} has no matching entry ${index}; its hint is ${hint.index === 0 ? 'the start of the log' : `entry ${hint.index}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
-  refusedStale: (from: NodeId) => `The reply is outdated: node ${from} has acknowledged more since.`,
-  probes: (next: Index) => `It lowers nextIndex to ${next} and retries.`,
+  refusedHint: (hint: EntryId) =>
+    `The reply’s hint is ${hint.index === 0 ? 'the start of the log' : `entry ${hint.index}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
+  refusedStale: (from: NodeId) => `The reply is outdated: the leader has since moved to another position in node ${from}’s log.`,
+  probes: (next: Index) => `It goes back until the logs match: it lowers nextIndex to ${next} and retries from there.`,
   ackNews: (from: NodeId, match: Index) => `Node ${from}’s matchIndex is now ${match}.`,
-  ackNothingNew: (from: NodeId, match: Index) => `Node ${from}’s matchIndex was already ${match}.`,
+  ackNothingNew: (from: NodeId, match: Index) =>
+    match === 0 ? 'The reply acknowledges no entry.' : `It already knew that node ${from} has its log up to entry ${match}.`,
   sendsMore: (to: NodeId, from: Index, last: Index) => `It sends node ${to} ${entries(from, last)}.`,
   notLeading: () => 'It is no longer the leader, so replies to its earlier messages have no effect.',
   notMember: (from: NodeId) => `Node ${from} is not in its configuration.`,
 
   // Commit.
-  commits: (index: Index, halves: readonly CountText[], term: Term) =>
-    `Entry ${index} is from the leader’s current term ${term} and acknowledged by ${counts(halves)}.`,
+  /** `count`: how many entries become committed. */
+  commits: (index: Index, halves: readonly CountText[], term: Term, count: number) => {
+    const half = soleHalf(halves);
+    const copies = half === undefined ? `Entry ${index} is on ${counts(halves)}` : `A majority has entry ${index} (${some(half.have)})`;
+    return `${copies}, and it is from the leader’s own term ${term}.${count > 1 ? ' That commits all earlier entries too.' : ''}`;
+  },
+  commitsLater: () => 'The followers learn the commit index from the leader’s next message.',
+  announcesCommit: (index: Index) => `This round also announces commit index ${index}.`,
+  repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
+  awaitsMajority: () => 'It is not committed until a majority has it.',
+  cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {
     const what = count === 1 ? 'it' : 'them';
     return applied ? `The leader applies ${what} and notifies its followers.` : `The leader will apply ${what} and notify its followers.`;
   },
-  notEnough: (index: Index, halves: readonly CountText[]) => `Entry ${index} is not committed yet: acknowledged by ${counts(halves)}.`,
+  notEnough: (index: Index, halves: readonly CountText[]) => {
+    const half = soleHalf(halves);
+    if (half === undefined) return `Entry ${index} is acknowledged by ${counts(halves)}.`;
+    const { have, needed } = half;
+    return `It knows of ${have.length} ${have.length === 1 ? 'copy' : 'copies'} of entry ${index}${sources(have, 'on')}. A majority is ${needed}.`;
+  },
   olderTerm: (index: Index, entryTerm: Term, term: Term) =>
     `A majority has all entries up to ${index}, but the last one is from term ${entryTerm}: a leader commits by counting replicas only for entries from its current term, ${term}.`,
   committedBefore: (commit: Index) => `All entries up to ${commit} are already committed.`,
-  followerCommit: (from: Index, to: Index) =>
-    `The leader’s commit index covers ${entries(from, to)}, and its log matches the leader’s up to there.`,
-  heartbeatCommit: (to: Index) => `The heartbeat carries commit index ${to}, limited to what this node has acknowledged.`,
+  /** `matched`: the last entry that the message proves to be equal on both nodes. */
+  followerCommit: (commit: Index, matched: Index) =>
+    `The leader’s message carries commit index ${commit}${matched < commit ? `, but shows a matching log only up to entry ${matched}` : ''}.`,
 
   // Heartbeats, reads.
-  heartbeat: (leader: NodeId, term: Term) => `Node ${leader} is the leader of its current term, ${term}.`,
+  heartbeat: (term: Term) => `A heartbeat of its current term ${term} keeps a node from starting an election.`,
   heartbeatSo: () => 'It replies.',
   timerReset: () => 'Its election timer is reset.',
   timerContinues: () => 'Its election timer is not reset.',
@@ -154,7 +200,7 @@ export const REASONS_EN = {
 
   // Proposals, transfer.
   leads: (term: Term) => `It is the leader of term ${term}, so it appends proposals to its log.`,
-  proposes: (from: Index, to: Index) => `It appends ${entries(from, to)} and replicates ${from === to ? 'it' : 'them'}.`,
+  onlyLeaderAccepts: () => 'It is not the leader, and only the leader accepts commands.',
   passesOn: (leader: NodeId) => `It follows node ${leader}, and only the leader accepts proposals.`,
   dropsNoLeader: () => 'It does not know of a leader to forward it to.',
   dropsForwarding: (leader: NodeId) => `It follows node ${leader}, and forwarding proposals is disabled.`,
@@ -201,7 +247,7 @@ export const REASONS_EN = {
   // Timers and disks.
   quorumLost: () => 'It has not heard from a majority for an election timeout (CheckQuorum).',
   quorumLostSo: (term: Term) => `It becomes a follower in term ${term}, without a known leader.`,
-  leaderTick: () => 'A leader sends heartbeats at every heartbeat interval.',
+  leaderTick: () => 'Regular heartbeats keep the followers from starting an election.',
   leaderCheck: () => 'It has heard from a majority within the last election timeout, so it remains leader (CheckQuorum).',
   transferOver: (to: NodeId) =>
     `The transfer to node ${to} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
@@ -209,6 +255,14 @@ export const REASONS_EN = {
   timerDue: () => 'One of its timers has fired.',
   timerOf: () => 'There is nothing to send.',
   heartbeatsWait: () => 'Heartbeats are due, but they wait until its disk write completes.',
+  waitsForDisk: (node: NodeId) => `Node ${node} is still writing to its disk.`,
+  stillWriting: {
+    vote: (ids: readonly NodeId[]) =>
+      `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its vote' : 'are writing their votes'} to disk.`,
+    entries: (ids: readonly NodeId[]) =>
+      `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its copy' : 'are writing their copies'} to disk.`,
+  },
+  meanwhile: (sentence: string) => `Meanwhile: ${sentence}`,
   onDisk: {
     reply: 'Only persisted state survives a crash, so its reply had to wait for the fsync.',
     ownVote: 'Only persisted state survives a crash, so its own vote counts only now.',

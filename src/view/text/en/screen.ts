@@ -154,7 +154,7 @@ export const SCREEN_EN = {
   events: {
     title: 'Events',
     empty: 'No events yet.',
-    heartbeats: 'Heartbeats',
+    all: 'All events',
     row: (step: number) => `Step ${step}`,
   },
 

@@ -25,7 +25,9 @@ export const STORY_EN = {
   headline: {
     violation: (name: PropertyName, called: string) => BROKEN[name] ?? `Violated: ${called}`,
     win: (node: NodeId, have: number, of: number) =>
-      of === 1 ? `Node ${node}, the only voter, becomes leader` : `Node ${node} wins after counting ${have} of ${of} votes`,
+      of === 1
+        ? `Node ${node}, the only voter, becomes leader`
+        : `Node ${node} wins ${2 * have > of ? 'with a majority of the votes' : 'the election'}`,
     startsAsLeader: (node: NodeId) => `Node ${node} starts as the leader`,
     twoLeaders: (node: NodeId) => `Two leaders: node ${node} has the higher term`,
     crash: (ids: readonly NodeId[]) => nodes(ids, 'crashes', 'crash'),
@@ -42,7 +44,8 @@ export const STORY_EN = {
     typed: (node: NodeId, line: string) => `At node ${node}: ${line}`,
     printed: (node: NodeId, line: string) => `Node ${node} responds: ${line}`,
     printedTable: (node: NodeId) => `Node ${node} responds with a table`,
-    commit: (what: string, have: number, of: number) => `${what} is committed: ${have} of ${of} acknowledged`,
+    /** A broken rule can commit without a majority, and a program may hide its count. */
+    commit: (what: string, have: number, of: number) => `${what} is committed${2 * have > of ? ': a majority has it' : ''}`,
     discarded: (what: string, others: number) =>
       others === 0 ? `${what} is discarded` : `${what} and ${others} more ${others === 1 ? 'write' : 'writes'} are discarded`,
     restart: (node: NodeId) => `Node ${node} restarts from its disk`,
@@ -67,9 +70,9 @@ export const STORY_EN = {
     gaveUp: 'The client request times out',
     vote: (ids: readonly NodeId[], candidate: NodeId) =>
       ids.length === 1 ? `Node ${ids[0]} votes for node ${candidate}` : `${ids.length} nodes vote for node ${candidate}`,
-    /** `counted`: the candidate's tally, its own vote included. `more`: granted votes that it has not received. */
-    votesCounted: (candidate: NodeId, counted: number, more: number) =>
-      `Node ${candidate}: ${counted} ${counted === 1 ? 'vote' : 'votes'} counted${more === 0 ? '' : `, ${more} more granted`}`,
+    /** `counted`: the candidate's tally, its own vote included. */
+    votesCounted: (candidate: NodeId, counted: number, needed: number) =>
+      `Node ${candidate} collects votes: ${counted} of ${needed} needed`,
     votesJoint: (candidate: NodeId) => `Node ${candidate} collects votes from both configurations`,
     refusal: (ids: readonly NodeId[], candidate: NodeId) =>
       ids.length === 1 ? `Node ${ids[0]} denies node ${candidate} its vote` : `${ids.length} nodes deny node ${candidate} their votes`,
@@ -90,7 +93,7 @@ export const STORY_EN = {
     noLeader: 'No candidate can win a majority.',
     leaderless: 'There is no leader.',
     down: 'All nodes are down.',
-    later: (time: string) => `${time} later`,
+    fastForward: 'Fast-forward',
   },
   try: {
     crash: (voters: number) =>

@@ -4,7 +4,7 @@ import type { StepKind } from '../../time/step-kinds.ts';
 
 const KINDS: Record<StepKind, string> = {
   event: 'event',
-  moment: 'key event',
+  moment: 'headline',
   delivery: 'delivery',
   node: 'event on the node',
   role: 'role change',

@@ -1,8 +1,8 @@
 /** Chinese: the sentences that tell a run. Each says who did what; `because` and `so` sentences stand after it. */
-import type { ConfChangeTransition, NodeId } from '#raft';
+import type { ConfChangeTransition, Index, NodeId } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { EVENTS_EN, MemberChange } from '../en/events.ts';
-import { entries, entry, list, ms, tight } from './words.ts';
+import { entries, entry, list, logEnd, ms, tight } from './words.ts';
 
 type Events = Words<typeof EVENTS_EN>;
 
@@ -12,6 +12,9 @@ const linksText = (cut: readonly (readonly [NodeId, NodeId])[]): string => {
   const shown = cut.filter(([from, to]) => from < to || !has(to, from));
   return shown.map(([from, to]) => `${from} ${has(to, from) ? '⇄' : '→'} ${to}`).join('、');
 };
+
+/** Entries after a Chinese word. `write` names a single one, such as `x=7`. */
+const named = (from: Index, to: Index, write: string | undefined): string => (write === undefined ? entries(from, to) : ` ${write}`);
 
 const PLACEMENT = {
   on: '调度器正常工作。',
@@ -68,35 +71,37 @@ const ELECTIONS = {
   votesSo: () => '投票先持久化再发送响应，因此重启不会导致重复投票。',
   refuses: (node, candidate) => `节点 ${node} 拒绝投票给节点 ${candidate}。`,
   ignoresVote: (node, candidate) => `节点 ${node} 忽略节点 ${candidate} 的投票请求。`,
-  voteCounted: (node, from) => (node === from ? `节点 ${node} 投给自己的选票已落盘，计入票数。` : `节点 ${node} 收到节点 ${from} 的选票。`),
-  refusalCounted: (node, from) => `节点 ${from} 拒绝投票给节点 ${node}。`,
+  voteCounted: (node, from, pre) => `节点 ${node} 收到节点 ${from} 的${pre ? '预投票' : '选票'}。`,
+  refusalCounted: (node, from, pre) => `节点 ${node} 得知节点 ${from} 拒绝了它的${pre ? '预投票' : '投票'}请求。`,
   wins: (node, term) => `节点 ${node} 赢得选举，成为任期 ${term} 的领导者。`,
-  winsSo: () => '它为自己的任期追加一个空操作（no-op）条目，并复制给其他节点。',
+  winsSo: (isAlone) => `它为自己的任期追加一个空操作（no-op）条目${isAlone ? '' : '，并复制给其他节点'}。`,
+  announces: () => '它发送心跳，宣告自己当选。',
+  leader: (node, isSole) => (isSole ? '领导者' : `节点 ${node} `),
+  stepsDown: (node, term) => `节点 ${node} 退位，成为任期 ${term} 的跟随者。`,
   loses: (node) => `节点 ${node} 落选。`,
   tooLate: (from, won) => (won ? `选举已有结果，节点 ${from} 的选票才到达。` : `节点 ${from} 对投票请求的响应来得太晚。`),
 
   follows: (node, leader, term) => `节点 ${node} 跟随任期 ${term} 的领导者节点 ${leader}。`,
   newerTerm: (node, term) => `节点 ${node} 成为任期 ${term} 的跟随者。`,
-  staleMessage: (node, from, messageTerm) => `节点 ${node} 拒绝节点 ${from} 来自过期任期 ${messageTerm} 的消息。`,
+  staleMessage: (node, from, messageTerm, reject) =>
+    `节点 ${node} ${reject ? '拒绝' : '忽略'}节点 ${from} 来自过期任期 ${messageTerm} 的消息。`,
 } satisfies Partial<Events>;
 
 const REPLICATION = {
-  appends: (node, from, to) => `节点 ${node} 追加领导者发来的${entries(from, to)}。`,
+  appends: (node, from, to, write) => `节点 ${node} 追加${named(from, to, write)}。`,
+  sendsAgain: (subject, ids) => `${subject}向节点 ${list(ids)} 重发条目。`,
   replaces: (node, from) => `节点 ${node} 从条目 ${from} 起覆盖自己的日志。`,
   replacesBecause: (index, own, leaders) => `条目 ${index} 冲突：本地的任期为 ${own}，领导者的为 ${leaders}。跟随者以领导者的条目为准。`,
-  agrees: (node, leader, index) => `节点 ${node} 的日志与节点 ${leader} ${index > 0 ? `到条目 ${index} 为止` : ''}一致。`,
+  agrees: (node, leader, index) => `节点 ${node} 确认自己的日志与节点 ${leader} ${index > 0 ? `到条目 ${index} 为止` : ''}一致。`,
   rejectsAppend: (node, leader, name) => `节点 ${node} 拒绝节点 ${leader} 的 ${name}。`,
   learnsRejection: (node, from, index) => `节点 ${node} 得知节点 ${from} 的日志中没有匹配的条目 ${index}。`,
-  acked: (node, from, index) => {
-    const upTo = index === 1 ? '日志条目 1' : `日志条目 1 到 ${index}`;
-    if (node === from) return `节点 ${node} 已在本地持久化${upTo}。`;
-    return index === 0 ? `节点 ${from} 确认日志为空。` : `节点 ${from} 确认${upTo}。`;
-  },
-  commits: (from, to) => `${entries(from, to)} 已提交。`,
-  nodeLearnsCommit: (node, from, to, applied) => `节点 ${node} 得知${entries(from, to)} 已提交，${applied ? '并将其应用' : '稍后将应用'}。`,
-  learnsCommit: (from, to, applied) => `它得知${entries(from, to)} 已提交，${applied ? '并将其应用' : '稍后将应用'}。`,
+  acked: (subject, from, index, write) => `${subject}得知节点 ${from} 已有${named(1, index, write)}。`,
+  commits: (from, to, write) => `${write ?? entries(from, to)} 已提交。`,
+  lowersCommit: (node, index) => `节点 ${node} 将提交索引降为 ${index}。`,
+  nodeLearnsCommit: (node, from, to, applied, write) =>
+    `节点 ${node} 得知${named(from, to, write)} 已提交，${applied ? '并将其应用' : '稍后将应用'}。`,
+  learnsCommit: (from, to, applied, write) => `它得知${named(from, to, write)} 已提交，${applied ? '并将其应用' : '稍后将应用'}。`,
   heartbeat: (node, leader) => `节点 ${node} 收到节点 ${leader} 的心跳。`,
-  heartbeatSo: () => '它重置选举计时器。',
   heartbeatAnswer: (from, to) => `节点 ${to} 收到节点 ${from} 的心跳响应。`,
 
   snapshotArrives: (node, leader, index) => `节点 ${node} 安装节点 ${leader} 发来的快照（截至条目 ${index}）。`,
@@ -116,7 +121,8 @@ const REQUESTS = {
   askedToTransfer: (node, target) => `节点 ${node} 收到将领导权转移给节点 ${target} 的请求。`,
   transferSo: () => '转移完成之前，它不接受提案。',
   proposal: (node, from) => `节点 ${node} 收到节点 ${from} 转发的提案。`,
-  proposes: (node, from, to) => `节点 ${node} 将${entries(from, to)} 追加到日志并开始复制。`,
+  proposes: (subject, from, to, sent, followers, write) =>
+    `${subject}追加${named(from, to, write)}${sent === 0 ? '' : `，并发送给${sent === followers ? '所有' : ` ${sent} 个`}跟随者`}。`,
   passesOn: (node, leader) => `节点 ${node} 把它转发给领导者节点 ${leader}。`,
   dropped: (node) => `节点 ${node} 丢弃该请求。`,
   droppedBecause: {
@@ -135,7 +141,7 @@ const REQUESTS = {
 
   stored: (node) => `节点 ${node} 的磁盘完成一次写入。`,
   storedSnapshot: (node, index) => `节点 ${node} 已持久化截至条目 ${index} 的快照。`,
-  storedEntries: (node, from, to) => `节点 ${node} 已持久化${entries(from, to)}。`,
+  storedEntries: (node, from, to, write) => `节点 ${node} 已持久化${named(from, to, write)}。`,
   storedVote: (node, candidate, term) =>
     `节点 ${node} 已持久化在任期 ${term} 投给${node === candidate ? '自己' : `节点 ${candidate} `}的选票。`,
   storedTerm: (node, term) => `节点 ${node} 已持久化任期 ${term}。`,
@@ -177,7 +183,12 @@ const REQUESTS = {
 
 const ACTS = {
   crash: (node) => `节点 ${node} 宕机。`,
-  crashSo: (lost) => (lost === 0 ? '它的所有写入都已持久化。' : `${lost} 次磁盘写入尚未同步，已丢失。`),
+  crashOfLeader: () => '它原是领导者，心跳随之停止。',
+  crashKeepsState: () => '它的任期、投票和日志都完好地保存在磁盘上。',
+  crashLosesVote: (term) => `它最新的任期或投票尚未落盘；磁盘上的任期为 ${term}。`,
+  crashLosesEntries: (last) => `它最新的条目尚未落盘，因此日志${logEnd(last)}。`,
+  crashLosesCommit: () => '它忘记了最新的提交索引，节点重启后会重新得知。',
+  restartReason: (term, commit) => `它从磁盘读取任期 ${term}、投票和日志，以跟随者身份启动，提交索引为 ${commit}。`,
   restart: (node) => `节点 ${node} 重启。`,
   pause: (node) => `节点 ${node} 暂停。`,
   pauseSo: () => '发给它的消息将排队等待。',
@@ -227,6 +238,8 @@ const ACTS = {
       .join(' 与 ')}。`,
   topology: (cut) => (cut.length === 0 ? '网络恢复。' : `链路被切断：${linksText(cut)}。其他链路正常。`),
   holdAll: (on) => (on ? '从现在起拦截所有消息。' : '放行所有被拦截的消息。'),
+  healAllSo: () => '不再有断开的链路。',
+  dropSo: (to, hasEntries) => `它不会到达节点 ${to}。${hasEntries ? '领导者会重发条目，直到跟随者确认为止。' : ''}`,
   healAll: () => '网络恢复。',
   link: (from, to, both, settings) => {
     const { latency, jitter, loss, duplicate, reorder, hold } = settings;

@@ -46,6 +46,8 @@ export const HANDLERS_ZH: Words<typeof HANDLERS_EN> = {
   empty: (name) => `空的 ${name}`,
   acceptsEmpty: (node, leader, name) => `节点 ${node} 接受来自节点 ${leader} 的空 ${name}。`,
   rejection: (node, from, index) => `节点 ${node} 得知节点 ${from} 拒绝了 prevLogIndex 为 ${index} 的请求。`,
+  success: (node, from, index) => `节点 ${node} 得知节点 ${from} 接受了它的请求${index === 0 ? '' : `，直到条目 ${index}`}。`,
+  noVisibleChange: () => '它没有发送请求，角色、任期、日志和各索引保持不变。',
   leads: (node, term) => `节点 ${node} 成为任期 ${term} 的领导者。`,
   isNow: (role, term) => `它现在是任期 ${term} 的${ROLES[role]}。`,
   deletes: (from, to) => `它删除${entries(from, to)}。`,

@@ -36,8 +36,10 @@ export const KEYS_ZH: Words<typeof KEYS_EN> = {
 /** The labels of the actions that have a key. */
 export const ACTIONS_ZH: Words<typeof ACTIONS_EN> = {
   play: '播放或暂停',
-  next: '下一个事件',
-  previous: '上一个事件',
+  next: '前进一步',
+  previous: '后退一步',
+  nextEvent: '下一个事件',
+  previousEvent: '上一个事件',
   nextOfKind: '所选类型的下一步',
   previousOfKind: '所选类型的上一步',
   nextDelivery: '下一次投递',

@@ -1,17 +1,23 @@
 /** Chinese: why a member did what it did, and what that changed. Each is a sentence that stands behind one of events.ts. */
 
+import type { EntryId, NodeId } from '#raft';
 import type { Words } from '../catalogue.ts';
-import type { REASONS_EN } from '../en/reasons.ts';
-import { counts, entries, entry, list, logEnd } from './words.ts';
+import type { CountText, REASONS_EN } from '../en/reasons.ts';
+import { counts, entries, entry, list, logEnd, nodes, tight } from './words.ts';
 
 type Reasons = Words<typeof REASONS_EN>;
 
+const some = (ids: readonly NodeId[]): string => (ids.length > 7 ? `共 ${ids.length} 个节点` : nodes(ids));
+const soleHalf = (halves: readonly CountText[]): CountText | undefined => (halves.length === 1 ? halves[0] : undefined);
+const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
+  const isSame = theirs.index === own.index && theirs.term === own.term;
+  return `节点 ${candidate} 的日志至少一样新：${isSame ? `两者都${logEnd(own)}` : `对方的${logEnd(theirs)}，自己的${logEnd(own)}`}`;
+};
+
 const VOTES = {
-  grants: (term, candidate, theirs, own) =>
-    `它在任期 ${term} 尚未投票给其他候选人，而节点 ${candidate} 的日志${logEnd(theirs)}，至少和它自己的一样新（自己的${logEnd(own)}）。`,
+  grants: (term, candidate, theirs, own) => `它在任期 ${term} 尚未投票，且${upToDate(candidate, theirs, own)}。`,
   grantsAgain: (term, candidate) => `它在任期 ${term} 已投票给节点 ${candidate}，因此重发同样的响应。`,
-  grantsPre: (candidate, theirs, own) =>
-    `该任期高于它自己的任期，而节点 ${candidate} 的日志${logEnd(theirs)}，至少和它自己的一样新（自己的${logEnd(own)}）。`,
+  grantsPre: (candidate, theirs, own) => `该任期高于它自己的任期，且${upToDate(candidate, theirs, own)}。`,
   grantsPreSo: () => '预投票没有约束力：它的任期、投票记录和选举计时器都不变。',
   logBehind: (candidate, theirs, own) =>
     `节点 ${candidate} 的日志${logEnd(theirs)}；它自己的${logEnd(own)}，因${own.term === theirs.term ? '日志更长' : '最后的任期更高'}而更新。`,
@@ -21,11 +27,24 @@ const VOTES = {
   inLease: (ticks) => `它在最小选举超时内收到过当前领导者的消息（还剩 ${ticks} 个 tick），因此忽略投票请求。`,
   inLeaseSo: (term) => `它不作响应，任期仍为 ${term}。`,
   tallyOf: (candidate, granted, needed) => `所以节点 ${candidate} 仍只有 ${granted} 票，需要 ${needed} 票。`,
-  movesOn: (term) => `它仍将任期更新为 ${term}。`,
-  stepsDown: (term) => `它原是领导者，因发现更高的任期 ${term} 而退位。`,
-  countedBefore: (from) => `节点 ${from} 之前已响应过；只计第一次响应。`,
-  waits: (node, granted, needed) => `节点 ${node} 已得 ${granted} 票，需要 ${needed} 票，继续等待。`,
-  wins: (granted, voters, needed) => `${voters} 个投票成员中有 ${granted} 个投票给它；${needed} 个即为多数派。`,
+  adopts: (term) => `它采用更高的任期 ${term}。`,
+  candidateAdopts: (term) => `任期 ${term} 高于它自己的任期，因此它成为跟随者。`,
+  countedBefore: (from) => `节点 ${from} 之前已响应过，只计一次。`,
+  needsVotes: (halves) => {
+    const half = soleHalf(halves);
+    return `它投票给自己，需要${half === undefined ? '新旧两个配置的多数派' : `多数派，即 ${half.needed} 票`}。`;
+  },
+  waits: (halves) => {
+    const half = soleHalf(halves);
+    return half === undefined
+      ? `投票给它的有：${counts(halves)}。`
+      : `它已得 ${half.have.length} 票（${some(half.have)}），多数派需要 ${half.needed} 票。`;
+  },
+  wins: (halves) => {
+    const half = soleHalf(halves);
+    return half === undefined ? `投票给它的有：${counts(halves)}。` : `多数派已投票给它：${some(half.have)}。`;
+  },
+  winsWithoutMajority: (halves) => `投票给它的只有${counts(halves)}，但此集群中有规则被故意破坏。`,
   loses: (rejected, voters) => `${voters} 个投票成员中有 ${rejected} 个拒绝了它：已不可能得到多数派。`,
   losesSo: (term) => `它回到跟随者状态，任期为 ${term}。`,
   answerLate: {
@@ -40,17 +59,21 @@ const VOTES = {
   timeoutNow: (from) => `领导者节点 ${from} 将领导权转移给它，且它的日志已是最新。`,
   brokenRule: (title) => `规则“${title}”本可阻止这种情况，但它在此集群中被故意破坏。`,
 
-  stale: (own, theirs) => `该消息来自过期的任期 ${theirs}；该节点处于任期 ${own}。`,
+  stale: (own) => `它处于任期 ${own}，而节点不接受来自更早任期的消息。`,
   staleSo: () => '它不作响应。',
   staleToLeader: (from, term) => `它在响应中带上自己的任期 ${term}，促使节点 ${from} 退位。`,
   newer: (from, theirs, own) => `节点 ${from} 的消息的任期（${theirs}）高于它自己的任期（${own}）。`,
   newerSo: () => '节点发现更高的任期时，会更新任期并成为跟随者。',
-  candidateFollows: (leader, term) => `节点 ${leader} 已是任期 ${term} 的领导者，因此它放弃竞选。`,
+  candidateFollows: (leader, term) => `节点 ${leader} 已赢得任期 ${term}，因此该候选人成为跟随者。`,
+  onlyLeaderSends: () => '只有该任期的领导者才会发送这种消息。',
+  sentBeforeCrash: (from) => `这条消息是节点 ${from} 在宕机之前发出的。`,
 } satisfies Partial<Reasons>;
 
 const APPENDS = {
-  fits: (index, term) => (index === 0 ? '前面没有需要检查的条目。' : `前一个条目 ${index} 的任期为 ${term}，与领导者的一致。`),
-  agrees: (index, term) => (index === 0 ? '前面没有需要检查的条目。' : `条目 ${index} 的任期为 ${term}，与领导者的一致。`),
+  fits: (index, term) =>
+    index === 0
+      ? '消息从日志开头开始，前面没有需要检查的条目。'
+      : `它的条目 ${index} 任期为 ${term}，与领导者的相同，因此两份日志到此为止一致。`,
   alreadyCommitted: (index, commit) => `该消息从条目 ${index} 之后开始，但截至 ${commit} 的条目在本地均已提交。`,
   alreadyCommittedSo: (commit) => `它响应：日志已匹配到条目 ${commit}。`,
   missing: (index, last) => `缺少前一个条目 ${index}；它的日志${last === 0 ? '为空' : `结束于条目 ${last}`}。`,
@@ -61,26 +84,38 @@ const APPENDS = {
       : `响应中带有提示：日志可能在${term > 0 ? `任期 ${term} 的` : ''}条目 ${index} 处一致。`,
   acceptedSo: () => '条目持久化之后，它才发送确认。',
   knewSo: () => '它已有这些条目，直接确认。',
-  refusedBecause: (from, index, hint) =>
-    `节点 ${from} 的日志中没有匹配的条目 ${index}；提示的位置是${hint.index === 0 ? '日志开头' : hint.term > 0 ? entry(hint) : `条目 ${hint.index}`}。`,
-  refusedStale: (from) => `该响应已过期：节点 ${from} 此后已确认更多条目。`,
-  probes: (next) => `它将 nextIndex 降为 ${next} 并重试。`,
+  refusedHint: (hint) => `响应提示的位置是${hint.index === 0 ? '日志开头' : hint.term > 0 ? entry(hint) : `条目 ${hint.index}`}。`,
+  refusedStale: (from) => `该响应已过期：领导者此后已转到节点 ${from} 日志中的其他位置。`,
+  probes: (next) => `它逐步回退，直到日志一致：将 nextIndex 降为 ${next}，并从那里重试。`,
   ackNews: (from, match) => `节点 ${from} 的 matchIndex 更新为 ${match}。`,
-  ackNothingNew: (from, match) => `节点 ${from} 的 matchIndex 已经是 ${match}。`,
+  ackNothingNew: (from, match) => (match === 0 ? '该响应没有确认任何条目。' : `它已经知道节点 ${from} 拥有截至条目 ${match} 的日志。`),
   sendsMore: (to, from, last) => `它向节点 ${to} 发送${entries(from, last)}。`,
   notLeading: () => '它已不是领导者，之前消息的响应不再起作用。',
   notMember: (from) => `节点 ${from} 不在它的配置中。`,
 
-  commits: (index, halves, term) => `条目 ${index} 属于领导者的当前任期 ${term}，且已得到确认：${counts(halves)}。`,
+  commits: (index, halves, term, count) => {
+    const half = soleHalf(halves);
+    const copies = half === undefined ? `${counts(halves)}已有条目 ${index}` : `多数派（${some(half.have)}）已有条目 ${index}`;
+    return `${copies}，且它属于领导者自己的任期 ${term}。${count > 1 ? '之前的所有条目也随之提交。' : ''}`;
+  },
+  commitsLater: () => '跟随者从领导者的下一条消息得知提交索引。',
+  announcesCommit: (index) => `这一轮还告知提交索引为 ${index}。`,
+  repeats: () => '每次心跳时，领导者都会重发跟随者尚未确认的条目。',
+  awaitsMajority: () => '多数派拥有它之后才能提交。',
+  cutOff: (ids) => tight(`通往${some(ids)} 的链路已断开。`),
   commitsTell: (_count, applied) => (applied ? '领导者将其应用，并通知跟随者。' : '领导者稍后将其应用，并通知跟随者。'),
-  notEnough: (index, halves) => `条目 ${index} 尚未提交，已确认的有：${counts(halves)}。`,
+  notEnough: (index, halves) => {
+    const half = soleHalf(halves);
+    if (half === undefined) return `已确认条目 ${index} 的有：${counts(halves)}。`;
+    return `它已知条目 ${index} 有 ${half.have.length} 个副本（${some(half.have)}），多数派需要 ${half.needed} 个。`;
+  },
   olderTerm: (index, entryTerm, term) =>
     `多数派已有截至 ${index} 的条目，但最后一个属于任期 ${entryTerm}：领导者只对当前任期（${term}）的条目通过统计副本数来提交。`,
   committedBefore: (commit) => `截至 ${commit} 的条目均已提交。`,
-  followerCommit: (from, to) => `领导者的提交索引已覆盖${entries(from, to)}，且它的日志到该处与领导者一致。`,
-  heartbeatCommit: (to) => `心跳携带提交索引 ${to}，该值不超过此节点已确认的位置。`,
+  followerCommit: (commit, matched) =>
+    `领导者的消息携带提交索引 ${commit}${matched < commit ? `，但只能证明日志到条目 ${matched} 为止一致` : ''}。`,
 
-  heartbeat: (leader, term) => `节点 ${leader} 是它当前任期 ${term} 的领导者。`,
+  heartbeat: (term) => `当前任期 ${term} 的心跳使节点不会发起选举。`,
   heartbeatSo: () => '它作出响应。',
   timerReset: () => '它的选举计时器被重置。',
   timerContinues: () => '它的选举计时器不重置。',
@@ -116,7 +151,7 @@ const READS = {
 
 const REQUESTS = {
   leads: (term) => `它是任期 ${term} 的领导者，因此将提案追加到日志。`,
-  proposes: (from, to) => `它追加${entries(from, to)} 并开始复制。`,
+  onlyLeaderAccepts: () => '它不是领导者，而只有领导者接受命令。',
   passesOn: (leader) => `它跟随节点 ${leader}，而只有领导者接受提案。`,
   dropsNoLeader: () => '它不知道谁是领导者，无法转发。',
   dropsForwarding: (leader) => `它跟随节点 ${leader}，且提案转发已禁用。`,
@@ -148,13 +183,19 @@ const REQUESTS = {
   },
   quorumLost: () => '它在一个选举超时内未收到多数派的响应（CheckQuorum）。',
   quorumLostSo: (term) => `它成为任期 ${term} 的跟随者，暂不知道谁是领导者。`,
-  leaderTick: () => '领导者每隔一个心跳间隔发送一次心跳。',
+  leaderTick: () => '定期的心跳使跟随者不会发起选举。',
   leaderCheck: () => '它在上一个选举超时内收到了多数派的响应，因此继续担任领导者（CheckQuorum）。',
   transferOver: (to) => `向节点 ${to} 的转移超过一个选举超时，已中止：领导者重新接受提案。`,
   serverRequest: () => '该节点上的 etcd 服务器或客户端发起了一个请求。',
   timerDue: () => '它的一个计时器已到期。',
   timerOf: () => '没有需要发送的消息。',
   heartbeatsWait: () => '已到发送心跳的时间，但要等磁盘写入完成。',
+  waitsForDisk: (node) => `节点 ${node} 仍在写盘。`,
+  stillWriting: {
+    vote: (ids) => tight(`同时，${some(ids)} 正在把投票写入磁盘。`),
+    entries: (ids) => tight(`同时，${some(ids)} 正在把副本写入磁盘。`),
+  },
+  meanwhile: (sentence) => `同时：${sentence}`,
   onDisk: {
     reply: '只有已持久化的状态在宕机后不会丢失，因此它的响应要等到 fsync 完成。',
     ownVote: '只有已持久化的状态在宕机后不会丢失，因此它自己的一票现在才计入。',

@@ -212,7 +212,7 @@ export const SCREEN_ZH: Screen = {
     line: (next, what) => `${next}：${what}。`,
   },
 
-  events: { title: '事件', empty: '暂无事件。', heartbeats: '心跳', row: (step) => `第 ${step} 步` },
+  events: { title: '事件', empty: '暂无事件。', all: '全部事件', row: (step) => `第 ${step} 步` },
 
   log: {
     title: '日志',

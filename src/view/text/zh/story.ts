@@ -21,7 +21,8 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
   sentence: (headline) => `${headline}。`,
   headline: {
     violation: (name, called) => BROKEN[name] ?? `违反：${called}`,
-    win: (node, have, of) => (of === 1 ? `节点 ${node} 成为领导者：它是唯一的投票成员` : `节点 ${node} 收到 ${of} 票中的 ${have} 票后当选`),
+    win: (node, have, of) =>
+      of === 1 ? `节点 ${node} 成为领导者：它是唯一的投票成员` : `节点 ${node} ${2 * have > of ? '获得多数派选票而' : ''}当选`,
     startsAsLeader: (node) => `节点 ${node} 以领导者身份启动`,
     twoLeaders: (node) => `两个领导者：节点 ${node} 的任期更高`,
     crash: (ids) => `${nodes(ids)}宕机`,
@@ -34,7 +35,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     stepDown: (node, term) => `节点 ${node} 发现更高的任期 ${term} 并退位`,
     noQuorum: (node) => `节点 ${node} 失去多数派并退位`,
     write: (what, node) => `客户端向节点 ${node} 写入 ${what}`,
-    commit: (what, have, of) => `${what} 已提交：${of} 个节点中有 ${have} 个确认`,
+    commit: (what, have, of) => `${what} 已提交${2 * have > of ? '：多数派已存储' : ''}`,
     discarded: (what, others) => (others === 0 ? `${what} 被丢弃` : `${what} 和另外 ${others} 个写入被丢弃`),
     restart: (node) => `节点 ${node} 从磁盘重启`,
     repair: (ids) => `${nodes(ids)}覆盖冲突的条目`,
@@ -57,8 +58,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     retry: (node) => `客户端向节点 ${node} 重试`,
     gaveUp: '客户端请求超时',
     vote: (ids, candidate) => `${nodes(ids)}投票给节点 ${candidate}`,
-    votesCounted: (candidate, counted, more) =>
-      `节点 ${candidate} 已得 ${counted} 票${more === 0 ? '' : `，另有 ${more} 票已投出但未收到`}`,
+    votesCounted: (candidate, counted, needed) => `节点 ${candidate} 已得 ${counted} 票，需要 ${needed} 票`,
     votesJoint: (candidate) => `节点 ${candidate} 向新旧两个配置征集选票`,
     refusal: (ids, candidate) => `${nodes(ids)}拒绝投票给节点 ${candidate}`,
     termCommit: (term) => `任期 ${term} 的第一个条目已提交`,
@@ -81,7 +81,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     noLeader: '没有候选人能赢得多数派。',
     leaderless: '当前没有领导者。',
     down: '所有节点均已宕机。',
-    later: (time) => `${time} 之后`,
+    fastForward: '快进',
   },
   try: {
     crash: (voters) => `${voters} 个节点已选出领导者。试着让它宕机。`,

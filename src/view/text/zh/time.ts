@@ -7,7 +7,7 @@ import { breakpointNameZh } from './breakpoints.ts';
 
 const KINDS: Record<StepKind, string> = {
   event: '事件',
-  moment: '关键事件',
+  moment: '标题事件',
   delivery: '投递',
   node: '该节点的事件',
   role: '角色变化',

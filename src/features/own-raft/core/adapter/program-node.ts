@@ -32,14 +32,21 @@ export type Connection = (line: string) => string;
 
 /** Returns a program whose nodes are instances of a class. Only for trusted code: there is no sandbox. */
 export function nativeProgram(classOf: (config: NodeConfig) => RaftClass): Program {
-  return connectedProgram((config) => {
-    const host = new Host(classOf(config));
-    return (line) => host.answer(line);
-  });
+  return connectedProgram((config) => connectionTo(classOf(config)));
+}
+
+/** Like `nativeProgram`, for a class that follows the paper. Its calls are narrated with the paper's reasons instead of as a trace. */
+export function builtInProgram(classOf: (config: NodeConfig) => RaftClass): Program {
+  return connectedProgram((config) => connectionTo(classOf(config)), true);
+}
+
+function connectionTo(raft: RaftClass): Connection {
+  const host = new Host(raft);
+  return (line) => host.answer(line);
 }
 
 /** `connect` is called once for each node of each run. */
-export function connectedProgram(connect: (config: NodeConfig) => Connection): Program {
+export function connectedProgram(connect: (config: NodeConfig) => Connection, isBuiltIn = false): Program {
   return {
     createNode(config: NodeConfig, disk: Disk): AnyNode {
       const [node, answer] = [new ProgramNode(config, disk), connect(config)];
@@ -47,7 +54,8 @@ export function connectedProgram(connect: (config: NodeConfig) => Connection): P
         const dialogue = node.handle(input);
         let step = dialogue.next();
         while (!step.done) step = dialogue.next(answer(step.value));
-        return step.value;
+        const { handled } = step.value;
+        return isBuiltIn && handled ? { ...step.value, handled: handled.map((call) => ({ ...call, isBuiltIn })) } : step.value;
       };
       return { disk, handle };
     },

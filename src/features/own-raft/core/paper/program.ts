@@ -1,10 +1,10 @@
 /** The built-in program of `algorithm: paper`: raft.ts with the cluster's timing. */
 import type { Program } from '#node';
 import type { Env, Saved } from '../adapter/host.ts';
-import { nativeProgram } from '../adapter/program-node.ts';
+import { builtInProgram } from '../adapter/program-node.ts';
 import { Raft } from './raft.ts';
 
-export const PAPER_PROGRAM: Program = nativeProgram(({ electionTick, heartbeatTick, algorithm }) => {
+export const PAPER_PROGRAM: Program = builtInProgram(({ electionTick, heartbeatTick, algorithm }) => {
   if (algorithm?.name !== 'paper') throw new Error(`A cluster with algorithm "${algorithm?.name}" needs its own program.`);
   const millis = (ticks: number): number => (ticks * algorithm.tick) / 1_000;
   return class extends Raft {

@@ -1,0 +1,22 @@
+/** Narrates a leader that appends a proposal. */
+import { lastIndexOf } from '#sim';
+import { appended, commitText, leaderName, type Narration, type Scene, sentNow, writeName } from './scene.ts';
+import { sentences } from './terms.ts';
+
+/** Returns undefined if the node has appended nothing. */
+export function proposalResult(scene: Scene): Pick<Narration, 'result' | 'effect'> | undefined {
+  const { t, id, frame, after, text } = scene;
+  const fresh = appended(scene);
+  if (fresh === undefined || after === undefined) return undefined;
+  const sent = sentNow(frame, id).filter(({ copyOf, message }) => copyOf === 0 && message.entries.at(-1)?.index === lastIndexOf(after.log));
+  const blocked = sent.filter(({ lostBy }) => lostBy === 'cut').map(({ message }) => message.to);
+  const write = writeName(scene, fresh.from, fresh.to);
+  return {
+    result: t.proposes(leaderName(scene), fresh.from, fresh.to, sent.length, after.progress.filter((peer) => peer.id !== id).length, write),
+    effect: sentences(
+      scene,
+      commitText(scene) ?? text.reasons.awaitsMajority(),
+      blocked.length > 0 ? text.reasons.cutOff(blocked) : undefined,
+    ),
+  };
+}
