@@ -1,133 +1,142 @@
-/** Explains the marks of the current view. Rare marks are listed only while they are on the screen, after the common ones. */
+/** Explains the marks that are on the screen, drawn by the stage's own components. The marks that have no words on the stage come first. */
 import type { ReactNode } from 'react';
-import type { MessageType } from '#raft';
-import { type MessageKind, messageKind, messageShape, type Role, roleOf } from '#view/frame';
-import { arcPath } from '#view/stage';
-import { MARK_PATHS } from '#view/timeline';
+import { entryAt, type Flight, lastIndexOf, leaderOf } from '#sim';
+import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
+import { cellText } from '#view/log';
+import { arcPath, CARD, FOCUS_ABOVE, tallyRows } from '#view/stage';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
-import { useFirstPageText, useFrame, useSetup } from '../session-context.tsx';
-import { MessageSample, Pill, Sign } from '../stage/flight/message-body.tsx';
+import { useFirstPageText, useSessionState, useSetup } from '../session-context.tsx';
+import { Card, Cell, MessageSample, Sign } from '../stage/flight/message-body.tsx';
+import { useContents } from '../stage/flight/use-content.ts';
 import { NodeShape } from '../stage/node/node-shape.tsx';
-import { useLayoutName } from '../state/layout.ts';
+import { Tally } from '../stage/node/node-words.tsx';
+import { useNodeModels } from '../stage/node/nodes.tsx';
 import { useLesson } from '../state/open-lesson.ts';
-import { useAllMarks } from '../timeline/scrubber-marks.ts';
+import { useShownFrame } from '../state/shown-frame.ts';
+import { useStepSubject } from '../state/step-subject.ts';
 import styles from './legend-panel.module.css';
-import { LegendRow, TermSample } from './legend-row.tsx';
+import { LegendRow, MAX_LEGEND_ROWS } from './legend-row.tsx';
 
 const DiagramRows = lazy(async () => (await import('../space-time/legend-rows.tsx')).DiagramRows);
 
 export function LegendPanel(): ReactNode {
   const { legend } = useFirstPageText().layout;
   const view = useView().name;
-  const { open: lesson, hidesLogs } = useLesson();
-  const hasDiagram = useLayoutName() === 'debug' || view === 'space-time';
   return (
     <section aria-label={legend.title}>
       <h2>{legend.title}</h2>
-      <dl className={styles.rows}>
-        {view === 'space-time' && <DiagramRows />}
-        {view === 'logs' && <LogRows />}
-        <NodeRows />
-        {view === 'cluster' && <MessageRows />}
-        {view !== 'logs' && !hidesLogs && <LogRows />}
-        {hasDiagram && view !== 'space-time' && <DiagramRows />}
-        {(lesson === null || lesson.kind === 'challenges') && <TimelineRows />}
-      </dl>
+      <ul className={styles.rows}>{view === 'space-time' ? <DiagramRows /> : <StageRows view={view} />}</ul>
     </section>
   );
 }
 
-const COMMON_ROLES: readonly Role[] = ['follower', 'candidate', 'leader'];
-
-function NodeRows(): ReactNode {
-  const { layout, screen } = useFirstPageText();
-  const { legend } = layout;
-  const { nodes } = useFrame();
-  return (
-    <>
-      {[...new Set([...COMMON_ROLES, ...nodes.map(roleOf).filter((role) => role !== 'off')])].map((role) => (
-        <LegendRow key={role} name={screen.role[role]} means={legend.role[role as keyof typeof legend.role]}>
-          <NodeShape role={role} radius={9} />
-        </LegendRow>
-      ))}
-      <LegendRow name={legend.timer} means={legend.timerMeans}>
-        <circle className={styles.track} r="9" />
-        <path className={styles.timer} d={arcPath(9, 0.6)} />
-        <path className={styles.mark} d="M0 5.500v7" />
-      </LegendRow>
-      <LegendRow name={legend.votes} means={legend.votesMeans} topic="votes">
-        {[-13, 0, 13].map((x) => (
-          <circle key={x} className={styles.vote} cx={x} r="4.500" data-granted={x < 13} />
-        ))}
-      </LegendRow>
-      <LegendRow name={screen.term(1)} means={legend.shortTerm} topic="terms">
-        <TermSample>t1</TermSample>
-      </LegendRow>
-    </>
-  );
+function StageRows({ view }: { readonly view: string }): ReactNode {
+  // During playback, rows for short-lived marks would change too fast to be read.
+  const isPaused = useSessionState(({ playing }) => !playing);
+  const messages = useMessageRows(isPaused && view === 'cluster');
+  const [step, nodes, logs] = [useStepRows(), useNodeRows(), useLogRows(view === 'logs')];
+  const ring = [...messages, ...(isPaused ? step : []), ...nodes];
+  return (view === 'logs' ? [...logs, ...ring] : [...ring, ...logs]).filter(Boolean).slice(0, MAX_LEGEND_ROWS);
 }
 
-/** Messages are drawn by the ring's own components. */
-function MessageRows(): ReactNode {
-  const { layout, ring, stage, messageName } = useFirstPageText();
-  const { flights } = useFrame();
-  const common: readonly MessageType[] = ['MsgVote', 'MsgApp', ...(useSetup().algorithm === undefined ? (['MsgHeartbeat'] as const) : [])];
-  const requests = flights.map(({ message }) => message.type).filter((type) => messageShape(type) !== 'reply');
-  const sample = (kind: MessageKind, sign: ReactNode): ReactNode => <MessageSample kind={kind}>{sign}</MessageSample>;
-  return (
-    <>
-      {[...new Set([...common, ...requests])].map((type) => (
-        <LegendRow key={type} name={messageName(type)} means={layout.legend.kind[messageKind(type)]}>
-          {sample(messageKind(type), <Sign shape={messageShape(type)} isHeartbeat={type === 'MsgHeartbeat'} />)}
-        </LegendRow>
-      ))}
-      <LegendRow name={ring.legend.reply} means={ring.legend.replyMeans}>
-        {sample('append', <Pill words={stage.says.success} shape="reply" />)}
-      </LegendRow>
-      <LegendRow name={ring.legend.reply} means={ring.legend.signMeans}>
-        {sample('append', <Sign shape="reply" />)}
-      </LegendRow>
-      {flights.some(({ status }) => status === 'lost') && (
-        <LegendRow name={ring.legend.lost} means={ring.legend.lostMeans}>
-          <path className={styles.mark} d="M-4-4 4 4M4-4-4 4" />
-        </LegendRow>
-      )}
-    </>
-  );
+/** One row for each kind of message in flight. A large cluster draws its messages as dots, and gets none. */
+function useMessageRows(isWanted: boolean): readonly ReactNode[] {
+  const { layout, ring, screen, messageName } = useFirstPageText();
+  const [frame] = useShownFrame();
+  const { contentOf, hasLabel } = useContents(frame);
+  if (!isWanted || frame.nodes.length > FOCUS_ABOVE) return [];
+  const wordsOf = (flight: Flight): readonly [name: string, means: string] => {
+    const { message, status } = flight;
+    const { carries } = contentOf(flight);
+    if (status !== 'flying') return [screen.status[status], ring.legend.status[status]];
+    if (messageShape(message.type) === 'reply') return [ring.legend.reply, ring.legend.replyMeans];
+    const hasPayload = carries === 'entries' || carries === 'commit';
+    return [messageName(namedType(message)), hasPayload ? ring.legend[carries] : layout.legend.kind[messageKind(message.type)]];
+  };
+  const rows = new Map<string, ReactNode>();
+  for (const flight of [...frame.flights.filter(hasLabel), ...frame.flights]) {
+    const [name, means] = wordsOf(flight);
+    if (rows.has(means)) continue;
+    const { message, status } = flight;
+    const { label, short, carries } = contentOf(flight);
+    const card = hasLabel(flight) ? (short ?? label) : undefined;
+    const body = { shape: messageShape(message.type), degrees: 0, isLost: status === 'lost' };
+    rows.set(
+      means,
+      <LegendRow key={means} name={name} means={means} size={card}>
+        <MessageSample kind={messageKind(message.type)} shape={body.shape} status={status} isRejection={message.reject}>
+          {card ? <Card {...body} card={card} /> : <Sign {...body} carries={carries} />}
+        </MessageSample>
+      </LegendRow>,
+    );
+  }
+  return [...rows.values()];
 }
 
-function LogRows(): ReactNode {
-  const { layout, stage, views } = useFirstPageText();
-  const { legend } = layout;
+function useStepRows(): readonly ReactNode[] {
+  const text = useFirstPageText();
+  const { legend } = text.ring;
+  const [frame, previous] = useShownFrame();
+  const majority = useNodeModels(frame, previous).find((model) => model.majority)?.majority;
+  const row = majority && tallyRows(majority, 'dots', text)[0];
+  const topic = majority?.of === 'copies' ? 'copies' : 'votes';
+  const hasHalo = useStepSubject().node !== undefined && frame.event.type !== 'boot';
+  return [
+    row && row.dots > 0 && (
+      <LegendRow key="majority" name={legend.majority} means={legend[topic]} topic={topic}>
+        <g transform={`translate(${-row.width / 2} 0)`}>
+          <Tally row={row} counts={topic} />
+        </g>
+      </LegendRow>
+    ),
+    hasHalo && (
+      <LegendRow key="halo" name={legend.halo} means={legend.haloMeans}>
+        <circle className={styles.halo} r={13} />
+      </LegendRow>
+    ),
+  ];
+}
+
+function useNodeRows(): readonly ReactNode[] {
+  const {
+    layout: { legend },
+    screen,
+  } = useFirstPageText();
+  const [{ nodes }] = useShownFrame();
+  const roles = (Object.keys(legend.role) as (keyof typeof legend.role)[]).filter((role) => nodes.some((node) => roleOf(node) === role));
+  return [
+    roles.includes('follower') && nodes.length <= FOCUS_ABOVE && (
+      <LegendRow key="timer" name={legend.timer} means={legend.timerMeans}>
+        <NodeShape role="follower" radius={10} />
+        <path className={styles.timer} d={arcPath(10, 0.6)} />
+      </LegendRow>
+    ),
+    ...roles.reverse().map((role) => (
+      <LegendRow key={role} name={screen.role[role]} means={legend.role[role]}>
+        <NodeShape role={role} radius={10} />
+      </LegendRow>
+    )),
+  ];
+}
+
+const CELL = { width: 50, height: CARD.cell };
+
+function useLogRows(withProgress: boolean): readonly ReactNode[] {
+  const text = useFirstPageText();
+  const [{ legend }, { columns }] = [text.layout, text.views.logs];
+  const [frame] = useShownFrame();
   const isEtcd = useSetup().algorithm === undefined;
-  return (
-    <>
-      <LegendRow name={legend.entry} means={legend.entryMeans}>
-        <TermSample>1 x=7</TermSample>
+  if (useLesson().hidesLogs) return [];
+  const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find(Boolean);
+  const hasProgress = withProgress && leaderOf(frame) !== undefined;
+  return [
+    entry && (
+      <LegendRow key="entry" name={legend.entry} means={legend.entryMeans} size={CELL}>
+        <Cell term={entry.term} text={cellText(text, entry)} x={0} y={0} width={CELL.width} />
       </LegendRow>
-      {isEtcd && (
-        <LegendRow name={stage.cell.empty} means={legend.noop}>
-          <TermSample>{stage.cell.empty}</TermSample>
-        </LegendRow>
-      )}
-      <LegendRow name={`${views.logs.columns.next}, ${views.logs.columns.match}`} means={legend.progress}>
-        {null}
-      </LegendRow>
-      {isEtcd && (
-        <LegendRow name={views.logs.columns.state} means={legend.progressState}>
-          {null}
-        </LegendRow>
-      )}
-    </>
-  );
-}
-
-function TimelineRows(): ReactNode {
-  const { legend } = useFirstPageText().layout;
-  return [...new Set(useAllMarks().map(({ type }) => type))].map((type) => (
-    <LegendRow key={type} name={legend.marks[type]} means={legend.onTimeline}>
-      <path className={styles.mark} d={MARK_PATHS[type].d} data-solid={MARK_PATHS[type].solid} />
-    </LegendRow>
-  ));
+    ),
+    hasProgress && <LegendRow key="progress" name={`${columns.next}, ${columns.match}`} means={legend.progress} />,
+    hasProgress && isEtcd && <LegendRow key="state" name={columns.state} means={legend.progressState} />,
+  ];
 }

@@ -1,38 +1,37 @@
 /** A row of the legend: a sample of a mark, its name and its meaning. */
 import type { ReactNode } from 'react';
+import type { Size } from '#view/stage';
 import styles from './legend-panel.module.css';
 
 interface LegendRowProps {
   readonly name: string;
   readonly means: string;
   /** The row is left out while a lesson hides this. */
-  readonly topic?: 'terms' | 'votes';
-  /** SVG shapes around the origin, at most 60 by 22 pixels. */
-  readonly children: ReactNode;
+  readonly topic?: 'votes' | 'copies';
+  /** The size of the sample, if it may be larger than usual. */
+  readonly size?: Size | undefined;
+  /** SVG shapes around the origin. */
+  readonly children?: ReactNode;
 }
 
-export function LegendRow({ name, means, topic, children }: LegendRowProps): ReactNode {
-  return (
-    <div className={styles.row} data-topic={topic}>
-      <dt>
-        <svg className={styles.picture} width="60" height="22" viewBox="-30 -11 60 22" aria-hidden="true">
-          {children}
-        </svg>
-        {name}
-      </dt>{' '}
-      <dd>{means}</dd>
-    </div>
-  );
-}
+export const MAX_LEGEND_ROWS = 6;
 
-/** A sample that is a short text in the colour of a term. */
-export function TermSample({ children }: { readonly children: string }): ReactNode {
+export function LegendRow({ name, means, topic, size, children }: LegendRowProps): ReactNode {
+  const [width, height] = [Math.max(100, (size?.width ?? 0) + 14), Math.max(24, size?.height ?? 0)];
   return (
-    <>
-      <rect className={styles.cell} x="-25" y="-10" width="50" height="20" rx="4" />
-      <text className={styles.cellText} dy="0.36em">
+    <li className={styles.row} data-topic={topic}>
+      <svg
+        className={styles.picture}
+        width={width}
+        height={height}
+        viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`}
+        aria-hidden="true"
+      >
         {children}
-      </text>
-    </>
+      </svg>
+      <span>
+        <b>{name}</b> {means}
+      </span>
+    </li>
   );
 }

@@ -103,7 +103,7 @@ function Picture({ layout }: { readonly layout: StageLayout }) {
   const drawing = useDrawing(layout, frame, () => session.select(null));
   const partition = usePartition(frame, layout);
   const models = useNodeModels(frame, previous);
-  const annotated = useAnnotations(frame, layout, models, partition);
+  const annotated = useAnnotations(frame, layout, partition);
   const labels = useFrameLabels(frame, layout, models, annotated.space);
   const drawnFlights = useFlightsDrawn(layout);
   const hasCanvas = layout.sectors.length > 0 || drawnFlights(frame).length > CANVAS_ABOVE;
@@ -185,20 +185,13 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
       {places.client && <ClientLines layout={layout} annotated={annotated} />}
       <VoteLines votes={labels.votes} layout={layout} />
-      <Nodes frame={frame} previous={previous} layout={layout} models={models} labels={labels} inside={inside} />
-      {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
-      {sides.length > 0 && <GroupBadges groups={partition.groups} annotated={annotated} />}
-      {voterSets.length > 0 && <JointLabels annotated={annotated} />}
-      {places.client && <ClientPlate annotated={annotated} />}
-      <Flights
-        frame={frame}
-        withMessages={withMessages}
-        walls={partition.walls}
-        layout={layout}
-        space={labels.space}
-        client={places.client}
-        onSelect={onSelectMessage}
-      />
+      <Flights {...{ frame, withMessages, layout }} walls={partition.walls} space={labels.space} onSelect={onSelectMessage}>
+        <Nodes frame={frame} previous={previous} layout={layout} models={models} labels={labels} inside={inside} />
+        {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
+        {sides.length > 0 && <GroupBadges groups={partition.groups} annotated={annotated} />}
+        {voterSets.length > 0 && <JointLabels annotated={annotated} />}
+        {places.client && <ClientPlate annotated={annotated} />}
+      </Flights>
     </>
   );
 }

@@ -1,6 +1,6 @@
 /**
  * The stage's one animation loop. Parts that move register a painter; the loop calls all of them with the virtual time to show.
- * While playing that is the session's own time; a single step, and the return to the step's time after a pause, glide; anything else jumps. At rest nothing runs.
+ * While playing that is the session's own time; a step by hand, and the return to the step's time after a pause, glide; anything else jumps. At rest nothing runs.
  */
 
 import { createContext, useContext, useLayoutEffect, useRef } from 'react';
@@ -10,6 +10,23 @@ import type { Pace } from '#view/stage';
 import { shownFrame } from '../state/shown-frame.ts';
 import { Overlay } from './overlay/overlay.ts';
 import { Sprites } from './overlay/sprites.ts';
+
+/** A step by hand, while the picture moves to it. */
+export interface Step {
+  /** 0 in its first animation frame, then rising towards 1. */
+  readonly progress: number;
+  readonly isForwards: boolean;
+  /** The time of the step's frame. */
+  readonly time: VirtualTime;
+}
+
+interface Glide {
+  readonly from: VirtualTime;
+  readonly to: VirtualTime;
+  /** In real milliseconds. */
+  readonly begun: number;
+  readonly kind: keyof typeof GLIDE;
+}
 
 /** The state of the loop in one animation frame. */
 export interface Moment {
@@ -26,6 +43,7 @@ export interface Moment {
   readonly sprites: Sprites;
   /** During playback, the latest frame. The elements of a large cluster follow it with a short delay. */
   readonly latest?: Frame | undefined;
+  readonly step?: Step | undefined;
 }
 
 /** Returns true to ask for another animation frame. */
@@ -33,8 +51,8 @@ type Painter = (moment: Moment) => unknown;
 
 type Layer = 'dots' | 'nodes' | 'messages';
 
-/** Real milliseconds a single step takes to be shown. */
-const GLIDE = 280;
+/** Real milliseconds that the picture takes to follow a step or a pause. */
+const GLIDE = { forwards: 480, backwards: 360, pause: 280 };
 /** Real milliseconds of a flight below which it is a flicker. */
 const FLICKER = 250;
 /** Real milliseconds for which time must stand still during playback to count as a hold. */
@@ -49,8 +67,8 @@ export class Motion {
   readonly #painters = { dots: new Set<Painter>(), nodes: new Set<Painter>(), messages: new Set<Painter>() };
   readonly #still = matchMedia('(prefers-reduced-motion: reduce)');
   #shown: VirtualTime = 0;
-  #glide: { readonly from: VirtualTime; readonly to: VirtualTime; readonly begun: number } | undefined;
-  #cursor = -1;
+  #glide: Glide | undefined;
+  #cursor: number;
   #wasPlaying = false;
   #hasOverlay = false;
   #handle = 0;
@@ -63,6 +81,7 @@ export class Motion {
   constructor(session: Session) {
     this.#session = session;
     this.#shown = session.now();
+    this.#cursor = session.store.getState().cursor;
   }
 
   /** Starts to listen; returns how to stop. */
@@ -110,11 +129,13 @@ export class Motion {
     const { latency } = this.#session.setup();
     const rushing = playing && ((target - this.#shown) * FLICKER) / Math.max(1, real - this.#drawn) > latency;
     const wasGliding = this.#glide !== undefined;
-    const now = playing ? target : this.#glideTo(target, cursor, real);
-    const isGliding = !playing && this.#glide !== undefined;
-    const hasJumped = !isGliding && !wasGliding && (now < this.#shown || (now > this.#shown && !playing && this.#pace === 'paused'));
+    this.#glide = playing || still ? undefined : this.#glideTo(target, real);
+    const { now, step } = this.#glide === undefined ? { now: target, step: undefined } : glideAt(this.#glide, real);
+    const isGliding = this.#glide !== undefined;
+    const hasSought = !playing && this.#pace === 'paused' && (cursor !== this.#cursor || now > this.#shown);
+    const hasJumped = !isGliding && (hasSought || (!wasGliding && now < this.#shown));
     if (now !== this.#shown) this.#moved = real;
-    this.#pace = isGliding ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
+    this.#pace = isGliding && !step ? 'running' : !playing ? 'paused' : real - this.#moved < HOLD ? 'running' : 'holding';
     const elapsed = hasJumped || still ? Number.POSITIVE_INFINITY : Math.max(0, Math.min(LONGEST_FRAME, real - this.#drawn));
     this.#drawn = real;
     this.#shown = now;
@@ -126,7 +147,7 @@ export class Motion {
     if (!this.#hasOverlay) this.overlay.close();
     else if (!hadOverlay) this.#sprites = new Sprites();
     const latest = playing ? shownFrame(this.#session, cursor, region) : undefined;
-    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed, overlay: undefined, sprites: this.#sprites, latest };
+    const moment: Moment = { now, still, rushing, pace: this.#pace, elapsed, overlay: undefined, sprites: this.#sprites, latest, step };
     if (this.#hasOverlay) {
       this.#paint({ ...moment, overlay: this.overlay });
       this.overlay.end();
@@ -142,18 +163,23 @@ export class Motion {
     return [...dots, ...nodes, ...messages].map((painter) => painter(moment)).includes(true);
   }
 
-  #glideTo(target: VirtualTime, cursor: number, real: number): VirtualTime {
-    const stepped = cursor === this.#cursor + 1 && target > this.#shown;
-    const hasPaused = this.#wasPlaying && cursor === this.#cursor && target < this.#shown;
-    if ((stepped || hasPaused) && !this.#still.matches) this.#glide = { from: this.#shown, to: target, begun: real };
+  /** Returns the glide that is under way. A new step replaces it at once, starting from what is shown. */
+  #glideTo(to: VirtualTime, real: number): Glide | undefined {
+    const { cursor, steppedFrom } = this.#session.store.getState();
+    const start = (kind: Glide['kind']): Glide => ({ from: this.#shown, to, begun: real, kind });
+    if (cursor !== this.#cursor) return steppedFrom === null ? undefined : start(cursor > steppedFrom ? 'forwards' : 'backwards');
+    if (this.#wasPlaying && to < this.#shown) return start('pause');
     const glide = this.#glide;
-    const part = glide === undefined || glide.to !== target ? 1 : (real - glide.begun) / GLIDE;
-    if (glide === undefined || part >= 1) {
-      this.#glide = undefined;
-      return target;
-    }
-    return glide.from + (glide.to - glide.from) * Math.max(0, part);
+    return glide?.to === to && real - glide.begun < GLIDE[glide.kind] ? glide : undefined;
   }
+}
+
+function glideAt({ from, to, begun, kind }: Glide, real: number): Pick<Moment, 'now' | 'step'> {
+  const progress = Math.max(0, real - begun) / GLIDE[kind];
+  return {
+    now: from + (to - from) * progress,
+    step: kind === 'pause' ? undefined : { progress, isForwards: kind === 'forwards', time: to },
+  };
 }
 
 /** Written only where it changes: an attribute that is set, even to what it was, has its element drawn anew. */

@@ -39,9 +39,9 @@ function listen(ask: (element: Element | null | undefined) => void): () => void 
     if (event.pointerType !== 'touch' && event.buttons === 0) ask(at(event));
   });
   on('pointerdown', () => ask(undefined));
-  // A finger asks by touching; buttons just do what they say.
+  // A finger asks by touching; buttons just do what they say, and a message opens in the inspector.
   on('click', (event) => {
-    if ((event as PointerEvent).pointerType === 'touch' && at(event)?.closest('button') === null) ask(at(event));
+    if ((event as PointerEvent).pointerType === 'touch' && at(event)?.closest('button, [data-message]') === null) ask(at(event));
   });
   on('focusin', (event) => {
     const element = at(event);

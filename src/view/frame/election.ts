@@ -40,15 +40,6 @@ export function timerMillis(node: NodeView, now: VirtualTime, timing: Timing): n
   return Math.round((timerLeft(node, now, timing) * node.electionTimeout * tickOf(timing, node.faults)) / 1_000);
 }
 
-/**
- * How far round (0..1) a timer is when it could fire at the earliest: at the minimum timeout, the drawn one being longer or equal.
- * Undefined for a leader, and for who has no election timer.
- */
-export function earliestTimeout(node: NodeView, timing: Timing): number | undefined {
-  if (node.health !== 'up' || !node.promotable || node.state === 'StateLeader' || node.electionTimeout <= 0) return undefined;
-  return Math.min(1, timing.electionTick / node.electionTimeout);
-}
-
 /** The part (0..1) of an election timeout that is left until a leader with CheckQuorum counts who has answered; undefined for all others. */
 export function quorumLeft(node: NodeView, now: VirtualTime, timing: Timing): number | undefined {
   if (!timing.checkQuorum || node.health !== 'up' || node.state !== 'StateLeader') return undefined;

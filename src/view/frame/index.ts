@@ -2,9 +2,11 @@
 export type { Causality, CausalStep, Cause, CauseKind } from './causality.ts';
 export { causesOf, effectsOf, extendCausality, future, happensBefore, machineOf, past, pathBetween } from './causality.ts';
 export type { Timing, VoteCount, VoteDot, VoteRing, VoteState } from './election.ts';
-export { earliestTimeout, quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis, voteCount } from './election.ts';
+export { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis, voteCount } from './election.ts';
 export type { MessageKind, MessageShape, Role, TermLook } from './looks.ts';
 export { isFigure2Message, messageKind, messageShape, namedType, roleOf, TERM_SLOTS, termLook } from './looks.ts';
+export type { Majority } from './majority.ts';
+export { majorityOf } from './majority.ts';
 export { messageLabel } from './message-label.ts';
 export type { NodeNews, VoteLine } from './news.ts';
 export { nodeNews, voteLines, votesShown } from './news.ts';

@@ -27,7 +27,7 @@ export interface AnnotationRequest {
   /** The widths of the words of each of the layout's sectors. */
   readonly sectors: readonly (readonly number[])[];
   /** The client's plate, and the nodes that it has tried. */
-  readonly client: SetLabel | undefined;
+  readonly client: (SetLabel & { readonly hasLines?: boolean }) | undefined;
   readonly links: readonly (LinkPair & { readonly signs: number })[];
 }
 
@@ -75,7 +75,8 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   });
   const sectors = layout.sectors.map(({ words }, i) => place(words, request.sectors[i] ?? []));
   const sides = request.sides.map(({ nodes, widths }) => place(targetOf(layout, nodes), widths));
-  const client = request.client && space.place(plateCandidates(layout, [space], [], clientPlace(layout), request.client.widths));
+  const corner = clientPlace(layout, request.client?.widths[0] ?? 0, request.client?.hasLines);
+  const client = request.client && space.place(plateCandidates(layout, [space], [], corner, request.client.widths));
   const attempts = (request.client?.nodes ?? []).map((node) => client && space.place(along(placeOf(layout, node), client, 0, DISC_SIZE)));
   return {
     sides,
@@ -105,7 +106,7 @@ function withWalls(layout: StageLayout, space: Space, walls: readonly Wall[]): S
     const size = 2 * extentOf(layout, at + 1);
     roomy.take({ ...place, width: size, height: size });
   }
-  roomy.take({ ...clientPlace(layout), width: 64, height: PLATE_HEIGHT });
+  roomy.take({ ...clientPlace(layout, 64), width: 64, height: PLATE_HEIGHT });
   return roomy;
 }
 

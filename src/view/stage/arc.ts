@@ -9,7 +9,7 @@ import type { PlacedSector, Point, StageLayout } from './layout.ts';
 import { plainLayout, smallestGap } from './layout.ts';
 import type { Sector } from './level.ts';
 import type { Detail } from './node-size.ts';
-import { NODE_SIZE, votesExtent } from './node-size.ts';
+import { NODE_SIZE } from './node-size.ts';
 import { ringPoint } from './ring-point.ts';
 
 export interface ArcOrder {
@@ -98,7 +98,7 @@ function runsOf(nodes: readonly NodeId[], focus: readonly NodeId[], plan: Plan, 
   const { extent } = NODE_SIZE[plan.detail];
   const pitch = 2 * extent + GAP.nodes;
   const depths = Array.from({ length: plan.rows }, (_, row) => row * (pitch + 1));
-  const large = votesExtent(plan.chosen);
+  const large = NODE_SIZE[plan.chosen].halo;
   const isLarge = (id: NodeId) => plan.chosen !== plan.detail && focus.includes(id);
   const groups: NodeId[][] = [];
   nodes.forEach((id, i) => {
@@ -136,7 +136,7 @@ function arrange({ sectors, leader, focus }: ArcOrder, plan: Plan, level: 'arc' 
   });
   const inner = (plan.rows - 1) * (2 * extent + GAP.nodes + 1);
   // The free space between the inner row and the node in the middle.
-  const room = shape.shorter - inner - extent - votesExtent(plan.hub);
+  const room = shape.shorter - inner - extent - NODE_SIZE[plan.hub].halo;
   const large = new Map<NodeId, Detail>(focus.map((id) => [id, plan.chosen]));
   if (leader !== 0) large.set(leader, plan.hub);
   const layout: StageLayout = {

@@ -1,32 +1,6 @@
-/** A client's request on its way to the node that it asks, and the answer on its way back. Clients stand under the ring. */
-import type { ClientCall, ClusterSetup, Flight, Frame, VirtualTime } from '#sim';
+/** The client's plate: which requests it shows, and where it is. */
+import type { ClientCall } from '#sim';
 import type { Point, StageLayout } from './layout.ts';
-
-export interface ClientLeg {
-  readonly call: ClientCall;
-  readonly isAnswer: boolean;
-  readonly from: VirtualTime;
-  readonly to: VirtualTime;
-}
-
-/** In the run a client's request arrives at once; in the picture it takes half as long as a message at least does. */
-export function clientDelay({ latency }: Pick<ClusterSetup, 'latency'>): VirtualTime {
-  return latency / 2;
-}
-
-/** What flies between clients and nodes at this frame, and until the next. */
-export function clientLegs({ calls, time }: Frame, delay: VirtualTime): readonly ClientLeg[] {
-  return calls.flatMap((call) => {
-    const legs = [{ call, isAnswer: false, from: call.askedAt, to: call.askedAt + delay }];
-    if (call.status === 'answered') legs.push({ call, isAnswer: true, from: call.endedAt, to: call.endedAt + delay });
-    return legs.filter((leg) => time <= leg.to);
-  });
-}
-
-/** What the node sends because of a client's request leaves when that has been seen to arrive. */
-export function delayOf({ sentIn }: Flight, calls: readonly ClientCall[], delay: VirtualTime): VirtualTime {
-  return calls.some(({ askedIn }) => askedIn === sentIn) ? delay : 0;
-}
 
 export type RequestState = 'waiting' | 'done' | 'failed' | 'unknown';
 
@@ -50,7 +24,7 @@ export function shownRequests(calls: readonly ClientCall[]): readonly ClientCall
   return calls.filter((call) => kept.includes(call) || (isCurrent && call === latest));
 }
 
-/** The preferred place of the client's plate: the middle of the lower edge. */
-export function clientPlace({ centre, height }: StageLayout): Point {
-  return { x: centre.x, y: height - 14 };
+/** The preferred place of the client's plate: the upper left corner, or under the ring if lines lead from it to the nodes. */
+export function clientPlace({ centre, height, terse }: StageLayout, width: number, hasLines: boolean = false): Point {
+  return hasLines ? { x: centre.x, y: height - 14 } : { x: width / 2 + (terse ? 4 : 16), y: terse ? 14 : 24 };
 }

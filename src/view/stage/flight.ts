@@ -27,12 +27,10 @@ interface Circumstances {
   readonly still: boolean;
   /** How far a lost one gets. */
   readonly lostAt?: number | undefined;
-  /** It is seen to leave so much later than it was sent, and then makes up for it. */
-  readonly delay?: VirtualTime;
 }
 
 /** The pose of a flight at `now`. */
-export function flightPose(flight: Flight, now: VirtualTime, { still, lostAt = LOST_AT, delay = 0 }: Circumstances): FlightPose {
+export function flightPose(flight: Flight, now: VirtualTime, { still, lostAt = LOST_AT }: Circumstances): FlightPose {
   const { status, sentAt, due, waypoint } = flight;
   if (status === 'held') return { part: still ? 0 : partAt(flight, now), opacity: 1, crossed: false };
   if (status === 'waiting') return { part: DOOR_AT, opacity: 1, crossed: false };
@@ -42,12 +40,12 @@ export function flightPose(flight: Flight, now: VirtualTime, { still, lostAt = L
     const opacity = status === 'lost' && !still ? clamp((due - now) / Math.max(1, due - waypoint.time)) : 1;
     return { part: still ? 0 : partAt(flight, now), opacity, crossed: status === 'lost' };
   }
-  const part = clamp((now - sentAt - delay) / Math.max(1, due - sentAt - delay));
+  const part = clamp((now - sentAt) / Math.max(1, due - sentAt));
   if (status === 'lost') {
     const end = flight.lostBy === 'down' ? DOWN_AT : lostAt;
     return still || part >= end ? lostPose(end, still ? end : part) : { part, opacity: 1, crossed: false };
   }
-  return { part: still ? 0 : part, opacity: now < sentAt + delay ? 0 : 1, crossed: false };
+  return { part: still ? 0 : part, opacity: 1, crossed: false };
 }
 
 /** It flies as far as any other until it is lost, and fades there for the rest of its time. */

@@ -8,7 +8,7 @@ import { overlaps } from './space.ts';
 
 export const SIGN: Size = { width: 12, height: 12 };
 
-/** A message, or a client's request or response, on its way. Positions are fractions of its curve. */
+/** A message in flight. Positions are fractions of its curve. */
 export interface Traveller {
   readonly key: string;
   /** The same for all that travel in one direction of one link. */
@@ -25,18 +25,22 @@ export interface Traveller {
   readonly most: number;
   /** Undefined if it is always a sign. */
   readonly label: Size | undefined;
+  /** A smaller label, for where `label` has no room. */
+  readonly short: Size | undefined;
   /** It is placed before all others. */
   readonly isSelected: boolean;
 }
+
+export type MessageLook = 'label' | 'short' | 'sign';
 
 export interface Spot {
   readonly part: number;
   /** Pixels to the right of the curve. */
   readonly aside: number;
-  readonly hasLabel: boolean;
+  readonly look: MessageLook;
 }
 
-function lengthOf({ from, to }: LinkCurve): number {
+export function lengthOf({ from, to }: LinkCurve): number {
   return Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
 }
 
@@ -46,8 +50,28 @@ export function spotPoint(curve: LinkCurve, { part, aside }: Pick<Spot, 'part' |
   return { x: x - (curve.to.y - curve.from.y) * scale, y: y + (curve.to.x - curve.from.x) * scale };
 }
 
-export function spotArea({ curve, label }: Traveller, spot: Spot): Area {
-  return { ...spotPoint(curve, spot), ...(spot.hasLabel && label !== undefined ? label : SIGN) };
+export function lookSize(sizes: Pick<Traveller, 'label' | 'short'>, look: MessageLook): Size {
+  return look === 'sign' ? SIGN : (sizes[look] ?? SIGN);
+}
+
+export function spotArea(traveller: Traveller, spot: Spot): Area {
+  const { x, y } = spotPoint(traveller.curve, spot);
+  const { width, height } = lookSize(traveller, spot.look);
+  return { x, y, width, height };
+}
+
+/** Pixels: the length of the arrowhead in front of a label. */
+const ARROWHEAD = 10;
+
+/** The centre of a label's arrowhead, relative to the label's centre, for the direction (dx, dy). */
+export function arrowheadOffset({ width, height }: Size, dx: number, dy: number): Point {
+  const scale = Math.min((width + ARROWHEAD) / Math.max(1e-6, Math.abs(dx)), (height + ARROWHEAD) / Math.max(1e-6, Math.abs(dy))) / 2;
+  return { x: dx * scale, y: dy * scale };
+}
+
+function arrowheadArea({ from, to }: LinkCurve, label: Area): Area {
+  const { x, y } = arrowheadOffset(label, to.x - from.x, to.y - from.y);
+  return { x: label.x + x, y: label.y + y, width: ARROWHEAD - 4, height: ARROWHEAD - 4 };
 }
 
 /** The fraction of a curve that an area on it covers. */
@@ -57,7 +81,11 @@ export function spanOn(curve: LinkCurve, { width, height }: Size): number {
 }
 
 /** The sideways offsets that are tried, in pixels. A label stays close enough to be read as part of its link. */
-const ASIDE = { label: [0, 9, -9, 18], sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35] } as const;
+const ASIDE = {
+  label: [0, 9, -9, 18, 27],
+  sign: [0, 7, -7, 14, -14, 21, -21, 28, -28, 35, -35],
+  far: [42, -42, 49, -49, 56, -56, 70, -70],
+} as const;
 
 /** The fraction of a lane that labels may fill. */
 const ROOMY_LANE = 0.7;
@@ -85,54 +113,70 @@ function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller
 
 /**
  * Places labels first, then signs. Messages in one lane keep their order where there is room. As a last resort a sign may lie on another
- * sign, but never on a node or on text: a message with no such place near its link gets no spot.
+ * sign, but never on a node or on text: a message with no such place near its link gets no spot. `isPaused` widens the search.
  */
-export function placeMessages(space: Space, travellers: readonly Traveller[]): ReadonlyMap<string, Spot> {
-  const spots = placeInTurn(space, travellers);
+export function placeMessages(space: Space, travellers: readonly Traveller[], isPaused: boolean): ReadonlyMap<string, Spot> {
+  const spots = placeInTurn(space, travellers, isPaused);
   const unplaced = travellers.filter(({ key }) => !spots.has(key)).map(({ curve, wanted }) => ({ ...curvePoint(curve, wanted), ...SIGN }));
   if (unplaced.length === 0) return spots;
   // Showing every message matters more than showing labels, so the labels near the unplaced ones give way.
   const labelled = travellers.flatMap((traveller) => {
     const spot = spots.get(traveller.key);
-    return spot?.hasLabel === true ? [{ traveller, area: spotArea(traveller, spot) }] : [];
+    return spot !== undefined && spot.look !== 'sign' ? [{ traveller, area: spotArea(traveller, spot) }] : [];
   });
   const kept = labelled
     .filter(({ area }) => !unplaced.some((other) => overlaps(area, other, 2 * SIGN.width)))
     .map((each) => each.traveller);
   if (kept.length === labelled.length) return spots;
-  const reduced = travellers.map((traveller) => (kept.includes(traveller) ? traveller : { ...traveller, label: undefined }));
-  return placeMessages(space, reduced);
+  const reduced = travellers.map((traveller) =>
+    kept.includes(traveller) ? traveller : { ...traveller, label: undefined, short: undefined },
+  );
+  return placeMessages(space, reduced, isPaused);
 }
 
-function placeInTurn(space: Space, travellers: readonly Traveller[]): ReadonlyMap<string, Spot> {
+function placeInTurn(space: Space, travellers: readonly Traveller[], isPaused: boolean): ReadonlyMap<string, Spot> {
   const spots = new Map<string, Spot>();
   const queue = lanesOf(travellers)
     .flatMap((lane) => lane.map((traveller, place) => ({ traveller, lane, place })))
     .sort((a, b) => Number(b.traveller.isSelected) - Number(a.traveller.isSelected) || a.place - b.place);
-  const pass = (free: () => Space, hasLabel: boolean, asides: readonly number[], keepsOrder: boolean) => {
+  const pass = (free: () => Space, look: MessageLook, asides: readonly number[], keepsOrder: boolean): void => {
     for (const { traveller, lane, place } of queue) {
-      if (spots.has(traveller.key) || (hasLabel && traveller.label === undefined)) continue;
-      const parts = (others: readonly Traveller[]) => (keepsOrder ? others.flatMap(({ key }) => spots.get(key)?.part ?? []) : []);
+      if (spots.has(traveller.key) || (look !== 'sign' && traveller.label === undefined)) continue;
+      const parts = (others: readonly Traveller[]): number[] => (keepsOrder ? others.flatMap(({ key }) => spots.get(key)?.part ?? []) : []);
       const least = Math.max(traveller.least, ...parts(lane.slice(place + 1)));
       const most = Math.min(traveller.most, ...parts(lane.slice(0, place)));
-      const found = free().place(candidates(traveller, hasLabel, asides, least, most));
-      if (found !== undefined) spots.set(traveller.key, found.spot);
+      const spot = takeSpot(free(), { ...traveller, least, most }, look === 'short' && !traveller.short ? 'label' : look, asides);
+      if (spot !== undefined) spots.set(traveller.key, spot);
     }
   };
-  const labels = space.fork();
+  let labels = space.fork();
+  pass(() => labels, 'label', ASIDE.label, true);
+  // Payloads matter more than names: if a label has no room, all of them are shortened.
+  if (travellers.some(({ key, label }) => label && !spots.has(key)) && travellers.some(({ short }) => short)) {
+    spots.clear();
+    labels = space.fork();
+    pass(() => labels, 'short', ASIDE.label, true);
+  }
   const signs = labels.fork();
-  pass(() => labels, true, ASIDE.label, true);
-  pass(() => signs, false, ASIDE.sign, true);
-  pass(() => signs, false, ASIDE.sign, false);
-  pass(() => labels.fork(), false, ASIDE.sign, false);
+  pass(() => signs, 'sign', ASIDE.sign, true);
+  pass(() => signs, 'sign', ASIDE.sign, false);
+  if (isPaused) pass(() => signs, 'sign', ASIDE.far, false);
+  pass(() => labels.fork(), 'sign', ASIDE.sign, false);
   return spots;
 }
 
-function* candidates(traveller: Traveller, hasLabel: boolean, asides: readonly number[], least: number, most: number) {
+/** Takes the free spot that is nearest to the wanted one. A label also needs space for its arrowhead. */
+function takeSpot(space: Space, traveller: Traveller, look: MessageLook, asides: readonly number[]): Spot | undefined {
+  const { curve, wanted, least, most } = traveller;
   for (const aside of asides) {
-    for (const part of fractions(traveller.wanted, lengthOf(traveller.curve), least, most)) {
-      const spot: Spot = { part, aside, hasLabel };
-      yield { ...spotArea(traveller, spot), spot };
+    for (const part of fractions(wanted, lengthOf(curve), least, most)) {
+      const spot: Spot = { part, aside, look };
+      const area = spotArea(traveller, spot);
+      if (!space.isFree(area)) continue;
+      if (look !== 'sign' && space.place([arrowheadArea(curve, area)]) === undefined) continue;
+      space.take(area);
+      return spot;
     }
   }
+  return undefined;
 }

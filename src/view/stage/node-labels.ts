@@ -2,34 +2,17 @@
 import type { NodeId } from '#raft';
 import { beside, directions } from './candidates.ts';
 import type { Point, StageLayout } from './layout.ts';
-import { detailOf, extentOf, placeOf, WORDS } from './layout.ts';
-import { voteRow } from './node-size.ts';
-import { ringPoint } from './ring-point.ts';
+import { extentOf, placeOf, WORDS } from './layout.ts';
 import type { Area, Size } from './space.ts';
 import { Space } from './space.ts';
 import { STRIP } from './strip.ts';
-import { codeWidth, textWidth } from './text-width.ts';
+import type { TallyRow } from './tally.ts';
+import { textWidth } from './text-width.ts';
 
-/** A candidate, and the number of voters in each of its configurations. */
-export type Campaign = readonly [candidate: NodeId, voters: readonly number[]];
-
-/** The term chip of a small node, whose corners lie outside the node's disc. */
-const SMALL_CHIP = { y: 15, width: 26, height: 14 };
-
-/** The space taken by the nodes and their votes. `padding` is added around each node. */
-export function nodeSpace(layout: StageLayout, campaigns: readonly Campaign[], padding: number = 0): Space {
+/** The space taken by the nodes. `padding` is added around each. */
+export function nodeSpace(layout: StageLayout, padding: number = 0): Space {
   const space = new Space(layout.bounds);
-  layout.places.forEach((place, i) => {
-    space.takeDisc(place, extentOf(layout, i + 1) + padding);
-    if (detailOf(layout, i + 1) === 'small') space.take({ ...SMALL_CHIP, x: place.x, y: place.y + SMALL_CHIP.y });
-  });
-  for (const [node, rows] of campaigns) {
-    const centre = placeOf(layout, node);
-    rows.forEach((count, row) => {
-      const { angles, radius, size } = voteRow(detailOf(layout, node), count, row);
-      for (const [x, y] of angles.map((angle) => ringPoint(angle, radius))) space.takeDisc({ x: centre.x + x, y: centre.y + y }, size + 2);
-    });
-  }
+  for (const [i, place] of layout.places.entries()) space.takeDisc(place, extentOf(layout, i + 1) + padding);
   return space;
 }
 
@@ -42,11 +25,14 @@ export interface NodeLines {
   readonly isNews: boolean;
   /** The words tell more than that the node is a follower, so they may also take room inside the ring. */
   readonly isImportant: boolean;
+  /** The wordings of its progress towards a majority, longest first. */
+  readonly tallies?: readonly (readonly TallyRow[])[] | undefined;
   /** The number of cells in the strip of entries. */
   readonly cells: number;
 }
 
 interface Wording {
+  readonly tally?: readonly TallyRow[] | undefined;
   readonly title: string | undefined;
   readonly fact: string | undefined;
   readonly cells: number;
@@ -59,11 +45,10 @@ export interface NodeWordsPlace extends Area, Wording {
   readonly side: number;
 }
 
-function sizeOf({ title, fact, cells }: Wording, isNews: boolean): Size {
-  const factWidth = (isNews ? textWidth : codeWidth)(fact ?? '', 12);
-  const lines = Number(title !== undefined) + Number(fact !== undefined);
+function sizeOf({ title, fact, cells, tally = [] }: Wording): Size {
+  const lines = Number(title !== undefined) + Number(fact !== undefined) + tally.length;
   return {
-    width: Math.max(textWidth(title ?? '', 14), factWidth, cells * STRIP.pitch),
+    width: Math.max(textWidth(title ?? '', 14), textWidth(fact ?? '', 12), ...tally.map(({ width }) => width), cells * STRIP.pitch),
     height: lines * WORDS.line + (cells > 0 ? STRIP.pitch + 2 : 0),
   };
 }
@@ -85,11 +70,11 @@ export function* aroundNode(layout: StageLayout, node: NodeId, size: Size, outwa
     yield beside(layout.bounds, placeOf(layout, node), extentOf(layout, node) + gap, direction, size);
 }
 
-/** Distances beyond the usual gap that are tried, to get past outlines and votes. */
+/** Distances beyond the usual gap that are tried, to get past outlines. */
 const FURTHER = [0, 6, 14];
 
 function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): Generator<Area & Wording & { readonly side: number }> {
-  const { title, facts, cells, isNews, isImportant } = lines;
+  const { title, facts, cells, isNews, isImportant, tallies = [] } = lines;
   const [fact] = facts;
   const whole: readonly Wording[] = [
     ...(facts.length > 1 ? [{ title, fact: facts.join(' · '), cells }] : []),
@@ -101,19 +86,30 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
     { title, fact: undefined, cells: 0 },
   ];
   const oneLine = isNews || title === undefined ? [factAlone] : [titleAlone];
+  // A tally goes without the other words before it is abbreviated, except for a fact that is news.
+  const counted = tallies.flatMap((tally) => [
+    [{ title, fact, cells: 0, tally }],
+    isNews
+      ? [{ ...factAlone, tally }]
+      : [
+          { ...titleAlone, tally },
+          { ...titleAlone, title: undefined, tally },
+        ],
+  ]);
   const passes = [
+    ...[true, false].flatMap((outwardOnly) => counted.map((wordings) => ({ wordings, outwardOnly }))),
     { wordings: whole, outwardOnly: true },
     { wordings: oneLine, outwardOnly: true },
     ...(isImportant ? [whole, oneLine, [titleAlone]].map((wordings) => ({ wordings, outwardOnly: false })) : []),
   ];
   const centre = placeOf(layout, node);
   for (const { wordings, outwardOnly } of passes) {
-    const sized = wordings.map((wording) => ({ wording, size: sizeOf(wording, isNews) })).filter(({ size }) => size.height > 0);
+    const sized = wordings.map((wording) => ({ wording, size: sizeOf(wording) })).filter(({ size }) => size.height > 0);
     for (const direction of directions(outward(layout, node), outwardOnly)) {
       for (const { wording, size } of sized) {
         for (const further of FURTHER) {
           const area = beside(layout.bounds, centre, extentOf(layout, node) + WORDS.gap + further, direction, size);
-          yield { ...area, ...wording, side: Math.sign(direction.x) };
+          yield { ...area, tally: undefined, ...wording, side: Math.sign(direction.x) };
         }
       }
     }
@@ -127,7 +123,7 @@ export function placeNodeWords(
   lines: readonly (NodeLines | undefined)[],
 ): readonly (NodeWordsPlace | undefined)[] {
   const places: (NodeWordsPlace | undefined)[] = lines.map(() => undefined);
-  const rank = ({ isNews, isImportant }: NodeLines) => Number(isNews) + Number(isImportant);
+  const rank = ({ isNews, isImportant, tallies }: NodeLines) => Number(tallies !== undefined) + Number(isNews) + Number(isImportant);
   const nodes = lines.flatMap((own, i) => (own === undefined ? [] : [{ own, i }])).sort((a, b) => rank(b.own) - rank(a.own));
   for (const { own, i } of nodes) {
     const place = space.place(wordCandidates(layout, i + 1, own));

@@ -3,12 +3,12 @@ import { perimeterOf } from './ellipse.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { plainLayout, smallestGap, WORDS } from './layout.ts';
 import type { Detail } from './node-size.ts';
-import { NODE_SIZE, votesExtent } from './node-size.ts';
+import { NODE_SIZE } from './node-size.ts';
 import { ringPoint } from './ring-point.ts';
 
 /** The shorter side of the stage that a node size needs, and the largest cluster that it is used for. */
 const LIMITS = { full: { side: 330, nodes: 7 }, medium: { side: 200, nodes: 15 } };
-/** The least space between neighbours; large nodes need it for a candidate's votes. */
+/** The least space between neighbours; large nodes need it for their halos. */
 const GAP: Record<Detail, number> = { full: 16, medium: 11, small: 2, tiny: 0, dot: 0 };
 /** Below this shorter side, badges lie outside the ring. */
 const TERSE_BELOW = 362;
@@ -60,11 +60,11 @@ function layoutOf({ centre, places }: Ring, detail: Detail, width: number, heigh
   return { ...plainLayout(centre, places, detail, width, height), level: isFull ? 'ring' : 'compact', terse };
 }
 
-/** Margins that hold a node with its votes and outlines, but no words. */
+/** Margins that hold a node with its halo and outlines, but no words. */
 function bareMargins(detail: Detail): Margins {
   const { extent } = NODE_SIZE[detail];
   const side = extent + (detail === 'small' ? OUTLINES - 2 : OUTLINES);
-  return { top: Math.max(side, votesExtent(detail) + 1), side, bottom: side };
+  return { top: side, side, bottom: side };
 }
 
 function ringWithWords(count: number, width: number, height: number, detail: Detail): StageLayout {

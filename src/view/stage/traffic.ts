@@ -3,7 +3,7 @@
  * While time runs, only new ones are placed, and the others travel on from their spots, always forwards.
  */
 import type { Point } from './layout.ts';
-import type { Spot, Traveller } from './message-spots.ts';
+import type { MessageLook, Spot, Traveller } from './message-spots.ts';
 import { placeMessages, spotArea, spotPoint } from './message-spots.ts';
 import type { Area, Space } from './space.ts';
 import { overlaps } from './space.ts';
@@ -23,7 +23,7 @@ interface Track {
 }
 
 export interface MessagePose extends Point {
-  readonly hasLabel: boolean;
+  readonly look: MessageLook;
   readonly isCrowded: boolean;
 }
 
@@ -54,27 +54,32 @@ export class Traffic {
       return { ...each, least: Math.min(each.most, track.spot.part) };
     };
     const bounded = unplaced.map(forwards);
-    const spots = placeMessages(free, bounded);
+    const spots = placeMessages(free, bounded, pace === 'paused');
     unplaced.forEach((traveller, i) => {
       const found = spots.get(traveller.key);
-      const spot = found ?? { part: Math.max(traveller.wanted, bounded[i]?.least ?? 0), aside: 0, hasLabel: false };
+      const spot: Spot = found ?? { part: Math.max(traveller.wanted, bounded[i]?.least ?? 0), aside: 0, look: 'sign' };
       const shown = previous.get(traveller.key)?.shown ?? { part: spot.part, aside: spot.aside };
       this.#tracks.set(traveller.key, { traveller, spot, shown, isCrowded: found === undefined, hasShrunk: false });
     });
   }
 
-  /** While time runs, a sign gets its label once there is room, and loses it for good if it meets another label. */
+  /** While time runs, a sign gets its label once there is room, and a label shrinks for good if it meets another. */
   #resize(space: Space): void {
     const labels: Area[] = [];
     const tracks = [...this.#tracks.values()].filter(({ traveller, hasShrunk }) => traveller.label !== undefined && !hasShrunk);
-    for (const track of tracks.sort((a, b) => Number(b.spot.hasLabel) - Number(a.spot.hasLabel))) {
+    for (const track of tracks.sort((a, b) => Number(a.spot.look === 'sign') - Number(b.spot.look === 'sign'))) {
       const { spot, traveller } = track;
-      const area = spotArea(traveller, { ...spot, hasLabel: true });
-      // A label needs more room to appear than to stay.
-      const hasLabel = !labels.some((other) => overlaps(area, other, spot.hasLabel ? -4 : 6)) && (spot.hasLabel || space.isFree(area));
-      if (hasLabel) labels.push(area);
-      track.hasShrunk = spot.hasLabel && !hasLabel;
-      track.spot = { ...spot, hasLabel };
+      const hadLabel = spot.look !== 'sign';
+      const fits = (look: 'label' | 'short'): boolean => {
+        if (traveller[look] === undefined) return false;
+        const area = spotArea(traveller, { ...spot, look });
+        // A label needs more room to appear than to stay.
+        return !labels.some((other) => overlaps(area, other, hadLabel ? -4 : 6)) && (hadLabel || space.isFree(area));
+      };
+      const look = spot.look !== 'short' && fits('label') ? 'label' : fits('short') ? 'short' : 'sign';
+      track.hasShrunk = hadLabel && look === 'sign';
+      track.spot = { ...spot, look };
+      if (look !== 'sign') labels.push(spotArea(traveller, track.spot));
     }
   }
 
@@ -95,7 +100,7 @@ export class Traffic {
     const track = this.#tracks.get(key);
     if (track === undefined) return undefined;
     const { traveller, shown, spot, isCrowded } = track;
-    return { ...spotPoint(traveller.curve, shown), hasLabel: spot.hasLabel && traveller.label !== undefined, isCrowded };
+    return { ...spotPoint(traveller.curve, shown), look: spot.look !== 'sign' && traveller[spot.look] ? spot.look : 'sign', isCrowded };
   }
 }
 
@@ -107,6 +112,6 @@ function advance(track: Track, traveller: Traveller): Track {
     part: part + Math.max(0, traveller.end - part) * share,
     aside: aside * (1 - share),
   });
-  const spot = { ...moved(track.spot), hasLabel: track.spot.hasLabel };
+  const spot = { ...moved(track.spot), look: track.spot.look };
   return { traveller, spot, shown: moved(track.shown), isCrowded: false, hasShrunk: track.hasShrunk };
 }

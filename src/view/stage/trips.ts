@@ -1,94 +1,75 @@
-/** The trips of all messages and client calls in a frame: their curves, and where on them they are at a time. */
+/** The path of a message across the ring, and its position on that path at a given time. */
 import type { Flight, Frame, VirtualTime } from '#sim';
-import type { ClientLeg } from './client.ts';
 import type { FlightPose } from './flight.ts';
 import { flightPose } from './flight.ts';
-import type { LinkCurve, StageLayout } from './layout.ts';
-import { extentOf, linkCurve, placeOf, wayBetween } from './layout.ts';
+import type { Point, StageLayout } from './layout.ts';
+import { linkCurve, placeOf, radiusOf, wayBetween } from './layout.ts';
+import type { MessageCard, MessageContent } from './message-content.ts';
 import type { Traveller } from './message-spots.ts';
-import { SIGN, spanOn } from './message-spots.ts';
-import type { Area, Size } from './space.ts';
-import { textWidth } from './text-width.ts';
+import { lengthOf, SIGN, spanOn } from './message-spots.ts';
 import type { Wall } from './walls.ts';
 import { wallPart } from './walls.ts';
 
-export const PILL_HEIGHT = 20;
-
-export function pillWidth(words: string): number {
-  return Math.max(PILL_HEIGHT + 6, textWidth(words, 12) + 15);
-}
-
-export interface Trip extends Pick<Traveller, 'key' | 'lane' | 'curve' | 'label' | 'isSelected'> {
+export interface Trip extends Pick<Traveller, 'key' | 'lane' | 'curve' | 'isSelected'> {
+  readonly label: MessageCard | undefined;
+  readonly short: MessageCard | undefined;
+  /** Where its trail leaves the sender. */
+  readonly source: Point;
   /** How far it gets (0..1). */
   readonly reaches: number;
   /** `still`: the user prefers reduced motion. */
   readonly poseAt: (now: VirtualTime, still: boolean) => FlightPose;
 }
 
-interface FlightCircumstances {
+interface TripOptions {
   readonly walls: readonly Wall[];
-  readonly label: Size | undefined;
+  /** Undefined if the message is always a sign. */
+  readonly content: MessageContent | undefined;
   readonly isSelected: boolean;
   /** It has just been delivered. */
   readonly hasArrived: boolean;
-  /** It leaves this much later than it was sent. */
-  readonly delay: VirtualTime;
 }
 
 const ARRIVED: FlightPose = { part: 1, opacity: 1, crossed: false };
 
-export function flightTrip(layout: StageLayout, flight: Flight, circumstances: FlightCircumstances): Trip {
-  const { walls, label, isSelected, hasArrived, delay } = circumstances;
-  const { from, to } = flight.message;
-  const curve = linkCurve(layout, from, to);
-  const lostAt = flight.status === 'lost' ? wallPart(walls, curve.from, curve.to) : undefined;
+export function flightTrip(layout: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived }: TripOptions): Trip {
+  const { from: sender, to: receiver } = flight.message;
+  const { from, to } = linkCurve(layout, sender, receiver);
+  const lostAt = flight.status === 'lost' ? wallPart(walls, from, to) : undefined;
+  const cards = layout.isInset && layout.detail !== 'medium' ? undefined : content;
+  // Between smaller nodes, a payload goes without the message's name.
+  const hasName = layout.detail === 'full' || isSelected || cards?.short === undefined;
   return {
     key: `message ${flight.id}`,
-    lane: `${from}-${to}`,
-    curve,
-    label,
+    lane: `${sender}-${receiver}`,
+    curve: { from, control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, to },
+    source: wayBetween(placeOf(layout, sender), placeOf(layout, receiver), radiusOf(layout, sender), 0).from,
+    label: hasName ? cards?.label : cards?.short,
+    short: hasName ? cards?.short : undefined,
     isSelected,
     reaches: flight.status === 'lost' && flight.waypoint === undefined ? flightPose(flight, flight.due, { still: true, lostAt }).part : 1,
-    poseAt: (now, still) => (hasArrived ? ARRIVED : flightPose(flight, now, { still, lostAt, delay })),
+    poseAt: (now, still) => (hasArrived ? ARRIVED : flightPose(flight, now, { still, lostAt })),
   };
 }
 
-/** The message that the frame's event delivered. It is left out if a reply has taken its place. */
-export function arrivedFlight({ event, number, flights }: Frame): Flight | undefined {
-  if (event.type !== 'deliver') return undefined;
-  const { from, to } = event.flight.message;
-  const isAnswered = flights.some(({ sentIn, message }) => sentIn === number && message.from === to && message.to === from);
-  return isAnswered ? undefined : event.flight;
-}
-
-export function clientTrip(layout: StageLayout, plate: Area, { call, isAnswer, from, to }: ClientLeg, label: Size | undefined): Trip {
-  const node = placeOf(layout, call.node);
-  const direct: LinkCurve = { from: plate, control: plate, to: node };
-  const plateReach = (spanOn(direct, plate) / 2) * Math.hypot(node.x - plate.x, node.y - plate.y);
-  const nodeReach = extentOf(layout, call.node) + 2;
-  return {
-    key: `call ${call.call} ${isAnswer}`,
-    lane: `client ${call.node} ${isAnswer}`,
-    curve: isAnswer ? wayBetween(node, plate, nodeReach, plateReach) : wayBetween(plate, node, plateReach, nodeReach),
-    label,
-    isSelected: false,
-    reaches: 1,
-    poseAt: (now, still) => ({
-      part: still ? 0.5 : Math.max(0, Math.min(1, (now - from) / (to - from || 1))),
-      opacity: now > to ? 0 : 1,
-      crossed: false,
-    }),
-  };
+/** The messages that leave the picture on a move to `frame`: those in flight at `before`, and the one that the frame delivers. */
+export function departedFlights({ event, flights, number }: Frame, before: Frame | undefined): readonly Flight[] {
+  const delivered = event.type === 'deliver' && (before === undefined || before.number < number) ? [event.flight] : [];
+  if (before === undefined) return delivered;
+  const known = new Set([...flights, ...delivered].map(({ id }) => id));
+  return [...before.flights.filter(({ id }) => !known.has(id)), ...delivered];
 }
 
 /** The largest fraction of a curve that is left free at each end. */
-const MARGIN = 0.3;
+const MARGIN = 0.4;
+/** Pixels left free at each end, for the trail and the arrowhead. */
+const CLEARANCE = 14;
 
 /** The trip at `part` (0..1). Its ends are moved inwards, so that the label starts and ends beside the nodes, not on them. */
-export function travellerOf({ key, lane, curve, label, isSelected, reaches }: Trip, part: number): Traveller {
-  const margin = Math.min(MARGIN, spanOn(curve, label ?? SIGN) / 2);
-  const inside = (value: number) => margin + value * (1 - 2 * margin);
+export function travellerOf({ key, lane, curve, label, short, isSelected, reaches }: Trip, part: number): Traveller {
+  const margin = Math.min(MARGIN, spanOn(curve, label ?? SIGN) / 2 + (label ? CLEARANCE : CLEARANCE / 3) / lengthOf(curve));
+  const inside = (value: number): number => margin + value * (1 - 2 * margin);
   const end = reaches < 1 ? Math.max(margin, Math.min(reaches, 1 - margin)) : inside(1);
   const wanted = reaches < 1 ? margin + Math.min(1, part / (reaches || 1)) * (end - margin) : inside(part);
-  return { key, lane, curve, label, isSelected, progress: part, wanted, end, least: 0, most: reaches < 1 ? end : 1 };
+  return { key, lane, curve, label, short, isSelected, progress: part, wanted, end, least: 0, most: reaches < 1 ? end : 1 };
 }

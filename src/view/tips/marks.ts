@@ -1,15 +1,14 @@
 /**
  * What the marks of the picture mean, in a sentence each: for whoever points at one. A mark says its kind and, where it needs one, a
- * number: `vote 3`, `message 12`. The node that it belongs to comes from around it.
+ * number: `message 12`. The node that it belongs to comes from around it.
  */
 
 import type { NodeId } from '#raft';
 import type { ClusterSetup, Flight, Frame, NodeView, VirtualTime } from '#sim';
 import { lastIndexOf, nodeOf } from '#sim';
-import { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis, voteCount } from '../frame/election.ts';
+import { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis } from '../frame/election.ts';
 import { namedType, roleOf } from '../frame/looks.ts';
 import { cellText } from '../log/cell-text.ts';
-import { opText, resultText } from '../narrate/scene.ts';
 import { messageSentence } from '../network/inbox.ts';
 import { partitionGroups } from '../network/partition.ts';
 import { badgeText, sideReason } from '../network/partition-text.ts';
@@ -35,13 +34,12 @@ export function tipOf(mark: string, id: NodeId, seen: Seen): Tip | undefined {
   const [kind = '', detail = ''] = mark.split(' ');
   if (kind === 'message') return messageTip(Number(detail), seen);
   if (kind === 'client') return { title: seen.text.screen.client.title, text: seen.text.tips.client };
-  if (kind === 'call') return callTip(Number(detail), seen);
   if (kind === 'group') return groupTip(Number(detail), seen);
   if (kind === 'wall') return wallTip(detail, seen);
   if (kind === 'entry') return entryTip(detail, seen);
   const tell = Object.hasOwn(OF_NODE, kind) ? OF_NODE[kind as keyof typeof OF_NODE] : undefined;
   const node = nodeOf(seen.frame.nodes, id);
-  return node === undefined ? undefined : tell?.(node, seen, Number(detail));
+  return node === undefined ? undefined : tell?.(node, seen);
 }
 
 function entryTip(state: string, { text: { screen, tips } }: Seen): Tip | undefined {
@@ -65,22 +63,8 @@ function wallTip(between: string, { text: { tips, network } }: Seen): Tip {
   return { title: network.wall(left, right), text: tips.wall(network.groupName(left), network.groupName(right)) };
 }
 
-function callTip(id: number, { frame, text }: Seen): Tip | undefined {
-  const call = frame.calls.find((each) => each.call === id);
-  if (call === undefined) return undefined;
-  const { tips, screen } = text;
-  const asked = tips.call.asked(call.node, opText(text, call.op));
-  const title = screen.client.title;
-  return {
-    title,
-    text: call.result === undefined ? asked : screen.sentences([asked, tips.call.answered(resultText(text, call.op, call.result))]),
-  };
-}
-
 function messageTip(id: number, { frame, text }: Seen): Tip | undefined {
-  const { event } = frame;
-  const arrived = event.type === 'deliver' && event.flight.id === id ? event.flight : undefined;
-  const flight = frame.flights.find((each) => each.id === id) ?? arrived;
+  const flight = frame.flights.find((each) => each.id === id);
   return flight && flightTip(flight, text);
 }
 
@@ -93,7 +77,7 @@ export function flightTip({ message, status }: Flight, text: Catalogue): Tip {
   return { title, text: status === 'flying' ? says : screen.sentences([says, tips.status[status]]) };
 }
 
-type Tell = (node: NodeView, seen: Seen, number: number) => Tip | undefined;
+type Tell = (node: NodeView, seen: Seen) => Tip | undefined;
 
 const OF_NODE = {
   node: (node, { frame, text }) => {
@@ -113,20 +97,10 @@ const OF_NODE = {
     const left = timerMillis(node, now, setup);
     return { title: timer.title, text: left === undefined ? timer.none : timer.left(left, timeoutMillis(node, setup), node.id) };
   },
-  earliest: (_node, { setup, text: { tips } }) => ({
-    title: tips.timer.earliest,
-    text: tips.timer.earliestMeans(Math.round((setup.electionTick * setup.tick) / 1_000)),
-  }),
   quorum: (node, { now, setup, text: { tips } }) =>
     quorumLeft(node, now, setup) === undefined ? undefined : { title: tips.timer.quorum, text: tips.timer.quorumMeans },
-  vote: (node, { frame, text: { tips } }, voter) => {
-    const dots = voteCount(frame, node)?.rings.flatMap((ring) => ring.dots);
-    const state = dots?.find((dot) => dot.id === voter)?.state;
-    if (state === undefined) return undefined;
-    const { vote } = tips;
-    const text = state === 'granted' || state === 'refused' ? vote[state](node.id) : vote[state];
-    return { title: vote.title(voter), text };
-  },
+  votes: (_node, { text: { tips } }) => ({ title: tips.majority.title, text: tips.majority.votes }),
+  copies: (_node, { text: { tips } }) => ({ title: tips.majority.title, text: tips.majority.copies }),
   log: (node, { text: { tips, screen } }) => {
     const last = lastIndexOf(node.log);
     const says = last === 0 ? tips.log.none : tips.log.to(last, node.commit);

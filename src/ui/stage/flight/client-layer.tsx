@@ -1,18 +1,11 @@
-/** The client: its plate, the nodes that it has tried, and its requests and responses. It is shown while it waits for a response. */
+/** The client: a plate with the state of its requests, and lines to the nodes that it has tried. */
 
-import { useCallback } from 'react';
-import { commandText } from '#view/log';
-import type { ClientLeg, LinkCurve, StageLayout } from '#view/stage';
+import type { StageLayout } from '#view/stage';
 import { DISC, extentOf, placeOf } from '#view/stage';
-import type { FirstPageCatalogue } from '#view/text';
 import { openTab } from '../../tabs.ts';
 import { useClientRoute } from '../labels/client-route.ts';
 import type { Annotated } from '../labels/use-annotations.ts';
 import styles from './client-layer.module.css';
-import flightStyles from './flight-mark.module.css';
-import { degreesOf } from './flight-shape.ts';
-import { Pill, Sign } from './message-body.tsx';
-import type { Register } from './use-traffic.ts';
 
 /** A head and shoulders. */
 const ICON = 'M0-6a2.8 2.8 0 1 1 0 5.6 2.8 2.8 0 0 1 0-5.6ZM-5 6a5 5 0 0 1 10 0Z';
@@ -35,7 +28,7 @@ export function ClientLines({ layout, annotated: { places } }: ClientLayerProps)
   });
 }
 
-export function ClientPlate({ annotated: { places, client: wordings } }: Pick<ClientLayerProps, 'annotated'>) {
+export function ClientPlate({ annotated: { places, client: wordings, clientState } }: Pick<ClientLayerProps, 'annotated'>) {
   const route = useClientRoute();
   if (places.client === undefined) return null;
   const { x, y, width, height, wording } = places.client;
@@ -47,6 +40,7 @@ export function ClientPlate({ annotated: { places, client: wordings } }: Pick<Cl
         className={styles.client}
         transform={`translate(${x} ${y})`}
         data-mark={route ? undefined : 'client'}
+        data-state={clientState}
         onClick={() => openTab('client')}
       >
         <rect className={styles.plate} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
@@ -71,38 +65,6 @@ export function ClientPlate({ annotated: { places, client: wordings } }: Pick<Cl
           )
         );
       })}
-    </g>
-  );
-}
-
-export function callWords(text: FirstPageCatalogue, { call, isAnswer }: ClientLeg): string {
-  const { ok, no } = text.stage.says;
-  return isAnswer ? (call.result?.ok === true ? ok : no) : commandText(text, call.op);
-}
-
-interface CallMarkProps {
-  readonly tripKey: string;
-  readonly leg: ClientLeg;
-  /** Undefined if it is always a sign. */
-  readonly words: string | undefined;
-  readonly curve: LinkCurve;
-  readonly register: Register;
-}
-
-export function CallMark({ tripKey, leg, words, curve, register }: CallMarkProps) {
-  const connect = useCallback((element: SVGGElement | null) => register(tripKey, element), [register, tripKey]);
-  const shape = leg.isAnswer ? 'reply' : 'request';
-  const degrees = degreesOf(curve);
-  return (
-    <g ref={connect} className={flightStyles.flight} opacity="0" data-kind="call" data-mark={`call ${leg.call.call}`}>
-      <g className={flightStyles.sign}>
-        <Sign shape={shape} degrees={degrees} />
-      </g>
-      {words !== undefined && (
-        <g className={flightStyles.label}>
-          <Pill words={words} shape={shape} isBackwards={Math.abs(degrees) > 90} />
-        </g>
-      )}
     </g>
   );
 }

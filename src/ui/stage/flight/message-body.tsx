@@ -1,65 +1,112 @@
-/** The two looks of a message: a pill with its label, and a small sign. The legend draws the same. */
+/** The two forms of a message: a card with its name and payload, and a small sign. The legend draws the same. */
 import type { ReactNode } from 'react';
-import type { MessageKind, MessageShape } from '#view/frame';
-import { PILL_HEIGHT, pillWidth } from '#view/stage';
+import { type MessageKind, type MessageShape, termLook } from '#view/frame';
+import { arrowheadOffset, CARD, type MessageCard, type MessageContent, SIGN, type Size } from '#view/stage';
+import { rectPath } from '../overlay/paint.ts';
 import styles from './flight-mark.module.css';
-import { pill } from './flight-shape.ts';
 
-interface PillProps {
-  readonly words: string;
+interface BodyProps {
   readonly shape: MessageShape;
-  /** It travels to the left. */
-  readonly isBackwards?: boolean;
+  /** The direction of travel, clockwise from the right. */
+  readonly degrees: number;
+  readonly isLost: boolean;
 }
 
-export function Pill({ words, shape, isBackwards = false }: PillProps) {
+export function Card({ card, shape, degrees, isLost }: BodyProps & { readonly card: MessageCard }): ReactNode {
+  const { width, height, lines, cells } = card;
+  const radians = (degrees * Math.PI) / 180;
+  const head = arrowheadOffset(card, Math.cos(radians), Math.sin(radians));
+  const top = CARD.padding - height / 2;
+  const corner = shape === 'box' ? 1 : cells.length > 0 ? 6 : 10;
   return (
     <>
-      <path className={styles.body} d={pill(pillWidth(words), PILL_HEIGHT, shape)} transform={isBackwards ? 'scale(-1 1)' : undefined} />
-      <text className={styles.glyph} dy="0.36em">
-        {words}
+      <path className={styles.body} d={rectPath(-width / 2, -height / 2, width, height, corner)} />
+      <path
+        className={styles.arrowhead}
+        d="M-4-5.5 6 0-4 5.5Z"
+        transform={`translate(${head.x.toFixed(1)} ${head.y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}
+      />
+      {lines.map((line, i) => (
+        <text key={line} className={styles.glyph} y={top + (i + 0.5) * CARD.line - (cells.length > 0 ? 1 : 0)} dy="0.36em">
+          {line}
+        </text>
+      ))}
+      {cells.map((cell) => (
+        <Cell key={cell.x} {...cell} y={top + lines.length * CARD.line + CARD.cell / 2} />
+      ))}
+      {isLost && <Cross width={Math.min(width, 2 * height)} height={height} />}
+    </>
+  );
+}
+
+/** An entry as the logs draw it: its term above its command, in the colour of the term. */
+export function Cell({ term, text, x, y, width }: MessageCard['cells'][number] & { readonly y: number }): ReactNode {
+  if (term === undefined)
+    return (
+      <text className={styles.glyph} x={x} y={y} dy="0.36em">
+        {text}
+      </text>
+    );
+  return (
+    <>
+      <path
+        className={styles.cell}
+        d={rectPath(x - width / 2, y - CARD.cell / 2, width, CARD.cell, 3)}
+        style={{ color: `var(--term-${termLook(term).slot})` }}
+      />
+      <text className={styles.cellText} x={x} y={y - CARD.line / 2} dy="0.36em">
+        {term}
+      </text>
+      <text className={styles.cellText} x={x} y={y + CARD.line / 2} dy="0.36em">
+        {text}
       </text>
     </>
   );
 }
 
-const SIGNS = {
-  request: 'M-5.5-5.5 6.5 0-5.5 5.5-3 0Z',
-  reply: 'M-4.5-4.5 5.5 0-4.5 4.5Z',
-  box: 'M-5-5H5V5H-5Z',
-  heartbeat: 'M-2.5-4A2.5 2.5 0 0 1 2.5-4V4A2.5 2.5 0 0 1-2.5 4Z',
-} as const;
-
-interface SignProps {
-  readonly shape: MessageShape;
-  readonly isHeartbeat?: boolean;
-  /** Its direction, clockwise from the right. */
-  readonly degrees?: number;
+function Cross({ width, height }: Size): ReactNode {
+  return (
+    <path className={styles.cross} data-cross d={`M${-width / 2} ${-height / 2}l${width} ${height}m0 ${-height}l${-width} ${height}`} />
+  );
 }
 
-/** An arrowhead in the direction of travel, or a capsule across it for a heartbeat. A reply is hollow. */
-export function Sign({ shape, isHeartbeat = false, degrees = 0 }: SignProps) {
+const SIGNS = {
+  arrow: 'M-5.5-5.5 6.5 0-5.5 5.5Z',
+  payload: 'M-6-5H2L7 0 2 5H-6Z',
+  heartbeat: 'M0-3.5 6 0 0 3.5A3.9 3.9 0 1 1 0-3.5Z',
+} as const;
+
+/** An arrowhead in the direction of travel. Its back is square if it carries entries or a snapshot, and round for a heartbeat. */
+export function Sign({ shape, carries, degrees, isLost }: BodyProps & Pick<MessageContent, 'carries'>): ReactNode {
+  const d = SIGNS[carries === 'heartbeat' ? carries : carries === 'entries' || shape === 'box' ? 'payload' : 'arrow'];
   return (
-    <path
-      className={styles.body}
-      d={SIGNS[isHeartbeat ? 'heartbeat' : shape]}
-      transform={`rotate(${degrees.toFixed(1)})`}
-      data-sign="true"
-      data-reply={shape === 'reply'}
-    />
+    <>
+      <path className={styles.body} d={d} transform={`rotate(${degrees.toFixed(1)})`} />
+      {isLost && <Cross width={SIGN.width - 3} height={SIGN.height - 3} />}
+    </>
   );
 }
 
 interface MessageSampleProps {
   readonly kind: MessageKind;
-  readonly x?: number;
+  readonly shape: MessageShape;
+  readonly status: string;
+  readonly isRejection: boolean;
   readonly children: ReactNode;
 }
 
-/** Gives a pill or a sign the colour of its kind outside the ring. */
-export function MessageSample({ kind, x = 0, children }: MessageSampleProps) {
+/** Gives a card or a sign its colours outside the ring. */
+export function MessageSample({ kind, shape, status, isRejection, children }: MessageSampleProps): ReactNode {
   return (
-    <g className={styles.flight} transform={`translate(${x} 0)`} pointerEvents="none" data-kind={kind}>
+    <g
+      className={styles.flight}
+      pointerEvents="none"
+      data-kind={kind}
+      data-shape={shape}
+      data-status={status}
+      data-reject={isRejection}
+      data-crossed={status === 'lost'}
+    >
       {children}
     </g>
   );

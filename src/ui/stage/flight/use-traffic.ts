@@ -1,11 +1,12 @@
 /** Moves all messages in each animation frame, to the places that `Traffic` gives them: on the overlay during playback, else as elements. */
 import { useCallback, useRef, useState } from 'react';
-import type { FlightPose, MessagePose, Space, Trip } from '#view/stage';
-import { SIGN, Traffic, travellerOf } from '#view/stage';
-import { draw, type Moment, usePainter } from '../motion.ts';
+import type { Flight } from '#sim';
+import type { MessageLook, Point, Space, Trip } from '#view/stage';
+import { lookSize, stepPose, Traffic, travellerOf } from '#view/stage';
+import { draw, type Moment, type Step, usePainter } from '../motion.ts';
 import type { Overlay } from '../overlay/overlay.ts';
 import type { Sprite } from '../overlay/paint.ts';
-import { readSprite } from '../overlay/sprites.ts';
+import { readShape, readSprite } from '../overlay/sprites.ts';
 
 /** Real milliseconds in which a message covers about two thirds of the way to a new spot. */
 const GLIDE = 45;
@@ -14,23 +15,34 @@ const LEAVING = 200;
 const LANDING = 240;
 
 export interface DrawnTrip extends Trip {
+  readonly flight: Flight;
   /** It is hidden while time runs too fast to follow it. */
   readonly isHeartbeat: boolean;
+  /** It is no longer in flight. */
+  readonly hasArrived: boolean;
 }
 
-/** Connects a trip's element; null disconnects it. */
-export type Register = (key: string, element: SVGGElement | null) => void;
+/** Connects one of a trip's two elements; null disconnects it. */
+export type Register = (key: string, part: 'element' | 'trail', element: SVGGraphicsElement | null) => void;
 
-/** A trip's element, and what the overlay remembers about it. */
+interface Pose extends Point {
+  readonly look: MessageLook;
+  readonly opacity: number;
+  readonly crossed: boolean;
+}
+
+/** A trip's elements, and what the animation remembers about them. */
 interface Mark {
-  readonly element: SVGGElement;
+  element?: SVGGraphicsElement;
+  trail?: SVGGraphicsElement;
   /** Real milliseconds since it appeared, and since it arrived. */
   age: number;
   landed: number;
-  read?: { readonly trip: Trip; readonly look: string; readonly sprite: Sprite };
+  /** How it is drawn now, and how it was drawn when the current step began. */
+  pose?: Pose | undefined;
+  before?: Pose | undefined;
+  read?: { readonly trip: Trip; readonly look: string; readonly body: Sprite; readonly trail: Sprite };
 }
-
-const HIDDEN = { opacity: '0', 'data-look': 'none' };
 
 /** `space` holds everything that messages must keep clear of. */
 export function useTraffic(space: Space, trips: readonly DrawnTrip[]): Register {
@@ -38,62 +50,107 @@ export function useTraffic(space: Space, trips: readonly DrawnTrip[]): Register 
   const [marks] = useState(() => new Map<string, Mark>());
   const painted = useRef<readonly unknown[]>([]);
   usePainter((moment) => {
-    const { now, still, rushing, pace, elapsed, overlay } = moment;
+    const { still, rushing, pace, elapsed, overlay, step } = moment;
+    // During a step, messages get their final places at once, and `stepped` moves them there.
+    const now = step?.time ?? moment.now;
+    const isPaused = pace === 'paused';
     const poses = trips.map((trip) => ({ trip, pose: trip.poseAt(now, still) }));
     const inputs = [trips, now, still, pace];
     if (inputs.some((input, i) => input !== painted.current[i])) {
-      const visible = poses.filter(({ trip, pose }) => trip.isSelected || (pose.opacity > 0 && !(rushing && trip.isHeartbeat)));
+      const visible = poses.filter(({ trip, pose }) => {
+        if (trip.hasArrived && (isPaused || still)) return false;
+        return isPaused || trip.isSelected || (pose.opacity > 0 && !(rushing && trip.isHeartbeat));
+      });
       const travellers = visible.map(({ trip, pose }) => travellerOf(trip, pose.part));
       traffic.update(space, travellers, pace);
       painted.current = inputs;
     }
-    const isGliding = traffic.glide(1 - Math.exp(-elapsed / GLIDE));
+    const isGliding = traffic.glide(step ? 1 : 1 - Math.exp(-elapsed / GLIDE));
+    const waits = step !== undefined && trips.some(({ hasArrived }) => hasArrived);
     for (const { trip, pose } of poses) {
       const mark = marks.get(trip.key);
       if (mark === undefined) continue;
       const at = traffic.poseOf(trip.key);
-      const isShown = at !== undefined && (!at.isCrowded || trip.isSelected);
+      // A message fades or gives way during playback only, so that a paused step shows every one.
+      const isKept = isPaused || trip.isSelected;
+      const placed = at && (isKept || !at.isCrowded) ? { ...at, opacity: isKept ? 1 : pose.opacity, crossed: pose.crossed } : undefined;
+      if (step?.progress === 0) mark.before = mark.pose;
+      mark.pose = step ? stepped(trip, mark.before, placed, step, waits) : placed;
       if (overlay === undefined) Object.assign(mark, { age: LEAVING, landed: 0 });
-      if (!isShown || overlay !== undefined) draw(mark.element, HIDDEN);
-      if (!isShown) continue;
-      if (overlay !== undefined) paintMark(overlay, moment, mark, trip, { ...pose, ...at });
-      else {
-        draw(mark.element, {
-          transform: `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`,
-          // A lost message fades during playback only, so that a paused frame stays legible.
-          opacity: trip.isSelected || pace === 'paused' ? '1' : pose.opacity.toFixed(2),
-          'data-look': at.hasLabel ? 'label' : 'sign',
-          'data-crossed': String(pose.crossed),
-        });
-      }
+      drawMark(mark, trip, overlay === undefined ? mark.pose : undefined);
     }
+    if (overlay !== undefined) paintMarks(overlay, moment, trips, marks);
     return isGliding;
   }, 'messages');
   return useCallback(
-    (key, element) => void (element === null ? marks.delete(key) : marks.set(key, { element, age: 0, landed: 0 })),
+    (key, part, element) =>
+      void (element === null ? marks.delete(key) : marks.set(key, { age: 0, landed: 0, ...marks.get(key), [part]: element })),
     [marks],
   );
 }
 
-function paintMark(overlay: Overlay, { elapsed, sprites }: Moment, mark: Mark, trip: Trip, pose: FlightPose & MessagePose): void {
-  const { dataset, children } = mark.element;
-  const part = children[pose.hasLabel ? 1 : 0];
-  if (part === undefined) return;
-  const look = `${pose.hasLabel} ${pose.crossed}`;
-  if (mark.read?.trip !== trip || mark.read.look !== look) {
-    const { kind, reject, status, arrived, selected, lit, cause } = dataset;
-    const name = [look, kind, reject, status, arrived, selected, lit, cause, part.innerHTML].join();
-    mark.read = {
-      trip,
-      look,
-      sprite: sprites.get(name, () => readSprite(part, pose.crossed ? 'path, text' : 'path:not([data-cross]), text')),
-    };
+function stepped(trip: DrawnTrip, before: Pose | undefined, after: Pose | undefined, step: Step, waits: boolean): Pose | undefined {
+  const move = { curve: trip.curve, before, after, isLost: trip.flight.status === 'lost', isForwards: step.isForwards, waits };
+  const pose = stepPose(move, step.progress);
+  const { look = 'label', crossed = false } = after ?? before ?? {};
+  return pose.opacity === 0 ? undefined : { ...pose, look: look !== 'sign' && trip[look] ? look : 'sign', crossed };
+}
+
+function trailPath({ source }: Trip, { x, y }: Point): string {
+  return `M${Math.round(source.x)} ${Math.round(source.y)}L${Math.round(x)} ${Math.round(y)}`;
+}
+
+const HIDDEN = { opacity: '0', 'data-look': 'none' };
+
+/** Moves a message's elements to a pose, or hides them. */
+function drawMark({ element, trail }: Mark, trip: Trip, pose: Pose | undefined): void {
+  if (element === undefined || trail === undefined) return;
+  if (pose === undefined) {
+    draw(element, HIDDEN);
+    draw(trail, { opacity: '0' });
+    return;
   }
-  mark.age += elapsed;
-  if (dataset.arrived === 'true') mark.landed += elapsed;
-  const gone = Math.min(1, mark.landed / LANDING) ** 2;
-  const opacity = (trip.isSelected ? 1 : pose.opacity) * Math.min(1, mark.age / LEAVING) * (1 - gone);
-  overlay.paint(mark.read.sprite, { x: pose.x, y: pose.y, scale: 1 - 0.7 * gone, opacity });
-  if (dataset.arrived === 'false')
-    overlay.addTarget(Number(dataset.message), { ...pose, ...(pose.hasLabel ? (trip.label ?? SIGN) : SIGN) });
+  const shared = { opacity: `${Math.round(pose.opacity * 100) / 100}`, 'data-crossed': String(pose.crossed) };
+  draw(element, { ...shared, transform: `translate(${pose.x.toFixed(1)} ${pose.y.toFixed(1)})`, 'data-look': pose.look });
+  draw(trail, { ...shared, d: trailPath(trip, pose) });
+}
+
+/** The index of each look among the children of a message's element. */
+const CHILD = { sign: 0, label: 1, short: 2 } as const;
+
+function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { sprites }: Moment): Mark['read'] {
+  const look = `${pose.look} ${pose.crossed}`;
+  if (read?.trip === trip && read.look === look) return read;
+  const part = element?.children[CHILD[pose.look]];
+  if (element === undefined || trail === undefined || part === undefined) return undefined;
+  for (const each of [element, trail]) draw(each, { 'data-crossed': String(pose.crossed) });
+  const { kind, shape, reject, status, selected, lit, cause } = element.dataset;
+  const colours = `${look} ${kind} ${reject} ${trail.dataset.carries}`;
+  const name = [colours, shape, status, selected, lit, cause, part.innerHTML].join();
+  return {
+    trip,
+    look,
+    body: sprites.get(name, () => readSprite(part, pose.crossed ? 'path, text' : 'path:not([data-cross]), text')),
+    trail: sprites.get(`trail ${colours}`, () => [{ ...readShape(trail, trail), opacity: 1 }]),
+  };
+}
+
+/** Paints all trails, then the messages above them. */
+function paintMarks(overlay: Overlay, moment: Moment, trips: readonly DrawnTrip[], marks: ReadonlyMap<string, Mark>): void {
+  const bodies: Parameters<Overlay['paint']>[] = [];
+  for (const trip of trips) {
+    const mark = marks.get(trip.key);
+    const read = mark?.pose && spritesOf(mark, trip, mark.pose, moment);
+    if (mark?.pose === undefined || read === undefined) continue;
+    const { x, y, look } = mark.pose;
+    mark.read = read;
+    mark.age += moment.elapsed;
+    if (trip.hasArrived) mark.landed += moment.elapsed;
+    else overlay.addTarget(trip.flight.id, { ...lookSize(trip, look), x, y });
+    const gone = Math.min(1, mark.landed / LANDING) ** 2;
+    const opacity = mark.pose.opacity * Math.min(1, mark.age / LEAVING) * (1 - gone);
+    overlay.paint(read.trail, { x: 0, y: 0, opacity, d: trailPath(trip, mark.pose) });
+    bodies.push([read.body, { x, y, scale: 1 - 0.7 * gone, opacity }]);
+  }
+  for (const body of bodies) overlay.paint(...body);
 }

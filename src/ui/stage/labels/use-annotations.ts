@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import type { Frame } from '#sim';
 import { commandText } from '#view/log';
 import { badgeText, configurationOf, linkSigns, type PartitionGroup } from '#view/network';
-import type { AnnotationRequest, Annotations, Campaign, Space, StageLayout, VoterSet, Wall } from '#view/stage';
+import type { AnnotationRequest, Annotations, Space, StageLayout, VoterSet, Wall } from '#view/stage';
 import {
   codeWidth,
   jointVoters,
@@ -21,7 +21,6 @@ import {
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
 import { useFirstPageText, useSetup, useTextIfLoaded } from '../../session-context.tsx';
 import { useIsAsking } from '../../state/open-lesson.ts';
-import type { NodeModel } from '../node/node-lines.ts';
 import { useClientRoute } from './client-route.ts';
 
 /** The wordings of a label, longest first. */
@@ -37,6 +36,8 @@ export interface Annotated {
   readonly sectors: readonly Wordings[];
   /** The empty wording stands for the client's icon. */
   readonly client: Wordings;
+  /** The state of the requests on the client's plate, if they all have the same. */
+  readonly clientState: string | undefined;
 }
 
 /** Pixels that a plate adds to its text. A badge also holds the letter of its side. */
@@ -47,7 +48,7 @@ export interface Partition {
   readonly walls: readonly Wall[];
 }
 
-export function useAnnotations(frame: Frame, layout: StageLayout, models: readonly NodeModel[], { groups, walls }: Partition): Annotated {
+export function useAnnotations(frame: Frame, layout: StageLayout, { groups, walls }: Partition): Annotated {
   const text = useFirstPageText();
   const { ring } = text;
   const route = useClientRoute();
@@ -71,23 +72,28 @@ export function useAnnotations(frame: Frame, layout: StageLayout, models: readon
   );
   const upToDate = upToDateCounts(frame, layout.sectors);
   const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
-  const client = route ? [...full([route.name, text.screen.client.title]), ''] : clientWordings(text, frame, layout.isInset === true);
+  const client = route
+    ? [...full([route.name, text.screen.client.title]), '']
+    : clientWordings(text, frame, layout.isInset === true && layout.detail !== 'medium');
   const request: Omit<AnnotationRequest, 'walls' | 'links'> = {
     sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING.badge) })),
     voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING.plate) })),
     // A sector gets room for its longest words, so that they stay in place while followers catch up.
     sectors: sectorsAt(layout.sectors.map(({ nodes }) => nodes.length - 1)).map((each) => widths(each, codeWidth('0', 12))),
     client:
-      client.length === 0 ? undefined : { nodes: route?.attempts.map(({ node }) => node) ?? [], widths: widths(client, PADDING.plate) },
+      client.length === 0
+        ? undefined
+        : { nodes: route?.attempts.map(({ node }) => node) ?? [], widths: widths(client, PADDING.plate), hasLines: route !== undefined },
   };
-  const campaigns = models.flatMap(({ node, votes }): Campaign[] => (votes ? [[node.id, votes.rings.map(({ dots }) => dots.length)]] : []));
-  const key = JSON.stringify([request, campaigns]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request and the campaigns.
+  const key = JSON.stringify(request);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds the request.
   const { space, places } = useMemo(() => {
-    const space = nodeSpace(layout, campaigns, voterSets.length > 0 && !layout.isInset ? OUTLINE_PADDING.new : 0);
+    const space = nodeSpace(layout, voterSets.length > 0 && !layout.isInset ? OUTLINE_PADDING.new : 0);
     return { space, places: placeAnnotations(layout, space, { ...request, walls, links }) };
   }, [key, layout, walls, links]);
-  return { space, places, voterSets, sides, voters, sectors: sectorsAt(upToDate), client };
+  const states = route ? [] : shownRequests(frame.calls).map(requestState);
+  const clientState = states.every((state) => state === states[0]) ? states[0] : undefined;
+  return { space, places, clientState, voterSets, sides, voters, sectors: sectorsAt(upToDate), client };
 }
 
 /** The client appears with its first request, and then shows the state of its latest ones. */

@@ -22,7 +22,7 @@ import { useFirstPageText, useSessionState, useSetup } from '../../session-conte
 import { useHidesLogs } from '../../state/open-lesson.ts';
 import { useFewWords } from '../../state/wording.ts';
 import type { NodeModel, Wording } from '../node/node-lines.ts';
-import { nodeLines } from '../node/node-lines.ts';
+import { insetLines, nodeLines } from '../node/node-lines.ts';
 
 export interface FrameLabels {
   /** Everything that messages must keep clear of. */
@@ -48,7 +48,9 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   const space = annotated.fork();
   const lines = models.map((model) => {
     const detail = detailOf(layout, model.node.id);
-    return layout.isInset || (detail === 'small' && layout.sectors.length > 0) ? undefined : nodeLines(wording, model, detail);
+    return layout.isInset || (detail === 'small' && layout.sectors.length > 0)
+      ? insetLines(wording, model)
+      : nodeLines(wording, model, detail);
   });
   const words = useSameItems(placeNodeWords(layout, space, lines));
   const figures = useSameItems(models.map((model) => (hasFigures ? placeFigure(layout, space, model, wording) : undefined)));

@@ -8,12 +8,12 @@ import { NODE_SIZE, textWidth } from '#view/stage';
 import { useFirstPageText } from '../../session-context.tsx';
 import styles from './node-mark.module.css';
 
-/** Vertical positions of the number and the term chip, the chip's height, and the widest text that fits into it. */
+/** Vertical positions of the number and the term, and the widest term that fits into a round or square shape and into a pointed one. */
 const FACE = {
-  full: { number: -9, term: 14, height: 17, room: 58 },
-  medium: { number: -8, term: 10, height: 15, room: 40 },
-  small: { number: -2, term: 15, height: 13, room: 23 },
-  tiny: { number: 0, term: 9.5, height: 4, room: 0 },
+  full: { number: -9, term: 14, room: 58, pointed: 48 },
+  medium: { number: -8, term: 9, room: 40, pointed: 34 },
+  small: { number: -7, term: 8.5, room: 23, pointed: 23 },
+  tiny: { number: 0, term: 9.5, room: 0, pointed: 0 },
 } as const;
 
 interface NodeFaceProps {
@@ -39,8 +39,8 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
     `t${node.term}`,
     `${node.term}`,
   ];
-  const term = labels.find((label) => textWidth(label, 12) <= face.room);
-  const width = term === undefined ? 12 : 6 + textWidth(term, 12);
+  const room = role === 'candidate' || role === 'pre-candidate' || role === 'learner' ? face.pointed : face.room;
+  const term = labels.find((label) => textWidth(label, 12) <= room);
   const { slot, striped } = termLook(node.term);
   // A node that is down shows the term on its disk, which is 0 if the disk cannot be read.
   const isTermUnknown = node.term === 0 && (role === 'down' || role === 'stopped');
@@ -53,19 +53,19 @@ export function NodeFace({ node, detail, role, termBefore, onTerm }: NodeFacePro
     <>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keyboard selects a term in the node's details. */}
       <g transform={`translate(0 ${shift + face.term})`} data-mark="term" display={isTermUnknown ? 'none' : undefined} onClick={selectTerm}>
-        <rect
-          className={styles.term}
-          x={-width / 2}
-          y={-face.height / 2}
-          width={width}
-          height={face.height}
-          rx={Math.min(4, face.height / 2)}
-          style={{ fill: `var(--term-${slot})` }}
-          data-striped={striped}
-          data-learned={termBefore !== undefined}
-        />
-        {term !== undefined && (
-          <text className={styles.termText} dy="0.35em" style={{ fill: `var(--term-${slot}-ink)` }}>
+        {term === undefined ? (
+          <rect
+            className={styles.term}
+            x={-6}
+            y={-2}
+            width={12}
+            height={4}
+            rx={2}
+            style={{ fill: `var(--term-${slot})` }}
+            data-striped={striped}
+          />
+        ) : (
+          <text className={styles.termText} dy="0.35em" data-learned={termBefore !== undefined}>
             {term}
           </text>
         )}

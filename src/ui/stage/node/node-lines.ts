@@ -4,11 +4,11 @@
  */
 import type { ClusterSetup, NodeView } from '#sim';
 import { isThere } from '#sim';
-import type { NodeNews, Role, VoteCount } from '#view/frame';
+import type { Majority, NodeNews, Role } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import type { Standing } from '#view/network';
 import type { Detail, NodeLines } from '#view/stage';
-import { stripLength } from '#view/stage';
+import { stripLength, tallyRows } from '#view/stage';
 import type { FirstPageCatalogue } from '#view/text';
 
 /** A node as the picture shows it. */
@@ -19,7 +19,7 @@ export interface NodeModel {
   readonly crashed: boolean;
   /** When there are several leaders: whether this one can still commit. */
   readonly standing: Standing | undefined;
-  readonly votes: VoteCount | undefined;
+  readonly majority: Majority | undefined;
   readonly news: NodeNews;
 }
 
@@ -50,10 +50,11 @@ export function roleWords({ screen }: FirstPageCatalogue, setup: ClusterSetup, {
 export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): NodeLines | undefined {
   if (detail === 'tiny' || detail === 'dot') return undefined;
   const few = wording.few || detail === 'small';
-  const { node, role, votes, standing } = model;
+  const { node, role, majority, standing } = model;
   const { title, facts } = wordsOf({ ...wording, few }, model);
-  const isNews = facts.length > 0 && (votes !== undefined || standing !== undefined);
-  const cells = detail === 'full' && !few ? stripLength(node) : 0;
+  const isNews = facts.length > 0 && standing !== undefined;
+  // A recorded run has no logs beside its ring.
+  const cells = detail === 'full' && !few && wording.setup.logs !== undefined ? stripLength(node) : 0;
   const values = wording.withValues && node.health === 'up' ? [...node.pairs].slice(0, 2).map(([key, value]) => `${key} = ${value}`) : [];
   return {
     title: [title ?? [], values].flat().join(' · ') || undefined,
@@ -61,11 +62,21 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
     isNews,
     isImportant: role !== 'follower' || node.paused,
     cells,
+    tallies: talliesOf(wording, majority),
   };
 }
 
+function talliesOf({ text }: Wording, majority: Majority | undefined): NodeLines['tallies'] {
+  return majority && (['long', 'short', 'dots'] as const).map((length) => tallyRows(majority, length, text));
+}
+
+/** In the inset, a node has no words but its progress towards a majority. */
+export function insetLines(wording: Wording, { majority }: NodeModel): NodeLines | undefined {
+  return majority && { title: undefined, facts: [], isNews: false, isImportant: true, cells: 0, tallies: talliesOf(wording, majority) };
+}
+
 function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
-  const { node, role, votes, standing } = model;
+  const { node, role, majority, standing } = model;
   const { screen, stage } = text;
   if (standing !== undefined) {
     if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.stale] : [] };
@@ -73,10 +84,10 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   }
   const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;
   const title = few && isOrdinary ? undefined : roleWords(text, setup, model).title;
-  if (votes !== undefined) return { title, facts: [votesText(stage, votes)] };
   const trouble =
     troubleWord(text, node, setup) ?? (role === 'follower' && isOutsideConfiguration(node) ? stage.node.notMember : undefined);
   const only = (...facts: readonly (string | undefined)[]) => ({ title, facts: facts.filter((fact) => fact !== undefined).slice(0, 2) });
+  if (majority !== undefined) return only(trouble ?? text.ring.majority.of[majority.of](majority.index));
   if (few) return only(trouble);
   const vote = node.vote !== 0 && role !== 'leader' ? screen.stage.votedFor(node.vote) : undefined;
   // Once there is a leader, the votes no longer matter.
@@ -86,12 +97,4 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
 /** Whether the configuration that the node has applied leaves it out. A node that has none yet does not know. */
 function isOutsideConfiguration({ id, conf }: NodeView): boolean {
   return conf.voters.length > 0 && ![...conf.voters, ...conf.votersOutgoing, ...conf.learners].includes(id);
-}
-
-/** A candidate's votes; in a joint configuration both counts. */
-function votesText(stage: FirstPageCatalogue['stage'], { rings, pre }: VoteCount): string {
-  const [own, outgoing] = rings;
-  if (own === undefined) return '';
-  if (outgoing !== undefined) return stage.node.votesJoint(own.granted, own.needed, outgoing.granted, outgoing.needed);
-  return pre ? stage.node.votesPre(own.granted, own.needed) : stage.node.votes(own.granted, own.needed);
 }

@@ -1,11 +1,11 @@
-/** One node on the stage: shape, id, term, timer, votes, and the words under it. A button: arrows walk, Enter selects. */
+/** One node on the stage: shape, id, term, timer, and the words beside it. A button: arrows walk, Enter selects. */
 
 import type { KeyboardEvent, RefObject } from 'react';
 import { memo, useRef } from 'react';
 import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
-import { NODE_SIZE } from '#view/stage';
+import { NODE_SIZE, tallyRows } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
@@ -16,7 +16,6 @@ import styles from './node-mark.module.css';
 import { NodeShape } from './node-shape.tsx';
 import { NodeTimer, TimerFigure } from './node-timer.tsx';
 import { NodeWords } from './node-words.tsx';
-import { VoteDots } from './vote-dots.tsx';
 
 interface NodeMarkProps extends NodeModel {
   readonly place: Point;
@@ -28,7 +27,7 @@ interface NodeMarkProps extends NodeModel {
   /** It belongs to what is selected. */
   readonly lit: boolean;
   readonly picked: boolean;
-  /** The event shown is this node's. */
+  /** The sentence is about this node. */
   readonly acting: boolean;
   readonly tabStop: boolean;
   readonly onSelect: (id: number) => void;
@@ -39,7 +38,7 @@ interface NodeMarkProps extends NodeModel {
 const WALK: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
-  const { node, role, place, detail, words, figure, votes, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
+  const { node, role, place, detail, words, figure, majority, news, selected, standing, onSelect, onSelectTerm, onWalk } = props;
   const press = (event: KeyboardEvent) => {
     const step = WALK[event.key];
     if (step !== undefined && !event.shiftKey && !event.ctrlKey) onWalk(node.id, step);
@@ -71,15 +70,14 @@ export const NodeMark = memo(function NodeMark(props: NodeMarkProps) {
       onClick={() => onSelect(node.id)}
       onKeyDown={press}
     >
-      <circle ref={halo} className={styles.halo} r={size.extent + 2} />
+      <circle ref={halo} className={styles.halo} r={size.halo} />
       {props.acting && <Breath halo={halo} place={place} />}
-      {size.timer > 0 && <NodeTimer node={node} detail={detail} role={role} place={place} />}
       <NodeShape role={role} radius={size.radius} paused={node.paused} stale={standing === 'stale'} />
+      {detail !== 'dot' && detail !== 'tiny' && <NodeTimer node={node} detail={detail} role={role} place={place} />}
       {detail !== 'dot' && (
         <NodeFace node={node} detail={detail} role={role} termBefore={news.termBefore} onTerm={selected ? onSelectTerm : undefined} />
       )}
-      {votes !== undefined && <VoteDots votes={votes} detail={detail} />}
-      {words !== undefined && <NodeWords node={node} role={role} place={words} />}
+      {words !== undefined && <NodeWords node={node} role={role} counts={majority?.of} place={words} />}
       {figure !== undefined && <TimerFigure node={node} at={figure} />}
     </g>
   );
@@ -96,7 +94,8 @@ function Breath({ halo, place }: { readonly halo: RefObject<SVGCircleElement | n
     held.current = pace === 'holding' && Number.isFinite(elapsed) ? held.current + elapsed : 0;
     const group = circle?.parentElement;
     if (overlay === undefined || held.current === 0 || !group) return;
-    const outline = () => readSprite(group, `.${styles.halo}`).map((shape) => ({ ...shape, fill: undefined, lineWidth: 3 }));
+    const outline = () =>
+      readSprite(group, `.${styles.halo}`).map((shape) => ({ ...shape, fill: undefined, stroke: shape.fill, lineWidth: 3 }));
     const opacity = Math.sin((Math.PI * held.current) / BREATH) ** 2;
     overlay.paint(sprites.get(`halo ${circle.getAttribute('r')}`, outline), { x: place.x, y: place.y, opacity });
   });
@@ -105,7 +104,7 @@ function Breath({ halo, place }: { readonly halo: RefObject<SVGCircleElement | n
 
 /** All that the picture says, in words. */
 function useNodeName(model: NodeModel): string {
-  const { node, votes, news, standing } = model;
+  const { node, majority, news, standing } = model;
   const text = useFirstPageText();
   const { screen, stage } = text;
   const setup = useSetup();
@@ -117,7 +116,10 @@ function useNodeName(model: NodeModel): string {
       ? `${word}, ${screen.term(term)}`
       : screen.stage.nodeName(id, word, term, lastIndexOf(log), commit, vote),
   ];
-  for (const ring of votes?.rings ?? []) parts.push(stage.node.votesName(ring.granted, ring.needed, votes?.pre === true));
+  if (majority !== undefined) {
+    const counts = tallyRows(majority, 'long', text).map((row) => row.text);
+    parts.push(`${text.ring.majority.of[majority.of](majority.index)}: ${counts.join(', ')}`);
+  }
   if (news.termBefore !== undefined) parts.push(stage.node.learnedName(news.termBefore, node.term));
   if (news.drew !== undefined) parts.push(stage.node.drew(news.drew));
   if (standing !== undefined) parts.push(stage.leader[standing]);

@@ -1,6 +1,7 @@
-/** A role as a shape: circle, diamond (dashed before the real vote), double square, triangle, hatched when down. */
+/** A role as a shape: circle, diamond (dashed before the real vote), filled square, triangle, hatched when down. */
 import { memo } from 'react';
 import type { Role } from '#view/frame';
+import { DIAMOND } from '#view/stage';
 import styles from './node-shape.module.css';
 
 interface NodeShapeProps {
@@ -35,21 +36,15 @@ function Outline({ role, r }: { readonly role: Role; readonly r: number }) {
   switch (role) {
     case 'leader': {
       const half = r * 0.93;
-      const inner = half - (r <= SMALL ? 2 : 4);
-      return (
-        <>
-          <rect className={styles.outline} x={-half} y={-half} width={2 * half} height={2 * half} rx={r * 0.24} />
-          <rect className={styles.inner} x={-inner} y={-inner} width={2 * inner} height={2 * inner} rx={r * 0.16} />
-        </>
-      );
+      return <rect className={styles.outline} x={-half} y={-half} width={2 * half} height={2 * half} rx={r * 0.3} />;
     }
     case 'candidate':
     case 'pre-candidate': {
-      const d = r * 1.22;
+      const d = r * DIAMOND;
       return <path className={styles.outline} d={`M0 ${-d}L${d} 0L0 ${d}L${-d} 0Z`} />;
     }
     case 'learner':
-      return <path className={styles.outline} d={`M0 ${-r * 1.12}L${r * 1.12} ${r * 0.86}L${-r * 1.12} ${r * 0.86}Z`} />;
+      return <path className={styles.outline} d={`M0 ${-r * 1.15}L${r * 1.05} ${r * 0.8}L${-r * 1.05} ${r * 0.8}Z`} />;
     default:
       return <circle className={styles.outline} r={r} />;
   }

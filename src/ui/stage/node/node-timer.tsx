@@ -1,5 +1,5 @@
 /**
- * A node's timer: an arc that empties clockwise, with a tick at the minimum election timeout. A leader's arc shows the time to its next
+ * A node's timer: a thick part of its outline that empties clockwise. A leader's bar shows the time to its next
  * heartbeat, and with CheckQuorum a small pie shows the time to its next quorum check.
  */
 
@@ -8,7 +8,7 @@ import type { Frame, NodeView } from '#sim';
 import type { Role } from '#view/frame';
 import { quorumLeft, timerMillis } from '#view/frame';
 import type { Detail, Point } from '#view/stage';
-import { arcPath, earliestArc, NODE_SIZE, timerArc } from '#view/stage';
+import { arcPath, NODE_SIZE, timerArc, timerPath } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { draw, type Moment, usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
@@ -25,26 +25,17 @@ interface NodeTimerProps {
 export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
   const arc = useRef<SVGPathElement>(null);
   const setup = useSetup();
-  const radius = NODE_SIZE[detail].timer;
-  const earliest = earliestArc(node, setup);
-  const look = `timer ${role} ${detail} ${node.paused} ${earliest}`;
-  useArc(arc, { place, offset: 0, look, term: detail === 'small' ? node.term : undefined }, ({ now, rushing, latest }) =>
-    arcPath(radius, rushing && role === 'leader' ? 1 : timerArc(latestOf(node, latest), now, setup)),
+  const { radius } = NODE_SIZE[detail];
+  useArc(arc, { place, offset: 0, look: `timer ${role} ${detail} ${node.paused}` }, ({ now, rushing, latest }) =>
+    timerPath(role, radius, rushing && role === 'leader' ? 1 : timerArc(latestOf(node, latest), now, setup)),
   );
-  // Server logs say nothing about timers.
-  if (node.health !== 'up' || setup.logs) return null;
-  const tick = detail === 'small' ? 3 : 4;
-  const tickPath = `M0 ${-radius - tick}v${2 * tick}`;
+  // Server logs say nothing about timers, and a learner never starts an election.
+  if (node.health !== 'up' || setup.logs || role === 'learner' || (role === 'leader' && detail === 'small')) return null;
   return (
     <g className={styles.clocks} data-size={detail}>
-      <circle className={styles.track} r={radius} />
       <path ref={arc} className={styles.timer} data-role={role} data-paused={node.paused} />
       <circle className={styles.target} r={radius} data-mark="timer" />
-      {earliest !== undefined && (
-        <path className={styles.tick} data-mark="earliest" d={tickPath} transform={`rotate(${(-earliest * 360).toFixed(1)})`} />
-      )}
-      {role === 'leader' && <path className={styles.beat} data-mark="timer" d={tickPath} />}
-      {role === 'leader' && setup.checkQuorum && detail !== 'small' && <QuorumClock node={node} at={radius} place={place} />}
+      {role === 'leader' && setup.checkQuorum && <QuorumClock node={node} at={radius} place={place} />}
     </g>
   );
 }
@@ -74,7 +65,7 @@ const CLOCK = 6;
 function QuorumClock({ node, at, place }: { readonly node: NodeView; readonly at: number; readonly place: Point }) {
   const pie = useRef<SVGPathElement>(null);
   const setup = useSetup();
-  const offset = at * 0.76;
+  const offset = at * 0.88;
   useArc(pie, { place, offset, look: 'quorum' }, ({ now, latest }) =>
     arcPath(CLOCK / 2, quorumLeft(latestOf(node, latest), now, setup) ?? 0),
   );
@@ -90,17 +81,15 @@ interface ArcPlace {
   readonly place: Point;
   /** From the node's centre to the arc's, to the right and down. */
   readonly offset: number;
-  /** Names everything that the style of the arc and the marks on it depend on. */
+  /** Names everything that the style of the arc depends on. */
   readonly look: string;
-  /** The node's term, if its chip lies on the arc. */
-  readonly term?: number | undefined;
 }
 
 /** Real milliseconds for which a node may be on its way to a new place; see node-mark.module.css. */
 const MOVING = 300;
 
-/** Draws an arc on the overlay during playback, with the marks that lie on it. It stays in its element while paused, and while its node moves. */
-function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look, term }: ArcPlace, pathAt: (moment: Moment) => string): void {
+/** Draws an arc on the overlay during playback. It stays in its element while paused, and while its node moves. */
+function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look }: ArcPlace, pathAt: (moment: Moment) => string): void {
   const rest = useRef({ place, millis: MOVING });
   usePainter((moment) => {
     const { overlay, sprites, elapsed } = moment;
@@ -117,12 +106,6 @@ function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look, te
     overlay.paint(
       sprites.get(look, () => readSprite(group, ':scope > path')),
       { ...at, d: pathAt(moment) },
-    );
-    const node = group.parentElement;
-    if (term === undefined || node === null) return;
-    overlay.paint(
-      sprites.get(`term ${term}`, () => readSprite(node, '[data-mark="term"] rect')),
-      { ...at, erases: true },
     );
   });
 }

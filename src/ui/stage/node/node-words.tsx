@@ -1,23 +1,27 @@
-/** Draws the words beside a node, and the strip of its last entries. */
+/** Draws the words beside a node, its progress towards a majority, and the strip of its last entries. */
+import type { ReactNode } from 'react';
 import type { NodeView } from '#sim';
-import type { Role } from '#view/frame';
+import type { Majority, Role } from '#view/frame';
 import { termLook } from '#view/frame';
-import type { NodeWordsPlace } from '#view/stage';
-import { STRIP, stripCells, WORDS } from '#view/stage';
+import type { NodeWordsPlace, TallyRow } from '#view/stage';
+import { STRIP, stripCells, TALLY, WORDS } from '#view/stage';
 import styles from './node-words.module.css';
 
 interface NodeWordsProps {
   readonly node: NodeView;
   readonly role: Role;
+  readonly counts: Majority['of'] | undefined;
   readonly place: NodeWordsPlace;
 }
 
 /** Pixels from the top of a line to its baseline. */
 const BASELINE = 12.5;
 
-export function NodeWords({ node, role, place }: NodeWordsProps) {
-  const { x, y, width, height, side, title, fact, cells, isNews } = place;
-  const factTop = title === undefined ? 0 : WORDS.line;
+export function NodeWords({ node, role, counts, place }: NodeWordsProps) {
+  const { x, y, width, height, side, title, fact, cells, isNews, tally = [] } = place;
+  const tallyTop = title === undefined ? 0 : WORDS.line;
+  const factTop = tallyTop + tally.length * WORDS.line;
+  const tallyMark = counts && (counts === 'copies' ? counts : 'votes');
   return (
     <g
       className={styles.words}
@@ -29,13 +33,43 @@ export function NodeWords({ node, role, place }: NodeWordsProps) {
           {title}
         </text>
       )}
+      {tally.map((row, i) => (
+        <g
+          key={i === 0 ? 'new' : 'old'}
+          transform={`translate(${((side - 1) * row.width) / 2} ${tallyTop + (i + 0.5) * WORDS.line})`}
+          data-mark={tallyMark}
+        >
+          <Tally row={row} counts={counts} />
+        </g>
+      ))}
       {fact !== undefined && (
-        <text className={styles.line} y={factTop + BASELINE} data-news={isNews} data-mark="log">
+        <text className={styles.line} y={factTop + BASELINE} data-news={isNews} data-mark={isNews ? 'log' : (tallyMark ?? 'log')}>
           {fact}
         </text>
       )}
       {cells > 0 && <Strip node={node} left={((side - 1) * cells * STRIP.pitch) / 2} top={height - STRIP.pitch} />}
     </g>
+  );
+}
+
+/** One row of dots with its count, to the right of the origin. */
+export function Tally({
+  row: { dots, filled, text, width },
+  counts,
+}: { readonly row: TallyRow } & Pick<NodeWordsProps, 'counts'>): ReactNode {
+  const centres = Array.from({ length: dots }, (_, i) => i * TALLY.pitch + 6);
+  return (
+    <>
+      <rect y={-WORDS.line / 2} width={width} height={WORDS.line} fill="transparent" />
+      {centres.map((x, i) => (
+        <circle key={x} className={styles.dot} cx={x} r={5} data-counts={counts} data-filled={i < filled} />
+      ))}
+      {text !== '' && (
+        <text className={styles.count} x={dots * TALLY.pitch + 2} dy="0.36em">
+          {text}
+        </text>
+      )}
+    </>
   );
 }
 

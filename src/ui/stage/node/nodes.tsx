@@ -3,7 +3,7 @@
 import { useCallback, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
-import { nodeNews, roleOf, voteCount } from '#view/frame';
+import { majorityOf, nodeNews, roleOf } from '#view/frame';
 import { machineIn, rivalLeaders } from '#view/network';
 import type { StageLayout } from '#view/stage';
 import { detailOf } from '#view/stage';
@@ -12,6 +12,7 @@ import { useSession, useSessionState, useSetup } from '../../session-context.tsx
 import { useHighlight } from '../../state/highlight.ts';
 import { useIsAsking } from '../../state/open-lesson.ts';
 import { usePicks } from '../../state/picks.ts';
+import { useStepSubject } from '../../state/step-subject.ts';
 import type { FrameLabels } from '../labels/use-frame-labels.ts';
 import type { NodeModel } from './node-lines.ts';
 import { NodeMark } from './node-mark.tsx';
@@ -26,17 +27,11 @@ interface NodesProps {
   readonly inside: readonly NodeId[];
 }
 
-/** Whose event is shown; 0: nobody's. While time flows, heartbeats come and go without a word. */
-function actingNode(frame: Frame, previous: Frame | undefined, playing: boolean): NodeId {
-  const { event } = frame;
-  if (event.type === 'origin' || event.type === 'boot') return 0;
-  return playing && previous !== undefined && isQuiet(frame, previous) ? 0 : event.node;
-}
-
 export function useNodeModels(frame: Frame, previous: Frame | undefined): readonly NodeModel[] {
   const setup = useSetup();
-  // Which leader can commit may be the answer to a lesson's question.
-  const rivals = useIsAsking() ? undefined : rivalLeaders(frame, setup);
+  // Which leader can commit, or the size of a majority, may be the answer to a lesson's question.
+  const isAsking = useIsAsking();
+  const rivals = isAsking ? undefined : rivalLeaders(frame, setup);
   const crashedIds = useCrashedElsewhere();
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);
@@ -46,7 +41,7 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
       role: crashed ? 'down' : roleOf(node),
       crashed,
       standing: rivals?.get(node.id),
-      votes: voteCount(frame, node, setup.brokenRules),
+      majority: isAsking ? undefined : majorityOf(frame, previous, node, setup.brokenRules),
       news,
     };
   });
@@ -58,7 +53,9 @@ export function Nodes({ frame, previous, layout, models, labels, inside }: Nodes
   const picks = usePicks();
   const playing = useSessionState((state) => state.playing);
   const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);
-  const acting = actingNode(frame, previous, playing);
+  const subject = useStepSubject();
+  // During playback, the halo would flicker from node to node with every heartbeat.
+  const acting = frame.event.type === 'boot' || (playing && previous !== undefined && isQuiet(frame, previous)) ? undefined : subject.node;
   return models.map(({ node, ...model }, i) => (
     <NodeMark
       key={node.id}

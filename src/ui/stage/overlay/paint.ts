@@ -16,10 +16,11 @@ export interface Outline extends Brush {
   readonly transform?: DOMMatrix2DInit;
 }
 
-/** A text that is centred on the origin. */
+/** A text that is centred on `x`. */
 export interface Caption extends Brush {
   readonly text: string;
   readonly font: string;
+  readonly x: number;
   readonly y: number;
 }
 
@@ -65,7 +66,7 @@ export function paintSprite(context: Context, ratio: number, sprite: Sprite, pla
     context.globalAlpha = opacity * (shape.opacity ?? 1);
     if (shape.fill !== undefined) context.fillStyle = shape.fill;
     if ('d' in shape) paintPath(context, shape, d !== undefined && shape === sprite[0] ? new Path2D(d) : pathOf(shape));
-    else Object.assign(context, { font: shape.font, textAlign: 'center' }).fillText(shape.text, 0, shape.y);
+    else Object.assign(context, { font: shape.font, textAlign: 'center' }).fillText(shape.text, shape.x, shape.y);
   }
 }
 

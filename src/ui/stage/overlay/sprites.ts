@@ -25,7 +25,8 @@ export function readSprite(group: Element, selector: string): Sprite {
   return [...group.querySelectorAll<SVGGraphicsElement>(selector)].map((element) => readShape(element, group));
 }
 
-function readShape(element: SVGGraphicsElement, group: Element): Outline | Caption {
+/** Returns one shape or text, in the coordinates of `group`. */
+export function readShape(element: SVGGraphicsElement, group: Element): Outline | Caption {
   const style = getComputedStyle(element);
   const paint = (value: string): string | undefined => (value === 'none' ? undefined : value);
   const brush: Brush = {
@@ -38,8 +39,9 @@ function readShape(element: SVGGraphicsElement, group: Element): Outline | Capti
     opacity: Number(style.opacity),
   };
   if (element instanceof SVGTextElement) {
-    const y = Number.parseFloat(element.getAttribute('dy') ?? '0') * Number.parseFloat(style.fontSize);
-    return { ...brush, text: element.textContent ?? '', font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, y };
+    const x = Number(element.getAttribute('x'));
+    const y = Number(element.getAttribute('y')) + Number.parseFloat(element.getAttribute('dy') ?? '0') * Number.parseFloat(style.fontSize);
+    return { ...brush, text: element.textContent ?? '', font: `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, x, y };
   }
   const { a, b, c, d, e, f } = transformWithin(element, group);
   return { ...brush, d: pathDataOf(element), transform: { a, b, c, d, e, f } };

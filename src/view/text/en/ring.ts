@@ -1,5 +1,5 @@
 /** English: labels on the ring of nodes, and the legend's rows for its signs. */
-import type { NodeId } from '#raft';
+import type { Index, NodeId } from '#raft';
 
 function voterLabels(name: string) {
   return {
@@ -14,11 +14,24 @@ function voterLabels(name: string) {
 export const RING_EN = {
   voters: { old: voterLabels('old'), new: voterLabels('new') },
   following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
+  commit: (index: Index) => `commit ${index}`,
+  heartbeat: 'heartbeat',
+  majority: {
+    count: (have: number, needed: number) => (have > needed ? `${have}, only ${needed} needed` : `${have} of ${needed} needed`),
+    new: (count: string) => `${count} (new)`,
+    old: (count: string) => `${count} (old)`,
+    of: { votes: () => 'votes', 'pre-votes': () => 'pre-votes', copies: (index: Index) => `copies of entry ${index}` },
+  },
   legend: {
     reply: 'reply',
-    replyMeans: 'shows its answer',
-    lost: 'lost',
-    lostMeans: 'will not arrive',
-    signMeans: 'with no room for its label',
+    replyMeans: 'is outlined; its trail starts at the sender',
+    entries: 'carries these entries',
+    commit: 'carries the commit index, but no entries',
+    status: { lost: 'will not arrive', held: 'waits until it is released', waiting: 'waits until the node resumes' },
+    majority: 'majority',
+    votes: 'a dot fills for each vote counted',
+    copies: 'a dot fills for each copy that the leader knows of',
+    halo: 'halo',
+    haloMeans: 'the node that this step is about',
   },
 };

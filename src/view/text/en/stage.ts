@@ -28,15 +28,11 @@ export const STAGE_EN = {
     drew: (millis: number) => `timer ${millis} ms`,
     left: (millis: number) => `${millis} ms`,
     votes: (granted: number, needed: number) => tally(granted, needed, false),
-    votesPre: (granted: number, needed: number) => tally(granted, needed, true),
-    votesJoint: (granted: number, needed: number, grantedOut: number, neededOut: number) =>
-      `${granted}/${needed} new, ${grantedOut}/${neededOut} old`,
-    votesName: tally,
     quorumClock: (left: number) => `quorum check in ${left} ms`,
     timerName: (millis: number) => `election timeout in ${millis} ms`,
   },
-  /** The labels of replies, and of the answers to a client. */
-  says: { granted: 'granted', denied: 'denied', success: 'success', rejected: 'rejected', ok: 'ok', no: 'no' },
+  /** The labels of replies. */
+  says: { granted: 'granted', denied: 'denied', success: 'success', rejected: 'rejected' },
   leader: {
     of: (term: Term) => `leader of term ${term}`,
     stale: 'stale',

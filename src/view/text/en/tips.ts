@@ -26,19 +26,15 @@ export const TIPS_EN = {
     title: 'Election timeout',
     left: (left: number, whole: number, node: NodeId) => `${left} of ${whole} ms left. On timeout, node ${node} starts an election.`,
     none: 'It is not a voter, so it never starts an election.',
-    earliest: 'Minimum election timeout',
-    earliestMeans: (millis: number) => `Timeouts are randomized to avoid split votes, and are at least ${millis} ms.`,
     heartbeat: 'Heartbeat timer',
     heartbeatLeft: (millis: number) => `The leader sends the next heartbeat in ${millis} ms.`,
     quorum: 'Quorum check',
     quorumMeans: 'When it expires, the leader steps down unless a majority has replied.',
   },
-  vote: {
-    title: (voter: NodeId) => `Vote of node ${voter}`,
-    asked: 'No reply yet.',
-    answering: 'The reply is in flight.',
-    granted: (candidate: NodeId) => `Node ${candidate} has this vote.`,
-    refused: (candidate: NodeId) => `Node ${candidate} was denied this vote.`,
+  majority: {
+    title: 'Majority',
+    votes: 'One dot for each vote that is needed to win. A dot fills when this node has counted a vote, its own included.',
+    copies: 'One dot for each copy that is needed to commit the entry. A dot fills when the leader learns that a voter has stored it.',
   },
   log: {
     title: 'Log',
@@ -65,8 +61,4 @@ export const TIPS_EN = {
   groupCan: (what: string) => `${what}.`,
   wall: (a: string, b: string) => `No message passes between sides ${a} and ${b}.`,
   client: 'A client contacts one node; a follower forwards the request to the leader.',
-  call: {
-    asked: (node: NodeId, what: string) => `It sends to node ${node}: ${what}.`,
-    answered: (result: string) => `Response: ${result}.`,
-  },
 };

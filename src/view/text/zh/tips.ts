@@ -25,19 +25,15 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
     title: '选举超时',
     left: (left, whole, node) => `剩余 ${left} ms，共 ${whole} ms。超时后节点 ${node} 将发起选举。`,
     none: '它没有投票权，因此从不发起选举。',
-    earliest: '最小选举超时',
-    earliestMeans: (millis) => `超时时间随机选取以避免选票瓜分，至少为 ${millis} ms。`,
     heartbeat: '心跳计时器',
     heartbeatLeft: (millis) => `领导者在 ${millis} ms 后发送下一次心跳。`,
     quorum: '多数派检查',
     quorumMeans: '计时结束时，如果没有收到多数派的响应，领导者就退位。',
   },
-  vote: {
-    title: (voter) => `节点 ${voter} 的选票`,
-    asked: '尚无响应。',
-    answering: '响应正在传输。',
-    granted: (candidate) => `节点 ${candidate} 已得到这张选票。`,
-    refused: (candidate) => `节点 ${candidate} 没有得到这张选票。`,
+  majority: {
+    title: '多数派',
+    votes: '每个圆点表示当选所需的一票。本节点每计入一票（包括自己的一票），就填满一个圆点。',
+    copies: '每个圆点表示提交该条目所需的一个副本。领导者每得知一个投票者已存储它，就填满一个圆点。',
   },
   log: {
     title: '日志',
@@ -64,8 +60,4 @@ export const TIPS_ZH: Words<typeof TIPS_EN> = {
   groupCan: (what) => `${what}。`,
   wall: (a, b) => `分区 ${a} 和 ${b} 之间没有消息通过。`,
   client: '客户端向某个节点发送请求；跟随者会将请求转发给领导者。',
-  call: {
-    asked: (node, what) => `它发给节点 ${node}：${what}。`,
-    answered: (result) => `响应：${result}。`,
-  },
 };

@@ -1,0 +1,34 @@
+import { useMemo } from 'react';
+import type { Message } from '#raft';
+import { type Flight, type Frame, nodeOf } from '#sim';
+import { type MessageContent, messageContent } from '#view/stage';
+import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
+import { useHeartbeats } from '../../state/heartbeats.ts';
+
+interface Contents {
+  /** Returns the same object for as long as the message is in flight. */
+  readonly contentOf: (flight: Flight) => MessageContent;
+  readonly hasLabel: (flight: Flight) => boolean;
+}
+
+/** What the messages of a frame show. Heartbeats are labelled on request, and at a paused step at which nothing else is in flight. */
+export function useContents({ flights }: Frame): Contents {
+  const session = useSession();
+  const text = useFirstPageText();
+  const [labelsHeartbeats] = useHeartbeats();
+  const playing = useSessionState((state) => state.playing);
+  const contentOf = useMemo(() => {
+    const known = new WeakMap<Message, MessageContent>();
+    return ({ message, sentIn }: Flight): MessageContent => {
+      const content = known.get(message) ?? messageContent(message, nodeOf(session.frame(sentIn).nodes, message.to), text);
+      known.set(message, content);
+      return content;
+    };
+  }, [session, text]);
+  const isHeartbeat = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
+  const isIdle = !playing && flights.every(isHeartbeat);
+  return {
+    contentOf,
+    hasLabel: (flight) => labelsHeartbeats || !isHeartbeat(flight) || (isIdle && flight.message.type === 'MsgHeartbeat'),
+  };
+}

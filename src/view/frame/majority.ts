@@ -1,0 +1,59 @@
+/** How far a candidate or a leader is from a majority, by what that node itself knows. */
+import { type BreakId, brokenRules, type ConfState, type Index, type NodeId } from '#raft';
+import { decides, entryAt, type Frame, type Half, lastIndexOf, type NodeView, nodeOf } from '#sim';
+
+export interface Majority {
+  readonly of: 'votes' | 'pre-votes' | 'copies';
+  /** The entry whose copies are counted; 0 for votes. */
+  readonly index: Index;
+  /** One count, or two in a joint configuration, the new voters first. */
+  readonly halves: readonly Half[];
+}
+
+/**
+ * Returns the votes of a candidate, or the copies of the next entry that a leader can commit. In the frame in which the node wins or
+ * commits, it returns the count that decided. `broken`: the cluster's broken rules, which may change the quorum.
+ */
+export function majorityOf(
+  { event }: Frame,
+  previous: Frame | undefined,
+  node: NodeView,
+  broken: readonly BreakId[],
+): Majority | undefined {
+  if (node.health !== 'up' || node.state === 'StateFollower' || node.conf.voters.length === 0) return undefined;
+  if (node.state !== 'StateLeader') {
+    return { of: node.state === 'StateCandidate' ? 'votes' : 'pre-votes', index: 0, halves: count(node.conf, grantors(node), broken) };
+  }
+  const before = nodeOf(previous?.nodes, node.id) ?? node;
+  if (before.state === 'StateCandidate' && (event.type === 'deliver' || event.type === 'stored')) {
+    // A leader forgets its votes. The deciding one came with this event: a reply, or its own vote reaching the disk.
+    const reply = event.type === 'deliver' ? event.flight.message : undefined;
+    const last = reply === undefined ? [node.id] : reply.type === 'MsgVoteResp' && !reply.reject ? [reply.from] : [];
+    return { of: 'votes', index: 0, halves: count(before.conf, [...grantors(before), ...last], broken) };
+  }
+  const hasCommitted = before.state === 'StateLeader' && node.commit > before.commit;
+  const index = hasCommitted ? node.commit : firstCountedIndex(node);
+  if (index === undefined || node.progress.length === 0) return undefined;
+  const holders = node.progress.filter(({ match }) => match >= index).map(({ id }) => id);
+  if (!hasCommitted || before.conf === node.conf) return { of: 'copies', index, halves: count(node.conf, holders, broken) };
+  // The previous configuration committed this membership change, which may have removed the progress of nodes that counted.
+  const earlier = before.progress.filter(({ match }) => match >= index).map(({ id }) => id);
+  const halves = count(before.conf, [...holders, ...earlier, event.type === 'deliver' ? event.flight.message.from : 0], broken);
+  return { of: 'copies', index, halves: decides(halves) ? halves : count(node.conf, holders, broken) };
+}
+
+function grantors({ votes }: NodeView): readonly NodeId[] {
+  return votes.filter(({ granted }) => granted).map(({ id }) => id);
+}
+
+function count({ voters, votersOutgoing }: ConfState, ids: readonly NodeId[], broken: readonly BreakId[]): readonly Half[] {
+  const rules = brokenRules(broken);
+  const sets = rules.needsOutgoing(votersOutgoing.length) ? [voters, votersOutgoing] : [voters];
+  return sets.map((set) => ({ voters: set, have: set.filter((id) => ids.includes(id)), needed: rules.quorumSize(set.length) }));
+}
+
+/** The first uncommitted entry of the leader's term. Entries of earlier terms are never committed by counting replicas (§5.4.2). */
+function firstCountedIndex({ log, commit, term }: NodeView): Index | undefined {
+  for (let index = commit + 1; index <= lastIndexOf(log); index++) if (entryAt(log, index)?.term === term) return index;
+  return undefined;
+}
