@@ -5,7 +5,7 @@ test('what stands at nodes, messages, logs and the leader’s table', async ({ p
   const cluster = new ClusterPage(page);
   await test.step('a candidate says how many votes it has; a node says that it has just learned a term and what it drew, for that step only', async () => {
     await cluster.open('#split-vote?step=10');
-    await expect(cluster.node(1)).toHaveAccessibleName(/1 vote, needs 3/);
+    await expect(cluster.node(1)).toHaveAccessibleName(/votes: 1 of 3 needed/);
     await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term/);
 
     await page.keyboard.press('ArrowRight');

@@ -1,15 +1,17 @@
 /**
  * Walks the scenes of presets and lessons on the page, in Present and embedded. No text or control may be covered or clipped, and what a
- * scene points at must be visible.
+ * scene points at must be visible, as must every message in flight.
  *
  * By default it walks a fixed sample. E2E_SCENES=all walks every file at every size, E2E_SCENES=figure-7,04-log only those files.
  * E2E_SCENES_SHOTS=DIR saves a screenshot of each scene, and E2E_SCENES_LANG=zh walks in Chinese.
  */
 import { COURSE, PRESETS, placeAfter, placeAt, playCourse, readScenarioFile, restOf, runScenarioFile, stopsOf, wantedAct } from '#scenario';
+import { type Flight, regionFrame } from '#sim';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { loadPrograms } from '../support/programs.ts';
 import { expect, type Page, test } from '../support/test.ts';
 import { layoutFaults } from './layout-faults.ts';
+import { unpaintedMessages } from './painted-messages.ts';
 import { hiddenSubjects, type Subject, subjectsOf } from './subjects.ts';
 
 const SIZES = [
@@ -44,7 +46,9 @@ function walks() {
   return SAMPLE.map((name) => all.find(({ file, place, size }) => name === `${file.id} ${place} ${size.width}`));
 }
 
-type Inspect = (name: string, frame: number, subjects: readonly Subject[]) => Promise<void>;
+type Inspect = (name: string, frame: number, subjects: readonly Subject[], flights: readonly Flight[]) => Promise<void>;
+
+const flightsAt = (run, scene, frame) => regionFrame(run.frames[frame], scene.region ?? 1).flights;
 
 async function open(page: Page, place: string, parameters: Record<string, string>, fragment: string): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
@@ -64,7 +68,7 @@ async function walkPreset(page: Page, { id, text }, place: string, inspect: Insp
   const scenes = run.steps.filter((scene, i) => run.steps[i + 1]?.frame !== scene.frame);
   for (const [i, scene] of scenes.entries()) {
     if (i > 0) await (place === 'present' ? page.keyboard.press('PageDown') : cluster.follow(`#${id}?step=${scene.frame}`));
-    await inspect(`${i + 1} ${scene.name}`, scene.frame, subjectsOf(run, scene, scene.frame, false));
+    await inspect(`${i + 1} ${scene.name}`, scene.frame, subjectsOf(run, scene, scene.frame, false), flightsAt(run, scene, scene.frame));
   }
 }
 
@@ -88,6 +92,7 @@ async function walkLesson(page: Page, { id, kind }, place: string, inspect: Insp
       `${at.step + 1}${at.hasActed ? 'b' : ''} ${step.name}`,
       frame,
       subjectsOf(run, scene, frame, run.file.course.hide?.includes('logs')),
+      flightsAt(run, scene, frame),
     );
   };
   await open(page, place, { lesson: `${kind}/${id}` }, '');
@@ -126,13 +131,13 @@ for (const size of SIZES) {
     for (const { file, place } of walks().filter((walk) => walk.size === size)) {
       test(`${file.id}, ${place}: every scene shows its subject, and nothing is covered or clipped`, async ({ page }) => {
         const faults = [];
-        const inspect: Inspect = async (name, frame, subjects) => {
+        const inspect: Inspect = async (name, frame, subjects, flights) => {
           await expect(page.locator('[data-settled="true"]')).toHaveAttribute('data-frame', `${frame}`);
           let found = [];
           // A view may still be loading, or a transition running: only what stays wrong counts.
           for (const wait of [100, 300, 900]) {
             await page.waitForTimeout(wait);
-            found = [...(await hiddenSubjects(page, subjects)), ...(await layoutFaults(page))];
+            found = [...(await hiddenSubjects(page, subjects)), ...(await unpaintedMessages(page, flights)), ...(await layoutFaults(page))];
             if (found.length === 0) break;
           }
           faults.push(...found.map((fault) => `scene ${name}: ${fault}`));

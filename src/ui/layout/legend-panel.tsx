@@ -105,10 +105,11 @@ function useNodeRows(): readonly ReactNode[] {
   } = useFirstPageText();
   const [{ nodes }] = useShownFrame();
   const roles = (Object.keys(legend.role) as (keyof typeof legend.role)[]).filter((role) => nodes.some((node) => roleOf(node) === role));
+  const follower = roles.find((role) => role === 'follower');
   return [
-    roles.includes('follower') && nodes.length <= FOCUS_ABOVE && (
+    follower && nodes.length <= FOCUS_ABOVE && (
       <LegendRow key="timer" name={legend.timer} means={legend.timerMeans}>
-        <NodeShape role="follower" radius={10} />
+        <NodeShape role={follower} radius={10} />
         <path className={styles.timer} d={arcPath(10, 0.6)} />
       </LegendRow>
     ),

@@ -11,6 +11,7 @@ import type { Size } from '../controls/use-box.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { Arrows, Dots, Labels } from './items.tsx';
 import { LaneHeads } from './lane-heads.tsx';
+import { useLegendDots } from './legend-rows.tsx';
 import type { Comparison, Pointed } from './pointed.ts';
 import { HEADS } from './pointed.ts';
 import { Shapes } from './shapes.tsx';
@@ -77,6 +78,8 @@ interface VisibleLabelsProps extends Pick<DiagramProps, 'plan' | 'cone' | 'scrol
 function VisibleLabels({ plan, scene, cone, scroller, seen }: VisibleLabelsProps) {
   const cursor = useSessionState((state) => state.cursor);
   const range = useVisibleRange(scroller, plan.down, seen);
+  const isInRange = (along: number): boolean => along >= range[0] && along <= range[1];
+  useLegendDots(scene.dots.filter(({ frame, x, y }) => frame <= cursor && isInRange(plan.down ? y : x)));
   return <Labels labels={visibleLabels(plan, scene, cursor, range, cone)} cone={cone} />;
 }
 

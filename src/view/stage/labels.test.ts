@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { EN } from '../text/index.ts';
 import type { AnnotationRequest } from './annotations.ts';
 import { placeAnnotations } from './annotations.ts';
 import type { StageLayout } from './layout.ts';
@@ -7,10 +8,19 @@ import type { NodeLines } from './node-labels.ts';
 import { nodeSpace, placeNodeWords } from './node-labels.ts';
 import type { Area } from './space.ts';
 import { collisions, layoutFor, range, STAGES } from './stages.testkit.ts';
+import { tallyRows } from './tally.ts';
 import { partitionWalls, wallPart } from './walls.ts';
 
+const VOTES = { of: 'votes', index: 0, halves: [{ voters: range(1, 5), have: [1, 2], needed: 3 }] } as const;
 const FOLLOWER: NodeLines = { title: 'follower', facts: ['commit 12/14', 'voted 3'], isNews: false, isImportant: false, cells: 6 };
-const CANDIDATE: NodeLines = { title: 'candidate', facts: ['2 votes, needs 3'], isNews: true, isImportant: true, cells: 0 };
+const CANDIDATE: NodeLines = {
+  title: 'candidate',
+  facts: ['votes'],
+  tallies: [tallyRows(VOTES, 'long', EN)],
+  isNews: false,
+  isImportant: true,
+  cells: 0,
+};
 const NOTHING: AnnotationRequest = { sides: [], walls: [], voters: [], sectors: [], client: undefined, links: [] };
 
 function partitioned(layout: StageLayout, sides: readonly (readonly number[])[]): AnnotationRequest {
@@ -20,7 +30,7 @@ function partitioned(layout: StageLayout, sides: readonly (readonly number[])[])
 
 /** Places everything as the page does, with node 1 as a candidate. */
 function placeAll(layout: StageLayout, request: AnnotationRequest) {
-  const space = nodeSpace(layout, [[1, [layout.places.length]]]);
+  const space = nodeSpace(layout);
   const places = placeAnnotations(layout, space, request);
   const lines = layout.places.map((_, i) => (i === 0 ? CANDIDATE : layout.sectors.length > 0 ? undefined : FOLLOWER));
   const words = placeNodeWords(layout, space, lines).map(
@@ -55,7 +65,7 @@ test.each(STAGES)('on a stage of %i by %i no label touches a node, another label
 test.each(STAGES)('on a stage of %i by %i each of five nodes has its role beside it, and a candidate its votes', (width, height) => {
   const { words } = placeAll(layoutFor([range(1, 5)], width, height), NOTHING);
   expect(words.map((place) => place?.title)).toEqual(['candidate', 'follower', 'follower', 'follower', 'follower']);
-  expect(words[0]?.fact).toBe('2 votes, needs 3');
+  expect(words[0]?.tally).toMatchObject([{ dots: 3, filled: 2, text: '2 of 3 needed' }]);
 });
 
 test('where there is room, a badge has its whole sentence, on its own side of the wall, and the wall has one label', () => {

@@ -47,7 +47,7 @@ function card(lines: readonly string[], items: readonly Pick<MessageCell, 'term'
   };
 }
 
-/** `receiver` is the receiving node when the message was sent. A heartbeat shows its commit index only if that was new to it. */
+/** `receiver` is the receiving node when the message was sent. A message without entries shows its commit index only if that was new to it. */
 export function messageContent(message: Message, receiver: NodeView | undefined, text: FirstPageCatalogue): MessageContent {
   const { type, entries, commit } = message;
   const name = messageLabel(message, text);
@@ -64,8 +64,9 @@ export function messageContent(message: Message, receiver: NodeView | undefined,
     label: card([name, line]),
     short: card([line]),
   });
-  const isNewCommit = type === 'MsgHeartbeat' && receiver?.health === 'up' && commit > receiver.commit;
-  if (isNewCommit || (type === 'MsgApp' && commit > 0)) return withLine('commit', text.ring.commit(commit));
+  const isNewCommit = commit > (receiver?.commit ?? 0);
+  if (type === 'MsgApp') return withLine('commit', isNewCommit ? text.ring.commit(commit) : text.ring.empty);
+  if (type === 'MsgHeartbeat' && isNewCommit && receiver?.health === 'up') return withLine('commit', text.ring.commit(commit));
   if (type === 'MsgHeartbeat' && isFigure2Message(message)) return withLine('heartbeat', text.ring.heartbeat);
   return { carries: type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp' ? 'heartbeat' : 'other', label: card([name]), short: undefined };
 }

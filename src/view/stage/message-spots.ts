@@ -40,7 +40,7 @@ export interface Spot {
   readonly look: MessageLook;
 }
 
-export function lengthOf({ from, to }: LinkCurve): number {
+function lengthOf({ from, to }: LinkCurve): number {
   return Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
 }
 

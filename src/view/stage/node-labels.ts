@@ -4,7 +4,7 @@ import { beside, directions } from './candidates.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { extentOf, placeOf, WORDS } from './layout.ts';
 import type { Area, Size } from './space.ts';
-import { Space } from './space.ts';
+import { distanceTo, Space } from './space.ts';
 import { STRIP } from './strip.ts';
 import type { TallyRow } from './tally.ts';
 import { textWidth } from './text-width.ts';
@@ -73,6 +73,27 @@ export function* aroundNode(layout: StageLayout, node: NodeId, size: Size, outwa
 /** Distances beyond the usual gap that are tried, to get past outlines. */
 const FURTHER = [0, 6, 14];
 
+interface Pass {
+  readonly wordings: readonly Wording[];
+  readonly outwardOnly: boolean;
+  readonly avoidsLinks?: boolean;
+}
+
+/** Pixels that messages need on each side of a link. */
+const LINK_CLEARANCE = 10;
+
+/** Whether an area is in the way of the messages between a node and its neighbours on the ring. */
+function isOnLink(layout: StageLayout, node: NodeId, area: Area): boolean {
+  const count = layout.places.length;
+  if (layout.sectors.length > 0) return false;
+  const from = placeOf(layout, node);
+  return [(node % count) + 1, ((node + count - 2) % count) + 1].some((neighbour) => {
+    const to = placeOf(layout, neighbour);
+    const at = (part: number): Point => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
+    return [0.3, 0.4, 0.5, 0.6, 0.7].some((part) => distanceTo(area, at(part)) < LINK_CLEARANCE);
+  });
+}
+
 function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): Generator<Area & Wording & { readonly side: number }> {
   const { title, facts, cells, isNews, isImportant, tallies = [] } = lines;
   const [fact] = facts;
@@ -86,29 +107,26 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
     { title, fact: undefined, cells: 0 },
   ];
   const oneLine = isNews || title === undefined ? [factAlone] : [titleAlone];
-  // A tally goes without the other words before it is abbreviated, except for a fact that is news.
-  const counted = tallies.flatMap((tally) => [
-    [{ title, fact, cells: 0, tally }],
-    isNews
-      ? [{ ...factAlone, tally }]
-      : [
-          { ...titleAlone, tally },
-          { ...titleAlone, title: undefined, tally },
-        ],
-  ]);
-  const passes = [
-    ...[true, false].flatMap((outwardOnly) => counted.map((wordings) => ({ wordings, outwardOnly }))),
+  // A tally keeps one line of words for as long as it can: the title, or a fact that is news.
+  const counted = (wording: Wording, from: number, to?: number): Wording[][] =>
+    tallies.slice(from, to).map((tally) => [{ ...wording, tally }]);
+  const [main, bare] = [isNews ? factAlone : titleAlone, { ...titleAlone, title: undefined }];
+  const withTally = [...counted({ title, fact, cells: 0 }, 0, 2), ...counted(main, 0), ...(isNews ? [] : counted(bare, 0))];
+  const passes: readonly Pass[] = [
+    ...withTally.map((wordings) => ({ wordings, outwardOnly: true, avoidsLinks: true })),
+    ...[true, false].flatMap((outwardOnly) => counted(main, 2).map((wordings) => ({ wordings, outwardOnly }))),
     { wordings: whole, outwardOnly: true },
     { wordings: oneLine, outwardOnly: true },
     ...(isImportant ? [whole, oneLine, [titleAlone]].map((wordings) => ({ wordings, outwardOnly: false })) : []),
   ];
   const centre = placeOf(layout, node);
-  for (const { wordings, outwardOnly } of passes) {
+  for (const { wordings, outwardOnly, avoidsLinks } of passes) {
     const sized = wordings.map((wording) => ({ wording, size: sizeOf(wording) })).filter(({ size }) => size.height > 0);
     for (const direction of directions(outward(layout, node), outwardOnly)) {
       for (const { wording, size } of sized) {
         for (const further of FURTHER) {
           const area = beside(layout.bounds, centre, extentOf(layout, node) + WORDS.gap + further, direction, size);
+          if (avoidsLinks && isOnLink(layout, node, area)) continue;
           yield { ...area, tally: undefined, ...wording, side: Math.sign(direction.x) };
         }
       }

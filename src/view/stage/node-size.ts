@@ -15,8 +15,8 @@ export interface NodeSize {
 }
 
 export const NODE_SIZE: Readonly<Record<Detail, NodeSize>> = {
-  full: { radius: 36, extent: 45, halo: 50 },
-  medium: { radius: 25, extent: 32, halo: 36 },
+  full: { radius: 36, extent: 45, halo: 48 },
+  medium: { radius: 25, extent: 32, halo: 35 },
   small: { radius: 18, extent: 22, halo: 26 },
   tiny: { radius: 10, extent: 11.5, halo: 13.5 },
   dot: { radius: 5, extent: 6, halo: 8 },

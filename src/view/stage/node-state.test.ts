@@ -1,10 +1,9 @@
 /** A node's strip of entries and its timer ring agree with its state. */
 import { expect, test } from 'vitest';
-import type { NodeView } from '#sim';
 import { lastIndexOf } from '#sim';
 import { run, settledRun, until } from '#testkit/sim/run';
 import { stripCells } from './strip.ts';
-import { arcPath, earliestArc, timerArc } from './timer-arc.ts';
+import { arcPath, timerArc, timerPath } from './timer-arc.ts';
 
 test.each([1, 2, 3])('each cell of a strip shows that node’s own disk and commit index (seed %i)', (seed) => {
   const { world, leader } = settledRun({}, seed);
@@ -38,11 +37,8 @@ test.each([1, 2, 3])('at the start, the node with the shortest ring is the first
   expect(arcs[first]).toBe(Math.min(...arcs));
 });
 
-test('the ring reaches its tick when the minimum election timeout has passed', () => {
-  const world = run();
-  const { setup } = world;
-  const node = until(world, (frame) => frame.nodes.every(({ health }) => health === 'up')).nodes[0] as NodeView;
-  expect(timerArc(node, node.asOf + setup.electionTick * setup.tick, setup)).toBeCloseTo(earliestArc(node, setup) ?? -1);
+test('a candidate’s timer runs along its diamond', () => {
+  expect(timerPath('candidate', 10, 0.375)).toBe('M-6.1 6.1L-12.2 0L0 -12.2');
 });
 
 test('an arc is drawn in real coordinates and ends at the top', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { arcLayout } from './arc.ts';
 import type { StageLayout } from './layout.ts';
 import { extentOf, placeOf } from './layout.ts';
-import { votesExtent } from './node-size.ts';
+import { NODE_SIZE } from './node-size.ts';
 import { distanceToLoop, jointVoters, outlineOf } from './outline.ts';
 import { INSETS, layoutFor, range, STAGES } from './stages.testkit.ts';
 
@@ -38,9 +38,9 @@ test.each(INSETS)('in an inset of %i by %i nodes are whole and apart; 7 have the
   }
 });
 
-test('the votes of the top node stay on the stage', () => {
+test('the halo of the top node stays on the stage', () => {
   for (const layout of [...STAGES.map(([w, h]) => layoutFor(whole(5), w, h)), ...INSETS.map(([w, h]) => layoutFor(whole(5), w, h, true))])
-    expect(placeOf(layout, 1).y).toBeGreaterThanOrEqual(votesExtent(layout.detail));
+    expect(placeOf(layout, 1).y).toBeGreaterThanOrEqual(NODE_SIZE[layout.detail].halo);
 });
 
 test.each(STAGES)('on a stage of %i by %i the nodes in focus touch no other', (width, height) => {

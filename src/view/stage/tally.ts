@@ -13,15 +13,21 @@ export interface TallyRow {
   readonly width: number;
 }
 
-/** `short` abbreviates the words, and `dots` omits them. */
-export type TallyLength = 'long' | 'short' | 'dots';
+/** `stacked` puts the words under the dots, `short` abbreviates them, and `dots` omits them. */
+export type TallyLength = 'long' | 'stacked' | 'short' | 'dots';
 
 export function tallyRows({ halves }: Majority, length: TallyLength, { ring }: FirstPageCatalogue): readonly TallyRow[] {
-  return halves.map(({ have: { length: filled }, needed }, i) => {
+  return halves.flatMap(({ have: { length: filled }, needed }, i) => {
     const dots = needed <= TALLY.mostDots ? needed : 0;
-    const count = length === 'long' ? ring.majority.count(filled, needed) : `${filled}/${needed}`;
+    const count = length === 'long' || length === 'stacked' ? ring.majority.count(filled, needed) : `${filled}/${needed}`;
     const words = halves.length > 1 ? ring.majority[i === 0 ? 'new' : 'old'](count) : count;
-    const text = length === 'dots' && dots > 0 ? '' : words;
-    return { dots, filled, text, width: dots * TALLY.pitch + textWidth(text, 12) + 2 };
+    const row = (shown: number, text: string): TallyRow => ({
+      dots: shown,
+      filled,
+      text,
+      width: shown * TALLY.pitch + textWidth(text, 12) + 2,
+    });
+    if (dots === 0 || length === 'long' || length === 'short') return [row(dots, words)];
+    return length === 'dots' ? [row(dots, '')] : [row(dots, ''), row(0, words)];
   });
 }

@@ -3,16 +3,16 @@ import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
 import { messageKind } from '../frame/looks.ts';
-import { messageLabel } from '../frame/message-label.ts';
 import { EN } from '../text/index.ts';
 import type { StageLayout } from './layout.ts';
-import { SIGN } from './message-spots.ts';
+import { messageContent } from './message-content.ts';
+import { lookSize, SIGN } from './message-spots.ts';
 import { nodeSpace } from './node-labels.ts';
 import { collisions, INSETS, intersect, layoutFor, range, STAGES } from './stages.testkit.ts';
 import type { MessagePose, Pace } from './traffic.ts';
 import { Traffic } from './traffic.ts';
 import type { Trip } from './trips.ts';
-import { flightTrip, PILL_HEIGHT, pillWidth, travellerOf } from './trips.ts';
+import { flightTrip, travellerOf } from './trips.ts';
 
 /** Three writes in a row, so that messages queue on the leader's links. */
 function busyFrames(voters: number): readonly Frame[] {
@@ -25,16 +25,15 @@ function busyFrames(voters: number): readonly Frame[] {
 
 function tripsOf(layout: StageLayout, { flights }: Frame): readonly Trip[] {
   return flights.map((flight) => {
-    const isSign = layout.isInset || messageKind(flight.message.type) === 'heartbeat';
-    const label = isSign ? undefined : { width: pillWidth(messageLabel(flight.message, EN)), height: PILL_HEIGHT };
-    return flightTrip(layout, flight, { walls: [], label, isSelected: false, hasArrived: false, delay: 0 });
+    const content = messageKind(flight.message.type) === 'heartbeat' ? undefined : messageContent(flight.message, undefined, EN);
+    return flightTrip(layout, flight, { walls: [], content, isSelected: false, hasArrived: false });
   });
 }
 
 function show(traffic: Traffic, layout: StageLayout, frame: Frame, now: number, pace: Pace, still = false) {
   const trips = tripsOf(layout, frame);
   const travellers = trips.map((trip) => travellerOf(trip, trip.poseAt(now, still).part));
-  traffic.update(nodeSpace(layout, []), travellers, pace);
+  traffic.update(nodeSpace(layout), travellers, pace);
   traffic.glide(pace === 'paused' ? 1 : 0.3);
   return trips.map((trip) => ({ trip, pose: traffic.poseOf(trip.key) as MessagePose }));
 }
@@ -46,8 +45,8 @@ test.each([2, 3, 5, 7, 9])('in every paused frame of %i nodes each message is dr
     for (const [i, frame] of frames.entries()) {
       const where = `frame ${frame.number} on ${layout.width} by ${layout.height}`;
       const shown = show(new Traffic(), layout, frame, frame.time, 'paused', i % 2 === 1);
-      const labels = shown.flatMap(({ trip, pose }) => (pose.hasLabel && trip.label ? [{ ...pose, ...trip.label }] : []));
-      const signs = shown.flatMap(({ pose }) => (pose.hasLabel ? [] : [{ ...pose, ...SIGN }]));
+      const labels = shown.flatMap(({ trip, pose }) => (pose.look !== 'sign' ? [{ ...pose, ...lookSize(trip, pose.look) }] : []));
+      const signs = shown.flatMap(({ pose }) => (pose.look !== 'sign' ? [] : [{ ...pose, ...SIGN }]));
       expect(
         signs.filter((sign) => sign.isCrowded),
         where,
@@ -71,7 +70,7 @@ test.each(STAGES.slice(0, 5))('on a stage of %i by %i a message to each of four 
   const frame = firstBroadcast(busyFrames(5));
   const flights = frame.flights.filter(({ message }) => message.type === 'MsgApp').slice(0, 4);
   const shown = show(new Traffic(), layoutFor([range(1, 5)], width, height), { ...frame, flights }, frame.time, 'paused');
-  expect(shown.map(({ pose }) => pose.hasLabel)).toEqual([true, true, true, true]);
+  expect(shown.map(({ pose }) => pose.look !== 'sign')).toEqual([true, true, true, true]);
 });
 
 test('messages on one link keep the order in which they were sent', () => {
@@ -114,7 +113,7 @@ test.each([STAGES[0], STAGES[4]])('during playback on %i by %i no message moves 
       const steps = history.slice(1).map((after, i) => ({ before: history[i] ?? after, after }));
       for (const { before, after } of steps)
         expect(progress(after.trip, after.pose)).toBeGreaterThan(progress(before.trip, before.pose) - 0.01);
-      const changes = steps.filter(({ before, after }) => before.pose.hasLabel !== after.pose.hasLabel);
+      const changes = steps.filter(({ before, after }) => (before.pose.look === 'sign') !== (after.pose.look === 'sign'));
       if (holdsEvery > frames.length) expect(changes.length).toBeLessThanOrEqual(2);
     }
   }

@@ -6,7 +6,7 @@ import type { Point, StageLayout } from './layout.ts';
 import { linkCurve, placeOf, radiusOf, wayBetween } from './layout.ts';
 import type { MessageCard, MessageContent } from './message-content.ts';
 import type { Traveller } from './message-spots.ts';
-import { lengthOf, SIGN, spanOn } from './message-spots.ts';
+import { SIGN, spanOn } from './message-spots.ts';
 import type { Wall } from './walls.ts';
 import { wallPart } from './walls.ts';
 
@@ -32,7 +32,9 @@ interface TripOptions {
 
 const ARRIVED: FlightPose = { part: 1, opacity: 1, crossed: false };
 
-export function flightTrip(layout: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived }: TripOptions): Trip {
+export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived }: TripOptions): Trip {
+  // A member that has never started counts as being in the centre, which a single node occupies.
+  const layout = ring.places.length === 1 ? { ...ring, centre: { x: 0, y: ring.centre.y } } : ring;
   const { from: sender, to: receiver } = flight.message;
   const { from, to } = linkCurve(layout, sender, receiver);
   const lostAt = flight.status === 'lost' ? wallPart(walls, from, to) : undefined;
@@ -62,12 +64,12 @@ export function departedFlights({ event, flights, number }: Frame, before: Frame
 
 /** The largest fraction of a curve that is left free at each end. */
 const MARGIN = 0.4;
-/** Pixels left free at each end, for the trail and the arrowhead. */
-const CLEARANCE = 14;
+/** The fraction that is left free beside a message at each end, for its trail and its arrowhead. */
+const CLEARANCE = 0.12;
 
 /** The trip at `part` (0..1). Its ends are moved inwards, so that the label starts and ends beside the nodes, not on them. */
 export function travellerOf({ key, lane, curve, label, short, isSelected, reaches }: Trip, part: number): Traveller {
-  const margin = Math.min(MARGIN, spanOn(curve, label ?? SIGN) / 2 + (label ? CLEARANCE : CLEARANCE / 3) / lengthOf(curve));
+  const margin = Math.min(MARGIN, spanOn(curve, label ?? SIGN) / 2 + CLEARANCE);
   const inside = (value: number): number => margin + value * (1 - 2 * margin);
   const end = reaches < 1 ? Math.max(margin, Math.min(reaches, 1 - margin)) : inside(1);
   const wanted = reaches < 1 ? margin + Math.min(1, part / (reaches || 1)) * (end - margin) : inside(part);

@@ -5,7 +5,7 @@ import { run, settledRun, until } from '#testkit/sim/run';
 import { EN, fetchChinese } from '../text/index.ts';
 import { tipOf } from './marks.ts';
 
-const KINDS = ['node', 'term', 'timer', 'earliest', 'log', 'strip', 'stable', 'commit', 'applied'];
+const KINDS = ['node', 'term', 'timer', 'votes', 'copies', 'log', 'strip', 'stable', 'commit', 'applied'];
 
 async function tipsOf(frame: Frame) {
   const marks = [
@@ -36,15 +36,6 @@ test('every mark of every moment of a busy run has a title and a whole sentence,
     expect(untold, `frame ${frame.number}`).toEqual([]);
   }
   expect([...types]).toEqual(expect.arrayContaining(['MsgPreVote', 'MsgVoteResp', 'MsgApp', 'MsgAppResp', 'MsgHeartbeat', 'MsgSnap']));
-});
-
-test('a vote says whether it was given', () => {
-  const world = run();
-  const frame = until(world, ({ nodes }) => nodes.some((node) => node.state === 'StateCandidate' && node.votes.length > 1));
-  const candidate = frame.nodes.find((node) => node.state === 'StateCandidate')?.id ?? 0;
-  const says = (voter: number) => tipOf(`vote ${voter}`, candidate, { frame, setup: DEFAULT_SETUP, now: frame.time, text: EN })?.text;
-  expect(says(candidate)).toBe(`Node ${candidate} has this vote.`);
-  expect(says(99)).toBeUndefined();
 });
 
 test('a message says what it is, whose, and what was written', () => {

@@ -135,7 +135,7 @@ function spritesOf({ element, trail, read }: Mark, trip: Trip, pose: Pose, { spr
   };
 }
 
-/** Paints all trails, then the messages above them. */
+/** Paints all trails, then the signs, then the labels. */
 function paintMarks(overlay: Overlay, moment: Moment, trips: readonly DrawnTrip[], marks: ReadonlyMap<string, Mark>): void {
   const bodies: Parameters<Overlay['paint']>[] = [];
   for (const trip of trips) {
@@ -150,7 +150,7 @@ function paintMarks(overlay: Overlay, moment: Moment, trips: readonly DrawnTrip[
     const gone = Math.min(1, mark.landed / LANDING) ** 2;
     const opacity = mark.pose.opacity * Math.min(1, mark.age / LEAVING) * (1 - gone);
     overlay.paint(read.trail, { x: 0, y: 0, opacity, d: trailPath(trip, mark.pose) });
-    bodies.push([read.body, { x, y, scale: 1 - 0.7 * gone, opacity }]);
+    bodies[look === 'sign' ? 'unshift' : 'push']([read.body, { x, y, scale: 1 - 0.7 * gone, opacity }]);
   }
   for (const body of bodies) overlay.paint(...body);
 }

@@ -67,7 +67,7 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
 }
 
 function talliesOf({ text }: Wording, majority: Majority | undefined): NodeLines['tallies'] {
-  return majority && (['long', 'short', 'dots'] as const).map((length) => tallyRows(majority, length, text));
+  return majority && (['long', 'stacked', 'short', 'dots'] as const).map((length) => tallyRows(majority, length, text));
 }
 
 /** In the inset, a node has no words but its progress towards a majority. */

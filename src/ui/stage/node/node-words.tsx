@@ -35,7 +35,8 @@ export function NodeWords({ node, role, counts, place }: NodeWordsProps) {
       )}
       {tally.map((row, i) => (
         <g
-          key={i === 0 ? 'new' : 'old'}
+          // biome-ignore lint/suspicious/noArrayIndexKey: the rows never change order.
+          key={i}
           transform={`translate(${((side - 1) * row.width) / 2} ${tallyTop + (i + 0.5) * WORDS.line})`}
           data-mark={tallyMark}
         >

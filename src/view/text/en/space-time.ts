@@ -14,7 +14,6 @@ export const SPACE_TIME_EN = {
   events: 'Events by time and node',
   hint: 'Arrow keys move along a lane and along messages; Enter goes to an event; Shift+Enter compares with it.',
   legend: {
-    arrows: { request: 'request', reply: 'reply', lost: 'lost message' },
     dots: {
       election: 'starts an election',
       leader: 'becomes the leader',

@@ -14,6 +14,7 @@ export const RING_ZH: Catalogue['ring'] = {
   voters: { old: voterLabels('旧配置'), new: voterLabels('新配置') },
   following: (count, upToDate) => `×${count} 跟随中，${upToDate} 个已同步`,
   commit: (index) => `提交至 ${index}`,
+  empty: '无条目',
   heartbeat: '心跳',
   majority: {
     count: (have, needed) => `已有 ${have}，需 ${needed}`,

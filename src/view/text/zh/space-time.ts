@@ -12,7 +12,6 @@ export const SPACE_TIME_ZH: Words<typeof SPACE_TIME_EN> = {
   events: '按时间和节点排列的事件',
   hint: '方向键沿泳道或消息移动，回车转到该事件，Shift+Enter 与之比较。',
   legend: {
-    arrows: { request: '请求', reply: '响应', lost: '丢失的消息' },
     dots: {
       election: '发起选举',
       leader: '成为领导者',

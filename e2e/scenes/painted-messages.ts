@@ -1,0 +1,23 @@
+/** Checks what is painted on the ring against the messages that the simulation has in flight. */
+import type { Page } from 'playwright/test';
+import type { Flight } from '#sim';
+
+/** Returns a line for each message that is not opaque, lies on a node, or is not what a click on its middle would hit. */
+export function unpaintedMessages(page: Page, flights: readonly Flight[]): Promise<string[]> {
+  const wanted = flights.map(({ id, message }) => ({ id, name: `${message.type} from ${message.from} to ${message.to}` }));
+  return page.evaluate((messages) => {
+    // A large cluster draws dots and bands on a canvas.
+    if (document.querySelector('[data-part="ring"] canvas[role="img"]')) return [];
+    const opacityOf = (element) => (element === null ? 1 : Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement));
+    const faultOf = (id) => {
+      const shapes = [...document.querySelectorAll(`[data-message="${id}"] path`)];
+      const body = shapes.find((shape) => shape.getBoundingClientRect().width >= 5 && /^rgb\(/.test(getComputedStyle(shape).fill));
+      if (body === undefined || opacityOf(body) < 0.99) return 'is not painted';
+      const { x, y, width, height } = body.getBoundingClientRect();
+      const stack = document.elementsFromPoint(x + width / 2, y + height / 2);
+      if (stack[0]?.closest('[data-message]') !== body.closest('[data-message]')) return 'cannot be clicked';
+      return stack.some((each) => each.matches('[data-node] > g[data-role] > *')) ? 'lies on a node' : undefined;
+    };
+    return messages.flatMap(({ id, name }) => (faultOf(id) ? [`${name} ${faultOf(id)}`] : []));
+  }, wanted);
+}

@@ -1,0 +1,60 @@
+/** At every scene of every preset, each message in flight has a place of its own on the ring, and every tally is true. */
+import { expect, test } from 'vitest';
+import { PRESETS, readScenarioFile, runScenarioFile } from '#scenario';
+import { decides, entryAt, regionFrame } from '#sim';
+import { majorityOf } from '#view/frame';
+import { FOCUS_ABOVE, flightTrip, lookSize, messageContent, nodeSpace, ringLayout, Traffic, travellerOf } from '#view/stage';
+import { EN } from '#view/text';
+import { loadPrograms } from '../e2e/support/programs.ts';
+import { collisions, STAGES } from '../src/view/stage/stages.testkit.ts';
+
+const FILES = PRESETS.map(({ id, text }) => [id, readScenarioFile(text).file]);
+
+// Larger clusters draw their messages as dots or bands.
+test.each(FILES.filter(([, { cluster }]) => cluster.voters <= FOCUS_ABOVE))(
+  '%s: no message touches a node or another message',
+  async (_id, file) => {
+    const run = runScenarioFile(file, { program: await loadPrograms() });
+    for (const scene of run.steps) {
+      const { flights, nodes, time } = regionFrame(run.frames[scene.frame], scene.region ?? 1);
+      for (const [width, height] of STAGES) {
+        const layout = ringLayout(nodes.length, width, height);
+        const options = { walls: [], isSelected: false, hasArrived: false };
+        const trips = flights.map((flight) =>
+          flightTrip(layout, flight, { ...options, content: messageContent(flight.message, undefined, EN) }),
+        );
+        const traffic = new Traffic();
+        traffic.update(
+          nodeSpace(layout),
+          trips.map((trip) => travellerOf(trip, trip.poseAt(time, false).part)),
+          'paused',
+        );
+        const areas = trips.map((trip) => ({ ...traffic.poseOf(trip.key), ...lookSize(trip, traffic.poseOf(trip.key).look) }));
+        expect(collisions(layout, areas), `${scene.name} on ${width} by ${height}`).toEqual([]);
+      }
+    }
+  },
+);
+
+const COUNTED = ['log-replication', 'split-vote', 'joint-consensus', 'minority-partition', 'figure-7', 'figure-8', 'paper-figure-8'];
+
+test.each(FILES.filter(([id]) => COUNTED.includes(id) || /learner/.test(id)))(
+  '%s: a tally is full exactly when its node wins or commits',
+  async (_id, file) => {
+    const { frames } = runScenarioFile(file, { program: await loadPrograms() });
+    const { brokenRules } = file.cluster;
+    for (const frame of frames.slice(1)) {
+      const previous = frames[frame.number - 1];
+      for (const node of frame.nodes) {
+        const before = previous.nodes[node.id - 1];
+        const majority = majorityOf(frame, previous, node, brokenRules);
+        const hasCommitted = before?.state === 'StateLeader' && node.commit > before.commit;
+        const hasDecided = node.state === 'StateLeader' && (before?.state === 'StateCandidate' || hasCommitted);
+        expect(majority !== undefined && decides(majority.halves), `node ${node.id} in frame ${frame.number}`).toBe(hasDecided);
+        if (majority?.of !== 'copies' || hasCommitted) continue;
+        expect(entryAt(node.log, majority.index).term).toBe(node.term);
+        expect(majority.halves[0].have.includes(node.id) && node.stable < majority.index).toBe(false);
+      }
+    }
+  },
+);
