@@ -84,3 +84,24 @@ test('where the worker cannot be loaded, the elements themselves move', async ({
   await expect(page.locator('[data-message][opacity^="1"]').first()).toBeAttached();
   await expect(page.locator(OVERLAY)).toHaveCount(0);
 });
+
+test('a step moves the delivered message to its receiver, and a step back returns it to its place', async ({ page }) => {
+  await page.clock.install();
+  const cluster = await openElection(page);
+  const places = () =>
+    page
+      .locator('[data-mark^="message"]:not([opacity="0"])')
+      .evaluateAll((marks) => Object.fromEntries(marks.map((mark) => [mark.dataset.mark, mark.getAttribute('transform')])));
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const placesAfter = (millis) => page.clock.runFor(millis).then(places);
+  const before = await placesAfter(1_000);
+  await page.keyboard.press('.');
+  await expect.poll(() => cluster.frame()).toBe(8);
+  const [during, after] = [await placesAfter(150), await placesAfter(1_000)];
+  const [delivered] = Object.keys(before).filter((mark) => !(mark in after));
+  expect([undefined, before[delivered]]).not.toContain(during[delivered]);
+  await page.keyboard.press(',');
+  await expect.poll(() => cluster.frame()).toBe(7);
+  expect([undefined, before[delivered]]).not.toContain((await placesAfter(150))[delivered]);
+  expect(await placesAfter(1_000)).toEqual(before);
+});

@@ -89,6 +89,9 @@ test.describe('a finger', () => {
     await cluster.open('#minority-partition?step=90', 'remembered');
     await page.getByRole('listitem').filter({ hasText: 'on disk' }).tap();
     await expect(tip(page)).toContainText(/^on disk.*survives a crash/);
+    await page.locator('[data-message]').first().tap();
+    await expect(cluster.button('Drop')).toBeVisible();
+    await expect(tip(page)).toHaveCount(0);
     await cluster.node(5).locator('circle').first().tap({ force: true });
     await expect(tip(page)).toContainText(/^Node 5: leader/);
     await cluster.button('Next event').tap();

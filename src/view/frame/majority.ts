@@ -1,6 +1,6 @@
 /** How far a candidate or a leader is from a majority, by what that node itself knows. */
-import { type BreakId, brokenRules, type ConfState, type Index, type NodeId } from '#raft';
-import { decides, entryAt, type Frame, type Half, lastIndexOf, type NodeView, nodeOf } from '#sim';
+import type { BreakId, ConfState, Index, NodeId } from '#raft';
+import { decides, entryAt, type Frame, type Half, lastIndexOf, type NodeView, nodeOf, quorumSizeWith } from '#sim';
 
 export interface Majority {
   readonly of: 'votes' | 'pre-votes' | 'copies';
@@ -47,9 +47,8 @@ function grantors({ votes }: NodeView): readonly NodeId[] {
 }
 
 function count({ voters, votersOutgoing }: ConfState, ids: readonly NodeId[], broken: readonly BreakId[]): readonly Half[] {
-  const rules = brokenRules(broken);
-  const sets = rules.needsOutgoing(votersOutgoing.length) ? [voters, votersOutgoing] : [voters];
-  return sets.map((set) => ({ voters: set, have: set.filter((id) => ids.includes(id)), needed: rules.quorumSize(set.length) }));
+  const sets = votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters];
+  return sets.map((set) => ({ voters: set, have: set.filter((id) => ids.includes(id)), needed: quorumSizeWith(broken, set.length) }));
 }
 
 /** The first uncommitted entry of the leader's term. Entries of earlier terms are never committed by counting replicas (§5.4.2). */

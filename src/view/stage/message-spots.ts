@@ -93,6 +93,9 @@ const ROOMY_LANE = 0.7;
 /** Pixels by which the corner of a label on a slanted link keeps it away from its sender. */
 const CORNER = 24;
 
+/** The least fraction of a lane by which a message is ahead of the next. */
+const LEAD = 0.01;
+
 /** Orders each lane from its head to its tail, and spreads the wanted places so that the labels would not overlap. */
 function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller[])[] {
   const lanes = new Map<string, Traveller[]>();
@@ -143,8 +146,8 @@ function placeInTurn(space: Space, travellers: readonly Traveller[], isPaused: b
     for (const { traveller, lane, place } of queue) {
       if (spots.has(traveller.key) || (look !== 'sign' && traveller.label === undefined)) continue;
       const parts = (others: readonly Traveller[]): number[] => (keepsOrder ? others.flatMap(({ key }) => spots.get(key)?.part ?? []) : []);
-      const least = Math.max(traveller.least, ...parts(lane.slice(place + 1)));
-      const most = Math.min(traveller.most, ...parts(lane.slice(0, place)));
+      const least = Math.max(traveller.least, ...parts(lane.slice(place + 1)).map((part) => part + LEAD));
+      const most = Math.min(traveller.most, ...parts(lane.slice(0, place)).map((part) => part - LEAD));
       const spot = takeSpot(free(), { ...traveller, least, most }, look === 'short' && !traveller.short ? 'label' : look, asides);
       if (spot !== undefined) spots.set(traveller.key, spot);
     }

@@ -73,7 +73,8 @@ export function useTraffic(space: Space, trips: readonly DrawnTrip[]): Register 
       const at = traffic.poseOf(trip.key);
       // A message fades or gives way during playback only, so that a paused step shows every one.
       const isKept = isPaused || trip.isSelected;
-      const placed = at && (isKept || !at.isCrowded) ? { ...at, opacity: isKept ? 1 : pose.opacity, crossed: pose.crossed } : undefined;
+      const crossed = isPaused ? trip.flight.status === 'lost' : pose.crossed;
+      const placed = at && (isKept || !at.isCrowded) ? { ...at, opacity: isKept ? 1 : pose.opacity, crossed } : undefined;
       if (step?.progress === 0) mark.before = mark.pose;
       mark.pose = step ? stepped(trip, mark.before, placed, step, waits) : placed;
       if (overlay === undefined) Object.assign(mark, { age: LEAVING, landed: 0 });

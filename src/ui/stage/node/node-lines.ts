@@ -80,6 +80,8 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   const { screen, stage } = text;
   if (standing !== undefined) {
     if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.stale] : [] };
+    // Under an incomplete tally, "can commit" would read as a contradiction.
+    if (standing === 'can-commit' && majority !== undefined) return { title: stage.leader.of(node.term), facts: [] };
     return { title: stage.leader.of(node.term), facts: [stage.leader[standing]] };
   }
   const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;
