@@ -1,10 +1,28 @@
 /** The library's simulated cluster: a run whose options and commands are validated like those of a link. */
-import { type Act, fromCompact, type Scenario } from '#scenario';
+import { type Act, fromCompact, optionOf, type Scenario } from '#scenario';
 import { type ClusterSetup, type Command, type Frame, LIMITS, LocalRun, NEW_CLUSTER, NEW_REGIONS } from '#sim';
 import { runOptionsFor } from './run-options.ts';
 
 /** The options of a scenario file's `cluster:` section, with times in microseconds, and a 32-bit seed (default: 1). */
-export type ClusterOptions = Partial<Omit<ClusterSetup, 'logs'>> & { readonly seed?: number };
+export type ClusterOptions = Partial<Omit<ClusterSetup, 'logs' | 'algorithm'>> & {
+  readonly seed?: number;
+  readonly algorithm?: ClusterSetup['algorithm'] | 'etcd';
+};
+
+/** The same options, whose values may also be written as in a scenario file: `'on'`, `'8ms'`, `'a on 1 2 3'`. */
+type WrittenOptions = {
+  readonly [Name in keyof ClusterOptions]: ClusterOptions[Name] | (Name extends 'seed' | 'algorithm' | 'heartbeats' ? never : string);
+};
+
+/** Converts written values. A malformed one is left as it is, for validation to reject. */
+function parseOptions({ algorithm = 'etcd', ...options }: WrittenOptions): Partial<ClusterSetup> {
+  const entries = Object.entries(options).map(([name, value]) => {
+    if (!Object.hasOwn(NEW_CLUSTER, name)) throw new RangeError(`Unknown cluster option "${name}".`);
+    return [name, typeof value === 'string' ? (optionOf(name as keyof ClusterSetup, value) ?? value) : value];
+  });
+  // A setup stands for etcd's algorithm by having none.
+  return { ...Object.fromEntries(entries), ...(algorithm !== 'etcd' && { algorithm }) };
+}
 
 /** Runs in virtual time, and only inside its methods. The same options and calls always give the same frames. */
 export class Cluster {
@@ -14,9 +32,8 @@ export class Cluster {
   #now = 0;
 
   /** Throws a RangeError that names the option if one is unknown or invalid. */
-  constructor({ seed = 1, ...options }: ClusterOptions = {}) {
-    const unknown = Object.keys(options).find((name) => name !== 'algorithm' && !Object.hasOwn(NEW_CLUSTER, name));
-    if (unknown !== undefined) throw new RangeError(`Unknown cluster option "${unknown}".`);
+  constructor({ seed = 1, ...written }: WrittenOptions = {}) {
+    const options = parseOptions(written);
     const setup = { ...NEW_CLUSTER, ...(options.regions?.length ? NEW_REGIONS : {}), ...options };
     const checked = fromCompact({ n: '', s: seed, c: setup, a: [] });
     if (!checked.ok) {

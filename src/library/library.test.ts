@@ -25,6 +25,8 @@ test('a cluster has the defaults of a scenario file', () => {
 test.each([
   [{ voter: 3 }, 'Unknown cluster option "voter".'],
   [{ voters: 0 }, 'Invalid value for voters.'],
+  [{ preVote: 'maybe' }, 'Invalid value for preVote.'],
+  [{ regions: 'somewhere' }, 'Invalid value for regions.'],
   [{ seed: -1 }, 'Invalid value for seed.'],
   [{ algorithm: 'paxos' }, 'Invalid value for algorithm.'],
   [{ algorithm: 'paper', preVote: true }, 'These cluster options cannot be combined'],

@@ -43,7 +43,7 @@ export { attemptOf, judgeSolution, setupOf, verdictOn } from './course/solution.
 export type { CourseRun, Place } from './course/taking.ts';
 export { placeAfter, placeAt, playCourse, restOf, saidIn, wantedAct } from './course/taking.ts';
 export { diskAt, PRESET_IDS, REAL_BUG_IDS, REAL_BUG_OF } from './deprecated.ts';
-export { SETTINGS as FILE_SETTINGS } from './file/cluster.ts';
+export { optionOf, SETTINGS as FILE_SETTINGS } from './file/cluster.ts';
 export type { Verb } from './file/command.ts';
 export { FILE_VERBS } from './file/command.ts';
 export { FILE_CLAIMS } from './file/expect.ts';

@@ -193,7 +193,8 @@ function notOfItsKind(key: keyof ClusterSetup, at: number, line: number): FileTr
   return new FileTrouble('bad-option', at, key, { onLine: line });
 }
 
-function optionOf(key: keyof ClusterSetup, text: string): unknown {
+/** Parses the text of an option's value. Returns undefined if it is malformed; its range is not checked. */
+export function optionOf(key: keyof ClusterSetup, text: string): unknown {
   const standard = DEFAULT_SETUP[key];
   if (typeof standard === 'boolean') return { on: true, off: false, true: true, false: false }[text];
   if (typeof standard === 'number') {
