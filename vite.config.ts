@@ -10,6 +10,7 @@ import { preloadLinks } from './scripts/build/preload-links.ts';
 import { previews } from './scripts/build/previews-plugin.ts';
 import { serviceWorker } from './scripts/build/service-worker-plugin.ts';
 import { thirdParty } from './scripts/build/third-party.ts';
+import { versionTag } from './scripts/build/version.ts';
 import { manual } from './scripts/manual/plugin.ts';
 import { windowlessOptions } from './scripts/testing/find-browser.mjs';
 import { LongestFirst } from './scripts/testing/longest-first.ts';
@@ -59,6 +60,7 @@ export default defineConfig({
   plugins: [
     react(),
     contentSecurityPolicy,
+    versionTag(import.meta.dirname),
     // The manual embeds the page.
     manual(`${POLICY}; frame-src 'self'`),
     ...[compiledAhead(), playedPresets(), preloadLinks(), previews(), notices.main, serviceWorker()].map((plugin) => ({

@@ -57,6 +57,7 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
       await cluster.settled();
       await expect(cluster.leader()).toHaveCount(0);
       await cluster.elect();
+      await cluster.expectInHelp(`Flotilla ${JSON.parse(readFileSync(installed('package.json'), 'utf8')).version}`);
       await page.goto(`${address}manual/screen.html`);
       await expect(page.locator('main img').first()).toHaveJSProperty('naturalWidth', 1366);
       await page.goto('about:blank');
@@ -119,6 +120,8 @@ test('the examples of docs/library.md print what they say, type-check, and bundl
     expect(run(`node example-${i}.js`)).toBe(expected(code));
   }
   expect(run('node node_modules/flotilla/docs/examples/key-value.mjs')).toMatch(/^(node \d: \{"x":"1","y":"2"\}\n){2}$/);
+  writeFileSync(join(project, 'throws.js'), "import { Cluster } from 'flotilla/sim';\nnew Cluster({ voters: 0 });\n");
+  expect(() => run('node throws.js'), 'the stack trace is readable').toThrow(/at new Cluster \(.*:\d+:\d{1,2}\)/);
 
   copyFileSync(installed('docs/examples/key-value.mjs'), join(project, 'key-value.mjs'));
   const wrong =

@@ -36,7 +36,8 @@ await build({
     ssrEmitAssets: true,
     outDir: 'lib',
     target: 'node20',
-    minify: true,
+    // Stack traces keep their names and lines.
+    minify: false,
     sourcemap: 'hidden',
     rolldownOptions: {
       input: {

@@ -7,11 +7,11 @@
  * as it is known; at the end those that are not listed in equivalent-mutants.json, and the share killed; fails if there is such a
  * survivor. No part of `npm run check`.
  */
+import { execSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { Stryker } from '@stryker-mutator/core';
 import { placesOf, SCOPES } from './mutant-scopes.mjs';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -21,7 +21,8 @@ const FLOORS = ['raft', 'node', 'wal', 'sim', 'scenario', 'proof', 'session'];
 const APART = /\/(?:groups|regions|conformance|check|presets|course)\//;
 const USAGE = `npm run mutants -- [--concurrency N] [--sample N [--seed S]] [--scope faults | PLACE…]
 
-Runs mutation tests. PLACE is a file of src/raft, or a file or folder with its layer (sim/network); the default is all of src/raft.
+Runs mutation tests, after installing Stryker if it is missing.
+PLACE is a file of src/raft, or a file or folder with its layer (sim/network); the default is all of src/raft.
 --scope faults mutates all code for crashes, pauses, links and snapshots in node and sim.
 --sample mutates only N random lines. Exit codes: 0 every mutant is killed or listed as equivalent, 1 otherwise.`;
 if (process.argv.includes('--help') || process.argv.includes('-h')) {
@@ -133,6 +134,19 @@ function isUnreachable(code) {
 const external = process.env.FLOTILLA_EXTERNAL_DATA;
 if (external) process.env.FLOTILLA_EXTERNAL_DATA = resolve(root, external);
 else console.warn("FLOTILLA_EXTERNAL_DATA is unset: mutants that only etcd's own transcripts kill will survive. See recordings/README.md.");
+
+/** Stryker is not a dependency, because it would add half as many packages again to every `npm ci`. */
+async function loadStryker() {
+  const packages = ['@stryker-mutator/core', '@stryker-mutator/vitest-runner'];
+  if (!packages.every((name) => existsSync(resolve(root, 'node_modules', name)))) {
+    const command = `npm install --no-save --ignore-scripts --no-audit --no-fund ${packages.map((name) => `${name}@9.6.1`).join(' ')}`;
+    console.error(`Installing Stryker: ${command}`);
+    execSync(command, { cwd: root, stdio: 'inherit' });
+  }
+  return import(packages[0]);
+}
+
+const { Stryker } = await loadStryker();
 
 /** What became of the mutants of one floor's files. */
 async function mutantsOf(floor) {
