@@ -13,7 +13,7 @@ const courseButton = (page: Page) => page.getByRole('button', { name: 'Learn', e
 /** Answers are then shown at once, so a journey takes as long as its clicks. */
 const calm = (page: Page) => page.emulateMedia({ reducedMotion: 'reduce' });
 
-test('lesson 2 is taken by keyboard alone, from the first page to the next lesson', async ({ page }) => {
+test('lesson 2 is taken by keyboard alone, from the first page to the next lesson', { tag: '@default' }, async ({ page }) => {
   await calm(page);
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
@@ -261,7 +261,7 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   expect((card?.width ?? 0) * (card?.height ?? 0)).toBeGreaterThan(0.8 * width * height);
 });
 
-test('challenge 1 is solved by hand, and its link opens the solution for somebody else', async ({ page, browser }) => {
+test('challenge 1 is solved by hand, and its link opens the solution for somebody else', { tag: '@default' }, async ({ page, browser }) => {
   await calm(page);
   const cluster = new ClusterPage(page);
   await page.goto('./?lesson=challenges/01-two-leaders');

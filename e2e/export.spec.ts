@@ -42,7 +42,9 @@ async function openTrace(cluster: ClusterPage, path: string): Promise<void> {
 
 const said = (page: Page) => page.getByRole('region', { name: 'Trace' }).getByRole('status');
 
-test('texts, tables and a trace are exported; the trace is verified and opened, unless it was changed', async ({ page }) => {
+test('texts, tables and a trace are exported; the trace is verified and opened, unless it was changed', { tag: '@default' }, async ({
+  page,
+}) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
   const region = page.getByRole('region', { name: 'Text and tables' });
   await region.getByRole('spinbutton', { name: 'From step' }).fill('10');

@@ -83,7 +83,9 @@ async function listen(page: Page): Promise<() => Promise<string>> {
 const DESK = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
 
-test('a newcomer is carried from the first election to a healed partition in six clicks, on a desk and on a phone', async ({ page }) => {
+test('a newcomer is carried from the first election to a healed partition in six clicks, on a desk and on a phone', {
+  tag: '@guide-tour',
+}, async ({ page }) => {
   await page.setViewportSize(DESK);
   await page.goto('./');
   const story = page.getByRole('region', { name: 'What just happened' });

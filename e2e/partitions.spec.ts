@@ -81,7 +81,9 @@ test('a line across the stage cuts what it crosses, in one act that undo takes b
   await context.close();
 });
 
-test('a one-way line cuts only from its left, Escape ends drawing, and three lassos make three labelled groups', async ({ page }) => {
+test('a one-way line cuts only from its left, Escape ends drawing, and three lassos make three labelled groups', {
+  tag: '@default',
+}, async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('x');

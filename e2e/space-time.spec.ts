@@ -38,7 +38,9 @@ async function withDiagram(page: Page, fragment = ''): Promise<SpaceTimePage> {
 const WINS = /^Step \d+: Node \d wins the election/;
 const STANDS = /^Step \d+: Node \d becomes a candidate/;
 
-test('an election: its votes, its messages, what happened before what, by mouse, by keyboard and as a list', async ({ page }) => {
+test('an election: its votes, its messages, what happened before what, by mouse, by keyboard and as a list', { tag: '@default' }, async ({
+  page,
+}) => {
   const cluster = await withDiagram(page);
   await cluster.elect();
   await test.step('an election is seen as votes that go out and come back, and a click shows the moment on the ring', async () => {

@@ -159,7 +159,7 @@ test('a breakpoint for what is selected, by one key', async ({ page }) => {
   await expect(page.getByLabel('Stop when')).toBeFocused();
 });
 
-test('bookmarks and branches', async ({ page }) => {
+test('bookmarks and branches', { tag: '@default' }, async ({ page }) => {
   await test.step('acting in the past keeps the old future as a branch, to compare with and to switch to', async () => {
     const cluster = await open(page, '#leader-crash?step=40');
     const old = await cluster.head();

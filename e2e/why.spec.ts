@@ -18,7 +18,9 @@ async function openAt(page: Page, fragment: string): Promise<ClusterPage> {
   return cluster;
 }
 
-test('why: a refused vote by its rule, a long chain of causes, and each step in a sentence that is spoken', async ({ page }) => {
+test('why: a refused vote by its rule, a long chain of causes, and each step in a sentence that is spoken', { tag: '@default' }, async ({
+  page,
+}) => {
   await test.step('a refused vote is explained with both log ends and its rule; the chain jumps back to the timeout', async () => {
     const cluster = await openAt(
       page,

@@ -35,7 +35,9 @@ const STEPS = [
 
 function run({ command, args }) {
   return new Promise((done) => {
-    const child = spawn(command, args, { cwd: root, shell: process.platform === 'win32' });
+    // Windows needs a shell for npm's .cmd files, and the shell would split a path such as C:\Program Files.
+    const shell = process.platform === 'win32';
+    const child = spawn(shell ? `"${command}"` : command, args, { cwd: root, shell });
     let output = '';
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (output += text));
     child.on('error', (error) => done({ code: 1, output: String(error) }));

@@ -4,11 +4,13 @@
  * A failed stage counts as at least one failure, even if it has no tests or all of them passed (a file may fail to load).
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { readFileSync, rmSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { ensureBrowser } from './testing/find-browser.mjs';
+import { DEFAULT_ARGUMENTS } from './testing/default-tests.mjs';
+import { ensureBrowser, tryBrowser } from './testing/find-browser.mjs';
+import { readPlaywright, readVitest } from './testing/reports.mjs';
 
 const root = resolve(import.meta.dirname, '..');
 const results = resolve(root, 'test-results');
@@ -23,31 +25,26 @@ const vitest = (project, report = project) =>
     `--outputFile.json=test-results/${report}.json`,
   );
 
-const countVitest = (report) => ({
-  passed: report.numPassedTests,
-  failed: report.numFailedTests,
-  skipped: report.numPendingTests + report.numTodoTests,
-});
-const countPlaywright = ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped });
+const NO_TESTS = { passed: 0, failed: 0, skipped: 0, files: [] };
 
 const STAGES = [
   { name: 'check', command: node('scripts/check.mjs') },
-  { name: 'unit', command: vitest('node'), env: { FLOTILLA_QUICK: 'yes' }, report: 'node.json', count: countVitest },
+  { name: 'unit', command: vitest('node'), env: { FLOTILLA_QUICK: 'yes' }, report: 'node.json', read: readVitest },
   {
     name: 'slow',
     command: vitest('node', 'slow').with(0, process.env.FLOTILLA_SLOW_TESTS_NODE || process.execPath),
     env: { FLOTILLA_SLOW: 'yes' },
     for: ['unit'],
     report: 'slow.json',
-    count: countVitest,
+    read: readVitest,
   },
-  { name: 'browser', command: vitest('browser'), report: 'browser.json', count: countVitest, needsBrowser: true },
   { name: 'build', command: node('node_modules/vite/bin/vite.js', 'build', '--logLevel=warn'), for: ['e2e'] },
+  { name: 'browser', command: vitest('browser'), report: 'browser.json', read: readVitest, needsBrowser: true },
   {
     name: 'e2e',
     command: node('node_modules/playwright/cli.js', 'test', '--config=e2e/playwright.config.ts'),
     report: 'e2e.json',
-    count: countPlaywright,
+    read: readPlaywright,
     needsBrowser: true,
     needsEngines: true,
   },
@@ -60,14 +57,16 @@ const STAGE_NAMES = STAGES.map(({ name }) => name);
 const HELP = `Usage: npm test -- [options]
 
 Runs these stages in order: ${STAGE_NAMES.join(', ')}. The last line is "N passed, N failed".
-If no browser is found, says so and installs Chromium; on a terminal it asks first.
+Without options, the stages slow, browser and e2e run a selection (scripts/testing/default-tests.txt).
+If no browser is found, runs the other stages and then installs Chromium; on a terminal it asks first.
 
 Options:
-  --only STAGE       run one stage (unit includes slow; e2e builds first)
+  --all              run every test, with the chaos campaigns at ten times their size, as CI does
+  --only STAGE       run every test of one stage (unit includes slow; e2e builds first)
   --quick            run check, and the unit tests that need no browser, real server or long campaign
   --no-install       never install a browser; fail if a stage needs one and there is none
-  --install-engines  try to install Firefox and WebKit with apt-get, for the cross-browser tests
-  --whole-campaigns  run the chaos campaigns at ten times their size, as CI does
+  --install-engines  try to install Firefox and WebKit with apt-get, and run every test
+  --whole-campaigns  another name for --all
   -h, --help         print this text
 
 Environment:
@@ -82,6 +81,7 @@ function readOptions() {
   const { values } = parseArgs({
     options: {
       only: { type: 'string' },
+      all: flag,
       quick: flag,
       'no-install': flag,
       'install-engines': flag,
@@ -90,13 +90,15 @@ function readOptions() {
     },
   });
   if (values.only !== undefined && !STAGE_NAMES.includes(values.only)) throw new Error(`--only is one of ${STAGE_NAMES.join(', ')}.`);
-  if (values.quick && (values.only !== undefined || values['whole-campaigns'] || values['install-engines']))
-    throw new Error('--quick cannot be combined with --only, --whole-campaigns or --install-engines.');
+  const all = values.all || values['whole-campaigns'];
+  const isUnfiltered = all || values.only !== undefined || values['install-engines'];
+  if (values.quick && isUnfiltered)
+    throw new Error('--quick cannot be combined with --all, --only, --whole-campaigns or --install-engines.');
   if (values['no-install'] && values['install-engines']) throw new Error('--no-install and --install-engines contradict each other.');
-  return values;
+  return { ...values, all, isUnfiltered };
 }
 
-/** Goes on beside the stages that need no engine. Gives what waits for its end, and prints what it said. */
+/** Installs Firefox and WebKit in the background. Returns a function that waits for the installer and prints its output. */
 function installEngines() {
   const [program, args] = node('scripts/testing/find-engines.mjs');
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -106,10 +108,10 @@ function installEngines() {
 
 function counted(stage) {
   try {
-    return stage.count(JSON.parse(readFileSync(resolve(results, stage.report), 'utf8')));
+    return stage.read(JSON.parse(readFileSync(resolve(results, stage.report), 'utf8')));
   } catch {
     // No report: the stage ended before its first test.
-    return { passed: 0, failed: 0, skipped: 0 };
+    return NO_TESTS;
   }
 }
 
@@ -117,22 +119,42 @@ function counted(stage) {
 const BEGAN = performance.now();
 const minutes = (from) => `${((performance.now() - from) / 60_000).toFixed(1)} min`;
 
-function run(stage, place, { length }) {
-  console.log(`\n── ${stage.name}: stage ${place + 1} of ${length}, after ${minutes(BEGAN)}`);
+function run(stage, selection = []) {
+  // The report of an earlier run must never be counted for this one.
+  if (stage.report !== undefined) rmSync(resolve(results, stage.report), { force: true });
   const began = performance.now();
   const [program, args] = stage.command;
-  const { status } = spawnSync(program, args, { cwd: root, stdio: 'inherit', env: { ...process.env, ...stage.env } });
-  const counts = stage.count === undefined ? { passed: 0, failed: 0, skipped: 0 } : counted(stage);
+  const { status } = spawnSync(program, [...args, ...selection], { cwd: root, stdio: 'inherit', env: { ...process.env, ...stage.env } });
+  const counts = stage.read === undefined ? NO_TESTS : counted(stage);
   const failed = status !== 0 && counts.failed === 0 ? 1 : counts.failed;
   return { name: stage.name, ...counts, failed, seconds: (performance.now() - began) / 1000 };
+}
+
+/** Finds or installs a browser and starts it once. Returns the error message if that fails. */
+async function prepareBrowser(options) {
+  try {
+    ensureBrowser({ mayInstall: !options['no-install'] });
+    await tryBrowser();
+    return undefined;
+  } catch (error) {
+    return error.message;
+  }
+}
+
+function printSlowest(outcomes) {
+  const files = outcomes.flatMap((outcome) => outcome.files).sort((a, b) => b.millis - a.millis);
+  if (files.length > 0) console.log('\nThe slowest files:');
+  for (const { path, millis } of files.slice(0, 10))
+    console.log(`${(millis / 1000).toFixed(1).padStart(7)} s  ${relative(root, resolve(root, path))}`);
 }
 
 function summary(outcomes) {
   const total = (key) => outcomes.reduce((sum, outcome) => sum + outcome[key], 0);
   console.log('');
-  for (const { name, passed, failed, skipped, seconds } of outcomes) {
+  for (const { name, passed, failed, skipped, seconds, problem } of outcomes) {
     const tests = passed + failed + skipped > 0 ? `${passed} passed, ${failed} failed, ${skipped} skipped` : 'passed';
-    console.log(`${failed > 0 ? '✗' : '✓'} ${name.padEnd(8)} ${tests} (${seconds.toFixed(1)} s)`);
+    const result = problem === undefined ? `${tests} (${seconds.toFixed(1)} s)` : `not run. ${problem}`;
+    console.log(`${failed > 0 ? '✗' : '✓'} ${name.padEnd(8)} ${result}`);
   }
   const skipped = total('skipped');
   console.log(`\n${total('passed')} passed, ${total('failed')} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
@@ -143,17 +165,21 @@ async function runStages(options) {
   const stages = (options.quick ? QUICK_STAGES : STAGES).filter(({ name, for: others }) =>
     [undefined, name, ...(others ?? [])].includes(options.only),
   );
-  if (options['whole-campaigns']) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
-  if (stages.some((stage) => stage.needsBrowser)) ensureBrowser({ mayInstall: !options['no-install'] });
-  // Reports of an earlier run must never be counted for this one.
-  rmSync(results, { recursive: true, force: true });
-  mkdirSync(results, { recursive: true });
+  if (options.all) process.env.FLOTILLA_WHOLE_CAMPAIGNS = 'yes';
   const installed = options['install-engines'] && stages.some((stage) => stage.needsEngines) ? installEngines() : undefined;
   const outcomes = [];
+  let problem;
   for (const [place, stage] of stages.entries()) {
-    if (stage.needsEngines) await installed?.();
-    outcomes.push(run(stage, place, stages));
+    console.log(`\n── ${stage.name}: stage ${place + 1} of ${stages.length}, after ${minutes(BEGAN)}`);
+    if (stage === stages.find(({ needsBrowser }) => needsBrowser)) {
+      // Only one apt-get can run at a time.
+      await installed?.();
+      problem = await prepareBrowser(options);
+    }
+    if (stage.needsBrowser && problem !== undefined) outcomes.push({ name: stage.name, ...NO_TESTS, failed: 1, problem });
+    else outcomes.push(run(stage, options.isUnfiltered ? [] : DEFAULT_ARGUMENTS[stage.name]));
   }
+  printSlowest(outcomes);
   console.log(`\nall stages: ${minutes(BEGAN)}`);
   if (!process.env.FLOTILLA_EXTERNAL_DATA && stages.some(({ name }) => name === 'unit')) {
     console.log('Tests of optional external data were skipped: FLOTILLA_EXTERNAL_DATA is unset (see recordings/README.md).');

@@ -162,7 +162,7 @@ test('the log of a real etcd is dropped on the page as its folder, stepped throu
   await expect(page.getByRole('alert')).toContainText('None of these files is an etcd WAL segment');
 });
 
-test('a snapshot file and the directory of a restored member show their keys', async ({ page }) => {
+test('a snapshot file and the directory of a restored member show their keys', { tag: '@default' }, async ({ page }) => {
   const recorded = 'src/features/etcd/core/real/recorded-restored';
   await openCluster(page);
   await new ClusterPage(page).show('etcd');
@@ -250,7 +250,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the quorum is lost for good, a backup is restored, and its keys are read back', async ({ page }) => {
+test('the quorum is lost for good, a backup is restored, and its keys are read back', { tag: '@guide-recovery' }, async ({ page }) => {
   const cluster = await openCluster(page);
   const terminals = new Terminals(page);
   await terminals.type('etcdctl put city Berlin && etcdctl snapshot save backup.db', 'Snapshot saved at backup.db');

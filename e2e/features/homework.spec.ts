@@ -145,7 +145,7 @@ test('a cut link is reported; a lone Word file and a class archive with an overs
   await expect(region(page, 'Not counted')).toContainText('class.zip/bob/project.zip');
 });
 
-test('variants are printed in black and white, with the key on its own page', async ({ page }) => {
+test('variants are printed in black and white, with the key on its own page', { tag: '@default' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
@@ -170,7 +170,7 @@ test('variants are printed in black and white, with the key on its own page', as
   expect((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 });
 
-test('a Canvas gradebook comes back with the scores that the lecturer decided', async ({ page }) => {
+test('a Canvas gradebook comes back with the scores that the lecturer decided', { tag: '@default' }, async ({ page }) => {
   const result = JSON.parse(golden('result-v1.json'));
   const gradebook = [
     'Student,ID,SIS User ID,SIS Login ID,Section',

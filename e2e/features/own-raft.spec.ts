@@ -38,7 +38,7 @@ async function checkAndRunExercise(page: Page): Promise<void> {
 
 test.beforeEach(() => test.setTimeout(600_000));
 
-test('edit, Check, step to the mistake, share, fix and pass', async ({ page, browser }) => {
+test('edit, Check, step to the mistake, share, fix and pass', { tag: '@guide-lab' }, async ({ page, browser }) => {
   const cluster = await open(page);
   await button(page, 'Check').click();
   await expect(verdict(page)).toContainText('it always needs a running timer', SLOW);

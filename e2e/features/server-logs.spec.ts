@@ -9,10 +9,9 @@ import { expect, type Locator, type Page, test } from '../support/test.ts';
 const FILES = Object.fromEntries(Object.entries(LEADER_KILLED).map(([name, lines]) => [name, lines.join('\n')]));
 const CAUSE = 'The process of the leader m1 ended at 12:00:10; m3 became leader after 1.5 s.';
 
-test('three dropped logs tell the cause with its lines, the simulator plays the same faults, and a link shows it to others', async ({
-  page,
-  browser,
-}) => {
+test('three dropped logs tell the cause with its lines, the simulator plays the same faults, and a link shows it to others', {
+  tag: '@guide-incident',
+}, async ({ page, browser }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await letAllFall(page, FILES);

@@ -65,10 +65,9 @@ async function assign(page: Page): Promise<string> {
   return shownLink(page);
 }
 
-test('one week: write, assign, begin on a phone, continue on a laptop, hand in twice, grade, read the gradebook', async ({
-  page,
-  browser,
-}) => {
+test('one week: write, assign, begin on a phone, continue on a laptop, hand in twice, grade, read the gradebook', {
+  tag: '@guide-homework',
+}, async ({ page, browser }) => {
   test.slow();
   const link = await assign(page);
   const [first, second] = ELECTION_LESSON.questions;
@@ -161,7 +160,7 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
   await expect(region(page, 'Answer key')).toContainText(/Question 1\.1: .*Entry 4 of term 2 is/);
 });
 
-test('a lecture is presented as one, from its link in another browser', async ({ page, browser }) => {
+test('a lecture is presented as one, from its link in another browser', { tag: '@guide-lecture' }, async ({ page, browser }) => {
   await startDraft(page, /^New lesson/, 'Welcome');
   await addScene(page, 'Hello', 'Five followers.');
   await button(page, 'Back to Teach').click();
@@ -171,6 +170,7 @@ test('a lecture is presented as one, from its link in another browser', async ({
   await page.getByRole('combobox', { name: 'Lesson or scenario' }).selectOption('preset/leader-crash');
   await button(page, 'Add to the lecture').click();
   await page.reload();
+  await expect(page.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
   await expectNoViolation(page, ['light', 'dark'], 'a lecture', 'main');
 
   const hall = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();

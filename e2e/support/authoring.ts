@@ -98,7 +98,7 @@ export async function authorElectionLesson(page: Page): Promise<string> {
 /** Opens a link in a new browser profile on a phone. */
 export async function openOnPhone(browser: Browser, link: string): Promise<Page> {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
-  const page = await (await browser.newContext({ ...phone, reducedMotion: 'reduce', serviceWorkers: 'block' })).newPage();
+  const page = await (await browser.newContext({ ...phone, reducedMotion: 'reduce' })).newPage();
   await page.goto(link);
   return page;
 }

@@ -3,7 +3,7 @@
  * never asks any other origin for anything.
  */
 // biome-ignore lint/style/noRestrictedImports: this is the file that all others take it from.
-import { type Browser, type BrowserContext, type BrowserContextOptions, test as base, type Request } from 'playwright/test';
+import { type Browser, type BrowserContext, type BrowserContextOptions, test as base, type Request, type TestInfo } from 'playwright/test';
 import { ReusedTab } from './reused-tab.ts';
 
 export { type BrowserContext, chromium, type Locator, type Page } from 'playwright/test';
@@ -34,15 +34,23 @@ interface Tabs {
 /** Tabs that wait for the next journey with the same options. E2E_NEW_TABS=yes: every journey has a new one. */
 const waiting = new Map<string, ReusedTab>();
 
+/** A test with a tag such as `@guide-lab` loads the page as users do: in a new tab, with the service worker and prefetching. */
+const isGuide = ({ tags }: TestInfo): boolean => tags.some((tag) => tag.startsWith('@guide'));
+
 export const test = base.extend<Watch & Tabs, { watched: null }>({
+  serviceWorkers: ({ serviceWorkers }, use, info) => use(isGuide(info) ? 'allow' : serviceWorkers),
   tab: async ({ browser, savesData, _combinedContextOptions: options }, use, info) => {
-    const key = JSON.stringify([options, savesData]);
+    const key = JSON.stringify([options, savesData, isGuide(info)]);
     const tab = waiting.get(key) ?? (await ReusedTab.open(await browser.newContext(options), options));
     waiting.delete(key);
     await use(tab);
     // After a failure Playwright describes the page as it is, and then ends this process with its browser.
     if (info.status !== info.expectedStatus) return;
-    if (!process.env.E2E_NEW_TABS && (await tab.reset())) waiting.set(key, tab);
+    if (isGuide(info))
+      await base.expect
+        .poll(() => browser.contexts().flatMap((each) => each.serviceWorkers()).length, 'a service worker runs')
+        .toBeGreaterThan(0);
+    else if (!process.env.E2E_NEW_TABS && (await tab.reset())) waiting.set(key, tab);
     const kept = [...waiting.values()].map(({ page }) => page.context());
     for (const context of browser.contexts()) if (!kept.includes(context)) await context.close();
   },
@@ -64,9 +72,9 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
   ],
   savesData: [true, { option: true }],
   complaints: [
-    async ({ savesData }, use) => {
+    async ({ savesData }, use, info) => {
       complaints = [];
-      isSavingData = savesData;
+      isSavingData = savesData && !isGuide(info);
       await use(complaints);
       base.expect(complaints, 'no breach of the policy, and nothing asked of another origin').toEqual([]);
     },

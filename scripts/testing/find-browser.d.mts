@@ -10,3 +10,5 @@ export function ensureBrowser(options?: {
   install?: () => void;
 }): string;
 export function onPath(names: readonly string[]): string | undefined;
+export function usualPaths(platform?: string, env?: NodeJS.ProcessEnv): string[];
+export function tryBrowser(): Promise<void>;

@@ -1,12 +1,12 @@
 /**
  * Finds the browser that the tests run in, and installs one where there is none.
  *
- * Order: FLOTILLA_CHROMIUM, Playwright's own download, a Chromium, Chrome or Edge on PATH. The configurations of Vitest and
- * Playwright call `findBrowser` (never installs); the test command calls `ensureBrowser` first.
+ * Order: FLOTILLA_CHROMIUM, Playwright's own download, a Chromium, Chrome or Edge on PATH or in its usual folder. The configurations of Vitest and
+ * Playwright call `findBrowser` (never installs); the test command calls `ensureBrowser` before them.
  */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readSync, writeSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { delimiter, join, resolve, win32 } from 'node:path';
 import { isatty } from 'node:tty';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright';
@@ -82,6 +82,18 @@ export function onPath(names) {
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
 }
 
+/** Returns the usual paths of browsers on macOS and Windows, where they are not on PATH. */
+export function usualPaths(platform = process.platform, env = process.env) {
+  if (platform === 'darwin') {
+    const apps = ['Google Chrome', 'Chromium', 'Microsoft Edge'].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`);
+    return apps.flatMap((app) => [app, `${env.HOME}${app}`]);
+  }
+  if (platform !== 'win32') return [];
+  const folders = [env.ProgramFiles, env['ProgramFiles(x86)'], env.LOCALAPPDATA].filter(Boolean);
+  const programs = ['Google/Chrome/Application/chrome.exe', 'Chromium/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'];
+  return programs.flatMap((program) => folders.map((folder) => win32.join(folder, program)));
+}
+
 /** Path of a browser, or undefined. Throws when FLOTILLA_CHROMIUM names no program. */
 export function findBrowser() {
   const named = process.env.FLOTILLA_CHROMIUM;
@@ -90,7 +102,7 @@ export function findBrowser() {
     throw new Error(`FLOTILLA_CHROMIUM is ${named}, which is no program: name a Chromium's executable, or unset it.`);
   }
   const own = chromium.executablePath();
-  return own && existsSync(own) ? own : onPath(NAMES);
+  return own && existsSync(own) ? own : (onPath(NAMES) ?? usualPaths().find(isExecutable));
 }
 
 /** The launch options of Playwright; without a browser Playwright itself says what is missing. */
@@ -164,6 +176,19 @@ export function ensureBrowser({
   const installed = find();
   if (installed === undefined) throw new Error(`Chromium could not be installed. ${INSTALL_YOURSELF}`);
   return installed;
+}
+
+/** Starts the browser once. Throws with advice if it fails, as a downloaded Chromium does without its system libraries. */
+export async function tryBrowser() {
+  const options = windowlessOptions();
+  try {
+    await (await chromium.launch(options)).close();
+  } catch (error) {
+    console.error(error.message);
+    throw new Error(
+      `${options.executablePath} does not start. On Linux, "npx playwright install-deps chromium" adds missing libraries. ${INSTALL_YOURSELF}`,
+    );
+  }
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

@@ -1,10 +1,10 @@
 /** The options of `npm test`, and when it installs a browser. No test here installs anything. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { ensureBrowser } from './find-browser.mjs';
+import { ensureBrowser, usualPaths } from './find-browser.mjs';
 
 const emptyFolder = mkdtempSync(join(tmpdir(), 'no-browser-'));
 afterAll(() => rmSync(emptyFolder, { recursive: true }));
@@ -18,13 +18,21 @@ function runTestCommand(...args: readonly string[]) {
 test('--help lists the options and runs nothing', () => {
   const { stdout, status } = runTestCommand('--help', '--no-install');
   expect(status).toBe(0);
-  expect(stdout.match(/--[a-z-]+/g)).toEqual(['--only', '--quick', '--no-install', '--install-engines', '--whole-campaigns', '--help']);
+  expect(stdout.match(/--[a-z-]+(?= .* )/g)).toEqual([
+    '--all',
+    '--only',
+    '--quick',
+    '--no-install',
+    '--install-engines',
+    '--whole-campaigns',
+    '--help',
+  ]);
 });
 
 test.each([
-  [[], '--no-install forbids installing one'],
+  [['--quick', '--all'], '--quick cannot be combined'],
   [['--install-engines'], 'contradict'],
-  [['--only=everything'], '--only is one of check, unit, slow, browser, build, e2e.'],
+  [['--only=everything'], '--only is one of check, unit, slow, build, browser, e2e.'],
   [['--quick', '--only=unit'], '--quick cannot be combined'],
   [['--fast'], "'--fast'"],
 ])('--no-install with %j fails before the first stage', (args, message) => {
@@ -33,6 +41,20 @@ test.each([
     stdout: '0 passed, 1 failed\n',
     stderr: expect.stringContaining(message),
   });
+});
+
+// A browser in its usual folder cannot be hidden from the command.
+test.skipIf(usualPaths().some(existsSync))('a stage without its browser fails, and the summary says what to install', () => {
+  const { status, stdout } = runTestCommand('--no-install', '--only=browser');
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/✗ browser +not run\. .*--no-install forbids installing one\. Install Chromium.*\n\n0 passed, 1 failed\n$/);
+});
+
+test('Chrome is looked for where macOS and Windows install it', () => {
+  expect(usualPaths('darwin', { HOME: '/Users/ada' })[0]).toBe('/Applications/Google Chrome.app/Contents/MacOS/Google Chrome');
+  expect(usualPaths('win32', { ProgramFiles: 'C:\\Program Files' })[0]).toBe(
+    String.raw`C:\Program Files\Google\Chrome\Application\chrome.exe`,
+  );
 });
 
 /** Returns the steps that `ensureBrowser` takes, and then its result or error message. */

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { filesUnder } from '../checks/literals.ts';
+import { DEFAULT_ARGUMENTS, DEFAULT_TESTS } from './default-tests.mjs';
 import { SLOW_TESTS } from './slow-tests.ts';
 
 const TESTS = ['src', 'scripts'].flatMap((folder) => filesUnder(folder, /\.test\.ts$/)).map((path) => path.replaceAll('\\', '/'));
@@ -11,6 +12,11 @@ const matching = (pattern) => TESTS.filter((path) => !path.endsWith('tiers.test.
 test('the quick tier leaves out only files that exist, and every test of a real etcd', () => {
   expect(SLOW_TESTS.filter((path) => !existsSync(path))).toEqual([]);
   expect(matching(/skipsRealEtcd/).filter((path) => !SLOW_TESTS.some((slow) => path.endsWith(slow)))).toEqual([]);
+});
+
+test('the default selection names only files that exist, and no quick unit test', () => {
+  expect(DEFAULT_TESTS.filter((path) => !existsSync(path))).toEqual([]);
+  expect(SLOW_TESTS).toEqual(expect.arrayContaining(DEFAULT_ARGUMENTS.slow));
 });
 
 test('in the quick tier, Vitest selects every unit test file except the slow ones', () => {

@@ -1,0 +1,13 @@
+/** The tests that `npm test` selects without `--all`, as arguments for each stage. */
+import { readFileSync } from 'node:fs';
+
+export const DEFAULT_TESTS = readFileSync(new URL('default-tests.txt', import.meta.url), 'utf8').match(/^[^#\s]\S*/gm);
+
+/** Playwright matches the project's name, the path under e2e, the title and the tags, joined by spaces. */
+const specPattern = (path) => ` ${path.slice('e2e/'.length).replaceAll('.', '\\.').replaceAll('/', '[\\\\/]')} `;
+
+export const DEFAULT_ARGUMENTS = {
+  slow: DEFAULT_TESTS.filter((path) => /(?<!\.browser)\.test\.ts$/.test(path)),
+  browser: DEFAULT_TESTS.filter((path) => path.endsWith('.browser.test.ts')),
+  e2e: ['--grep', ['@guide', '@default', ...DEFAULT_TESTS.filter((path) => path.startsWith('e2e/')).map(specPattern)].join('|')],
+};
