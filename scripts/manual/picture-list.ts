@@ -1,4 +1,5 @@
 /** What each picture of the manual shows, and how a user gets there. */
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 
 interface Picture {
@@ -42,6 +43,38 @@ async function numberParts(page: Page): Promise<void> {
   }, PARTS);
 }
 
+async function answerQuestion(page: Page): Promise<void> {
+  await click(page, 'Add questions');
+  await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
+  await page.reload();
+  const link = page.getByRole('textbox', { name: 'Link', exact: true }).and(page.locator('[value*="homework="]'));
+  await page.goto(await link.inputValue());
+  await page.getByRole('textbox', { name: 'Student id' }).fill('s1234');
+  await page.getByRole('textbox', { name: 'Name' }).fill('Ada');
+  await click(page, 'Begin');
+  await page.getByRole('checkbox', { name: 'Node 2' }).first().check();
+  await click(page, 'Submit answer');
+}
+
+async function gradeResults(page: Page): Promise<void> {
+  const [assignment, result] = ['assignment', 'result'].map((name) =>
+    JSON.parse(readFileSync(`src/features/homework/core/golden/${name}-v1.json`, 'utf8')),
+  );
+  // Generated questions differ by student, so these two have answered only the others.
+  const files = [
+    assignment,
+    result,
+    { ...result, student: 's1235', name: 'Ben', answers: { '1.1': '1' }, score: 2 },
+    { ...result, student: 's1236', name: 'Chen', answers: { '1.1': '2' }, score: 1 },
+  ].map((content) => ({
+    name: `${content.student ?? 'week-3'}.json`,
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify(content)),
+  }));
+  await page.locator('main input[type="file"]').first().setInputFiles(files);
+  await page.getByRole('region', { name: 'Results', exact: true }).getByText('Chen').waitFor();
+}
+
 export const PICTURES: Readonly<Record<string, Picture>> = {
   screen: { address: '#leader-crash?step=116', prepare: numberParts },
   'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },
@@ -56,6 +89,8 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
     },
   },
   assignment: { address: '#teach', prepare: (page) => click(page, /^New assignment/) },
+  answering: { address: '#assignment', prepare: answerQuestion },
+  grading: { address: '#grade', prepare: gradeResults },
   code: {
     address: '#?screen=code&exercise=two-votes',
     prepare: async (page) => {

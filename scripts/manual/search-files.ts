@@ -15,13 +15,17 @@ interface Section {
 }
 
 export function searchFiles(pages: readonly Page[]): readonly (readonly [name: string, content: string])[] {
-  const sections = pages.filter(({ path }) => path !== INDEX).flatMap(sectionsOf);
   return [
     ['search.js', readFileSync(resolve(ROOT, 'scripts/manual/search.js'), 'utf8')],
-    ['sections.js', `export const sections = ${JSON.stringify(sections)};\n`],
+    ['search-index.js', readFileSync(resolve(ROOT, 'scripts/manual/search-index.js'), 'utf8')],
+    ['sections.js', `export const sections = ${JSON.stringify(searchSections(pages))};\n`],
     ['minisearch.js', readFileSync(LIBRARY, 'utf8').replace(/^\/\/# sourceMappingURL=.*/m, '')],
     [NOTICES, notices([LIBRARY])],
   ];
+}
+
+export function searchSections(pages: readonly Page[]): readonly Section[] {
+  return pages.filter(({ path }) => path !== INDEX).flatMap(sectionsOf);
 }
 
 function sectionsOf(page: Page): readonly Section[] {

@@ -1,4 +1,6 @@
 /** Searches the manual as the reader types. The library and the text load with the first key. */
+import { createSearch } from './search-index.js';
+
 const field = document.getElementById('search');
 const results = document.getElementById('results');
 const MAX_RESULTS = 20;
@@ -10,15 +12,7 @@ let loading;
 
 async function loadIndex() {
   const [{ default: MiniSearch }, { sections }] = await Promise.all([import('./minisearch.js'), import('./sections.js')]);
-  const index = new MiniSearch({
-    fields: ['page', 'title', 'text'],
-    storeFields: ['page', 'title', 'text'],
-    // Chinese has no spaces, so each character is a term.
-    tokenize: (text) => text.match(/\p{Script=Han}|[\p{Script=Latin}\d]+/gu) ?? [],
-    searchOptions: { boost: { title: 4, page: 2 }, prefix: true, fuzzy: (term) => (term.length > 5 ? 1 : false), combineWith: 'AND' },
-  });
-  index.addAll(sections);
-  return index;
+  return createSearch(MiniSearch, sections);
 }
 
 function element(name, ...children) {
@@ -38,13 +32,13 @@ function resultItem({ id, page, title, text, terms }) {
 
 async function search() {
   loading ??= loadIndex();
-  const index = await loading.catch(() => undefined);
+  const find = await loading.catch(() => undefined);
   const query = field.value.trim();
-  const found = index?.search(query).slice(0, MAX_RESULTS) ?? [];
+  const found = find?.(query).slice(0, MAX_RESULTS) ?? [];
   const count = found.length === 0 ? `Nothing was found for “${query}”.` : `Best matches: ${found.length}`;
   results.hidden = query === '';
   window.scrollTo(0, 0);
-  results.querySelector('p').textContent = index === undefined ? 'The search could not be loaded. Check the connection and reload.' : count;
+  results.querySelector('p').textContent = find === undefined ? 'The search could not be loaded. Check the connection and reload.' : count;
   results.querySelector('ol').replaceChildren(...found.map(resultItem));
 }
 

@@ -1,8 +1,6 @@
 /**
- * One event of a machine as small steps, in the order in which the machine did them: told by two frames and by what is remembered of the machine.
- *
- * Facts stand in the order in which they happened; messages stand in the order sent. What is to be found out is where between the facts the
- * messages left: the node loop (process.ts) works in rounds, and each round has its fixed order.
+ * Splits one event of a node into small steps, from two frames and the node's remembered state. Facts and messages are each in order;
+ * they are interleaved by following the fixed order of a round of the node loop (process.ts).
  */
 import type { AnyFact } from '#node';
 import { brokenRules, type Index, type MessageType, membersOf } from '#raft';
@@ -484,8 +482,7 @@ class Reader {
   private tellEntries(): void {
     this.toldLog = true;
     const last = lastBefore(this.frame, this.was, this.now);
-    const now = this.end;
-    if (now > last) this.add('append', { from: last + 1, to: now });
+    if (this.end > last) this.add('append', { from: last + 1, to: this.end });
   }
 
   // Facts.
