@@ -27,17 +27,22 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     await new ClusterPage(page).open('#leader-crash?step=60', 'learn');
     const buttons = await page.locator('button[aria-haspopup="dialog"][aria-expanded]').all();
-    expect(buttons.length).toBeGreaterThanOrEqual(5);
+    expect(buttons.length).toBeGreaterThanOrEqual(viewport.width < 900 ? 4 : 5);
+    const gap = 8 * (await page.evaluate(() => Number(getComputedStyle(document.documentElement).zoom)));
     for (const button of buttons) {
       await button.click();
       await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 0.99 });
       await expect(async () => {
         const [face, menu] = [await button.boundingBox(), await page.getByRole('dialog').boundingBox()];
-        expect(Math.max(menu.y - face.y - face.height, face.y - menu.y - menu.height)).toBeCloseTo(8, -0.5);
+        expect(Math.max(menu.y - face.y - face.height, face.y - menu.y - menu.height)).toBeCloseTo(gap, -0.5);
       }).toPass({ timeout: 5_000 });
       await page.keyboard.press('Escape');
       await expect(button).toBeFocused();
     }
+    if (viewport.width < 900) return;
+    const { x, y, width, height } = await page.locator('[data-mark="node"][data-node="1"] > :first-child').boundingBox();
+    await page.mouse.click(x + width / 2, y + height / 2, { button: 'right' });
+    await expect.poll(async () => (await page.getByRole('menu').first().boundingBox()).x).toBeCloseTo(x + width / 2 + gap, -0.5);
   });
 }
 
