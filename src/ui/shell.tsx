@@ -22,3 +22,12 @@ export function Shell({ session, children }: { readonly session: Session; readon
     </FailureBoundary>
   );
 }
+
+/** The texts and styles of a page that shows no run, such as the speaker window. */
+export function PlainShell({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <WithWords>
+      <Suspense>{children}</Suspense>
+    </WithWords>
+  );
+}

@@ -10,6 +10,7 @@ import { lazy } from '../loading/lazy.ts';
 import { ScreenPage } from '../screens/screen-page.tsx';
 import { useText } from '../session-context.tsx';
 import { openLesson } from '../state/open-lesson.ts';
+import { CourseCard } from './course-list.tsx';
 import styles from './learn-screen.module.css';
 import { forgetProgress, isDone, nextExercise, type Progress, useProgress } from './progress.ts';
 import { lessonLink } from './titles.ts';
@@ -95,26 +96,6 @@ interface CardProps {
   readonly children: ReactNode;
 }
 
-function Card({ of, number, title, about, children }: CardProps) {
-  return (
-    <li>
-      <a
-        className={styles.line}
-        href={lessonLink(of)}
-        onClick={(event) => {
-          // A new tab, or the address to send to somebody, is the link's own.
-          if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-          event.preventDefault();
-          openLesson(of);
-        }}
-      >
-        <span className={styles.number}>{number}</span>
-        <span>
-          <strong>{title}</strong>
-          <small>{about}</small>
-        </span>
-        {children}
-      </a>
-    </li>
-  );
+function Card({ of, ...card }: CardProps): ReactNode {
+  return <CourseCard {...card} href={lessonLink(of)} onOpen={() => openLesson(of)} />;
 }

@@ -1,7 +1,7 @@
 /** What the course shows on the picture: a ring around nodes, and what has not been explained yet is hidden. */
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '#raft';
-import { formatView, type LessonStep, type Point, parseView } from '#scenario';
+import { type CourseRun, formatView, type LessonStep, type Point, parseView } from '#scenario';
 import { setLessonView } from '../current-view.ts';
 import { useSession } from '../session-context.tsx';
 import { leadInside } from '../stage/zoom/inside.ts';
@@ -105,4 +105,21 @@ export function useAsking(isAsking: boolean): void {
     setAsking(isAsking);
     return () => setAsking(false);
   }, [isAsking]);
+}
+
+/** A position in a lesson. `step` is undefined before the first step and at the end. */
+interface LessonPosition {
+  readonly run: CourseRun;
+  readonly step: LessonStep | undefined;
+  readonly isEnd: boolean;
+  /** The step's question is open. */
+  readonly isAsked: boolean;
+}
+
+/** Makes the stage follow a lesson that a feature drives: it shows the step's view, and hides what the lesson or its question holds back. */
+export function useLessonOnStage(position: LessonPosition | undefined): void {
+  useOnPage('lesson', position?.run.of.kind ?? '');
+  useHidden(position?.run.file.course.hide ?? []);
+  useAsking(position?.step?.question !== undefined);
+  useStepView(position?.step ?? (position?.isEnd ? undefined : position?.run.steps[0]), true, position?.isAsked);
 }

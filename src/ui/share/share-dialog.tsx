@@ -7,19 +7,17 @@ import { Button } from '../controls/button.tsx';
 import { Dialog } from '../controls/dialog.tsx';
 import { DownloadHint } from '../files/download-hint.tsx';
 import { useWork, type Work } from '../files/work.ts';
-import { lazy } from '../loading/lazy.ts';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
 import { copyText } from './copy.ts';
 import { EmbedCode } from './embed-code.tsx';
+import { QrCode } from './lazy-qr.ts';
 import { LocalAddress } from './local-address.tsx';
 import { isTooLong, LONG_LINK } from './moment.ts';
 import { openSources } from './open-file.ts';
 import styles from './share.module.css';
 import { useMoment } from './use-moment.tsx';
-
-const QrCode = lazy(async () => (await import('./qr.tsx')).QrCode);
 
 interface ShareProps {
   readonly onClose: () => void;

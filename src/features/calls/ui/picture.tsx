@@ -1,9 +1,9 @@
 /** The calls as a picture, with the verdict of each key. */
 
 import { useWords } from '#ui/feature-text.ts';
-import { TakeButtons, type TakeProps, useDrawn } from '#ui/files/take.tsx';
+import { TakeButtons, type TakeProps, useDrawn } from '#ui/kit/pictures.ts';
+import { useRunIndex } from '#ui/kit/run.ts';
 import { useFrame } from '#ui/session-context.tsx';
-import { useRunIndex } from '#ui/state/run-index.ts';
 import { CALLS_WORDS } from '../text/index.ts';
 import { callsDrawing, historyScene, keyLines, xAt } from '../view/index.ts';
 import styles from './calls.module.css';

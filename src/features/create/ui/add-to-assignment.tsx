@@ -6,7 +6,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Dialog } from '#ui/controls/dialog.tsx';
 import type { LessonOffer } from '#ui/feature.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { useAuthoredWork } from '#ui/files/authored-work.ts';
+import { useAuthoredWork } from '#ui/kit/stored-work.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 

@@ -3,9 +3,9 @@
 import { useEffect, useState } from 'react';
 import { type CourseRun, loadLessonOptions, type Outline, outlineOf, type PlayedLesson, playLesson } from '#scenario';
 import type { Finding } from '#ui/editor/raft-editor.tsx';
-import { inPieces } from '#ui/files/in-pieces.ts';
 import { features } from '#ui/installed-features.ts';
-import { currentCatalogue } from '#ui/language/language.ts';
+import { inPieces } from '#ui/kit/files.ts';
+import { currentCatalogue } from '#ui/kit/language.ts';
 import { fileProblemText, fileTroubleText, fileWarningText } from '#view/export';
 import type { CreateText } from '../text/index.ts';
 

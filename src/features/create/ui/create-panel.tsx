@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { ScreenAside } from '#ui/screens/screen-aside.tsx';
+import { ScreenAside } from '#ui/kit/screens.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
 import { DraftEditor } from './draft-editor.tsx';

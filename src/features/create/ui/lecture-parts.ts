@@ -1,7 +1,6 @@
 /** The titles of a lecture's parts, and opening one as a lesson that leads on to the next. */
 import { courseFile, presetWords, saidIn } from '#scenario';
-import { openLessonSource } from '#ui/lesson/open-source.ts';
-import { leaveLesson } from '#ui/state/open-lesson.ts';
+import { leaveLesson, openLessonSource } from '#ui/kit/lesson.ts';
 import type { CreateText } from '../text/index.ts';
 import { titleOf } from './authored.ts';
 import { type Lecture, type Part, sourceOf } from './lecture.ts';

@@ -1,7 +1,7 @@
 /** Starts and opens drafts. A new text always becomes a new draft, so nothing that is opened can replace one. */
 import { currentRoute, navigate } from '#page/route.ts';
 import { workStore } from '#page/work/store.ts';
-import { forgetLeftLesson } from '#ui/state/open-lesson.ts';
+import { forgetLeftLesson } from '#ui/kit/lesson.ts';
 import { LessonDrafts } from './lesson-drafts.ts';
 
 export const drafts = new LessonDrafts(workStore);

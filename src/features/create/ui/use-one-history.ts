@@ -1,10 +1,9 @@
 /** Makes the draft's history the only one while it is open: for its buttons, for the page's Undo and Redo, and in its text fields. */
 import { useEffect } from 'react';
 import type { Outline } from '#scenario';
-import { latinKey } from '#ui/controls/latin-key.ts';
-import { isTextField } from '#ui/keys/text-field.ts';
+import { isTextField, latinKey } from '#ui/kit/keyboard.ts';
+import { draftHistory, type UndoHistory } from '#ui/kit/lesson.ts';
 import { useSession } from '#ui/session-context.tsx';
-import { draftHistory, type UndoHistory } from '#ui/state/playable-draft.ts';
 import { OTHER_RUN, SAME_RUN, type StageSync } from './stage-sync.ts';
 import type { DraftState } from './use-draft.ts';
 

@@ -2,35 +2,21 @@
 
 import { useEffect } from 'react';
 import { currentUrl } from '#page/address.ts';
-import { type ScreenRoute, startRouter, useRoute } from '#page/route.ts';
-import { openEmbeddedSession } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
-import { features } from '#ui/installed-features.ts';
-import { ShortcutListener } from '#ui/keys/shortcut-listener.ts';
-import { Workspace } from '#ui/layout/workspace.tsx';
-import { Overlays } from '#ui/overlays/overlays.tsx';
-import { ScreenBody } from '#ui/screens/screen-body.tsx';
-import { LAB_SCREEN, LESSON_SCREEN, SCREENS, screenNamed } from '#ui/screens/screen-list.ts';
+import { Shell, startEmbeddedSession } from '#ui/kit/app.ts';
+import { useLesson } from '#ui/kit/lesson.ts';
+import { lessonAddress, momentAddress } from '#ui/kit/links.ts';
+import { Stage } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
-import { lessonAddress } from '#ui/share/lesson-address.ts';
-import { momentAddress } from '#ui/share/moment.ts';
-import { Shell } from '#ui/shell.tsx';
-import { followLessonRoute, useLesson } from '#ui/state/open-lesson.ts';
 import styles from './embed.module.css';
 import { type Control, embedOptions, originOf } from './options.ts';
 import { talkToParent } from './talk.ts';
 
 const OPTIONS = embedOptions(currentUrl().search);
+const HAS_PANELS = OPTIONS.layout !== undefined;
 
-/** An embed does not present. Without panels, it shows a run or a lesson, whatever else its link carries. */
-const EMBEDDED_SCREENS = SCREENS.map((screen): ScreenRoute => {
-  const isShown = OPTIONS.layout === undefined ? screen === LAB_SCREEN || screen === LESSON_SCREEN : screen.place !== 'whole-window';
-  return isShown ? screen : { name: screen.name, showsRun: true };
-});
-
-const session = openEmbeddedSession(features().loadProgram, startRouter(EMBEDDED_SCREENS));
-followLessonRoute(session);
+const session = startEmbeddedSession(HAS_PANELS);
 
 export function EmbedApp() {
   return (
@@ -42,33 +28,22 @@ export function EmbedApp() {
 
 function Screen() {
   const text = useText();
-  const { controls, height, layout } = OPTIONS;
+  const { controls, height } = OPTIONS;
   useEffect(() => {
     return window.parent === window ? undefined : talkToParent(session, text, OPTIONS.origin ?? originOf(document.referrer));
   }, [text]);
   const { open: lesson } = useLesson();
   // A lesson moves its run by itself.
   const shown = lesson === null || lesson.kind === 'challenges' ? controls : [];
-  const named = screenNamed(useRoute().screen);
-  const screen = EMBEDDED_SCREENS.includes(named) ? named : LAB_SCREEN;
-  if (!screen.showsRun) {
-    return (
-      <div className={styles.page}>
-        <ScreenBody screen={screen} />
-      </div>
-    );
-  }
   return (
-    <Workspace
-      mode={layout === undefined ? 'bare' : 'panels'}
-      embed={{ label: text.share.frame.label, height, controls }}
-      header={<h1 className="hidden-text">{text.share.frame.label}</h1>}
+    <Stage
+      variant="embed"
+      label={text.share.frame.label}
+      hasPanels={HAS_PANELS}
+      height={height}
+      controls={controls}
       footer={<Foot controls={shown} />}
-      aside={screen.place === 'beside-stage' ? <ScreenBody screen={screen} /> : undefined}
-    >
-      <ShortcutListener />
-      <Overlays />
-    </Workspace>
+    />
   );
 }
 

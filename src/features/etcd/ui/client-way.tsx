@@ -1,8 +1,8 @@
 /** Shows the client of the last command on the ring: the members that it has tried, in order, and its protocol and port. */
 
 import { useWords } from '#ui/feature-text.ts';
+import { useShowClientRoute } from '#ui/kit/ring.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
-import { useShowClientRoute } from '#ui/stage/labels/client-route.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { clientWay, typedLast } from '../view/index.ts';
 import { useEtcdHistory } from './use-etcd.ts';

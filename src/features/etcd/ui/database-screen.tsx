@@ -2,9 +2,8 @@
 
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { NotKeptNote } from '#ui/recording/kept-files-note.tsx';
-import { RecordingHead } from '#ui/recording/recording-screen.tsx';
-import { ScreenPage } from '#ui/screens/screen-page.tsx';
+import { NotKeptNote, RecordingHead } from '#ui/kit/recording.ts';
+import { ScreenPage } from '#ui/kit/screens.ts';
 import type { Database, OpenedSources, RealStore } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { factsOf, warningsOf } from '../view/index.ts';

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useMemo } from 'react';
 import { FILES_PARAMETER } from '#page/kept-files.ts';
 import { setRouteParameters, useRoute } from '#page/route.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { ScreenPage } from '#ui/screens/screen-page.tsx';
+import { ScreenPage } from '#ui/kit/screens.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { DatabaseScreen } from './database-screen.tsx';
 import { openLink, reopenFiles, useOpenedLog } from './opened-log.ts';

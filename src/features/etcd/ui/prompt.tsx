@@ -4,10 +4,10 @@ import { type ClipboardEvent, type KeyboardEvent, useId, useMemo, useState } fro
 import type { NodeId } from '#raft';
 import { type FrameNumber, LIMITS } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
-import { latinKey } from '#ui/controls/latin-key.ts';
 import { useWords } from '#ui/feature-text.ts';
+import { latinKey } from '#ui/kit/keyboard.ts';
+import { giveCommand } from '#ui/kit/run.ts';
 import { useSession } from '#ui/session-context.tsx';
-import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { completionsOf } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { type Told, terminalAt, withoutPrompt } from '../view/index.ts';

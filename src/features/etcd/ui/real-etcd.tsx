@@ -4,7 +4,7 @@ import { writeTar } from '#session';
 import { entryAt, type Frame, lastIndexOf, type NodeView } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { save } from '#ui/picture/save.ts';
+import { save } from '#ui/kit/files.ts';
 import { useFrame } from '#ui/session-context.tsx';
 import { realDirectory, startCommands } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';

@@ -4,7 +4,7 @@ import { type ChangeEvent, useMemo, useRef } from 'react';
 import { sourcesOfFiles } from '#input';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { KeptFilesNote } from '#ui/recording/kept-files-note.tsx';
+import { KeptFilesNote } from '#ui/kit/recording.ts';
 import { type RealRun, type Step, textOfBytes } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { askedText, clipped, listedAround, storeAfter } from '../view/index.ts';

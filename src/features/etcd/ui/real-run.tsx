@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import type { RecordedSession, Recording } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { RecordingHead, RecordingScreen, useRecordedSession } from '#ui/recording/recording-screen.tsx';
+import { RecordingHead, RecordingScreen, useRecordedSession } from '#ui/kit/recording.ts';
 import { Announcer } from '#ui/text/announcer.tsx';
 import { termLook } from '#view/frame';
 import type { OpenedSources, Step } from '../core/index.ts';

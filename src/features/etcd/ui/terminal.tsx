@@ -3,7 +3,7 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { FrameNumber } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
-import { useScenes } from '#ui/state/scene.ts';
+import { useScenes } from '#ui/kit/run.ts';
 import { ETCD_WORDS } from '../text/index.ts';
 import { type CommandBlock, commandBlocks, foldTable, outputRuns, type TerminalPart, type Told, terminalAt } from '../view/index.ts';
 import styles from './workbench.module.css';

@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { Dialog } from '#ui/controls/dialog.tsx';
-import { DownloadHint } from '#ui/files/download-hint.tsx';
+import { DownloadHint } from '#ui/kit/files.ts';
 import { useText } from '#ui/session-context.tsx';
 import styles from './export.module.css';
 import { FileSection } from './file-section.tsx';

@@ -5,7 +5,7 @@
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { currentView } from '#ui/current-view.ts';
-import { draw, type Picture } from '#ui/picture/picture.ts';
+import { draw, type Picture } from '#ui/kit/pictures.ts';
 
 /** More would be a film of more than a minute. */
 export const FILM_STEPS = 300;

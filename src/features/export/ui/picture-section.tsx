@@ -2,19 +2,24 @@
 import { useId, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useView } from '#ui/current-view.ts';
-import { savedText } from '#ui/files/download-hint.tsx';
-import type { TakeProps } from '#ui/files/take.tsx';
-import { useWork } from '#ui/files/work.ts';
-import { fitsPng, pngOf } from '#ui/picture/picture.ts';
-import { save } from '#ui/picture/save.ts';
-import { stagePicture } from '#ui/picture/stage-picture.ts';
+import { save, savedText, useWork } from '#ui/kit/files.ts';
+import {
+  fitsPng,
+  PICTURE_VIEWS,
+  type PictureView,
+  pictureWords,
+  pngOf,
+  stagePicture,
+  type TakeProps,
+  ViewPicture,
+  viewTitle,
+} from '#ui/kit/pictures.ts';
 import { useSession, useSessionState, useSetup, useText } from '#ui/session-context.tsx';
 import { fileStem } from '#view/export';
 import { stampOf } from '#view/rulebook';
 import styles from './export.module.css';
 import { canFilm, FILM_STEPS, type FilmKind, filmStage } from './film.ts';
 import { RangeFields } from './range-fields.tsx';
-import { PICTURE_VIEWS, type PictureView, pictureWords, ViewPicture, viewTitle } from './view-picture.tsx';
 
 export function PictureSection() {
   const text = useText();

@@ -2,8 +2,7 @@
 import { useState } from 'react';
 import type { FrameNumber } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
-import { savedText } from '#ui/files/download-hint.tsx';
-import { save } from '#ui/picture/save.ts';
+import { save, savedText } from '#ui/kit/files.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { BYTE_ORDER_MARK, callsCsv, fileStem, framesCsv, shivizLog } from '#view/export';
 import { extendSpaceTime, mermaidText } from '#view/space-time';

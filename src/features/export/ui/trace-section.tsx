@@ -1,13 +1,8 @@
 /** A run with its fingerprints, out; and a trace in, which is opened only when the run made again is the same. */
 import { writeTrace } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
-import { currentRun, framesOf } from '#ui/files/current.ts';
-import { savedText } from '#ui/files/download-hint.tsx';
-import { openTrace } from '#ui/files/open-run.ts';
-import { Picker } from '#ui/files/picker.tsx';
-import { withOneFile } from '#ui/files/read-file.ts';
-import { useWork } from '#ui/files/work.ts';
-import { save } from '#ui/picture/save.ts';
+import { openTrace, Picker, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
+import { currentRun, framesOf } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { fileStem } from '#view/export';
 import styles from './export.module.css';

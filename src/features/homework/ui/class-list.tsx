@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { save } from '#ui/picture/save.ts';
+import { save } from '#ui/kit/files.ts';
 import { scoreColumns } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { listProblemText } from '../view/index.ts';

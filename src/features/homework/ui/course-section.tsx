@@ -4,7 +4,7 @@ import { hrefOf } from '#page/route.ts';
 import { deflate } from '#scenario';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import styles from '#ui/lesson/learn-screen.module.css';
+import { CourseCard, CourseList } from '#ui/kit/screens.ts';
 import { type Assignment, fingerprintOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { dueText } from './due-text.ts';
@@ -16,16 +16,13 @@ export function CourseSection(): ReactNode {
   const taken = useStoredHomework().taken();
   if (taken.length === 0) return null;
   return (
-    <section aria-label={words.yours}>
-      <h2>{words.yours}</h2>
-      <ol className={styles.list}>
-        {taken
-          .toSorted((a, b) => (b.due ?? '').localeCompare(a.due ?? '') || a.title.localeCompare(b.title))
-          .map((assignment) => (
-            <Line key={fingerprintOf(assignment)} assignment={assignment} />
-          ))}
-      </ol>
-    </section>
+    <CourseList title={words.yours}>
+      {taken
+        .toSorted((a, b) => (b.due ?? '').localeCompare(a.due ?? '') || a.title.localeCompare(b.title))
+        .map((assignment) => (
+          <Line key={fingerprintOf(assignment)} assignment={assignment} />
+        ))}
+    </CourseList>
   );
 }
 
@@ -40,15 +37,8 @@ function Line({ assignment }: { readonly assignment: Assignment }): ReactNode {
   }, [assignment]);
   const details = [total === undefined ? '' : words.solve.answered(done, total), dueText(language, assignment)];
   return (
-    <li>
-      <a className={styles.line} href={href}>
-        <span className={styles.number} />
-        <span>
-          <strong>{assignment.title || words.untitled}</strong>
-          <small>{details.filter(Boolean).join(' · ')}</small>
-        </span>
-        {done === total && <Icon name="check" />}
-      </a>
-    </li>
+    <CourseCard href={href} title={assignment.title || words.untitled} about={details.filter(Boolean).join(' · ')}>
+      {done === total && <Icon name="check" />}
+    </CourseCard>
   );
 }

@@ -5,7 +5,7 @@ import { sourcesOfFiles } from '#input';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { save } from '#ui/picture/save.ts';
+import { save } from '#ui/kit/files.ts';
 import { fingerprintOf, HOMEWORK_LIMITS, isResult, pointsOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';

@@ -6,7 +6,7 @@ import { decodeLink, FILE_LIMIT, loadLessonOptions, presetScenario, runLesson } 
 import { attemptNow } from '#session';
 import type { LessonOffer } from '#ui/feature.ts';
 import { features } from '#ui/installed-features.ts';
-import { currentCatalogue } from '#ui/language/language.ts';
+import { currentCatalogue } from '#ui/kit/language.ts';
 import type { Language } from '#view/text';
 import type { Assignment, Item, Received } from '../core/index.ts';
 import { earlierVersion, fingerprintOf, HOMEWORK_LIMITS, isResult, readDocuments, rejectionOf, writeDocument } from '../core/index.ts';

@@ -4,9 +4,8 @@ import { type ReactElement, type ReactNode, useEffect, useLayoutEffect, useState
 import { useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { StoredWork } from '#ui/files/stored-work.tsx';
-import { openLessonSource } from '#ui/lesson/open-source.ts';
-import { leaveLesson } from '#ui/state/open-lesson.ts';
+import { leaveLesson, openLessonSource } from '#ui/kit/lesson.ts';
+import { StoredWork } from '#ui/kit/stored-work.ts';
 import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, pointsOf, scoreOf, studentKey } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';

@@ -1,9 +1,7 @@
 /** The other nodes at the edge, as they look on the stage, and messages between them and this one. */
 import { useWords } from '#ui/feature-text.ts';
+import { lookInside, NodeShape, pill } from '#ui/kit/ring.ts';
 import { useSession } from '#ui/session-context.tsx';
-import { pill } from '#ui/stage/flight/flight-shape.ts';
-import { NodeShape } from '#ui/stage/node/node-shape.tsx';
-import { lookInside } from '#ui/stage/zoom/inside.ts';
 import { messageKind, messageLabel, messageShape, roleOf } from '#view/frame';
 import { INSIDE_WORDS } from '../text/index.ts';
 import type { InsideScene, Travelling } from '../view/index.ts';

@@ -4,10 +4,10 @@ import { useEffect, useMemo, useRef } from 'react';
 import type { NodeId } from '#raft';
 import type { Session } from '#session';
 import type { ClusterSetup, Frame, FrameNumber } from '#sim';
+import { lookInside, useLed, walkWith } from '#ui/kit/ring.ts';
+import { useScenes } from '#ui/kit/run.ts';
 import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
-import { lookInside, useLed, walkWith } from '#ui/stage/zoom/inside.ts';
 import { runState } from '#ui/state/run-state.ts';
-import { useScenes } from '#ui/state/scene.ts';
 import {
   extendInsides,
   type Insides,

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import { Segmented } from '#ui/controls/segmented.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { useInside } from '#ui/stage/zoom/inside.ts';
+import { useInside } from '#ui/kit/ring.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { CHANNELS, LIBRARY, PROJECTS, type Project, SOURCE, SOURCE_ROWS, stationsOf } from '../view/index.ts';
 import { useShown } from './place.ts';

@@ -2,7 +2,7 @@
 import { hrefOf, navigate } from '#page/route.ts';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import styles from '#ui/lesson/learn-screen.module.css';
+import { CourseCard, CourseList } from '#ui/kit/screens.ts';
 import { EXERCISE_IDS } from '../exercises.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import { OWN, PAPER, usePrograms } from './workbench.ts';
@@ -16,30 +16,19 @@ export function CourseSection() {
     { id: PAPER, number: undefined, title: paper.course.title, about: paper.course.own },
   ];
   return (
-    <section aria-label={course.title}>
-      <h2>{course.title}</h2>
-      <ol className={styles.list}>
-        {cards.map(({ id, number, title, about }) => (
-          <li key={id}>
-            <a
-              className={styles.line}
-              href={hrefOf({ screen: 'code', parameters: { exercise: id } })}
-              onClick={(event) => {
-                if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-                event.preventDefault();
-                navigate({ screen: 'code', parameters: { exercise: id } });
-              }}
-            >
-              <span className={styles.number}>{number}</span>
-              <span>
-                <strong>{title}</strong>
-                <small>{about}</small>
-              </span>
-              {solved.includes(id) && <Icon name="check" />}
-            </a>
-          </li>
-        ))}
-      </ol>
-    </section>
+    <CourseList title={course.title}>
+      {cards.map(({ id, number, title, about }) => (
+        <CourseCard
+          key={id}
+          href={hrefOf({ screen: 'code', parameters: { exercise: id } })}
+          onOpen={() => navigate({ screen: 'code', parameters: { exercise: id } })}
+          number={number}
+          title={title}
+          about={about}
+        >
+          {solved.includes(id) && <Icon name="check" />}
+        </CourseCard>
+      ))}
+    </CourseList>
   );
 }

@@ -7,11 +7,9 @@ import { encodeLink, FILE_LIMIT, FRAGMENT_LIMIT, printWithRecording, type Scenar
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { save } from '#ui/picture/save.ts';
+import { save } from '#ui/kit/files.ts';
+import { addressOf, copyText, LocalAddress } from '#ui/kit/links.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
-import { copyText } from '#ui/share/copy.ts';
-import { LocalAddress } from '#ui/share/local-address.tsx';
-import { addressOf } from '#ui/share/moment.ts';
 import { nameOfChange, withoutName } from '../core/paper/diff.ts';
 import { OWN_WORDS } from '../text/index.ts';
 import styles from './panel.module.css';

@@ -5,7 +5,7 @@ import { useWorkStore, workStore } from '#page/work/store.ts';
 import { possibilityOf, type Scenario } from '#scenario';
 import type { Session } from '#session';
 import { type ClusterSetup, DEFAULT_SETUP, finish, type GivenLogs, mixText } from '#sim';
-import { openRun } from '#ui/files/current.ts';
+import { openRun } from '#ui/kit/run.ts';
 import type { CheckFailure, CheckProgress, CheckReport, Retry } from '../core/check/check.ts';
 import { changeCheckOptions, changedSource, paperCluster, ruleChangeOf } from '../core/paper/changes.ts';
 import { nameOfChange, withoutName } from '../core/paper/diff.ts';

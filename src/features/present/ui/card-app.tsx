@@ -1,18 +1,15 @@
 /** A phone as a voting card: a touch makes it one colour with one letter, to hold up. It sends nothing. */
-import { Suspense, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { CARDS, type Card } from '#scenario';
-import { useText, WithWords } from '#ui/session-context.tsx';
+import { PlainShell } from '#ui/kit/app.ts';
+import { useText } from '#ui/session-context.tsx';
 import styles from './card.module.css';
-import '#ui/styles/base.css';
-import '#ui/styles/tokens.css';
 
 export function CardApp() {
   return (
-    <WithWords>
-      <Suspense>
-        <Cards />
-      </Suspense>
-    </WithWords>
+    <PlainShell>
+      <Cards />
+    </PlainShell>
   );
 }
 

@@ -1,21 +1,16 @@
 /** The text of a presented lesson: a scene with its note, or a question with its choices. */
 import type { CourseRun, HallAnswer } from '#scenario';
-import { useAsking, useHidden, useOnPage, useStepView } from '#ui/lesson/mark.ts';
-import { nextTitleOf, titleOf } from '#ui/lesson/titles.ts';
+import { nextTitleOf, titleOf, useLessonOnStage } from '#ui/kit/lesson.ts';
 import { useText } from '#ui/session-context.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';
 import cards from './card.module.css';
-import { type HallScene, useHallScene, usePresentedLesson } from './hall.ts';
+import { type HallScene, useHallScene } from './hall.ts';
 import styles from './present.module.css';
 
 export function HallWords() {
   const { screen } = useText();
-  const lesson = usePresentedLesson();
   const scene = useHallScene();
-  useOnPage('lesson', lesson?.kind ?? '');
-  useHidden(scene?.run.file.course.hide ?? []);
-  useAsking(scene?.step?.question !== undefined);
-  useStepView(scene?.step ?? (scene?.isEnd ? undefined : scene?.run.steps[0]), true, scene?.isAsked);
+  useLessonOnStage(scene);
   const stop = scene?.step && `${scene.run.steps.indexOf(scene.step)} ${scene.isAsked}`;
   return (
     <section className={styles.words} aria-label={screen.narration.label} data-lesson="" data-stop={stop}>

@@ -14,10 +14,18 @@ import {
   stopsOf,
 } from '#scenario';
 import { lastCommonFrame, type Session } from '#session';
-import { openLessonRun, playTo, useCourseRun, useLessonPace } from '#ui/lesson/course-run.ts';
-import { reach, stepReached } from '#ui/lesson/progress.ts';
+import {
+  type OpenLesson,
+  openLesson,
+  openLessonRun,
+  playTo,
+  reach,
+  stepReached,
+  useCourseRun,
+  useLesson,
+  useLessonPace,
+} from '#ui/kit/lesson.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
-import { type OpenLesson, openLesson, useLesson } from '#ui/state/open-lesson.ts';
 import type { Road } from './show.ts';
 
 /** Before the first stop: the hall sees how to vote. */

@@ -3,12 +3,10 @@
 import { type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { isLocalAddress, linkForStudents } from '#page/student-address.ts';
-import { languageOfAddress } from '#ui/language/language.ts';
-import { namingParameter } from '#ui/language/message-naming.ts';
-import { stepReached } from '#ui/lesson/progress.ts';
-import { lazy } from '#ui/loading/lazy.ts';
+import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
+import { stepReached } from '#ui/kit/lesson.ts';
+import { momentAddress, QrCode } from '#ui/kit/links.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
-import { momentAddress } from '#ui/share/moment.ts';
 import { asksQuestions, STOPS, useHall, usePresentedLesson } from './hall.ts';
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
@@ -20,8 +18,6 @@ import { Slide } from './slide.tsx';
 import { useSpeaker } from './speaker.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
-
-const QrCode = lazy(async () => (await import('#ui/share/qr.tsx')).QrCode);
 
 export function Present() {
   const { present } = useText();

@@ -2,9 +2,9 @@
 import { Button } from '#ui/controls/button.tsx';
 import type { IconName } from '#ui/controls/icon.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
-import { ViewSwitch } from '#ui/main-view/view-switch.tsx';
+import { toggleFullScreen, useFullScreenRefused } from '#ui/kit/screens.ts';
+import { ViewSwitch } from '#ui/kit/stage.tsx';
 import { useSessionState, useText } from '#ui/session-context.tsx';
-import { toggleFullScreen, useFullScreenRefused } from '#ui/state/presenting.ts';
 import styles from './present.module.css';
 import type { Show } from './use-show.ts';
 

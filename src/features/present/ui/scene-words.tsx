@@ -1,9 +1,9 @@
 /** The title and the second line of a presented scenario. */
 
 import type { ReactNode } from 'react';
+import { useScene } from '#ui/kit/run.ts';
+import { useNarration } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
-import { useScene } from '#ui/state/scene.ts';
-import { useNarration } from '#ui/story/use-narration.ts';
 import { Announcer } from '#ui/text/announcer.tsx';
 import styles from './present.module.css';
 

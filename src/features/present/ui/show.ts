@@ -2,7 +2,7 @@
 import type { LinkContent } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
-import { beatsKnown, roadNow } from '#ui/story/preset-beats.ts';
+import { beatsKnown, roadNow } from '#ui/kit/run.ts';
 import type { Beat } from '#view/time';
 import { beatAt } from '#view/time';
 

@@ -1,9 +1,9 @@
 /** Chooses what the stage shows on a slide. */
 import type { ReactNode } from 'react';
 import { useView } from '#ui/current-view.ts';
+import { useScene, useScenes } from '#ui/kit/run.ts';
+import { Stage } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState } from '#ui/session-context.tsx';
-import { useScene, useScenes } from '#ui/state/scene.ts';
-import { SlideStage } from '#ui/views/slide-stage.tsx';
 import { isAboutMessages, isAboutProgress, type SceneText } from '../view/scene-topic.ts';
 import { useHallScene } from './hall.ts';
 
@@ -18,5 +18,7 @@ export function Slide(): ReactNode {
   const showsFullLogs = useView().name === 'logs' && (isViewChosen || scenes.length === 0);
   // The ring has one size for all scenes, so that the picture stays in place between slides.
   const hasLargeRing = !showsFullLogs && scenes.some(isAboutMessages);
-  return <SlideStage showsProgress={showsFullLogs || (scene !== undefined && isAboutProgress(scene))} hasLargeRing={hasLargeRing} />;
+  return (
+    <Stage variant="slide" showsProgress={showsFullLogs || (scene !== undefined && isAboutProgress(scene))} hasLargeRing={hasLargeRing} />
+  );
 }

@@ -1,25 +1,22 @@
 /** The window of who presents: what is on the screen, what comes, what to say, and how late it is. It has no run of its own. */
 
-import { Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { pageParameter } from '#page/address.ts';
 import { type SpeakerAct, type SpeakerLine, type SpeakerNews, speakerLine } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
-import { latinKey } from '#ui/controls/latin-key.ts';
-import { useText, WithWords } from '#ui/session-context.tsx';
+import { PlainShell } from '#ui/kit/app.ts';
+import { latinKey } from '#ui/kit/keyboard.ts';
+import { useText } from '#ui/session-context.tsx';
 import { CardApp } from './card-app.tsx';
 import styles from './speaker.module.css';
-import '#ui/styles/base.css';
-import '#ui/styles/tokens.css';
 
 export function SpeakerApp() {
   if (pageParameter('card') !== null) return <CardApp />;
   return (
-    <WithWords>
-      <Suspense>
-        <Speaker />
-      </Suspense>
-    </WithWords>
+    <PlainShell>
+      <Speaker />
+    </PlainShell>
   );
 }
 

@@ -1,7 +1,7 @@
 /** The keys of a presenter and of a clicker. They come before the keys of the page, which go on for all that is not named here. */
 import { useEffect, useRef } from 'react';
-import { latinKey } from '#ui/controls/latin-key.ts';
-import { toggleFullScreen } from '#ui/state/presenting.ts';
+import { latinKey } from '#ui/kit/keyboard.ts';
+import { toggleFullScreen } from '#ui/kit/screens.ts';
 import type { Show } from './use-show.ts';
 
 export function usePresenterKeys(show: Show, openSpeaker: () => void): void {

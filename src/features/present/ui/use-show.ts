@@ -1,10 +1,10 @@
 /** The presentation's own state and what can be done in it; each act is one function, for keys, buttons and the speaker's window. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Session } from '#session';
-import { currentRun } from '#ui/files/current.ts';
+import { walkInside } from '#ui/kit/ring.ts';
+import { currentRun } from '#ui/kit/run.ts';
+import { stopPresenting } from '#ui/kit/screens.ts';
 import { useSession } from '#ui/session-context.tsx';
-import { walkInside } from '#ui/stage/zoom/inside.ts';
-import { stopPresenting } from '#ui/state/presenting.ts';
 import type { Road } from './show.ts';
 
 /** Milliseconds between two changes of the whole screen, at least: fewer than three a second. What is wished sooner waits, and is not lost. */

@@ -3,8 +3,8 @@
 import { useMemo } from 'react';
 import type { Frame, HeartbeatWay } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
+import { giveCommand } from '#ui/kit/run.ts';
 import { useSession, useSetup } from '#ui/session-context.tsx';
-import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import { sentByAll } from '../view/index.ts';
 import styles from './regions.module.css';

@@ -1,6 +1,6 @@
 /** A member as it is drawn on the stage, small. */
 
-import { NodeShape } from '#ui/stage/node/node-shape.tsx';
+import { NodeShape } from '#ui/kit/ring.ts';
 import type { Role } from '#view/frame';
 
 export function Mark({ of }: { readonly of: Role }) {

@@ -3,8 +3,8 @@
 import type { Command, Flight } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { giveCommand } from '#ui/kit/run.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
-import { giveCommand } from '#ui/state/allowed-commands.ts';
 import { REGIONS_WORDS } from '../text/index.ts';
 import type { Bundle } from '../view/index.ts';
 import styles from './regions.module.css';

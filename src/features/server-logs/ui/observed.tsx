@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { currentRoute, type Route, setRouteParameters, useRoute } from '#page/route.ts';
 import type { RecordedSession, Recording } from '#session';
 import { useWords } from '#ui/feature-text.ts';
-import { RecordingHead, RecordingScreen, useRecordedSession } from '#ui/recording/recording-screen.tsx';
+import { RecordingHead, RecordingScreen, RecordingViews, useRecordedSession } from '#ui/kit/recording.ts';
 import { useFrame, useSessionState } from '#ui/session-context.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';
 import type { ObservedFrames, Report } from '../core/index.ts';
@@ -15,7 +15,6 @@ import { lineName, loadFrames, useIncident } from './incident.ts';
 import { WithMoments } from './moment.tsx';
 import styles from './observed.module.css';
 import { Timeline } from './timeline.tsx';
-import { Views } from './views.tsx';
 
 /** Milliseconds of rest after which the address follows the playhead. */
 const ADDRESS_DELAY = 400;
@@ -55,7 +54,7 @@ function Screen({ session, report, observed, at }: ScreenProps): ReactNode {
       head={<RecordingHead title={title ?? words.stage.name} />}
       caption={<Caption report={report} observed={observed} />}
       timeline={<Timeline report={report} now={now} onChoose={(time) => session.seek(session.frameAt(time - observed.begin))} />}
-      details={<Views />}
+      details={<RecordingViews label={text.serverLogs.stage.views} />}
     />
   );
 }

@@ -4,7 +4,7 @@ import { currentRoute } from '#page/route.ts';
 import type { Session } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { openRun } from '#ui/files/current.ts';
+import { openRun } from '#ui/kit/run.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Replay, ReplayedFault, Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';

@@ -1,27 +1,26 @@
-/** Other views of the same run: events, messages over time, text. They are the page's own. */
+/** The events, the space-time diagram and the text view of a recorded run, as tabs. */
 
-import { Suspense, useState } from 'react';
-import { Segmented } from '#ui/controls/segmented.tsx';
-import { useWords } from '#ui/feature-text.ts';
-import { EventsPanel } from '#ui/inspector/events-panel.tsx';
-import { SpaceTime } from '#ui/space-time/space-time.tsx';
-import { TextPanel } from '#ui/text-view/text-panel.tsx';
-import { LOGS_WORDS } from '../text/index.ts';
-import styles from './observed.module.css';
+import { type ReactNode, Suspense, useState } from 'react';
+import { Segmented } from '../controls/segmented.tsx';
+import { EventsPanel } from '../inspector/events-panel.tsx';
+import { useText } from '../session-context.tsx';
+import { SpaceTime } from '../space-time/space-time.tsx';
+import { TextPanel } from '../text-view/text-panel.tsx';
+import styles from './recording-views.module.css';
 
 const VIEWS = { events: EventsPanel, 'space-time': SpaceTime, text: TextPanel };
 type View = keyof typeof VIEWS;
 const NAMES = Object.keys(VIEWS) as readonly View[];
 
-export function Views() {
-  const { layout, serverLogs } = useWords(LOGS_WORDS);
+export function RecordingViews({ label }: { readonly label: string }): ReactNode {
+  const { layout } = useText();
   const [view, setView] = useState<View>('events');
   const Body = VIEWS[view];
   return (
     <div className={styles.views}>
       <Segmented
         className={styles.tabs}
-        label={serverLogs.stage.views}
+        label={label}
         panel="observed-view"
         segments={NAMES.map((name) => ({ value: name, content: layout.tabs[name] }))}
         chosen={view}

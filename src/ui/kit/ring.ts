@@ -1,0 +1,5 @@
+/** What a feature's view shares with the ring: the shapes of nodes and messages, the client's route, and the node that is looked into. */
+export { pill } from '../stage/flight/flight-shape.ts';
+export { useShowClientRoute } from '../stage/labels/client-route.ts';
+export { NodeShape } from '../stage/node/node-shape.tsx';
+export { leaveInside, lookInside, useInside, useLed, walkInside, walkWith } from '../stage/zoom/inside.ts';

@@ -1,0 +1,15 @@
+/** The stage, for a feature that shows a run outside the laboratory. */
+import type { ReactNode } from 'react';
+import { EmbeddedPage, type EmbeddedPageProps } from '../embedded/embedded-page.tsx';
+import type { SlideLayout } from '../state/slide.ts';
+import { SlideStage } from '../views/slide-stage.tsx';
+
+export { ViewSwitch } from '../main-view/view-switch.tsx';
+export { useNarration } from '../story/use-narration.ts';
+
+/** `slide`: the picture alone, enlarged for a projector. `embed`: the picture with its narration or lesson, and the keyboard shortcuts. */
+type StageProps = ({ readonly variant: 'slide' } & SlideLayout) | ({ readonly variant: 'embed' } & EmbeddedPageProps);
+
+export function Stage(props: StageProps): ReactNode {
+  return props.variant === 'slide' ? <SlideStage {...props} /> : <EmbeddedPage {...props} />;
+}

@@ -1,0 +1,43 @@
+/** The lists of cards on the Learn screen. */
+import type { MouseEvent, ReactNode } from 'react';
+import styles from './learn-screen.module.css';
+
+export function CourseList({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
+  return (
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      <ol className={styles.list}>{children}</ol>
+    </section>
+  );
+}
+
+interface CourseCardProps {
+  readonly href: string | undefined;
+  /** Replaces following the link, except when it opens in a new tab or window. */
+  readonly onOpen?: () => void;
+  readonly number?: string | number | undefined;
+  readonly title: string;
+  readonly about: string;
+  /** The learner's progress. */
+  readonly children: ReactNode;
+}
+
+export function CourseCard({ href, onOpen, number, title, about, children }: CourseCardProps): ReactNode {
+  const open = (event: MouseEvent): void => {
+    if (onOpen === undefined || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    onOpen();
+  };
+  return (
+    <li>
+      <a className={styles.line} href={href} onClick={open}>
+        <span className={styles.number}>{number}</span>
+        <span>
+          <strong>{title}</strong>
+          <small>{about}</small>
+        </span>
+        {children}
+      </a>
+    </li>
+  );
+}
