@@ -93,11 +93,9 @@ function Tape({ run: { tape, last }, end, width }: LanesProps & { readonly run: 
                 color: piece.leader === 0 ? 'var(--ink)' : `var(--term-${look.slot}-ink)`,
               }}
             >
-              <span className={styles.termLabel}>
-                {piece.term > 0 &&
-                  (piece.leader !== 0 || !tape.some(({ term, leader }) => term === piece.term && leader !== 0)) &&
-                  [screen.term(piece.term), `${piece.term}`].find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
-              </span>
+              {piece.term > 0 &&
+                (piece.leader !== 0 || !tape.some(({ term, leader }) => term === piece.term && leader !== 0)) &&
+                [screen.term(piece.term), `${piece.term}`].find((label) => textWidth(label, 12) + 6 < (to - from) * width)}
             </span>
           );
         })}
