@@ -1,7 +1,8 @@
-/** The open run: its scenario and scenes, giving commands, and opening another run. */
+/** The open run: its scenario and scenes, stepping, giving commands, and opening another run. */
 export { currentRun, framesOf, openRun } from '../files/current.ts';
 export { giveCommand } from '../state/allowed-commands.ts';
 export { useRunIndex } from '../state/run-index.ts';
 export { useScene, useScenes } from '../state/scene.ts';
 export { useScenario } from '../state/use-scenario.ts';
 export { beatsKnown, onPresetBeats, roadNow } from '../story/preset-beats.ts';
+export { pauseAtHeadline, stepOnce } from '../time/step.ts';

@@ -7,6 +7,7 @@ import { Icon } from '#ui/controls/icon.tsx';
 import { Shell, startEmbeddedSession } from '#ui/kit/app.ts';
 import { useLesson } from '#ui/kit/lesson.ts';
 import { lessonAddress, momentAddress } from '#ui/kit/links.ts';
+import { pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
 import { Stage } from '#ui/kit/stage.tsx';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import styles from './embed.module.css';
@@ -60,10 +61,10 @@ function Foot({ controls }: { readonly controls: readonly Control[] }) {
       {controls.includes('play') && <Play />}
       {controls.includes('step') && (
         <>
-          <Button kind="icon" label={screen.transport.previous} onClick={() => session.previous()}>
+          <Button kind="icon" label={screen.transport.previous} onClick={() => void stepOnce(session, -1)}>
             <Icon name="previous" size={20} />
           </Button>
-          <Button kind="icon" label={screen.transport.next} onClick={() => void session.next()}>
+          <Button kind="icon" label={screen.transport.next} onClick={() => void stepOnce(session, 1)}>
             <Icon name="next" size={20} />
           </Button>
         </>
@@ -82,7 +83,11 @@ function Play() {
   const { transport } = useText().screen;
   const playing = useSessionState((state) => state.playing);
   return (
-    <Button kind="strong" label={playing ? transport.pause : transport.play} onClick={() => (playing ? session.pause() : session.play())}>
+    <Button
+      kind="strong"
+      label={playing ? transport.pause : transport.play}
+      onClick={() => (playing ? pauseAtHeadline(session) : session.play())}
+    >
       <Icon name={playing ? 'pause' : 'play'} size={20} />
     </Button>
   );

@@ -34,8 +34,8 @@ export function upcomingBeat(session: Session): Beat | undefined {
   const { beats, until } = roadNow(session);
   const named = beats.find(({ frame }) => frame > cursor);
   if (named !== undefined) return named;
-  const moment = session.moments().find(({ frame }) => frame > Math.max(cursor, until));
-  return moment && { frame: moment.frame, name: '' };
+  const frame = until < Number.MAX_SAFE_INTEGER ? session.keyEvents().stopAfter(cursor) : undefined;
+  return frame === undefined ? undefined : { frame, name: '' };
 }
 
 /** A run stops at a violated property, but a scene may lie beyond it. */
@@ -48,17 +48,18 @@ async function runToScene(session: Session, frame: FrameNumber): Promise<void> {
 
 async function next(session: Session): Promise<void> {
   await beatsKnown(session);
-  const beat = upcomingBeat(session);
-  if (beat !== undefined) await runToScene(session, beat.frame);
-  else if (roadNow(session).until < Number.MAX_SAFE_INTEGER) await session.nextMoment();
+  const { beats, until } = roadNow(session);
+  const scene = beats.find(({ frame }) => frame > session.store.getState().cursor);
+  if (scene !== undefined) await runToScene(session, scene.frame);
+  else if (until < Number.MAX_SAFE_INTEGER) await session.stepToKeyEvent(1);
 }
 
 async function previous(session: Session): Promise<void> {
   await beatsKnown(session);
   const { cursor } = session.store.getState();
   const { beats, until } = roadNow(session);
-  const before = session.moments().findLast(({ frame }) => frame < cursor && frame > until);
-  session.seek((before ?? beats.findLast(({ frame }) => frame < cursor))?.frame ?? 0);
+  if (session.keyEvents().stopBefore(cursor) > until) await session.stepToKeyEvent(-1);
+  else session.seek(beats.findLast(({ frame }) => frame < cursor)?.frame ?? 0);
 }
 
 async function first(session: Session): Promise<void> {

@@ -9,7 +9,7 @@ import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
 import { nextTitleOf, titleOf } from '#ui/kit/lesson.ts';
 import { onPresetBeats } from '#ui/kit/run.ts';
 import { useSession, useText } from '#ui/session-context.tsx';
-import { narrate } from '#view/narrate';
+import { keyStepText } from '#view/story';
 import type { Catalogue } from '#view/text';
 import { type HallScene, hallScene, onHall } from './hall.ts';
 import { currentBeat, upcomingBeat } from './show.ts';
@@ -92,14 +92,16 @@ function obey(act: SpeakerAct, show: Show, tell: () => void): void {
 
 function newsOf(session: Session, text: Catalogue, dark: boolean, since: number): SpeakerNews {
   const { cursor: step, head } = session.store.getState();
-  const said = (number: number) => narrate(session.frame(number), number === 0 ? undefined : session.frame(number - 1), text);
-  const { what: sentence, because = '', so = '' } = said(step);
-  const now = { step, head, sentence, why: `${because} ${so}`.trim(), dark, since };
+  const { headline: sentence, reason: why = '' } = keyStepText(session, step, text);
+  const now = { step, head, sentence, why, dark, since };
   const scene = hallScene(session);
   if (scene !== undefined) return { ...now, ...lessonNews(scene, text) };
   const beat = currentBeat(session);
   const next = upcomingBeat(session);
-  const name = next === undefined ? '' : next.name || (next.frame <= head ? said(next.frame).what : text.present.unnamed(next.frame));
+  const name =
+    next === undefined
+      ? ''
+      : next.name || (next.frame <= head ? keyStepText(session, next.frame, text).headline : text.present.unnamed(next.frame));
   return { ...now, beat: beat?.name ?? '', note: beat?.note ?? '', next: name, question: '', answers: [] };
 }
 

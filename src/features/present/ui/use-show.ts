@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Session } from '#session';
 import { walkInside } from '#ui/kit/ring.ts';
-import { currentRun } from '#ui/kit/run.ts';
+import { currentRun, pauseAtHeadline, stepOnce } from '#ui/kit/run.ts';
 import { stopPresenting } from '#ui/kit/screens.ts';
 import { useSession } from '#ui/session-context.tsx';
 import type { Road } from './show.ts';
@@ -69,13 +69,13 @@ export function useShow(road: Road, qr: boolean): Show {
       last: toBeat(() => road.last(session)),
       reset: toBeat(() => road.reset(session, beat.current)),
       event: () => {
-        if (!walkInside(session, 1)) void session.next();
+        if (!walkInside(session, 1)) void stepOnce(session, 1);
       },
       back: () => {
-        if (!walkInside(session, -1)) session.previous();
+        if (!walkInside(session, -1)) void stepOnce(session, -1);
       },
       play: () => {
-        if (session.store.getState().playing) session.pause();
+        if (session.store.getState().playing) pauseAtHeadline(session);
         else session.play();
       },
       turn: (what: Overlay) => {
