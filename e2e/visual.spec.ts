@@ -1,101 +1,109 @@
 /**
- * What the screen looks like, against reference pictures in `screens/`. Every picture is a moment reached by a link, paused, so it is
- * the same pixels whenever it is taken; the page is drawn at half size and saved in few colours, which keeps a picture under 25 KB.
- *
- * After a change that is meant to be seen, take the references again and look at each of them before it is committed:
+ * Compares paused screens with the reference pictures in `screens/`. Differences are counted in small squares, so one missing label fails
+ * while other anti-aliasing does not. After an intended change, take the references again and look at each of them:
  *
  *   npm run build && npx playwright test -c e2e e2e/visual.spec.ts --update-snapshots
- *
- * The tolerance is for what differs between releases of a browser (the edges of letters and lines), not for what differs between
- * two designs: a node that moved, a panel that went, or a colour that changed is red.
  */
-
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { ClusterPage } from './support/cluster-page.ts';
-import { clusterOf, followerInSnapshot, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
+import { clusterOf, momentOf, momentOfPreset, oneCrashed, twoLeadersApart, votesFly } from './support/moments.ts';
+import { pictureDifference } from './support/picture-difference.ts';
 import { smallPng } from './support/small-png.ts';
 import { expect, type Page, test } from './support/test.ts';
 
-/** The sizes in a row are those of one window. */
-const SCREENS = {
-  'a desk': [
-    { width: 1440, height: 900 },
-    { width: 1280, height: 720 },
-  ],
-  'a phone': [{ width: 390, height: 844 }],
-} as const;
+/** The share of a square's pixels that may differ. */
+const TOLERANCE = 0.02;
 
-interface Picture {
-  readonly name: string;
-  readonly layout: 'learn' | 'lab' | 'debug';
-  readonly moment: () => Promise<string>;
-  /** What a person does before the picture is taken. */
-  readonly act?: (cluster: ClusterPage) => Promise<void>;
-}
+const LAPTOP = { width: 1366, height: 768 };
+const PHONE = { width: 390, height: 844 };
+const PROJECTOR = { width: 1280, height: 720 };
 
-const PICTURES: readonly Picture[] = [
-  { name: 'first-visit', layout: 'learn', moment: async () => '' },
-  { name: 'election', layout: 'learn', moment: () => momentOfPreset('calm-election', votesFly) },
-  { name: 'partition', layout: 'lab', moment: () => momentOfPreset('minority-partition', twoLeadersApart) },
-  {
-    name: 'snapshot',
-    layout: 'lab',
-    moment: () => momentOfPreset('follower-far-behind', followerInSnapshot),
-    act: (cluster) => cluster.show('leader'),
-  },
-  {
-    name: 'disk',
-    layout: 'lab',
-    moment: () => momentOfPreset('leader-crash', oneCrashed),
-    act: async (cluster) => {
-      await cluster.node(2).click();
-      await cluster.show('disk');
-    },
-  },
-  {
-    name: 'space-time',
-    layout: 'debug',
-    moment: () => momentOfPreset('minority-partition', twoLeadersApart),
-    act: async (cluster) => {
-      if (cluster.isNarrow()) await cluster.button('Space-time view').click();
-    },
-  },
-  { name: 'many-nodes', layout: 'lab', moment: () => momentOf(clusterOf(25), ({ nodes }) => nodes.some(({ commit }) => commit > 0)) },
-  { name: 'violation', layout: 'lab', moment: () => momentOfPreset('lying-disk', ({ violations }) => violations.length > 0) },
-];
+const election = () => momentOfPreset('calm-election', votesFly);
+const partition = () => momentOfPreset('minority-partition', twoLeadersApart);
 
-test.use({ deviceScaleFactor: 0.5 });
-// Among the last journeys: neither core waits for the other.
-test.describe.configure({ mode: 'parallel' });
+const PICTURES = {
+  election: { moment: election },
+  'election-phone': { moment: election, size: PHONE },
+  'partition-dark': { moment: partition, colorScheme: 'dark' },
+  'crash-phone-dark': { moment: () => momentOfPreset('leader-crash', oneCrashed), size: PHONE, colorScheme: 'dark' },
+  present: { moment: () => '#leader-crash?screen=present', size: PROJECTOR },
+  logs: { moment: () => '#figure-7?step=300&view=logs' },
+  'space-time': { moment: () => '#leader-crash?step=118&view=space-time' },
+  inside: { moment: () => '#leader-crash?step=60&view=inside' },
+  'etcd-dark': { moment: () => '#etcd-put?step=300&view=etcd', colorScheme: 'dark' },
+  regions: { moment: () => '#machine-gone?step=450&view=regions' },
+  'many-nodes': { moment: () => momentOf(clusterOf(25), ({ nodes }) => nodes.some(({ commit }) => commit > 0)) },
+  violation: { moment: () => momentOfPreset('lying-disk', ({ violations }) => violations.length > 0), layout: 'lab' },
+};
 
-for (const [place, sizes] of Object.entries(SCREENS)) {
-  test(`as in the reference pictures, on ${place}`, async ({ page }) => {
-    const cluster = new ClusterPage(page);
-    for (const { name, layout, moment, act } of PICTURES) {
-      await page.setViewportSize(sizes[0]);
-      await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
-      await page.goto('about:blank');
-      await cluster.open(await moment(), layout);
-      await act?.(cluster);
-      await page.mouse.move(0, 0);
-      for (const { width, height } of sizes) {
-        await page.setViewportSize({ width, height });
-        for (const colorScheme of ['light', 'dark'] as const) {
-          await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-          await drawn(page);
-          const picture = smallPng(await page.screenshot({ animations: 'disabled', caret: 'hide', scale: 'device' }));
-          expect.soft(picture).toMatchSnapshot(`${name}-${width}-${colorScheme}.png`, { maxDiffPixelRatio: 0.03, threshold: 0.25 });
-        }
-      }
-    }
+// Font hinting makes the width of a text depend on the browser's build and the machine.
+test.beforeEach(async ({ page }) => {
+  await page.addInitScript(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('* { text-rendering: geometricPrecision !important }');
+    document.adoptedStyleSheets = [sheet];
   });
+});
+
+async function show(page: Page, { moment, size = LAPTOP, colorScheme = 'light', layout = 'learn' }): Promise<void> {
+  await page.setViewportSize(size);
+  await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+  await new ClusterPage(page).open(await moment(), layout);
+  await page.waitForLoadState('networkidle');
 }
 
-/** Every lazily loaded panel is there, and what was measured has been drawn. */
-async function drawn(page: Page): Promise<void> {
-  await page.waitForLoadState('networkidle');
-  // A panel that comes for the first time leaves the one before it in its place, unseen.
-  for (const panel of await page.getByRole('tabpanel').all()) await expect(panel).toHaveText(/\S/, { useInnerText: true });
-  const events = page.getByRole('region', { name: 'Events', exact: true });
-  if (await events.isVisible()) await expect(events.locator('[aria-current="step"]')).toBeInViewport();
-  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+async function screenshot(page: Page): Promise<Buffer> {
+  await page.evaluate(() => {
+    // Symbols that the bundled fonts lack would be drawn in a font of the machine.
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) walker.currentNode.data = walker.currentNode.data.replace(/[\u2070-\uffff]/g, '*');
+  });
+  return page.screenshot({ animations: 'disabled' });
 }
+
+const referencePath = (name: string): string => test.info().snapshotPath(`${name}.png`);
+const differenceFrom = (name: string, picture: Buffer) => pictureDifference(readFileSync(referencePath(name)), picture);
+
+/** Retries, because a view may still be loading. The last screenshot stays in the test's output folder. */
+async function expectReference(page: Page, name: string): Promise<void> {
+  await expect(async () => {
+    const [picture, path] = [await screenshot(page), test.info().outputPath(`${name}.png`)];
+    writeFileSync(path, picture);
+    const { share, x, y } = differenceFrom(name, picture);
+    expect(share, `${path} differs from its reference near x=${x}, y=${y}`).toBeLessThanOrEqual(TOLERANCE);
+  }).toPass({ timeout: 15_000 });
+}
+
+async function updateReference(page: Page, name: string): Promise<void> {
+  // Present hides its controls after a few seconds.
+  await page.waitForTimeout(4_000);
+  const picture = await screenshot(page);
+  if (!existsSync(referencePath(name)) || differenceFrom(name, picture).share > 0) writeFileSync(referencePath(name), smallPng(picture));
+}
+
+test('each screen looks like its reference picture', async ({ page, firstVisit }, { config }) => {
+  for (const [name, picture] of Object.entries(PICTURES)) {
+    await firstVisit(name, async () => {
+      await show(page, picture);
+      if (['all', 'changed'].includes(config.updateSnapshots)) await updateReference(page, name);
+      await expectReference(page, name);
+    });
+  }
+});
+
+test('a moved node, a missing message and clipped text each fail the comparison', async ({ page }) => {
+  await show(page, PICTURES.election);
+  for (const [fault, selector, style] of [
+    ['a moved node', '[data-mark="node"]', { translate: '6px' }],
+    ['a missing message', '[data-message][data-status="flying"]', { opacity: 0 }],
+    ['clipped text', '[data-part="sentence"] :is(h1, h2, h3)', { clipPath: 'inset(0 0 40% 0)' }],
+  ]) {
+    await expectReference(page, 'election');
+    const element = page.locator(selector).first();
+    const before = await element.evaluate((target) => target.style.cssText);
+    await element.evaluate((target, changes) => void Object.assign(target.style, changes), style);
+    const { share } = differenceFrom('election', await screenshot(page));
+    expect(share, fault).toBeGreaterThan(TOLERANCE);
+    await element.evaluate((target, cssText) => void Object.assign(target.style, { cssText }), before);
+  }
+});

@@ -44,9 +44,14 @@ export class ReusedTab {
 
   /** True: the next page in this tab is a first visit. False: the tab must not be used again. */
   async reset(): Promise<boolean> {
+    return this.#isReusable && (await this.clear());
+  }
+
+  /** Clears stored data, history and emulation, but keeps the test's listeners and routes. Returns false if any data is left. */
+  async clear(): Promise<boolean> {
     const { viewport, storageState, colorScheme = 'light', forcedColors = 'none' } = this.#options;
     const { contrast = 'no-preference', reducedMotion = 'no-preference' } = this.#options;
-    if (!this.#isReusable || !viewport || storageState !== undefined) return false;
+    if (!viewport || storageState !== undefined) return false;
     const { page } = this;
     // The page saves its run when it is left, so it goes first.
     await page.goto(`${this.#origin}/${INERT}`);

@@ -1,13 +1,5 @@
-/** Reduces a screenshot to an indexed PNG of 216 colours, about a third of its size. The same pixels always give the same bytes. */
+/** Reads screenshots, and makes them smaller for the repository. */
 import { decode as decodePng, encode } from 'fast-png';
-
-/** Levels of each of red, green and blue. */
-const LEVELS = 6;
-
-const intensity = (level: number): number => Math.round(((level % LEVELS) * 255) / (LEVELS - 1));
-const PALETTE = Array.from({ length: LEVELS ** 3 }, (_, index) =>
-  [Math.floor(index / LEVELS ** 2), Math.floor(index / LEVELS), index].map(intensity),
-);
 
 export interface Pixels {
   readonly width: number;
@@ -17,15 +9,11 @@ export interface Pixels {
   readonly data: ArrayLike<number>;
 }
 
+/** Rounds each channel to 16 levels, which compress better and stay far within the tolerance of `pictureDifference`. */
 export function smallPng(png: Buffer): Buffer {
   const { width, height, depth, data } = decode(png);
-  const level = (offset: number): number => Math.round(((data[offset] ?? 0) / 255) * (LEVELS - 1));
-  const indexes = new Uint8Array(width * height);
-  for (let pixel = 0; pixel < indexes.length; pixel++) {
-    const offset = pixel * depth;
-    indexes[pixel] = (level(offset) * LEVELS + level(offset + 1)) * LEVELS + level(offset + 2);
-  }
-  return Buffer.from(encode({ width, height, channels: 1, palette: PALETTE, data: indexes }, { zlib: { level: 9 } }));
+  const rounded = Uint8Array.from(data, (level) => 17 * Math.round(level / 17));
+  return Buffer.from(encode({ width, height, channels: depth, data: rounded }, { zlib: { level: 9 } }));
 }
 
 /** Decodes an RGB or RGBA PNG with eight bits per channel, which is what browsers write. Throws for any other kind. */

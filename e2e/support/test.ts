@@ -57,7 +57,7 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
   firstVisit: ({ tab }, use) =>
     use((name, body) =>
       base.step(name, async () => {
-        if (tab.page.url() !== 'about:blank') await base.expect.poll(() => tab.reset(), 'the tab is reset').toBe(true);
+        if (tab.page.url() !== 'about:blank') await base.expect.poll(() => tab.clear(), 'the tab is cleared').toBe(true);
         await body();
       }),
     ),
