@@ -179,6 +179,10 @@ export class RecordedSession implements Pick<Session, keyof Session> {
     return marksOf(this.#frames);
   }
 
+  idle(): Promise<void> {
+    return this.#queue.idle();
+  }
+
   settled(): Promise<void> {
     return this.#queue.idle();
   }
@@ -231,8 +235,7 @@ function whole(frames: Frames): Run {
     frames: () => frames,
     head: () => frames.head(),
     horizon: () => Number.POSITIVE_INFINITY,
-    isResting: () => false,
-    goLive: () => Promise.resolve(),
+    goLive: () => {},
     step: () => Promise.resolve('quiet'),
     yieldIfDue: () => Promise.resolve(),
   };

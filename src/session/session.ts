@@ -55,7 +55,15 @@ export class Session {
     this.#links = new Links(loadProgram);
     this.#keeper = new Keeper(edges.address, edges.slot, this.#links, () => notify(this.store, 'run-not-kept', ''));
     this.#queue = new TaskQueue((outcome) => (outcome.ok ? this.#finish() : this.#fail(outcome.error)));
-    this.#run = new RegionRun(openingScenario(), edges.room, edges.breath, this.store, loadProgram, () => this.#ownsRun());
+    this.#run = new RegionRun(
+      openingScenario(),
+      edges.room,
+      edges.breath,
+      this.store,
+      loadProgram,
+      () => this.#ownsRun(),
+      () => void this.#queue.enqueue(() => this.#publish()),
+    );
     this.#player = new Player(
       this.#run,
       new Pacer(new RunLookahead(this.#run, edges.breath)),
@@ -185,16 +193,15 @@ export class Session {
       if (limit !== undefined) return stop(this.store, limit);
       const before = this.#history.current();
       const at = Math.floor(this.now());
-      if (!this.#player.isAtHead() || this.#run.world().isLocal()) this.#run.setBusy();
+      if (!this.#player.isAtHead() || this.#run.world().engine.program?.isRemote === true) this.#run.setBusy();
       const isThere = this.#player.isAtHead() || (await this.#run.rebuild({ ...scenario, acts: actsUpTo(scenario, cursor) }, cursor));
       if (!isThere) return;
-      // Local machines answer at once; workers take over from them when the answer is on the screen.
       await this.#run.act(command, at);
       for (const other of others) await this.#run.act(this.#run.inRegion(other), at);
       if (command.type === 'request') this.chooseRegion(command.region ?? 1);
       this.#history.record(before);
       this.#player.show(this.#run.head(), this.#run.frames().last().time);
-      await this.#run.goLive();
+      this.#run.goLive();
     });
   }
 
@@ -309,7 +316,7 @@ export class Session {
    * Undefined before the node's first start, and as soon as `isWanted` says no.
    */
   async disk(node: NodeId, isWanted: () => boolean = () => true): Promise<DiskPicture | undefined> {
-    return (await this.#run.past(this.#player.cursor(), isWanted))?.pictureOf(node);
+    return (await this.#run.past(this.#player.cursor(), isWanted))?.hosts.pictureOf(node);
   }
 
   /**
@@ -319,8 +326,8 @@ export class Session {
   async exportDisk(node: NodeId): Promise<readonly DirectoryFile[] | undefined> {
     let files: DiskFiles | undefined;
     await this.#queue.enqueue(async () => {
-      if (this.#player.isAtHead()) files = await this.#run.world().filesOf(node);
-      else files = (await this.#run.past(this.#player.cursor(), () => true))?.durableFiles().get(node);
+      if (this.#player.isAtHead()) files = await this.#run.world().hosts.filesOf(node);
+      else files = (await this.#run.past(this.#player.cursor(), () => true))?.hosts.durableFiles().get(node);
     });
     return files && directoryOf(files);
   }
@@ -363,10 +370,16 @@ export class Session {
     return marksOf(this.#run.frames());
   }
 
-  /** Resolves when no work is pending: every act, step and opening asked for so far has been done. */
-  async settled(): Promise<void> {
+  /** Resolves when every command, step and opening requested so far is done. Workers may still be starting. */
+  async idle(): Promise<void> {
     await this.#queue.idle();
     await this.#keeper.ready();
+  }
+
+  /** Resolves when no work is pending, including the handover of nodes to their workers. */
+  async settled(): Promise<void> {
+    await this.idle();
+    while (this.#run.pendingHandover() !== undefined) await this.#run.pendingHandover()?.then(() => this.idle());
   }
 
   dispose(): void {
@@ -406,7 +419,7 @@ export class Session {
     const { speed, region, view, breakpoints, bookmarks, lesson, playing, lookingFor } = this.store.getState();
     const portable = this.#programs.portable(this.#run, playing || lookingFor !== null);
     const link = { scenario: portable, region, view: view ?? undefined, breakpoints, bookmarks, lesson: lesson ?? undefined };
-    this.#keeper.note({ ...link, cursor, head, now: this.now(), speed, live: this.#run.isLive(), branches: this.branches() });
+    this.#keeper.note({ ...link, cursor, head, now: this.now(), speed, live: this.#run.isHandedOver(), branches: this.branches() });
   }
 
   #finish(): void {

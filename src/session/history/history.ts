@@ -112,7 +112,7 @@ export class History {
   /** Returns false, with nothing changed, if the rebuild was cancelled. */
   async #rebuild(scenario: Scenario, head: number): Promise<boolean> {
     if (!(await this.#run.rebuild(scenario, head))) return false;
-    if (this.#run.isLive()) await this.#run.goLive();
+    if (this.#run.isLive()) this.#run.goLive();
     return true;
   }
 }

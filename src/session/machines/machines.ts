@@ -6,6 +6,8 @@ import type { NodeId } from '#raft';
 export interface MachineHost {
   /** `undefined`: the machine is lost (its worker died of something that is not in the scenario). */
   handle(input: NodeInput): Promise<NodeOutput | undefined>;
+  /** Handles several inputs in one go, without their outputs. Returns false if the machine is lost. */
+  catchUp?(inputs: readonly NodeInput[]): Promise<boolean>;
   /** What is on its disk now, whether it runs or not; undefined when that cannot be told. */
   files(): Promise<DiskFiles | undefined>;
   close(): void;
@@ -27,6 +29,8 @@ export type Trouble =
   | 'storage-aborted'
   | 'storage-stuck'
   | 'storage-unreadable'
+  /** The database of a node that was down no longer holds what the node left in it. */
+  | 'storage-changed'
   /** The browser gives no database here. */
   | 'no-disk'
   /** The browser gives neither a database nor the tab's own storage. */

@@ -2,6 +2,7 @@
 import { type Remote, wrap } from 'comlink';
 import type { NodeConfig, NodeInput, NodeOutput, NodeWorker } from '#node';
 import type { DiskFiles, MachineHost, Trouble } from './machines.ts';
+import { sameFiles } from './same-files.ts';
 
 /**
  * A worker that a browser kills for want of memory says nothing; then the machine counts as lost. Far beyond any flush that works,
@@ -20,6 +21,7 @@ const STORE_TROUBLES: Readonly<Record<string, Trouble>> = {
   aborted: 'storage-aborted',
   stuck: 'storage-stuck',
   unreadable: 'storage-unreadable',
+  changed: 'storage-changed',
   unavailable: 'no-disk',
 };
 
@@ -31,6 +33,8 @@ export class WorkerHost implements MachineHost {
   readonly #patience: number | undefined;
   readonly #onTrouble: (trouble: Trouble) => void;
   #process: NodeProcess | undefined;
+  /** The durable files at the node's last crash. The next worker must find them in the database. */
+  #filesAtCrash: DiskFiles | undefined;
 
   constructor(config: NodeConfig, database: string | null, patience: number | undefined, onTrouble: (trouble: Trouble) => void) {
     this.#config = config;
@@ -47,17 +51,28 @@ export class WorkerHost implements MachineHost {
       const piece = journal.slice(from, from + PIECE);
       done = (await process?.ask((node) => node.replay(piece, from + PIECE < journal.length))) !== undefined;
     }
+    if (done && journal.findLast(isLifeOrDeath)?.type === 'crash') done = await this.#die();
     if (!done) this.#lose();
-    else if (journal.findLast(isLifeOrDeath)?.type === 'crash') this.#die();
     return done;
+  }
+
+  /** The last input is handled as usual, which commits all of them and ends the worker if it is a crash. */
+  async catchUp(inputs: readonly NodeInput[]): Promise<boolean> {
+    const last = inputs.at(-1);
+    if (last === undefined) return true;
+    const process = this.#process ?? (await this.#start());
+    const isReplayed = await process?.ask((node) => node.replay(inputs.slice(0, -1), true).then(() => true));
+    if (isReplayed === true) return (await this.handle(last)) !== undefined;
+    this.#lose();
+    return false;
   }
 
   async handle(input: NodeInput): Promise<NodeOutput | undefined> {
     const process = this.#process ?? (await this.#start());
     const output = await process?.ask((node) => node.handle(input));
-    if (output === undefined) this.#lose();
-    else if (input.type === 'crash') this.#die();
-    return output;
+    if (output !== undefined && (input.type !== 'crash' || (await this.#die()))) return output;
+    this.#lose();
+    return undefined;
   }
 
   async files(): Promise<DiskFiles | undefined> {
@@ -79,6 +94,8 @@ export class WorkerHost implements MachineHost {
     this.#process = process;
     const opened = await process.ask(async (node) => {
       await node.open(this.#config, this.#database);
+      // The browser may have deleted the database. An empty disk would look like a fault of the simulation.
+      if (this.#filesAtCrash !== undefined && !sameFiles(this.#filesAtCrash, await node.exportFiles())) throw new Error('changed:');
       return true;
     });
     return opened === undefined ? undefined : process;
@@ -90,9 +107,13 @@ export class WorkerHost implements MachineHost {
     this.close();
   }
 
-  /** The scenario's crash: the worker has written what survives and closed its database; now it really dies. */
-  #die(): void {
-    if (this.#database !== null) this.close();
+  /** Ends the worker after a simulated crash, for which it has committed what survives. Returns false if the worker has failed. */
+  async #die(): Promise<boolean> {
+    if (this.#database === null) return true;
+    this.#filesAtCrash = await this.#process?.ask((node) => node.exportFiles());
+    if (this.#filesAtCrash === undefined) return false;
+    this.close();
+    return true;
   }
 }
 

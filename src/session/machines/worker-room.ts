@@ -11,8 +11,11 @@ export function workerRoom(identity: Promise<Identity> | (() => Promise<Identity
   return new WorkerRoom(typeof identity === 'function' ? identity : () => identity, patience);
 }
 
-/** Database names tried for one machine before its disk is kept in memory. */
-const NAMES_TRIED = 2;
+/** Attempts to start a node on a database before its disk is kept in memory. */
+const ATTEMPTS = 2;
+
+/** Failures after which the same database is worth another attempt. */
+const TRANSIENT: ReadonlySet<Trouble> = new Set<Trouble>(['machine-lost', 'machine-silent', 'storage-lost', 'storage-aborted']);
 
 /** How long the browser may take to list its databases. Milliseconds. */
 const LISTING_PATIENCE = 1_000;
@@ -48,11 +51,12 @@ class WorkerRoom implements MachineRoom {
   }
 
   async bringUp(id: NodeId, config: NodeConfig, journal: readonly NodeInput[]): Promise<MachineHost | undefined> {
-    for (let tried = 0; tried < NAMES_TRIED && this.#storage === 'indexeddb'; tried += 1) {
+    for (let tried = 0; tried < ATTEMPTS && this.#storage === 'indexeddb'; tried += 1) {
       const database = await this.#database(id);
       const host = await this.#bringUpOn(database, id, config, journal);
       if (host !== undefined) return host;
-      if (database === (await this.#database(id))) break;
+      const isTransient = this.#trouble !== undefined && TRANSIENT.has(this.#trouble);
+      if (!isTransient && database === (await this.#database(id))) break;
     }
     const host = this.#host(id, config, null);
     if (!(await host.begin(journal))) return undefined;

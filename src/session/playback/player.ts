@@ -103,7 +103,7 @@ export class Player {
       this.#publishNarration(this.#pacer.telling(this.cursor()));
     }
     this.#store.setState({ playing: true, notice: null, steppedFrom: null, isStepping: false });
-    if (this.#run.isResting()) void this.#queue.enqueue(() => this.#run.goLive());
+    void this.#queue.enqueue(() => this.#run.goLive());
   }
 
   /** Ends a search. */
@@ -149,7 +149,6 @@ export class Player {
       let result = await this.#run.step();
       while (result === 'stepped' && this.#isElsewhere(this.#run.head()) && this.#run.head() < last) result = await this.#run.step();
       if (result !== 'quiet') this.#stepTo(this.#run.head());
-      await this.#run.goLive();
     });
   }
 
@@ -169,8 +168,6 @@ export class Player {
       } finally {
         this.#queuedSteps -= 1;
       }
-      // Starting the workers takes time, so it follows the last of several quick presses.
-      if (this.#queuedSteps === 0) await this.#run.goLive();
     });
   }
 
@@ -256,7 +253,6 @@ export class Player {
     if (!shouldContinue() || this.#findForward(condition)) return;
     const until = this.#run.frames().last().time + (condition.within ?? SEARCH);
     update(this.#store, { lookingFor: condition.name });
-    await this.#run.goLive();
     const found = await this.#makeUntil(condition.happens, until, shouldContinue);
     update(this.#store, { lookingFor: null });
     if (!shouldContinue()) return;
@@ -377,7 +373,6 @@ export class Player {
   }
 
   async #playOn(): Promise<void> {
-    await this.#run.goLive();
     for (let made = 0; made < EVENTS_PER_TURN && (made === 0 || !this.#queue.hasWaiting()); made += 1) {
       if (!this.#isPlaying() || this.#run.horizon() > this.#wanted || (await this.#run.step()) !== 'stepped') break;
       const { time } = this.#run.frames().last();

@@ -1,6 +1,7 @@
 /** After a reload: do the disks hold what the frames say is durable? */
 import type { NodeId } from '#raft';
 import type { DiskFiles, MachineRoom } from '../machines/machines.ts';
+import { sameFiles } from '../machines/same-files.ts';
 import type { Scheduler } from '../state/scheduler.ts';
 import { SimulatedRun } from './simulated-run.ts';
 
@@ -20,7 +21,7 @@ export interface DiskDifferences {
 
 /** The machines whose disks are not as the frames say. `world` has local machines and stands at the saved head. */
 export async function differingDisks(world: SimulatedRun, room: MachineRoom, scheduler: Scheduler): Promise<DiskDifferences> {
-  const ids = [...world.durableFiles().keys()].sort((a, b) => a - b);
+  const ids = [...world.hosts.durableFiles().keys()].sort((a, b) => a - b);
   const disks = new Map(await Promise.all(ids.map(async (id) => [id, await room.inspect(id, world.configOf(id))] as const)));
   let differing = stillDiffering(ids, world, disks);
   if (differing.length === 0) return { gone: [], changed: [] };
@@ -35,18 +36,9 @@ export async function differingDisks(world: SimulatedRun, room: MachineRoom, sch
 
 /** Of `ids`, those whose disk is not what `world` says. */
 function stillDiffering(ids: readonly NodeId[], world: SimulatedRun, disks: ReadonlyMap<NodeId, DiskFiles | undefined>): readonly NodeId[] {
-  const durable = world.durableFiles();
+  const durable = world.hosts.durableFiles();
   return ids.filter((id) => {
     const found = disks.get(id);
     return found !== undefined && !sameFiles(found, durable.get(id));
   });
-}
-
-function sameFiles(a: DiskFiles, b: DiskFiles | undefined): boolean {
-  return JSON.stringify(a, bytesAsText) === JSON.stringify(b, bytesAsText);
-}
-
-/** Trailing zeros of a page may be stored or not. */
-function bytesAsText(_key: string, value: unknown): unknown {
-  return value instanceof Uint8Array ? value.toString().replace(/(,0)+$/, '') : value;
 }

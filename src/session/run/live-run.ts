@@ -14,6 +14,7 @@ import { actsUpTo, lastCommonFrame } from './acts.ts';
 import { differingDisks } from './compare-disks.ts';
 import { loadEngine } from './engine.ts';
 import type { Frames } from './frames.ts';
+import { Handover } from './handover.ts';
 import type { Run, StepResult } from './run.ts';
 import { type ProgressCallback, SimulatedRun } from './simulated-run.ts';
 
@@ -28,10 +29,10 @@ export class LiveRun implements Run {
   readonly #store: StoreApi<SessionState>;
   readonly #scheduler: Scheduler;
   readonly #loadProgram: ProgramLoader;
-  /** Undefined once it is known to have no machines. */
-  #room: MachineRoom | undefined;
+  readonly #room: MachineRoom | undefined;
+  readonly #handover: Handover | undefined;
   #world: SimulatedRun;
-  /** Machines have taken over from the local ones at least once; from then on every rebuilt world is handed over too. */
+  /** The user has played or changed this run, so its nodes belong in workers, also after a rebuild. */
   #live = false;
   /** False while another tab has this run: then it is only looked at. */
   readonly #mayWrite: () => boolean;
@@ -48,7 +49,9 @@ export class LiveRun implements Run {
     store: StoreApi<SessionState>,
     loadProgram: ProgramLoader,
     mayWrite = () => true,
+    onHandedOver: () => void = () => {},
   ) {
+    this.#handover = room && new Handover(room, store, mayWrite, onHandedOver);
     this.#loadProgram = loadProgram;
     this.#mayWrite = mayWrite;
     this.#world = SimulatedRun.origin(first);
@@ -72,10 +75,6 @@ export class LiveRun implements Run {
 
   scenario(): Scenario {
     return this.#world.scenario();
-  }
-
-  isResting(): boolean {
-    return this.#world.isLocal();
   }
 
   isLive(): boolean {
@@ -109,6 +108,8 @@ export class LiveRun implements Run {
     const result = await this.#world.step();
     if (result === 'quiet') stop(this.#store, this.#world.isAtEndOfRecording() ? 'recording-end' : 'quiet');
     await this.#recover(result);
+    // The event may have started a new node.
+    this.goLive();
     if (this.#world.frames.last().flights.length >= LIMITS.flights) stop(this.#store, 'limit-flights');
     return result;
   }
@@ -124,35 +125,35 @@ export class LiveRun implements Run {
     notify(this.#store, this.#room?.trouble() ?? 'machine-lost', '');
     const world = await this.make(this.#world.scenario(), this.head(), 'ignore');
     if (world !== undefined) this.take(world);
-    await this.goLive();
+    this.goLive();
   }
 
-  /** From looking to doing: workers and disks take over. Where there are none, the run goes on in process all the same. */
-  async goLive(): Promise<void> {
-    const room = this.#room;
+  /** Starts to move the nodes to workers and databases. The run goes on in the page meanwhile, and also where there are no workers. */
+  goLive(): void {
     // A user's program has a worker of its own, and a recording needs none.
-    if (this.scenario().cluster.code !== undefined) return;
-    if (room === undefined || !this.#world.isLocal() || !this.#mayWrite()) return;
-    if (!(await this.#world.bringUp(room))) {
-      this.#room = undefined;
-      const isRefused = room.trouble() === undefined;
-      room.dispose();
-      return notify(this.#store, isRefused ? 'no-workers' : 'workers-failed', '');
-    }
-    const trouble = room.trouble();
-    if (trouble !== undefined) notify(this.#store, trouble, '');
+    if (this.scenario().cluster.code !== undefined || !this.#mayWrite()) return;
     this.#live = true;
-    update(this.#store, { storage: room.storage() });
+    this.#handover?.start(this.#world.hosts);
+  }
+
+  /** True if all nodes run in their workers. Only then can a reload expect the databases to match the run. */
+  isHandedOver(): boolean {
+    return this.#handover?.isComplete() === true;
+  }
+
+  pendingHandover(): Promise<void> | undefined {
+    return this.#handover?.pending();
   }
 
   /** The machines of before a reload start again; their disks are compared with what the frames say is durable. */
   async restoreMachines(): Promise<void> {
     const room = this.#room;
     if (room === undefined || !this.#mayWrite() || this.scenario().cluster.code !== undefined) return;
+    await this.pendingHandover();
     const differing = await differingDisks(this.#world, room, this.#scheduler);
     if (differing.gone.length > 0) notify(this.#store, 'disk-gone', differing.gone.join(', '));
     else if (differing.changed.length > 0) notify(this.#store, 'disk-differs', differing.changed.join(', '));
-    await this.goLive();
+    this.goLive();
   }
 
   /** The world of another scenario before anything: what can be shown truly until it is made. */
@@ -205,7 +206,8 @@ export class LiveRun implements Run {
   }
 
   take(world: SimulatedRun): void {
-    this.#world.close();
+    this.#handover?.cancel();
+    this.#world.hosts.close();
     this.#world = world;
     this.#store.setState({ storage: 'memory' });
     if (world.isFull()) stop(this.#store, 'limit-kept');
@@ -239,7 +241,8 @@ export class LiveRun implements Run {
   }
 
   dispose(): void {
-    this.#world.close();
+    this.#handover?.cancel();
+    this.#world.hosts.close();
     this.#room?.dispose();
   }
 

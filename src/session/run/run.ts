@@ -10,9 +10,8 @@ export interface Run {
   head(): FrameNumber;
   /** Time of the next event, where virtual time waits; infinite when none will come by itself. */
   horizon(): VirtualTime;
-  /** Nothing works for it yet: `goLive` starts what it needs to go on. */
-  isResting(): boolean;
-  goLive(): Promise<void>;
+  /** Starts the nodes' workers in the background. `step` does so too. */
+  goLive(): void;
   /** One event more. */
   step(): Promise<StepResult>;
   /** Lets the browser draw, once in a while. */

@@ -1,12 +1,12 @@
 /** The run itself: every frame so far, and at its end the simulation with the machines that it asks. */
-import type { DiskPicture, MemoryHost, NodeConfig, NodeInput, NodeOutput } from '#node';
+import type { NodeConfig, NodeOutput } from '#node';
 import { assert, type NodeId } from '#raft';
 import { type Act, framesOfActs, type Scenario } from '#scenario';
 import { type Command, type Frame, type FrameNumber, LIMITS, type SimEvent, type Upcoming, type VirtualTime, type World } from '#sim';
-import type { DiskFiles, MachineHost, MachineRoom } from '../machines/machines.ts';
 import { type Scheduler, SLICE } from '../state/scheduler.ts';
 import { type Engine, singleGroupEngine } from './engine.ts';
 import { Frames } from './frames.ts';
+import { NodeHosts } from './node-hosts.ts';
 import type { StepResult } from './run.ts';
 
 /** Called each time a build yields, with the frames made so far and the target. Returning false ends the build. */
@@ -15,19 +15,18 @@ export type ProgressCallback = (made: FrameNumber, target: FrameNumber) => boole
 export class SimulatedRun {
   readonly frames: Frames;
   readonly engine: Engine;
+  readonly hosts: NodeHosts;
   #scenario: Scenario;
   readonly #simulation: World;
-  readonly #locals = new Map<NodeId, MemoryHost>();
-  /** What the local machines were told, for those that take over. */
-  readonly #journals = new Map<NodeId, NodeInput[]>();
-  /** The machines that took over, and where new ones come from; undefined while all are local. */
-  #room: MachineRoom | undefined;
-  readonly #machines = new Map<NodeId, MachineHost>();
   /** The event whose machine is being asked now. */
   #asking: SimEvent | undefined;
 
   private constructor(scenario: Scenario, engine: Engine, simulation: World, origin: Frame) {
     this.engine = engine;
+    this.hosts = new NodeHosts(
+      (id) => simulation.configOf(id),
+      (config) => engine.createHost(config),
+    );
     this.#scenario = scenario;
     this.#simulation = simulation;
     this.frames = new Frames(origin, scenario.cluster);
@@ -86,11 +85,6 @@ export class SimulatedRun {
     return this.#scenario;
   }
 
-  /** True while all machines are local: only looking, nothing on any disk. */
-  isLocal(): boolean {
-    return this.#room === undefined;
-  }
-
   isAtEndOfRecording(): boolean {
     return this.frames.head() >= (this.engine.program?.lastFrame ?? Number.POSITIVE_INFINITY);
   }
@@ -98,23 +92,6 @@ export class SimulatedRun {
   /** Its frames keep as much as a run may. */
   isFull(): boolean {
     return this.#simulation.isFull();
-  }
-
-  /** Every machine is handed over to the room, in the state that its journal leads to; false: the room has none, all stays local. */
-  async bringUp(room: MachineRoom): Promise<boolean> {
-    assert(this.isLocal(), 'machines are handed over once');
-    const started = await Promise.all(
-      [...this.#journals].map(async ([id, journal]) => [id, await room.bringUp(id, this.configOf(id), journal)] as const),
-    );
-    for (const [id, machine] of started) if (machine !== undefined) this.#machines.set(id, machine);
-    if (this.#machines.size < started.length) {
-      this.close();
-      return false;
-    }
-    this.#room = room;
-    this.#locals.clear();
-    this.#journals.clear();
-    return true;
   }
 
   /** Time of the event being asked for, or else of the next one; undefined = the world is quiet. */
@@ -131,11 +108,11 @@ export class SimulatedRun {
   /** One more frame. The only place where a run waits: for one machine at a time, so no machine's speed can change the order. */
   async step(): Promise<StepResult> {
     if (this.engine.program?.isRemote) return (await this.#stepRemotely(undefined)) ? 'stepped' : 'quiet';
-    if (this.#room === undefined) return this.#stepLocally(undefined) ? 'stepped' : 'quiet';
+    if (!this.hosts.hasWorkers()) return this.#stepLocally(undefined) ? 'stepped' : 'quiet';
     const event = this.#simulation.next();
     if (event === undefined) return 'quiet';
     this.#asking = event;
-    const output = event.input && (await this.#ask(this.#room, event.node, event.input));
+    const output = event.input && (await this.hosts.handle(event.node, event.input));
     this.#asking = undefined;
     if (event.input !== undefined && output === undefined) return 'lost';
     this.frames.push(this.#simulation.settle(event, output));
@@ -157,37 +134,11 @@ export class SimulatedRun {
     return this.step();
   }
 
-  /** What each disk would hold after a power cut now. Only while machines are local. */
-  durableFiles(): ReadonlyMap<NodeId, DiskFiles> {
-    return new Map([...this.#locals].map(([id, machine]) => [id, machine.durableFiles()]));
-  }
-
-  /** What stands on that disk now, as local machines see it; undefined before its first start. */
-  pictureOf(id: NodeId): DiskPicture | undefined {
-    return this.#locals.get(id)?.picture();
-  }
-
-  /** What that disk would hold after a power cut now; undefined when there is none yet, or its machine cannot say. */
-  async filesOf(id: NodeId): Promise<DiskFiles | undefined> {
-    return this.#locals.get(id)?.durableFiles() ?? this.#machines.get(id)?.files();
-  }
-
-  close(): void {
-    for (const machine of this.#machines.values()) machine.close();
-    this.#machines.clear();
-  }
-
-  async #ask(room: MachineRoom, id: NodeId, input: NodeInput): Promise<NodeOutput | undefined> {
-    const machine = this.#machines.get(id) ?? (await room.bringUp(id, this.configOf(id), []));
-    if (machine !== undefined) this.#machines.set(id, machine);
-    return machine?.handle(input);
-  }
-
   /** One event on local machines, without a wait; false when the world is quiet. `known`: the frame that it is known to give. */
   #stepLocally(known: Frame | undefined): boolean {
     const event = this.isAtEndOfRecording() ? undefined : this.#simulation.next();
     if (event === undefined) return false;
-    return this.#settle(event, event.input && this.#localFor(event.node, event.input).handle(event.input), known);
+    return this.#settle(event, event.input && this.hosts.localFor(event.node, event.input).handle(event.input), known);
   }
 
   /** The same for a remote program. Its nodes are local, and only their calls wait. */
@@ -195,7 +146,7 @@ export class SimulatedRun {
     const event = this.#simulation.next();
     if (event === undefined) return false;
     this.#asking = event;
-    const output = event.input && (await this.#localFor(event.node, event.input).handleLater(event.input));
+    const output = event.input && (await this.hosts.localFor(event.node, event.input).handleLater(event.input));
     this.#asking = undefined;
     return this.#settle(event, output, known);
   }
@@ -205,17 +156,5 @@ export class SimulatedRun {
     assert(known === undefined || known.hash === frame.hash, 'the same scenario gives the same frames');
     this.frames.push(known ?? frame);
     return true;
-  }
-
-  /** Returns the local node, and adds the input to its journal. */
-  #localFor(id: NodeId, input: NodeInput): MemoryHost {
-    let machine = this.#locals.get(id);
-    if (machine === undefined) {
-      machine = this.engine.createHost(this.#simulation.configOf(id));
-      this.#locals.set(id, machine);
-      this.#journals.set(id, []);
-    }
-    this.#journals.get(id)?.push(input);
-    return machine;
   }
 }

@@ -77,7 +77,7 @@ export interface SessionState {
   readonly seed: number;
   /** Commands recorded so far. */
   readonly acts: number;
-  /** Where the nodes' logs are kept now. A link opens in memory and moves to IndexedDB at the first play or act. */
+  /** Where the nodes' logs are kept now. `indexeddb` only once every node has been handed over to its worker. */
   readonly storage: 'memory' | 'indexeddb';
   readonly notice: Notice | null;
   /** `look`: another tab has this run; here it can be looked at only. */

@@ -32,7 +32,7 @@ export function press(event: KeyboardEvent, session: Session): void {
 /** A key cannot look disabled, so a notice says why it is refused. */
 async function runShortcut(action: Shortcut, session: Session): Promise<void> {
   // A pending command may make the action apply, as it does for Undo.
-  if (actionStatus(action, actionContext(session)) === 'not-applicable') await session.settled();
+  if (actionStatus(action, actionContext(session)) === 'not-applicable') await session.idle();
   const context = actionContext(session);
   const status = actionStatus(action, context);
   // A read-only session answers any change with its own notice.

@@ -21,7 +21,7 @@ export function useFollowTabs(session: Session): void {
   useEffect(() => {
     if (request === null || handled.has(request)) return;
     handled.add(request);
-    void session.settled().then(() => {
+    void session.idle().then(() => {
       if (sidePanel().request !== request) return;
       // In a link, the name of a feature also means its view.
       const view = request === LINKED_REQUEST ? featureOf(request.tab)?.view?.name : undefined;

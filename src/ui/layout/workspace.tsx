@@ -147,7 +147,7 @@ function useFeatureOfRun(hasPanels: boolean): void {
   useEffect(() => {
     if (!hasPanels || route.screen !== LAB.screen || route.isChosen) return;
     // The route changes before the run does.
-    void session.settled().then(() => {
+    void session.idle().then(() => {
       const feature = features().all.find(({ opensFor }) => opensFor !== undefined && setup[opensFor] !== undefined);
       if (feature === undefined || currentRoute() !== route || session.setup() !== setup) return;
       const [screen] = feature.screens ?? [];

@@ -26,7 +26,7 @@ export function useAttempt(run: OpenRun): Attempt {
   const [isOpen, setOpen] = useState(false);
   useEffect(() => {
     let isWanted = true;
-    void session.settled().then(() => (isWanted ? begin(session, run).then(() => setOpen(true)) : undefined));
+    void session.idle().then(() => (isWanted ? begin(session, run).then(() => setOpen(true)) : undefined));
     return () => {
       isWanted = false;
     };

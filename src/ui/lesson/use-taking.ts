@@ -35,7 +35,7 @@ export function useTaking(run: OpenRun): Taking {
   useLessonPace();
   useEffect(() => {
     let isWanted = true;
-    void session.settled().then(() => (isWanted ? openLessonRun(session, scenario, first.current).then(() => setOpen(true)) : undefined));
+    void session.idle().then(() => (isWanted ? openLessonRun(session, scenario, first.current).then(() => setOpen(true)) : undefined));
     return () => {
       isWanted = false;
     };

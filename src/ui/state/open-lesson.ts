@@ -126,7 +126,7 @@ export function followLessonRoute(session: Session): void {
     if (showsLesson(route) && given === undefined && parameters.lesson === undefined) {
       // The session is still reading the link that holds the lesson.
       show(null);
-      return void session.settled().then(() => route === currentRoute() && followLink());
+      return void session.idle().then(() => route === currentRoute() && followLink());
     }
     const open = showsLesson(route) ? (given ?? builtInLesson(parameters.lesson ?? '')) : null;
     show(open);
@@ -140,7 +140,7 @@ export function followLessonRoute(session: Session): void {
   onRouteChange(followRoute);
   followRoute(currentRoute());
   // An address without a run restores the tab's last one, which may bring a lesson that is no longer open.
-  void session.settled().then(() => showsLesson(currentRoute()) || link(null));
+  void session.idle().then(() => showsLesson(currentRoute()) || link(null));
 }
 
 function builtInLesson(name: string): OpenLesson {

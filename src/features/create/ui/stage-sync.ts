@@ -97,7 +97,7 @@ export class StageLink {
 
   #enqueue(task: () => Promise<void>): Promise<void> {
     const done = this.#queue.then(async () => {
-      await this.#session.settled();
+      await this.#session.idle();
       if (this.#isConnected) await this.#record();
       if (this.#isConnected) await task();
     });

@@ -64,7 +64,7 @@ export function useHall(): void {
     isFirst.current = false;
     let isWanted = true;
     void session
-      .settled()
+      .idle()
       .then(() => (isWanted ? openLessonRun(session, run.scenario, restAt(run, at)) : undefined))
       .then(() => isWanted && store.setState({ run, at }));
     return () => {

@@ -71,7 +71,7 @@ export const NOTICES_EN = {
     wayOn: 'It has been restored. Press Play to continue.',
   },
   'workers-failed': {
-    text: () => 'The nodes’ workers did not start, so all nodes run in the page itself.',
+    text: () => 'The nodes’ workers did not start, so nodes run in the page itself.',
     wayOn: 'The browser is busy, or the network was interrupted. The run is the same.',
   },
   'no-workers': {
@@ -89,6 +89,10 @@ export const NOTICES_EN = {
   'storage-blocked': {
     text: () => 'Another tab is using an older version of this log.',
     wayOn: 'Close other Flotilla tabs. The run continues, in memory if necessary.',
+  },
+  'storage-changed': {
+    text: () => 'The browser has deleted or changed the stored log of a node that was down.',
+    wayOn: 'The log has been rebuilt from the run, which is unchanged.',
   },
   'storage-lost': {
     text: () => 'The connection to the browser’s storage was lost.',

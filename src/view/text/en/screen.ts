@@ -210,7 +210,7 @@ export const SCREEN_EN = {
     plain: 'none',
     between: (from: string, to: string) => `${from}–${to} ms`,
     storage: {
-      memory: 'Logs are kept in memory until you press Play.',
+      memory: 'Logs are kept in memory until the nodes’ workers have started, after Play or a command.',
       indexeddb: 'Each node runs in its own worker and keeps its log in IndexedDB.',
     },
   },

@@ -39,7 +39,7 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
   'machine-lost': { text: () => '浏览器终止了某个节点的 worker，现已恢复。', wayOn: `没有丢失任何内容。${PLAY_ON}` },
   'machine-silent': { text: () => '某个节点的 worker 十秒未响应，可能已被浏览器挂起。', wayOn: `现已恢复。${PLAY_ON}` },
   'workers-failed': {
-    text: () => '节点的 worker 未能启动，因此所有节点都在页面中运行。',
+    text: () => '节点的 worker 未能启动，因此节点在页面中运行。',
     wayOn: '浏览器繁忙或网络曾中断。运行结果不受影响。',
   },
   'no-workers': {
@@ -55,6 +55,7 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
     text: () => '另一个标签页正在使用此日志的旧版本。',
     wayOn: '请关闭其他 Flotilla 标签页。运行会继续，必要时改用内存。',
   },
+  'storage-changed': { text: () => '浏览器删除或更改了一个宕机节点的已存储日志。', wayOn: '日志已根据运行重建，运行本身没有变化。' },
   'storage-lost': { text: () => '与浏览器存储的连接已断开。', wayOn: `节点已恢复。${PLAY_ON}` },
   'storage-stuck': { text: () => '一份日志的数据库不再响应，已弃用。', wayOn: `节点已使用新数据库恢复。${PLAY_ON}` },
   'storage-unreadable': { text: () => '已存储的日志不是由此版本的 Flotilla 写入的。', wayOn: '日志已根据运行重建。' },

@@ -264,7 +264,10 @@ export const SCREEN_ZH: Screen = {
     checkQuorum: 'CheckQuorum',
     plain: '无',
     between: (from, to) => `${from}–${to} ms`,
-    storage: { memory: '点击播放之前，日志保存在内存中。', indexeddb: '每个节点在独立的 worker 中运行，日志保存在 IndexedDB 中。' },
+    storage: {
+      memory: '播放或执行命令后，各节点的 worker 才会启动；在此之前日志保存在内存中。',
+      indexeddb: '每个节点在独立的 worker 中运行，日志保存在 IndexedDB 中。',
+    },
   },
 
   details: DETAILS,

@@ -1,0 +1,53 @@
+/** Real workers and databases fail while nodes are being handed over to them. The run must stay that of its link. */
+import { Random } from '#raft';
+import { decodeLink, presetScenario, runScenario } from '#scenario';
+import { ClusterPage } from '../support/cluster-page.ts';
+import { expect, test } from '../support/test.ts';
+import { nodeWorkers } from '../support/workers.ts';
+
+test('commands, undo, reloads, failed workers and deleted databases change no hash', async ({ page }) => {
+  const [cluster, random] = [new ClusterPage(page), new Random(Number(process.env.FLOTILLA_SEED ?? 1))];
+  await cluster.open('#calm-election?step=40');
+  const devtools = await page.context().newCDPSession(page);
+  const deleteDatabases = () =>
+    devtools.send('Storage.clearDataForOrigin', { origin: new URL(page.url()).origin, storageTypes: 'indexeddb' });
+  const press = async (...keys) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const expectHeadlessHash = async () => {
+    await cluster.settled();
+    const { scenario, step } = (await decodeLink(await cluster.share(), presetScenario)).value;
+    expect(await cluster.hash()).toBe(runScenario(scenario, step).frames[step].hash.toString(16));
+  };
+
+  await cluster.node(3).click();
+  await cluster.button('Crash').click();
+  await expect(cluster.node(3)).toHaveAccessibleName(/crashed/);
+  await cluster.settled();
+  await deleteDatabases();
+  await cluster.button('Restart').click();
+  await expect(page.getByText('The log has been rebuilt from the run')).toBeVisible();
+  await expectHeadlessHash();
+
+  // An uncaught error ends a worker at once. One that only falls silent takes ten seconds to be noticed.
+  const failWorker = () =>
+    nodeWorkers(page)
+      .at(-1)
+      ?.evaluate(() => reportError(new Error('planted worker failure')))
+      .catch(() => {});
+  const reload = () => page.reload().then(() => cluster.settled());
+  const faults = [failWorker, deleteDatabases, reload, () => press('Control+z'), () => press(`${1 + random.below(5)}`, 'k')];
+  for (const fault of [...faults, ...faults]) {
+    await press('.', '.', '.');
+    await cluster.settled();
+    // A command in the past rebuilds the run, and so starts a new handover.
+    await press(',');
+    let workersToWaitFor = 1 + random.below(4);
+    const started = page.waitForEvent('worker', () => --workersToWaitFor === 0);
+    await cluster.button('Write a value').click();
+    await started;
+    await fault();
+    await press(...'.'.repeat(12));
+    await expectHeadlessHash();
+  }
+});

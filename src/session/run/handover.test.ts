@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import { Random } from '#raft';
+import { runScenario } from '#scenario';
+import { memoryStorage, openDesk, shown, testBreath, testRoom } from '../session.testkit.ts';
+
+/** A room whose workers start only when the test says so. */
+function gatedRoom(answer?) {
+  const room = testRoom(new Map(), answer);
+  const starting = [];
+  const running = new Set();
+  const bringUp = async (...args) => {
+    const worker = await room.bringUp(...args);
+    await new Promise((resolve) => starting.push(resolve));
+    running.add(worker);
+    return { ...worker, close: () => running.delete(worker) };
+  };
+  const startOne = async () => {
+    await testBreath.pause();
+    expect(starting.length).toBeLessThanOrEqual(1);
+    starting.shift()?.();
+    await testBreath.pause();
+  };
+  return { room: { ...room, bringUp }, startOne, running };
+}
+
+const headlessHash = (session) => runScenario(session.scenario(), shown(session).head).frames[shown(session).head].hash;
+
+test('steps and commands do not wait for workers, and IndexedDB is claimed only when the last node has one', async () => {
+  const { room, startOne, running } = gatedRoom();
+  const { session } = await openDesk({ room });
+  await session.act({ type: 'campaign', node: 1 });
+  for (let started = 0; started < 5; started++) {
+    await session.runTo(shown(session).head + 400);
+    expect([running.size, session.store.getState().storage]).toEqual([started, 'memory']);
+    await startOne();
+  }
+  expect(session.store.getState().storage).toBe('indexeddb');
+  await session.runTo(shown(session).head + 50);
+  expect(shown(session).headHash).toBe(headlessHash(session));
+  session.dispose();
+});
+
+test('a reload during the handover keeps the run, and does not report the missing databases as lost', async () => {
+  const [{ room, startOne }, storage] = [gatedRoom(), memoryStorage()];
+  const first = await openDesk({ room, storage });
+  await first.session.act({ type: 'campaign', node: 1 });
+  await startOne();
+  await first.session.runTo(40);
+  await first.session.idle();
+  first.hide();
+  const second = await openDesk({ room: testRoom(room.disks), storage, fragment: first.address.read() });
+  expect(shown(second.session)).toEqual(shown(first.session));
+  expect(second.session.store.getState().notice).toBeNull();
+  for (const { session } of [first, second]) session.dispose();
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8])('crashes, undo and failing workers during the handover change no hash, seed %d', async (seed) => {
+  const random = new Random(seed);
+  let failsNext = false;
+  const { room, startOne, running } = gatedRoom((_id, output) => {
+    if (!failsNext) return output;
+    failsNext = false;
+  });
+  const { session } = await openDesk({ room });
+  const moves = [
+    startOne,
+    startOne,
+    () => session.runTo(shown(session).head + random.below(30)),
+    () => session.act({ type: random.below(2) === 0 ? 'crash' : 'restart', node: 1 + random.below(5) }),
+    () => session.undo(),
+  ];
+  for (let move = 1; move <= 40; move++) {
+    failsNext ||= move % 15 === 0;
+    await moves[random.below(moves.length)]();
+    expect(shown(session).headHash).toBe(headlessHash(session));
+  }
+  for (let attempts = 0; attempts < 7; attempts++) await startOne();
+  expect([running.size, session.store.getState().storage]).toEqual([5, 'indexeddb']);
+  session.dispose();
+});
