@@ -28,7 +28,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
       <p className={styles.note}>{release}</p>
       <h3>{help.tryThis}</h3>
       <TryThis onDone={onClose} />
-      <p>
+      <p className={styles.ways}>
         <EntryPoints onOpen={onClose} />
       </p>
       <h3>{keys.title}</h3>
