@@ -71,7 +71,8 @@ export default defineConfig({
   worker: {
     format: 'es',
     plugins: notices.workers,
-    rolldownOptions: { treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] } },
+    // With the page's kind of hash, a font that both use is one file.
+    rolldownOptions: { treeshake: { moduleSideEffects: [{ test: FLOORS, sideEffects: false }] }, output: { hashCharacters: 'hex' } },
   },
   build: {
     target: 'es2023',
@@ -87,7 +88,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'first', tags: ['$initial'], priority: 2 },
-            { name: 'links', test: /\/src\/session\/keep\/link-codec\.ts$/, priority: 1 },
+            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/story\/(step-texts|scene-loader))\.tsx?$/, priority: 1 },
           ],
         },
       },

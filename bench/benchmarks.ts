@@ -31,6 +31,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'page-bytes', target: 'page', summary: 'download sizes' },
   { name: 'interactive', target: 'page', summary: 'load times of a first visit' },
   { name: 'first-command', target: 'page', summary: 'latency of the first command and of later ones', module: 'first-act' },
+  { name: 'latency', target: 'page', summary: 'opening a link, the step after a command, and the browser’s Back' },
   { name: 'seek', target: 'page', summary: 'seeking in a run of 100,000 events' },
   { name: 'playback', target: 'page', summary: 'CPU time per animation frame', module: 'playback-figures' },
   { name: 'logs-in-page', target: 'page', summary: 'the page reading 200 MB of logs (Linux only)', isLong: true },

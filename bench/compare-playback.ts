@@ -9,17 +9,18 @@ import { measurePlayback, openAtSpeed, type PlaybackCost } from './playback.ts';
 interface Passage {
   readonly preset: string;
   readonly from: number;
-  readonly to: number;
+  /** Without a last step, the passage is the first seconds after Play, in real time. */
+  readonly to?: number | undefined;
   /** Virtual microseconds a second. */
   readonly speed: number;
 }
 
 /** A write, the crash of the leader and the start of the silence after it. The scenes change from Cluster to Logs and back. */
 const LEADER_CRASH: Passage = { preset: 'leader-crash', from: 30, to: 90, speed: 20_000 };
-/** The election, seven writes, two crashes and a partition. */
-const TWENTY_FIVE: Passage = { preset: 'twenty-five', from: 60, to: 540, speed: 20_000 };
+/** Writes, two crashes and a partition. */
+const TWENTY_FIVE: Passage = { preset: 'twenty-five', from: 250, speed: 20_000 };
 /** The election and the first writes. */
-const FIFTY: Passage = { preset: 'fifty', from: 120, to: 600, speed: 20_000 };
+const FIFTY: Passage = { preset: 'fifty', from: 120, speed: 20_000 };
 /** Two puts and a crash. */
 const ETCD_PUT: Passage = { preset: 'etcd-put', from: 175, to: 250, speed: 200_000 };
 /** The first elections of twelve regions. */
@@ -27,8 +28,8 @@ const MACHINE_GONE: Passage = { preset: 'machine-gone', from: 60, to: 300, speed
 
 /** Builds from before the views ignore `view`, and always show the ring. */
 const BUILD_CASES: readonly (readonly [query: string, passage: Passage])[] = [
-  ['?view=cluster', LEADER_CRASH],
-  ['?view=cluster&layout=debug', LEADER_CRASH],
+  ['?view=cluster', { ...LEADER_CRASH, to: undefined }],
+  ['?view=cluster&layout=debug', { ...LEADER_CRASH, to: undefined }],
   ['?layout=lab', TWENTY_FIVE],
   ['?layout=lab', FIFTY],
 ];
@@ -43,6 +44,10 @@ const VIEW_CASES: readonly (readonly [view: string, passage: Passage])[] = [
 
 /** Two sides whose events a second differ by more than this part did not play at the same speed. */
 const SPEED_TOLERANCE = 0.05;
+
+const FIRST_SECONDS = 4;
+/** In real time a slow build falls behind, so this build only has to play this part of the other's events. */
+const MIN_EVENTS = 0.9;
 
 interface Side {
   readonly label: string;
@@ -95,24 +100,28 @@ async function compare(browser: Browser, query: string, passage: Passage, sides:
   }
   const [reference, subject] = [medians(costs[0]), medians(costs[1])];
   const ratios = (['cpu', 'allCpu', 'opening'] as const).map((figure) => (subject[figure] / reference[figure]).toFixed(2));
-  const isSameSpeed = Math.abs(subject.eventsPerSecond / reference.eventsPerSecond - 1) <= SPEED_TOLERANCE;
-  console.log(`\n${query}${fragmentOf(passage)} to step ${passage.to}, 1 s shows ${passage.speed / 1_000} ms`);
+  const events = subject.eventsPerSecond / reference.eventsPerSecond;
+  const isSameSpeed = passage.to === undefined ? events >= MIN_EVENTS : Math.abs(events - 1) <= SPEED_TOLERANCE;
+  const missed = ({ framesPerSecond }: PlaybackCost): number => Math.max(0, 60 - framesPerSecond);
+  const shortfall = missed(reference) < 1 ? '' : `${(missed(subject) / missed(reference)).toFixed(2)} missed`;
+  const extent = passage.to === undefined ? `for ${FIRST_SECONDS} s` : `to step ${passage.to}`;
+  console.log(`\n${query}${fragmentOf(passage)} ${extent}, 1 s shows ${passage.speed / 1_000} ms`);
   printRow('', ['main thread', 'all processes', 'link opens in']);
   printCost(sides[0].label, reference);
   printCost(sides[1].label, subject);
-  printRow('ratio', [...ratios, `load ${loadavg()[0]?.toFixed(1)}`]);
+  printRow('ratio', [...ratios, shortfall, events.toFixed(2), `load ${loadavg()[0]?.toFixed(1)}`]);
   if (!isSameSpeed) console.log('  NOT COMPARABLE: one side fell behind the speed');
   return isSameSpeed;
 }
 
 async function play(browser: Browser, { url, isPresented }: Side, passage: Passage): Promise<PlaybackCost> {
-  const page = await openAtSpeed(browser, url + fragmentOf(passage), passage.speed);
+  const page = await openAtSpeed(browser, url + fragmentOf(passage), passage.speed, passage.to === undefined);
   try {
     if (isPresented) {
       await page.keyboard.press('p');
       await page.locator('[data-mode="hidden"] [data-part="stage"]').waitFor();
     }
-    return await measurePlayback(page, { step: passage.to });
+    return await measurePlayback(page, passage.to === undefined ? { realSeconds: FIRST_SECONDS } : { step: passage.to });
   } finally {
     await page.close();
   }

@@ -1,4 +1,4 @@
-/** Plays the built page at a fixed speed, with a fixed time step, and measures the CPU time of its main thread. */
+/** Plays the built page at a fixed speed, and measures the CPU time of its main thread. */
 import type { Browser, Page } from 'playwright';
 import { SPEEDS } from '#ui/time/speeds.ts';
 
@@ -13,15 +13,15 @@ export interface PlaybackCost {
   readonly opening: number;
   /** In real time, so it depends on the machine and its load. */
   readonly framesPerSecond: number;
-  /** For each second of playback, which is always 60 animation frames. */
+  /** For each second of playback: 60 animation frames, or a real second if the measurement is in real time. */
   readonly eventsPerSecond: number;
 }
 
-/** Where a measurement ends: at a step of the run, or after so many seconds of playback. */
-export type PlaybackEnd = { readonly step: number } | { readonly seconds: number };
+/** Where a measurement ends: at a step of the run, after seconds of 60 animation frames, or after real seconds. */
+export type PlaybackEnd = { readonly step: number } | { readonly seconds: number } | { readonly realSeconds: number };
 
-/** The page prefetches its unopened parts after two seconds. This many milliseconds without a fetch mean that it has finished. */
-const QUIET = 3_000;
+/** Milliseconds between the opening of a link and Play. The page may still be loading parts then, as it does for a user. */
+const BEFORE_PLAY = 1_000;
 
 /** Milliseconds after which a run that has not reached its last step counts as stuck. */
 const PATIENCE = 120_000;
@@ -33,14 +33,15 @@ const FRAMES_PER_SECOND = 60;
 const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
 /** Opens a link, paused, at a constant `speed` in virtual microseconds a second. Automatic speed differs between scenarios and builds. */
-export async function openAtSpeed(browser: Browser, url: string, speed: number): Promise<Page> {
+export async function openAtSpeed(browser: Browser, url: string, speed: number, isRealTime = false): Promise<Page> {
   const position = SPEEDS.indexOf(speed);
   if (position < 0) throw new Error(`The speed control has no step of ${speed} microseconds a second.`);
   const page = await browser.newPage({ viewport: { width: 1_366, height: 768 }, locale: 'en-US' });
-  await page.addInitScript(fixTimeStep, 1_000 / FRAMES_PER_SECOND);
+  if (!isRealTime) await page.addInitScript(fixTimeStep, 1_000 / FRAMES_PER_SECOND);
   await page.addInitScript(markOpening, OPENED);
   await page.goto(url);
   await page.waitForSelector('[data-settled="true"]');
+  const opened = performance.now();
   // Builds before the time row's menus have these controls in sight.
   const menu = page.locator('[data-menu="speed"]');
   const hasMenu = (await menu.count()) > 0;
@@ -52,14 +53,7 @@ export async function openAtSpeed(browser: Browser, url: string, speed: number):
   if (hasMenu) await menu.click();
   // Space must start playback, not press the focused control.
   await (hasMenu ? menu : slider).blur();
-  await page.waitForFunction(
-    (quiet) => {
-      const fetched = performance.getEntriesByType('resource').map((each) => (each as PerformanceResourceTiming).responseEnd);
-      return performance.now() - Math.max(...fetched) > quiet;
-    },
-    QUIET,
-    { polling: 250 },
-  );
+  await page.waitForTimeout(Math.max(0, BEFORE_PLAY - (performance.now() - opened)));
   return page;
 }
 
@@ -100,7 +94,7 @@ async function processTimes(page: Page): Promise<ReadonlyMap<number, number>> {
   return new Map(processInfo.map(({ id, cpuTime }) => [id, cpuTime]));
 }
 
-/** Starts playback and measures from the first event on, when the workers have started. */
+/** Starts playback and measures from the key press on, so the start of the workers is included. */
 export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<PlaybackCost> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -109,11 +103,13 @@ export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<Pla
     return new Map(metrics.map(({ name, value }) => [name, value]));
   };
   const start = Number(await page.locator('[data-frame]').first().getAttribute('data-frame'));
-  await page.keyboard.press('Space');
-  await page.evaluate(watch, { step: start + 1, frames: NO_LIMIT, millis: PATIENCE });
   const [before, processesBefore] = await Promise.all([readMetrics(), processTimes(page)]);
-  const limit = 'step' in end ? { step: end.step, frames: NO_LIMIT } : { step: NO_LIMIT, frames: end.seconds * FRAMES_PER_SECOND };
-  const { frames, events, seconds, step } = await page.evaluate(watch, { ...limit, millis: PATIENCE });
+  await page.keyboard.press('Space');
+  const { frames, events, seconds, step } = await page.evaluate(watch, {
+    step: 'step' in end ? end.step : NO_LIMIT,
+    frames: 'seconds' in end ? end.seconds * FRAMES_PER_SECOND : NO_LIMIT,
+    millis: 'realSeconds' in end ? end.realSeconds * 1_000 : PATIENCE,
+  });
   const [after, processesAfter] = await Promise.all([readMetrics(), processTimes(page)]);
   const allSeconds = [...processesAfter].reduce((sum, [id, seconds]) => sum + seconds - (processesBefore.get(id) ?? 0), 0);
   const expected = 'step' in end ? end.step : start + 1;
@@ -125,7 +121,7 @@ export async function measurePlayback(page: Page, end: PlaybackEnd): Promise<Pla
     allCpu: (allSeconds * 1_000) / frames,
     opening: await page.evaluate((name) => performance.getEntriesByName(name)[0]?.startTime ?? Number.NaN, OPENED),
     framesPerSecond: frames / seconds,
-    eventsPerSecond: (events / frames) * FRAMES_PER_SECOND,
+    eventsPerSecond: 'realSeconds' in end ? events / seconds : (events / frames) * FRAMES_PER_SECOND,
   };
 }
 

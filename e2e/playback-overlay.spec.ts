@@ -74,9 +74,32 @@ test('playback starts with each message where it was, and a moving message can b
   await expect(page.locator(`[data-message="${id}"]`)).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('where the worker cannot be loaded, the elements themselves move', async ({ page }) => {
-  await page.route(/overlay-worker/, (route) => route.abort());
+test('each message is shown once: while the worker starts, at a new pixel ratio, and without the worker', async ({ page }) => {
   const cluster = await openElection(page);
+  const doubled = await page.evaluateHandle((overlay) => {
+    const seen = { frames: 0 };
+    const look = () => {
+      const isPainted = document.querySelector(overlay)?.checkVisibility({ opacityProperty: true });
+      if (isPainted && document.querySelector('[data-message][opacity^="1"]')) seen.frames += 1;
+      requestAnimationFrame(look);
+    };
+    look();
+    return seen;
+  }, OVERLAY);
+  await cluster.button('Play').click();
+  await expect(page.locator(OVERLAY)).toHaveCSS('opacity', '1');
+  await page.evaluate(() => Object.assign(window, { devicePixelRatio: 2 }));
+  await expect.poll(() => page.locator(OVERLAY).evaluate((canvas) => Math.round(canvas.width / canvas.clientWidth))).toBe(2);
+  await page.route(/overlay-worker/, (route) => route.abort());
+  await page
+    .workers()
+    .find((worker) => worker.url().includes('overlay-worker'))
+    .evaluate(() => void setTimeout(() => close()));
+  await expect(page.locator(OVERLAY)).toHaveCount(0);
+  expect(await doubled.jsonValue()).toEqual({ frames: 0 });
+
+  await page.getByRole('slider').first().fill('7');
+  await cluster.settled();
   const message = page.locator('[data-message]').first();
   const before = await message.getAttribute('transform');
   await cluster.button('Play').click();

@@ -5,8 +5,13 @@ try {
   // Nothing can be remembered here; the picture is drawn a little later.
 }
 
-// A link cannot be opened without this file, which the first script would otherwise request only after it has run.
+// A link needs these files, which the first script would otherwise request only after it has run.
 if (location.hash !== '' && document.currentScript?.dataset.links) {
-  const href = document.currentScript.dataset.links;
-  document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', crossOrigin: '', href }));
+  const { links, english, presets, fonts } = document.currentScript.dataset;
+  const preload = (file, kind) =>
+    document.head.append(Object.assign(document.createElement('link'), { ...kind, crossOrigin: '', href: `./assets/${file}` }));
+  const isChinese = (new URLSearchParams(location.search).get('lang') ?? navigator.language).startsWith('zh');
+  const preset = presets.split(' ').filter((file) => `#${file.replace(/-\w+\.js$/, '')}` === location.hash.split('?')[0]);
+  for (const file of [...links.split(' '), ...preset, ...(isChinese ? [] : english.split(' '))]) preload(file, { rel: 'modulepreload' });
+  for (const file of fonts.split(' ')) preload(file, { rel: 'preload', as: 'font' });
 }

@@ -1,5 +1,6 @@
-/** Vite plugin: tells public/first-visit.js which file reads links, so that a link's page fetches it together with the first script. */
-import type { Plugin } from 'vite';
+/** Vite plugin: lets the page request everything that the first picture of a link needs in one round trip. public/first-visit.js reads the lists. */
+import { basename } from 'node:path';
+import type { Plugin, Rolldown } from 'vite';
 
 export function preloadLinks(): Plugin {
   return {
@@ -7,10 +8,30 @@ export function preloadLinks(): Plugin {
     transformIndexHtml: {
       order: 'post',
       handler(html, { bundle = {} }) {
-        const links = Object.values(bundle).find((file) => file.type === 'chunk' && file.name === 'links');
-        if (links === undefined) throw new Error('The build has no chunk named "links".');
-        return html.replace('first-visit.js"', `$& data-links="./${links.fileName}"`);
+        const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+        const lists = {
+          links: filesFor(chunks, /\/(keep\/link-codec|story\/step-texts|story\/scene-loader|story\/preset-beats)\.tsx?$/),
+          english: filesFor(chunks, /\/view\/text\/en\/later\.ts$/),
+          presets: filesFor(chunks, /\.raft\?raw&played$/),
+          fonts: Object.keys(bundle).filter((name) => name.endsWith('.woff2')),
+        };
+        const attributes = Object.entries(lists).map(([name, files]) => `data-${name}="${files.map((file) => basename(file)).join(' ')}"`);
+        // A policy in a meta element stops the preload scanner, so files named after the blocking script would wait for it.
+        const [first = ''] = /<script type="module".*?<\/script>(?:\s*<link rel="modulepreload".*?>)*/.exec(html) ?? [];
+        const [, styles = ''] = /<link rel="stylesheet" crossorigin href="(.*?)"/.exec(html) ?? [];
+        const early = `${first}\n    <link rel="preload" as="style" crossorigin href="${styles}">`;
+        return html.replace(first, '').replace('<script src="./first-visit.js"', `${early}\n    $& ${attributes.join(' ')}`);
       },
     },
   };
+}
+
+/** Returns the files of the matching modules and of their imports, without the first script. */
+function filesFor(chunks: readonly Rolldown.OutputChunk[], modules: RegExp): readonly string[] {
+  const needed = new Set(
+    chunks.filter(({ moduleIds, facadeModuleId }) => [facadeModuleId ?? '', ...moduleIds].some((id) => modules.test(id))),
+  );
+  if (needed.size === 0) throw new Error(`The build has no module that matches ${modules}.`);
+  for (const { imports } of needed) for (const chunk of chunks) if (imports.includes(chunk.fileName) && !chunk.isEntry) needed.add(chunk);
+  return [...needed].map(({ fileName }) => fileName);
 }

@@ -88,21 +88,23 @@ export { encodeLessonLink } from './link/lesson-link.ts';
 export { fragmentParameters, RUN_PARAMETERS, repairFragment, repairSearch } from './link/repair.ts';
 export { deflate, inflate } from './pack/deflate.ts';
 export { plainOf } from './plain-text.ts';
-export type { ChapterName, Preset, PresetWords } from './presets/library.ts';
+export type { ChapterName, Preset } from './presets/library.ts';
 export {
   CHAPTERS,
   loadPresetOptions,
   PRESETS,
+  playPresetBeats,
   preparePresets,
   presetScenario,
+  presetSource,
   presetStart,
   presetView,
   presetWords,
   realBugOf,
 } from './presets/library.ts';
 export { openingScenario } from './presets/opening.ts';
-export { playPresetBeats } from './presets/preset-beats.ts';
 export { fileOfRun } from './presets/preset-file.ts';
+export { PresetSource, type PresetWords } from './presets/preset-source.ts';
 export type { Sketch } from './presets/sketch.ts';
 export { presetSketch } from './presets/sketch.ts';
 export type { Decoded, Problem, ProblemCode } from './problem.ts';

@@ -53,6 +53,7 @@ export type { SessionEdges } from './edges.ts';
 export { openEmbeddedSession } from './embed.ts';
 export type { Branch } from './history/branches.ts';
 export { whenIdle } from './idle.ts';
+export { loadedPreset, loadPreset, providePresets } from './keep/presets.ts';
 export { randomName } from './machines/databases.ts';
 export { confirmStart, startOfflineCopy } from './offline/start.ts';
 export { type OfflineStatus, offlineStore } from './offline/state.ts';

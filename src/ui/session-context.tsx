@@ -6,7 +6,7 @@ import { type StoreApi, useStore } from 'zustand';
 import type { Session, SessionState } from '#session';
 import type { ClusterSetup, Frame, VirtualTime } from '#sim';
 import { type Catalogue, EN_FIRST, type FirstPageCatalogue, type MessageNaming, withMessageNames } from '#view/text';
-import { throttlePlayback } from './context/throttled-store.ts';
+import { INTERVALS, throttlePlayback } from './context/throttled-store.ts';
 import { SessionContext, useSession } from './context/use-session.ts';
 import { CATALOGUES, cataloguePromise } from './language/catalogue.ts';
 import { useCatalogue } from './language/language.ts';
@@ -54,20 +54,30 @@ export function useTextIfLoaded(): Catalogue | undefined {
   return useMemo(() => catalogue && withMessageNames(catalogue, naming), [catalogue, naming]);
 }
 
-const ThrottledContext = createContext(false);
-const throttledStores = new WeakMap<Session, StoreApi<SessionState>>();
+type Rate = keyof typeof INTERVALS;
 
-/** Its children follow playback about ten times a second. While the run is paused they are exact. */
-export function Throttled({ when = true, children }: { readonly when?: boolean; readonly children: ReactNode }) {
-  return <ThrottledContext value={when}>{children}</ThrottledContext>;
+const ThrottledContext = createContext<Rate | undefined>(undefined);
+const throttledStores = new WeakMap<Session, Partial<Record<Rate, StoreApi<SessionState>>>>();
+
+interface ThrottledProps {
+  readonly when?: boolean;
+  readonly rate?: Rate;
+  readonly children: ReactNode;
+}
+
+/** Its children follow playback a few times a second. While the run is paused they are exact. */
+export function Throttled({ when = true, rate = 'fast', children }: ThrottledProps): ReactNode {
+  return <ThrottledContext value={when ? rate : undefined}>{children}</ThrottledContext>;
 }
 
 function useSessionStore(): StoreApi<SessionState> {
   const session = useSession();
-  if (!useContext(ThrottledContext)) return session.store;
-  const store = throttledStores.get(session) ?? throttlePlayback(session.store, requestAnimationFrame);
-  throttledStores.set(session, store);
-  return store;
+  const rate = useContext(ThrottledContext);
+  if (rate === undefined) return session.store;
+  const stores = throttledStores.get(session) ?? {};
+  throttledStores.set(session, stores);
+  stores[rate] ??= throttlePlayback(session.store, requestAnimationFrame, INTERVALS[rate]);
+  return stores[rate];
 }
 
 export function useSessionState<T>(selector: (state: SessionState) => T): T {

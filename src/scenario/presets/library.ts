@@ -8,12 +8,13 @@
 import type { ProgramLoader } from '#node';
 import type { BreakId } from '#raft';
 import type { FrameNumber, RunOptions } from '#sim';
-import { readScenarioFile, type ScenarioFile } from '../file/read.ts';
-import { firstSceneFrame, preparePlay, scenarioOfFile } from '../file/run.ts';
+import type { ScenarioFile } from '../file/read.ts';
+import { preparePlay } from '../file/run.ts';
 import { loadRunOptions } from '../run.ts';
 import type { Scenario } from '../scenario.ts';
 import type { StageView } from '../stage-view.ts';
-import { playedPreset } from './played.ts';
+import { PLAYED } from './played-table.ts';
+import { type PresetBeats, PresetSource, type PresetWords } from './preset-source.ts';
 import { TEXTS } from './texts.ts';
 
 /** In the order in which they are listed. */
@@ -51,44 +52,33 @@ function placeOf(text: string): { readonly chapter: ChapterName; readonly place:
   return { chapter: CHAPTERS.find((chapter) => chapter === name) ?? 'bugs', place: Number(place) };
 }
 
-/** Reads each file once; gives undefined if there is no such preset. */
-function reader(partOf: (text: string) => string): (id: string) => ScenarioFile | undefined {
-  const files = new Map<string, ScenarioFile>();
-  return (id) => {
-    const known = files.get(id);
-    const preset = PRESETS.find((candidate) => candidate.id === id);
-    if (known !== undefined || preset === undefined) return known;
-    const read = readScenarioFile(partOf(preset.text));
-    if (!read.ok) throw new Error(`${id}.raft, line ${read.problems[0]?.line}: ${read.problems[0]?.code}`);
-    files.set(id, read.file);
-    return read.file;
-  };
+const SOURCES: ReadonlyMap<string, PresetSource> = new Map(PRESETS.map(({ id, text }) => [id, new PresetSource(id, text, PLAYED[id])]));
+
+/** Returns undefined if there is no such preset, as the functions below do. */
+export function presetSource(id: string): PresetSource | undefined {
+  return SOURCES.get(id);
 }
 
-export const presetFile = reader((text) => text);
-
-/** Without its steps, in a third of the time: a list needs those of all presets at once. */
-export const presetHead = reader((text) => text.replace(/^steps:\n(?: {2}.*\n)*/m, ''));
-
-export interface PresetWords {
-  readonly title: string;
-  readonly summary: string;
-  /** The names of its beats. */
-  readonly scenes: readonly string[];
+export function presetFile(id: string): ScenarioFile | undefined {
+  return presetSource(id)?.file();
 }
 
-/** Undefined if there is no such preset. */
+export function presetHead(id: string): ScenarioFile | undefined {
+  return presetSource(id)?.head();
+}
+
 export function presetWords(id: string, language: string): PresetWords | undefined {
-  const head = presetHead(id);
-  if (head === undefined) return undefined;
-  const said = (text: string, more: string) => (language === 'zh' && head.zh.get(text)) || [text, more];
-  const [title = '', summary = ''] = said(head.title, head.summary);
-  return { title, summary, scenes: beatNames(id).map((name) => said(name, '')[0] ?? '') };
+  return presetSource(id)?.words(language);
 }
 
-function beatNames(id: string): readonly string[] {
-  const { text = '' } = PRESETS.find((preset) => preset.id === id) ?? {};
-  return [...text.matchAll(/^ {2}(?:\w.*: )?beat "([^"]*)"/gm)].map(([, name = '']) => name);
+export function* playPresetBeats(
+  id: string,
+  seed: number,
+  language = 'en',
+  options?: RunOptions,
+): Generator<FrameNumber, PresetBeats | undefined> {
+  const source = presetSource(id);
+  return source && (yield* source.playBeats(seed, language, options));
 }
 
 /** Returns the view in the head of a preset. The page shows it until the scenes are known. */
@@ -98,14 +88,7 @@ export function presetView(id: string): StageView | undefined {
 
 /** Returns the frame at which a preset opens: its first scene. Undefined if the scenario is not that preset, or has no scene. */
 export function presetStart(scenario: Scenario, options?: RunOptions): FrameNumber | undefined {
-  const { name, seed } = scenario;
-  const file = presetFile(name);
-  if (
-    file === undefined ||
-    JSON.stringify(presetScenario(name, seed === file.seed ? undefined : seed, options)) !== JSON.stringify(scenario)
-  )
-    return undefined;
-  return playedPreset(file, seed)?.beats[0]?.frame ?? firstSceneFrame({ ...file, seed }, options);
+  return presetSource(scenario.name)?.start(scenario, options);
 }
 
 /** The bug that an implementation has really had by breaking that rule, as a run with this one rule broken. */
@@ -125,32 +108,10 @@ export async function loadPresetOptions(id: string, loadProgram: ProgramLoader):
   return head === undefined ? {} : loadRunOptions(head, loadProgram);
 }
 
-/** A cached result is valid only for the program that produced it. */
-interface CachedPreset extends RunOptions {
-  readonly scenario: Scenario;
-}
-
-/** Played ones: links, sharing and reseeding ask for the same few again and again. */
-const own = new Map<string, CachedPreset>();
-/** With another seed than their own, newest last; as many as KEPT. */
-const reseeded = new Map<string, CachedPreset>();
-const KEPT = 32;
-
 /**
  * The preset `id` as a scenario, with its own seed or another one; undefined if there is no such preset.
  * Throws if the preset runs etcd and `options.program` is missing.
  */
 export function presetScenario(id: string, seed: number | undefined, options: RunOptions = {}): Scenario | undefined {
-  const file = presetFile(id);
-  if (file === undefined) return undefined;
-  const program = file.cluster.etcd || file.cluster.algorithm !== undefined ? options.program : undefined;
-  const key = seed === undefined ? id : `${id} ${seed}`;
-  const played = seed === undefined ? own : reseeded;
-  const known = played.get(key);
-  if (known !== undefined && known.program === program) return known.scenario;
-  const scenario = playedPreset(file, seed)?.scenario ?? scenarioOfFile(seed === undefined ? file : { ...file, seed }, { program });
-  played.set(key, { scenario, program });
-  const [oldest] = reseeded.keys();
-  if (oldest !== undefined && reseeded.size > KEPT) reseeded.delete(oldest);
-  return scenario;
+  return presetSource(id)?.scenario(seed, options);
 }

@@ -2,7 +2,6 @@
 import type { ScenarioFile } from '../file/read.ts';
 import type { Beat, FileRun } from '../file/run.ts';
 import type { Scenario } from '../scenario.ts';
-import { PLAYED } from './played-table.ts';
 
 type PresetRun = Pick<FileRun, 'scenario' | 'beats'>;
 
@@ -21,10 +20,4 @@ export function readPlayed(file: ScenarioFile, json: string): PresetRun {
   const { scenario, beats }: PlayedPreset = JSON.parse(json);
   const texts = file.steps.flatMap(({ action }) => (action.type === 'beat' && action.inside === undefined ? [action] : []));
   return { scenario, beats: beats.map((beat, i) => ({ ...beat, name: texts[i]?.name ?? '', note: texts[i]?.note ?? '' })) };
-}
-
-/** Returns undefined if the file has to be played. */
-export function playedPreset(file: ScenarioFile, seed: number = file.seed): PresetRun | undefined {
-  const json = seed === file.seed ? PLAYED[file.name] : undefined;
-  return json === undefined ? undefined : readPlayed(file, json);
 }

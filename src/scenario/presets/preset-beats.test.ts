@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { presetScenario } from './library.ts';
-import { type PresetBeats, playPresetBeats } from './preset-beats.ts';
+import { playPresetBeats, presetScenario } from './library.ts';
+import type { PresetBeats } from './preset-source.ts';
 
 function beatsOf(id: string, seed?: number): PresetBeats {
   const pieces = playPresetBeats(id, seed ?? presetScenario(id, undefined)?.seed ?? expect.unreachable(id));

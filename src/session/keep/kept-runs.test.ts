@@ -26,26 +26,26 @@ const place = (scenario: Scenario): LinkContent => ({ scenario, step: undefined 
 
 test('a run that fits a link is one; a longer one is kept under a name, and comes back by it at any step', async () => {
   const runs = memoryStorage();
-  expect(await encodePlace(place(openingScenario()), runs, '')).toBe('#calm-election');
+  expect(await encodePlace(place(openingScenario()), runs, '', presetScenario)).toBe('#calm-election');
   const content: LinkContent = { scenario: longRun(), step: undefined, bookmarks: [{ frame: 7, name: 'here' }] };
   expect((await encodeLink(content, presetScenario)).length).toBeGreaterThan(FRAGMENT_LIMIT);
 
-  const kept = (await encodePlace(content, runs, '')) ?? '';
+  const kept = (await encodePlace(content, runs, '', presetScenario)) ?? '';
   expect(kept).toMatch(/^#kept\/[a-z0-9]+$/);
-  expect(decodePlace(`${kept}?step=40`, runs)).toMatchObject({ ok: true, value: { ...content, step: 40 } });
-  expect(decodePlace(`${kept}?step=much`, runs)).toMatchObject({ ok: true, value: { step: undefined, hasBadStep: true } });
+  expect(decodePlace(`${kept}?step=40`, runs, presetScenario)).toMatchObject({ ok: true, value: { ...content, step: 40 } });
+  expect(decodePlace(`${kept}?step=much`, runs, presetScenario)).toMatchObject({ ok: true, value: { step: undefined, hasBadStep: true } });
 });
 
 test('a run goes on under its name while it grows', async () => {
   const runs = memoryStorage();
   keepRun(runs, 'mine', '#split-vote');
-  expect(await encodePlace(place(longRun()), runs, '#kept/mine?step=3')).toBe('#kept/mine');
-  expect(decodePlace('#kept/mine', runs)).toMatchObject({ ok: true, value: { scenario: { acts: { length: 1_401 } } } });
+  expect(await encodePlace(place(longRun()), runs, '#kept/mine?step=3', presetScenario)).toBe('#kept/mine');
+  expect(decodePlace('#kept/mine', runs, presetScenario)).toMatchObject({ ok: true, value: { scenario: { acts: { length: 1_401 } } } });
 });
 
 test('a name that this tab does not keep is a problem of its own, wherever it is', () => {
   for (const runs of [memoryStorage(), undefined]) {
-    expect(decodePlace('#kept/0f1k', runs)).toEqual({ ok: false, problem: { code: 'not-kept-here', detail: '' } });
+    expect(decodePlace('#kept/0f1k', runs, presetScenario)).toEqual({ ok: false, problem: { code: 'not-kept-here', detail: '' } });
   }
 });
 
@@ -53,7 +53,13 @@ test('the newest four are kept', () => {
   const runs = memoryStorage();
   const names = ['a', 'b', 'c', 'a', 'd', 'e'];
   expect(names.map((name) => keepRun(runs, name, '#split-vote'))).not.toContain(false);
-  expect(['a', 'b', 'c', 'd', 'e'].map((name) => decodePlace(`#kept/${name}`, runs).ok)).toEqual([true, false, true, true, true]);
+  expect(['a', 'b', 'c', 'd', 'e'].map((name) => decodePlace(`#kept/${name}`, runs, presetScenario).ok)).toEqual([
+    true,
+    false,
+    true,
+    true,
+    true,
+  ]);
 });
 
 /** Takes so many characters, like a browser's storage. */
@@ -74,9 +80,9 @@ test('older runs make room; where there is none even so, what was kept of the ru
   const link = '#split-vote'.padEnd(1_000, '?');
   const runs = smallStorage(1_100);
   expect([keepRun(runs, 'old', link), keepRun(runs, 'new', link)]).toEqual([true, true]);
-  expect([decodePlace('#kept/old', runs).ok, decodePlace('#kept/new', runs).ok]).toEqual([false, true]);
+  expect([decodePlace('#kept/old', runs, presetScenario).ok, decodePlace('#kept/new', runs, presetScenario).ok]).toEqual([false, true]);
   expect(keepRun(runs, 'new', link.padEnd(1_100, '?'))).toBe(false);
-  expect(decodePlace('#kept/new', runs).ok).toBe(true);
+  expect(decodePlace('#kept/new', runs, presetScenario).ok).toBe(true);
 });
 
 test('the longest run that the limits allow is kept and read', async () => {
@@ -87,13 +93,16 @@ test('the longest run that the limits allow is kept and read', async () => {
   const disk: Command = { type: 'load-disk', node: 1, files: [{ path: 'wal/0000000000000000-0000000000000000.wal', size: 262_143, data }] };
   const acts = [...requests, disk].map((command, after) => ({ after, command }));
   const link = await encodeLink(place({ ...openingScenario(), name: 'x', acts }), presetScenario);
-  expect(decodeEnd(link)).toMatchObject({ ok: true, value: { scenario: { acts } } });
-  expect(decodeEnd('#'.padEnd(KEPT_LIMITS.fragment + 1, 'x'))).toMatchObject({ ok: false, problem: { code: 'too-long' } });
+  expect(decodeEnd(link, presetScenario)).toMatchObject({ ok: true, value: { scenario: { acts } } });
+  expect(decodeEnd('#'.padEnd(KEPT_LIMITS.fragment + 1, 'x'), presetScenario)).toMatchObject({ ok: false, problem: { code: 'too-long' } });
 });
 
 test('of other futures as many are kept as there is room for, in their order', async () => {
-  const ends = await encodeEnds([longRun(), { ...longRun(), name: 'b' }, openingScenario()].map(place));
-  expect(ends.map((end) => decodeEnd(end)).map((end) => end.ok && end.value.scenario.name)).toEqual(['long', 'calm-election']);
+  const ends = await encodeEnds([longRun(), { ...longRun(), name: 'b' }, openingScenario()].map(place), presetScenario);
+  expect(ends.map((end) => decodeEnd(end, presetScenario)).map((end) => end.ok && end.value.scenario.name)).toEqual([
+    'long',
+    'calm-election',
+  ]);
 });
 
 async function onLongRun(storage: RunStore): Promise<Desk> {

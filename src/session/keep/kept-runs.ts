@@ -4,16 +4,7 @@
  *
  *   #kept/0f1k…?step=120
  */
-import {
-  type Decoded,
-  decodeLink,
-  encodeLink,
-  FRAGMENT_LIMIT,
-  KEPT_LIMITS,
-  type LinkContent,
-  type PresetLookup,
-  presetScenario,
-} from '#scenario';
+import { type Decoded, decodeLink, encodeLink, FRAGMENT_LIMIT, KEPT_LIMITS, type LinkContent, type PresetLookup } from '#scenario';
 import { attemptNow } from '../attempt.ts';
 import { randomName } from '../machines/databases.ts';
 
@@ -37,7 +28,7 @@ export async function encodePlace(
   content: LinkContent,
   runs: RunStore | undefined,
   at: string,
-  presets: PresetLookup = presetScenario,
+  presets: PresetLookup,
 ): Promise<string | undefined> {
   const link = await encodeLink(content, presets);
   if (link.length <= FRAGMENT_LIMIT || runs === undefined) return link;
@@ -46,7 +37,7 @@ export async function encodePlace(
 }
 
 /** A link, or the name of a kept run: both are checked alike. */
-export function decodePlace(fragment: string, runs: RunStore | undefined, presets: PresetLookup = presetScenario): Decoded<LinkContent> {
+export function decodePlace(fragment: string, runs: RunStore | undefined, presets: PresetLookup): Decoded<LinkContent> {
   const [kept, , query = ''] = ADDRESS.exec(fragment) ?? [];
   if (kept === undefined) return decodeLink(fragment, presets);
   const { link } = keptRun(fragment, runs) ?? {};
@@ -64,7 +55,7 @@ export function keptRun(fragment: string, runs: RunStore | undefined): { readonl
 }
 
 /** The links of other futures, in their order, as many as there is room for. */
-export async function encodeEnds(ends: readonly LinkContent[], presets: PresetLookup = presetScenario): Promise<readonly string[]> {
+export async function encodeEnds(ends: readonly LinkContent[], presets: PresetLookup): Promise<readonly string[]> {
   const links = await Promise.all(ends.map((end) => encodeLink(end, presets)));
   let room = ENDS_ROOM;
   return links.filter(({ length }) => {
@@ -74,7 +65,7 @@ export async function encodeEnds(ends: readonly LinkContent[], presets: PresetLo
   });
 }
 
-export function decodeEnd(link: string, presets: PresetLookup = presetScenario): Decoded<LinkContent> {
+export function decodeEnd(link: string, presets: PresetLookup): Decoded<LinkContent> {
   return decodeLink(link, presets, KEPT_LIMITS);
 }
 
@@ -105,4 +96,10 @@ function read(runs: RunStore | undefined, key: string): string {
   } catch {
     return '';
   }
+}
+
+/** Returns the link that a `#kept/` address stands for; undefined for other addresses, and if the tab does not have it. */
+export function storedLink(fragment: string, runs: RunStore | undefined): string | undefined {
+  const name = ADDRESS.exec(fragment)?.[1];
+  return name === undefined ? undefined : (attemptNow(() => runs?.getItem(RUN + name)) ?? undefined);
 }

@@ -1,4 +1,5 @@
-/** A chunk of its own: the library of presets, and what reads and writes links and keeps what is longer. See links.ts. */
-export { encodeLink, loadPresetOptions, presetScenario, presetStart } from '#scenario';
-export { decodeEnd, decodePlace, encodeEnds, encodePlace } from './kept-runs.ts';
+/** The chunk that reads and writes links, stores long runs and fetches presets. See links.ts. */
+export { encodeLink, loadRunOptions } from '#scenario';
+export { fetchPreset } from './fetch-preset.ts';
+export { decodeEnd, decodePlace, encodeEnds, encodePlace, storedLink } from './kept-runs.ts';
 export { saveLine } from './save-line.ts';

@@ -1,4 +1,4 @@
-/** Reads and writes links, and looks up presets. The codec and the preset library are fetched on first use: the first page needs neither. */
+/** Reads and writes links, and looks up presets. The codec and each preset are fetched on first use: the first page needs neither. */
 import type { ProgramLoader } from '#node';
 import { type Decoded, type LinkContent, type PresetLookup, type RunOptions, repairFragment, type Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
@@ -6,6 +6,7 @@ import type { Lease } from '../machines/lease.ts';
 import { Part } from '../part.ts';
 import type { RunStore } from './kept-runs.ts';
 import type * as Codec from './link-codec.ts';
+import { loadedPreset, loadPreset } from './presets.ts';
 import type { Saved, SaveSlot } from './saved.ts';
 
 /** The codec, or code that a preset needs, could not be fetched. The operation had no effect and can be repeated. */
@@ -40,7 +41,8 @@ export class Links {
 
   /** Decodes a link, or the name of a run that this tab has stored. */
   async decodeAddress(fragment: string, runs: RunStore | undefined): Promise<Decoded<LinkContent>> {
-    const { codec, presets } = await this.#load([presetIdIn(fragment)]);
+    const link = (await this.#load([])).codec.storedLink(fragment, runs) ?? fragment;
+    const { codec, presets } = await this.#load([presetIdIn(link)]);
     return codec.decodePlace(fragment, runs, presets);
   }
 
@@ -73,17 +75,18 @@ export class Links {
 
   /** Returns the frame of a preset's first scene; undefined for any other scenario. */
   async presetStart(scenario: Scenario): Promise<FrameNumber | undefined> {
-    const { codec, options } = await this.#load([scenario.name]);
-    return codec.presetStart(scenario, options);
+    const { options } = await this.#load([scenario.name]);
+    return loadedPreset(scenario.name)?.start(scenario, options);
   }
 
   async #load(presetIds: readonly string[]): Promise<LoadedCodec> {
     try {
       const codec = await importCodec();
-      const needed = await Promise.all(presetIds.map((id) => codec.loadPresetOptions(id, this.#loadProgram)));
+      const sources = (await Promise.all(presetIds.map(loadPreset))).filter((source) => source !== undefined);
+      const needed = await Promise.all(sources.map((source) => codec.loadRunOptions(source.head(), this.#loadProgram)));
       const programs = needed.flatMap(({ program }) => program ?? []);
       const options: RunOptions = { program: new Set(programs).size > 1 ? Object.assign({}, ...programs) : programs[0] };
-      return { codec, options, presets: (id, seed) => codec.presetScenario(id, seed, options) };
+      return { codec, options, presets: (id, seed) => loadedPreset(id)?.scenario(seed, options) };
     } catch (error) {
       throw new NotFetched('The link codec or the code of a preset could not be fetched.', { cause: error });
     }

@@ -1,5 +1,6 @@
 /** Two tabs show one run: the one that looks on keeps what the other one writes, long runs too. */
 import { expect, test } from 'vitest';
+import { presetScenario } from '#scenario';
 import type { Lease } from '../machines/lease.ts';
 import { memoryStorage } from '../session.testkit.ts';
 import { decodePlace, keepRun } from './kept-runs.ts';
@@ -40,17 +41,26 @@ test('what is told is kept by who looks on at the same run, at its own address, 
   if (writes.slot.runs !== undefined) keepRun(writes.slot.runs, 'long', '#split-vote');
   tell?.({ ...SAVED, cursor: 11 });
   await expect.poll(() => looks.slot.read()).toEqual({ ...SAVED, cursor: 11, addresses: ['#mine'] });
-  expect(decodePlace('#kept/long', looks.slot.runs)).toMatchObject({ ok: true, value: { scenario: { name: 'split-vote' } } });
+  expect(decodePlace('#kept/long', looks.slot.runs, presetScenario)).toMatchObject({
+    ok: true,
+    value: { scenario: { name: 'split-vote' } },
+  });
 
   if (writes.slot.runs !== undefined) keepRun(writes.slot.runs, 'long', '#leader-crash');
   tell?.({ ...SAVED, cursor: 12 });
   await expect.poll(() => looks.slot.read()?.cursor).toBe(12);
-  expect(decodePlace('#kept/long', looks.slot.runs)).toMatchObject({ ok: true, value: { scenario: { name: 'leader-crash' } } });
-  expect([other.slot.read(), decodePlace('#kept/long', other.slot.runs).ok]).toEqual([undefined, false]);
+  expect(decodePlace('#kept/long', looks.slot.runs, presetScenario)).toMatchObject({
+    ok: true,
+    value: { scenario: { name: 'leader-crash' } },
+  });
+  expect([other.slot.read(), decodePlace('#kept/long', other.slot.runs, presetScenario).ok]).toEqual([undefined, false]);
 
   // A long run goes over once: what has been kept in its place since stays.
   if (looks.slot.runs !== undefined) keepRun(looks.slot.runs, 'long', '#split-vote');
   tell?.({ ...SAVED, cursor: 13 });
   await expect.poll(() => looks.slot.read()?.cursor).toBe(13);
-  expect(decodePlace('#kept/long', looks.slot.runs)).toMatchObject({ ok: true, value: { scenario: { name: 'split-vote' } } });
+  expect(decodePlace('#kept/long', looks.slot.runs, presetScenario)).toMatchObject({
+    ok: true,
+    value: { scenario: { name: 'split-vote' } },
+  });
 });

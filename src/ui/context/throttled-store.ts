@@ -2,20 +2,24 @@
 import { createStore, type StoreApi } from 'zustand';
 import type { SessionState } from '#session';
 
-/** Milliseconds between two updates during playback. */
-const INTERVAL = 100;
+/** Milliseconds between two updates during playback. The panels of a large cluster are costly, and get the slower rates. */
+export const INTERVALS = { fast: 100, medium: 250, slow: 500 } as const;
 
 /**
- * Follows `source`, but publishes the progress of playback at most once in `INTERVAL`. Every other change, such as a pause, a
+ * Follows `source`, but publishes the progress of playback at most once in `interval`. Every other change, such as a pause, a
  * selection or a command, is published at once together with the current position.
  */
-export function throttlePlayback(source: StoreApi<SessionState>, requestFrame: (callback: (millis: number) => void) => void) {
+export function throttlePlayback(
+  source: StoreApi<SessionState>,
+  requestFrame: (callback: (millis: number) => void) => void,
+  interval: number = INTERVALS.fast,
+) {
   const copy: StoreApi<SessionState> = createStore(() => source.getState());
   let isWaiting = false;
   const publish = () => copy.setState(source.getState(), true);
   const wait = (since: number | undefined) =>
     requestFrame((millis) => {
-      const isDue = since !== undefined && millis - since >= INTERVAL;
+      const isDue = since !== undefined && millis - since >= interval;
       if (!isDue && source.getState().playing) return wait(since ?? millis);
       isWaiting = copy.getState() !== source.getState();
       if (isWaiting) wait(millis);

@@ -10,6 +10,7 @@ import { Button } from '../controls/button.tsx';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useFrame, useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
+import { useIsLargeCluster } from '../stage/with-ring.tsx';
 import { useCanGive } from '../state/allowed-commands.ts';
 import { clearPicks, togglePick, usePicks } from '../state/picks.ts';
 import { TermChip } from '../text/term-chip.tsx';
@@ -22,7 +23,7 @@ export function ClusterPanel() {
   const { columns } = screen.cluster;
   return (
     <>
-      <table className={styles.table}>
+      <table className={styles.table} data-long={useIsLargeCluster()}>
         <caption className="hidden-text">{screen.cluster.title}</caption>
         <thead>
           <tr>

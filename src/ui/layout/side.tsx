@@ -7,7 +7,8 @@ import { useView } from '../current-view.ts';
 import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { LogPanel } from '../log/log-panel.tsx';
-import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { Throttled, useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { useIsLargeCluster } from '../stage/with-ring.tsx';
 import { toggleMoreDetail, useMoreDetail } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, closeSidePanel, openTab, type SidePanelState, tabTitle, useSidePanel } from '../tabs.ts';
@@ -36,6 +37,7 @@ export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
   const session = useSession();
   const pane = useSidePanel((state) => (hasEvents ? state.pane : 'inspector'));
   const tool = useSidePanel((state) => state.tool);
+  const isLarge = useIsLargeCluster();
   const close = (): void => {
     closeSidePanel();
     session.select(null);
@@ -63,7 +65,7 @@ export function Side({ hasLogs, hasEvents, canClose }: SideProps): ReactNode {
         aria-label={tabTitle(text, pane === 'events' ? 'events' : (tool ?? 'details'))}
         data-paper="no"
       >
-        {pane === 'events' ? <Events /> : <Inspector />}
+        <Throttled rate={isLarge ? 'slow' : 'medium'}>{pane === 'events' ? <Events /> : <Inspector />}</Throttled>
       </div>
     </div>
   );

@@ -8,6 +8,7 @@ import { lazy } from '../loading/lazy.ts';
 import { MayWait } from '../loading/not-loaded.tsx';
 import { mainView } from '../main-view/view-list.ts';
 import { Throttled, useFirstPageText, useSession, useSetup } from '../session-context.tsx';
+import { useIsLargeCluster } from '../stage/with-ring.tsx';
 import { useIsNarrow, useIsWide, useLayoutName } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { changeSidePanel, openTab, sidePanel, useSidePanel } from '../tabs.ts';
@@ -46,6 +47,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
     if (lesson === null || lesson.kind === 'challenges') session.setPlay({ byMeaning: layout === 'learn' });
   }, [session, layout, lesson]);
   const parts = useParts(mode === 'panels', aside !== undefined);
+  const isLarge = useIsLargeCluster();
   const withCommands = mode === 'panels' && (lesson === null || lesson.kind === 'challenges');
   return (
     <main
@@ -62,7 +64,7 @@ export function Workspace({ header, footer, mode, embed, aside, children }: Work
       data-controls={embed?.controls.join(' ')}
     >
       {mode !== 'hidden' && (
-        <Throttled>
+        <Throttled rate={isLarge ? 'medium' : 'fast'}>
           <MayWait>{header}</MayWait>
           <MayWait>
             <div className={styles.middle} data-part="middle">

@@ -5,11 +5,11 @@ import type { NodeId } from '#raft';
 import type { Flight, Frame } from '#sim';
 import { partitionGroups } from '#view/network';
 import type { StageLayout } from '#view/stage';
-import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, levelOf, partitionWalls } from '#view/stage';
+import { CANVAS_ABOVE, FOCUS_ABOVE, flightsOf, partitionWalls } from '#view/stage';
 import { magnified } from '../controls/magnified.ts';
 import { useBox } from '../controls/use-box.ts';
 import { lazy } from '../loading/lazy.ts';
-import { Throttled, useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
+import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
 import { ClientLines, ClientPlate } from './flight/client-layer.tsx';
@@ -29,6 +29,7 @@ import { Nodes, useNodeModels } from './node/nodes.tsx';
 import { useOverlay } from './overlay/use-overlay.ts';
 import { StageMenus } from './stage-menus.tsx';
 import { VoteLines } from './vote-lines.tsx';
+import { WithRing } from './with-ring.tsx';
 import { Above } from './zoom/above.tsx';
 import { useChosen } from './zoom/focus.ts';
 import { FocusBar } from './zoom/focus-bar.tsx';
@@ -48,14 +49,10 @@ const TOUCH = matchMedia('(pointer: coarse), (max-width: 899px)');
 
 /** `isInset`: another view fills the stage, and the ring is drawn small, without words or zoom. */
 export function ClusterView({ isInset = false }: { readonly isInset?: boolean }) {
-  const session = useSession();
-  const { zoom } = useLook();
-  const level = useSessionState(({ cursor }) => levelOf(session.frame(cursor).nodes.length, isInset ? 1 : zoom));
-  // A large cluster has several events in each animation frame. Its messages and timers follow every one of them on the overlay.
   return (
-    <Throttled when={level === 'arc' || level === 'field'}>
+    <WithRing>
       <Ring isInset={isInset} />
-    </Throttled>
+    </WithRing>
   );
 }
 

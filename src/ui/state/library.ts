@@ -1,6 +1,9 @@
 /** The library of scenarios, in the reader's language. It is fetched when the first title is wanted that the first page does not have. */
-import { type ChapterName, courseFile, PRESETS, type PresetWords, presetWords, saidIn } from '#scenario';
+import { type ChapterName, courseFile, PRESETS, type PresetWords, presetSource, presetWords, saidIn } from '#scenario';
+import { providePresets } from '#session';
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
+
+providePresets(presetSource);
 
 /** A scenario that is no preset goes by its own name. */
 export function scenarioWords({ screen, language }: FirstPageCatalogue, name: string): PresetWords {

@@ -1,4 +1,6 @@
 /** What the scenario that is open is called, and what it promises. */
+import { useEffect, useState } from 'react';
+import { loadedPreset, loadPreset } from '#session';
 import { lazyCode } from '../loading/lazy.ts';
 import { useFirstPageText, useSessionState } from '../session-context.tsx';
 
@@ -14,8 +16,19 @@ export function useScenario(): ScenarioWords {
   const text = useFirstPageText();
   const name = useSessionState((state) => state.name);
   const isOpening = name === 'calm-election';
-  const library = useLibrary(!isOpening);
+  const [lookedUp, setLookedUp] = useState<string>();
+  useEffect(() => {
+    let isCurrent = true;
+    const finish = (): unknown => isCurrent && setLookedUp(name);
+    if (!isOpening) loadPreset(name).then(finish, finish);
+    return () => {
+      isCurrent = false;
+    };
+  }, [name, isOpening]);
+  const preset = loadedPreset(name);
+  // Only the library knows whether another name belongs to a lesson.
+  const library = useLibrary(lookedUp === name && preset === undefined);
   if (isOpening) return { title: text.screen.opening, summary: text.screen.openingMeans };
-  const { title, summary = '' } = library?.scenarioWords(text, name) ?? {};
+  const { title, summary = '' } = preset?.words(text.language) ?? library?.scenarioWords(text, name) ?? {};
   return { title, summary };
 }

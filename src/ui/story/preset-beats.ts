@@ -1,8 +1,8 @@
 /** The beats of the preset that is shown, from its own file: played in the background when somebody presents. They are nobody's bookmarks. */
 
 import { useEffect } from 'react';
-import { type Bookmark, bookmarksOf, loadPresetOptions, playPresetBeats, type Scenario } from '#scenario';
-import { lastCommonFrame, type Session, whenIdle } from '#session';
+import { type Bookmark, bookmarksOf, loadRunOptions, type Scenario } from '#scenario';
+import { lastCommonFrame, loadPreset, type Session, whenIdle } from '#session';
 import { type Road, roadOf } from '#view/time';
 import { inPieces } from '../files/in-pieces.ts';
 import { features } from '../installed-features.ts';
@@ -49,9 +49,10 @@ export function loadPresetBeats(session: Session): Promise<void> {
 async function learn(session: Session, name: string, seed: number, language: string, stop: AbortSignal): Promise<void> {
   await new Promise<void>((begin) => whenIdle(begin, BEGINS_AFTER));
   // If the preset's code cannot be fetched, the session reports it and the preset has no scenes.
-  const options = await loadPresetOptions(name, features().loadProgram).catch(() => undefined);
+  const preset = await loadPreset(name).catch(() => undefined);
+  const options = preset && (await loadRunOptions(preset.head(), features().loadProgram).catch(() => undefined));
   if (stop.aborted) return;
-  const played = options && (await inPieces(playPresetBeats(name, seed, language, options), () => {}, stop));
+  const played = preset && options && (await inPieces(preset.playBeats(seed, language, options), () => {}, stop));
   if (stop.aborted) return;
   store.set(session, { preset: played && { scenario: played.scenario, beats: bookmarksOf(played.beats) } });
 }

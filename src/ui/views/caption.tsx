@@ -4,6 +4,7 @@ import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useIsEditingLogs } from '../log/editing.ts';
 import { useSessionState } from '../session-context.tsx';
+import { WithRing } from '../stage/with-ring.tsx';
 import { useIsNarrow } from '../state/layout.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { useScenes } from '../state/scene.ts';
@@ -33,9 +34,13 @@ export function Caption({ tells }: { readonly tells: 'story' | 'events' }): Reac
       data-grows={!isDetailed && (lesson !== null || isAtScene || isNarrow)}
     >
       {isDetailed ? (
-        <Strip isDetailed />
+        <WithRing>
+          <Strip isDetailed />
+        </WithRing>
       ) : lesson === null ? (
-        <Strip isDetailed={false} />
+        <WithRing>
+          <Strip isDetailed={false} />
+        </WithRing>
       ) : (
         <Suspense>
           <Lesson key={lesson.id} open={lesson} />

@@ -6,6 +6,7 @@
 import { type ReactNode, Suspense, useContext } from 'react';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
+import { useIsEditingLogs } from '../log/editing.ts';
 import { SideLogs } from '../log/log-panel.tsx';
 import { mainView } from '../main-view/view-list.ts';
 import { useSetup } from '../session-context.tsx';
@@ -37,9 +38,11 @@ export function Stage({ bar, withLogs }: StageProps) {
   useFollowScenes();
   const slide = useContext(SlideContext);
   const isSplit = view.name === 'logs' && slide?.hasLargeRing === true;
+  // An attribute instead of `:has`, with which Chromium restyles the whole stage whenever an element is added.
+  const isEditingLogs = useIsEditingLogs() && view.name === 'logs';
   const hasLogs = withLogs && view.withLogs;
   return (
-    <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name}>
+    <div ref={paper} className={styles.stage} data-part="stage" data-view={view.name} data-edits-logs={isEditingLogs}>
       {bar}
       {brokenRules.length > 0 && <RulesBanner />}
       {algorithm === 'paper' && <PaperBanner />}

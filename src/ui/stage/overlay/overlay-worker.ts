@@ -7,7 +7,8 @@ const scope = self as unknown as { readonly fonts: FontFaceSet; postMessage(repl
 const known = new Map<number, Sprite>();
 let target: { readonly context: OffscreenCanvasRenderingContext2D | null; readonly ratio: number } | undefined;
 
-addEventListener('message', ({ data: { opens, sprites, marks } }: MessageEvent<OverlayFrame>) => {
+addEventListener('message', ({ data: { opens, sprites, marks, wantsReply } }: MessageEvent<OverlayFrame>) => {
+  if (wantsReply) scope.postMessage('ready');
   if (opens !== undefined) target = { context: opens.canvas.getContext('2d'), ratio: opens.ratio };
   if (!target?.context) return;
   for (const [number, sprite] of sprites) known.set(number, sprite);

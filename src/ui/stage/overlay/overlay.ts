@@ -7,12 +7,16 @@ import type { OverlayFrame, OverlayReply } from './protocol.ts';
 const SLACK = 4;
 /** The worker holds about this many sprites; then their numbers are reused. */
 const MOST_SPRITES = 1_000;
+/** Frames without a reply after which the worker is asked for one, and after which it counts as stopped. */
+const SILENT_FRAMES = { ask: 20, giveUp: 80 };
 
 export class Overlay {
   #picture: { readonly svg: SVGSVGElement; readonly size: Size } | undefined;
   #worker: Worker | 'unavailable' | undefined;
   #isReady = false;
   #canvas: HTMLCanvasElement | undefined;
+  #silentFrames = 0;
+  #pixelRatio = 0;
   #canvasId = 0;
   #shownId = -1;
   readonly #numbers = new Map<Sprite, number>();
@@ -30,6 +34,10 @@ export class Overlay {
 
   /** Begins an animation frame, and creates the canvas if necessary. Returns false while there is nothing to paint on. */
   begin(): boolean {
+    // The elements move themselves until a new worker, or a new canvas, has painted.
+    if (this.#silentFrames > SILENT_FRAMES.giveUp) this.dispose();
+    if (this.#pixelRatio !== window.devicePixelRatio) this.close();
+    this.#pixelRatio = window.devicePixelRatio;
     this.#worker ??= this.#startWorker();
     if (this.#isReady) this.#canvas ??= this.#createCanvas();
     if (this.#numbers.size > MOST_SPRITES) this.#numbers.clear();
@@ -49,9 +57,13 @@ export class Overlay {
 
   /** Sends the frame to the worker. */
   end(): void {
-    const frame: OverlayFrame = { opens: this.#opens, sprites: this.#sprites, marks: this.#marks };
+    // The canvas appears in the same animation frame in which the elements are hidden, so that no message is seen twice.
+    if (this.isShown() && this.#canvas?.style.opacity === '0') this.#canvas.style.opacity = '';
+    this.#silentFrames += 1;
+    const wantsReply = this.#silentFrames === SILENT_FRAMES.ask;
+    const frame: OverlayFrame = { opens: this.#opens, sprites: this.#sprites, marks: this.#marks, wantsReply };
     const isEmpty = frame.marks.length === 0;
-    if (typeof this.#worker === 'object' && (frame.opens !== undefined || !isEmpty || !this.#wasEmpty))
+    if (typeof this.#worker === 'object' && (frame.opens !== undefined || wantsReply || !isEmpty || !this.#wasEmpty))
       this.#worker.postMessage(frame, frame.opens === undefined ? [] : [frame.opens.canvas]);
     [this.#opens, this.#sprites, this.#marks, this.#wasEmpty] = [undefined, new Map(), [], isEmpty];
   }
@@ -73,6 +85,7 @@ export class Overlay {
     if (typeof this.#worker === 'object') this.#worker.terminate();
     this.#worker = undefined;
     this.#isReady = false;
+    this.#silentFrames = 0;
     this.#numbers.clear();
   }
 
@@ -93,6 +106,7 @@ export class Overlay {
     try {
       const worker = new Worker(new URL('./overlay-worker.ts', import.meta.url), { type: 'module' });
       worker.onmessage = ({ data }: MessageEvent<OverlayReply>) => {
+        this.#silentFrames = 0;
         if (data === 'ready') this.#isReady = true;
         else this.#shownId = data;
       };
@@ -116,7 +130,7 @@ export class Overlay {
     canvas.width = Math.round(size.width * ratio);
     canvas.height = Math.round(size.height * ratio);
     const { width, height } = getComputedStyle(svg);
-    Object.assign(canvas.style, { position: 'absolute', top: '0', left: '0', width, height, pointerEvents: 'none' });
+    Object.assign(canvas.style, { position: 'absolute', top: '0', left: '0', width, height, pointerEvents: 'none', opacity: '0' });
     canvas.setAttribute('aria-hidden', 'true');
     canvas.dataset.part = 'moving';
     svg.after(canvas);

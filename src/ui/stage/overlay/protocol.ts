@@ -6,9 +6,11 @@ export interface OverlayFrame {
   readonly opens?: { readonly id: number; readonly canvas: OffscreenCanvas; readonly ratio: number } | undefined;
   /** The sprites that the worker does not have yet, by their numbers. A number may be reused. */
   readonly sprites: ReadonlyMap<number, Sprite>;
+  /** Asks the worker for a sign of life. */
+  readonly wantsReply: boolean;
   /** From back to front. */
   readonly marks: readonly (readonly [sprite: number, placement: Placement])[];
 }
 
-/** `ready`: the worker has its font. A number: the first frame of the canvas with this id is on the screen. */
+/** `ready`: the worker runs, and has its font. A number: the first frame of the canvas with this id is on the screen. */
 export type OverlayReply = 'ready' | number;

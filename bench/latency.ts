@@ -1,0 +1,86 @@
+/** Elapsed time from a user's action to its picture: opening a link, the step after a command, and the browser's Back. */
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { extname, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { type Browser, chromium, type Page } from 'playwright';
+import { launchOptions } from '../scripts/testing/find-browser.mjs';
+import { type Context, type Figure, figure } from './benchmark.ts';
+
+const LINK = '#leader-crash?step=116';
+/** A round trip of 165 ms, and 8 Mbit/s. */
+const MOBILE_NETWORK = { offline: false, latency: 165, downloadThroughput: 1_000_000, uploadThroughput: 1_000_000 };
+const CONTENT_TYPES: Readonly<Record<string, string>> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' };
+
+export async function benchmark({ dist, isSmoke }: Context): Promise<readonly Figure[]> {
+  const compressed = new Map<string, Buffer>();
+  const server = createServer((request, response) => {
+    const path = join(dist, new URL(request.url ?? '/', 'http://127.0.0.1').pathname.replace(/\/$/, '/index.html'));
+    if (!existsSync(path)) return void response.writeHead(404).end();
+    compressed.set(path, compressed.get(path) ?? gzipSync(readFileSync(path)));
+    const headers = { 'content-encoding': 'gzip', 'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream' };
+    response.writeHead(200, headers).end(compressed.get(path));
+  });
+  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const browser = await chromium.launch(launchOptions());
+  try {
+    // The first visit fills the server's cache of compressed files.
+    await inNewProfile(browser, (page) => openLink(page, address + LINK, false));
+    return [
+      figure('A link on loopback', await inNewProfile(browser, (page) => openLink(page, address + LINK, false)), 'ms'),
+      figure('A link on 4G', await inNewProfile(browser, (page) => openLink(page, address + LINK, true)), 'ms'),
+      figure('The step after a command, 50 nodes', await inNewProfile(browser, (page) => stepAfterCommand(page, address)), 'ms'),
+      figure('Back to a long run', await inNewProfile(browser, (page) => goBack(page, address, isSmoke ? 200 : 20_000)), 'ms'),
+    ];
+  } finally {
+    await browser.close();
+    server.close();
+  }
+}
+
+async function inNewProfile(browser: Browser, measure: (page: Page) => Promise<number>): Promise<number> {
+  const page = await browser.newPage({ viewport: { width: 1_366, height: 768 }, locale: 'en-US' });
+  return measure(page).finally(() => page.close());
+}
+
+/** Runs in the page. Performs the action, and resolves to the milliseconds from it, or from the navigation, to the step's picture and headline. */
+function untilShown({ step, action }: { readonly step: number; readonly action?: 'step' | 'back' }): Promise<number> {
+  const start = action === undefined ? 0 : performance.now();
+  if (action === 'back') history.back();
+  if (action === 'step') document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '.', bubbles: true }));
+  return new Promise((resolve) => {
+    const look = (): void => {
+      const root = document.querySelector(`[data-frame="${step}"]`);
+      const isShown = root?.querySelector('[data-node]') && root.querySelector('[data-part="sentence"] h2')?.textContent;
+      if (isShown) setTimeout(() => resolve(performance.now() - start));
+      else requestAnimationFrame(look);
+    };
+    requestAnimationFrame(look);
+  });
+}
+
+async function openLink(page: Page, url: string, isMobile: boolean): Promise<number> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Network.enable');
+  if (isMobile) await devtools.send('Network.emulateNetworkConditions', MOBILE_NETWORK);
+  await page.goto(url, { waitUntil: 'commit' });
+  return page.evaluate(untilShown, { step: 116 });
+}
+
+async function stepAfterCommand(page: Page, address: string): Promise<number> {
+  await page.goto(`${address}?layout=lab#fifty?step=600`);
+  await page.waitForSelector('[data-settled="true"]');
+  await page.getByRole('button', { name: 'Write a value' }).click();
+  await page.evaluate(untilShown, { step: 601 });
+  return page.evaluate(untilShown, { step: 602, action: 'step' } as const);
+}
+
+async function goBack(page: Page, address: string, step: number): Promise<number> {
+  await page.goto(`${address}#calm-election?step=${step}`);
+  await page.waitForSelector(`[data-settled="true"][data-frame="${step}"]`);
+  await page.goto(address + LINK);
+  await page.waitForSelector('[data-settled="true"][data-frame="116"]');
+  return page.evaluate(untilShown, { step, action: 'back' } as const);
+}
