@@ -74,9 +74,12 @@ test('a sentence in the event list leads back to its frame', async ({ page }) =>
   await cluster.elect();
   await page.keyboard.press('Home');
   await cluster.show('events');
-  await page.getByRole('button', { name: 'Node 3 starts as a follower.' }).click();
-  expect(await cluster.frame()).toBe(3);
-  await expect(page.getByRole('region', { name: 'What just happened' })).toContainText('Node 3 starts as a follower.');
+  await page
+    .getByRole('button', { name: /becomes a candidate/ })
+    .first()
+    .click();
+  await expect(page.locator('[data-node][data-role="candidate"]')).toHaveCount(1);
+  await expect(page.getByRole('region', { name: 'What just happened' })).toContainText('becomes a candidate');
 });
 
 test('a client reads what it wrote, and is told why when nobody leads', async ({ page }) => {
@@ -133,12 +136,14 @@ for (const [width, height, query] of [
   });
 }
 
-test('in the inset, messages have no words, and a node answers to the pointer, the keyboard and the menu', async ({ page }) => {
+test('in the inset, messages show their payload without their name, and a node answers to the pointer, the keyboard and the menu', async ({
+  page,
+}) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60&view=logs', 'learn');
   const inset = page.locator('section[data-inset="true"]');
-  await expect(inset.locator('[data-message][data-look="sign"]').first()).toBeVisible();
-  await expect(inset.locator('[data-message] text')).toHaveCount(0);
+  await expect(inset.locator('[data-message][data-look="label"]').first()).toBeVisible();
+  await expect(inset.locator('[data-message] text').getByText('AppendEntries')).toHaveCount(0);
   await cluster.node(2).locator('[data-mark="term"]').hover();
   await expect(page.getByRole('tooltip')).toContainText('term 1');
   await cluster.node(2).click();

@@ -26,5 +26,5 @@ export function shownRequests(calls: readonly ClientCall[]): readonly ClientCall
 
 /** The preferred place of the client's plate: the upper left corner, or under the ring if lines lead from it to the nodes. */
 export function clientPlace({ centre, height, terse }: StageLayout, width: number, hasLines: boolean = false): Point {
-  return hasLines ? { x: centre.x, y: height - 14 } : { x: width / 2 + (terse ? 4 : 16), y: terse ? 14 : 24 };
+  return hasLines ? { x: centre.x, y: height - 14 } : terse ? { x: 32, y: 14 } : { x: width / 2 + 16, y: 24 };
 }

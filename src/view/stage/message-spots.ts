@@ -71,7 +71,7 @@ export function arrowheadOffset({ width, height }: Size, dx: number, dy: number)
 
 function arrowheadArea({ from, to }: LinkCurve, label: Area): Area {
   const { x, y } = arrowheadOffset(label, to.x - from.x, to.y - from.y);
-  return { x: label.x + x, y: label.y + y, width: ARROWHEAD - 4, height: ARROWHEAD - 4 };
+  return { x: label.x + x, y: label.y + y, width: ARROWHEAD, height: ARROWHEAD };
 }
 
 /** The fraction of a curve that an area on it covers. */

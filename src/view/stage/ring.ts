@@ -7,11 +7,9 @@ import { NODE_SIZE } from './node-size.ts';
 import { ringPoint } from './ring-point.ts';
 
 /** The shorter side of the stage that a node size needs, and the largest cluster that it is used for. */
-const LIMITS = { full: { side: 330, nodes: 7 }, medium: { side: 200, nodes: 15 } };
+const LIMITS = { full: { side: 362, nodes: 7 }, medium: { side: 200, nodes: 15 } };
 /** The least space between neighbours; large nodes need it for their halos. */
 const GAP: Record<Detail, number> = { full: 16, medium: 11, small: 2, tiny: 0, dot: 0 };
-/** Below this shorter side, badges lie outside the ring. */
-const TERSE_BELOW = 362;
 /** Limits of the ring's width relative to its height. A low stage needs a flat ring. */
 const ASPECT = { narrowest: 0.9, widest: 1.6, low: 7, lowBelow: 200 };
 /** Up to this many nodes are spaced by angle, which gives a regular shape; more are spaced evenly along the outline. */
@@ -56,15 +54,15 @@ function fitRing(count: number, width: number, height: number, { top, side, bott
 
 function layoutOf({ centre, places }: Ring, detail: Detail, width: number, height: number): StageLayout {
   const isFull = detail === 'full';
-  const terse = !isFull || Math.min(width, height) < TERSE_BELOW;
-  return { ...plainLayout(centre, places, detail, width, height), level: isFull ? 'ring' : 'compact', terse };
+  return { ...plainLayout(centre, places, detail, width, height), level: isFull ? 'ring' : 'compact', terse: !isFull };
 }
 
 /** Margins that hold a node with its halo and outlines, but no words. */
 function bareMargins(detail: Detail): Margins {
   const { extent } = NODE_SIZE[detail];
   const side = extent + (detail === 'small' ? OUTLINES - 2 : OUTLINES);
-  return { top: side, side, bottom: side };
+  // The words of the top node in a crowded ring need a little more height.
+  return { top: detail === 'medium' ? side + 4 : side, side, bottom: side };
 }
 
 function ringWithWords(count: number, width: number, height: number, detail: Detail): StageLayout {

@@ -30,6 +30,9 @@ interface TripOptions {
   readonly hasArrived: boolean;
 }
 
+/** On a narrower stage, a payload goes without the message's name. */
+const NAMED_FROM = 500;
+
 const ARRIVED: FlightPose = { part: 1, opacity: 1, crossed: false };
 
 export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, isSelected, hasArrived }: TripOptions): Trip {
@@ -39,8 +42,7 @@ export function flightTrip(ring: StageLayout, flight: Flight, { walls, content, 
   const { from, to } = linkCurve(layout, sender, receiver);
   const lostAt = flight.status === 'lost' ? wallPart(walls, from, to) : undefined;
   const cards = layout.isInset && layout.detail !== 'medium' ? undefined : content;
-  // Between smaller nodes, a payload goes without the message's name.
-  const hasName = layout.detail === 'full' || isSelected || cards?.short === undefined;
+  const hasName = layout.width >= NAMED_FROM || isSelected || cards?.short === undefined;
   return {
     key: `message ${flight.id}`,
     lane: `${sender}-${receiver}`,

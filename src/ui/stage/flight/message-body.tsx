@@ -23,7 +23,7 @@ export function Card({ card, shape, degrees, isLost }: BodyProps & { readonly ca
       <path className={styles.body} d={rectPath(-width / 2, -height / 2, width, height, corner)} />
       <path
         className={styles.arrowhead}
-        d="M-4-5.5 6 0-4 5.5Z"
+        d="M-5.5-4.5 6 0-5.5 4.5-3 0Z"
         transform={`translate(${head.x.toFixed(1)} ${head.y.toFixed(1)}) rotate(${degrees.toFixed(1)})`}
       />
       {lines.map((line, i) => (
@@ -71,7 +71,7 @@ function Cross({ width, height }: Size): ReactNode {
 }
 
 const SIGNS = {
-  arrow: 'M-5.5-5.5 6.5 0-5.5 5.5Z',
+  arrow: 'M-6-4.5 6.5 0-6 4.5-4 0Z',
   payload: 'M-6-5H2L7 0 2 5H-6Z',
   heartbeat: 'M0-3.5 6 0 0 3.5A3.9 3.9 0 1 1 0-3.5Z',
 } as const;

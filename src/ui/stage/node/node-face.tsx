@@ -11,8 +11,8 @@ import styles from './node-mark.module.css';
 /** Vertical positions of the number and the term, and the widest term that fits into a round or square shape and into a pointed one. */
 const FACE = {
   full: { number: -9, term: 14, room: 58, pointed: 48 },
-  medium: { number: -8, term: 9, room: 42, pointed: 34 },
-  small: { number: -7, term: 8.5, room: 23, pointed: 23 },
+  medium: { number: -8.5, term: 9, room: 42, pointed: 34 },
+  small: { number: -7.5, term: 9, room: 23, pointed: 23 },
   tiny: { number: 0, term: 9.5, room: 0, pointed: 0 },
 } as const;
 
