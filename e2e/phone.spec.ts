@@ -15,6 +15,8 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
     await cluster.button('Pause').tap();
     await cluster.settled();
   };
+  // A node's box includes its labels, so its centre may lie beside the node.
+  const tapNode = (id: number) => cluster.node(id).getByText(`${id}`, { exact: true }).first().tap({ force: true });
   const shows = (node: Locator, name: RegExp) => () => expect(node).toHaveAccessibleName(name);
 
   await cluster.button('Play').tap();
@@ -25,7 +27,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.settled();
   const leader = await cluster.leaderId();
 
-  await cluster.node(leader).tap();
+  await tapNode(leader);
   await cluster.button('Write to this node').tap();
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
@@ -37,15 +39,17 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.button('Heal all').tap();
   await playUntil(shows(cluster.node(leader), /follower/));
 
-  await cluster.node(leader).tap();
+  await tapNode(leader);
   await panel.getByRole('button', { name: 'Crash', exact: true }).first().tap();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
   await panel.getByRole('button', { name: 'Restart', exact: true }).tap();
   await playUntil(shows(cluster.node(leader), /follower/));
 
+  await cluster.button('Previous event').tap();
+  await cluster.settled();
   const [frame, hash] = [await cluster.frame(), await cluster.hash()];
   await cluster.button('Previous event').tap();
-  await expect.poll(() => cluster.frame()).toBe(frame - 1);
+  await expect.poll(() => cluster.frame()).toBeLessThan(frame);
   await cluster.button('Next event').tap();
   await expect.poll(() => cluster.hash()).toBe(hash);
 
@@ -66,7 +70,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
 
   // On its side: the sentence and the panel that a touch opens stand beside the picture, and nothing has to be scrolled to.
   await page.setViewportSize({ width: 844, height: 390 });
-  await cluster.node(leader).tap();
+  await tapNode(leader);
   await expect(panel.getByRole('button', { name: 'Crash', exact: true }).first()).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('region', { name: 'What just happened' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });

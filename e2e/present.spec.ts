@@ -290,3 +290,25 @@ test('the speaker has notes, the next beat and a clock, and moves the show', { t
   await expect(cluster.root).toHaveAttribute('data-frame', '20');
   expect(await cluster.share()).toMatch(/step=20&beats=/);
 });
+
+test('a slide shows what its scene is about, and the ring keeps its place', async ({ page }) => {
+  await new ClusterPage(page).open('#unreachable', 'learn');
+  await page.keyboard.press('p');
+  await scene(page, 'Scene 1/5', 'Normal replication');
+  const ring = () => page.locator('[data-part="ring"]').boundingBox();
+  await expect.poll(async () => (await ring()).width).toBeCloseTo(page.viewportSize().width / 2, -1);
+  const first = await ring();
+  const progress = page.getByRole('gridcell', { name: /nextIndex/ });
+  await expect(progress).toHaveCount(0);
+  for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
+  await expect(progress.getByText('probe')).toBeVisible();
+  expect(await ring()).toEqual(first);
+  await expect(page.locator('[data-majority]')).toHaveCount(0);
+
+  await page.goto('about:blank');
+  await new ClusterPage(page).open('#paper-figure-8', 'learn');
+  await page.keyboard.press('p');
+  await scene(page, 'Scene 1/4', '\\(a\\)');
+  for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key);
+  await expect(page.locator('[data-majority="2"]')).toBeVisible();
+});

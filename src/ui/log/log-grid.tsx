@@ -49,7 +49,6 @@ interface LogGridProps {
 
 export function LogGrid({ frame, previous, place, checks, view, box }: LogGridProps) {
   const { screen } = useFirstPageText();
-  const slide = useContext(SlideContext);
   const subject = useStepSubject();
   const id = useId();
   const playing = useSessionState((state) => state.playing);
@@ -116,7 +115,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
         ))}
       </div>
       {pointed !== undefined && <span className={styles.pointed} {...inColumn(geometry, columnOf(axis, pointed))} />}
-      {place === 'main' && !slide?.hasLargeRing && <QuorumLine frame={frame} axis={axis} geometry={geometry} view={view} />}
+      {place === 'main' && <QuorumLine frame={frame} axis={axis} geometry={geometry} view={view} />}
       {place === 'panel' && <UncommittedHint frame={frame} left={view.left + names} />}
       {axis.columns === 0 && !axis.snapshots && view.width > 240 && (
         <p className={styles.empty} style={{ width: Math.min(320, (place === 'main' ? width : view.width) - stats - names - 12) }}>

@@ -1,6 +1,7 @@
 /**
  * The line after the last index that is stored on a majority of the voters. It is a fact about the cluster that no single node need know,
- * and it does not mean committed (section 5.4.2): the gap to the highest commit index is shaded.
+ * and it does not mean committed (section 5.4.2): the gap to the highest commit index is shaded. The ring counts the copies of the leader's
+ * own entries, so the line is drawn only for uncommitted entries of earlier terms.
  */
 
 import type { ReactNode } from 'react';
@@ -28,6 +29,10 @@ const LABEL_WIDTH = { alone: 136, withLink: 290 };
 export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
   const { stage, views } = useFirstPageText();
   const { index, commit, canAsk } = useMajority(frame);
+  const leader = leaderOf(frame);
+  if (commit >= index) return null;
+  if (leader !== undefined && entryAt(leader.log, index)?.term === leader.term)
+    return <UncommittedHint frame={frame} left={view.left + geometry.names} />;
   const endOf = (last: number) => columnLeft(geometry, columnOf(axis, last) + 1) - 2;
   const at = endOf(index);
   if (columnOf(axis, index) < 0 || at - view.left < geometry.names || at > view.left + view.width) return null;
@@ -38,7 +43,7 @@ export function QuorumLine({ frame, axis, geometry, view }: QuorumLineProps) {
   const place = fitsBefore ? { right: `calc(100% - ${at - 4}px)` } : { left: fitsAfter ? at + 6 : view.left + 4 };
   return (
     <>
-      {commit < index && <span className={styles.gap} style={{ left: endOf(commit), width: at - endOf(commit) }} />}
+      <span className={styles.gap} style={{ left: endOf(commit), width: at - endOf(commit) }} />
       <span
         className={styles.majority}
         style={{ left: at, bottom: fitsBefore || fitsAfter ? 0 : 18 }}
