@@ -96,11 +96,11 @@ test('many nodes', async ({ page }) => {
     await expect(focus.getByRole('listitem')).toHaveCount(1);
 
     // Zoomed in until the nodes' words are there.
-    await expect(cluster.node(1)).not.toContainText('follower');
+    await expect(cluster.node(2)).not.toContainText('follower');
     for (let i = 0; i < 2; i++) await cluster.button('Zoom in').click();
-    await expect(cluster.node(1)).toContainText('follower');
+    await expect(cluster.node(2)).toContainText('follower');
     await page.keyboard.press('0');
-    await expect(cluster.node(1)).not.toContainText('follower');
+    await expect(cluster.node(2)).not.toContainText('follower');
   });
   await test.step('fifty nodes are groups, bundles and bars', async () => {
     await cluster.open('#fifty?step=700');

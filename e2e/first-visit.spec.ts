@@ -102,7 +102,7 @@ test('a newcomer is carried from the first election to a healed partition in six
     await button.click();
   };
   // Nobody has pressed anything: it plays by itself, and says what to do when all is quiet.
-  await told(/Node \d wins after counting \d of 5 votes/);
+  await told(/Node \d wins with a majority of the votes/);
   for (const key of '++') await page.keyboard.press(key);
   await told(/Five nodes have elected a leader\. Try crashing it\./);
   await expect(page.locator('[data-kind="strong"]', { hasText: 'Crash the leader' })).toHaveCount(1);
@@ -111,7 +111,7 @@ test('a newcomer is carried from the first election to a healed partition in six
   await told(/The leader, node \d, crashes/);
   await told(/is still down\. Restart it/);
   // What the crash has lost is told under the crash, not under the headline after it.
-  expect(await all()).not.toMatch(/election timers are running.*had not been synced/);
+  expect(await all()).not.toMatch(/election timers are running.*safe on disk/);
   await goOn(/^Restart node/, DESK);
   await told(/Now partition the network/);
   await goOn('Partition', PHONE);

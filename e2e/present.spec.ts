@@ -66,18 +66,18 @@ test('keys that follow each other at once are all heeded, in their order', async
 /** A run that is no preset, without bookmarks. */
 const NOBODYS = 'scenario: Mine\nseed: 11\nshow: 5\nsteps:\n  step 4: link 1 -> 2 latency 9ms\n';
 
-test('without bookmarks and lesson the run has beats of its own', async ({ page }) => {
+test('without bookmarks and lesson the slides are the key events', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await letFall(page, 'mine.raft', NOBODYS);
   await expect(page.getByRole('button', { name: 'Scenario: Mine' })).toBeVisible();
   await page.keyboard.press('p');
   await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
-  await page.keyboard.press('ArrowRight');
+  // The last node starts, and then one times out.
+  for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('button', { name: /^Node \d, candidate/ })).toBeVisible();
-  // The votes are a moment of their own.
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
+  // Four nodes vote, and the candidate counts two of the votes.
+  for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowRight');
   await expect(cluster.leader()).toBeVisible();
 });
 

@@ -51,8 +51,11 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
     const { carries } = contentOf(flight);
     if (status !== 'flying') return [screen.status[status], ring.legend.status[status]];
     if (messageShape(message.type) === 'reply') return [ring.legend.reply, ring.legend.replyMeans];
-    const hasPayload = carries === 'entries' || carries === 'commit';
-    return [messageName(namedType(message)), hasPayload ? ring.legend[carries] : layout.legend.kind[messageKind(message.type)]];
+    const hasPayload = message.type === 'MsgApp' || carries === 'commit';
+    return [
+      messageName(namedType(message)),
+      hasPayload ? ring.legend[carries === 'entries' ? carries : 'commit'] : layout.legend.kind[messageKind(message.type)],
+    ];
   };
   const rows = new Map<string, ReactNode>();
   for (const flight of [...frame.flights.filter(hasLabel), ...frame.flights]) {

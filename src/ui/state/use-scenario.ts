@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { loadedPreset, loadPreset } from '#session';
 import { lazyCode } from '../loading/lazy.ts';
 import { useFirstPageText, useSessionState } from '../session-context.tsx';
+import { useLesson } from './open-lesson.ts';
 
 const useLibrary = lazyCode(() => import('./library.ts'));
 
@@ -27,7 +28,7 @@ export function useScenario(): ScenarioWords {
   }, [name, isOpening]);
   const preset = loadedPreset(name);
   // Only the library knows whether another name belongs to a lesson.
-  const library = useLibrary(lookedUp === name && preset === undefined);
+  const library = useLibrary(useLesson().open !== null || (lookedUp === name && preset === undefined));
   if (isOpening) return { title: text.screen.opening, summary: text.screen.openingMeans };
   const { title, summary = '' } = preset?.words(text.language) ?? library?.scenarioWords(text, name) ?? {};
   return { title, summary };

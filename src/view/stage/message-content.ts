@@ -65,7 +65,8 @@ export function messageContent(message: Message, receiver: NodeView | undefined,
     short: card([line]),
   });
   const isNewCommit = commit > (receiver?.commit ?? 0);
-  if (type === 'MsgApp') return withLine('commit', isNewCommit ? text.ring.commit(commit) : text.ring.empty);
+  // etcd answers a heartbeat reply with an empty AppendEntries while entries are unacknowledged. That is as routine as the heartbeat.
+  if (type === 'MsgApp') return isNewCommit ? withLine('commit', text.ring.commit(commit)) : withLine('heartbeat', text.ring.empty);
   if (type === 'MsgHeartbeat' && isNewCommit && receiver?.health === 'up') return withLine('commit', text.ring.commit(commit));
   if (type === 'MsgHeartbeat' && isFigure2Message(message)) return withLine('heartbeat', text.ring.heartbeat);
   return { carries: type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp' ? 'heartbeat' : 'other', label: card([name]), short: undefined };

@@ -26,9 +26,15 @@ export function useContents({ flights }: Frame): Contents {
     };
   }, [session, text]);
   const isHeartbeat = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
-  const isIdle = !playing && flights.every(isHeartbeat);
+  const acknowledgesNothingNew = ({ message, sentIn }: Flight): boolean => {
+    const { event } = session.frame(sentIn);
+    const request = event.type === 'deliver' ? event.flight.message : undefined;
+    return message.type === 'MsgAppResp' && !message.reject && request?.type === 'MsgApp' && request.entries.length === 0;
+  };
+  const isRoutine = (flight: Flight): boolean => isHeartbeat(flight) || acknowledgesNothingNew(flight);
+  const isIdle = !playing && flights.every(isRoutine);
   return {
     contentOf,
-    hasLabel: (flight) => labelsHeartbeats || !isHeartbeat(flight) || (isIdle && flight.message.type === 'MsgHeartbeat'),
+    hasLabel: (flight) => labelsHeartbeats || !isRoutine(flight) || (isIdle && flight.message.type === 'MsgHeartbeat'),
   };
 }

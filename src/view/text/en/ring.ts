@@ -15,6 +15,7 @@ export const RING_EN = {
   voters: { old: voterLabels('old'), new: voterLabels('new') },
   following: (count: number, upToDate: number) => `×${count} following, ${upToDate} up to date`,
   commit: (index: Index) => `commit ${index}`,
+  writing: 'writing…',
   empty: 'empty',
   heartbeat: 'heartbeat',
   majority: {

@@ -14,6 +14,7 @@ export const RING_ZH: Catalogue['ring'] = {
   voters: { old: voterLabels('旧配置'), new: voterLabels('新配置') },
   following: (count, upToDate) => `×${count} 跟随中，${upToDate} 个已同步`,
   commit: (index) => `提交至 ${index}`,
+  writing: '写盘中…',
   empty: '无条目',
   heartbeat: '心跳',
   majority: {
