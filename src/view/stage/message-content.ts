@@ -1,4 +1,4 @@
-/** What a message shows on the ring: its name and the entries or the commit index that it carries. */
+/** The content of a message on the ring: its name and the entries or the commit index that it carries. */
 import type { Message, Term } from '#raft';
 import type { NodeView } from '#sim';
 import { isFigure2Message } from '../frame/looks.ts';

@@ -119,7 +119,7 @@ function lanesOf(travellers: readonly Traveller[]): readonly (readonly Traveller
  * sign, but never on a node or on text: a message with no such place near its link gets no spot. `isPaused` widens the search.
  */
 export function placeMessages(space: Space, travellers: readonly Traveller[], isPaused: boolean): ReadonlyMap<string, Spot> {
-  const spots = placeInTurn(space, travellers, isPaused);
+  const spots = placeInTurn(space, travellers, isPaused ? 'far' : 'stack');
   const unplaced = travellers.filter(({ key }) => !spots.has(key)).map(({ curve, wanted }) => ({ ...curvePoint(curve, wanted), ...SIGN }));
   if (unplaced.length === 0) return spots;
   // Showing every message matters more than showing labels, so the labels near the unplaced ones give way.
@@ -130,14 +130,15 @@ export function placeMessages(space: Space, travellers: readonly Traveller[], is
   const kept = labelled
     .filter(({ area }) => !unplaced.some((other) => overlaps(area, other, 2 * SIGN.width)))
     .map((each) => each.traveller);
-  if (kept.length === labelled.length) return spots;
+  if (kept.length === labelled.length) return isPaused ? placeInTurn(space, travellers, 'both') : spots;
   const reduced = travellers.map((traveller) =>
     kept.includes(traveller) ? traveller : { ...traveller, label: undefined, short: undefined },
   );
   return placeMessages(space, reduced, isPaused);
 }
 
-function placeInTurn(space: Space, travellers: readonly Traveller[], isPaused: boolean): ReadonlyMap<string, Spot> {
+/** `fallback`: a sign with no free spot near its link moves further away, lies on another sign, or tries both in turn. */
+function placeInTurn(space: Space, travellers: readonly Traveller[], fallback: 'far' | 'stack' | 'both'): ReadonlyMap<string, Spot> {
   const spots = new Map<string, Spot>();
   const queue = lanesOf(travellers)
     .flatMap((lane) => lane.map((traveller, place) => ({ traveller, lane, place })))
@@ -163,8 +164,8 @@ function placeInTurn(space: Space, travellers: readonly Traveller[], isPaused: b
   const signs = labels.fork();
   pass(() => signs, 'sign', ASIDE.sign, true);
   pass(() => signs, 'sign', ASIDE.sign, false);
-  if (isPaused) pass(() => signs, 'sign', ASIDE.far, false);
-  pass(() => labels.fork(), 'sign', ASIDE.sign, false);
+  if (fallback !== 'stack') pass(() => signs, 'sign', ASIDE.far, false);
+  if (fallback !== 'far') pass(() => labels.fork(), 'sign', ASIDE.sign, false);
   return spots;
 }
 

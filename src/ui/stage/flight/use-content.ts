@@ -11,7 +11,7 @@ interface Contents {
   readonly hasLabel: (flight: Flight) => boolean;
 }
 
-/** What the messages of a frame show. Heartbeats are labelled on request, and at a paused step at which nothing else is in flight. */
+/** Returns the contents of a frame's messages. Heartbeats are labelled on request, and at a paused step at which nothing else is in flight. */
 export function useContents({ flights }: Frame): Contents {
   const session = useSession();
   const text = useFirstPageText();
