@@ -70,7 +70,11 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
 
   // On its side: the sentence and the panel that a touch opens stand beside the picture, and nothing has to be scrolled to.
   await page.setViewportSize({ width: 844, height: 390 });
-  await tapNode(leader);
+  // After a resize, the ring is measured again and its nodes move.
+  await expect(async () => {
+    await tapNode(leader);
+    await expect(cluster.node(leader)).toHaveAttribute('aria-pressed', 'true', { timeout: 2_000 });
+  }).toPass({ timeout: 15_000 });
   await expect(panel.getByRole('button', { name: 'Crash', exact: true }).first()).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('region', { name: 'What just happened' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });

@@ -31,7 +31,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
   // Before the link is made: it is that of a moment.
   useEffect(() => session.pause(), [session]);
   const [showsEmbed, setShowsEmbed] = useState(part === 'embed');
-  const { link, lesson, said, say, options } = useMoment();
+  const { link, lesson, said, say, options, privateOptions } = useMoment();
   const heading = lesson === null ? share : lesson.kind === 'challenges' ? share.challenge : share.lesson;
   const work = useWork();
   const field = useRef<HTMLInputElement>(null);
@@ -62,6 +62,7 @@ export function ShareDialog({ onClose, part }: ShareProps) {
           {share.copy}
         </Button>
       </div>
+      {privateOptions}
       <p className={styles.said} role="status" data-said={said}>
         {work.said?.text ?? (showsEmbed ? '' : said === 'copied' ? share.copied : said === 'by-hand' ? share.copyByHand : '')}
       </p>

@@ -27,6 +27,8 @@ interface Moment {
   readonly say: (said: Said) => void;
   /** What goes with the run, to tick. */
   readonly options: ReactNode;
+  /** The options that put the user's solution or notes into the link. They are on by default, so they must stay in sight. */
+  readonly privateOptions: ReactNode;
 }
 
 const NOTHING = { layout: false, tab: false, lang: false, names: false, notes: true, preview: false, lesson: true, attempt: true };
@@ -73,8 +75,8 @@ export function useMoment(): Moment {
     };
   }, [session, chosen, layout, tab, lang, names, lesson, withAttempt, published]);
   const choose = (part: Part) => setChosen((now) => ({ ...now, [part]: !now[part] }));
-  const options = <Options chosen={chosen} offered={offered} hasAttempt={hasAttempt} onChoose={choose} />;
-  return { link, lesson, said, say, options };
+  const props = { chosen, offered, hasAttempt, onChoose: choose };
+  return { link, lesson, said, say, options: <Options {...props} isPrivate={false} />, privateOptions: <Options {...props} isPrivate /> };
 }
 
 interface OptionsProps {
@@ -82,10 +84,11 @@ interface OptionsProps {
   /** The lesson that the link can open. */
   readonly offered: CourseId | null;
   readonly hasAttempt: boolean;
+  readonly isPrivate: boolean;
   readonly onChoose: (part: Part) => void;
 }
 
-function Options({ chosen, offered, hasAttempt, onChoose }: OptionsProps) {
+function Options({ chosen, offered, hasAttempt, isPrivate, onChoose }: OptionsProps) {
   const text = useText();
   const { layout: words, share } = text;
   const layout = useLayoutName();
@@ -108,7 +111,9 @@ function Options({ chosen, offered, hasAttempt, onChoose }: OptionsProps) {
     ...(hasNotes && isRun ? ([['notes', share.notes]] as const) : []),
     ...(isPreset && isRun ? ([['preview', share.preview]] as const) : []),
   ];
-  return labels.map(([part, label]) => <Option key={part} label={label} on={chosen[part]} onChange={() => onChoose(part)} />);
+  return labels
+    .filter(([part]) => (part === 'attempt' || part === 'notes') === isPrivate)
+    .map(([part, label]) => <Option key={part} label={label} on={chosen[part]} onChange={() => onChoose(part)} />);
 }
 
 /** In which these words are. */
