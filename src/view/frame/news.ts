@@ -50,7 +50,7 @@ export function voteLines(nodes: readonly NodeView[], term: Term, of: NodeId | u
   });
 }
 
-/** The votes that are drawn: of the selected term, node or vote message; otherwise the one that this event has cast. */
+/** The votes that are drawn: of the selected term, node or vote message; otherwise the one just cast, until a reply shows it. */
 export function votesShown(frame: Frame, selected: Selected | null): readonly VoteLine[] {
   switch (selected?.type) {
     case 'term':
@@ -65,7 +65,9 @@ export function votesShown(frame: Frame, selected: Selected | null): readonly Vo
     }
     default: {
       const cast = frame.facts.find((fact) => fact.type === 'VoteCast' && fact.voteType === 'MsgVote');
-      return cast?.type === 'VoteCast' ? voteLines(frame.nodes, cast.term, cast.node).filter(({ from }) => from === cast.node) : [];
+      return cast?.type === 'VoteCast'
+        ? voteLines(frame.nodes, cast.term, cast.node).filter(({ from, durable }) => from === cast.node && !durable)
+        : [];
     }
   }
 }

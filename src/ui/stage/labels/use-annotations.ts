@@ -101,7 +101,9 @@ function clientWordings(text: FirstPageCatalogue, { calls }: Frame, isInset: boo
   const { states, requests } = text.stage.client;
   const shown = shownRequests(calls).map((call) => `${commandText(text, call.op)} ${states[requestState(call)]}`);
   if (shown.length === 0) return [];
-  return isInset ? [''] : [requests(shown.join(' · ')), shown.at(-1) ?? '', ''];
+  // Where only one request fits, one that still waits matters more than one that is done.
+  const main = shown.at(shownRequests(calls).findLastIndex(({ status }) => status === 'pending')) ?? '';
+  return isInset ? [''] : [requests(shown.join(' · ')), shown.join(' · '), main, ''];
 }
 
 function sideWordings({ network }: Catalogue, group: PartitionGroup): Wordings {
