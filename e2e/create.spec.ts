@@ -161,7 +161,6 @@ test('a solution link is judged again, and without the commands it is the challe
   await button(page, 'Share my solution').click();
   const link = page.getByRole('textbox', { name: 'Link' });
   await expect(link).toHaveValue(/run=/);
-  await page.getByText('More options').click();
   await page.getByRole('checkbox', { name: 'Include my commands' }).uncheck();
   await expect(link).not.toHaveValue(/run=/);
   await page.goto(await sharedLink(page));

@@ -200,7 +200,7 @@ export class Session {
       for (const other of others) await this.#run.act(this.#run.inRegion(other), at);
       if (command.type === 'request') this.chooseRegion(command.region ?? 1);
       this.#history.record(before);
-      this.#player.show(this.#run.head(), this.#run.frames().last().time);
+      this.#player.show(this.#run.head(), this.#run.frames().last().time, this.store.getState().isStepping ? cursor : null);
       this.#run.goLive();
     });
   }

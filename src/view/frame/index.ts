@@ -9,6 +9,6 @@ export type { Majority } from './majority.ts';
 export { majorityOf } from './majority.ts';
 export { messageLabel } from './message-label.ts';
 export type { NodeNews, VoteLine } from './news.ts';
-export { nodeNews, voteLines, votesShown } from './news.ts';
+export { nodeNews, voteLines, votesShown, waitsForDisk } from './news.ts';
 export type { Lit, Selected } from './selection.ts';
 export { concerns, isLit, litBy } from './selection.ts';

@@ -2,7 +2,7 @@
 
 import type { NodeId, Term } from '#raft';
 import type { Frame, NodeView } from '#sim';
-import { nodeOf } from '#sim';
+import { hasUnsavedState, nodeOf } from '#sim';
 import { type Timing, timeoutMillis } from './election.ts';
 import type { Selected } from './selection.ts';
 
@@ -31,6 +31,11 @@ export function nodeNews(frame: Frame, previous: Frame | undefined, id: NodeId, 
 /** A node draws a timeout whenever it becomes a follower or a candidate (and a leader, which has no use for it). */
 function hasDrawn(frame: Frame, id: NodeId): boolean {
   return frame.facts.some((fact) => (fact.type === 'BecameFollower' || fact.type === 'BecameCandidate') && fact.node === id);
+}
+
+/** True if the node holds back its messages until a disk write completes. A leader sends its entries while it writes them. */
+export function waitsForDisk(node: NodeView): boolean {
+  return node.state !== 'StateLeader' && node.flushDue > 0 && hasUnsavedState(node);
 }
 
 /** A vote in the picture: a thin line from voter to candidate. */

@@ -1,5 +1,6 @@
 /** The text of a paused step. It depends only on the frames up to the step, so it is the same however the step was reached. */
-import { type Frame, type FrameNumber, hasUnsavedState, nodeIn, nodeOf } from '#sim';
+import { type Frame, type FrameNumber, nodeIn, nodeOf } from '#sim';
+import { waitsForDisk } from '../frame/news.ts';
 import { discardedFate, discardedHeadline, discardedWrites } from '../narrate/discarded.ts';
 import { isTraced } from '../narrate/handlers.ts';
 import { narrateParts } from '../narrate/narrate.ts';
@@ -41,8 +42,7 @@ export function keyStepText(run: NarratedRun, step: FrameNumber, text: Catalogue
   const { headline, reason } = stepText(decided, decision === 0 ? undefined : run.frame(decision - 1), text);
   const later = decision === step ? undefined : narrateParts(frame, run.frame(step - 1), text).outcomes;
   const node = nodeOf(frame.nodes, nodeIn(frame));
-  const isWriting = frame.told === undefined && frame.handled === undefined && node?.state !== 'StateLeader' && hasUnsavedState(node);
-  const wait = isWriting && node !== undefined && node.flushDue > 0 ? text.reasons.waitsForDisk(node.id) : undefined;
+  const wait = node !== undefined && waitsForDisk(node) ? text.reasons.waitsForDisk(node.id) : undefined;
   return { headline, reason: sentences({ text }, reason, later, wait, ...waitingTexts(run, waiting, text)) };
 }
 

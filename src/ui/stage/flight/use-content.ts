@@ -11,8 +11,8 @@ interface Contents {
   readonly hasLabel: (flight: Flight) => boolean;
 }
 
-/** Returns the contents of a frame's messages. Heartbeats are labelled on request, and at a paused step at which nothing else is in flight. */
-export function useContents({ flights }: Frame): Contents {
+/** Returns the contents of a frame's messages. Heartbeats are labelled on request, and at a paused step that sends them or has nothing else. */
+export function useContents({ flights, number }: Frame): Contents {
   const session = useSession();
   const text = useFirstPageText();
   const [labelsHeartbeats] = useHeartbeats();
@@ -35,6 +35,9 @@ export function useContents({ flights }: Frame): Contents {
   const isIdle = !playing && flights.every(isRoutine);
   return {
     contentOf,
-    hasLabel: (flight) => labelsHeartbeats || !isRoutine(flight) || (isIdle && flight.message.type === 'MsgHeartbeat'),
+    hasLabel: (flight) =>
+      labelsHeartbeats ||
+      !isRoutine(flight) ||
+      ((isIdle || (!playing && flight.sentIn === number)) && flight.message.type === 'MsgHeartbeat'),
   };
 }

@@ -3,8 +3,8 @@
  * A presentation omits whatever is the same on every node.
  */
 import type { ClusterSetup, NodeView } from '#sim';
-import { hasUnsavedState, isThere } from '#sim';
-import type { Majority, NodeNews, Role } from '#view/frame';
+import { isThere } from '#sim';
+import { type Majority, type NodeNews, type Role, waitsForDisk } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import type { Standing } from '#view/network';
 import type { Detail, NodeLines } from '#view/stage';
@@ -91,7 +91,7 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   const only = (...facts: readonly (string | undefined)[]) => ({ title, facts: facts.filter((fact) => fact !== undefined).slice(0, 2) });
   if (majority !== undefined) return only(trouble ?? text.ring.majority.of[majority.of](majority.index));
   // A request has vanished at this node, and its reply has not appeared yet.
-  if (role !== 'leader' && node.flushDue > 0 && hasUnsavedState(node)) return only(trouble ?? text.ring.writing);
+  if (waitsForDisk(node)) return only(trouble ?? text.ring.writing);
   if (few) return only(trouble);
   const vote = node.vote !== 0 && role !== 'leader' ? screen.stage.votedFor(node.vote) : undefined;
   // Once there is a leader, the votes no longer matter.
