@@ -50,6 +50,7 @@ test('every key of the map does what the map says', async ({ page }) => {
   await test.step('time', async () => {
     for (const [on, back] of [
       ['ArrowRight', 'ArrowLeft'],
+      ['.', ','],
       ['>', '<'],
       ['Shift+ArrowRight', 'Shift+ArrowLeft'],
       ['}', '{'],
@@ -225,7 +226,7 @@ test('the palette finds every command and does it', async ({ page }) => {
   expect(await options.count()).toBeGreaterThan(60);
   await page.keyboard.type('previous ev');
   await expect(options.first()).toContainText('Previous event');
-  await expect(options.first()).toContainText('←');
+  await expect(options.first()).toContainText(',');
   await page.keyboard.press('Enter');
   await expect(palette).toHaveCount(0);
   await frameIs(page, 39);

@@ -61,8 +61,9 @@ const command =
     const hash = await cluster.hash();
     await cluster.button(name).first().click();
     await expect.poll(() => cluster.hash()).not.toBe(hash);
-    await cluster.settled();
-    if (await cluster.button('Pause').isVisible()) await cluster.button('Pause').click();
+    // A command starts playback, unless the run is being stepped through.
+    await expect(cluster.button('Pause').or(cluster.page.locator('[data-settled="true"]')).first()).toBeVisible();
+    await cluster.pause();
   };
 
 const TIME_MOVES = [play, seek, press('ArrowRight', 6), press('ArrowLeft', 3)];

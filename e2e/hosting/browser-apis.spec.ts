@@ -100,7 +100,10 @@ const GROUPS: readonly (readonly Api[])[] = [
       path: 'URL.createObjectURL',
       isSynchronous: true,
       check: async (cluster) => {
-        await inShare(cluster, () => cluster.button(/^Save/).click());
+        await inShare(cluster, async () => {
+          await cluster.page.getByText('More options').click();
+          await cluster.button(/^Save/).click();
+        });
         await says('The browser does not allow this page to save files.')(cluster);
       },
     },

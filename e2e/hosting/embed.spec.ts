@@ -113,7 +113,8 @@ test('only the page around is obeyed, and only with the origin that the address 
     (other.contentWindow as unknown as { eval: (code: string) => void } | null)?.eval(script);
   });
   await inside(page).getByRole('button', { name: 'Next event' }).click();
-  await expect(shown(page)).toHaveAttribute('data-frame', '41');
+  // The next round of heartbeats after step 40.
+  await expect(shown(page)).toHaveAttribute('data-frame', '50');
   expect(await told(page, 'frame')).toEqual([]);
 });
 

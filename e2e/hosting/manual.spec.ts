@@ -30,7 +30,7 @@ test('Help opens the manual in both languages, on a phone, and offline', async (
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${site.url}?lang=en#leader-crash`);
   await new ClusterPage(page).settled();
-  await page.getByRole('button', { name: 'Settings and help', exact: true }).click();
+  await new ClusterPage(page).menu('settings');
   await page.getByRole('button', { name: 'Dark', exact: true }).click();
   await page.getByRole('button', { name: 'Help', exact: true }).click();
   const manual = await openManual(page, 'Open the manual');

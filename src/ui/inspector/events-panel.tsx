@@ -3,7 +3,8 @@
 import { memo, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
 import type { Frame } from '#sim';
 import { concerns } from '#view/frame';
-import { keyStepText, stepText } from '#view/story';
+import { narrate } from '#view/narrate';
+import { keyStepText } from '#view/story';
 import { placeAtMost } from '#view/timeline';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useCauses } from '../stage/flight/causes.ts';
@@ -146,8 +147,9 @@ const EventRow = memo(function EventRow({ frame, isKeyEvent, place, current, ahe
   const text = useText();
   const { number } = frame;
   const previous = number === 0 ? undefined : session.frame(number - 1);
-  const { headline: what } = isKeyEvent ? keyStepText(session, number, text) : stepText(frame, previous, text);
   const { event } = frame;
+  // A command is listed in full, because the headline of its step may name only its result.
+  const what = isKeyEvent && event.type !== 'command' ? keyStepText(session, number, text).headline : narrate(frame, previous, text).what;
   return (
     <li className={styles.row} style={{ top: place * ROW, height: ROW }}>
       <button

@@ -7,11 +7,6 @@ function list(ids: readonly NodeId[]): string {
   return ids.length < 2 ? ids.join('') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
 }
 
-/** A candidate's votes: "1 vote, needs 3". */
-export function tally(granted: number, needed: number, pre: boolean): string {
-  return `${granted} ${pre ? 'pre-vote' : 'vote'}${granted === 1 ? '' : 's'}, needs ${needed}`;
-}
-
 const CLASS: Record<LogClass, string> = {
   'in-step': 'up to date',
   behind: 'behind',
@@ -27,7 +22,6 @@ export const STAGE_EN = {
     notMember: 'not a member',
     drew: (millis: number) => `timer ${millis} ms`,
     left: (millis: number) => `${millis} ms`,
-    votes: (granted: number, needed: number) => tally(granted, needed, false),
     quorumClock: (left: number) => `quorum check in ${left} ms`,
     timerName: (millis: number) => `election timeout in ${millis} ms`,
   },

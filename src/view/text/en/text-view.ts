@@ -1,6 +1,5 @@
 /** English: the whole state as text, for readers who do not see the picture. */
 import type { Index, NodeId, Term } from '#raft';
-import { tally } from './stage.ts';
 
 export const TEXT_VIEW_EN = {
   title: 'State as text',
@@ -21,7 +20,7 @@ export const TEXT_VIEW_EN = {
   term: (term: Term): string => `Term ${term}`,
   vote: (vote: NodeId): string => (vote === 0 ? 'Has not voted in this term' : `Voted for node ${vote}`),
   follows: (lead: NodeId): string => (lead === 0 ? 'No known leader' : `Follows node ${lead}`),
-  votes: tally,
+  votes: (granted: number, needed: number, pre: boolean) => `${pre ? 'pre-votes' : 'votes'}: ${granted} of ${needed} needed`,
   voter: (id: NodeId, state: string): string => `Node ${id}: ${state}`,
   voteState: { asked: 'no reply', answering: 'reply in flight', granted: 'granted', refused: 'denied' },
   log: (count: number, last: Index): string =>

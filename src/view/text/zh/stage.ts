@@ -4,11 +4,6 @@ import type { Words } from '../catalogue.ts';
 import type { STAGE_EN } from '../en/stage.ts';
 import { list } from './words.ts';
 
-/** A candidate's votes. */
-export function tally(granted: number, needed: number, pre: boolean): string {
-  return `${pre ? '预投票' : '已得'} ${granted} 票，需 ${needed} 票`;
-}
-
 const CLASS: Record<LogClass, string> = {
   'in-step': '已同步',
   behind: '落后',
@@ -24,7 +19,6 @@ export const STAGE_ZH: Words<typeof STAGE_EN> = {
     notMember: '不是成员',
     drew: (millis) => `超时 ${millis} ms`,
     left: (millis) => `${millis} ms`,
-    votes: (granted, needed) => tally(granted, needed, false),
     quorumClock: (left) => `${left} ms 后检查多数派`,
     timerName: (millis) => `${millis} ms 后选举超时`,
   },

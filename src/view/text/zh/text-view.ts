@@ -1,7 +1,6 @@
 /** Chinese: the whole state as text, for who does not see the picture. */
 import type { Words } from '../catalogue.ts';
 import type { TEXT_VIEW_EN } from '../en/text-view.ts';
-import { tally } from './stage.ts';
 import { list, tight } from './words.ts';
 
 export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
@@ -23,7 +22,7 @@ export const TEXT_VIEW_ZH: Words<typeof TEXT_VIEW_EN> = {
   term: (term) => `任期 ${term}`,
   vote: (vote) => (vote === 0 ? '在本任期未投票' : `投票给节点 ${vote}`),
   follows: (lead) => (lead === 0 ? '没有已知的领导者' : `跟随节点 ${lead}`),
-  votes: tally,
+  votes: (granted, needed, pre) => `${pre ? '预投票' : '已得'} ${granted} 票，需 ${needed} 票`,
   voter: (id, state) => `节点 ${id}：${state}`,
   voteState: { asked: '无响应', answering: '响应传输中', granted: '同意', refused: '拒绝' },
   log: (count, last) => (count === 0 && last === 0 ? '日志：空' : `日志：${count} 个条目，最后一个条目为 ${last}`),
