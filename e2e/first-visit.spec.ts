@@ -134,7 +134,7 @@ test('what is needed for the first picture stays light: at most 280 kB of script
 
 test('the first picture waits for nothing but the page itself', async ({ page }) => {
   // What only panels and troubles need never comes here, and is not missed.
-  await page.route(/(panel|later|dialog)-?[^/]*\.js$/, (route) => route.abort());
+  await page.route(/(panel|later|dialog)-?[^/]*\.js$|\?probe=/, (route) => route.abort());
   const cluster = new ClusterPage(page);
   await cluster.open('', 'remembered');
   await expect(cluster.node(3)).toBeVisible();
@@ -142,7 +142,7 @@ test('the first picture waits for nothing but the page itself', async ({ page })
 });
 
 test('the stage does not wait for the full catalogue, and a panel that needs it recovers when it loads', async ({ page }) => {
-  const catalogue = /\/later-[^/]*\.js$/;
+  const catalogue = /\/later-[^/]*\.js$|\?probe=/;
   await page.route(catalogue, (route) => route.abort());
   const cluster = new ClusterPage(page);
   await cluster.open();

@@ -135,7 +135,7 @@ test('a person changes the language in place: nothing else changes, and the choi
 
 test('words that cannot be fetched leave the page as it was, and come by a button', async ({ page }) => {
   const english = new ClusterPage(page);
-  const words = /assets\/zh-[^/]*\.js/;
+  const words = /assets\/zh-[^/]*\.js|\?probe=/;
   await page.route(words, (route) => route.abort());
   await english.open();
   await page.getByRole('button', { name: 'Settings and help' }).click();

@@ -7,6 +7,7 @@
  *
  * Each build has one cache. The page is stored last, so a cache that has a page has received all other files. Installation never fails:
  * a worker with an incomplete copy serves from the network, and from an older copy when there is no network.
+ * The worker unregisters itself when the host no longer has its script.
  */
 import type { CopyProblem, CopyReport, WorkerRequest } from './session/offline/protocol.ts';
 
@@ -41,6 +42,7 @@ self.addEventListener('fetch', (event) => {
   const url = fileAddress(request);
   event.respondWith(respond(request, url, event));
   if (url === PAGE) event.waitUntil(attempt(removeOtherCopies()));
+  if (request.mode === 'navigate') event.waitUntil(attempt(unregisterIfGone()));
 });
 
 async function activate(): Promise<void> {
@@ -236,4 +238,22 @@ async function removeOtherCopies(): Promise<void> {
   if (pages.length > 0 || others.length === 0 || (await missingFiles()).length > 0) return;
   const { installing, waiting } = self.registration;
   if (installing === null && waiting === null) await Promise.all(others.map((name) => caches.delete(name)));
+}
+
+// Giving up the address
+
+/** Lets the next visit reach whatever the host now serves. The copy stays, because open pages still load their files from it. */
+async function unregisterIfGone(): Promise<void> {
+  if (await isScriptGone()) await self.registration.unregister();
+}
+
+/** Rejects without a network. A server error, a refusal or a redirect to a login page does not count. */
+async function isScriptGone(): Promise<boolean> {
+  const options = { cache: 'no-store', redirect: 'manual' } as const;
+  const script = await fetch(`${SCOPE}service-worker.js`, { ...options, method: 'HEAD' });
+  if (script.status === 404 || script.status === 410) return true;
+  if (!script.ok || !script.headers.get('content-type')?.startsWith('text/html')) return false;
+  // Some hosts answer a missing file with their start page. That counts if the page belongs to another site.
+  const page = await fetch(PAGE, options);
+  return page.ok && !(await page.text()).includes('flotilla-build');
 }

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { ClusterPage } from '../support/cluster-page.ts';
-import { expect, OFTEN, type Page, test } from '../support/test.ts';
+import { chromium, expect, OFTEN, type Page, test, watch } from '../support/test.ts';
 
 test.use({ savesData: false });
 
@@ -86,7 +86,8 @@ test('what only some runs need is refused once, too: another language, many grou
 test('without a network a panel says so in its place, the run goes on, and a button fetches it when the network is back', async ({
   page,
 }) => {
-  await page.route('**/assets/*', (route) => (/(index|runtime)-[^/]*$/.test(route.request().url()) ? route.continue() : route.abort()));
+  const files = /\/assets\/|\?probe=/;
+  await page.route(files, (route) => (/(index|runtime)-[^/]*$/.test(route.request().url()) ? route.continue() : route.abort()));
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.show('rules');
@@ -94,7 +95,7 @@ test('without a network a panel says so in its place, the run goes on, and a but
   await expect(said.first()).toBeVisible();
   await cluster.button('Play').click();
   await expect(cluster.leader()).toBeVisible();
-  await page.unroute('**/assets/*');
+  await page.unroute(files);
   await said.first().getByRole('button', { name: 'Try again' }).click();
   await expect(
     page
@@ -102,4 +103,43 @@ test('without a network a panel says so in its place, the run goes on, and a but
       .getByRole('button', { name: /counterexample/i })
       .first(),
   ).toBeVisible();
+});
+
+test('a browser that remembers failed imports reloads when the network is back, and asks first if that would lose something', async ({
+  launchOptions,
+  baseURL,
+}) => {
+  const feature = 'ModuleMapDoNotCacheFailedFetch';
+  const args = launchOptions.args.map((arg) => (arg.startsWith('--disable-features=') ? `${arg},${feature}` : arg));
+  const browser = await chromium.launch({ ...launchOptions, args: [...args, `--disable-blink-features=${feature}`] });
+  try {
+    for (const hasUndo of [false, true]) {
+      const context = await browser.newContext({ baseURL, serviceWorkers: 'block' });
+      await watch(context);
+      await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+      const page = await context.newPage();
+      const cluster = new ClusterPage(page);
+      await cluster.open('#leader-crash?step=30');
+      if (hasUndo) {
+        await page.keyboard.press('1');
+        await page.keyboard.press('k');
+        await expect(cluster.node(1)).toHaveAccessibleName(/crashed/);
+        await cluster.settled();
+      }
+      const hash = await cluster.hash();
+      await context.setOffline(true);
+      await page.getByRole('banner').getByText('Teach', { exact: true }).click();
+      await expect(page.getByText('It will load when the network is back.').first()).toBeVisible();
+      const reloaded = page.waitForEvent('load');
+      await context.setOffline(false);
+      if (hasUndo) await cluster.button('Reload the page').last().click();
+      await reloaded;
+      await expect(page.getByText('New assignment')).toBeVisible();
+      await page.goBack();
+      await expect.poll(() => cluster.hash()).toBe(hash);
+      await context.close();
+    }
+  } finally {
+    await browser.close();
+  }
 });

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
 import { ClusterPage } from '../support/cluster-page.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
 import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
@@ -122,6 +123,21 @@ test('a newer build is told of, changes nothing by itself, and is loaded by its 
   await expect(other.getByRole('dialog')).toBeVisible();
 });
 
+test('the worker gives up its address to another site, and stored work stays', async ({ page }) => {
+  await visit(page);
+  await page.evaluate(() => localStorage.setItem('flotilla/draft/a', 'work'));
+  site.edit = (file) => {
+    if (file !== 'index.html') throw new Error('not found');
+    return '<title>another site</title>';
+  };
+  await page.reload();
+  await expect.poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
+  await new ClusterPage(page).settled();
+  await page.reload();
+  await expect(page).toHaveTitle('another site');
+  expect(await page.evaluate(() => localStorage.getItem('flotilla/draft/a'))).toBe('work');
+});
+
 test('a page inside another one keeps nothing', async ({ page, context }) => {
   const asked: string[] = [];
   site.edit = (file, text) => {
@@ -194,13 +210,37 @@ test('with storage full before the first visit, the page says why it is not avai
   await cluster.elect();
 });
 
-test('a host that edits the HTML delivers a copy and its updates', async ({ page, context }) => {
+const packed = (value: object) => deflateRawSync(JSON.stringify(value)).toString('base64url');
+
+/** Each kind of link as a later version may write it, and a part of the message that refuses it. */
+const LATER_LINKS = [
+  ['#v2/AAAA', 'made by a newer version'],
+  ['#later-preset', 'unknown scenario'],
+  [`#v1/${packed({ n: 'x', s: 1, c: {}, a: [[5, { type: 'later' }]] })}`, 'valid scenario'],
+  ['#calm-election?screen=quiz', 'no screen'],
+  ['#?lesson=lessons/99-later', 'no lesson'],
+  ['#?exercise=later', 'no exercise'],
+  [`#calm-election?homework=${packed({ format: 'flotilla-result', version: 99 })}`, 'It was made by a later version'],
+  [`#lecture?lecture=${packed({ version: 99 })}`, 'lecture was made by a later version'],
+  [`#calm-election?homework=${packed({ format: 'flotilla-assignment', version: 99 })}`, 'It was made by a later version'],
+] as const;
+
+test('every kind of later link offers the update in its message, also on a host that edits the HTML', async ({ page, context }) => {
   site.edit = (file, text) => (file.endsWith('.html') ? `${text.replaceAll(/\n\s+/g, ' ')}<!-- host -->` : text);
-  await visit(page);
+  const cluster = await visit(page);
+  await cluster.follow('#v2/AAAA');
+  await expect(page.getByRole('alert')).toContainText('This site has no newer version.');
+  await cluster.button('Dismiss').click();
   publish();
-  await page.reload();
+  // Only the fragment changes, so the browser does not look for the update by itself.
+  for (const [fragment, message] of LATER_LINKS.toReversed()) {
+    await page.goto(`${site.url}?layout=lab${fragment}`);
+    const alert = page.getByRole('alert').filter({ hasText: message });
+    await expect(alert.getByRole('button', { name: 'Load the new version' }), message).toBeVisible({ timeout: 40_000 });
+  }
   await page.getByRole('button', { name: 'Load the new version' }).click();
   await expect(nextBuild(page)).toHaveCount(1);
+  await expect(page).toHaveURL(/#v2\/AAAA/);
   await reloadOffline(page, context);
   await expect(nextBuild(page)).toHaveCount(1);
 });

@@ -26,10 +26,16 @@ export class BrowserModel {
   /** The number of requests that succeed before the network is lost. */
   requestsLeft = Number.POSITIVE_INFINITY;
   openPages = 0;
+  /** The host's answer to a request for the worker's script. */
+  scriptResponse: ResponseInit = { status: 200 };
+  isUnregistered = false;
   /** Called before a worker deletes a cache. */
   onDelete: (name: string) => void = () => {};
   readonly registration = {
     scope: SCOPE,
+    unregister: async (): Promise<void> => {
+      this.isUnregistered = true;
+    },
     installing: null as Worker | null,
     waiting: null as Worker | null,
     active: null as Worker | null,
@@ -143,6 +149,7 @@ export class BrowserModel {
     await this.#delay();
     if (this.requestsLeft <= 0) throw new TypeError('Failed to fetch');
     this.requestsLeft -= 1;
+    if (url === `${SCOPE}service-worker.js`) return new Response('', this.scriptResponse);
     const address = url.replace(/\?.*/, '');
     const text = this.deployed.files.get(address);
     const page = this.deployed.files.get(SCOPE);

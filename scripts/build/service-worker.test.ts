@@ -149,6 +149,7 @@ test('random visits, deploys, network loss and storage faults keep the three inv
         if (hadCopy && step.type !== 'damage') expect(completeBuilds(model), 'invariant 2: a complete copy remains').not.toEqual([]);
       }
       await checkRecovery(model, editsHtml);
+      expect(model.isUnregistered).toBe(false);
       expect(earlyRemovals, 'invariant 2: a copy is removed only when the newest one is complete').toEqual([]);
     },
   );
@@ -189,5 +190,24 @@ test('a corrupt file in the copy is served from the network and stored again', a
   const model = await modelWithCopy();
   for (const cache of model.caches.values()) cache.set(`${SCOPE}assets/main-0.js`, 'garbage');
   expect(await loaded(model)).toBe(builds[0]);
+  expect(completeBuilds(model)).toEqual([builds[0]]);
+});
+
+const HTML = { headers: { 'content-type': 'text/html' } };
+const OTHER_SITE = { files: new Map([[SCOPE, 'another site']]) };
+
+test.each([
+  ['404', true, { scriptResponse: { status: 404 } }],
+  ['410', true, { scriptResponse: { status: 410 } }],
+  ['the start page of another site', true, { scriptResponse: HTML, deployed: OTHER_SITE }],
+  ['its own start page', false, { scriptResponse: HTML }],
+  ['a redirect', false, { scriptResponse: { ...HTML, status: 302 }, deployed: OTHER_SITE }],
+  ['403', false, { scriptResponse: { status: 403 } }],
+  ['503', false, { scriptResponse: { ...HTML, status: 503 }, deployed: OTHER_SITE }],
+  ['no answer', false, { scriptResponse: { status: 404 }, requestsLeft: 0 }],
+])('a request for the script gets %s; the worker unregisters: %s', async (_, isUnregistered, host) => {
+  const model = Object.assign(await modelWithCopy(), host);
+  await model.settle(load(model));
+  expect(model.isUnregistered).toBe(isUnregistered);
   expect(completeBuilds(model)).toEqual([builds[0]]);
 });

@@ -1,6 +1,7 @@
 /** The session of this page: every edge to the browser, put together. */
 import type { ProgramLoader } from '#node';
 import { browserStorage } from '#page/storage.ts';
+import { holdBackgroundWork } from './idle.ts';
 import { type AddressBar, browserAddress } from './keep/address.ts';
 import { saveSlot } from './keep/saved.ts';
 import { sharedSlot } from './keep/shared-slot.ts';
@@ -60,7 +61,11 @@ export function animationFrames(tick: (realMillis: number) => void): () => void 
     last = time;
   };
   request = requestAnimationFrame(frame);
-  return () => cancelAnimationFrame(request);
+  const release = holdBackgroundWork();
+  return () => {
+    cancelAnimationFrame(request);
+    release();
+  };
 }
 
 /** `pagehide` is not sent everywhere when a phone puts a page away; `visibilitychange` is. */

@@ -9,6 +9,7 @@ import type { FeatureScreen } from './feature.ts';
 import { ShortcutListener } from './keys/shortcut-listener.ts';
 import { Workspace } from './layout/workspace.tsx';
 import { loadRestSoon } from './loading/lazy.ts';
+import { reloadWhenStuck } from './loading/reload-when-stuck.ts';
 import { Overlays } from './overlays/overlays.tsx';
 import { ScreenBody } from './screens/screen-body.tsx';
 import { LAB_SCREEN, screenNamed } from './screens/screen-list.ts';
@@ -34,6 +35,7 @@ function OpenScreen(): ReactNode {
   const session = useSession();
   const screen = screenNamed(useRoute().screen);
   useEffect(loadRestSoon, []);
+  useEffect(() => reloadWhenStuck(session), [session]);
   useFirstPicture(session);
   useAutoplay(session);
   useDocumentTitle(screen);

@@ -40,6 +40,7 @@ export class Keeper {
   readonly #refused: () => void;
   /** It has been said that the run is not kept. */
   #told = false;
+  #isDisposed = false;
   /** Ours, newest last. */
   #addresses: readonly string[];
   #place: Place | undefined;
@@ -71,7 +72,11 @@ export class Keeper {
     if (changed) this.#encoding = this.#encode(place);
     if (place.branches !== this.#branchesOf)
       this.#encoding = Promise.all([this.#encoding, this.#encodeBranches(place.branches)]).then(() => {});
-    this.#timer ??= setTimeout(() => this.flush(), WRITE_EVERY);
+    this.#scheduleFlush();
+  }
+
+  #scheduleFlush(): void {
+    if (!this.#isDisposed) this.#timer ??= setTimeout(() => this.flush(), WRITE_EVERY);
   }
 
   /** Writes address and save now. */
@@ -154,21 +159,27 @@ export class Keeper {
     const fragment = await this.#links
       .encodeAddress({ scenario, step: undefined, region, view, breakpoints, bookmarks, lesson }, this.#slot.runs, at)
       .catch(() => {
-        void this.#links.whenAvailable(scenario.name).then(() => (this.#place === place ? this.#encode(place) : undefined));
+        void this.#links
+          .whenAvailable(scenario.name)
+          .then(() => (this.#place && sameLink(place, this.#place) ? this.#encode(place) : undefined));
         return null;
       });
     if (fragment === null || this.#place === undefined || !sameLink(place, this.#place)) return;
     this.#tell(fragment === undefined);
     if (fragment === undefined) return;
     this.#link = { of: place, fragment };
+    // The timer may have fired during the encoding, when there was nothing to write.
     if (this.#turns(this.#place)) this.flush();
+    else this.#scheduleFlush();
   }
 
   async #encodeBranches(branches: readonly Branch[]): Promise<void> {
     this.#branchesOf = branches;
     const kept = branches.slice(0, BRANCHES_KEPT).map(({ revision: { scenario, head } }) => ({ scenario, step: head }));
     const links = await this.#links.encodeBranches(kept).catch(() => []);
-    if (this.#branchesOf === branches) this.#branches = links;
+    if (this.#branchesOf !== branches) return;
+    this.#branches = links;
+    this.#scheduleFlush();
   }
 
   /** Once, until a run is kept again: not after every act. */
@@ -178,8 +189,8 @@ export class Keeper {
   }
 
   dispose(): void {
+    this.#isDisposed = true;
     this.flush();
-    clearTimeout(this.#timer);
   }
 }
 

@@ -1,20 +1,43 @@
 /** The part of offline support that the first page needs. */
-import { whenIdle } from '../idle.ts';
+import { attempt, attemptNow } from '../attempt.ts';
+import { delay, whenPaused } from '../idle.ts';
 import { Part } from '../part.ts';
-import { offlineStore } from './state.ts';
+import { offlineStore, type UpdateSearch } from './state.ts';
 
-/** Milliseconds after which the work starts even if the page is never idle. */
-const IDLE_TIMEOUT = 3_000;
+/** Milliseconds without playback before the first copy is stored. */
+const PAUSE = 3_000;
+/** Milliseconds after which the copy is stored even during playback. */
+const LONGEST_WAIT = 60_000;
 
-/** Stores the offline copy and watches for newer versions, once the page is idle. */
+const watcher = new Part(() => import('./watcher.ts'));
+let isWatching = false;
+
+/** Stores the offline copy and watches for newer versions, starting in the first pause. */
 export function startOfflineCopy(): void {
   if (!import.meta.env.PROD) return;
   if (!isSecureContext) return offlineStore.setState({ status: { type: 'insecure' } });
   offlineStore.setState({ status: { type: 'saving' } });
-  const code = new Part(() => import('./watcher.ts'));
-  const start = () => whenIdle(() => void code.fetch().then(({ watchOfflineCopy }) => watchOfflineCopy(offlineStore)), IDLE_TIMEOUT);
+  // A page that has a copy only checks it.
+  const pause = isServedByWorker() ? 0 : PAUSE;
+  const start = (): void => void attempt(() => delay(pause).then(() => whenPaused(pause)), LONGEST_WAIT).then(storeOfflineCopyNow);
   if (document.readyState === 'complete') start();
   else addEventListener('load', start, { once: true });
+}
+
+/** Ends the wait for a pause. Has no effect on a page that stores no copy. */
+export function storeOfflineCopyNow(): void {
+  if (isWatching || offlineStore.getState().status?.type !== 'saving') return;
+  isWatching = true;
+  void watcher.prefetch().then(({ watchOfflineCopy }) => watchOfflineCopy(offlineStore));
+}
+
+/** Asks the server for a newer version now. If there is one, `offlineStore` gets its `loadUpdate`. */
+export async function lookForUpdate(): Promise<UpdateSearch> {
+  return isServedByWorker() ? (await watcher.fetch()).findUpdate(offlineStore) : 'uncached';
+}
+
+function isServedByWorker(): boolean {
+  return Boolean(attemptNow(() => navigator.serviceWorker.controller));
 }
 
 /** The worker of an earlier release deletes every copy if a page that it has served does not send this message. */

@@ -8,6 +8,9 @@ export type OfflineStatus =
   | { readonly type: 'insecure' | 'refused' }
   | { readonly type: 'failed'; readonly problem: CopyProblem; readonly hasOlderCopy: boolean };
 
+/** The outcome of looking for a newer version. `uncached`: no service worker serves the page, so a reload gets the server's version. */
+export type UpdateSearch = 'found' | 'none' | 'failed' | 'uncached';
+
 export interface OfflineState {
   /** Undefined on a page that stores no copy: an embed, or the development server. */
   readonly status: OfflineStatus | undefined;

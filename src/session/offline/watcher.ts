@@ -5,7 +5,7 @@ import { reloadPage } from '#page/address.ts';
 import { attempt } from '../attempt.ts';
 import { whileNotLoading } from '../part.ts';
 import type { CopyReport, WorkerRequest } from './protocol.ts';
-import type { OfflineState, OfflineStatus } from './state.ts';
+import type { OfflineState, OfflineStatus, UpdateSearch } from './state.ts';
 
 /** Milliseconds between two checks while a page stays open. */
 const CHECK_INTERVAL = 3_600_000;
@@ -13,6 +13,8 @@ const CHECK_INTERVAL = 3_600_000;
 const REGISTER_TIMEOUT = 10_000;
 /** Milliseconds to wait for the waiting worker before the page reloads anyway. */
 const SWITCH_TIMEOUT = 10_000;
+/** Milliseconds after which the search for an update, including its download, is reported as failed. A later result still counts. */
+const SEARCH_TIMEOUT = 120_000;
 
 export async function watchOfflineCopy(store: StoreApi<OfflineState>): Promise<void> {
   const refuse = () => store.setState({ status: { type: 'refused' } });
@@ -69,6 +71,31 @@ async function checkNewestWorker(registration: ServiceWorkerRegistration, store:
   store.setState({ status: statusOf(report), loadUpdate: isOffered ? () => void switchTo(worker) : undefined });
 }
 
+/** Installs the server's worker, and offers its build if this page has another. */
+export async function findUpdate(store: StoreApi<OfflineState>): Promise<UpdateSearch> {
+  const search = async (): Promise<UpdateSearch> => {
+    const registration = await navigator.serviceWorker.ready;
+    const isCurrent = await registration.update().then(
+      () => true,
+      () => false,
+    );
+    const { installing } = registration;
+    while (installing?.state === 'installing') await stateChange(installing);
+    const worker = registration.waiting ?? (isCurrent ? registration.active : null);
+    if (worker === null || installing?.state === 'redundant') return 'failed';
+    const { build, problem } = await ask<CopyReport>(worker, 'complete the copy');
+    if (build === pageBuild()) return isCurrent ? 'none' : 'failed';
+    if (problem?.cause === 'network') return 'failed';
+    store.setState({ loadUpdate: () => void switchTo(worker) });
+    return 'found';
+  };
+  return (await attempt(search, SEARCH_TIMEOUT)) ?? 'failed';
+}
+
+function stateChange(worker: ServiceWorker): Promise<Event> {
+  return new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
+}
+
 function statusOf({ problem, hasOlderCopy }: CopyReport): OfflineStatus {
   return problem === undefined ? { type: 'ready' } : { type: 'failed', problem, hasOlderCopy };
 }
@@ -89,9 +116,7 @@ async function handOver(worker: ServiceWorker): Promise<void> {
   await ask(worker, 'give the page');
   if (await ask<boolean>(worker, 'asked for?')) return;
   // Without a complete copy, the worker replaces the active one. In Chromium, a reload during that change can hang.
-  while (worker.state === 'installed' || worker.state === 'activating') {
-    await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
-  }
+  while (worker.state === 'installed' || worker.state === 'activating') await stateChange(worker);
 }
 
 function ask<Reply>(worker: ServiceWorker, request: WorkerRequest): Promise<Reply> {

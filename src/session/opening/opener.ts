@@ -50,8 +50,10 @@ export class Opener {
     try {
       await this.#restoreOrOpenAddress();
     } catch (error) {
-      const { edges, links } = this.#context;
+      const { edges, links, keeper } = this.#context;
       const [address, request] = [edges.address.read(), this.#requestCount];
+      // Recovery may need a reload, which must find the link.
+      if (address !== '') keeper.hold(address);
       void links.whenAvailable(address).then(() => (request === this.#requestCount ? this.followAddress(address) : undefined));
       throw error;
     }

@@ -4,3 +4,4 @@ export { ScreenAside } from '../screens/screen-aside.tsx';
 export { ScreenPage } from '../screens/screen-page.tsx';
 export { closeDialog, openDialog } from '../state/page-dialogs.ts';
 export { present, stopPresenting, toggleFullScreen, useFullScreenRefused } from '../state/presenting.ts';
+export { UpdateOffer } from '../text/update-offer.tsx';

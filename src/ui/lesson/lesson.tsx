@@ -1,8 +1,10 @@
 /** The area under the stage while a lesson or a challenge is open. */
+
 import { courseFile } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { useText } from '../session-context.tsx';
 import { leaveLesson, type OpenLesson } from '../state/open-lesson.ts';
+import { UpdateOffer } from '../text/update-offer.tsx';
 import { Challenge } from './challenge.tsx';
 import { useCourseRun } from './course-run.ts';
 import { EditCopy } from './edit-copy.tsx';
@@ -22,7 +24,7 @@ function Failure({ open, cause }: { readonly open: OpenLesson; readonly cause: s
   return (
     <section className={styles.lesson} aria-label={words.label}>
       <p className={styles.said} role="alert">
-        <strong>{words.broken}</strong> {cause}
+        <strong>{words.broken}</strong> {cause} <UpdateOffer />
       </p>
       <Next>
         <Button onClick={leaveLesson}>{words.leave}</Button>

@@ -1,16 +1,12 @@
 /**
- * The one way in which parts of the page come later: when they are first wanted, or when the page has nothing else to do. One that cannot
+ * The one way in which parts of the page come later: when they are first wanted, or during a pause in playback. One that cannot
  * be fetched says so in its own place, and all else goes on.
  */
 import { type ComponentType, createElement, Suspense, useEffect, useSyncExternalStore } from 'react';
-import { Part, whenIdle } from '#session';
+import { Part, PrefetchQueue } from '#session';
 import { LaterWords, NotLoaded } from './not-loaded.tsx';
 
-const parts: Part<unknown>[] = [];
-let isRestWanted = false;
-
-/** Milliseconds that what nobody has opened yet waits at most until the page has nothing else to do. */
-const REST_AFTER = 5_000;
+const prefetchQueue = new PrefetchQueue();
 
 /** Where a part says that it could not be loaded: in its place; above the page, for what opens there; nowhere, for what only adorns. */
 export type SaidAt = 'place' | 'page' | 'nowhere';
@@ -48,18 +44,11 @@ export function lazyCode<Code>(load: () => Promise<Code>): (isWanted: boolean) =
 /** So that nothing keeps anybody waiting at its first opening, and a network that goes away later costs nothing. Not for who saves data. */
 export function loadRestSoon(): void {
   const { connection } = navigator as { readonly connection?: { readonly saveData?: boolean } };
-  if (connection?.saveData === true) return;
-  setTimeout(() => {
-    isRestWanted = true;
-    // Each in a moment of its own, so that none is noticed.
-    for (const part of parts) whenIdle(() => void part.fetch(), REST_AFTER);
-  }, 2_000);
+  if (connection?.saveData !== true) prefetchQueue.start();
 }
 
 function partOf<Code>(load: () => Promise<Code>): Part<Code> {
   const part = new Part(load);
-  parts.push(part);
-  // It belongs to a part that came just now.
-  if (isRestWanted) whenIdle(() => void part.fetch(), REST_AFTER);
+  prefetchQueue.add(part);
   return part;
 }

@@ -1,9 +1,13 @@
 /** A part of the page could not be fetched: said where it would stand. It is tried again by itself, and by this button. */
 import { type ReactNode, Suspense, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
+import { reloadPage } from '#page/address.ts';
+import { stuckParts } from '#session';
 import { Button } from '../controls/button.tsx';
 import { CATALOGUES } from '../language/catalogue.ts';
 import { currentCatalogue, useIsWaitingForChinese } from '../language/language.ts';
 import styles from './not-loaded.module.css';
+import { createPresence } from './presence.ts';
 
 interface NotLoadedProps {
   /** In the place of the part, or above the page. */
@@ -11,14 +15,27 @@ interface NotLoadedProps {
   readonly onAgain: () => void;
 }
 
-export function NotLoaded({ at, onAgain }: NotLoadedProps) {
+export const NOT_LOADED_MESSAGE = createPresence();
+
+export function useNeedsReload(): boolean {
+  return useStore(stuckParts, ({ parts }) => parts.length > 0);
+}
+
+export function NotLoaded({ at, onAgain }: NotLoadedProps): ReactNode {
   const { notLoaded } = currentCatalogue().screen;
+  const needsReload = useNeedsReload();
+  NOT_LOADED_MESSAGE.useRegister();
   return (
     <div className={styles.said} data-at={at} role="alert">
-      <p>{notLoaded.text}</p>
+      <p>{needsReload ? notLoaded.needsReload : notLoaded.text}</p>
+      {needsReload && <ReloadButton />}
       <Button onClick={onAgain}>{notLoaded.again}</Button>
     </div>
   );
+}
+
+export function ReloadButton(): ReactNode {
+  return <Button onClick={reloadPage}>{currentCatalogue().screen.failed.reload}</Button>;
 }
 
 /** What may need words that come after the first picture: when they are late only this waits for them, and not the page. */

@@ -2,13 +2,16 @@
 import type { ReactNode } from 'react';
 import { useRoute } from '#page/route.ts';
 import { useText } from '../session-context.tsx';
+import { UpdateOffer } from '../text/update-offer.tsx';
 import { ScreenPage } from './screen-page.tsx';
 
 export function UnknownScreen(): ReactNode {
   const message = useText().screen.top.unknownScreen(useRoute().screen.slice(0, 40));
   return (
     <ScreenPage label={message}>
-      <p role="alert">{message}</p>
+      <p role="alert">
+        {message} <UpdateOffer />
+      </p>
     </ScreenPage>
   );
 }

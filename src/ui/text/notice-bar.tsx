@@ -4,9 +4,13 @@ import type { Notice, Opening } from '#session';
 import { noticeText } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
-import { MayWait } from '../loading/not-loaded.tsx';
+import { MayWait, ReloadButton } from '../loading/not-loaded.tsx';
 import { useFirstPageText, useSession, useSessionState, useText } from '../session-context.tsx';
 import styles from './notice-bar.module.css';
+import { UpdateOffer } from './update-offer.tsx';
+
+/** The problems that a link from a later version can cause: a new format, preset, command or parameter value. */
+const LATER_LINK_CODES = ['link.unknown-version', 'link.unknown-preset', 'link.wrong-shape', 'link.bad-parameter'];
 
 export function NoticeBar() {
   const notice = useSessionState((state) => state.notice);
@@ -29,6 +33,8 @@ function Told({ code, detail }: Notice) {
       <p>
         <strong>{sentence}</strong> {wayOn}
       </p>
+      {LATER_LINK_CODES.includes(code) && <UpdateOffer />}
+      {code === 'not-fetched' && <ReloadButton />}
       {code === 'other-tab' && <Button onClick={() => void session.takeCopy()}>{text.screen.takeCopy}</Button>}
     </NoticeRow>
   );

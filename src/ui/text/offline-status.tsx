@@ -1,14 +1,17 @@
 /** The state of the offline copy in words: a line for Help, and the notices of the stage. */
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { type OfflineStatus, offlineStore } from '#session';
+import { lookForUpdate, type OfflineStatus, offlineStore, storeOfflineCopyNow, type UpdateSearch } from '#session';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
+import { ReloadButton } from '../loading/not-loaded.tsx';
 import { useText } from '../session-context.tsx';
 import styles from './notice-bar.module.css';
 
 export function OfflineLine() {
   const status = useStore(offlineStore, (state) => state.status);
+  // The line says that the copy is being saved.
+  useEffect(storeOfflineCopyNow, []);
   if (status === undefined) return null;
   return (
     <p className={styles.offline} aria-live="polite" data-offline={status.type}>
@@ -36,6 +39,24 @@ export function UpdateBar({ onLoad }: { readonly onLoad: () => void }) {
       </p>
       <Button onClick={onLoad}>{offline.loadUpdate}</Button>
     </Bar>
+  );
+}
+
+export function UpdateSearchLine(): ReactNode {
+  const { offline, screen } = useText();
+  const loadUpdate = useStore(offlineStore, (state) => state.loadUpdate);
+  const [search, setSearch] = useState<UpdateSearch | 'looking'>('looking');
+  useEffect(() => {
+    if (search === 'looking') void lookForUpdate().then(setSearch);
+  }, [search]);
+  const state = loadUpdate === undefined ? search : 'found';
+  return (
+    <span className={styles.update}>
+      {state === 'found' ? offline.updateReady : offline.search[state]}
+      {loadUpdate !== undefined && <Button onClick={loadUpdate}>{offline.loadUpdate}</Button>}
+      {(state === 'failed' || state === 'none') && <Button onClick={() => setSearch('looking')}>{screen.notLoaded.again}</Button>}
+      {state === 'uncached' && <ReloadButton />}
+    </span>
   );
 }
 

@@ -92,7 +92,16 @@ export const CREATE_EN = {
     linkAbout: 'The link contains your lessons as they are now, so an edit needs a new link.',
     longLink: 'It is long, and some mail and chat programs will cut it.',
     editCopy: 'Edit a copy',
-    damaged: 'This link to a lecture is incomplete or damaged, or was made by a later version of Flotilla.',
+    refused: {
+      'cut-off': 'This link to a lecture is incomplete. Copy it again from its source.',
+      damaged: 'This link to a lecture is damaged or incomplete. Copy it again from its source.',
+      'later-version': 'This lecture was made by a later version of Flotilla.',
+    },
+    overLimit: {
+      parts: (limit: string) => `This lecture cannot be opened: it has more than ${limit} parts.`,
+      title: (limit: string) => `This lecture cannot be opened: its title has more than ${limit} characters.`,
+      characters: (limit: string) => `This lecture cannot be opened: it has more than ${limit} characters.`,
+    },
     notSaved: 'This browser cannot save the lecture. Keep its link.',
   },
   form: {

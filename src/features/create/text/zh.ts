@@ -92,7 +92,16 @@ export const CREATE_ZH: CreateWords = {
     linkAbout: '链接包含的是课程当前的内容，修改后需要重新获取链接。',
     longLink: '链接较长，部分邮件和聊天软件会将其截断。',
     editCopy: '编辑副本',
-    damaged: '此讲座链接不完整、已损坏，或由更新版本的 Flotilla 生成。',
+    refused: {
+      'cut-off': '此讲座链接不完整，请从来源处重新复制。',
+      damaged: '此讲座链接已损坏或不完整，请从来源处重新复制。',
+      'later-version': '此讲座由更新版本的 Flotilla 生成。',
+    },
+    overLimit: {
+      parts: (limit) => `无法打开此讲座：它超过了 ${limit} 个部分。`,
+      title: (limit) => `无法打开此讲座：标题超过了 ${limit} 个字符。`,
+      characters: (limit) => `无法打开此讲座：内容超过了 ${limit} 个字符。`,
+    },
     notSaved: '此浏览器无法保存讲座。请保存其链接。',
   },
   form: {

@@ -9,7 +9,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { copyText, LONG_LINK, LocalAddress } from '#ui/kit/links.ts';
-import { present, ScreenPage } from '#ui/kit/screens.ts';
+import { present, ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 import { analyse, finishedRun } from './analysis.ts';
@@ -23,6 +23,7 @@ import {
   LECTURE_LIMITS,
   LECTURE_PREFIX,
   type Lecture,
+  type LectureProblem,
   type Part,
   packLecture,
   sourceOf,
@@ -39,20 +40,32 @@ export function LectureScreen(): ReactNode {
   const lecture = payload === undefined ? withLatestDrafts(store.read(LECTURE, LECTURE_PREFIX + id) ?? EMPTY_LECTURE) : linked;
   // After a reload or Back, the route names the part that was open.
   useEffect(() => {
-    if (lecture !== undefined && item !== undefined) openPart(text, lecture, Number(item) - 1);
+    if (typeof lecture === 'object' && item !== undefined) openPart(text, lecture, Number(item) - 1);
   });
   return (
     <ScreenPage label={words.label}>
       <div className={styles.teach}>
-        {lecture === undefined && <p role="alert">{words.damaged}</p>}
-        {lecture !== undefined && (payload === undefined ? <Editor id={id} lecture={lecture} /> : <Reader lecture={lecture} />)}
+        {typeof lecture === 'string' && <Refusal problem={lecture} />}
+        {typeof lecture === 'object' && (payload === undefined ? <Editor id={id} lecture={lecture} /> : <Reader lecture={lecture} />)}
       </div>
     </ScreenPage>
   );
 }
 
+function Refusal({ problem }: { readonly problem: LectureProblem }): ReactNode {
+  const { refused, overLimit } = useWords(CREATE_WORDS).create.lecture;
+  const isLimit = problem === 'parts' || problem === 'title' || problem === 'characters';
+  return (
+    <p role="alert">
+      {isLimit ? overLimit[problem](LECTURE_LIMITS[problem].toLocaleString('en')) : refused[problem]}{' '}
+      {problem === 'later-version' && <UpdateOffer />}
+    </p>
+  );
+}
+
 function Reader({ lecture }: { readonly lecture: Lecture }): ReactNode {
   const { lecture: words } = useWords(CREATE_WORDS).create;
+  const hasAllParts = lecture.parts.every((part) => sourceOf(part) !== undefined);
   const editCopy = (): void => {
     const id = newWorkId();
     workStore.write(LECTURE, LECTURE_PREFIX + id, lecture);
@@ -62,8 +75,9 @@ function Reader({ lecture }: { readonly lecture: Lecture }): ReactNode {
     <>
       <h2>{lecture.title || words.untitled}</h2>
       <Parts lecture={lecture} broken={[]} />
+      {!hasAllParts && <UpdateOffer />}
       <div className={styles.row}>
-        <PresentButton lecture={lecture} isReady={lecture.parts.every((part) => sourceOf(part) !== undefined)} />
+        <PresentButton lecture={lecture} isReady={hasAllParts} />
         <Button onClick={editCopy}>{words.editCopy}</Button>
       </div>
     </>

@@ -15,9 +15,17 @@ test('a link of version 1 opens, and each of its parts plays as a lesson', async
     expect(runLesson(source, 'en', await loadLessonOptions(source, fetchProgram)).ok).toBe(true);
 });
 
-test('a cut link, a later version, an unknown kind of part and too many parts are refused', async () => {
+test('a refused link names its cause', async () => {
   const lecture = unpackLecture(GOLDEN);
-  const changes = [{ version: 2 }, { parts: [{ type: 'film', id: 'a' }] }, { parts: Array(31).fill(lecture.parts[1]) }];
-  const payloads = [GOLDEN.slice(0, -9), ...(await Promise.all(changes.map((change) => packLecture({ ...lecture, ...change }))))];
-  expect(payloads.map(unpackLecture)).toEqual(payloads.map(() => undefined));
+  const own = (length) => ({ parts: [{ type: 'own', id: 'a', source: 'x'.repeat(length) }] });
+  expect([GOLDEN.slice(0, 80), '@@'].map(unpackLecture)).toEqual(['cut-off', 'damaged']);
+  for (const [change, problem] of [
+    [{ version: 2, parts: 'anything' }, 'later-version'],
+    [{ parts: [{ type: 'film', id: 'a' }] }, 'damaged'],
+    [{ parts: Array(31).fill(lecture.parts[1]) }, 'parts'],
+    [{ title: 'x'.repeat(81) }, 'title'],
+    [own(1_000_000), 'characters'],
+    [own(4_000_000), 'characters'],
+  ])
+    expect(unpackLecture(await packLecture({ ...lecture, ...change }))).toBe(problem);
 });

@@ -1,6 +1,6 @@
 /** A lecture: an ordered list of lessons and scenarios. Its JSON, version 1, is stored in the browser and packed into its link. */
 import { json, parseItem } from '#page/storage.ts';
-import type { WorkKind } from '#page/work/store.ts';
+import { isLaterVersion, type WorkKind } from '#page/work/store.ts';
 import { COURSE, deflate, inflate, PRESETS } from '#scenario';
 
 export const LECTURE_PREFIX = 'flotilla/lecture/';
@@ -25,16 +25,31 @@ function isPart(found: unknown): found is Part {
   return typeof id === 'string' && (type === 'own' ? typeof source === 'string' : type === 'course' || type === 'preset');
 }
 
+type LectureLimit = keyof typeof LECTURE_LIMITS;
+
+/** Why a link is refused. The name of a limit means that the lecture exceeds it. */
+export type LectureProblem = 'cut-off' | 'damaged' | 'later-version' | LectureLimit;
+
+function exceededLimit(lecture: Lecture): LectureLimit | undefined {
+  if (lecture.parts.length > LECTURE_LIMITS.parts) return 'parts';
+  if (lecture.title.length > LECTURE_LIMITS.title) return 'title';
+  return JSON.stringify(lecture).length > LECTURE_LIMITS.characters ? 'characters' : undefined;
+}
+
 export function fitsLimits(lecture: Lecture): boolean {
-  const { parts, title, characters } = LECTURE_LIMITS;
-  return lecture.parts.length <= parts && lecture.title.length <= title && JSON.stringify(lecture).length <= characters;
+  return exceededLimit(lecture) === undefined;
+}
+
+/** Checks the shape, but not the limits. */
+function asLecture(found: unknown): Lecture | undefined {
+  const { version, title, parts } = Object(found);
+  return version === 1 && typeof title === 'string' && Array.isArray(parts) && parts.every(isPart) ? { version, title, parts } : undefined;
 }
 
 export const LECTURE: WorkKind<Lecture> = {
   codec: json<Lecture>((found) => {
-    const { version, title, parts } = Object(found);
-    const isValid = version === 1 && typeof title === 'string' && Array.isArray(parts) && parts.every(isPart);
-    return isValid && fitsLimits({ version, title, parts }) ? { version, title, parts } : undefined;
+    const lecture = asLecture(found);
+    return lecture !== undefined && fitsLimits(lecture) ? lecture : undefined;
   }),
   owns: (key) => key.startsWith(LECTURE_PREFIX),
   merge: (value, incoming) =>
@@ -45,10 +60,13 @@ export function packLecture(lecture: Lecture): Promise<string> {
   return deflate(LECTURE.codec.format(lecture));
 }
 
-/** Returns undefined if the payload is damaged, or of a later version. */
-export function unpackLecture(payload: string): Lecture | undefined {
+export function unpackLecture(payload: string): Lecture | LectureProblem {
   const text = inflate(payload, 3 * LECTURE_LIMITS.characters);
-  return text.ok ? parseItem(LECTURE.codec, text.value) : undefined;
+  if (!text.ok && text.problem.code === 'too-large') return 'characters';
+  if (!text.ok) return text.problem.code === 'cut-off' ? 'cut-off' : 'damaged';
+  if (isLaterVersion(text.value, LECTURE)) return 'later-version';
+  const lecture = parseItem(json(asLecture), text.value);
+  return lecture === undefined ? 'damaged' : (exceededLimit(lecture) ?? lecture);
 }
 
 /** The text that plays a part as a lesson. Undefined if this version lacks the built-in file. */

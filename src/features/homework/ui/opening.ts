@@ -13,7 +13,7 @@ import { earlierVersion, fingerprintOf, HOMEWORK_LIMITS, isResult, readDocuments
 import { problemText, rejectionText } from '../view/index.ts';
 import { readSources } from './grading-host.ts';
 import { draftId, linkedDocument, showView, VIEWS, viewOf } from './route.ts';
-import { notify, setDraft } from './state.ts';
+import { notify, notifyRefused, setDraft } from './state.ts';
 import { gradings, WAITING } from './stored-grading.ts';
 import { homework } from './stored-homework.ts';
 import { continueWork } from './work.ts';
@@ -78,10 +78,12 @@ async function receive(added: readonly Received[]): Promise<void> {
   const replace = view === 'grade' || (view === 'solve' && assignment === undefined);
   const only = added.length === 1 ? added[0] : undefined;
   if (only?.ok === false && view !== 'grade') {
-    return notify((words) =>
-      'unreadable' in only
-        ? inputWords().problem(only.unreadable)
-        : words.cannotOpen(only.source, rejectionText(currentCatalogue().language, rejectionOf(only))),
+    return notifyRefused(
+      (words) =>
+        'unreadable' in only
+          ? inputWords().problem(only.unreadable)
+          : words.cannotOpen(only.source, rejectionText(currentCatalogue().language, rejectionOf(only))),
+      'problem' in only ? only.problem : undefined,
     );
   }
   if (!only?.ok) return grade(added, replace);
@@ -112,7 +114,7 @@ export async function openRoute(route: Route, linkName: string): Promise<void> {
   if (request !== undefined) return openFormerView(request.formerView);
   const read = linkedDocument(route);
   const { view, result } = viewOf(route);
-  if (read?.ok === false) return notify((words) => words.cannotOpen(linkName, problemText(words, read.problem)));
+  if (read?.ok === false) return notifyRefused((words) => words.cannotOpen(linkName, problemText(words, read.problem)), read.problem);
   if (read === undefined && view === 'solve') return notify(({ noAssignment }) => noAssignment);
   if (result !== undefined && (view !== 'solve' || homework.authored(result.assignment) !== undefined))
     await grade([{ ok: true, document: result, source: linkName }], true);

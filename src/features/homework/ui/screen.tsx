@@ -6,7 +6,7 @@ import { type Route, useRoute } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { ScreenPage } from '#ui/kit/screens.ts';
+import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
 import { isBackup, restoreWork } from '#ui/kit/stored-work.ts';
 import { useText } from '#ui/session-context.tsx';
 import { HOMEWORK_LIMITS } from '../core/index.ts';
@@ -46,7 +46,7 @@ export function HomeworkScreen(): ReactNode {
   const words = useWords(HOMEWORK_WORDS).homework;
   const route = useRoute();
   const { view, assignment, result } = useView();
-  const { notice, isError } = useHomework();
+  const { notice, isError, offersUpdate } = useHomework();
   const isUnsaved = useStoredHomework().hasUnsaved();
   const [takeFiles, restored] = useDroppedFiles();
   const opened = useRef<Route>(undefined);
@@ -59,7 +59,7 @@ export function HomeworkScreen(): ReactNode {
       <div className={styles.top}>
         <Head />
         <p role="alert" className={styles.notice} data-error={isError || isUnsaved} hidden={notice === undefined && !isUnsaved}>
-          {notice?.(words)} {isUnsaved && words.notSaved}
+          {notice?.(words)} {isUnsaved && words.notSaved} {offersUpdate && <UpdateOffer />}
         </p>
       </div>
       <div className={styles.page} data-view={view}>

@@ -1,7 +1,7 @@
 /** The state of the homework screen. */
 import { create } from 'zustand';
 import { useWorkStore } from '#page/work/store.ts';
-import type { Assignment } from '../core/index.ts';
+import type { Assignment, DocumentProblem } from '../core/index.ts';
 import type { HomeworkWords } from '../text/index.ts';
 import { draftId } from './route.ts';
 import { homework, type StoredHomework } from './stored-homework.ts';
@@ -10,12 +10,19 @@ export interface HomeworkState {
   /** An error or an outcome, as a function so that it follows the language. */
   readonly notice: ((words: HomeworkWords) => string) | undefined;
   readonly isError: boolean;
+  /** The notice is about a document that a later version may open. */
+  readonly offersUpdate: boolean;
 }
 
-export const useHomework = create<HomeworkState>(() => ({ notice: undefined, isError: true }));
+export const useHomework = create<HomeworkState>(() => ({ notice: undefined, isError: true, offersUpdate: false }));
 
 export function notify(notice: HomeworkState['notice'], isError = true): void {
-  useHomework.setState({ notice, isError });
+  useHomework.setState({ notice, isError, offersUpdate: false });
+}
+
+/** Reports a document that cannot be opened. */
+export function notifyRefused(notice: HomeworkState['notice'], problem: DocumentProblem | undefined): void {
+  useHomework.setState({ notice, isError: true, offersUpdate: problem?.code === 'later-version' || problem?.code === 'unknown-field' });
 }
 
 /** Renders the component again when stored homework changes, in this tab or in another. */

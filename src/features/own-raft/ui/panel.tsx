@@ -6,7 +6,7 @@ import { RULE_CHANGES } from '#scenario';
 import type { Frame } from '#sim';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { ScreenAside } from '#ui/kit/screens.ts';
+import { ScreenAside, UpdateOffer } from '#ui/kit/screens.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
 import { lazy } from '#ui/loading/lazy.ts';
 import { Throttled, useFrame, useSession, useSetup } from '#ui/session-context.tsx';
@@ -71,7 +71,7 @@ export function CodeScreen(): ReactNode {
       <Toolbar />
       {exercise !== undefined && !isKnown(exercise) && (
         <p className={styles.status} role="alert" data-tone="bad">
-          {words.unknownExercise(exercise.slice(0, 40))}
+          {words.unknownExercise(exercise.slice(0, 40))} <UpdateOffer />
         </p>
       )}
       <Task />

@@ -55,7 +55,7 @@ export const NOTICES_EN = {
   },
   'not-fetched': {
     text: () => 'The code that opens links and scenarios could not be loaded.',
-    wayOn: 'It will load when the network is back. Try again then.',
+    wayOn: 'Try again when the network is back. If that fails, reload the page.',
   },
   'limit-kept': {
     text: () => 'This run has reached the memory limit for messages and links.',

@@ -4,6 +4,12 @@ export const OFFLINE_EN = {
   updateReady: 'A new version is available.',
   updateWayOn: 'It loads only when you choose. This run is kept.',
   loadUpdate: 'Load the new version',
+  search: {
+    looking: 'Looking for a newer version…',
+    none: 'This site has no newer version.',
+    failed: 'The check for a newer version failed. Check the connection.',
+    uncached: 'If this site has a newer version, a reload gets it.',
+  },
   later: 'Not now',
   saving: 'Saving for offline use…',
   ready: 'Ready for offline use.',

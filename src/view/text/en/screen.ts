@@ -23,7 +23,11 @@ export const SCREEN_EN = {
     reload: 'Reload the page',
     fresh: 'Open the default scenario',
   },
-  notLoaded: { text: 'This feature could not be loaded. It will load when the network is back.', again: 'Try again' },
+  notLoaded: {
+    text: 'This feature could not be loaded. It will load when the network is back.',
+    again: 'Try again',
+    needsReload: 'A feature could not be loaded, and needs a reload. That clears the undo history and any unsaved changes.',
+  },
   busy: 'Working …',
   openingSoFar: (name: string, made: number, of: number) =>
     `Opening ${name === '' ? 'the run' : `“${name}”`}: step ${whole(made)} of ${whole(of)}.`,

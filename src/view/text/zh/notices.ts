@@ -29,7 +29,7 @@ export const NOTICES_ZH: Words<typeof NOTICES_EN> = {
     text: () => '此次运行过长，无法放入链接，且浏览器存储空间不足：重新加载将恢复到较早的状态。',
     wayOn: '请通过“分享”将整个运行保存为文件。',
   },
-  'not-fetched': { text: () => '用于打开链接和场景的代码加载失败。', wayOn: '网络恢复后将自动加载，届时请重试。' },
+  'not-fetched': { text: () => '用于打开链接和场景的代码加载失败。', wayOn: '请在网络恢复后重试；若仍失败，请重新加载页面。' },
   'unknown-preset': { text: () => '没有这个场景。', wayOn: '请从列表中选择。' },
   quiet: { text: () => '集群空闲。', wayOn: '请启动节点，或发送客户端请求。' },
   'limit-acts': { text: () => '此次运行的操作数已达上限。', wayOn: '请撤销部分操作，或换一个种子重新开始。' },

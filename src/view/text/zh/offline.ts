@@ -7,6 +7,12 @@ export const OFFLINE_ZH: Words<typeof OFFLINE_EN> = {
   updateReady: '有新版本可用。',
   updateWayOn: '只有在你选择后才会加载，当前运行会保留。',
   loadUpdate: '加载新版本',
+  search: {
+    looking: '正在查找新版本…',
+    none: '此站点没有更新的版本。',
+    failed: '未能检查新版本，请检查网络连接。',
+    uncached: '如果此站点有新版本，重新加载即可获取。',
+  },
   later: '以后再说',
   saving: '正在保存以供离线使用…',
   ready: '已可离线使用。',

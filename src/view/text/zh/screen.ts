@@ -129,7 +129,11 @@ export const SCREEN_ZH: Screen = {
     reload: '重新加载页面',
     fresh: '打开默认场景',
   },
-  notLoaded: { text: '此功能加载失败，网络恢复后将自动加载。', again: '重试' },
+  notLoaded: {
+    text: '此功能加载失败，网络恢复后将自动加载。',
+    again: '重试',
+    needsReload: '有功能加载失败，需要重新加载页面。撤销历史和未保存的更改将被清除。',
+  },
   busy: '处理中……',
   openingSoFar: (name, made, of) => `正在打开${name === '' ? '运行' : `“${name}”`}：第 ${whole(made)} 步，共 ${whole(of)} 步。`,
   stopHere: '停在这里',
