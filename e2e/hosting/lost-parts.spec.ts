@@ -128,7 +128,7 @@ test('a browser that remembers failed imports reloads when the network is back, 
       }
       const hash = await cluster.hash();
       await context.setOffline(true);
-      await page.getByRole('banner').getByText('Teach', { exact: true }).click();
+      await page.getByText('Teach', { exact: true }).click();
       await expect(page.getByText('It will load when the network is back.').first()).toBeVisible();
       const reloaded = page.waitForEvent('load');
       await context.setOffline(false);

@@ -1,7 +1,8 @@
 /** The part of offline support that the first page needs. */
-import { attempt, attemptNow } from '../attempt.ts';
+import { attempt } from '../attempt.ts';
 import { delay, whenPaused } from '../idle.ts';
 import { Part } from '../part.ts';
+import { isServedByWorker } from './controller.ts';
 import { offlineStore, type UpdateSearch } from './state.ts';
 
 /** Milliseconds without playback before the first copy is stored. */
@@ -34,10 +35,6 @@ export function storeOfflineCopyNow(): void {
 /** Asks the server for a newer version now. If there is one, `offlineStore` gets its `loadUpdate`. */
 export async function lookForUpdate(): Promise<UpdateSearch> {
   return isServedByWorker() ? (await watcher.fetch()).findUpdate(offlineStore) : 'uncached';
-}
-
-function isServedByWorker(): boolean {
-  return Boolean(attemptNow(() => navigator.serviceWorker.controller));
 }
 
 /** The worker of an earlier release deletes every copy if a page that it has served does not send this message. */

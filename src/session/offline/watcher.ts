@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { reloadPage } from '#page/address.ts';
 import { attempt } from '../attempt.ts';
 import { whileNotLoading } from '../part.ts';
+import { isServedByWorker, WORKER_SCRIPT } from './controller.ts';
 import type { CopyReport, WorkerRequest } from './protocol.ts';
 import type { OfflineState, OfflineStatus, UpdateSearch } from './state.ts';
 
@@ -20,7 +21,10 @@ export async function watchOfflineCopy(store: StoreApi<OfflineState>): Promise<v
   const refuse = () => store.setState({ status: { type: 'refused' } });
   const timer = setTimeout(refuse, REGISTER_TIMEOUT);
   try {
-    const registration = await navigator.serviceWorker.register('service-worker.js');
+    const { serviceWorker } = navigator;
+    // In Chromium, registering again would revive a worker that has just unregistered itself.
+    const registration = await (isServedByWorker() ? serviceWorker.getRegistration() : serviceWorker.register(WORKER_SCRIPT));
+    if (registration === undefined) return refuse();
     store.setState({ status: { type: 'saving' } });
     watch(registration, store);
   } catch {
@@ -74,15 +78,16 @@ async function checkNewestWorker(registration: ServiceWorkerRegistration, store:
 /** Installs the server's worker, and offers its build if this page has another. */
 export async function findUpdate(store: StoreApi<OfflineState>): Promise<UpdateSearch> {
   const search = async (): Promise<UpdateSearch> => {
-    const registration = await navigator.serviceWorker.ready;
+    const registration = await navigator.serviceWorker.getRegistration();
+    if (registration === undefined) return 'uncached';
     const isCurrent = await registration.update().then(
       () => true,
       () => false,
     );
     const { installing } = registration;
     while (installing?.state === 'installing') await stateChange(installing);
-    const worker = registration.waiting ?? (isCurrent ? registration.active : null);
-    if (worker === null || installing?.state === 'redundant') return 'failed';
+    const worker = installing ?? registration.waiting ?? (isCurrent ? registration.active : null);
+    if (worker === null || worker.state === 'redundant') return 'failed';
     const { build, problem } = await ask<CopyReport>(worker, 'complete the copy');
     if (build === pageBuild()) return isCurrent ? 'none' : 'failed';
     if (problem?.cause === 'network') return 'failed';
