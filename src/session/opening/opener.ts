@@ -119,7 +119,12 @@ export class Opener {
       keeper.release();
       // Coming back from a screen that hid the run must not reopen it, which would drop its selection and its later frames.
       if (isRevisit && (await keeper.describes(fragment))) return;
-      if (!(await this.#openLink(fragment, false)) && fragment !== '') keeper.hold(fragment);
+      let isOpen = false;
+      try {
+        isOpen = await this.#openLink(fragment, false);
+      } finally {
+        if (!isOpen && fragment !== '') keeper.hold(fragment);
+      }
       publish();
       await keeper.ready();
       keeper.flush();

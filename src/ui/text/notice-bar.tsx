@@ -33,7 +33,7 @@ function Told({ code, detail }: Notice) {
       <p>
         <strong>{sentence}</strong> {wayOn}
       </p>
-      {LATER_LINK_CODES.includes(code) && <UpdateOffer />}
+      {LATER_LINK_CODES.some((each) => code.endsWith(each)) && <UpdateOffer />}
       {code === 'not-fetched' && <ReloadButton />}
       {code === 'other-tab' && <Button onClick={() => void session.takeCopy()}>{text.screen.takeCopy}</Button>}
     </NoticeRow>
