@@ -3,7 +3,15 @@
  * never asks any other origin for anything.
  */
 // biome-ignore lint/style/noRestrictedImports: this is the file that all others take it from.
-import { type Browser, type BrowserContext, type BrowserContextOptions, test as base, type Request, type TestInfo } from 'playwright/test';
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  test as base,
+  type Page,
+  type Request,
+  type TestInfo,
+} from 'playwright/test';
 import { ReusedTab } from './reused-tab.ts';
 
 export { type BrowserContext, chromium, type Locator, type Page } from 'playwright/test';
@@ -46,6 +54,8 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
     await use(tab);
     // After a failure Playwright describes the page as it is, and then ends this process with its browser.
     if (info.status !== info.expectedStatus) return;
+    // The offline copy waits for a pause.
+    if (isGuide(info)) await pausePlayback(tab.page);
     if (isGuide(info))
       await base.expect
         .poll(() => browser.contexts().flatMap((each) => each.serviceWorkers()).length, 'a service worker runs')
@@ -81,6 +91,11 @@ export const test = base.extend<Watch & Tabs, { watched: null }>({
     { auto: true },
   ],
 });
+
+async function pausePlayback(page: Page): Promise<void> {
+  if (page.isClosed()) return;
+  await page.getByRole('button', { name: 'Pause', exact: true }).evaluateAll(([button]) => (button as HTMLElement | undefined)?.click());
+}
 
 /** Also those that a journey opens itself. */
 function watchEveryContext(browser: Browser): void {
