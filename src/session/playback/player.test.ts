@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MachineRoom } from '../machines/machines.ts';
-import { openDesk, testBreath, testRoom } from '../session.testkit.ts';
+import { openDesk, slowBreath, testBreath, testRoom } from '../session.testkit.ts';
 
 /** Plays at its fastest on machines that give one answer in each animation frame; `picture` lets one such frame pass. */
 async function playOnSlowMachines(byMeaning: boolean) {
@@ -59,4 +59,13 @@ test('quick presses reach the same key event as slow ones, and the run knows tha
   quick.play();
   expect(quick.store.getState()).toMatchObject({ steppedFrom: null, isStepping: false });
   for (const session of [slow, quick]) session.dispose();
+});
+
+test.each(['next', 'stepToKeyEvent'])('%s during a command in the past takes effect after that command', async (step) => {
+  const { session } = await openDesk({ fragment: '#leader-crash?step=40', breath: slowBreath() });
+  const command = session.act({ type: 'crash', node: 1 });
+  await testBreath.pause();
+  await Promise.all([session[step](1), command]);
+  expect(session.store.getState().steppedFrom).toBe(41);
+  session.dispose();
 });

@@ -142,7 +142,7 @@ export class Player {
 
   /** One event forward; at the head it is made. */
   async next(): Promise<void> {
-    if (!this.isAtHead()) return this.#stepTo(this.#nextInRegion(1));
+    if (!this.isAtHead() && !this.#isRebuilding()) return this.#stepTo(this.#nextInRegion(1));
     return this.#queue.enqueue(async () => {
       if (!this.isAtHead()) return this.#stepTo(this.#nextInRegion(1));
       const last = this.#run.head() + EVENTS_PER_TURN;
@@ -159,7 +159,7 @@ export class Player {
 
   /** Goes to the adjacent key event. Presses that arrive while events are being made take effect afterwards, in their order. */
   async stepToKeyEvent(direction: 1 | -1): Promise<void> {
-    if (this.#queuedSteps === 0 && this.#stepWithinRun(direction)) return;
+    if (this.#queuedSteps === 0 && !this.#isRebuilding() && this.#stepWithinRun(direction)) return;
     this.#queuedSteps += 1;
     await this.#queue.enqueue(async () => {
       try {
@@ -189,6 +189,11 @@ export class Player {
     if (request !== this.#requestCount) return;
     this.#stepTo(this.#run.head());
     if (this.#run.head() >= last) notify(this.#store, 'no-key-event', '');
+  }
+
+  /** A step during a rebuild waits for it, because the command that caused it will move the playhead. */
+  #isRebuilding(): boolean {
+    return this.#store.getState().status === 'busy';
   }
 
   #stepTo(number: FrameNumber): void {

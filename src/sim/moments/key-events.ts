@@ -5,7 +5,7 @@
 import type { NodeId } from '#raft';
 import type { FrameNumber, MessageId, VirtualTime } from '../command.ts';
 import type { Frame, NodeView } from '../frame.ts';
-import { lastIndexOf } from '../log-view.ts';
+import { entryAt, lastIndexOf } from '../log-view.ts';
 import { lastAtMost } from '../ordered.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import type { ClusterSetup } from '../setup.ts';
@@ -28,7 +28,7 @@ export class KeyEvents {
   readonly #events = new Map<FrameNumber, KeyEvent>();
   /** The frames of the key events, ascending. */
   readonly #frames: FrameNumber[] = [0];
-  /** The frames in which an idle cluster starts a round of heartbeats, ascending. */
+  /** The frames in which an idle cluster starts a round of heartbeats, or a round makes the leader resend entries; ascending. */
   readonly #rounds: FrameNumber[] = [];
   /** For each node, the decision that it is writing to disk. */
   readonly #waiting = new Map<NodeId, FrameNumber>();
@@ -50,7 +50,7 @@ export class KeyEvents {
     else if (this.#startsIdleRound(frame)) {
       this.#rounds.push(frame.number);
       this.#lastRoundTime = frame.time;
-    }
+    } else if (this.#waiting.size === 0 && resendsEntries(frame)) this.#rounds.push(frame.number);
     return happening;
   }
 
@@ -126,4 +126,14 @@ function isIdleRound(frame: Frame): boolean {
       ? status !== 'lost' || nodeOf(nodes, to)?.lead !== from
       : status !== 'flying' || type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp',
   );
+}
+
+/** True if a leader sends entries again to a node that lacks them. Without a stop here, they would arrive without having been seen. */
+function resendsEntries({ event, flights, nodes, number }: Frame): boolean {
+  if (event.type !== 'timer' && (event.type !== 'deliver' || event.flight.message.type !== 'MsgHeartbeatResp')) return false;
+  return flights.some(({ sentIn, status, message }) => {
+    const last = sentIn === number && status === 'flying' && message.type === 'MsgApp' ? message.entries.at(-1) : undefined;
+    const receiver = last && nodeOf(nodes, message.to);
+    return last !== undefined && receiver?.health === 'up' && entryAt(receiver.log, last.index)?.term !== last.term;
+  });
 }

@@ -5,6 +5,7 @@ import { appendChecks } from '#view/log';
 import { Button } from '../controls/button.tsx';
 import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
+import { useExplainedFrame } from '../state/explained-frame.ts';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
 import { SlideContext } from '../state/slide.ts';
@@ -28,6 +29,7 @@ export const LogsView = () => (useIsEditingLogs() ? <LogsEditor /> : <Logs place
 function Logs({ place }: { readonly place: LogPlace }) {
   const { screen } = useFirstPageText();
   const [frame, previous] = useShownFrame();
+  const [, beforeDecision] = useExplainedFrame();
   const follow = useFollow();
   const mayEdit = useMayEditLogs() && place === 'main';
   const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';
@@ -53,7 +55,7 @@ function Logs({ place }: { readonly place: LogPlace }) {
         </Suspense>
       )}
       <div ref={follow.box} className={styles.scroll} onScroll={follow.onScroll}>
-        <LogGrid frame={frame} previous={previous} place={place} checks={checks} view={follow.view} box={follow.box} />
+        <LogGrid frame={frame} previous={beforeDecision} place={place} checks={checks} view={follow.view} box={follow.box} />
       </div>
       {place === 'main' && <CheckSentence check={checks[0]} />}
     </section>

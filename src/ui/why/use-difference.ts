@@ -1,6 +1,6 @@
 import { differenceAt, differenceText } from '#view/differences';
 import { useSessionState, useText } from '../session-context.tsx';
-import { useExplainedFrame } from './use-explained-frame.ts';
+import { useExplainedFrame } from '../state/explained-frame.ts';
 
 /** Returns the "In etcd, …; in the paper, …" sentence for the step shown. Undefined during playback, where it would flicker. */
 export function useDifference(): string | undefined {

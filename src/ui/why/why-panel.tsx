@@ -3,12 +3,12 @@ import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
 import { narrate } from '#view/narrate';
 import { useText } from '../session-context.tsx';
+import { useExplainedFrame } from '../state/explained-frame.ts';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { type Part, useAsking, useHasKnownRules } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
 import { useDifference } from './use-difference.ts';
-import { useExplainedFrame } from './use-explained-frame.ts';
 import styles from './why.module.css';
 import { WhyNotSection } from './why-not-section.tsx';
 

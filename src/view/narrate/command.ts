@@ -40,7 +40,7 @@ const SO: Partial<Record<Command['type'], (scene: Scene) => string | undefined>>
   pause: (scene) => scene.t.pauseSo(),
   partition: sidesSo,
   topology: sidesSo,
-  'heal-all': (scene) => scene.t.healAllSo(),
+  'heal-all': ({ t, frame }) => t.healAllSo(frame.flights.some(({ status }) => status === 'lost')),
   drop: dropSo,
   request: requestSo,
   'transfer-leader': (scene) => (factOf(scene, 'TransferStarted') === undefined ? undefined : scene.t.transferSo()),

@@ -42,7 +42,10 @@ export function narrateTimer(scene: Scene): Narration {
 /** In Figure 2 the heartbeat timer sends all entries that a follower has not acknowledged. */
 function narrateRepeat(scene: Scene): Narration | undefined {
   const { t, id, frame, text } = scene;
-  const messages = sentNow(frame, id).flatMap(({ message, copyOf }) => (message.entries.length > 0 && copyOf === 0 ? message : []));
+  const sent = sentNow(frame, id).filter(({ copyOf }) => copyOf === 0);
+  // Messages that will arrive matter more than lost ones.
+  const shown = sent.some(({ status }) => status !== 'lost') ? sent.filter(({ status }) => status !== 'lost') : sent;
+  const messages = shown.flatMap(({ message }) => (message.entries.length > 0 ? message : []));
   if (messages.length === 0) return undefined;
   const receivers = messages.map(({ to }) => to).sort((a, b) => a - b);
   return { ...say(t.sendsAgain(leaderName(scene), receivers), text.reasons.repeats()), effect: newCommitText(scene) };

@@ -53,7 +53,7 @@ describe.each([{}, PAPER])('%o', (options) => {
       'The leader appends x=7 and sends it to all followers. A client sends put x = 7 to node N. It is not committed until a majority has it.',
       'Node N appends x=7. Its entry N has term N, as on the leader, so the logs match up to there.',
       'The leader learns that node N has x=7. It knows of N copies of entry N, on nodes N and N. A majority is N.',
-      'x=7 is committed. A majority has entry N (nodes N, N and N), and it is from the leader’s own term N. The client receives the response to put x = 7: done, was N.',
+      'x=7 is committed. A majority has entry N (nodes N, N and N), and it is from the leader’s own term N. The client receives the response to put x = 7: done, old value N.',
       'Node N learns that x=7 is committed, and applies it. The leader’s message carries commit index N.',
     ]);
   });
@@ -98,6 +98,14 @@ describe.each([{}, PAPER])('%o', (options) => {
     demo.act({ type: 'crash', node: leader });
     expect(textOf(demo)).toMatch(/Its term, vote and log are safe on disk\. It forgets its latest commit index/);
     expect(textAt(demo.run, demo.world.step().number)).toContain(`Node ${leader} sent the message before it went down.`);
+  });
+
+  test('the entries that overwrite a lost write are seen in flight at the stop before', () => {
+    const demo = settled(options);
+    demo.loseWrite();
+    const loss = demo.run.frame(lostWriteBefore(demo.run, demo.frame.number));
+    const before = demo.run.frame(demo.run.keyEvents().stopBefore(loss.number));
+    expect(before.flights.map(({ id }) => id)).toContain(loss.event.flight.id);
   });
 
   test('a lost write stays in the headline until something new happens', () => {

@@ -30,7 +30,7 @@ export function stepText(frame: Frame, previous: Frame | undefined, text: Catalo
     return { headline, reason: join(what, result, reason, loss && story.sentence(loss), fate, outcomes) };
   }
   if (loss !== undefined)
-    return { headline: story.sentence(loss), reason: join(fate, what, result, isDetailed ? reason : effect, outcomes) };
+    return { headline: story.sentence(loss), reason: join(fate, result, what, isDetailed ? reason : effect, outcomes) };
   return { headline: result ?? what, reason: join(result && what, reason, outcomes) };
 }
 

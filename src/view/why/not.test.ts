@@ -467,7 +467,7 @@ describe('why is this call not answered?', () => {
     world.act(put(node, 'x', '1'));
     expect(ask(world, served(lastCall(world)))).toMatchObject({
       reason: 'dropped',
-      answer: `Node ${node} dropped the request. It does not know of a leader.`,
+      answer: `Node ${node} dropped the request. The node does not know of a leader.`,
     });
     world.act({ type: 'request', node: leader, op: { type: 'cas', key: 'x', value: '2', expect: '9' } });
     until(world, ({ calls }) => calls.at(-1)?.status === 'answered');

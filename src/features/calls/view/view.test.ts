@@ -64,7 +64,7 @@ test('labels are as short as in a paper, and say what a read found', () => {
 
 test('a sentence tells all of one call', () => {
   expect(callSentence(EN, STALE[1] as CallRecord, 2, false)).toBe(
-    'put x = 2, by client 2: invoked at step 30, 30 ms. Response at step 45, 45 ms: done, was 1. Position 2 in the linearization.',
+    'put x = 2, by client 2: invoked at step 30, 30 ms. Response at step 45, 45 ms: done, old value 1. Position 2 in the linearization.',
   );
   expect(callSentence(EN, record(1, 1, get, 5), undefined, false)).toBe('get x, by client 1: invoked at step 5, 5.0 ms. No response yet.');
 });

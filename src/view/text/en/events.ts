@@ -115,7 +115,7 @@ export const EVENTS_EN = {
     `Node ${node} ${reject ? 'rejects' : 'ignores'} node ${from}’s message from stale term ${messageTerm}.`,
 
   appends: (node: NodeId, from: Index, to: Index, write?: string) => `Node ${node} appends ${entries(from, to, write)}.`,
-  sendsAgain: (subject: string, ids: readonly NodeId[]) => `${subject} sends entries to ${list(ids)} again.`,
+  sendsAgain: (subject: string, ids: readonly NodeId[]) => `${subject} sends unacknowledged entries to ${list(ids)}.`,
   replaces: (node: NodeId, from: Index) => `Node ${node} overwrites its log starting at entry ${from}.`,
   replacesBecause: (index: Index, own: Term, leaders: Term) =>
     `Entry ${index} conflicts: its term is ${own} here and ${leaders} on the leader. Followers adopt the leader’s entries.`,
@@ -160,12 +160,12 @@ export const EVENTS_EN = {
   passesOn: (node: NodeId, leader: NodeId) => `Node ${node} forwards it to the leader, node ${leader}.`,
   dropped: (node: NodeId) => `Node ${node} drops the request.`,
   droppedBecause: {
-    ProposalDroppedNoLeader: 'It does not know of a leader.',
+    ProposalDroppedNoLeader: 'The node does not know of a leader.',
     ProposalNotForwarded: 'It is not the leader, and forwarding proposals is disabled.',
     ProposalDroppedInTransfer: 'A leadership transfer is in progress.',
     ProposalOverLimit: 'The limit on uncommitted bytes is reached.',
-    ReadDroppedNoLeader: 'It does not know of a leader.',
-    TransferDroppedNoLeader: 'It does not know of a leader.',
+    ReadDroppedNoLeader: 'The node does not know of a leader.',
+    TransferDroppedNoLeader: 'The node does not know of a leader.',
     ConfChangeIgnored: 'Another membership change is in progress.',
     TransferToLearnerIgnored: 'A learner cannot become leader.',
     TransferToSelfIgnored: 'It is already the leader.',
@@ -294,7 +294,7 @@ export const EVENTS_EN = {
   topology: (cut: readonly (readonly [NodeId, NodeId])[]) =>
     cut.length === 0 ? 'The network heals.' : `Links are cut: ${linksText(cut)}. All others are open.`,
   holdAll: (on: boolean) => (on ? 'From now on every message is held.' : 'All held messages are released.'),
-  healAllSo: () => 'No link is cut any more.',
+  healAllSo: (hasLost: boolean) => `No link is cut any more.${hasLost ? ' Messages that were already lost stay lost.' : ''}`,
   dropSo: (to: NodeId, hasEntries: boolean) =>
     `It never reaches node ${to}.${hasEntries ? ' A leader sends entries again until the follower acknowledges them.' : ''}`,
   healAll: () => 'The network heals.',

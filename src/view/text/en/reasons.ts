@@ -166,6 +166,7 @@ export const REASONS_EN = {
   timerReset: () => 'Its election timer is reset.',
   timerContinues: () => 'Its election timer is not reset.',
   alive: (from: NodeId) => `The reply is from the leader’s current term, so node ${from} is still its follower.`,
+  lacksEntries: (from: NodeId) => `Node ${from} is reachable, but has not acknowledged the whole log.`,
   aliveSo: () => 'Nothing else changes.',
   unpaused: (to: NodeId) => `Replication to node ${to} resumes.`,
   readsConfirmed: (reads: number) =>

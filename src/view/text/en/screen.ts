@@ -309,7 +309,7 @@ export const SCREEN_EN = {
     ok: 'done',
     found: (value: string) => `value ${value}`,
     notFound: 'no such key',
-    was: (value: string) => `was ${value}`,
+    was: (value: string) => `old value ${value}`,
     failed: {
       dropped: 'rejected: dropped by the node',
       'cas-mismatch': 'not set: the comparison failed',

@@ -89,7 +89,7 @@ const ELECTIONS = {
 
 const REPLICATION = {
   appends: (node, from, to, write) => `节点 ${node} 追加${named(from, to, write)}。`,
-  sendsAgain: (subject, ids) => `${subject}向节点 ${list(ids)} 重发条目。`,
+  sendsAgain: (subject, ids) => `${subject}向节点 ${list(ids)} 发送尚未确认的条目。`,
   replaces: (node, from) => `节点 ${node} 从条目 ${from} 起覆盖自己的日志。`,
   replacesBecause: (index, own, leaders) => `条目 ${index} 冲突：本地的任期为 ${own}，领导者的为 ${leaders}。跟随者以领导者的条目为准。`,
   agrees: (node, leader, index) => `节点 ${node} 确认自己的日志与节点 ${leader} ${index > 0 ? `到条目 ${index} 为止` : ''}一致。`,
@@ -238,7 +238,7 @@ const ACTS = {
       .join(' 与 ')}。`,
   topology: (cut) => (cut.length === 0 ? '网络恢复。' : `链路被切断：${linksText(cut)}。其他链路正常。`),
   holdAll: (on) => (on ? '从现在起拦截所有消息。' : '放行所有被拦截的消息。'),
-  healAllSo: () => '不再有断开的链路。',
+  healAllSo: (hasLost) => `不再有断开的链路。${hasLost ? '此前已丢失的消息不会恢复。' : ''}`,
   dropSo: (to, hasEntries) => `它不会到达节点 ${to}。${hasEntries ? '领导者会重发条目，直到跟随者确认为止。' : ''}`,
   healAll: () => '网络恢复。',
   link: (from, to, both, settings) => {

@@ -120,6 +120,7 @@ const APPENDS = {
   timerReset: () => '它的选举计时器被重置。',
   timerContinues: () => '它的选举计时器不重置。',
   alive: (from) => `该响应来自领导者的当前任期，说明节点 ${from} 仍是它的跟随者。`,
+  lacksEntries: (from) => `节点 ${from} 可以连通，但尚未确认全部日志。`,
   aliveSo: () => '其他状态不变。',
   unpaused: (to) => `恢复向节点 ${to} 复制日志。`,
 } satisfies Partial<Reasons>;
