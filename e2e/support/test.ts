@@ -2,11 +2,11 @@
  * `test` and `expect` for every journey. In all of them, whatever they are about: the page never breaks its own security policy and
  * never asks any other origin for anything.
  */
-// biome-ignore lint/style/noRestrictedImports: this is the file that all others take it from.
 import {
   type Browser,
   type BrowserContext,
   type BrowserContextOptions,
+  // biome-ignore lint/style/noRestrictedImports: this is the file that all others take it from.
   test as base,
   type Page,
   type Request,
