@@ -123,7 +123,19 @@ test('a newer build is told of, changes nothing by itself, and is loaded by its 
   await expect(other.getByRole('dialog')).toBeVisible();
 });
 
-test('the worker gives up its address to another site, and stored work stays', async ({ page }) => {
+test('an embed registers no worker; the page’s worker yields to another site, and stored work stays', async ({ page, context }) => {
+  const asked: string[] = [];
+  site.edit = (file, text) => {
+    asked.push(file);
+    return text;
+  };
+  await page.goto(`${site.url}?embed=1`);
+  await expect(page.getByRole('button', { name: /^Node 1, / })).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  expect(asked).toContain('index.html');
+  expect(asked).not.toContain('service-worker.js');
+  expect(context.serviceWorkers()).toEqual([]);
+
   await visit(page);
   await page.evaluate(() => localStorage.setItem('flotilla/draft/a', 'work'));
   site.edit = (file) => {
@@ -136,20 +148,6 @@ test('the worker gives up its address to another site, and stored work stays', a
   await page.reload();
   await expect(page).toHaveTitle('another site');
   expect(await page.evaluate(() => localStorage.getItem('flotilla/draft/a'))).toBe('work');
-});
-
-test('a page inside another one keeps nothing', async ({ page, context }) => {
-  const asked: string[] = [];
-  site.edit = (file, text) => {
-    asked.push(file);
-    return text;
-  };
-  await page.goto(`${site.url}?embed=1`);
-  await expect(page.getByRole('button', { name: /^Node 1, / })).toBeVisible();
-  await page.waitForLoadState('networkidle');
-  expect(asked).toContain('index.html');
-  expect(asked).not.toContain('service-worker.js');
-  expect(context.serviceWorkers()).toEqual([]);
 });
 
 test('what is told to the browser makes the page an application that can be installed', { tag: '@windows' }, async ({ page, request }) => {
