@@ -60,6 +60,8 @@ class WorkerRoom implements MachineRoom {
     }
     const host = this.#host(id, config, null);
     if (!(await host.begin(journal))) return undefined;
+    // The cause has been reported with an earlier node.
+    if (this.#storage === 'memory') return host;
     // The notice about a stuck database promises a new one, which this node did not get.
     this.#remain(this.#trouble === 'storage-stuck' ? 'no-disk' : (this.#trouble ?? 'no-disk'));
     return host;
