@@ -50,15 +50,15 @@ function answered(name: string, step: number, question: string): string {
 
 describe('what is said of an event', () => {
   test.each([
-    ['cut-off-leader', 61, 'A leader sends heartbeats at every heartbeat interval.', /CheckQuorum|majority/],
-    ['three-to-four', 29, 'acknowledged by nodes 1 and 3 (a majority)', /broken/],
-    ['one-to-two', 8, 'acknowledged by node 1 (a majority)', /broken/],
+    ['cut-off-leader', 61, 'Regular heartbeats keep the followers from starting an election.', /CheckQuorum|majority/],
+    ['three-to-four', 29, 'A majority has entry 2 (nodes 1 and 3)', /broken/],
+    ['one-to-two', 8, 'A majority has entry 2 (node 1)', /broken/],
     ['leader-removes-itself', 18, 'Node 1 is no longer a member, so it steps down as leader.', /learns/],
     ['which-snapshot', 133, 'Node 4 has persisted its snapshot up to entry 7.', /entry 6/],
     ['leader-leaves-with-asynchronous-writes', 32, 'Node 1 is no longer a member, so it steps down as leader.', /learns/],
     ['member-learns-that-it-is-one', 15, 'Node 2 is now a voter.', /learns/],
     ['the-chosen-one-is-demoted', 28, 'The leadership transfer to node 3 is aborted, because node 3 is no longer a voter.', /learns/],
-    ['applies-before-it-can', 37, 'It learns that entry 2 is committed and will apply it.', /and applies/],
+    ['applies-before-it-can', 37, 'It learns that a=1 is committed, and will apply it.', /and applies/],
     ['one-machine', 0, '1 node, not started yet.', /1 nodes/],
     ['one-machine', 3, 'Its own vote is a majority.', /1 votes/],
     ['which-change', 22, 'Node 1 is asked to promote node 4 to voter and remove node 2.', /membership\./],
