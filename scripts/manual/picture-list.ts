@@ -120,7 +120,7 @@ export const ANIMATION = {
   height: 460,
   /** Steps through the run. `take` records a frame that is shown for that many milliseconds. */
   async play(page: Page, take: (millis: number) => Promise<void>): Promise<void> {
-    for (let step = 5; step <= 140; step += step < 20 ? 3 : 6) {
+    for (let step = 5; step <= 140; step += step < 20 ? 3 : 8) {
       await page.evaluate((number) => location.replace(`#minority-partition?step=${number}`), step);
       await page.locator(`[data-settled="true"][data-frame="${step}"]`).waitFor();
       await page.waitForTimeout(150);

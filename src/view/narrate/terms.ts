@@ -34,7 +34,7 @@ export function roleChange(scene: Scene, { from, term }: Message): Pick<Narratio
   const higher = factOf(scene, 'HigherTermReceived');
   const wasCandidate = before.state === 'StateCandidate' || before.state === 'StatePreCandidate';
   if (higher === undefined) return wasCandidate ? { effect: text.reasons.candidateFollows(from, term) } : {};
-  if (before.state === 'StateLeader') return { result: t.stepsDown(id, term), effect: text.reasons.adopts(term) };
+  if (before.state === 'StateLeader') return { result: t.stepsDown(id, term) };
   if (wasCandidate) return { effect: text.reasons.candidateAdopts(term) };
   // The sentence about a vote names its term.
   return factOf(scene, 'VoteCast') === undefined ? { effect: text.reasons.adopts(term) } : {};

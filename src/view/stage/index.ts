@@ -38,7 +38,7 @@ export { CARD, messageContent } from './message-content.ts';
 export type { MessageLook } from './message-spots.ts';
 export { arrowheadOffset, lookSize, SIGN } from './message-spots.ts';
 export type { NodeLines, NodeWordsPlace } from './node-labels.ts';
-export { aroundNode, nodeSpace, placeNodeWords } from './node-labels.ts';
+export { aroundNode, isOnLink, nodeSpace, placeNodeWords } from './node-labels.ts';
 export type { Detail } from './node-size.ts';
 export { DIAMOND, NODE_SIZE } from './node-size.ts';
 export type { VoterSet } from './outline.ts';

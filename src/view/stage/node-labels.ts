@@ -83,7 +83,7 @@ interface Pass {
 const LINK_CLEARANCE = 10;
 
 /** Whether an area is in the way of the messages between a node and its neighbours on the ring. */
-function isOnLink(layout: StageLayout, node: NodeId, area: Area): boolean {
+export function isOnLink(layout: StageLayout, node: NodeId, area: Area): boolean {
   const count = layout.places.length;
   if (layout.sectors.length > 0) return false;
   const from = placeOf(layout, node);

@@ -41,7 +41,7 @@ const CLAIMS = [
   [/^Node (\d+) has persisted entr\w+ (?:\d+ to )?(\d+)/, ({ node }, [id, last]) => node(id).durable.last.index === last],
   [/^Node (\d+) has persisted its snapshot up to entry (\d+)/, ({ node }, [id, index]) => node(id).durable.snapshot.index === index],
   [
-    /^Node (\d+) (?:steps down and )?becomes a follower in term (\d+)/,
+    /^Node (\d+) (?:sees|becomes a follower in) term (\d+)/,
     ({ node }, [id, term]) => node(id).state === 'StateFollower' && node(id).term === term,
   ],
   [
@@ -249,7 +249,7 @@ test.each([undefined, 'paper'])(
   async (algorithm) => {
     const { texts } = await loseWrite(algorithm, 1, false);
     expect(texts.map(({ headline: text }) => text)).toEqual(['x=7 is discarded.', 'x=7 被丢弃。']);
-    expect(texts[0].reason).toMatch(/^It was never committed\. Its client has no acknowledgement and is still waiting\./);
+    expect(texts[0].reason).toMatch(/^It was never committed\. Its client is still waiting\./);
     const late = await loseWrite(algorithm, 0, true);
     expect(late.texts[0].reason).toMatch(/^It was never committed\. Its client never got an acknowledgement\./);
     expect(shownRequests(late.frame.calls).map(requestState)).toEqual(['unknown']);

@@ -12,6 +12,7 @@ import {
   codeWidth,
   detailOf,
   hubOf,
+  isOnLink,
   linkCounts,
   linkLine,
   placeNodeWords,
@@ -78,7 +79,9 @@ function placeFigure(layout: StageLayout, space: Space, { node, role }: NodeMode
   const hasTimer = node.health === 'up' && node.promotable && role !== 'leader' && setup.logs === undefined;
   if (!hasTimer || (detail !== 'full' && detail !== 'medium')) return undefined;
   const size = { width: codeWidth(text.stage.node.left(timeoutMillis(node, setup)), 12), height: WORDS.line - 2 };
-  const area = space.place(aroundNode(layout, node.id, size, true, 2));
+  const places = [...aroundNode(layout, node.id, size, true, 2)];
+  // A trail would cross a figure that lies on a link.
+  const area = space.place([...places.filter((place) => !isOnLink(layout, node.id, place)), ...places]);
   const centre = placeOf(layout, node.id);
   return area && { x: area.x - centre.x, y: area.y - centre.y };
 }

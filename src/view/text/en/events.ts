@@ -103,7 +103,7 @@ export const EVENTS_EN = {
   winsSo: (isAlone: boolean) => `It appends a no-op entry for its term${isAlone ? '' : ' and replicates it'}.`,
   announces: () => 'It announces itself with heartbeats.',
   leader: (node: NodeId, isSole: boolean) => (isSole ? 'The leader' : `Node ${node}`),
-  stepsDown: (node: NodeId, term: Term) => `Node ${node} steps down and becomes a follower in term ${term}.`,
+  stepsDown: (node: NodeId, term: Term) => `Node ${node} sees term ${term} and steps down.`,
   loses: (node: NodeId) => `Node ${node} loses the election.`,
   /** `won`: a vote for a node that leads by now. Other replies to vote requests may be late for other reasons. */
   tooLate: (from: NodeId, won: boolean) =>

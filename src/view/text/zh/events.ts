@@ -77,7 +77,7 @@ const ELECTIONS = {
   winsSo: (isAlone) => `它为自己的任期追加一个空操作（no-op）条目${isAlone ? '' : '，并复制给其他节点'}。`,
   announces: () => '它发送心跳，宣告自己当选。',
   leader: (node, isSole) => (isSole ? '领导者' : `节点 ${node} `),
-  stepsDown: (node, term) => `节点 ${node} 退位，成为任期 ${term} 的跟随者。`,
+  stepsDown: (node, term) => `节点 ${node} 发现更高的任期 ${term} 并退位。`,
   loses: (node) => `节点 ${node} 落选。`,
   tooLate: (from, won) => (won ? `选举已有结果，节点 ${from} 的选票才到达。` : `节点 ${from} 对投票请求的响应来得太晚。`),
 
