@@ -51,7 +51,7 @@ export class NodeWorker {
     for (const input of inputs) last = node.handle(input);
     if (isMore) return last;
     await this.#commit();
-    if (last?.node.health === 'down' && last.host === undefined) this.#store?.close();
+    if (inputs.at(-1)?.type === 'crash') this.#store?.close();
     return last;
   }
 

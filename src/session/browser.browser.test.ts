@@ -32,7 +32,7 @@ test('the page plays in real time on its machines, and its address opens what it
   const session = open();
   await session.settled();
   session.setSpeed(400_000);
-  const start = performance.now();
+  const [start, from] = [performance.now(), session.now()];
   session.play();
   await until(session, () => session.store.getState().head >= 200);
   session.pause();
@@ -43,7 +43,7 @@ test('the page plays in real time on its machines, and its address opens what it
   // What was still being made when play was paused stands there a little later.
   await expect.poll(() => window.location.hash).toBe(`#calm-election?step=${cursor}`);
   // Virtual time never ran faster than asked for.
-  expect(session.now() - session.frame(5).time).toBeLessThanOrEqual(150_000 + (performance.now() - start) * 400);
+  expect(session.now() - from).toBeLessThanOrEqual((performance.now() - start) * 400);
 });
 
 test('the page comes back after a reload: same frame, same hash, on disks of its own', async () => {
@@ -122,6 +122,7 @@ test('a copy of its own: the duplicate is free, on other disks, and the original
   expect(second.store.getState()).toMatchObject({ access: 'write', notice: { code: 'own-copy' } });
   await second.act({ type: 'restart', node: 2 });
   await first.act({ type: 'crash', node: 3 });
+  await second.settled();
   expect([first.store.getState().storage, second.store.getState().storage]).toEqual(['indexeddb', 'indexeddb']);
   const names = (await indexedDB.databases()).flatMap(({ name = '' }) => (name.endsWith('/1') ? [name] : []));
   expect(new Set(names).size).toBeGreaterThanOrEqual(2);

@@ -58,7 +58,8 @@ export function animationFrames(tick: (realMillis: number) => void): () => void 
     // Before the tick, which may end play and cancel this request.
     request = requestAnimationFrame(frame);
     tick(time - last);
-    last = time;
+    // On a busy machine, the first timestamps can lie before the start.
+    last = Math.max(last, time);
   };
   request = requestAnimationFrame(frame);
   const release = holdBackgroundWork();

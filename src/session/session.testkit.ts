@@ -6,6 +6,7 @@ import { memoryAddress } from './keep/address.ts';
 import type { RunStore } from './keep/kept-runs.ts';
 import { saveSlot } from './keep/saved.ts';
 import type { DiskFiles, MachineRoom } from './machines/machines.ts';
+import type { SimulatedRun } from './run/simulated-run.ts';
 import { Session } from './session.ts';
 import type { Scheduler } from './state/scheduler.ts';
 
@@ -143,4 +144,19 @@ export function testRoom(
     inspect: async (id) => disks.get(id) ?? { files: [] },
     dispose: () => {},
   };
+}
+
+/** Steps through events, and lets every node reach its worker after each. */
+export async function stepOnWorkers(session: Session, events: number): Promise<void> {
+  for (let event = 0; event < events; event += 1) {
+    await session.next();
+    await session.settled();
+  }
+}
+
+/** Moves the nodes that still run in the page to workers. */
+export async function handOverAll({ hosts }: SimulatedRun, room: MachineRoom): Promise<void> {
+  for (let id = hosts.nextLocal(); id !== undefined; id = hosts.nextLocal()) {
+    if ((await hosts.handOver(id, room)) !== 'done') throw new Error(`Node ${id} got no worker.`);
+  }
 }

@@ -9,6 +9,7 @@ import { presetScenario, randomScenario, runScenario, type Scenario } from '#sce
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { loadEngine } from '../run/engine.ts';
 import { SimulatedRun } from '../run/simulated-run.ts';
+import { handOverAll } from '../session.testkit.ts';
 import type { MachineHost, MachineRoom } from './machines.ts';
 
 const runs = inject('knownRuns');
@@ -95,15 +96,15 @@ class Lane implements MachineRoom {
 
   async hashOf(scenario: Scenario, last: number): Promise<number> {
     const world = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
-    await world.bringUp(this);
     const acts = [...scenario.acts];
     while (world.frames.head() < last) {
       const act = acts[0] !== undefined && acts[0].after <= world.frames.head() ? acts.shift() : undefined;
       const result = act === undefined ? await world.step() : await world.act(act.command, act.at ?? 0);
       if (result !== 'stepped') break;
+      await handOverAll(world, this);
     }
     const { hash } = world.frames.last();
-    world.close();
+    world.hosts.close();
     for (const { node } of this.#nodes.values()) await node.close();
     return hash;
   }

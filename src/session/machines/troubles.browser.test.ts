@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
 import { openBrowserSession } from '../browser.ts';
-import { memoryStorage, openDesk } from '../session.testkit.ts';
+import { memoryStorage, openDesk, stepOnWorkers } from '../session.testkit.ts';
 import type { Session } from '../session.ts';
 import { databaseName, deleteDatabase, type Identity } from './databases.ts';
 import { webLease } from './lease.ts';
@@ -20,7 +20,7 @@ function newIdentity(): Identity {
 
 /** Goes on, and is what it is without any trouble. */
 async function goesOn(session: Session): Promise<void> {
-  for (let i = 0; i < 40; i += 1) await session.next();
+  await stepOnWorkers(session, 40);
   const { head } = session.store.getState();
   expect(head).toBeGreaterThanOrEqual(40);
   expect(session.frame(head).hash).toBe(runScenario(presetScenario('calm-election', undefined) as Scenario, head).last.hash);
@@ -69,7 +69,7 @@ test('a worker that falls silent is ended and made again', async () => {
     },
   });
   const { session } = await openDesk({ room: workerRoom(Promise.resolve(newIdentity()), 3_000) });
-  for (let i = 0; i < 10; i += 1) await session.next();
+  await stepOnWorkers(session, 10);
   for (const worker of workers) vi.spyOn(worker, 'postMessage').mockImplementation(() => {});
   await goesOn(session);
   expect(session.store.getState()).toMatchObject({ notice: { code: 'machine-silent' }, storage: 'indexeddb' });
@@ -107,7 +107,7 @@ test('a database that is stuck when a machine begins is left behind for one of a
 test('a database that gets stuck under a running machine is left behind within seconds', async () => {
   const identity = newIdentity();
   const { session } = await openDesk({ room: workerRoom(Promise.resolve(identity)) });
-  for (let i = 0; i < 6; i += 1) await session.next();
+  await stepOnWorkers(session, 6);
   const endless = (await openElsewhere(databaseName(identity, 1))).transaction('commits', 'readwrite');
   const spin = () => {
     endless.objectStore('commits').count().onsuccess = spin;

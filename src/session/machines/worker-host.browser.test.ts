@@ -5,7 +5,7 @@ import { DEFAULT_SETUP, nodeConfig } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { loadEngine } from '../run/engine.ts';
 import { SimulatedRun } from '../run/simulated-run.ts';
-import { memoryStorage, openDesk, shown, testBreath } from '../session.testkit.ts';
+import { handOverAll, memoryStorage, openDesk, shown, stepOnWorkers, testBreath } from '../session.testkit.ts';
 import { databaseName, deleteDatabase, type Identity, sweepDatabases } from './databases.ts';
 import type { DiskFiles } from './machines.ts';
 import { workerRoom } from './worker-room.ts';
@@ -55,16 +55,16 @@ afterEach(async () => {
   await Promise.all(names.map((name) => deleteDatabase(name)));
 });
 
-/** Plays the scenario on workers from its very first frame. */
+/** Plays the scenario with each node in a worker from its start. */
 async function playOnWorkers(scenario: Scenario, last: number): Promise<SimulatedRun> {
   const world = SimulatedRun.origin(scenario, undefined, await loadEngine(scenario.cluster, fetchProgram));
   const workers = room();
-  await world.bringUp(workers);
   const acts = [...scenario.acts];
   while (world.frames.head() < last) {
     const act = acts[0] !== undefined && acts[0].after <= world.frames.head() ? acts.shift() : undefined;
     const result = act === undefined ? await world.step() : await world.act(act.command, act.at ?? 0);
     if (result !== 'stepped') break;
+    await handOverAll(world, workers);
   }
   expect(workers.storage()).toBe('indexeddb');
   return world;
@@ -96,7 +96,7 @@ test.each(presetsForEachCommand())('preset %s makes the same frames on workers o
   const world = await playOnWorkers(scenario, MOST);
   expect(world.frames.head()).toBe(local.last.number);
   expect(world.frames.last().hash).toBe(local.last.hash);
-  world.close();
+  world.hosts.close();
 });
 
 test('a cluster brought up from journals goes on exactly like one that was played', async () => {
@@ -110,11 +110,11 @@ test('a cluster brought up from journals goes on exactly like one that was playe
     () => true,
     await loadEngine(scenario.cluster, fetchProgram),
   );
-  await world.bringUp(room());
+  await handOverAll(world, room());
   for (let i = 0; i < 200; i += 1) await world.step();
   const local = runScenario(world.scenario(), start + 200);
   expect(world.frames.last().hash).toBe(local.last.hash);
-  world.close();
+  world.hosts.close();
 });
 
 test('every machine has one worker and one database of its own', async () => {
@@ -122,7 +122,7 @@ test('every machine has one worker and one database of its own', async () => {
   const { session } = await openDesk({ room: room(identity) });
   expect(running.size).toBe(0);
   expect(await databasesOf(identity)).toEqual([]);
-  for (let i = 0; i < 20; i += 1) await session.next();
+  await stepOnWorkers(session, 20);
   expect(running.size).toBe(5);
   expect(await databasesOf(identity)).toEqual([1, 2, 3, 4, 5].map((node) => databaseName(identity, node)));
   session.dispose();
@@ -133,7 +133,7 @@ test('a crash ends the worker, and a restart is a new one that reads its log fro
   const identity = newIdentity();
   const { session } = await openDesk({ room: room(identity), fragment: '#calm-election?step=150' });
   await session.act({ type: 'request', node: 1, op: { type: 'put', key: 'x', value: '1' } });
-  for (let i = 0; i < 60; i += 1) await session.next();
+  await stepOnWorkers(session, 60);
   await session.act({ type: 'crash', node: 1 });
   expect(running.size).toBe(4);
   const before = session.frame(session.store.getState().head).nodes[0];
@@ -150,14 +150,16 @@ test('a crash ends the worker, and a restart is a new one that reads its log fro
   await deleteDatabase(databaseName(identity, 1));
   await session.act({ type: 'restart', node: 1 });
   expect(session.frame(session.store.getState().head).facts).toContainEqual(
-    expect.objectContaining({ type: 'Recovered', last: { term: 0, index: 0 } }),
+    expect.objectContaining({ type: 'Recovered', last: before?.durable.last }),
   );
+  expect(session.store.getState().notice?.code).toBe('storage-changed');
+  await session.settled();
   session.dispose();
 });
 
 test('a disk exported from a worker, running or crashed, is the one that the same link gives in process', async () => {
   const { session } = await openDesk({ room: room(), fragment: '#leader-crash?step=120' });
-  for (let i = 0; i < 40; i += 1) await session.next();
+  await stepOnWorkers(session, 40);
   await session.act({ type: 'crash', node: 2 });
   expect(session.store.getState().storage).toBe('indexeddb');
   const local = await openDesk({ fragment: await session.share() });
@@ -173,11 +175,11 @@ test('a disk exported from a worker, running or crashed, is the one that the sam
 
 test('a worker that fails is replaced, and the run goes on as if nothing had happened', async () => {
   const { session } = await openDesk({ room: room() });
-  for (let i = 0; i < 30; i += 1) await session.next();
+  await stepOnWorkers(session, 30);
   const before = new Set(running);
   const [victim] = before;
   victim?.dispatchEvent(new ErrorEvent('error'));
-  for (let i = 0; i < 60; i += 1) await session.next();
+  await stepOnWorkers(session, 60);
   const { head, notice } = session.store.getState();
   expect(running.size).toBe(5);
   expect([...running].filter((worker) => before.has(worker))).toEqual([]);
@@ -191,7 +193,7 @@ test('after a reload every database holds what the frames say is durable; one th
   const storage = memoryStorage();
   const first = await openDesk({ storage, room: room(identity), fragment: '#leader-crash?step=200' });
   await first.session.act({ type: 'heal-all' });
-  for (let i = 0; i < 40; i += 1) await first.session.next();
+  await stepOnWorkers(first.session, 40);
   await first.session.settled();
   first.session.dispose();
 
@@ -199,7 +201,7 @@ test('after a reload every database holds what the frames say is durable; one th
   const second = await openDesk({ storage, room: room(again), fragment: first.address.read() });
   expect(shown(second.session)).toEqual(shown(first.session));
   expect(second.session.store.getState()).toMatchObject({ notice: null, storage: 'indexeddb' });
-  for (let i = 0; i < 40; i += 1) await second.session.next();
+  await stepOnWorkers(second.session, 40);
   second.session.dispose();
 
   await deleteDatabase(databaseName(identity, 3));
