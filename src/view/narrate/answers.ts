@@ -126,8 +126,7 @@ export function narrateHeartbeatAnswer(scene: Scene, message: Message): Narratio
   const reads = answers + frame.facts.filter((fact) => fact.type === 'ReadServed').length;
   const resends = sentNow(frame, id).some((flight) => flight.message.entries.length > 0 && flight.message.type === 'MsgApp');
   if (resends && reads === 0) {
-    const narration = say(t.heartbeatAnswer(message.from, id), reasons.lacksEntries(message.from), sentTo(scene, message.from));
-    return { ...narration, result: t.sendsAgain(leaderName(scene), [message.from]) };
+    return say(t.sendsAgain(leaderName(scene), [message.from]), reasons.lacksEntries(message.from), sentTo(scene, message.from));
   }
   const paused = (node: NodeView | undefined) => node?.progress.find((peer) => peer.id === message.from)?.paused === true;
   const effect = sentences(

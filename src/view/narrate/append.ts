@@ -1,6 +1,7 @@
 /** Narrates AppendEntries, heartbeats and snapshots at the follower. */
 import type { Message } from '#raft';
 import { lastIndexOf } from '#sim';
+import { namedType } from '../frame/looks.ts';
 import type { FactOf, Narration, Scene } from './scene.ts';
 import { appended, commitText, factOf, isFigure2, say, sentNow, writeName } from './scene.ts';
 import { narrateHigherTerm, sentences } from './terms.ts';
@@ -17,7 +18,9 @@ export function narrateAppend(scene: Scene, message: Message): Narration {
   }
   const fits = reasons.fits(message.index, message.logTerm);
   const last = message.index + message.entries.length;
-  return narrateNewEntries(scene, fits) ?? narrateNews(scene, message) ?? say(t.agrees(id, message.from, last), fits, reasons.knewSo());
+  return (
+    narrateNewEntries(scene, message, fits) ?? narrateNews(scene, message) ?? say(t.agrees(id, message.from, last), fits, reasons.knewSo())
+  );
 }
 
 function narrateRejected(scene: Scene, { from, index, ownTerm, logTerm }: FactOf<'AppendRejected'>): Narration {
@@ -29,20 +32,21 @@ function narrateRejected(scene: Scene, { from, index, ownTerm, logTerm }: FactOf
 }
 
 /** `fits`: the sentence about the consistency check. Returns undefined if the log has not changed. */
-function narrateNewEntries(scene: Scene, fits: string): Narration | undefined {
+function narrateNewEntries(scene: Scene, { from }: Message, fits: string): Narration | undefined {
   const { t, id, text } = scene;
   const [so, effect] = [isFigure2(scene) ? undefined : text.reasons.acceptedSo(), commitText(scene)];
   const conflict = factOf(scene, 'ConflictFound');
   if (conflict !== undefined && conflict.existingTerm !== 0) {
     const because = t.replacesBecause(conflict.index, conflict.existingTerm, conflict.conflictingTerm);
-    return { what: t.replaces(id, conflict.index), because, so, effect };
+    return { what: t.replaces(id, conflict.index, from), because, so, effect };
   }
   const fresh = appended(scene);
   return fresh && { what: t.appends(id, fresh.from, fresh.to, writeName(scene, fresh.from, fresh.to)), because: fits, so, effect };
 }
 
 /** Narrates a message without new entries that brings a commit index or announces a leader; undefined if it does neither. */
-function narrateNews(scene: Scene, { from, term, commit }: Message): Narration | undefined {
+function narrateNews(scene: Scene, message: Message): Narration | undefined {
+  const { from, term, commit } = message;
   const { t, id, before, after, text } = scene;
   if (before === undefined || after === undefined) return undefined;
   if (after.commit > before.commit) {
@@ -53,7 +57,9 @@ function narrateNews(scene: Scene, { from, term, commit }: Message): Narration |
   // Figure 2 takes the minimum of leaderCommit and the last new entry, which can be lower than the old commit index.
   if (after.commit < before.commit) return say(t.lowersCommit(id, after.commit), text.reasons.followerCommit(commit, after.commit));
   if (before.state === 'StateLeader') return narrateHigherTerm(scene);
-  return before.lead === from && before.term === term ? undefined : say(t.follows(id, from, term), text.reasons.onlyLeaderSends());
+  return before.lead === from && before.term === term
+    ? undefined
+    : say(t.follows(id, from, term), text.reasons.onlyLeaderSends(text.messageName(namedType(message))));
 }
 
 /** MsgHeartbeat. In Figure 2 it is an AppendEntries, and can fail the consistency check. */

@@ -28,7 +28,9 @@ export function narrateCommand(scene: Scene, event: CommandEvent): Narration {
   const because = isRefused ? scene.text.reasons.onlyLeaderAccepts() : (dropReason(scene) ?? (event.by && scene.t.byPlacement()));
   const narration = say(what, because, SO[command.type]?.(scene));
   const proposal = scene.before?.state === 'StateLeader' ? proposalResult(scene) : undefined;
-  if (proposal === undefined || command.type === 'request') return { ...narration, ...proposal };
+  if (proposal === undefined) return narration;
+  if (command.type === 'request')
+    return { ...narration, ...proposal, cause: scene.text.reasons.fromClient(opText(scene.text, command.op)) };
   return { ...narration, effect: proposal.result };
 }
 

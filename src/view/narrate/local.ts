@@ -29,7 +29,11 @@ export function narrateTimer(scene: Scene): Narration {
   const sends = isStale ? t.staleHeartbeatsSent(id, after.term) : t.heartbeatsSent(id, beats);
   const repeat = isFigure2(scene) ? narrateRepeat(scene) : undefined;
   if (repeat !== undefined) return repeat;
-  if (beats > 0) return { ...say(sends, sentences(scene, reasons.leaderTick(), check), t.heartbeatsSo()), effect: newCommitText(scene) };
+  if (beats > 0)
+    return {
+      ...say(sends, sentences(scene, reasons.leaderTick(), check), t.heartbeatsSo()),
+      effect: sentences(scene, newCommitText(scene), lostEntriesText(scene)),
+    };
   // An etcd server handles its clients' requests on its own timer.
   const request = after?.server === undefined ? reasons.timerDue() : reasons.serverRequest();
   const [fresh, [sent]] = [appended(scene), sentNow(frame, id)];
@@ -51,11 +55,16 @@ function narrateRepeat(scene: Scene): Narration | undefined {
   return { ...say(t.sendsAgain(leaderName(scene), receivers), text.reasons.repeats()), effect: newCommitText(scene) };
 }
 
-/** Mentions the commit index in the messages just sent, if it is news to a receiver. */
+function lostEntriesText({ frame, id, text }: Scene): string | undefined {
+  const lost = sentNow(frame, id).filter(({ status, message }) => status === 'lost' && message.entries.length > 0);
+  return lost.length === 0 ? undefined : text.reasons.entriesLost([...new Set(lost.map(({ message }) => message.to))]);
+}
+
+/** Mentions the commit index in the heartbeats just sent, if it is news to a receiver. */
 function newCommitText({ frame, id, text }: Scene): string | undefined {
   const isNews = ({ to, commit }: Message): boolean =>
     frame.nodes.some((node) => node.id === to && node.health === 'up' && node.commit < commit);
-  const news = sentNow(frame, id).find(({ status, message }) => status !== 'lost' && isNews(message));
+  const news = sentNow(frame, id).find(({ status, message }) => status !== 'lost' && message.entries.length === 0 && isNews(message));
   return news && text.reasons.announcesCommit(news.message.commit);
 }
 

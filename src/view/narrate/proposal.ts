@@ -10,6 +10,9 @@ export function proposalResult(scene: Scene): Pick<Narration, 'result' | 'effect
   if (fresh === undefined || after === undefined) return undefined;
   const sent = sentNow(frame, id).filter(({ copyOf, message }) => copyOf === 0 && message.entries.at(-1)?.index === lastIndexOf(after.log));
   const blocked = sent.filter(({ lostBy }) => lostBy === 'cut').map(({ message }) => message.to);
+  const probed = after.progress.filter(
+    (peer) => peer.state === 'StateProbe' && peer.paused && sent.every(({ message }) => message.to !== peer.id),
+  );
   const write = writeName(scene, fresh.from, fresh.to);
   return {
     result: t.proposes(leaderName(scene), fresh.from, fresh.to, sent.length, after.progress.filter((peer) => peer.id !== id).length, write),
@@ -17,6 +20,7 @@ export function proposalResult(scene: Scene): Pick<Narration, 'result' | 'effect
       scene,
       commitText(scene) ?? text.reasons.awaitsMajority(),
       blocked.length > 0 ? text.reasons.cutOff(blocked) : undefined,
+      sent.length > 0 && probed.length > 0 ? text.reasons.probing(probed.map((peer) => peer.id)) : undefined,
     ),
   };
 }

@@ -13,6 +13,8 @@ export interface Narration {
   readonly so: string | undefined;
   /** A consequence that matters more than the event, and so becomes the headline of its step. */
   readonly result?: string | undefined;
+  /** The event, worded to follow its `result`. The default is `what`. */
+  readonly cause?: string | undefined;
   /** Consequences that the picture shows. Unlike `so`, they are mentioned without More detail too. */
   readonly effect?: string | undefined;
 }

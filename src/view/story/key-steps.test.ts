@@ -50,7 +50,7 @@ describe.each([{}, PAPER])('%o', (options) => {
         .replace(/(?<!= ?)\d/g, 'N'),
     );
     expect([...new Set(texts)].filter((text) => !/persisted|heartbeats/.test(text))).toEqual([
-      'The leader appends x=7 and sends it to all followers. A client sends put x = 7 to node N. It is not committed until a majority has it.',
+      'The leader appends x=7 and sends it to all followers. The entry is a client’s request, put x = 7. It is not committed until a majority has it.',
       'Node N appends x=7. Its entry N has term N, as on the leader, so the logs match up to there.',
       'The leader learns that node N has x=7. It knows of N copies of entry N, on nodes N and N. A majority is N.',
       'x=7 is committed. A majority has entry N (nodes N, N and N), and it is from the leader’s own term N. The client receives the response to put x = 7: done, old value N.',

@@ -16,7 +16,7 @@ export interface StepText {
 
 /** Describes the event of one frame. `isDetailed`: the reason also lists everything that follows from it. */
 export function stepText(frame: Frame, previous: Frame | undefined, text: Catalogue, isDetailed = false): StepText {
-  const { what, because, so, result, effect, details, outcomes } = narrateParts(frame, previous, text);
+  const { what, because, so, result, cause = what, effect, details, outcomes } = narrateParts(frame, previous, text);
   const { story, screen } = text;
   const join = (...parts: readonly (string | undefined)[]): string | undefined => sentences({ text }, ...parts);
   // The reason of a traced call only lists its arguments, so its effects belong beside it.
@@ -31,7 +31,7 @@ export function stepText(frame: Frame, previous: Frame | undefined, text: Catalo
   }
   if (loss !== undefined)
     return { headline: story.sentence(loss), reason: join(fate, result, what, isDetailed ? reason : effect, outcomes) };
-  return { headline: result ?? what, reason: join(result && what, reason, outcomes) };
+  return { headline: result ?? what, reason: join(result && cause, reason, outcomes) };
 }
 
 /** Describes a step to someone who moves by key events: a decision and its disk write are one step, and other nodes' waits are named. */

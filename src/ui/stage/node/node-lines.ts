@@ -52,7 +52,7 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
   const few = wording.few || detail === 'small';
   const { node, role, majority, standing } = model;
   const { title, facts } = wordsOf({ ...wording, few }, model);
-  const isNews = facts.length > 0 && standing !== undefined;
+  const isNews = standing !== undefined && facts[0] === wording.text.stage.leader[standing];
   // A recorded run has no logs beside its ring.
   const cells = detail === 'full' && !few && wording.setup.logs !== undefined ? stripLength(node) : 0;
   const values = wording.withValues && node.health === 'up' ? [...node.pairs].slice(0, 2).map(([key, value]) => `${key} = ${value}`) : [];
@@ -81,7 +81,8 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   if (standing !== undefined) {
     if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.stale] : [] };
     // Under an incomplete tally, "can commit" would read as a contradiction.
-    if (standing === 'can-commit' && majority !== undefined) return { title: stage.leader.of(node.term), facts: [] };
+    if (standing === 'can-commit' && majority !== undefined)
+      return { title: stage.leader.of(node.term), facts: [text.ring.majority.of[majority.of](majority.index)] };
     return { title: stage.leader.of(node.term), facts: [stage.leader[standing]] };
   }
   const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;

@@ -116,7 +116,7 @@ export const EVENTS_EN = {
 
   appends: (node: NodeId, from: Index, to: Index, write?: string) => `Node ${node} appends ${entries(from, to, write)}.`,
   sendsAgain: (subject: string, ids: readonly NodeId[]) => `${subject} sends unacknowledged entries to ${list(ids)}.`,
-  replaces: (node: NodeId, from: Index) => `Node ${node} overwrites its log starting at entry ${from}.`,
+  replaces: (node: NodeId, from: Index, leader: NodeId) => `Node ${node} overwrites its log with node ${leader}’s, from entry ${from}.`,
   replacesBecause: (index: Index, own: Term, leaders: Term) =>
     `Entry ${index} conflicts: its term is ${own} here and ${leaders} on the leader. Followers adopt the leader’s entries.`,
   agrees: (node: NodeId, leader: NodeId, index: Index) =>
@@ -234,7 +234,7 @@ export const EVENTS_EN = {
     `Its latest entries were not on disk yet, so its log ${last.index === 0 ? 'is empty' : `ends at entry ${last.index}`}.`,
   crashLosesCommit: () => 'It forgets its latest commit index, which a node learns again after a restart.',
   restartReason: (term: Term, commit: Index) =>
-    `It loads term ${term}, its vote and its log from disk, and starts as a follower with commit index ${commit}.`,
+    `It loads term ${term}, its vote and its log from disk, and starts as a follower with ${commit === 0 ? '' : 'its last saved '}commit index ${commit}.`,
   restart: (node: NodeId) => `Node ${node} restarts.`,
   pause: (node: NodeId) => `Node ${node} is paused.`,
   pauseSo: () => 'Messages to it are queued.',

@@ -99,7 +99,7 @@ export const REASONS_EN = {
   newer: (from: NodeId, theirs: Term, own: Term) => `Node ${from}’s message has a higher term (${theirs}) than its own (${own}).`,
   newerSo: () => 'A node that sees a higher term adopts it and becomes a follower.',
   candidateFollows: (leader: NodeId, term: Term) => `Node ${leader} has won term ${term}, so this candidate becomes a follower.`,
-  onlyLeaderSends: () => 'Only the leader of a term sends such a message.',
+  onlyLeaderSends: (name: string) => `It has received that node’s ${name} message, which only the leader of a term sends.`,
   sentBeforeCrash: (from: NodeId) => `Node ${from} sent the message before it went down.`,
 
   // Appends.
@@ -141,6 +141,9 @@ export const REASONS_EN = {
   commitsLater: () => 'The followers learn the commit index from the leader’s next message.',
   announcesCommit: (index: Index) => `This round also announces commit index ${index}.`,
   repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
+  fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
+  probing: (ids: readonly NodeId[]) => `For ${some(ids)}, the leader first awaits a reply.`,
+  entriesLost: (ids: readonly NodeId[]) => `Its entries for ${some(ids)} are lost on the way.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {
@@ -166,7 +169,7 @@ export const REASONS_EN = {
   timerReset: () => 'Its election timer is reset.',
   timerContinues: () => 'Its election timer is not reset.',
   alive: (from: NodeId) => `The reply is from the leader’s current term, so node ${from} is still its follower.`,
-  lacksEntries: (from: NodeId) => `Node ${from} is reachable, but has not acknowledged the whole log.`,
+  lacksEntries: (from: NodeId) => `Node ${from} has replied to a heartbeat, but has not acknowledged the whole log.`,
   aliveSo: () => 'Nothing else changes.',
   unpaused: (to: NodeId) => `Replication to node ${to} resumes.`,
   readsConfirmed: (reads: number) =>

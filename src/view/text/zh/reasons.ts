@@ -65,7 +65,7 @@ const VOTES = {
   newer: (from, theirs, own) => `节点 ${from} 的消息的任期（${theirs}）高于它自己的任期（${own}）。`,
   newerSo: () => '节点发现更高的任期时，会更新任期并成为跟随者。',
   candidateFollows: (leader, term) => `节点 ${leader} 已赢得任期 ${term}，因此该候选人成为跟随者。`,
-  onlyLeaderSends: () => '只有该任期的领导者才会发送这种消息。',
+  onlyLeaderSends: (name) => tight(`它收到了对方的 ${name} 消息，而只有该任期的领导者才会发送这种消息。`),
   sentBeforeCrash: (from) => `这条消息是节点 ${from} 在宕机之前发出的。`,
 } satisfies Partial<Reasons>;
 
@@ -101,6 +101,9 @@ const APPENDS = {
   commitsLater: () => '跟随者从领导者的下一条消息得知提交索引。',
   announcesCommit: (index) => `这一轮还告知提交索引为 ${index}。`,
   repeats: () => '每次心跳时，领导者都会重发跟随者尚未确认的条目。',
+  fromClient: (what) => `该条目来自客户端的请求：${what}。`,
+  probing: (ids) => tight(`${some(ids)} 须先响应之前的消息。`),
+  entriesLost: (ids) => tight(`发给${some(ids)} 的条目丢失了。`),
   awaitsMajority: () => '多数派拥有它之后才能提交。',
   cutOff: (ids) => tight(`通往${some(ids)} 的链路已断开。`),
   commitsTell: (_count, applied) => (applied ? '领导者将其应用，并通知跟随者。' : '领导者稍后将其应用，并通知跟随者。'),
@@ -120,7 +123,7 @@ const APPENDS = {
   timerReset: () => '它的选举计时器被重置。',
   timerContinues: () => '它的选举计时器不重置。',
   alive: (from) => `该响应来自领导者的当前任期，说明节点 ${from} 仍是它的跟随者。`,
-  lacksEntries: (from) => `节点 ${from} 可以连通，但尚未确认全部日志。`,
+  lacksEntries: (from) => `节点 ${from} 响应了心跳，但尚未确认全部日志。`,
   aliveSo: () => '其他状态不变。',
   unpaused: (to) => `恢复向节点 ${to} 复制日志。`,
 } satisfies Partial<Reasons>;
