@@ -68,13 +68,18 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(/#v1\//);
   await page.keyboard.press('Escape');
 
+  // The step back may have ended before the node's restart.
+  await cluster.button('Next event').tap();
+  await shows(cluster.node(leader), /follower/)();
+
   // On its side: the sentence and the panel that a touch opens stand beside the picture, and nothing has to be scrolled to.
   await page.setViewportSize({ width: 844, height: 390 });
   // After a resize, the ring is measured again and its nodes move.
-  await expect(async () => {
-    await tapNode(leader);
-    await expect(cluster.node(leader)).toHaveAttribute('aria-pressed', 'true', { timeout: 2_000 });
-  }).toPass({ timeout: 15_000 });
+  await page.evaluate(async () => {
+    for (let stillFrames = 0; stillFrames < 5; stillFrames = document.getAnimations().length === 0 ? stillFrames + 1 : 0)
+      await new Promise(requestAnimationFrame);
+  });
+  await tapNode(leader);
   await expect(panel.getByRole('button', { name: 'Crash', exact: true }).first()).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('region', { name: 'What just happened' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });
