@@ -46,8 +46,7 @@ self.addEventListener('fetch', (event) => {
 });
 
 async function activate(): Promise<void> {
-  await attempt(clearChoice());
-  await attempt(removeOtherCopies());
+  await attempt(clearChoice().finally(removeOtherCopies));
   await self.clients.claim();
 }
 
@@ -210,8 +209,8 @@ async function download(url: string): Promise<Response | CopyProblem> {
 }
 
 async function report(problem: CopyProblem | undefined): Promise<CopyReport> {
-  const hasOlderCopy = problem !== undefined && (await attempt(fromAnyCopy(PAGE))) !== undefined;
-  return { build: BUILD, problem, hasOlderCopy, isChosen: await isChosen(CACHE) };
+  const [olderPage, chosen] = await Promise.all([problem && attempt(fromAnyCopy(PAGE)), isChosen(CACHE)]);
+  return { build: BUILD, problem, hasOlderCopy: olderPage !== undefined, isChosen: chosen };
 }
 
 // Changing builds

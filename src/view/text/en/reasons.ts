@@ -143,7 +143,7 @@ export const REASONS_EN = {
   repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
   probing: (ids: readonly NodeId[]) => `For ${some(ids)}, the leader first awaits a reply.`,
-  entriesLost: (ids: readonly NodeId[]) => `Its entries for ${some(ids)} are lost on the way.`,
+  entriesLost: (ids: readonly NodeId[]) => `Its entries for ${some(ids)} are lost in the network.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {
