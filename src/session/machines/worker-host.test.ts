@@ -42,3 +42,21 @@ test('a long past takes a worker longer than anybody waits for an answer, and it
   expect([await begun(40), troubles]).toEqual([true, []]);
   expect([await begun(10_000), troubles]).toEqual([false, ['machine-silent']]);
 });
+
+test('a worker closes its database before it is terminated', async () => {
+  const calls = [];
+  vi.stubGlobal(
+    'Worker',
+    vi.fn().mockImplementation(function worker() {
+      const { port1, port2 } = new MessageChannel();
+      expose({ open: () => undefined, exportFiles: () => new Map(), close: () => void calls.push('close') }, port2);
+      const terminate = () => {
+        calls.push('terminate');
+        port1.close();
+      };
+      return Object.assign(port1, { terminate });
+    }),
+  );
+  await new WorkerHost(nodeConfig(DEFAULT_SETUP, 1), 'database', undefined, () => {}).files();
+  await expect.poll(() => calls).toEqual(['close', 'terminate']);
+});

@@ -10,6 +10,9 @@ import { sameFiles } from './same-files.ts';
  */
 const PATIENCE = 10_000;
 
+/** How long a worker may take to close its database, in milliseconds. */
+const SHUTDOWN_TIMEOUT = 1_000;
+
 /** Inputs of a machine's past that are one question: patience is with each, so a long past needs only a worker that goes on. */
 const PIECE = 200;
 
@@ -84,7 +87,7 @@ export class WorkerHost implements MachineHost {
   }
 
   close(): void {
-    this.#process?.end();
+    this.#process?.shutDown();
     this.#process = undefined;
   }
 
@@ -112,7 +115,8 @@ export class WorkerHost implements MachineHost {
     if (this.#database === null) return true;
     this.#filesAtCrash = await this.#process?.ask((node) => node.exportFiles());
     if (this.#filesAtCrash === undefined) return false;
-    this.close();
+    this.#process?.end();
+    this.#process = undefined;
     return true;
   }
 }
@@ -160,6 +164,19 @@ class NodeProcess {
       this.#giveUp = () => settle(undefined);
       call(node).then(settle, (error: unknown) => this.#fail(troubleOf(error)));
     });
+  }
+
+  /** Closes the database before it ends the worker. WebKit otherwise keeps the connection, which blocks deleting the database. */
+  shutDown(): void {
+    if (this.#dead) return;
+    this.#dead = true;
+    this.#giveUp();
+    const timer = setTimeout(() => this.end(), SHUTDOWN_TIMEOUT);
+    const end = (): void => {
+      clearTimeout(timer);
+      this.end();
+    };
+    this.#node?.close().then(end, end);
   }
 
   end(): void {
