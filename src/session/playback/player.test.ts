@@ -69,3 +69,14 @@ test.each(['next', 'stepToKeyEvent'])('%s during a command in the past takes eff
   expect(session.store.getState().steppedFrom).toBe(41);
   session.dispose();
 });
+
+test('a step back waits for the steps forward that were requested before it', async () => {
+  const { session } = await openDesk();
+  const start = session.store.getState().head;
+  session.seek(start);
+  for (let press = 0; press < 3; press++) void session.next();
+  session.previous();
+  await session.idle();
+  expect(session.store.getState()).toMatchObject({ cursor: start + 2, head: start + 3 });
+  session.dispose();
+});

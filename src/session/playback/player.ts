@@ -54,7 +54,7 @@ export class Player {
   /** Incremented by every navigation request. A search ends when it changes. */
   #requestCount = 0;
 
-  /** The steps to key events that are waiting in the queue or making events. */
+  /** The steps that are waiting in the queue or making events. */
   #queuedSteps = 0;
 
   readonly #pacer: Pacer;
@@ -142,8 +142,8 @@ export class Player {
 
   /** One event forward; at the head it is made. */
   async next(): Promise<void> {
-    if (!this.isAtHead() && !this.#isRebuilding()) return this.#stepTo(this.#nextInRegion(1));
-    return this.#queue.enqueue(async () => {
+    if (this.#queuedSteps === 0 && !this.isAtHead() && !this.#isRebuilding()) return this.#stepTo(this.#nextInRegion(1));
+    return this.#enqueueStep(async () => {
       if (!this.isAtHead()) return this.#stepTo(this.#nextInRegion(1));
       const last = this.#run.head() + EVENTS_PER_TURN;
       let result = await this.#run.step();
@@ -154,17 +154,24 @@ export class Player {
 
   /** One event back. */
   previous(): void {
-    this.#stepTo(this.#nextInRegion(-1));
+    if (this.#queuedSteps === 0) this.#stepTo(this.#nextInRegion(-1));
+    else void this.#enqueueStep(() => this.#stepTo(this.#nextInRegion(-1)));
   }
 
-  /** Goes to the adjacent key event. Presses that arrive while events are being made take effect afterwards, in their order. */
+  /** Goes to the adjacent key event. */
   async stepToKeyEvent(direction: 1 | -1): Promise<void> {
     if (this.#queuedSteps === 0 && !this.#isRebuilding() && this.#stepWithinRun(direction)) return;
+    await this.#enqueueStep(async () => {
+      if (!this.#stepWithinRun(direction)) await this.#stepBeyondRun();
+    });
+  }
+
+  /** Queues a step, so that presses that arrive while events are being made take effect afterwards, in their order. */
+  #enqueueStep(step: () => Promise<void> | void): Promise<void> {
     this.#queuedSteps += 1;
-    await this.#queue.enqueue(async () => {
+    return this.#queue.enqueue(async () => {
       try {
-        if (this.#stepWithinRun(direction)) return;
-        await this.#stepBeyondRun();
+        await step();
       } finally {
         this.#queuedSteps -= 1;
       }
