@@ -52,7 +52,10 @@ function narrateRepeat(scene: Scene): Narration | undefined {
   const messages = shown.flatMap(({ message }) => (message.entries.length > 0 ? message : []));
   if (messages.length === 0) return undefined;
   const receivers = messages.map(({ to }) => to).sort((a, b) => a - b);
-  return { ...say(t.sendsAgain(leaderName(scene), receivers), text.reasons.repeats()), effect: newCommitText(scene) };
+  const term = messages[0]?.term ?? 0;
+  const isOutdated = frame.nodes.some((node) => node.term > term);
+  const because = sentences(scene, isOutdated ? text.reasons.stillLeads(term) : undefined, text.reasons.repeats());
+  return { ...say(t.sendsAgain(leaderName(scene), receivers), because), effect: newCommitText(scene) };
 }
 
 function lostEntriesText({ frame, id, text }: Scene): string | undefined {

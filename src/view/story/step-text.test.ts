@@ -58,7 +58,7 @@ const CLAIMS = [
       message.index === from - 1 && entryAt(node(id).log, to).term === message.entries.at(-1).term,
   ],
   [
-    /^Node (\d+) overwrites its log with node \d+’s, from entry (\d+)/,
+    /^Node (\d+) overwrites conflicting entries with node \d+’s, from entry (\d+)/,
     ({ node, was }, [id, index]) => entryAt(was(id).log, index).term !== entryAt(node(id).log, index)?.term,
   ],
   [

@@ -100,7 +100,7 @@ export const EVENTS_EN = {
   refusalCounted: (node: NodeId, from: NodeId, pre: boolean) =>
     `Node ${node} learns that node ${from} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
   wins: (node: NodeId, term: Term) => `Node ${node} wins the election and becomes leader of term ${term}.`,
-  winsSo: (isAlone: boolean) => `It appends a no-op entry for its term${isAlone ? '' : ' and replicates it'}.`,
+  winsSo: (isAlone: boolean) => `It appends${isAlone ? '' : ' and sends'} an empty no-op entry, to have one of its own term to commit.`,
   announces: () => 'It announces itself with heartbeats.',
   leader: (node: NodeId, isSole: boolean) => (isSole ? 'The leader' : `Node ${node}`),
   stepsDown: (node: NodeId, term: Term) => `Node ${node} sees term ${term} and steps down.`,
@@ -116,7 +116,8 @@ export const EVENTS_EN = {
 
   appends: (node: NodeId, from: Index, to: Index, write?: string) => `Node ${node} appends ${entries(from, to, write)}.`,
   sendsAgain: (subject: string, ids: readonly NodeId[]) => `${subject} sends unacknowledged entries to ${list(ids)}.`,
-  replaces: (node: NodeId, from: Index, leader: NodeId) => `Node ${node} overwrites its log with node ${leader}’s, from entry ${from}.`,
+  replaces: (node: NodeId, from: Index, leader: NodeId) =>
+    `Node ${node} overwrites conflicting entries with node ${leader}’s, from entry ${from}.`,
   replacesBecause: (index: Index, own: Term, leaders: Term) =>
     `Entry ${index} conflicts: its term is ${own} here and ${leaders} on the leader. Followers adopt the leader’s entries.`,
   agrees: (node: NodeId, leader: NodeId, index: Index) =>
@@ -232,7 +233,7 @@ export const EVENTS_EN = {
   crashLosesVote: (term: Term) => `Its latest term or vote was not on disk yet; the disk has term ${term}.`,
   crashLosesEntries: (last: EntryId) =>
     `Its latest entries were not on disk yet, so its log ${last.index === 0 ? 'is empty' : `ends at entry ${last.index}`}.`,
-  crashLosesCommit: () => 'It forgets its latest commit index, which a node learns again after a restart.',
+  crashLosesCommit: () => 'It forgets its latest commit index, which was not on disk but can be learned again.',
   restartReason: (term: Term, commit: Index) =>
     `It loads term ${term}, its vote and its log from disk, and starts as a follower with ${commit === 0 ? '' : 'its last saved '}commit index ${commit}.`,
   restart: (node: NodeId) => `Node ${node} restarts.`,

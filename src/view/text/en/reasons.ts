@@ -111,7 +111,7 @@ export const REASONS_EN = {
     `The message starts after entry ${index}, but all entries up to ${commit} are already committed here.`,
   alreadyCommittedSo: (commit: Index) => `It replies that its log matches up to entry ${commit}.`,
   missing: (index: Index, last: Index) =>
-    `The preceding entry ${index} is missing; its log ${last === 0 ? 'is empty' : `ends at entry ${last}`}.`,
+    `The message continues after entry ${index}, but this node’s log ${last === 0 ? 'is empty' : `ends at entry ${last}`}.`,
   mismatch: (index: Index, own: Term, theirs: Term) =>
     `The preceding entry ${index} has term ${own} here and term ${theirs} on the leader.`,
   hint: (index: Index, term: Term) =>
@@ -123,7 +123,7 @@ export const REASONS_EN = {
   refusedHint: (hint: EntryId) =>
     `The reply’s hint is ${hint.index === 0 ? 'the start of the log' : `entry ${hint.index}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
   refusedStale: (from: NodeId) => `The reply is outdated: the leader has since moved to another position in node ${from}’s log.`,
-  probes: (next: Index) => `It goes back until the logs match: it lowers nextIndex to ${next} and retries from there.`,
+  probes: (next: Index) => `It goes back until the logs match: it lowers nextIndex, the first entry to send, to ${next} and retries.`,
   ackNews: (from: NodeId, match: Index) => `Node ${from}’s matchIndex is now ${match}.`,
   ackNothingNew: (from: NodeId, match: Index) =>
     match === 0 ? 'The reply acknowledges no entry.' : `It already knew that node ${from} has its log up to entry ${match}.`,
@@ -140,10 +140,11 @@ export const REASONS_EN = {
   },
   commitsLater: () => 'The followers learn the commit index from the leader’s next message.',
   announcesCommit: (index: Index) => `This round also announces commit index ${index}.`,
+  stillLeads: (term: Term) => `It still acts as the leader of term ${term}.`,
   repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
-  probing: (ids: readonly NodeId[]) => `For ${some(ids)}, the leader first awaits a reply.`,
-  entriesLost: (ids: readonly NodeId[]) => `Its entries for ${some(ids)} are lost in the network.`,
+  probing: (ids: readonly NodeId[]) => `It skips ${some(ids)}: an earlier message is unanswered.`,
+  entriesLost: (ids: readonly NodeId[]) => `To ${some(ids)} it sends entries instead, which are lost.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {
