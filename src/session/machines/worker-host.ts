@@ -36,6 +36,8 @@ export class WorkerHost implements MachineHost {
   readonly #patience: number | undefined;
   readonly #onTrouble: (trouble: Trouble) => void;
   #process: NodeProcess | undefined;
+  /** The worker that was last asked to shut down. */
+  #closing: NodeProcess | undefined;
   /** The durable files at the node's last crash. The next worker must find them in the database. */
   #filesAtCrash: DiskFiles | undefined;
 
@@ -88,6 +90,14 @@ export class WorkerHost implements MachineHost {
 
   close(): void {
     this.#process?.shutDown();
+    this.#closing = this.#process ?? this.#closing;
+    this.#process = undefined;
+  }
+
+  /** Ends the worker at once, without waiting for it to close its database. */
+  terminate(): void {
+    this.#closing?.end();
+    this.#process?.end();
     this.#process = undefined;
   }
 
@@ -115,8 +125,7 @@ export class WorkerHost implements MachineHost {
     if (this.#database === null) return true;
     this.#filesAtCrash = await this.#process?.ask((node) => node.exportFiles());
     if (this.#filesAtCrash === undefined) return false;
-    this.#process?.end();
-    this.#process = undefined;
+    this.terminate();
     return true;
   }
 }

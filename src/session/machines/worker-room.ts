@@ -74,7 +74,7 @@ class WorkerRoom implements MachineRoom {
   }
 
   dispose(): void {
-    for (const host of this.#hosts) host.close();
+    for (const host of this.#hosts) host.terminate();
     this.#hosts.clear();
   }
 
