@@ -3,7 +3,7 @@ import type { NodeId, Term } from '#raft';
 import type { NodeView } from '#sim';
 import { decides, type Half, halvesOf, TICK_PER_MILLE } from '#sim';
 import type { Narration, Scene } from './scene.ts';
-import { factOf, isFigure2, say, sentNow } from './scene.ts';
+import { appended, factOf, isFigure2, say, sentNow } from './scene.ts';
 
 /** The frame began an election (by timer, by hand, by a leader's hand-over), or could not; undefined when it did neither. */
 export function narrateCampaign(scene: Scene): Narration | undefined {
@@ -38,7 +38,8 @@ export function narrateWin(scene: Scene, voter: NodeId): Narration {
   const halves = before === undefined ? [] : grantedVotes(before, voter);
   const isAlone = halves.every(({ voters }) => voters.length === 1 && voters[0] === id);
   const reason = decides(halves) ? text.reasons.wins(halves) : text.reasons.winsWithoutMajority(halves);
-  const effect = isFigure2(scene) ? (isAlone ? undefined : t.announces()) : t.winsSo(isAlone);
+  const noOp = appended(scene);
+  const effect = isFigure2(scene) ? (isAlone ? undefined : t.announces()) : noOp && t.winsSo(isAlone, noOp.from);
   return { ...say(t.wins(id, after?.term ?? 0), isAlone ? t.standsAlone() : reason), effect };
 }
 

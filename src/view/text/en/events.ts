@@ -100,7 +100,8 @@ export const EVENTS_EN = {
   refusalCounted: (node: NodeId, from: NodeId, pre: boolean) =>
     `Node ${node} learns that node ${from} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
   wins: (node: NodeId, term: Term) => `Node ${node} wins the election and becomes leader of term ${term}.`,
-  winsSo: (isAlone: boolean) => `It appends${isAlone ? '' : ' and sends'} an empty no-op entry, to have one of its own term to commit.`,
+  winsSo: (isAlone: boolean, index: Index) =>
+    `It appends${isAlone ? '' : ' and sends'} entry ${index}, a no-op: committing it commits any earlier entries.`,
   announces: () => 'It announces itself with heartbeats.',
   leader: (node: NodeId, isSole: boolean) => (isSole ? 'The leader' : `Node ${node}`),
   stepsDown: (node: NodeId, term: Term) => `Node ${node} sees term ${term} and steps down.`,
