@@ -2,10 +2,11 @@
 import { Random } from '#raft';
 import { decodeLink, presetScenario, runScenario } from '#scenario';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { duplicate } from '../support/duplicate-tab.ts';
 import { expect, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
 
-test('commands, undo, reloads, failed workers and deleted databases change no hash', async ({ page }) => {
+test('commands, undo, reloads, second tabs, failed workers and deleted databases change no hash', async ({ page }) => {
   const [cluster, random] = [new ClusterPage(page), new Random(Number(process.env.FLOTILLA_SEED ?? 1))];
   await cluster.open('#calm-election?step=40');
   const devtools = await page.context().newCDPSession(page);
@@ -36,7 +37,14 @@ test('commands, undo, reloads, failed workers and deleted databases change no ha
       ?.evaluate(() => reportError(new Error('planted worker failure')))
       .catch(() => {});
   const reload = () => page.reload().then(() => cluster.settled());
-  const faults = [failWorker, deleteDatabases, reload, () => press('Control+z'), () => press(`${1 + random.below(5)}`, 'k')];
+  const openSecondTab = async () => {
+    const second = await duplicate(page.context(), page);
+    await expect(second.page.getByText('this tab is read-only')).toBeVisible();
+    expect([await second.hash(), nodeWorkers(second.page).length]).toEqual([await cluster.hash(), 0]);
+    await second.page.close();
+    await page.bringToFront();
+  };
+  const faults = [failWorker, deleteDatabases, reload, openSecondTab, () => press('Control+z'), () => press(`${1 + random.below(5)}`, 'k')];
   for (const fault of [...faults, ...faults]) {
     await press('.', '.', '.');
     await cluster.settled();
