@@ -1,6 +1,6 @@
 /** How far a candidate or a leader is from a majority, by what that node itself knows. */
 import type { BreakId, ConfState, Index, NodeId } from '#raft';
-import { decides, entryAt, type Frame, type Half, lastIndexOf, type NodeView, nodeOf, quorumSizeWith } from '#sim';
+import { decides, entryAt, type Frame, type Half, halvesOf, lastIndexOf, type NodeView, nodeOf, quorumSizeWith } from '#sim';
 
 export interface Majority {
   readonly of: 'votes' | 'pre-votes' | 'copies';
@@ -46,9 +46,8 @@ function grantors({ votes }: NodeView): readonly NodeId[] {
   return votes.filter(({ granted }) => granted).map(({ id }) => id);
 }
 
-function count({ voters, votersOutgoing }: ConfState, ids: readonly NodeId[], broken: readonly BreakId[]): readonly Half[] {
-  const sets = votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters];
-  return sets.map((set) => ({ voters: set, have: set.filter((id) => ids.includes(id)), needed: quorumSizeWith(broken, set.length) }));
+function count(conf: ConfState, ids: readonly NodeId[], broken: readonly BreakId[]): readonly Half[] {
+  return halvesOf(conf, (id) => ids.includes(id)).map((half) => ({ ...half, needed: quorumSizeWith(broken, half.voters.length) }));
 }
 
 /** The first uncommitted entry of the leader's term. Entries of earlier terms are never committed by counting replicas (§5.4.2). */
