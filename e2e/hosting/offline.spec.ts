@@ -218,6 +218,8 @@ const LATER_LINKS = [
   ['#calm-election?screen=quiz', 'no screen'],
   ['#?lesson=lessons/99-later', 'no lesson'],
   ['#?exercise=later', 'no exercise'],
+  ['#lesson/v2/AAAA', 'made by a newer version'],
+  [`#calm-election?server-logs=${packed([99, []])}`, 'report was made by a later version'],
   [`#calm-election?homework=${packed({ format: 'flotilla-result', version: 99 })}`, 'It was made by a later version'],
   [`#lecture?lecture=${packed({ version: 99 })}`, 'lecture was made by a later version'],
   [`#calm-election?homework=${packed({ format: 'flotilla-assignment', version: 99 })}`, 'It was made by a later version'],

@@ -1,7 +1,17 @@
 /** The entry of the worker that reads logs. It keeps the files, not their text: what is quoted is read again. */
 import { InputError, type InputFile, type InputProgress, openInput, type Source } from '#input';
 import { deflate, inflate } from '#scenario';
-import { lineForm, logsFrom, neutral, type ObservedRun, observedFrames, observedRun, quotesOf, reducedText } from './index.ts';
+import {
+  isLaterReport,
+  lineForm,
+  logsFrom,
+  neutral,
+  type ObservedRun,
+  observedFrames,
+  observedRun,
+  quotesOf,
+  reducedText,
+} from './index.ts';
 import { readInput, type Skipped, saysSomething } from './log-input.ts';
 import type { LogsReply, LogsRequest } from './protocol.ts';
 import type { ReadLogs } from './reader.ts';
@@ -66,7 +76,7 @@ function aroundCause(logs: ReadLogs, { findings: [main] }: Report): string | und
 function open(link: string): void {
   const text = inflate(link, LONGEST_REDUCED);
   const logs = text.ok ? logsFrom(text.value) : undefined;
-  if (logs === undefined) say({ type: 'problem', problem: 'bad-link' });
+  if (logs === undefined) say({ type: 'problem', problem: text.ok && isLaterReport(text.value) ? 'later-version' : 'bad-link' });
   else report(logs);
 }
 

@@ -28,6 +28,6 @@ export type LogsReply =
   /** The facts for a link, and the run that it opens. Undefined: there are too many. */
   | { readonly type: 'link'; readonly link: string | undefined; readonly replay: Replay | undefined }
   /** `no-fit`: no line is built as the person says, and no other one is known. */
-  | { readonly type: 'problem'; readonly problem: 'bad-link' | 'no-fit' }
+  | { readonly type: 'problem'; readonly problem: 'bad-link' | 'later-version' | 'no-fit' }
   /** The input as a whole cannot be read. */
   | { readonly type: 'unreadable'; readonly problem: InputProblem };

@@ -85,6 +85,11 @@ function partOf(value: unknown, kind: Kind, place: (text: string) => number): un
   return { ...rest, cluster: [...cluster] };
 }
 
+/** True if the text of a link starts with a version number that this release does not know yet. */
+export function isLaterReport(text: string): boolean {
+  return Number(/^\[(\d+),/.exec(text)?.[1]) > VERSION;
+}
+
 /** What the text of a link says; undefined: it is none, or has more than its limits. Never throws. */
 export function logsFrom(text: string): ReadLogs | undefined {
   try {

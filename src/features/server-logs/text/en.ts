@@ -24,6 +24,7 @@ export const SERVER_LOGS_EN = {
     empty: (lines: number) =>
       `${count(lines, 'line', 'lines')} read, but none is from etcd or a 6.5840 lab. Open the log of an etcd member.`,
     'no-fit': () => 'No line that matches your format reports a candidate or a leader. Compare the format with a line of the log.',
+    'later-version': () => 'This report was made by a later version of Flotilla.',
     'bad-link': () => 'The link is damaged and its report cannot be read. Ask the sender for a new link.',
     stopped: () => 'The log reader stopped, possibly out of memory. Open only the hours around the incident.',
   },

@@ -22,6 +22,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   problem: {
     empty: (lines) => `读取了 ${lines} 行，但没有一行来自 etcd 或 6.5840 实验。请打开 etcd 成员的日志。`,
     'no-fit': () => '符合该格式的行中没有候选人或领导者的信息。请将格式与日志中的一行对照。',
+    'later-version': () => '此报告由更新版本的 Flotilla 生成。',
     'bad-link': () => '链接已损坏：无法读取其中的报告。请重新索取。',
     stopped: () => '读取日志的 worker 已停止，可能是内存不足。请只打开事故前后几小时的日志。',
   },

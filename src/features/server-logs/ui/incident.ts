@@ -18,7 +18,7 @@ import {
 import { lineFormat } from './line-format.ts';
 
 export type Problem =
-  | { readonly code: 'no-fit' | 'bad-link' | 'stopped' }
+  | { readonly code: 'no-fit' | 'bad-link' | 'later-version' | 'stopped' }
   | { readonly code: 'unreadable'; readonly cause: InputProblem }
   /** The files were read, but give no report. */
   | { readonly code: 'refused'; readonly report: Report };

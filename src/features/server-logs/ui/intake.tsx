@@ -7,6 +7,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { openFile, useWork } from '#ui/kit/files.ts';
 import { KeptFilesNote } from '#ui/kit/recording.ts';
+import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { type IncidentText, LOGS_WORDS } from '../text/index.ts';
 import { refusalText, skippedText } from '../view/index.ts';
@@ -82,7 +83,7 @@ export function Intake() {
       <p>{words.about}</p>
       {problem !== undefined && (
         <p className={styles.problem} role="alert">
-          {problemText(text, problem)}
+          {problemText(text, problem)} {problem.code === 'later-version' && <UpdateOffer />}
         </p>
       )}
       {problem?.code === 'refused' && problem.report.files[0] !== '' && <Accounts report={problem.report} />}
