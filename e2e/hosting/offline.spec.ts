@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { ClusterPage } from '../support/cluster-page.ts';
+import { letAllFall } from '../support/handing.ts';
 import { DIST, StaticSite } from '../support/static-site.ts';
 import { type BrowserContext, expect, type Page, test } from '../support/test.ts';
 import { nodeWorkers } from '../support/workers.ts';
@@ -231,6 +232,15 @@ test('every kind of later link offers the update in its message, also on a host 
   await cluster.follow('#v2/AAAA');
   await expect(page.getByRole('alert')).toContainText('This site has no newer version.');
   await cluster.button('Dismiss').click();
+  for (const [format, message] of [
+    ['flotilla-work', 'The file was made by a newer version'],
+    ['flotilla-trace', 'This trace was written by a newer version'],
+  ]) {
+    await letAllFall(page, { 'later.json': JSON.stringify({ format, version: 99 }) });
+    const status = page.getByRole('status').filter({ hasText: message });
+    await expect(status).toContainText('This site has no newer version.');
+    await status.getByRole('button', { name: 'Dismiss' }).click();
+  }
   publish();
   // Only the fragment changes, so the browser does not look for the update by itself.
   for (const [fragment, message] of LATER_LINKS.toReversed()) {

@@ -20,7 +20,7 @@ export async function restoreWork(file: InputFile, text: Catalogue, say: Work['s
   if (!result.ok) {
     const { problem } = result;
     const cause = problem.code === 'damaged' ? words.damaged(problem.part.slice(0, 80)) : words.problems[problem.code];
-    return say(screen.sentences([cause, words.nothingRestored]), true);
+    return say(screen.sentences([cause, words.nothingRestored]), true, problem.code === 'later-version');
   }
   const outcome = result.items === 0 ? words.empty : result.hasUnsaved ? words.restoredUnsaved : words.restored;
   const notes = [...(result.hasCopies ? [words.restoredCopies] : []), ...(result.hasDropped ? [words.restoredAnswers] : [])];

@@ -1,10 +1,12 @@
 /** Says that a browser may delete stored work, offers to download and restore all of it, and reports conflicts with other tabs. */
+
 import type { ReactNode } from 'react';
 import { writeBackup } from '#page/work/backup.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '../controls/button.tsx';
 import { save } from '../picture/save.ts';
 import { useText } from '../session-context.tsx';
+import { UpdateOffer } from '../text/update-offer.tsx';
 import { DownloadHint, savedText } from './download-hint.tsx';
 import styles from './files.module.css';
 import { Picker } from './picker.tsx';
@@ -40,6 +42,7 @@ export function StoredWork(): ReactNode {
         </div>
         <p aria-live="polite" data-bad={outcome?.bad}>
           {outcome?.text}
+          {outcome?.offersUpdate && <UpdateOffer />}
         </p>
         {outcome !== undefined && <DownloadHint />}
       </details>

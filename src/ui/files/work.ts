@@ -5,12 +5,14 @@ import { useText } from '../session-context.tsx';
 export interface Said {
   readonly text: string;
   readonly bad: boolean;
+  /** The message is about a file of a later version. */
+  readonly offersUpdate?: boolean;
 }
 
 export interface Work {
   readonly said: Said | undefined;
   readonly busy: boolean;
-  say(text: string, bad?: boolean): void;
+  say(text: string, bad?: boolean, offersUpdate?: boolean): void;
   run(task: (stop: AbortSignal) => Promise<void>): Promise<void>;
   stop(): void;
 }
@@ -22,7 +24,7 @@ export function useWork(): Work {
   const running = useRef<AbortController>(undefined);
   const stop = useCallback(() => running.current?.abort(), []);
   useEffect(() => stop, [stop]);
-  const say = useCallback((text: string, bad = false) => setSaid({ text, bad }), []);
+  const say = useCallback((text: string, bad = false, offersUpdate = false) => setSaid({ text, bad, offersUpdate }), []);
   const run = useCallback(
     async (task: (stop: AbortSignal) => Promise<void>) => {
       stop();

@@ -1,10 +1,12 @@
 /** Files that are let fall anywhere on the page. Fetched when the first is dragged over it. */
+
 import { useEffect, useRef, useState } from 'react';
 import { type Source, sourcesOfDrop } from '#input';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useWork } from '../files/work.ts';
 import { useSession, useText } from '../session-context.tsx';
+import { UpdateOffer } from '../text/update-offer.tsx';
 import styles from './drop-zone.module.css';
 import { takeDrop } from './early-drop.ts';
 import { openSources } from './open-file.ts';
@@ -30,7 +32,10 @@ export function DropZone() {
         </div>
       )}
       <div className={styles.said} role="status" data-bad={said?.bad} hidden={said === undefined || said.text === ''}>
-        <p>{said?.text}</p>
+        <p>
+          {said?.text}
+          {said?.offersUpdate && <UpdateOffer />}
+        </p>
         <Button kind="icon" label={screen.dismiss} onClick={dismiss}>
           <Icon name="close" size={16} />
         </Button>

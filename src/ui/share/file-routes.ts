@@ -38,7 +38,7 @@ function single(accepts: (file: InputFile) => boolean, open: (file: InputFile, o
     if (file === undefined) return false;
     const others = [...files, ...skipped].filter((other) => other !== file).map(({ path }) => path);
     const note = others.length === 0 ? [] : [text.share.files.skipped(others)];
-    const sayWithNote: Work['say'] = (sentence, bad) => say(text.screen.sentences([sentence, ...note].filter(Boolean)), bad);
+    const sayWithNote: Work['say'] = (sentence, ...flags) => say(text.screen.sentences([sentence, ...note].filter(Boolean)), ...flags);
     if (rivals.length > 0) say(text.share.files.one, true);
     else await open(file, { ...opening, say: sayWithNote });
     return true;

@@ -10,6 +10,7 @@ import { useWork, type Work } from '../files/work.ts';
 import { save } from '../picture/save.ts';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
 import { openDialog } from '../state/page-dialogs.ts';
+import { UpdateOffer } from '../text/update-offer.tsx';
 import { copyText } from './copy.ts';
 import { EmbedCode } from './embed-code.tsx';
 import { QrCode } from './lazy-qr.ts';
@@ -63,8 +64,9 @@ export function ShareDialog({ onClose, part }: ShareProps) {
         </Button>
       </div>
       {privateOptions}
-      <p className={styles.said} role="status" data-said={said}>
+      <p className={styles.said} role="status" data-said={said} data-bad={work.said?.bad}>
         {work.said?.text ?? (showsEmbed ? '' : said === 'copied' ? share.copied : said === 'by-hand' ? share.copyByHand : '')}
+        {work.said?.offersUpdate && <UpdateOffer />}
       </p>
       {link.length > LONG_LINK && (
         <div className={styles.linkRow}>
@@ -123,9 +125,9 @@ function OpenFile({ work: { say, run }, onOpened }: { readonly work: Work; reado
     run(async (stop) => {
       if (files.length === 0) return;
       let failed = false;
-      const tell: Work['say'] = (sentence, bad = false) => {
+      const tell: Work['say'] = (sentence, bad = false, offersUpdate = false) => {
         failed = bad;
-        say(sentence, bad);
+        say(sentence, bad, offersUpdate);
       };
       await openSources(session, text, sourcesOfFiles(files), tell, stop);
       if (!failed) onOpened();

@@ -1,4 +1,4 @@
-/** Ends a message about a link that this version cannot open: looks for a newer version, and offers it. */
+/** Ends a message about a link or a file that this version cannot open: looks for a newer version, and offers it. */
 import type { ReactNode } from 'react';
 import { lazy } from '../loading/lazy.ts';
 import { createPresence } from '../loading/presence.ts';
@@ -9,5 +9,10 @@ export const UPDATE_OFFER = createPresence();
 
 export function UpdateOffer(): ReactNode {
   UPDATE_OFFER.useRegister();
-  return <UpdateSearchLine />;
+  return (
+    <>
+      {' '}
+      <UpdateSearchLine />
+    </>
+  );
 }

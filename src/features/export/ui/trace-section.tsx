@@ -1,8 +1,10 @@
 /** A run with its fingerprints, out; and a trace in, which is opened only when the run made again is the same. */
+
 import { writeTrace } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { openTrace, Picker, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
 import { currentRun, framesOf } from '#ui/kit/run.ts';
+import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { fileStem } from '#view/export';
 import styles from './export.module.css';
@@ -30,6 +32,7 @@ export function TraceSection() {
       </div>
       <p className={styles.said} role="status" data-bad={said?.bad}>
         {said?.text}
+        {said?.offersUpdate && <UpdateOffer />}
       </p>
     </section>
   );

@@ -115,6 +115,7 @@ export function Intake() {
       {said !== undefined && (
         <p role="status" className={said.bad ? styles.problem : undefined}>
           {said.text}
+          {said.offersUpdate && <UpdateOffer />}
         </p>
       )}
       <p className={styles.hint}>
