@@ -6,7 +6,7 @@ import { decides, entryAt, lastIndexOf, quorumIndex, storedOn } from '#sim';
 import { namedType } from '../frame/looks.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { Narration, Scene } from './scene.ts';
-import { commitText, factOf, isFigure2, leaderName, say, sentNow, writeName } from './scene.ts';
+import { commitText, factOf, isFigure2, leaderName, say, sentNow, sentRange, writeName } from './scene.ts';
 import { narrateHigherTerm, sentences } from './terms.ts';
 
 /** MsgAppResp. */
@@ -124,9 +124,13 @@ export function narrateHeartbeatAnswer(scene: Scene, message: Message): Narratio
   if (matchOf(after, message.from) > matchOf(before, message.from)) return narrateAppendAnswer(scene, message);
   const answers = sentNow(frame, id).filter((flight) => flight.message.type === 'MsgReadIndexResp').length;
   const reads = answers + frame.facts.filter((fact) => fact.type === 'ReadServed').length;
-  const resends = sentNow(frame, id).some((flight) => flight.message.entries.length > 0 && flight.message.type === 'MsgApp');
-  if (resends && reads === 0) {
-    return say(t.sendsAgain(leaderName(scene), [message.from]), reasons.lacksEntries(message.from), sentTo(scene, message.from));
+  const resent = sentNow(frame, id).flatMap(({ message: sent }) => (sent.entries.length > 0 && sent.type === 'MsgApp' ? sent : []));
+  if (resent.length > 0 && reads === 0) {
+    return say(
+      t.sendsAgain(leaderName(scene), [message.from], sentRange(scene, resent)),
+      reasons.lacksEntries(message.from),
+      sentTo(scene, message.from),
+    );
   }
   const paused = (node: NodeView | undefined) => node?.progress.find((peer) => peer.id === message.from)?.paused === true;
   const effect = sentences(

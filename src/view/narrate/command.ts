@@ -11,6 +11,7 @@ import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, re
 import { proposalResult } from './proposal.ts';
 import type { Narration, Scene } from './scene.ts';
 import { factOf, isFigure2, opText, say } from './scene.ts';
+import { sentences } from './terms.ts';
 
 /** A command that speaks HTTP to the port at which etcdctl speaks gRPC. */
 const SAME_PORT = /\bcurl\b.*:2379/;
@@ -62,8 +63,10 @@ function dropSo({ frame: { event, flights }, t }: Scene): string | undefined {
   return message && t.dropSo(message.to, message.type === 'MsgApp' && message.entries.length > 0);
 }
 
-function sidesSo({ frame, text }: Scene): string | undefined {
-  return majorityText(text, frame);
+function sidesSo({ frame, previous, text }: Scene): string | undefined {
+  const wereInFlight = new Set(previous?.flights.flatMap(({ id, status }) => (status === 'lost' ? [] : id)));
+  const lost = frame.flights.filter(({ id, status }) => status === 'lost' && wereInFlight.has(id)).length;
+  return sentences({ text }, majorityText(text, frame), lost > 0 ? text.reasons.lostInFlight(lost) : undefined);
 }
 
 /** Why the core dropped what was asked of it in this frame. */

@@ -9,7 +9,7 @@ import { narrateCampaign, narrateWin } from './campaign.ts';
 import { failureText } from './failure.ts';
 import { reportSo } from './faults.ts';
 import type { Narration, Scene } from './scene.ts';
-import { appended, commitText, committedAsLeader, factOf, isFigure2, leaderName, say, sentNow, writeName } from './scene.ts';
+import { appended, commitText, committedAsLeader, factOf, isFigure2, leaderName, say, sentNow, sentRange, writeName } from './scene.ts';
 import { sentences } from './terms.ts';
 
 /** The node's own timer: an election timeout, a heartbeat, a quorum check. */
@@ -55,12 +55,14 @@ function narrateRepeat(scene: Scene): Narration | undefined {
   const term = messages[0]?.term ?? 0;
   const isOutdated = frame.nodes.some((node) => node.term > term);
   const because = sentences(scene, isOutdated ? text.reasons.stillLeads(term) : undefined, text.reasons.repeats());
-  return { ...say(t.sendsAgain(leaderName(scene), receivers), because), effect: newCommitText(scene) };
+  return { ...say(t.sendsAgain(leaderName(scene), receivers, sentRange(scene, messages)), because), effect: newCommitText(scene) };
 }
 
-function lostEntriesText({ frame, id, text }: Scene): string | undefined {
-  const lost = sentNow(frame, id).filter(({ status, message }) => status === 'lost' && message.entries.length > 0);
-  return lost.length === 0 ? undefined : text.reasons.entriesLost([...new Set(lost.map(({ message }) => message.to))]);
+function lostEntriesText(scene: Scene): string | undefined {
+  const lost = sentNow(scene.frame, scene.id).flatMap(({ status, message }) =>
+    status === 'lost' && message.entries.length > 0 ? message : [],
+  );
+  return lost.length === 0 ? undefined : scene.t.entriesLost([...new Set(lost.map(({ to }) => to))], sentRange(scene, lost));
 }
 
 /** Mentions the commit index in the heartbeats just sent, if it is news to a receiver. */

@@ -1,11 +1,12 @@
 /** What a sentence is made from, and the words for things that many sentences share. */
 import { decodeRequest } from '#node';
-import type { Index, NodeId } from '#raft';
+import type { Index, Message, NodeId } from '#raft';
 import { assertNever } from '#raft';
 import type { Command, Frame, NodeView } from '#sim';
 import { entryAt, lastIndexOf } from '#sim';
 import { commandText } from '../log/cell-text.ts';
 import type { Catalogue, EventText, FirstPageCatalogue } from '../text/catalogue.ts';
+import type { EntryRange } from '../text/en/events.ts';
 
 export interface Narration {
   readonly what: string;
@@ -72,6 +73,13 @@ export function writeName({ after, text }: Scene, from: Index, to: Index): strin
   const entry = from === to && after !== undefined ? entryAt(after.log, to) : undefined;
   const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
   return op?.type === 'put' ? commandText(text, op, MAX_WRITE_LETTERS) : undefined;
+}
+
+/** Returns the entries that the node has sent in these messages; undefined if the messages differ. */
+export function sentRange(scene: Scene, messages: readonly Message[]): EntryRange | undefined {
+  const [from = 0, to = 0] = [messages[0]?.entries[0]?.index, messages[0]?.entries.at(-1)?.index];
+  const areSame = messages.every(({ entries }) => entries[0]?.index === from && entries.at(-1)?.index === to);
+  return areSame ? [from, to, writeName(scene, from, to)] : undefined;
 }
 
 /** Returns the subject of a sentence about a leader: "The leader", or its number if another node also claims to lead. */

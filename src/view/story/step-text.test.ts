@@ -101,6 +101,13 @@ const CLAIMS = [
     ({ node }, [id, term]) => node(id).state === 'StatePreCandidate' && node(id).term + 1 === term,
   ],
   [/^Node \d+ grants node (\d+) a pre-vote for term (\d+)/, ({ message }, [from, term]) => message.from === from && message.term === term],
+  [
+    /^Node \d+ sends entr\w+ (\d+)(?: to (\d+))? to nodes? (\d+)/,
+    ({ frame }, [from, to = from, receiver]) =>
+      sent(frame, 'MsgApp').some(
+        ({ message }) => message.to === receiver && message.index === from - 1 && message.entries.at(-1)?.index === to,
+      ),
+  ],
   [/^Node \d+ can serve the read once entry (\d+)/, ({ message }, [index]) => message.index === index],
 ];
 

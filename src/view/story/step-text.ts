@@ -30,8 +30,16 @@ export function stepText(frame: Frame, previous: Frame | undefined, text: Catalo
     return { headline, reason: join(what, result, reason, loss && story.sentence(loss), fate, outcomes) };
   }
   if (loss !== undefined)
-    return { headline: story.sentence(loss), reason: join(fate, result, what, isDetailed ? reason : effect, outcomes) };
+    return {
+      headline: story.sentence(loss),
+      reason: join(fate, result && arrivalText(frame, text), result, what, isDetailed ? reason : effect, outcomes),
+    };
   return { headline: result ?? what, reason: join(result && cause, reason, outcomes) };
+}
+
+function arrivalText({ event }: Frame, text: Catalogue): string | undefined {
+  const message = event.type === 'deliver' ? event.flight.message : undefined;
+  return message?.type === 'MsgApp' ? text.reasons.entriesArrive(message.from, message.to) : undefined;
 }
 
 /** Describes a step to someone who moves by key events: a decision and its disk write are one step, and other nodes' waits are named. */

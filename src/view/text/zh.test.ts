@@ -98,6 +98,7 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   perMille: [2_000, 500],
   pre: BOTH,
   quorum: [QUORUM, { ...QUORUM, outgoing: { voters: 1, of: 3 } }],
+  entryRange: [[2, 3], undefined],
   reject: BOTH,
   section: ['figure 8', '5.4.2'],
   self: BOTH,

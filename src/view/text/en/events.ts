@@ -22,6 +22,8 @@ const learns = (from: Index, to: Index, applied: boolean, write?: string): strin
 const joined = (parts: readonly string[]): string =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
+export type EntryRange = Parameters<typeof entries>;
+
 /** What a membership change makes of a node. */
 export interface MemberChange {
   readonly node: NodeId;
@@ -116,7 +118,10 @@ export const EVENTS_EN = {
     `Node ${node} ${reject ? 'rejects' : 'ignores'} node ${from}’s message from stale term ${messageTerm}.`,
 
   appends: (node: NodeId, from: Index, to: Index, write?: string) => `Node ${node} appends ${entries(from, to, write)}.`,
-  sendsAgain: (subject: string, ids: readonly NodeId[]) => `${subject} sends unacknowledged entries to ${list(ids)}.`,
+  sendsAgain: (subject: string, ids: readonly NodeId[], entryRange: EntryRange | undefined) =>
+    `${subject} sends ${entryRange === undefined ? 'unacknowledged entries' : entries(...entryRange)} to ${list(ids)}.`,
+  entriesLost: (ids: readonly NodeId[], entryRange: EntryRange | undefined) =>
+    `It also resends ${entryRange === undefined ? 'entries' : entries(...entryRange)} to ${ids.length === 1 ? `${list(ids)}, but that message is` : `${ids.length} nodes, but those messages are`} lost.`,
   replaces: (node: NodeId, from: Index, leader: NodeId) =>
     `Node ${node} overwrites conflicting entries with node ${leader}’s, from entry ${from}.`,
   replacesBecause: (index: Index, own: Term, leaders: Term) =>
@@ -236,7 +241,7 @@ export const EVENTS_EN = {
     `Its latest entries were not on disk yet, so its log ${last.index === 0 ? 'is empty' : `ends at entry ${last.index}`}.`,
   crashLosesCommit: () => 'It forgets its latest commit index, which was not on disk but can be learned again.',
   restartReason: (term: Term, commit: Index) =>
-    `It loads term ${term}, its vote and its log from disk, and starts as a follower with ${commit === 0 ? '' : 'its last saved '}commit index ${commit}.`,
+    `It loads term ${term}, its vote and its log from disk, and starts as a follower${commit === 0 ? ' with commit index 0.' : `. The commit index on its disk is ${commit}; a leader will tell it the current one.`}`,
   restart: (node: NodeId) => `Node ${node} restarts.`,
   pause: (node: NodeId) => `Node ${node} is paused.`,
   pauseSo: () => 'Messages to it are queued.',

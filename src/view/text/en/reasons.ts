@@ -33,7 +33,7 @@ const soleHalf = (halves: readonly CountText[]): CountText | undefined => (halve
 
 const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
   const both = own.index === 0 ? 'both are empty' : `both end at entry ${own.index} of term ${own.term}`;
-  const ends = theirs.index === own.index && theirs.term === own.term ? both : `it ${logEnd(theirs)}, and the voter’s ${logEnd(own)}`;
+  const ends = theirs.index === own.index && theirs.term === own.term ? both : `that log ${logEnd(theirs)}, and the voter’s ${logEnd(own)}`;
   return `node ${candidate}’s log is at least as up-to-date: ${ends}`;
 };
 
@@ -143,8 +143,9 @@ export const REASONS_EN = {
   stillLeads: (term: Term) => `It still acts as the leader of term ${term}.`,
   repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
-  probing: (ids: readonly NodeId[]) => `It skips ${some(ids)}: an earlier message is unanswered.`,
-  entriesLost: (ids: readonly NodeId[]) => `To ${some(ids)} it sends entries instead, which are lost.`,
+  probing: (ids: readonly NodeId[]) => `The leader skips ${some(ids)} until it hears where their logs match.`,
+  lostInFlight: (count: number) => `${count === 1 ? 'One message in flight is' : `${count} messages in flight are`} lost.`,
+  entriesArrive: (from: NodeId, to: NodeId) => `Node ${from}’s AppendEntries reaches node ${to}.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {

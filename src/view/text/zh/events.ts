@@ -14,7 +14,7 @@ const linksText = (cut: readonly (readonly [NodeId, NodeId])[]): string => {
 };
 
 /** Entries after a Chinese word. `write` names a single one, such as `x=7`. */
-const named = (from: Index, to: Index, write: string | undefined): string => (write === undefined ? entries(from, to) : ` ${write}`);
+const named = (from: Index, to: Index, write?: string): string => (write === undefined ? entries(from, to) : ` ${write}`);
 
 const PLACEMENT = {
   on: '调度器正常工作。',
@@ -89,7 +89,10 @@ const ELECTIONS = {
 
 const REPLICATION = {
   appends: (node, from, to, write) => `节点 ${node} 追加${named(from, to, write)}。`,
-  sendsAgain: (subject, ids) => `${subject}向节点 ${list(ids)} 发送尚未确认的条目。`,
+  sendsAgain: (subject, ids, entryRange) =>
+    `${subject}向节点 ${list(ids)} 发送${entryRange === undefined ? '尚未确认的条目' : named(...entryRange)}。`,
+  entriesLost: (ids, entryRange) =>
+    `它还向${ids.length === 1 ? `节点 ${list(ids)} ` : ` ${ids.length} 个节点`}重发${entryRange === undefined ? '条目' : named(...entryRange)}，但消息丢失了。`,
   replaces: (node, from, leader) => `节点 ${node} 从条目 ${from} 起用节点 ${leader} 的日志覆盖冲突的条目。`,
   replacesBecause: (index, own, leaders) => `条目 ${index} 冲突：本地的任期为 ${own}，领导者的为 ${leaders}。跟随者以领导者的条目为准。`,
   agrees: (node, leader, index) => `节点 ${node} 确认自己的日志与节点 ${leader} ${index > 0 ? `到条目 ${index} 为止` : ''}一致。`,
@@ -189,7 +192,7 @@ const ACTS = {
   crashLosesEntries: (last) => `它最新的条目尚未落盘，因此日志${logEnd(last)}。`,
   crashLosesCommit: () => '最新的提交索引不在磁盘上，重启后可重新得知。',
   restartReason: (term, commit) =>
-    `它从磁盘读取任期 ${term}、投票和日志，以跟随者身份启动，${commit === 0 ? '' : '最后保存的'}提交索引为 ${commit}。`,
+    `它从磁盘读取任期 ${term}、投票和日志，以跟随者身份启动${commit === 0 ? '，提交索引为 0。' : `。磁盘上的提交索引为 ${commit}，最新的值将由领导者告知。`}`,
   restart: (node) => `节点 ${node} 重启。`,
   pause: (node) => `节点 ${node} 暂停。`,
   pauseSo: () => '发给它的消息将排队等待。',
