@@ -1,6 +1,6 @@
 /** The open run: its scenario and scenes, stepping, giving commands, and opening another run. */
 export { currentRun, framesOf, openRun } from '../files/current.ts';
-export { giveCommand } from '../state/allowed-commands.ts';
+export { giveAndPlay, giveCommand } from '../state/allowed-commands.ts';
 export { useRunIndex } from '../state/run-index.ts';
 export { useScene, useScenes } from '../state/scene.ts';
 export { useScenario } from '../state/use-scenario.ts';

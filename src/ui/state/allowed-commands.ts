@@ -25,6 +25,11 @@ export async function giveCommand(session: Session, command: Command, ...others:
   return areAllowed;
 }
 
+/** Gives a command and plays on to show its effect, unless the user is stepping by hand. */
+export async function giveAndPlay(session: Session, command: Command): Promise<void> {
+  if ((await giveCommand(session, command)) && !session.store.getState().isStepping) session.play();
+}
+
 export function reportForbidden(session: Session): void {
   session.store.setState({ notice: { code: 'forbidden', detail: '' } });
 }

@@ -5,7 +5,7 @@ import type { NodeId } from '#raft';
 import { type Frame, leaderOf, nodeOf } from '#sim';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
-import { giveCommand } from '#ui/kit/run.ts';
+import { giveAndPlay } from '#ui/kit/run.ts';
 import { useFrame, useSession } from '#ui/session-context.tsx';
 import { runState } from '#ui/state/run-state.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -44,7 +44,7 @@ export function Workbench({ member, onChoose }: WorkbenchProps) {
   const shown = useMemo(() => shownMembers(told, until, id, most), [told, until, id, most]);
   const run = (node: NodeId, line: string) => {
     onChoose(node);
-    void giveCommand(session, { type: 'run', node, line }).then((isGiven) => isGiven && session.play());
+    void giveAndPlay(session, { type: 'run', node, line });
   };
   return (
     <section className={styles.container} aria-label={words.workbench}>
