@@ -31,6 +31,8 @@ const TIMEOUT = 4_000;
 const LONG_TIMEOUT = 60_000;
 /** Milliseconds to wait for a cache that has left the previous read unanswered. */
 const SHORT_TIMEOUT = 100;
+/** Milliseconds without a new download after a page has asked for that. A page that closes thus holds nothing up. */
+const HOLD_TIME = 2_000;
 const PARALLEL_DOWNLOADS = 6;
 
 self.addEventListener('install', (event) => event.waitUntil(completeCopy()));
@@ -54,6 +56,9 @@ async function handle(request: WorkerRequest): Promise<CopyReport | boolean> {
   switch (request) {
     case 'complete the copy':
       return report(await completeCopy());
+    case 'hold the copy':
+      await holdCopy();
+      return true;
     case 'give the page':
       // Chromium can take minutes to replace a worker under open pages, so that is the second choice.
       if ((await attempt(choose())) !== true) await attempt(self.skipWaiting());
@@ -165,6 +170,14 @@ function isHtml(url: string): boolean {
 
 let completion: Promise<CopyProblem | undefined> | undefined;
 
+const holds = new Set<Promise<void>>();
+
+function holdCopy(): Promise<void> {
+  const hold: Promise<void> = new Promise<void>((resolve) => setTimeout(resolve, HOLD_TIME)).finally(() => holds.delete(hold));
+  holds.add(hold);
+  return hold;
+}
+
 /** Stores the missing files. Returns undefined once the copy is complete; never rejects. Concurrent calls share one attempt. */
 function completeCopy(): Promise<CopyProblem | undefined> {
   completion ??= storeMissingFiles().finally(() => {
@@ -180,6 +193,7 @@ async function storeMissingFiles(): Promise<CopyProblem | undefined> {
   let problem: CopyProblem | undefined;
   const drain = async () => {
     for (let url = queue.pop(); url !== undefined && problem === undefined; url = queue.pop()) {
+      while (holds.size > 0) await Promise.all(holds);
       const outcome = await store(url);
       problem ??= outcome;
     }

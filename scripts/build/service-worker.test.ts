@@ -193,6 +193,17 @@ test('a corrupt file in the copy is served from the network and stored again', a
   expect(completeBuilds(model)).toEqual([builds[0]]);
 });
 
+test('a held copy downloads nothing, and completes by itself afterwards', async () => {
+  const model = await modelWithCopy();
+  model.caches.clear();
+  model.requestsLeft = 100;
+  const requests = Promise.all([model.send('hold the copy'), model.send('complete the copy')]);
+  await new Promise(setImmediate);
+  expect(model.requestsLeft).toBe(100);
+  await model.settle(requests);
+  expect(completeBuilds(model)).toEqual([builds[0]]);
+});
+
 const HTML = { headers: { 'content-type': 'text/html' } };
 const OTHER_SITE = { files: new Map([[SCOPE, 'another site']]) };
 

@@ -39,6 +39,19 @@ export function whenPaused(duration: number): Promise<void> {
   });
 }
 
+/** Calls `act` when playback starts, and every `interval` milliseconds while it lasts. Returns a function that ends this. */
+export function repeatWhilePlaying(act: () => void, interval: number): () => void {
+  const actIfPlaying = (): void => {
+    if (playback.getState().count > 0) act();
+  };
+  const timer = setInterval(actIfPlaying, interval);
+  const unsubscribe = playback.subscribe(actIfPlaying);
+  return () => {
+    clearInterval(timer);
+    unsubscribe();
+  };
+}
+
 export function delay(millis: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, millis));
 }

@@ -3,6 +3,8 @@
 export type WorkerRequest =
   /** Fetch the missing files. The reply is a `CopyReport`. */
   | 'complete the copy'
+  /** A run is playing: start no download for the next two seconds. */
+  | 'hold the copy'
   /** To a waiting worker: serve your build's page from now on. */
   | 'give the page'
   /** Sent by pages of earlier releases: has the user chosen this build? */
