@@ -122,3 +122,13 @@ test('parts are prefetched one at a time, neither during playback nor without a 
   isOnline = true;
   expect(await startedAfter(11_000)).toBe(3);
 });
+
+test('an action fails at once without its part, leads to the offer to reload, and succeeds when it is repeated', async () => {
+  isOnline = true;
+  const part = new Part(flaky(2).load);
+  await expect(part.fetchOrFail()).rejects.toThrow('no network');
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(stuckParts.getState().parts).toContain(part);
+  expect([await part.fetchOrFail(), await part.fetchOrFail()]).toEqual(['code', 'code']);
+  expect(stuckParts.getState().parts).not.toContain(part);
+});

@@ -50,6 +50,7 @@ export class Part<Code> {
   #state: PartState = 'coming';
   #code: Code | undefined;
   #isNeeded = false;
+  #error: unknown;
   #coming: Promise<Code> | undefined;
   readonly #load: () => Promise<Code>;
   readonly #listeners = new Set<() => void>();
@@ -79,6 +80,22 @@ export class Part<Code> {
     return this.prefetch();
   }
 
+  /** Like `fetch`, for an action that must not wait: rejects if the next try fails. The retries and the offer to reload continue. */
+  async fetchOrFail(): Promise<Code> {
+    if (this.#state === 'here') return this.fetch();
+    const tried = new Promise<void>((resolve) => {
+      const unsubscribe = this.subscribe(() => {
+        unsubscribe();
+        resolve();
+      });
+    });
+    this.again();
+    const code = this.fetch();
+    await tried;
+    if (this.#state === 'missing') throw this.#error;
+    return code;
+  }
+
   /** Like `fetch`, for a part that nobody is waiting for. Its failure is no reason to reload the page. */
   prefetch(): Promise<Code> {
     this.#coming ??= this.#untilHere();
@@ -106,6 +123,7 @@ export class Part<Code> {
         // The second probe rules out that the network was lost during this try.
         this.#setStuck(wasReachable && failure === lastFailure && (await isServerReachable()));
         lastFailure = failure;
+        this.#error = error;
         this.#tell('missing');
         await this.#pause(wait);
       }

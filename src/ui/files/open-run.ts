@@ -2,6 +2,7 @@
 import type { InputFile } from '#input';
 import {
   FILE_LIMIT,
+  type FileProblem,
   isChallenge,
   isLesson,
   loadRunOptions,
@@ -29,6 +30,11 @@ const WARNINGS_SHOWN = 5;
 /** The most bytes that a scenario file can have. The parser has the exact limit, in characters. */
 export const SCENARIO_BYTES = 4 * FILE_LIMIT;
 
+/** True if a later version may be able to read the file. */
+export function mayNeedUpdate(problems: readonly FileProblem[]): boolean {
+  return problems.some(({ code }) => code === 'bad-recording');
+}
+
 /** Plays the text of a scenario file, and names its first error or its first failed expectation. */
 export async function openScenarioText(
   session: Session,
@@ -42,7 +48,7 @@ export async function openScenarioText(
   const read = readScenarioFile(content);
   if (!read.ok) {
     const place = read.problems.slice(0, 1).map((first) => words.place(first.line, first.column, fileProblemText(text, first)));
-    return say([words.problems(read.problems.length), ...place].join(' '), true);
+    return say([words.problems(read.problems.length), ...place].join(' '), true, mayNeedUpdate(read.problems));
   }
   let outcome = '';
   const remember: Work['say'] = (sentence, bad) => {

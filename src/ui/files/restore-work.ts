@@ -2,6 +2,7 @@
 import type { InputFile } from '#input';
 import { BACKUP_BYTES, BACKUP_FORMAT, restoreBackup } from '#page/work/backup.ts';
 import { type AnyWorkKind, workStore } from '#page/work/store.ts';
+import { Part } from '#session';
 import type { Catalogue } from '#view/text';
 import { features } from '../installed-features.ts';
 import type { Work } from './work.ts';
@@ -10,8 +11,10 @@ export function isBackup(file: InputFile): boolean {
   return new RegExp(`"format"\\s*:\\s*"${BACKUP_FORMAT}"`).test(file.preview());
 }
 
+const WORK_KINDS = new Part(() => Promise.all(features().all.map((feature) => feature.work?.() ?? [])));
+
 export async function loadWorkKinds(): Promise<readonly AnyWorkKind[]> {
-  return (await Promise.all(features().all.map((feature) => feature.work?.() ?? []))).flat();
+  return (await WORK_KINDS.fetchOrFail()).flat();
 }
 
 export async function restoreWork(file: InputFile, text: Catalogue, say: Work['say']): Promise<void> {

@@ -27,7 +27,12 @@ export function StoredWork(): ReactNode {
   const restore = (picked: File): Promise<void> => run(() => withOneFile(text, picked, say, (file) => restoreWork(file, text, say)));
   return (
     <div className={styles.storedWork} data-paper="no">
-      {store.isBlockedByLaterVersion() && <p role="alert">{words.laterVersion}</p>}
+      {store.isBlockedByLaterVersion() && (
+        <p role="alert">
+          {words.laterVersion} <Button onClick={() => void run(download)}>{words.download}</Button>
+          <UpdateOffer />
+        </p>
+      )}
       {store.hasMadeCopy() && (
         <p role="alert">
           {words.conflict} <Button onClick={() => store.acknowledgeCopy()}>{words.dismiss}</Button>

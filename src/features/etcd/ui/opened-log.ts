@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import { type Input, type Source, sourcesOfFiles } from '#input';
 import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate } from '#page/route.ts';
+import { Part } from '#session';
 import { isMemberFile, type OpenedSources, openSources, type Stage } from '../core/index.ts';
 import { cancellable, type Problem, problemOf, spool } from './reading.ts';
 
@@ -93,8 +94,10 @@ export async function takeFiles(sources: readonly Source[], { files }: Input): P
   return true;
 }
 
+const LINK_CODEC = new Part(() => import('./log-link.ts'));
+
 export async function openLink(text: string): Promise<void> {
-  const { unlinked } = await import('./log-link.ts');
+  const { unlinked } = await LINK_CODEC.fetch();
   const linked = unlinked(text);
   if (linked === undefined) store.setState({ ...NOTHING, problem: { code: 'bad-link', file: '', offset: 0 } });
   else await openLog(sourcesOfFiles([linked.file]), linked.index, text);

@@ -8,9 +8,9 @@ import { Button } from '#ui/controls/button.tsx';
 import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
 import { type Finding, RaftEditor } from '#ui/editor/raft-editor.tsx';
 import { features } from '#ui/installed-features.ts';
-import { openScenarioFile, Picker, SCENARIO_BYTES, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
+import { mayNeedUpdate, openScenarioFile, Picker, SCENARIO_BYTES, save, savedText, useWork, withOneFile } from '#ui/kit/files.ts';
 import { currentRun } from '#ui/kit/run.ts';
-import { closeDialog } from '#ui/kit/screens.ts';
+import { closeDialog, UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
 import { fileProblemText, fileStem } from '#view/export';
 import styles from './export.module.css';
@@ -156,6 +156,7 @@ function Problems({ problems, file, onGo }: ProblemsProps) {
     <div className={styles.problems}>
       <p id="export-lint" role="status" data-bad={problems.length > 0}>
         {file === undefined ? words.problems(problems.length) : words.good(file.steps.length)}
+        {mayNeedUpdate(problems) && <UpdateOffer />}
       </p>
       {problems.length > 0 && (
         <ul>

@@ -2,7 +2,9 @@
  * A film of some steps: each is shown, drawn on a canvas and encoded by the browser (WebCodecs). The files are written by Mediabunny (MPL-2.0),
  * which is fetched with the first film.
  */
+
 import type { Session } from '#session';
+import { Part } from '#session';
 import type { FrameNumber } from '#sim';
 import { currentView } from '#ui/current-view.ts';
 import { draw, type Picture } from '#ui/kit/pictures.ts';
@@ -35,7 +37,7 @@ export async function filmStage(
 ): Promise<Film> {
   const first = take();
   if (first === undefined) return { problem: 'noStage' };
-  const library = await loadLibrary().catch(() => undefined);
+  const library = await LIBRARY.fetchOrFail().catch(() => undefined);
   if (library === undefined) return { problem: 'notLoaded' };
   const { BufferTarget, CanvasSource, canEncodeVideo, Mp4OutputFormat, Output, QUALITY_HIGH, WebMOutputFormat } = library;
   const canvas = document.createElement('canvas');
@@ -70,6 +72,8 @@ export async function filmStage(
   await output.finalize();
   return target.buffer === null ? undefined : { file: new Blob([target.buffer], { type: `video/${kind}` }) };
 }
+
+const LIBRARY = new Part(loadLibrary);
 
 /** Names the imports, so that the bundler leaves the rest of the library out. */
 async function loadLibrary() {
