@@ -122,7 +122,7 @@ test('the tables list every name, function and field of expressions, every prope
 });
 
 test('the tables list every option with its default', () => {
-  expect(codeIn(SCENARIOS, 'Option').toSorted()).toEqual(sortedSet([...Object.keys(DEFAULT_SETUP), 'algorithm']));
+  expect(codeIn(SCENARIOS, 'Option').toSorted()).toEqual(sortedSet([...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership']));
   const clusterOf = (lines: readonly string[]): unknown => {
     const result = readOptions(lines);
     return result.ok ? result.file.cluster : result.problems;

@@ -29,6 +29,7 @@ const CHAOS = {
     runs: { type: 'string', value: 'N', default: '200', about: 'the number of runs in the whole campaign' },
     minutes: { type: 'string', value: 'M', about: 'runs for M minutes of real time, instead of --runs' },
     twice: { type: 'string', value: 'N', default: '1', about: 'repeats every N-th run and checks that the result is the same' },
+    membership: { type: 'string', value: 'etcd|paper', default: 'etcd', about: 'a configuration counts once it is applied, or stored' },
     shard: { type: 'string', value: 'I/N', default: '0/1', about: 'executes only every N-th run, starting with run I' },
     threads: { type: 'string', value: 'T', about: 'the number of threads (default: one per core); the report does not depend on it' },
     out: { type: 'string', value: 'FILE', about: 'writes the report to FILE as JSON' },
@@ -60,6 +61,7 @@ export interface Campaign {
   /** Every so many runs one is made twice. */
   readonly twice: number;
   readonly shard: Shard;
+  readonly membership?: 'paper' | undefined;
 }
 
 /** What each run adds to the report, in the order of their numbers. */
@@ -67,12 +69,12 @@ type Spread = (campaign: Campaign, threads: number) => AsyncIterable<CampaignRep
 
 /** `part`: only every `of`-th of these runs, from the `index`-th on. */
 export async function* runsOf(
-  { seed, runs, twice, shard }: Campaign,
+  { seed, runs, twice, shard, membership }: Campaign,
   part: Shard = { index: 0, of: 1 },
 ): AsyncGenerator<CampaignReport, void> {
   for (const each of seedsOf(seed, { index: shard.index + shard.of * part.index, of: shard.of * part.of })) {
     if (each.number >= runs) return;
-    const { run, report, differs } = campaignRun(each.seed, each.strategy, each.number % twice === 0);
+    const { run, report, differs } = campaignRun(each.seed, each.strategy, each.number % twice === 0, membership);
     yield { ...report, failures: await failuresOf(run, differs) };
   }
 }
@@ -84,7 +86,7 @@ export function chaosCommand(
 ): Promise<number> {
   return runCommand(CHAOS, args, terminal, async ({ values, positionals, given }) => {
     if (!values.merge && positionals.length > 0) throw new UsageError(`${positionals[0]} is not understood: files go with --merge.`);
-    if (values.merge) warnOfIgnored('merge', ['seed', 'runs', 'minutes', 'twice', 'shard', 'threads'], given, terminal);
+    if (values.merge) warnOfIgnored('merge', ['seed', 'runs', 'minutes', 'twice', 'membership', 'shard', 'threads'], given, terminal);
     else if (minutesIn(values.minutes) > 0) warnOfIgnored('minutes', ['runs'], given, terminal);
     const report = values.merge ? merged(positionals, programName('chaos', terminal)) : await campaign(values, spread, terminal);
     terminal.say(values.json ? JSON.stringify(report) : reportText(report));
@@ -97,10 +99,11 @@ async function campaign(values: Values<typeof CHAOS.options>, spread: Spread, te
   const shard = shardIn(values.shard);
   const [seed, runs, minutes] = [wholeNumber(values.seed, '--seed', 0), wholeNumber(values.runs, '--runs', 1), minutesIn(values.minutes)];
   const twice = wholeNumber(values.twice, '--twice', 1);
+  const membership = membershipIn(values.membership);
   const began = performance.now();
-  let report = emptyReport(`seed ${seed} shard ${shard.index}/${shard.of}`);
+  let report = emptyReport(`seed ${seed} shard ${shard.index}/${shard.of}${membership ? ` membership ${membership}` : ''}`);
   const threads = wholeNumber(values.threads ?? String(availableParallelism()), '--threads', 1);
-  for await (const found of spread({ seed, runs: minutes > 0 ? Number.POSITIVE_INFINITY : runs, twice, shard }, threads)) {
+  for await (const found of spread({ seed, runs: minutes > 0 ? Number.POSITIVE_INFINITY : runs, twice, shard, membership }, threads)) {
     report = joined(report, found);
     const total = minutes > 0 ? '' : ` of ${Math.ceil((runs - shard.index) / shard.of)}`;
     terminal.progress?.(`${report.runs}${total} runs, ${report.events} events, ${report.failures.length} failures`);
@@ -122,6 +125,11 @@ function shardIn(text: string): Shard {
   const shard = { index: Number(index), of: Number(of) };
   if (!(shard.index < shard.of)) throw new UsageError(`--shard ${text}: I/N is needed, with I from 0 to N-1.`);
   return shard;
+}
+
+function membershipIn(text: string): Campaign['membership'] {
+  if (text !== 'etcd' && text !== 'paper') throw new UsageError(`--membership ${text}: etcd or paper is needed.`);
+  return text === 'paper' ? text : undefined;
 }
 
 function minutesIn(text = '0'): number {

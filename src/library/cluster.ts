@@ -4,24 +4,27 @@ import { type ClusterSetup, type Command, type Frame, LIMITS, LocalRun, NEW_CLUS
 import { runOptionsFor } from './run-options.ts';
 
 /** The options of a scenario file's `cluster:` section, with times in microseconds, and a 32-bit seed (default: 1). */
-export type ClusterOptions = Partial<Omit<ClusterSetup, 'logs' | 'algorithm'>> & {
+export type ClusterOptions = Partial<Omit<ClusterSetup, 'logs' | 'algorithm' | 'membership'>> & {
   readonly seed?: number;
   readonly algorithm?: ClusterSetup['algorithm'] | 'etcd';
+  readonly membership?: 'etcd' | 'paper';
 };
 
 /** The same options, whose values may also be written as in a scenario file: `'on'`, `'8ms'`, `'a on 1 2 3'`. */
 type WrittenOptions = {
-  readonly [Name in keyof ClusterOptions]: ClusterOptions[Name] | (Name extends 'seed' | 'algorithm' | 'heartbeats' ? never : string);
+  readonly [Name in keyof ClusterOptions]:
+    | ClusterOptions[Name]
+    | (Name extends 'seed' | 'algorithm' | 'membership' | 'heartbeats' ? never : string);
 };
 
 /** Converts written values. A malformed one is left as it is, for validation to reject. */
-function parseOptions({ algorithm = 'etcd', ...options }: WrittenOptions): Partial<ClusterSetup> {
+function parseOptions({ algorithm = 'etcd', membership = 'etcd', ...options }: WrittenOptions): Partial<ClusterSetup> {
   const entries = Object.entries(options).map(([name, value]) => {
     if (!Object.hasOwn(NEW_CLUSTER, name)) throw new RangeError(`Unknown cluster option "${name}".`);
     return [name, typeof value === 'string' ? (optionOf(name as keyof ClusterSetup, value) ?? value) : value];
   });
   // A setup stands for etcd's algorithm by having none.
-  return { ...Object.fromEntries(entries), ...(algorithm !== 'etcd' && { algorithm }) };
+  return { ...Object.fromEntries(entries), ...(algorithm !== 'etcd' && { algorithm }), ...(membership !== 'etcd' && { membership }) };
 }
 
 /** Runs in virtual time, and only inside its methods. The same options and calls always give the same frames. */

@@ -149,7 +149,8 @@ export class Node {
       application,
       out: this.out,
       snapshotIndex: snapshot?.metadata.index ?? 0,
-      conf: raw.config,
+      // With rule M19 the active configuration is ahead of the applied one too, but links to such runs keep their hashes.
+      conf: config.membership === 'paper' ? raw.appliedConfig : raw.config,
     });
     this.out.facts.push(recovered(recovery, raw));
     this.process.goOn();
@@ -175,6 +176,7 @@ export class Node {
       readOnlyOption: config.leaseReads ? 'ReadOnlyLeaseBased' : 'ReadOnlySafe',
       disableProposalForwarding: config.disableProposalForwarding,
       stepDownOnRemoval: config.stepDownOnRemoval,
+      membership: config.membership ?? 'etcd',
       random: (n) => random.below(n),
       report: (fact) => this.out.facts.push(fact),
       rules: this.rules,

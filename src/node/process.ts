@@ -347,7 +347,7 @@ export class Process {
     if (change === undefined) throw new Error(`entry ${entry.index} holds no configuration change that can be read`);
     // As in etcd the application has the last word: every member drops alike what would leave nobody to vote, or cannot follow what is in force.
     const { index } = entry;
-    const changed = changeConfig(this.conf, change);
+    const changed = changeConfig(this.conf, change, this.rules);
     if (!changed.ok || this.application?.applyConfChange(change, index) === false) {
       this.out.facts.push({ type: 'ConfCancelled', index });
       return;

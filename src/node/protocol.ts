@@ -50,6 +50,7 @@ export interface NodeConfig extends MultiRaftConfig {
   readonly maxUncommittedSize: number;
   readonly disableProposalForwarding: boolean;
   readonly stepDownOnRemoval: boolean;
+  readonly membership?: 'paper';
   /** Take a snapshot and compact after this many applied entries; 0 = only when asked. */
   readonly snapshotEvery: number;
   /** Entries kept before the snapshot's index for followers that lag a little. */

@@ -3,7 +3,7 @@
  * many machines can be joined. Shard i of n makes every n-th run from the i-th on: together the shards make exactly the runs of the whole.
  */
 import { runScenario } from '#scenario';
-import { type ChaosRun, chaosRun, type Failure } from './chaos.ts';
+import { type ChaosOptions, type ChaosRun, chaosRun, type Failure } from './chaos.ts';
 import { PROBES } from './probes.ts';
 import { STRATEGIES, type Strategy } from './swarm.ts';
 
@@ -59,8 +59,8 @@ export interface CampaignRun {
  * One run, and what it adds to the report of its campaign. What is wrong with it is for the caller to describe. `isTwice`: it is made a second time, from its
  * scenario alone.
  */
-export function campaignRun(seed: number, strategy: Strategy, isTwice: boolean): CampaignRun {
-  const run = chaosRun(seed, { strategy });
+export function campaignRun(seed: number, strategy: Strategy, isTwice: boolean, membership?: ChaosOptions['membership']): CampaignRun {
+  const run = chaosRun(seed, { strategy, membership });
   const second = isTwice ? runScenario(run.scenario, run.events, { forgets: true, watched: false }).last : undefined;
   const report = {
     ...emptyReport(),

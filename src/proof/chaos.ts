@@ -39,6 +39,7 @@ export interface ChaosRun {
 export interface ChaosOptions {
   readonly strategy?: Strategy;
   readonly brokenRules?: readonly BreakId[];
+  readonly membership?: ClusterSetup['membership'];
   /** Events of the safety phase; by default drawn, from 200 to 2,000. */
   readonly events?: number;
   readonly liveness?: boolean;
@@ -55,10 +56,14 @@ const CONFIGURATIONS = 200_000;
 const STREAM = { length: 1, swarm: 2, troubles: 3, core: 4, oddities: 5 };
 
 export function chaosRun(seed: number, options: ChaosOptions = {}): ChaosRun {
-  const { strategy = 'swarm', brokenRules = [], liveness = true } = options;
+  const { strategy = 'swarm', brokenRules = [], liveness = true, membership } = options;
   const odd = new Random(seed, STREAM.oddities);
   const drawn = drawSwarm(new Random(seed, STREAM.swarm), odd, strategy, brokenRules);
-  const swarm = { ...drawn, oddities: options.oddities ?? drawn.oddities };
+  const swarm = {
+    ...drawn,
+    cluster: { ...drawn.cluster, ...(membership && { membership }) },
+    oddities: options.oddities ?? drawn.oddities,
+  };
   const events = options.events ?? drawLength(new Random(seed, STREAM.length));
   const [probes, history] = [new Probes(), new History()];
   const run = new DrivenRun(swarm.cluster, seed, (frame) => {

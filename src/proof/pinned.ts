@@ -57,6 +57,7 @@ export const PINNED: { readonly [Id in BreakId]?: Pinned } = {
   M42: { seed: 4, strategy: 'museum', property: 'timeouts-vary' },
   M43: { seed: 5118, strategy: 'museum', property: 'committed-kept' },
   M44: { seed: 2, strategy: 'moments', property: 'answers-are-heeded' },
+  M57: { seed: 63, strategy: 'leader', property: 'quorums-meet' },
 };
 
 /** Broken rules that no run can show to be broken, with the reason. */

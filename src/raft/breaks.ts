@@ -112,7 +112,7 @@ export const BREAKS = {
   M43: breaks('isStableReport', () => true),
   /** Who has stopped answering appends is never sent any more. etcd-io/raft e419ba5. */
   M44: breaks('staysPaused', (paused) => paused),
-  // The remaining forms break region rules (region-rules.ts).
+  // M46 to M56 break region rules (region-rules.ts).
   /** A request that was proposed before a split is applied behind it. */
   M46: breaks('isSameVersion', () => true),
   /** A vote is forgotten when a split brings the region. TiKV #8381. */
@@ -135,6 +135,8 @@ export const BREAKS = {
   M55: breaks('isOneRecord', () => false),
   /** A region that has split off waits for an election timeout. */
   M56: breaks('firstTimeout', () => 0),
+  /** Several members change at once, without a joint configuration (figure 10). */
+  M57: breaks('entersJoint', () => false),
 } as const;
 
 export type BreakId = keyof typeof BREAKS;

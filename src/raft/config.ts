@@ -36,6 +36,8 @@ export interface Config {
   readonly disableProposalForwarding?: boolean;
   readonly disableConfChangeValidation?: boolean;
   readonly stepDownOnRemoval?: boolean;
+  /** When a configuration counts: once its entry is applied (etcd), or as soon as it is in the log (paper 6). */
+  readonly membership?: 'etcd' | 'paper';
   /** A whole number in [0, n), for the election jitter. */
   readonly random: (n: number) => number;
   readonly report: Report;
@@ -76,6 +78,7 @@ export function resolveConfig(config: Config): ResolvedConfig {
     disableProposalForwarding: config.disableProposalForwarding ?? false,
     disableConfChangeValidation: config.disableConfChangeValidation ?? false,
     stepDownOnRemoval: config.stepDownOnRemoval ?? false,
+    membership: config.membership ?? 'etcd',
     rules: config.rules ?? RULES,
   };
 }

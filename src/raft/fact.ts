@@ -57,6 +57,8 @@ export type SnapshotRefusal = 'not-newer' | 'not-member' | 'log-matches';
 export type ConfChangeRefusal =
   | { readonly type: 'pending'; readonly index: Index; readonly applied: Index }
   | { readonly type: 'still-joint' }
+  /** Only with `membership: paper`: the leader has committed no entry of its term. */
+  | { readonly type: 'new-leader' }
   | { readonly type: 'not-joint' };
 
 /** Construction and roles. */

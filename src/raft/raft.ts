@@ -10,6 +10,7 @@ import { followLog } from './in-force.ts';
 import { RaftLog } from './log/log.ts';
 import { EMPTY_CONF_STATE } from './log/storage.ts';
 import { restoreConfig } from './members/confchange.ts';
+import { StoredConfigs } from './members/stored-configs.ts';
 import { Tracker } from './members/tracker.ts';
 import type { Message } from './message.ts';
 import { isResponseType, isVoteType } from './message.ts';
@@ -26,8 +27,10 @@ export class Raft {
   readonly report: Report;
   readonly log: RaftLog;
   readonly tracker: Tracker;
-  /** The configuration of what is applied. The active one is that of the tracker: the same, unless a rule is broken. */
+  /** The configuration of what is applied. The tracker has the active one, which in etcd is the same. */
   appliedConfig: ConfState = EMPTY_CONF_STATE;
+  /** Present with `membership: paper`. */
+  storedConfigs: StoredConfigs | undefined;
 
   term: Term = 0;
   vote: NodeId = NONE;
@@ -86,11 +89,15 @@ export class Raft {
     return { term: this.term, vote: this.vote, commit: this.log.committed };
   }
 
+  /** True for a voter, and with `membership: paper` also for a former voter whose removal is not committed. */
+  mayLead(): boolean {
+    return this.storedConfigs?.mayLead(this.id) ?? this.tracker.get(this.id)?.learner === false;
+  }
+
   /** Why this node may not campaign now; undefined if it may. */
   unpromotable(): UnpromotableReason | undefined {
     const self = this.tracker.get(this.id);
-    if (self === undefined) return 'not-member';
-    if (self.learner) return 'learner';
+    if (!this.mayLead()) return self === undefined ? 'not-member' : 'learner';
     return this.log.unstable.snapshot === undefined ? undefined : 'snapshot-pending';
   }
 
@@ -138,9 +145,10 @@ export class Raft {
     this.lead = this.id;
     this.state = 'StateLeader';
     const self = this.tracker.get(this.id);
-    if (self === undefined) return panic('a leader is a member');
-    self.becomeReplicate();
-    self.recentActive = true;
+    if (self !== undefined) {
+      self.becomeReplicate();
+      self.recentActive = true;
+    } else if (!this.mayLead()) panic('a leader is a member');
     // The log may hold a change of an earlier leader that is not applied yet.
     this.pendingConfIndex = this.log.lastIndex();
   }
@@ -151,6 +159,7 @@ export class Raft {
     if (!restored.ok) return panic(`unable to restore config ${JSON.stringify(confState)}: ${restored.error}`);
     this.tracker.adopt(restored.config, restored.created, this.log.lastIndex());
     this.appliedConfig = restored.config;
+    if (this.config.membership === 'paper') this.storedConfigs = new StoredConfigs(this.log, this.rules, restored.config);
     this.report({ type: 'SwitchedConfig', node: this.id, config: restored.config });
   }
 

@@ -112,6 +112,8 @@ export interface Rules {
    * leader must first commit an entry of its own term: Ongaro's correction of 2015.) Thesis 4.1, etcd.
    */
   readonly inForceTo: (applied: Index, lastIndex: Index) => Index;
+  /** A change of several members passes through a joint configuration. Paper 6, figure 10. */
+  readonly entersJoint: () => boolean;
   /** A leader leaves a joint configuration by itself once entering it is applied. Thesis 4.3. */
   readonly mayAutoLeave: (autoLeave: boolean, applied: Index, pendingConfIndex: Index) => boolean;
 
@@ -178,6 +180,7 @@ export const RULES: Rules = {
 
   isConfChangePending: (pendingConfIndex, applied) => pendingConfIndex > applied,
   inForceTo: (applied) => applied,
+  entersJoint: () => true,
   mayAutoLeave: (autoLeave, applied, pendingConfIndex) => autoLeave && applied >= pendingConfIndex,
 
   isRepeated: (known) => known,

@@ -285,6 +285,7 @@ const cluster = v.pipe(
     hotMembers: flag,
     zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
     algorithm: v.exactOptional(v.picklist(['paper', 'own'])),
+    membership: v.exactOptional(v.literal('paper')),
     code: v.exactOptional(code),
     electionTimer: v.exactOptional(quoted),
     given: v.exactOptional(given),
@@ -300,6 +301,7 @@ const cluster = v.pipe(
   v.check((setup) => setup.algorithm === undefined || (!setup.etcd && setup.regions.length === 0 && setup.learners === 0), 'algorithm'),
   v.check((setup) => setup.algorithm !== 'paper' || optionAgainstPaper(setup) === undefined, 'algorithm'),
   v.check(({ algorithm, given = [] }) => algorithm === 'paper' || given.every(({ leader }) => leader === undefined), 'given'),
+  v.check(({ membership, algorithm, etcd, regions }) => !membership || (!algorithm && !etcd && regions.length === 0), 'membership'),
   v.check((setup) => setup.electionTick > setup.heartbeatTick, 'electionTick'),
   // Where the rule against it is broken, a lease without the quorum check is what there is to see.
   v.check((setup) => !setup.leaseReads || setup.checkQuorum || setup.brokenRules.includes('M23'), 'leaseReads'),
@@ -339,7 +341,7 @@ export function toCompact(scenario: Scenario): Compact {
 export function fromCompact(raw: unknown): Decoded<Scenario> {
   const top = v.safeParse(head, raw);
   if (!top.success) return problem('wrong-shape', whereOf(top.issues, ''));
-  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'code', 'electionTimer', 'given'];
+  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership', 'code', 'electionTimer', 'given'];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
   const setup = v.safeParse(cluster, { ...DEFAULT_SETUP, ...top.output.c });

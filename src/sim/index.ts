@@ -41,7 +41,7 @@ export type { GivenEntry, GivenLeader, GivenLogs, GivenRow } from './given.ts';
 export { GIVEN_LIMITS, GIVEN_TEXT } from './given.ts';
 export { finish, mixText } from './hash.ts';
 export { LocalRun, type LocalRunOptions, type RunOptions } from './local-run.ts';
-export { emptyLog, entriesOf, entryAt, firstIndexOf, foldLog, lastIdOf, lastIndexOf } from './log-view.ts';
+export { emptyLog, entriesOf, entryAt, firstIndexOf, foldLog, hasChangeAfter, lastIdOf, lastIndexOf } from './log-view.ts';
 export { foldNode, Machine, tickOf, unborn } from './machine.ts';
 export type { Happening, KeyEvents, Moment, MomentType, Pace } from './moments/index.ts';
 export { crossing, happeningIn, hasUnsavedState, isSplitVote, MOMENTS, Moments, nodeIn, paceOf, speedAt } from './moments/index.ts';

@@ -49,3 +49,9 @@ export function foldLog(log: LogView, delta: LogDelta): LogView {
   for (const entry of entries) kept.push(entry);
   return { snapshot, buffer: kept, length: kept.length };
 }
+
+/** True if the log has a membership change after `index`. */
+export function hasChangeAfter(log: LogView, index: Index): boolean {
+  for (let at = index + 1; at <= lastIndexOf(log); at++) if ((entryAt(log, at)?.type ?? 'EntryNormal') !== 'EntryNormal') return true;
+  return false;
+}

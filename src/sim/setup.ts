@@ -31,6 +31,8 @@ export interface ClusterSetup {
   readonly maxUncommittedSize: number;
   readonly disableProposalForwarding: boolean;
   readonly stepDownOnRemoval: boolean;
+  /** A configuration counts as soon as it is stored (paper 6). Absent: once it is applied, as in etcd. */
+  readonly membership?: 'paper';
   readonly snapshotEvery: number;
   readonly catchUpEntries: number;
   /** Ticks after a leader has sent a snapshot in which it compacts nothing, so that the follower can go on behind it (etcd: 30 s); 0 = none. */
@@ -301,6 +303,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     maxUncommittedSize: setup.maxUncommittedSize,
     disableProposalForwarding: setup.disableProposalForwarding,
     stepDownOnRemoval: setup.stepDownOnRemoval,
+    ...(setup.membership && { membership: setup.membership }),
     snapshotEvery: setup.snapshotEvery,
     catchUpEntries: setup.catchUpEntries,
     compactionPause: setup.compactionPause,

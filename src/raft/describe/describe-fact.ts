@@ -234,6 +234,8 @@ function refusalText(reason: ConfChangeRefusal): string {
   switch (reason.type) {
     case 'pending':
       return `possible unapplied conf change at index ${reason.index} (applied to ${reason.applied})`;
+    case 'new-leader':
+      return 'no entry of this term is committed';
     case 'still-joint':
       return 'must transition out of joint config first';
     case 'not-joint':

@@ -2,7 +2,9 @@
  * How configurations follow each other (thesis 4): one voter at a time, or through a joint configuration in which both the old
  * and the new majority decide. Pure: a configuration and a list of changes give the next configuration, or the reason why not.
  */
+
 import { assertNever } from '../assert.ts';
+import { RULES, type Rules } from '../rules.ts';
 import type { ConfChangeSingle, ConfChangeV2, ConfState, NodeId } from '../types.ts';
 import { NONE } from '../types.ts';
 
@@ -40,11 +42,14 @@ export function votersOf(config: ConfState): NodeId[] {
 }
 
 /** What applying a committed change leads to. Which of the three ways it goes follows from the change alone. */
-export function changeConfig(config: ConfState, change: ConfChangeV2): ConfChangeResult {
+export function changeConfig(config: ConfState, change: ConfChangeV2, rules: Rules = RULES): ConfChangeResult {
   if (isLeaveJoint(change)) return leaveJoint(config);
   const auto = change.transition === 'ConfChangeTransitionAuto';
   if (auto && change.changes.length === 1) return simpleChange(config, change.changes);
-  return enterJoint(config, change.transition !== 'ConfChangeTransitionJointExplicit', change.changes);
+  const joint = enterJoint(config, change.transition !== 'ConfChangeTransitionJointExplicit', change.changes);
+  if (!joint.ok || rules.entersJoint()) return joint;
+  const direct = leaveJoint(joint.config);
+  return direct.ok ? { ...direct, created: joint.created } : direct;
 }
 
 /** An empty change is the request to leave the joint configuration. */

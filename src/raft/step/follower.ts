@@ -99,7 +99,8 @@ function handleSnapshot(r: Raft, m: Message): void {
 function restore(r: Raft, snapshot: Snapshot, id: EntryId): SnapshotRefusal | undefined {
   const { confState } = snapshot.metadata;
   if (!r.rules.isNewerSnapshot(id.index, r.log.committed)) return 'not-newer';
-  if (!membersOf(confState).includes(r.id)) {
+  // With `membership: paper`, the entry that adds this node may need its copy to commit, so no snapshot can name the node yet.
+  if (r.config.membership === 'etcd' && !membersOf(confState).includes(r.id)) {
     r.report({ type: 'NotInSnapshot', node: r.id, config: confState });
     return 'not-member';
   }

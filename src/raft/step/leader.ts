@@ -80,7 +80,7 @@ function checkQuorum(r: Raft): void {
 export function propose(r: Raft, proposals: readonly Proposal[]): StepResult {
   if (proposals.length === 0) panic(`${r.id.toString(16)} stepped empty MsgProp`);
   // Removed from the configuration while leading.
-  if (r.tracker.get(r.id) === undefined) return DROPPED;
+  if (r.tracker.get(r.id) === undefined && !r.mayLead()) return DROPPED;
   if (!r.rules.mayPropose(r.leadTransferee)) {
     r.report({ type: 'ProposalDroppedInTransfer', node: r.id, term: r.term, transferee: r.leadTransferee });
     return DROPPED;
@@ -122,7 +122,19 @@ function confChangeRefusal(r: Raft, change: ConfChangeV2): ConfChangeRefusal | u
   const joint = isJoint(r.tracker.config);
   const leaves = change.changes.length === 0;
   if (joint && !leaves) return { type: 'still-joint' };
-  return !joint && leaves ? { type: 'not-joint' } : undefined;
+  if (leaves) return joint ? undefined : { type: 'not-joint' };
+  return awaitsFirstCommit(r) ? { type: 'new-leader' } : undefined;
+}
+
+/**
+ * Ongaro's correction of 2015: where a configuration counts at once, a leader first commits an entry of its term. After that, no node
+ * with a rival change from an earlier term can be elected. Rule M19 puts a change in force without this wait.
+ */
+function awaitsFirstCommit(r: Raft): boolean {
+  const { applied, committed } = r.log;
+  return (
+    r.config.membership === 'paper' && r.log.termOrZero(committed) !== r.term && r.rules.inForceTo(applied, r.log.lastIndex()) === applied
+  );
 }
 
 /** The peer holds everything up to `index`. */

@@ -10,7 +10,7 @@ import { abortTransfer, broadcastAppend, maybeCommit, sendAppend } from './repli
 
 /** Switches to the configuration that an applied change leads to. Panics if the change is impossible here. */
 export function applyConfChange(r: Raft, change: ConfChangeV2): ConfState {
-  const changed = changeConfig(r.appliedConfig, change);
+  const changed = changeConfig(r.appliedConfig, change, r.rules);
   if (!changed.ok) return panic(changed.error);
   const isMadeFromLog = countsUnapplied(r);
   r.appliedConfig = changed.config;
@@ -23,8 +23,7 @@ export function applyConfChange(r: Raft, change: ConfChangeV2): ConfState {
 
 /** A leader in a new configuration: it may be out, more may be committed, and new members are to be heard of. */
 function leadUnder(r: Raft): void {
-  const self = r.tracker.get(r.id);
-  if (self === undefined || self.learner) {
+  if (!r.mayLead()) {
     // Otherwise a removed leader goes on until the others elect a new one; it only does not count itself (thesis 4.2.2).
     if (r.config.stepDownOnRemoval) r.becomeFollower(r.term, NONE);
     return;

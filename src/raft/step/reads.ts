@@ -11,7 +11,7 @@ const NO_CONTEXT = new Uint8Array();
 
 /** A read asked of the leader, here or through a follower. */
 export function stepReadIndex(r: Raft, m: Message): void {
-  if (r.tracker.isSingleton()) {
+  if (r.tracker.isSingleton() && r.config.membership === 'etcd') {
     answerRead(r, m, r.log.committed);
     return;
   }
@@ -37,13 +37,18 @@ export function acknowledgeReads(r: Raft, m: Message): void {
 }
 
 function startRead(r: Raft, m: Message): void {
-  if (r.config.readOnlyOption === 'ReadOnlyLeaseBased') {
+  if (r.config.readOnlyOption === 'ReadOnlyLeaseBased' || isSoleStoredVoter(r)) {
     answerRead(r, m, r.log.committed);
     return;
   }
   r.readOnly.add(m, r.log.committed);
   r.readOnly.acknowledge(r.id, r.readOnly.newest());
   broadcastHeartbeat(r);
+}
+
+/** With `membership: paper` the only voter may be another node, and the leader needs its confirmation. */
+function isSoleStoredVoter(r: Raft): boolean {
+  return r.config.membership === 'paper' && r.tracker.isSingleton() && r.tracker.voterIds[0] === r.id;
 }
 
 /** To the application here, or back to the follower that asked. */

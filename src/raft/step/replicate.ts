@@ -26,7 +26,8 @@ export function appendEntries(r: Raft, proposals: readonly Proposal[]): boolean 
   }
   r.log.append(entries);
   followLog(r);
-  r.send(msgAppResp(r.id, r.id, r.term, last + entries.length));
+  // A leader that has stored its own removal does not count its copy (paper 6).
+  if (r.config.membership === 'etcd' || r.tracker.get(r.id) !== undefined) r.send(msgAppResp(r.id, r.id, r.term, last + entries.length));
   return true;
 }
 

@@ -152,20 +152,22 @@ function standardOf(recorded: boolean): ClusterSetup {
 export function readOptions(written: ReadonlyMap<string, Written>, recorded: boolean): ClusterSetup {
   const given: Record<string, unknown> = { ticksWaitForDisk: standardOf(recorded).ticksWaitForDisk };
   for (const [key, { number, at, value }] of written) {
-    if (key === 'algorithm') {
+    if (key === 'algorithm' || key === 'membership') {
       if (!/^(?:etcd|paper)$/i.test(value)) throw new FileTrouble('expected', at, 'etcd / paper', { onLine: number });
-      if (value.toLowerCase() === 'paper') given.algorithm = 'paper';
+      if (value.toLowerCase() === 'paper') given[key] = 'paper';
       continue;
     }
     if (!Object.hasOwn(DEFAULT_SETUP, key))
       throw new FileTrouble('unknown-option', 1, key, {
         onLine: number,
-        meant: meantBy(key, [...Object.keys(DEFAULT_SETUP), 'algorithm']),
+        meant: meantBy(key, [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership']),
       });
     const read = optionOf(key as keyof ClusterSetup, value);
     if (read === undefined) throw notOfItsKind(key as keyof ClusterSetup, at, number);
     given[key] = read;
   }
+  const rival = given.membership && ['algorithm', 'etcd', 'regions'].find((option) => given[option]);
+  if (rival) throw new FileTrouble('membership-conflict', 1, `${rival}`, { onLine: written.get('membership')?.number });
   const lacking = given.algorithm === 'paper' ? optionAgainstPaper({ ...DEFAULT_SETUP, ...given }) : undefined;
   if (lacking !== undefined) throw new FileTrouble('not-in-paper', 1, lacking, { onLine: written.get(lacking)?.number });
   if (given.regions !== undefined && !recorded) for (const [key, value] of Object.entries(NEW_REGIONS)) given[key] ??= value;

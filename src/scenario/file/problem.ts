@@ -41,6 +41,8 @@ export type FileProblemCode =
   | 'not-in-challenge'
   /** No command follows a `you` step. */
   | 'no-command'
+  /** `found` is an option that excludes `membership: paper`. */
+  | 'membership-conflict'
   /** `found` is an option that `algorithm: paper` lacks. */
   | 'not-in-paper'
   /** In the `logs:` block. `found` is the node, the number of voters, the option, the word, or the limit. */

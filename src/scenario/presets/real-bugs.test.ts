@@ -19,6 +19,7 @@ const ENDS: readonly (readonly [id: string, property: PropertyName, frame: numbe
   ['old-append', 'durable-quorum', 38],
   ['any-previous', 'log-matching', 70],
   ['ongaro-2015', 'leader-completeness', 86],
+  ['figure-10', 'election-safety', 68],
   ['snapshot-not-synced', 'write-ahead', 53],
   ['cut-at-damage', 'leader-completeness', 37],
   ['equal-timeouts', 'timeouts-vary', 256],

@@ -4,7 +4,7 @@
  */
 import type { Message, MessageType, NodeId, Term } from '#raft';
 import type { NodeView } from '../frame.ts';
-import { entryAt, lastIndexOf } from '../log-view.ts';
+import { hasChangeAfter, lastIndexOf } from '../log-view.ts';
 import type { ClusterSetup } from '../setup.ts';
 import { type Finding, isQuorum, Monitor, type Observed } from './monitor.ts';
 
@@ -102,19 +102,11 @@ export class Duties extends Monitor {
   private checkJoint({ before, after }: Observed, reign: Reign): void {
     const { conf, applied, id } = after;
     if (!conf.autoLeave || applied === before.applied || applied < reign.inherited || after.leadTransferee !== 0) return;
-    if (before.leadTransferee !== 0 || hasChangeAhead(after)) return;
+    if (before.leadTransferee !== 0 || hasChangeAfter(after.log, applied)) return;
     if (conf.voters.includes(id) || conf.votersOutgoing.includes(id)) this.report('joint-is-left', [id], after.term, applied);
   }
 }
 
 function isSupply(type: MessageType): boolean {
   return type === 'MsgApp' || type === 'MsgSnap';
-}
-
-function hasChangeAhead({ log, applied }: NodeView): boolean {
-  for (let index = applied + 1; index <= lastIndexOf(log); index++) {
-    const type = entryAt(log, index)?.type;
-    if (type !== undefined && type !== 'EntryNormal') return true;
-  }
-  return false;
 }

@@ -4,6 +4,7 @@
 
 import type { NodeId } from '#raft';
 import type { NodeView } from '../frame.ts';
+import { hasChangeAfter } from '../log-view.ts';
 import { pairKey } from '../pair-key.ts';
 import type { ClusterSetup } from '../setup.ts';
 import { type Finding, isQuorum, Monitor, type Observed } from './monitor.ts';
@@ -19,9 +20,11 @@ export class Elections extends Monitor {
   private readonly same: number[] = [];
   /** As many times as do not happen by chance. */
   private readonly most: number;
+  private readonly countsStored: boolean;
 
-  constructor(findings: Finding[], { electionTick }: ClusterSetup) {
+  constructor(findings: Finding[], { membership, electionTick }: ClusterSetup) {
     super(findings);
+    this.countsStored = membership === 'paper';
     let most = 0;
     for (let unlikely = 1; unlikely < NEVER_BY_CHANCE; unlikely *= electionTick) most += 1;
     this.most = most;
@@ -45,9 +48,11 @@ export class Elections extends Monitor {
     if (same === this.most) this.report('timeouts-vary', [id], term, 0);
   }
 
-  private checkLeader({ id, term, conf }: NodeView): void {
+  private checkLeader({ id, term, conf, commit, log }: NodeView): void {
     const isVoter = conf.voters.includes(id) || conf.votersOutgoing.includes(id);
-    if (isVoter && isQuorum(conf, (voter) => voter === id || this.votes.get(pairKey(term, voter)) === id)) return;
+    // A node whose removal is stored but not committed may be elected, without its own vote (thesis 4.2.2).
+    const mayLead = isVoter || (this.countsStored && hasChangeAfter(log, commit));
+    if (mayLead && isQuorum(conf, (voter) => voter === id || this.votes.get(pairKey(term, voter)) === id)) return;
     this.report('elected-by-quorum', [id], term, 0);
   }
 }

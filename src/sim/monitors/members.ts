@@ -4,8 +4,9 @@
  */
 import type { ConfState, Index, NodeId } from '#raft';
 import type { NodeView } from '../frame.ts';
-import { entryAt, lastIndexOf } from '../log-view.ts';
-import { Monitor, type Observed } from './monitor.ts';
+import { entryAt, hasChangeAfter, lastIndexOf } from '../log-view.ts';
+import type { ClusterSetup } from '../setup.ts';
+import { type Finding, Monitor, type Observed } from './monitor.ts';
 
 /** The configuration in force from an index on. */
 interface Since {
@@ -17,6 +18,12 @@ interface Since {
 export class Members extends Monitor {
   /** Ascending by index, as first seen. */
   private readonly known: Since[] = [];
+  private readonly countsStored: boolean;
+
+  constructor(findings: Finding[], { membership }: ClusterSetup) {
+    super(findings);
+    this.countsStored = membership === 'paper';
+  }
 
   check({ before, after, output, lives }: Observed): void {
     for (const fact of output.facts) {
@@ -43,7 +50,7 @@ export class Members extends Monitor {
 
   /** A snapshot stands for all changes up to its index. While it was written, the core may have taken a newer one, and has the members of that. */
   private compareAfter(node: NodeView, index: Index): void {
-    if (node.log.snapshot.index !== index) return;
+    if (node.log.snapshot.index !== index || (this.countsStored && hasChangeAfter(node.log, index))) return;
     const known = this.known.findLast((since) => since.index <= index);
     // Changes of before anything was seen to change would be unknown; then there is nothing to compare with.
     if (known !== undefined && known.text !== textOf(node.conf)) this.report('same-members', [node.id], node.term, index);

@@ -30,7 +30,7 @@ export class Monitors {
     this.durability = new Durability(setup.asyncStorageWrites, viewOf);
     this.monitors = [
       new Elections(findings, setup),
-      new Members(findings),
+      new Members(findings, setup),
       new Clients(findings),
       new Beliefs(findings, viewOf, setup.maxInflightMsgs),
       new Machines(findings),

@@ -142,6 +142,7 @@ const SetupList = memo(function SetupList() {
   const options = [
     setup.preVote ? words.preVote : '',
     setup.checkQuorum ? words.checkQuorum : '',
+    setup.membership === 'paper' ? newCluster.paperMembership : '',
     setup.leaseReads ? newCluster.leaseReads : '',
     setup.asyncStorageWrites ? newCluster.asyncOption : '',
   ].filter((option) => option !== '');

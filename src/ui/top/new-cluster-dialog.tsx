@@ -10,7 +10,7 @@ import { Icon } from '../controls/icon.tsx';
 import { useSession, useSetup, useText } from '../session-context.tsx';
 import { ONE_GROUP, setupOf } from './even-regions.ts';
 import styles from './new-cluster-dialog.module.css';
-import { AlgorithmField, ClusterFields, Count, PaperFields } from './new-cluster-fields.tsx';
+import { AlgorithmField, ClusterFields, Count, Option, PaperFields } from './new-cluster-fields.tsx';
 import { GroupFields } from './new-cluster-regions.tsx';
 
 const MOST_SEED = 0xffff_ffff;
@@ -62,11 +62,16 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   }));
   const [isPaper, setPaper] = useState(now.algorithm === 'paper');
   const [groups, setGroups] = useState(ONE_GROUP);
+  const [hasPaperMembership, setPaperMembership] = useState(now.membership === 'paper');
+  const withGroups: ClusterSetup = { ...chosen, ...setupOf(groups, chosen.voters) };
+  const offersMembership = !withGroups.etcd && withGroups.regions.length === 0;
   const choose = (change: Partial<ClusterSetup>) => setChosen((before) => ({ ...before, ...change }));
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     onClose();
-    const cluster = isPaper ? paperCluster(chosen) : { ...chosen, ...setupOf(groups, chosen.voters) };
+    const cluster: ClusterSetup = isPaper
+      ? paperCluster(chosen)
+      : { ...withGroups, ...(offersMembership && hasPaperMembership && { membership: 'paper' }) };
     const scenario = { version: 1, name: words.name(cluster.voters, cluster.learners), seed, cluster, acts: [] } as const;
     await session.openLink(await encodeLink({ scenario, step: undefined }, presetScenario));
   };
@@ -86,6 +91,14 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           ) : (
             <>
               <ClusterFields chosen={chosen} choose={choose} />
+              {offersMembership && (
+                <Option
+                  label={words.paperMembership}
+                  hint={words.paperMembershipMeans}
+                  value={hasPaperMembership}
+                  onChange={setPaperMembership}
+                />
+              )}
               <GroupFields groups={groups} voters={chosen.voters} choose={(change) => setGroups((before) => ({ ...before, ...change }))} />
             </>
           )}

@@ -1,5 +1,5 @@
 import { differenceAt, differenceText } from '#view/differences';
-import { useSessionState, useText } from '../session-context.tsx';
+import { useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useExplainedFrame } from '../state/explained-frame.ts';
 
 /** Returns the "In etcd, …; in the paper, …" sentence for the step shown. Undefined during playback, where it would flicker. */
@@ -7,6 +7,7 @@ export function useDifference(): string | undefined {
   const text = useText();
   const [frame, previous] = useExplainedFrame();
   const playing = useSessionState((state) => state.playing);
-  const difference = playing ? undefined : differenceAt(frame, previous);
+  const { membership } = useSetup();
+  const difference = playing ? undefined : differenceAt(frame, previous, membership);
   return difference && differenceText(text, difference);
 }

@@ -2,7 +2,7 @@
 import type { Index, Message, NodeId } from '#raft';
 import { RULES } from '#raft';
 import type { Frame, NodeView } from '#sim';
-import { entryAt, lastIndexOf, nodeOf, sentBy } from '#sim';
+import { type ClusterSetup, entryAt, hasChangeAfter, lastIndexOf, nodeOf, sentBy } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 
 export type Difference =
@@ -25,7 +25,7 @@ interface Step {
 type Detector = (step: Step) => Difference | undefined;
 
 /** Returns the difference that the frame's event shows. Of several, it returns the one that changes the outcome most. */
-export function differenceAt(frame: Frame, previous: Frame | undefined): Difference | undefined {
+export function differenceAt(frame: Frame, previous: Frame | undefined, membership?: ClusterSetup['membership']): Difference | undefined {
   const { event } = frame;
   // A run that was read from server logs has too little state, and a Raft program is not etcd's.
   if (event.type === 'origin' || frame.told !== undefined || frame.handled !== undefined) return undefined;
@@ -33,7 +33,7 @@ export function differenceAt(frame: Frame, previous: Frame | undefined): Differe
   if (before === undefined || after?.health !== 'up') return undefined;
   const step: Step = { frame, before, after, message: event.type === 'deliver' ? event.flight.message : undefined };
   for (const detect of DETECTORS) {
-    const difference = detect(step);
+    const difference = detect === configuration && membership === 'paper' ? undefined : detect(step);
     if (difference !== undefined) return difference;
   }
   return undefined;
@@ -48,17 +48,12 @@ function hasFact({ frame }: Step, type: Frame['facts'][number]['type']): boolean
   return frame.facts.some((fact) => fact.type === type);
 }
 
-function hasChangeAfter({ log }: NodeView, index: Index): boolean {
-  for (let at = index + 1; at <= lastIndexOf(log); at++) if ((entryAt(log, at)?.type ?? 'EntryNormal') !== 'EntryNormal') return true;
-  return false;
-}
-
 /** A leader appends or applies a membership change, or a node that holds an unapplied one starts or wins an election. */
 const configuration: Detector = (step) => {
   const { before, after } = step;
   const isLeader = before.state === 'StateLeader';
-  const appends = isLeader && after.conf === before.conf && hasChangeAfter(after, lastIndexOf(before.log));
-  const campaigns = (hasFact(step, 'BecameCandidate') || hasFact(step, 'BecameLeader')) && hasChangeAfter(after, after.applied);
+  const appends = isLeader && after.conf === before.conf && hasChangeAfter(after.log, lastIndexOf(before.log));
+  const campaigns = (hasFact(step, 'BecameCandidate') || hasFact(step, 'BecameLeader')) && hasChangeAfter(after.log, after.applied);
   return appends || campaigns || (isLeader && hasFact(step, 'ConfApplied')) ? { type: 'configuration' } : undefined;
 };
 

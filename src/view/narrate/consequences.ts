@@ -1,7 +1,7 @@
 /** What an event brought about beside its own subject: a new configuration that took effect, an election timer that began again. */
 import type { ConfState, NodeId } from '#raft';
 import type { NodeView } from '#sim';
-import { nodeOf } from '#sim';
+import { hasChangeAfter, nodeOf } from '#sim';
 import type { Scene } from './scene.ts';
 import { factOf } from './scene.ts';
 import { sentences } from './terms.ts';
@@ -11,17 +11,25 @@ const votersOf = ({ voters, votersOutgoing }: ConfState): readonly NodeId[] => [
 /** The configuration that the node follows from now on, and whom it makes or unmakes what. */
 export function membershipText(scene: Scene): string | undefined {
   const { before, after, id, frame, text } = scene;
-  if (before?.health !== 'up' || after?.health !== 'up' || before.conf === after.conf || sameMembers(before.conf, after.conf))
-    return undefined;
+  if (before?.health !== 'up' || after?.health !== 'up') return undefined;
   const words = text.reasons.membership;
+  const hasSteppedDown = before.state === 'StateLeader' && after.state !== 'StateLeader' && before.term === after.term;
+  const removal =
+    hasSteppedDown && frame.facts.some(({ type }) => type === 'ConfApplied')
+      ? words.leaderRemoved(id, after.conf.learners.includes(id))
+      : undefined;
+  // With `membership: paper` a leader steps down later than its configuration changes.
+  if (before.conf === after.conf || sameMembers(before.conf, after.conf)) return removal;
+  const isOverwritten = frame.facts.some(
+    (fact) => fact.type === 'ConflictFound' && hasChangeAfter(before.log, fact.index - 1) && !hasChangeAfter(after.log, before.applied),
+  );
   const isVoter = votersOf(after.conf).includes(id);
-  const unmade = before.state === 'StateLeader' && after.state !== 'StateLeader' && before.term === after.term;
   const absent = votersOf(after.conf).filter((voter) => nodeOf(frame.nodes, voter) === undefined);
   return sentences(
     scene,
-    words.inForce(after.conf),
+    words.inForce(after.conf, isOverwritten),
     isVoter && !votersOf(before.conf).includes(id) ? words.isVoter(id) : undefined,
-    unmade ? words.leaderRemoved(id, after.conf.learners.includes(id)) : undefined,
+    removal,
     transferEnded(before, after) ? words.transferEnded(before.leadTransferee) : undefined,
     absent.length === 0 ? undefined : words.absent(absent),
   );

@@ -87,6 +87,7 @@ export const RULE_REFERENCES: Readonly<Record<RuleName, Reference>> = {
   savesSessions: at('node/key-value.ts:encode', ONCE),
   isConfChangePending: at('step/leader.ts:confChangeRefusal', MEMBERSHIP),
   inForceTo: at('in-force.ts:countsUnapplied', { thesis: '4.1', etcd: true }),
+  entersJoint: at('members/confchange.ts:changeConfig', JOINT),
   mayAutoLeave: at('step/membership.ts:appliedTo', JOINT),
   isRepeated: at('node/key-value.ts:apply', ONCE),
   mayRead: at('step/replicate.ts:hasCommittedInTerm', READS),

@@ -26,7 +26,7 @@ const GROUPS: Readonly<Record<RuleGroup, readonly RuleName[]>> = {
   durability: ['savedState', 'waitsForDisk', 'isStableReport', 'mayApplyUnstable'],
   disk: ['mustSync', 'firstCrc', 'mayCutOff', 'mayRemove', 'isUsableSnapshot'],
   snapshots: ['isNewerSnapshot', 'restoredConfig', 'snapshotIndex', 'savesSessions'],
-  membership: ['isConfChangePending', 'inForceTo', 'mayAutoLeave'],
+  membership: ['isConfChangePending', 'inForceTo', 'entersJoint', 'mayAutoLeave'],
   reads: ['isRepeated', 'mayRead', 'mayTrustLease', 'ackedReads', 'confirmedReads', 'mayPropose'],
   regions: [
     'isSameVersion',

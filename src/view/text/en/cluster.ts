@@ -48,6 +48,8 @@ export const NEW_CLUSTER_EN = {
   heartbeat: 'Heartbeat interval, ms',
   latency: 'Network latency, ms',
   latencyMeans: 'One way, plus up to 6 ms of random jitter.',
+  paperMembership: 'The paper’s membership',
+  paperMembershipMeans: 'A configuration counts as soon as it is stored (section 6). In etcd it counts once it is applied.',
   leaseReads: 'Lease reads',
   leaseReadsMean: 'The leader serves reads without contacting a majority. Requires CheckQuorum (thesis 6.4.1).',
   asEtcd: 'Use etcd’s defaults',

@@ -12,6 +12,7 @@ const PROBLEMS = {
   twice: (key: string) => `“${key}” occurs twice.`,
   'unknown-option': (key: string) => `Unknown cluster option “${key}”.`,
   'bad-option': (key: string) => `Invalid value for “${key}”, or it conflicts with another option.`,
+  'membership-conflict': (key: string) => `“membership: paper” changes the default core of a single Raft group. Remove it, or “${key}”.`,
   'bad-ticks': (both: string) => `electionTick must be larger than heartbeatTick (here ${both}).`,
   'unknown-verb': (word: string) => `Unknown command “${word}”.`,
   expected: (wanted: string) => `“${wanted}” is expected here.`,
@@ -66,7 +67,8 @@ const TROUBLES = {
   answers: (count: string) =>
     `At the next scene, ${count} answers to this question are true. Exactly one choice must be true, or some nodes but not all.`,
   'right-reply': () => 'One of the wrong-answer replies is for a node that is a correct answer.',
-  'not-in-paper': (command: string) => `Figure 2 of the paper has no “${command}”. Remove that command, or “algorithm: paper”.`,
+  'not-in-paper': (command: string) =>
+    `Figure 2 of the paper has no “${command}”. Remove that command, or “algorithm: paper”.${['conf-change', 'add-machine'].includes(command) ? ' For section 6, write “membership: paper” instead.' : ''}`,
   'stale-question': () => 'This question no longer fits the run. Delete it and ask it again, or undo the change to the run.',
   'no-explanation': (mark: string) => `${mark} works only in the scene that answers a generated question. Write the explanation here.`,
   'no-scene': () => 'A lesson needs at least one scene or question.',

@@ -16,6 +16,7 @@ const pre = (voteType: string): string => (voteType.startsWith('MsgPre') ? 'pre-
 
 const REFUSED_CHANGE = {
   pending: 'another one is in progress',
+  'new-leader': 'it must first commit an entry of its own term',
   'still-joint': 'the cluster must leave joint consensus first',
   'not-joint': 'the cluster is not in joint consensus',
 };

@@ -215,6 +215,7 @@ export const REASONS_EN = {
   dropsSo: () => 'The proposal is dropped; the client has to retry.',
   confChangeIgnored: {
     pending: 'An earlier membership change may not be applied yet, so a no-op entry takes its place.',
+    'new-leader': 'A new leader must first commit an entry of its own term, so a no-op entry takes the place of the change.',
     'still-joint': 'The cluster is still in joint consensus, so a no-op entry takes its place.',
     'not-joint': 'The cluster is not in joint consensus, so a no-op entry takes its place.',
   },
@@ -229,7 +230,7 @@ export const REASONS_EN = {
 
   // A membership change that was applied.
   membership: {
-    inForce: (conf: ConfState) => {
+    inForce: (conf: ConfState, isEarlier: boolean) => {
       const { voters, votersOutgoing, learners } = conf;
       const members = [
         votersOutgoing.length > 0
@@ -237,7 +238,7 @@ export const REASONS_EN = {
           : `${voters.length === 1 ? 'voter' : 'voters'} ${voters.join(', ')}`,
         ...(learners.length === 0 ? [] : [`${learners.length === 1 ? 'learner' : 'learners'} ${learners.join(', ')}`]),
       ];
-      return `The new configuration is in effect: ${members.join('; ')}.`;
+      return `The ${isEarlier ? 'earlier configuration is in effect again' : 'new configuration is in effect'}: ${members.join('; ')}.`;
     },
     isVoter: (node: NodeId) => `Node ${node} is now a voter.`,
     leaderRemoved: (node: NodeId, demoted: boolean) =>

@@ -180,9 +180,13 @@ const RULE: Readonly<Record<RuleName, RuleText>> = {
     no: 'a membership change was ignored',
   },
   inForceTo: {
-    title: 'A configuration takes effect when applied',
-    says: 'A new configuration takes effect when its entry is applied. (Where it takes effect when appended, a leader must first commit an entry from its current term.)',
+    title: 'When a configuration takes effect',
+    says: 'A new configuration takes effect when its entry is applied. With the paper’s membership it takes effect when appended, and a leader must first commit an entry from its current term.',
     no: 'a membership change in the log was not in effect yet',
+  },
+  entersJoint: {
+    title: 'No direct switch',
+    says: 'A change of several members passes through a joint configuration, so that the old and the new members never decide separately.',
   },
   mayAutoLeave: {
     title: 'Joint consensus ends',
@@ -288,6 +292,7 @@ const BREAK: Readonly<Record<BreakId, BreakText>> = {
   M17: { does: 'counts votes from earlier terms' },
   M18: { does: 'accepts several membership changes at once', who: 'etcd' },
   M19: { does: 'uses a new configuration before it is committed', who: 'the Raft thesis itself, corrected by Ongaro in 2015' },
+  M57: { does: 'changes several members without joint consensus' },
   M20: {
     does: 'ignores the old configuration in joint consensus',
     who: 'etcd-io/raft (2019) and Zeebe (2026)',

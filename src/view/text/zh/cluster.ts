@@ -51,6 +51,8 @@ export const NEW_CLUSTER_ZH: Words<typeof NEW_CLUSTER_EN> = {
   heartbeat: '心跳间隔（毫秒）',
   latency: '网络延迟（毫秒）',
   latencyMeans: '单向延迟，另加最多 6 毫秒的随机抖动。',
+  paperMembership: '论文的成员变更',
+  paperMembershipMeans: '配置一经存储就生效（第 6 节）。在 etcd 中，它在应用后才生效。',
   leaseReads: '租约读',
   leaseReadsMean: '领导者无需联系多数派即可响应读请求。需要 CheckQuorum（博士论文 6.4.1）。',
   asEtcd: '使用 etcd 的默认值',

@@ -16,6 +16,7 @@ const PROBLEMS: Exports['problem'] = {
   twice: (key) => `“${key}”重复出现。`,
   'unknown-option': (key) => `未知的集群选项“${key}”。`,
   'bad-option': (key) => `“${key}”的值无效，或与其他选项冲突。`,
+  'membership-conflict': (key) => `“membership: paper”只适用于使用默认核心的单个 Raft 组。请删除它，或删除“${key}”。`,
   'bad-ticks': (both) => `electionTick 必须大于 heartbeatTick（此处 ${both}）。`,
   'unknown-verb': (word) => `未知命令“${word}”。`,
   expected: (wanted) => `这里应为“${wanted}”。`,
@@ -69,7 +70,8 @@ const TROUBLES: Exports['trouble'] = {
   answers: (count) =>
     `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
-  'not-in-paper': (command) => `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。`,
+  'not-in-paper': (command) =>
+    `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。${['conf-change', 'add-machine'].includes(command) ? '如需第 6 节的成员变更，请改用“membership: paper”。' : ''}`,
   'stale-question': () => '这个问题已与运行不符。请删除后重新提问，或撤销对运行的修改。',
   'no-explanation': (mark) => `${mark} 只能用在回答自动生成的问题的场景中。请在此写出讲解。`,
   'no-scene': () => '课程至少需要一个场景或问题。',

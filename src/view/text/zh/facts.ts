@@ -13,7 +13,12 @@ const members = ({ voters, votersOutgoing, learners }: ConfState): string =>
 const peer = (fact: { readonly progress: { readonly id: NodeId } }): string => `节点 ${fact.progress.id}`;
 const pre = (voteType: string): string => (voteType.startsWith('MsgPre') ? '预选票' : '选票');
 
-const REFUSED_CHANGE = { pending: '另一项成员变更仍在进行', 'still-joint': '集群必须先退出联合共识', 'not-joint': '集群不处于联合共识' };
+const REFUSED_CHANGE = {
+  pending: '另一项成员变更仍在进行',
+  'new-leader': '它必须先提交一个本任期的条目',
+  'still-joint': '集群必须先退出联合共识',
+  'not-joint': '集群不处于联合共识',
+};
 const REFUSED_SNAPSHOT = { 'not-newer': '它不比本地状态新', 'not-member': '其配置不包含该节点', 'log-matches': '日志中已有其全部条目' };
 const UNPROMOTABLE = { 'not-member': '它不是投票成员', learner: '它是学习者', 'snapshot-pending': '快照尚未恢复完' };
 

@@ -166,6 +166,7 @@ const REQUESTS = {
   dropsSo: () => '提案被丢弃，客户端需要重试。',
   confChangeIgnored: {
     pending: '另一项成员变更可能尚未应用，因此以空操作条目代替。',
+    'new-leader': '新领导者必须先提交一个本任期的条目，因此以空操作条目代替。',
     'still-joint': '集群仍处于联合共识，因此以空操作条目代替。',
     'not-joint': '集群不处于联合共识，因此以空操作条目代替。',
   },
@@ -176,11 +177,11 @@ const REQUESTS = {
   transferForwarded: (leader) => `只有领导者节点 ${leader} 能转移领导权。`,
 
   membership: {
-    inForce: (conf) => {
+    inForce: (conf, isEarlier) => {
       const { voters, votersOutgoing, learners } = conf;
       const who =
         votersOutgoing.length > 0 ? `{${voters.join(', ')}} 与 {${votersOutgoing.join(', ')}} 的联合共识` : `投票成员 ${list(voters)}`;
-      return `新配置生效：${who}${learners.length === 0 ? '' : `；学习者 ${list(learners)}`}。`;
+      return `${isEarlier ? '先前的配置重新' : '新配置'}生效：${who}${learners.length === 0 ? '' : `；学习者 ${list(learners)}`}。`;
     },
     isVoter: (node) => `节点 ${node} 现在是投票成员。`,
     leaderRemoved: (node, demoted) => `节点 ${node} ${demoted ? '现在是学习者' : '已不是成员'}，因此退位。`,
