@@ -25,7 +25,7 @@ const MARKERS = {
   learn: (page: Page) => page.getByRole('link', { name: /Log replication/ }),
   teach: (page: Page) => page.getByRole('button', { name: /^New lesson/ }),
   create: (page: Page) => page.getByRole('textbox', { name: 'Title of the lesson' }),
-  assignment: (page: Page) => page.getByRole('button', { name: 'Add questions' }),
+  assignment: (page: Page) => page.getByRole('button', { name: 'Add an item' }),
   homework: (page: Page) => page.getByRole('heading', { name: 'Week 3' }).and(page.locator('[aria-label="Homework"] > div:first-child *')),
   result: (page: Page) => page.getByRole('button', { name: 'Continue this work' }),
   code: (page: Page) => page.getByRole('textbox', { name: 'Code of your Raft' }),

@@ -1,4 +1,5 @@
 /** Homework, from the lecturer's mouse through a student's phone to the grades; and printing. */
+
 import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { CONTAINERS } from '../../src/features/homework/core/containers.testkit.ts';
@@ -10,6 +11,7 @@ import {
   finishLesson,
   lessonArea,
   openOnPhone,
+  pick,
 } from '../support/authoring.ts';
 import { expectNoViolation } from '../support/axe.ts';
 import { ClusterPage } from '../support/cluster-page.ts';
@@ -50,11 +52,10 @@ test('homework is written by mouse, answered on a phone, and graded by replay', 
   await authorElectionLesson(page);
   await button(createPanel(page), 'Add to an assignment').click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
-  await page.getByRole('combobox', { name: 'Built-in lesson or challenge' }).selectOption('01-two-leaders');
-  await button(page, 'Add from the course').click();
+  await pick(page, /^Two leaders/);
   await expect(region(page, 'Items').getByRole('listitem')).toHaveCount(2);
+  await pick(page, /^Who can win/);
   await page.getByRole('combobox', { name: 'Number of questions' }).selectOption('1');
-  await button(page, 'Add questions').click();
   await page.reload();
   await expect(region(page, 'Items').getByRole('listitem')).toHaveText([/Who leads\?.*2 points/, /Challenge · 1 point/, /Who can win\?/]);
   await expectNoViolation(page, ['light', 'dark'], 'an assignment', 'main');
@@ -242,6 +243,7 @@ test('a result continues the work on another device, as a link and as a file', a
 
 test('a local address is named, and the address for students replaces it in every shared link', async ({ page }) => {
   await page.goto('./#assignment');
+  await pick(page, /^A lesson or challenge from elsewhere/);
   await page.getByRole('textbox', { name: 'A lesson or challenge from elsewhere' }).fill(golden('links-v1.txt').split('\n')[0]);
   await button(page, 'Add lesson').click();
   await page.getByText('This address opens only on this computer.').click();

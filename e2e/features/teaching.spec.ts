@@ -1,4 +1,5 @@
 /** A lecturer's week, from the first lesson to the returned gradebook; one draft with one history; and a lecture. */
+
 import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import {
@@ -13,6 +14,7 @@ import {
   lessonCards,
   lessonText,
   openOnPhone,
+  pick,
   startDraft,
 } from '../support/authoring.ts';
 import { expectNoViolation } from '../support/axe.ts';
@@ -45,9 +47,12 @@ async function assign(page: Page): Promise<string> {
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
   await page.getByRole('textbox', { name: /^Instructions/ }).fill('Work <alone>.');
   await page.getByLabel('Due date').fill('2027-03-01');
-  await button(page, 'Add from your list').click();
+  await pick(page, /^Who leads/);
   await items(page).getByRole('textbox', { name: 'Points' }).fill('6');
-  await button(page, 'Add changed rule').click();
+  await pick(page, /^Commit/);
+  await button(items(page).first(), 'Remove').click();
+  await expect(items(page)).toHaveCount(1);
+  await page.keyboard.press('ControlOrMeta+z');
 
   await button(page, 'Back to Teach').click();
   await expect(page.getByRole('list', { name: 'Your work' }).getByRole('listitem')).toHaveText([/^Who leads\?Lesson/, /^Week 3Assignment/]);

@@ -1,7 +1,8 @@
 /** Users' work in two tabs, and in a backup. */
+
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
-import { createPanel, lessonText } from '../support/authoring.ts';
+import { createPanel, lessonText, pick } from '../support/authoring.ts';
 import { letAllFall } from '../support/handing.ts';
 import { type BrowserContext, expect, type Locator, type Page, test } from '../support/test.ts';
 
@@ -37,7 +38,7 @@ for (const follows of [true, false]) {
     const first = await openTab(context, './#assignment', follows);
     await expect(title(first)).toBeVisible();
     const second = await openTab(context, './#assignment');
-    for (const _ of [1, 2, 3]) await button(second, 'Add questions').click();
+    for (const _ of [1, 2, 3]) await pick(second, /^Who can win/);
     await title(second).fill('Week 3');
     await expect.poll(() => isStored(first, 'Week 3')).toBe(true);
     await expect(title(first)).toHaveValue(follows ? 'Week 3' : '');
@@ -55,7 +56,7 @@ for (const follows of [true, false]) {
   for (const forms of follows ? [['file', 'link']] : [['file'], ['link']]) {
     test(`${older} hands in every saved answer as a ${forms.join(' and as a ')}`, async ({ context, page }) => {
       await page.goto('./#assignment');
-      await button(page, 'Add questions').click();
+      await pick(page, /^Who can win/);
       await expect(link(page)).toHaveValue(/homework=/);
       const address = await link(page).inputValue();
       const first = await openTab(context, address, follows);
@@ -128,8 +129,10 @@ test('an undone edit is redone, and a draft that another tab deletes is not call
   await expect(lessonText(page)).toContainText('Mine');
   await expect(createPanel(page)).toContainText('Saved in this browser');
   const other = await openTab(context, './#teach');
+  await button(other, 'Delete “Mine”').dblclick();
+  await button(other, 'Undo').click();
+  await expect(createPanel(page)).toContainText('Saved in this browser');
   await button(other, 'Delete “Mine”').click();
-  await button(other, 'Delete permanently').click();
   await expect(createPanel(page)).toContainText('This draft was deleted outside this tab.');
   await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Mine again');
   await expect(other.getByRole('list', { name: 'Your work' })).toContainText('Mine again');

@@ -128,3 +128,9 @@ export async function answerQuestion(page: Page, question: string, answer: RegEx
 export function finishLesson(page: Page): Promise<void> {
   return continueTo(page, lessonArea(page).getByText('Lesson complete.').first());
 }
+
+/** Adds the first entry of the picker whose name matches, to the open assignment or lecture. */
+export async function pick(page: Page, entry: RegExp): Promise<void> {
+  await page.getByRole('button', { name: /^Add (an item|a part)$/ }).click();
+  await page.getByRole('dialog').getByRole('button', { name: entry }).first().click();
+}

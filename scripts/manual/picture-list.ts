@@ -44,7 +44,8 @@ async function numberParts(page: Page): Promise<void> {
 }
 
 async function answerQuestion(page: Page): Promise<void> {
-  await click(page, 'Add questions');
+  await click(page, 'Add an item');
+  await page.getByRole('button', { name: /^Who can win/ }).click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Week 3');
   await page.reload();
   const link = page.getByRole('textbox', { name: 'Link', exact: true }).and(page.locator('[value*="homework="]'));

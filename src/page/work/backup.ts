@@ -28,13 +28,17 @@ export interface RestoreReport {
 
 export type RestoreResult = ({ readonly ok: true } & RestoreReport) | { readonly ok: false; readonly problem: BackupProblem };
 
-/** Returns the text of the file. It includes work that this tab could not save, and stored values that this version cannot read. */
-export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[]): string {
+/**
+ * Returns the text of the file. It includes work that this tab could not save, and stored values that this version cannot read.
+ * `omitsOverQuota` leaves out the unsaved values that exceed their quota, for a file that would otherwise be too large to restore.
+ */
+export function writeBackup(store: WorkStore, kinds: readonly AnyWorkKind[], omitsOverQuota = false): string {
   store.refresh();
+  const isSkipped = (key: string): boolean => store.isSaved(key) || (omitsOverQuota && store.isOverQuota(key));
   const backup: v.InferOutput<typeof BACKUP> = { format: BACKUP_FORMAT, version: 1, items: [], unreadable: [] };
   for (const kind of kinds) {
     const stored = store.storedTexts((key) => kind.owns(key));
-    const unsaved = store.list(kind).flatMap(([key, value]) => (store.isSaved(key) ? [] : [[key, kind.codec.format(value)] as const]));
+    const unsaved = store.list(kind).flatMap(([key, value]) => (isSkipped(key) ? [] : [[key, kind.codec.format(value)] as const]));
     // An unsaved value comes first, so that it takes its key when it is restored, and the stored one becomes the copy.
     for (const [key, text] of [...unsaved, ...stored]) backup[isValid(kind, key, text) ? 'items' : 'unreadable'].push({ key, text });
   }
@@ -69,7 +73,10 @@ export function restoreBackup(store: WorkStore, kinds: readonly AnyWorkKind[], f
   }
 
   store.refresh();
-  const conflicts = values.map(([kind, key, value]) => store.import(kind, key, value));
+  // Values of earlier versions refer to the work beside them: stored ones to this browser's, and those of the file to the file's.
+  for (const kind of kinds) store.upgrade(kind);
+  const textInFile = (key: string): string | null => items.find((item) => item.key === key)?.text ?? null;
+  const conflicts = values.map(([kind, key, value]) => store.import(kind, key, kind.upgrade?.(value, textInFile) ?? value));
   const kept = unreadable.map(({ key, text }) => store.importUnreadable(key, text));
   store.refresh();
   return {

@@ -26,7 +26,11 @@ export interface WorkKind<T> {
   readonly codec: Codec<T>;
   /** The newest version that the codec reads; 1 by default. */
   readonly version?: number;
+  /** The most UTF-16 units that the values of this kind may take in storage together. A value that exceeds it stays unsaved. */
+  readonly quota?: number;
   owns(key: string): boolean;
+  /** Converts a value of an earlier version that refers to other work, which `textAt` reads. Returns a current value unchanged. */
+  upgrade?(value: T, textAt: (key: string) => string | null): T;
   /** The key of a value, for kinds whose values determine it. */
   keyOf?(value: T): string;
   /** Combines two values that were made independently. `base` is the value from which `incoming` was made, if there is one. */
@@ -41,6 +45,8 @@ interface Unsaved {
   readonly value: unknown;
   /** The stored text from which the value was made. */
   readonly base: string | null;
+  /** The length of the value's text, if that exceeded the quota. */
+  readonly oversize?: number;
 }
 
 /** Every format of work is JSON with a `version`. */
@@ -60,6 +66,8 @@ export class WorkStore {
   readonly #seen = new Map<string, { readonly text: string | null; readonly value: unknown; readonly kind: AnyWorkKind }>();
   readonly #unsaved = new Map<string, Unsaved>();
   readonly #listeners = new Set<() => void>();
+  /** Inside `undoable`: the functions that restore the removed values. */
+  #restorers: (() => void)[] | undefined;
   #revision = 0;
   #hasMadeCopy = false;
 
@@ -90,12 +98,37 @@ export class WorkStore {
 
   /** Leaves a stored value that this tab has not read, and shows that instead. */
   remove<T>(kind: WorkKind<T>, key: string): void {
+    const removed = (this.#unsaved.get(key) ?? this.#seen.get(key))?.value as T | undefined;
+    if (removed !== undefined) this.#restorers?.push(() => this.import(kind, key, removed));
     const known = this.#unsaved.has(key) ? this.#unsaved.get(key)?.base : this.#seen.get(key)?.text;
     const isReadable = parseItem(kind.codec, known ?? null) !== undefined;
     if (isReadable && readItem(this.#storage(), key) === known) writeItem(this.#storage(), key, null);
     this.#unsaved.delete(key);
     this.#load(kind, key);
     this.#flush();
+  }
+
+  /** Runs `action`, and returns a function that restores the values that it removed, without replacing newer work. */
+  undoable(action: () => void): () => void {
+    const restorers: (() => void)[] = [];
+    this.#restorers = restorers;
+    try {
+      action();
+    } finally {
+      this.#restorers = undefined;
+    }
+    return () => {
+      for (const restore of restorers) restore();
+    };
+  }
+
+  /** Saves the values of a kind in its current version. Call this before the work that they refer to changes. */
+  upgrade<T>(kind: WorkKind<T>): void {
+    if (kind.upgrade === undefined) return;
+    for (const [key, value] of this.list(kind)) {
+      const upgraded = kind.upgrade(value, (other) => readItem(this.#storage(), other));
+      if (upgraded !== value) this.write(kind, key, upgraded);
+    }
   }
 
   /** Adds a value from outside, such as a file, without replacing any work of this browser. */
@@ -125,6 +158,10 @@ export class WorkStore {
   /** Returns true if the value that `read` returns is in storage. */
   isSaved(key: string): boolean {
     return !this.#unsaved.has(key) && this.#seen.get(key)?.value !== undefined;
+  }
+
+  isOverQuota(key: string): boolean {
+    return this.#unsaved.get(key)?.oversize !== undefined;
   }
 
   unsavedKeys(): readonly string[] {
@@ -208,10 +245,16 @@ export class WorkStore {
 
   /** Returns false if the value is left as it was. */
   #save(key: string, unsaved: Unsaved): boolean {
-    const { kind } = unsaved;
+    const { kind, oversize = 0 } = unsaved;
+    const available = this.#quotaLeft(kind, key);
+    if (oversize > 0 && oversize > available) return false;
     const stored = readItem(this.#storage(), key);
     const { value, conflict, copyPrefix } = this.#merge(unsaved, stored) ?? { value: unsaved.value };
     const text = kind.codec.format(value);
+    if (text.length > available) {
+      this.#unsaved.set(key, { ...unsaved, oversize: text.length });
+      return false;
+    }
     // A value that could not be opened again does not count as saved.
     if (parseItem(kind.codec, text) === undefined) return false;
     const isUnreadable = stored !== null && parseItem(kind.codec, stored) === undefined;
@@ -223,6 +266,11 @@ export class WorkStore {
     this.#hasMadeCopy ||= conflict === 'copied';
     this.#onSaved();
     return true;
+  }
+
+  #quotaLeft(kind: AnyWorkKind, key: string): number {
+    if (kind.quota === undefined) return Number.POSITIVE_INFINITY;
+    return this.storedTexts((other) => other !== key && kind.owns(other)).reduce((left, [, text]) => left - text.length, kind.quota);
   }
 
   #saveCopy(kind: AnyWorkKind, prefix: string, value: unknown): boolean {
@@ -261,6 +309,9 @@ export const workStore = new WorkStore(
   () => void askToPersist().catch(() => {}),
 );
 onOtherTabWrite(() => workStore.refresh());
+globalThis.addEventListener?.('beforeunload', (event) => {
+  if (workStore.unsavedKeys().length > 0) event.preventDefault();
+});
 
 /** Renders the component again whenever work changes, in this tab or in another. */
 export function useWorkStore(): WorkStore {

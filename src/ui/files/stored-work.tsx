@@ -1,7 +1,7 @@
 /** Says that a browser may delete stored work, offers to download and restore all of it, and reports conflicts with other tabs. */
 
 import type { ReactNode } from 'react';
-import { writeBackup } from '#page/work/backup.ts';
+import { BACKUP_BYTES, writeBackup } from '#page/work/backup.ts';
 import { useWorkStore } from '#page/work/store.ts';
 import { Button } from '../controls/button.tsx';
 import { save } from '../picture/save.ts';
@@ -21,8 +21,11 @@ export function StoredWork(): ReactNode {
   const { said: outcome, say, run } = useWork();
   const download = async (): Promise<void> => {
     const name = `flotilla-work-${new Date().toLocaleDateString('sv')}.json`;
-    save(name, writeBackup(store, await loadWorkKinds()), 'application/json');
-    say(savedText(text.exports.file, name));
+    const kinds = await loadWorkKinds();
+    const whole = writeBackup(store, kinds);
+    const isTooLarge = new Blob([whole]).size > BACKUP_BYTES;
+    save(name, isTooLarge ? writeBackup(store, kinds, true) : whole, 'application/json');
+    say(text.screen.sentences([savedText(text.exports.file, name), ...(isTooLarge ? [words.lacksGrading] : [])]), isTooLarge);
   };
   const restore = (picked: File): Promise<void> => run(() => withOneFile(text, picked, say, (file) => restoreWork(file, text, say)));
   return (
@@ -40,7 +43,7 @@ export function StoredWork(): ReactNode {
       )}
       <details>
         <summary>{words.summary}</summary>
-        <p>{words.about}</p>
+        <p>{text.screen.sentences([words.about, words.lacks])}</p>
         <div className={styles.row}>
           <Button onClick={() => void run(download)}>{words.download}</Button>
           <Picker label={words.restore} onPick={restore} />

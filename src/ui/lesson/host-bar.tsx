@@ -1,6 +1,7 @@
 /** Says for whom a lesson is open, such as an assignment or a preview, and leads back there. */
 import type { ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
+import { UnsavedWarning } from '../editing/unsaved-warning.tsx';
 import type { OpenLesson } from '../state/open-lesson.ts';
 import styles from './lesson.module.css';
 
@@ -9,7 +10,10 @@ export function HostBar({ of: { host }, isAtEnd = false }: { readonly of: OpenLe
   if (host?.label === undefined) return null;
   return (
     <div className={styles.host} data-part="host">
-      <p>{host.label}</p>
+      <p>
+        {host.label}
+        {(host.onAnswer ?? host.onSolved) !== undefined && <UnsavedWarning />}
+      </p>
       {host.closing !== undefined && !isAtEnd && (
         <Button data-low="" onClick={host.closing.onClick}>
           {host.closing.label}

@@ -1,9 +1,10 @@
 /** Places worth finding again: named, jumped to, removed. A place beyond the end of the run is made when somebody goes there. */
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, type ReactNode, useState } from 'react';
 import { BOOKMARK_LENGTH, type Bookmark, bookmarkOf, NOTE_LENGTH } from '#scenario';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { removeBookmark, removedBookmarks, restoreBookmark } from './marking.ts';
 import styles from './time.module.css';
 
 export function Bookmarks() {
@@ -23,6 +24,7 @@ export function Bookmarks() {
           ))}
         </ul>
       )}
+      <LastRemoved />
       <Naming />
       <p id="bookmark-note" className={styles.hint}>
         {words.note}
@@ -46,10 +48,22 @@ function Row({ bookmark: { frame, name, note } }: { readonly bookmark: Bookmark 
         {ahead && <span className={styles.hits}> {words.ahead}</span>}
         {note !== undefined && <span className={styles.note}>{note}</span>}
       </button>
-      <Button kind="icon" label={words.removeOf(step)} onClick={() => session.bookmarks.remove(frame)}>
+      <Button kind="icon" label={words.removeOf(step)} onClick={() => removeBookmark(session, frame)}>
         <Icon name="close" size={16} />
       </Button>
     </li>
+  );
+}
+
+function LastRemoved(): ReactNode {
+  const session = useSession();
+  const { editing: words } = useText().storedWork;
+  const bookmark = removedBookmarks.useValue().list.at(-1);
+  if (bookmark === undefined) return null;
+  return (
+    <p className={styles.hint}>
+      {words.deleted(bookmark.name)} <Button onClick={() => restoreBookmark(session, bookmark)}>{words.undelete}</Button>
+    </p>
   );
 }
 

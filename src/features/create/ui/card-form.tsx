@@ -9,13 +9,14 @@ import {
   LESSON_TEXT_LIMITS,
   MOST_CHOICES,
   NOTE_LENGTH,
-  plainOf,
   type QuestionText,
 } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { CREATE_WORDS, type CreateText } from '../text/index.ts';
+import { useUnsavedInput } from '#ui/kit/editing.ts';
+import { CREATE_WORDS } from '../text/index.ts';
+import { problemOf, validPart } from './card-problems.ts';
 import styles from './create.module.css';
 import { ICONS } from './icons.ts';
 
@@ -32,6 +33,7 @@ interface CardFormProps {
 export function CardForm({ initial, correctRules, shownExplanation, onChange, onDone }: CardFormProps) {
   const { form: words } = useWords(CREATE_WORDS).create;
   const [card, setCard] = useState(initial);
+  const saved = useRef(initial);
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
     const first = form.current?.querySelector('textarea');
@@ -45,10 +47,12 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
   const change = (part: Partial<CardText>) => {
     const changed = { ...card, ...part };
     setCard(changed);
-    if (problemOf(changed) === undefined) onChange(changed);
+    saved.current = validPart(changed, saved.current);
+    onChange(saved.current);
   };
   const { name, note, question, explanation } = card;
   const problem = problemOf(card);
+  useUnsavedInput(problem !== undefined);
   return (
     <form
       ref={form}
@@ -90,15 +94,6 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
       </div>
     </form>
   );
-}
-
-function problemOf({ name, question }: CardText): keyof CreateText['create']['form']['problems'] | undefined {
-  const clean = (text: string): string => plainOf(text, ' ').trim();
-  if (question === undefined) return clean(name) === '' ? 'name' : undefined;
-  if (clean(question.text) === '') return 'question';
-  const choices = question.condition === undefined ? question.choices.map(({ text }) => clean(text)) : [];
-  if (choices.includes('')) return 'choice';
-  return new Set(choices).size < choices.length ? 'twice' : undefined;
 }
 
 interface FieldProps {

@@ -9,6 +9,7 @@ import { ManualLink } from '#ui/controls/manual-link.tsx';
 import type { CodeEditorHandle } from '#ui/editor/code-editor.tsx';
 import type { Finding } from '#ui/editor/raft-editor.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { UndoButtons, useHasUnsavedInput } from '#ui/kit/editing.ts';
 import { save } from '#ui/kit/files.ts';
 import { leaveLesson, openLessonSource, playableDraft, type UndoHistory } from '#ui/kit/lesson.ts';
 import { openDialog } from '#ui/kit/screens.ts';
@@ -91,7 +92,7 @@ export function DraftEditor({ id }: { readonly id: string }) {
   );
 }
 
-function Head({ draft: { source, change }, history: { undo, redo } }: { readonly draft: DraftState; readonly history: UndoHistory }) {
+function Head({ draft: { source, change }, history }: { readonly draft: DraftState; readonly history: UndoHistory }) {
   const { create: words } = useWords(CREATE_WORDS);
   // While the author types, the field keeps spaces and an empty text, which the file does not.
   const [typed, setTyped] = useState<{ readonly text: string; readonly source: string }>();
@@ -114,12 +115,7 @@ function Head({ draft: { source, change }, history: { undo, redo } }: { readonly
           change(titled, 'title');
         }}
       />
-      <Button kind="icon" label={words.undo} disabled={undo === undefined} onClick={undo}>
-        <Icon name="undo" />
-      </Button>
-      <Button kind="icon" label={words.redo} disabled={redo === undefined} onClick={redo}>
-        <Icon name="redo" />
-      </Button>
+      <UndoButtons history={history} />
     </header>
   );
 }
@@ -133,6 +129,7 @@ function Foot({
 }) {
   const { create: words, exports } = useWords(CREATE_WORDS);
   const run = finishedRun(analysis);
+  const isFormIncomplete = useHasUnsavedInput();
   useEffect(() => {
     playableDraft.current = run?.of ?? null;
     return () => {
@@ -175,8 +172,8 @@ function Foot({
       <Button onClick={() => save(exports.file.name(fileStem(analysis?.played.run?.file.title ?? 'lesson')), source)}>
         {exports.file.download}
       </Button>
-      <span className={isSaved ? styles.saved : styles.error} role="status">
-        {isSaved ? words.saved : isDeleted ? words.deleted : words.notSaved}
+      <span className={isSaved && !isFormIncomplete ? styles.saved : styles.error} role="status">
+        {isSaved ? (isFormIncomplete ? words.form.notSaved : words.saved) : isDeleted ? words.deleted : words.notSaved}
       </span>
       <ManualLink page="lessons">{words.manual}</ManualLink>
     </footer>

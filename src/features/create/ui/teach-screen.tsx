@@ -4,19 +4,17 @@ import { useState } from 'react';
 import { navigate } from '#page/route.ts';
 import { newWorkId } from '#page/work/store.ts';
 import { printWithRecording } from '#scenario';
-import { Button } from '#ui/controls/button.tsx';
-import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { Picker, SCENARIO_BYTES, withOneFile } from '#ui/kit/files.ts';
 import { useScenario, useScenes } from '#ui/kit/run.ts';
 import { ScreenPage } from '#ui/kit/screens.ts';
-import { StoredWork, useAuthoredWork } from '#ui/kit/stored-work.ts';
+import { StoredWork } from '#ui/kit/stored-work.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
-import { ICONS } from './icons.ts';
 import { startDraft } from './open-draft.ts';
 import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
+import { WorkList } from './work-list.tsx';
 
 /** More than the largest assignment. */
 const ASSIGNMENT_BYTES = 4_194_304;
@@ -43,6 +41,7 @@ export function TeachScreen() {
       <div className={styles.teach}>
         <p className={styles.muted}>{words.about}</p>
         <WorkList />
+        <h2>{words.drafts.startNew}</h2>
         <ul className={styles.cards}>
           <StartOption {...words.start.lesson} onClick={() => startDraft(lessonTemplate(words))} />
           <StartOption {...words.start.run} onClick={() => void fromRun()} />
@@ -79,39 +78,5 @@ function StartOption({ title, about, onClick }: StartOptionProps) {
         <small>{about}</small>
       </button>
     </li>
-  );
-}
-
-function WorkList() {
-  const { drafts: words } = useWords(CREATE_WORDS).create;
-  const list = useAuthoredWork();
-  const [confirming, setConfirming] = useState<string>();
-  if (list.length === 0) return null;
-  return (
-    <>
-      <h2>{words.title}</h2>
-      <ul className={styles.cards} aria-label={words.title}>
-        {list.map(({ kind, id, title, detail, isSaved, open, remove }) => (
-          <li key={`${kind} ${id}`} className={styles.offer}>
-            <button type="button" onClick={open}>
-              <strong>{title}</strong>
-              <small>
-                {words.kinds[kind]} · {isSaved ? detail : words.unsaved}
-              </small>
-            </button>
-            {confirming === `${kind} ${id}` ? (
-              <Button autoFocus onClick={remove} onBlur={() => setConfirming(undefined)}>
-                {words.confirm}
-              </Button>
-            ) : (
-              <Button kind="icon" label={words.remove(title)} onClick={() => setConfirming(`${kind} ${id}`)}>
-                <Icon path={ICONS.remove} size={16} />
-              </Button>
-            )}
-          </li>
-        ))}
-      </ul>
-      <h2>{words.startNew}</h2>
-    </>
   );
 }

@@ -1,7 +1,7 @@
 /** The text of the open draft. Every change is saved at once and can be undone. */
 import { useCallback } from 'react';
 import { useWorkStore } from '#page/work/store.ts';
-import { DraftHistory } from './draft-history.ts';
+import { type DraftHistory, historyOf, undoActions } from '#ui/kit/editing.ts';
 import { drafts } from './open-draft.ts';
 
 export interface DraftState {
@@ -18,35 +18,23 @@ export interface DraftState {
   readonly redo: (() => void) | undefined;
 }
 
-/** The histories outlive the panel, which closes during a preview. */
-const histories = new Map<string, DraftHistory>();
-
-/** Starts a new history when another tab has changed the draft, so that Undo never removes that tab's work. */
-function historyOf(id: string): DraftHistory {
-  const known = histories.get(id);
-  const source = drafts.read(id)?.source ?? known?.source ?? '';
-  const history = known?.source === source ? known : new DraftHistory(source);
-  histories.set(id, history);
-  return history;
+function lessonHistory(id: string): DraftHistory {
+  return historyOf(`lesson ${id}`, drafts.read(id)?.source);
 }
 
 export function useDraft(id: string): DraftState {
   useWorkStore();
   const change = useCallback(
     (source: string, origin?: unknown) => {
-      const current = historyOf(id);
+      const current = lessonHistory(id);
       if (source === current.source) return;
       current.edit(source, origin, performance.now());
       drafts.write(id, source);
     },
     [id],
   );
-  const read = useCallback(() => historyOf(id).source, [id]);
-  const history = historyOf(id);
-  const travel = (direction: 'undo' | 'redo') => () => {
-    history[direction]();
-    drafts.write(id, history.source);
-  };
+  const read = useCallback(() => lessonHistory(id).source, [id]);
+  const history = lessonHistory(id);
   return {
     id,
     source: history.source,
@@ -54,7 +42,6 @@ export function useDraft(id: string): DraftState {
     isSaved: drafts.isSaved(id),
     isDeleted: drafts.read(id) === undefined,
     change,
-    undo: history.canUndo ? travel('undo') : undefined,
-    redo: history.canRedo ? travel('redo') : undefined,
+    ...undoActions(history, (source) => drafts.write(id, source)),
   };
 }

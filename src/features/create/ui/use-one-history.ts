@@ -1,7 +1,8 @@
 /** Makes the draft's history the only one while it is open: for its buttons, for the page's Undo and Redo, and in its text fields. */
 import { useEffect } from 'react';
 import type { Outline } from '#scenario';
-import { isTextField, latinKey } from '#ui/kit/keyboard.ts';
+import { useUndoKeys } from '#ui/kit/editing.ts';
+import { isTextField } from '#ui/kit/keyboard.ts';
 import { draftHistory, type UndoHistory } from '#ui/kit/lesson.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { OTHER_RUN, SAME_RUN, type StageSync } from './stage-sync.ts';
@@ -13,21 +14,11 @@ export function useOneHistory(draft: DraftState, { link, common }: StageSync, ou
   const isPending = outline !== undefined && common !== SAME_RUN && common !== OTHER_RUN;
   const showOwnRun = (): void => void (outline && link.show(outline, Math.min(common, session.store.getState().cursor)));
   const history = { undo: isPending ? showOwnRun : draft.undo, redo: draft.redo };
+  useUndoKeys(history, (target) => isTextField(target) && target.closest('aside, [data-part="logs-editor"]') !== null);
   useEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      const { target, ctrlKey, metaKey, altKey, shiftKey } = event;
-      const key = latinKey(event).toLowerCase();
-      const isInDraft = isTextField(target) && target instanceof Element && target.closest('aside, [data-part="logs-editor"]') !== null;
-      if (!isInDraft || altKey || !((key === 'z' && (ctrlKey || metaKey)) || (key === 'y' && ctrlKey))) return;
-      event.preventDefault();
-      event.stopPropagation();
-      history[key === 'y' || shiftKey ? 'redo' : 'undo']?.();
-    };
     draftHistory.current = history;
-    window.addEventListener('keydown', press, true);
     return () => {
       draftHistory.current = null;
-      window.removeEventListener('keydown', press, true);
     };
   });
   return history;

@@ -2,40 +2,43 @@
 
 import { type ReactNode, useState } from 'react';
 import { useRoute } from '#page/route.ts';
-import { COURSE, courseFile, saidIn } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { UndoButtons, undoActions, useUndoKeys } from '#ui/kit/editing.ts';
 import { StoredWork, useAuthoredWork } from '#ui/kit/stored-work.ts';
-import { useText } from '#ui/session-context.tsx';
-import { type Assignment, fingerprintOf, HOMEWORK_LIMITS, type Item, pointsOf, type Section } from '../core/index.ts';
+import { type Assignment, fingerprintOf, HOMEWORK_LIMITS, type Item, pointsOf, QUESTION_SIZES, type Section } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
-import { AddChange } from './add-change.tsx';
+import { AddItem } from './add-item.tsx';
 import styles from './homework.module.css';
 import { addItem, addLesson } from './opening.ts';
 import { draftId, showView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
-import { FIRST_SPEC, SpecFields } from './spec-fields.tsx';
-import { notify, setDraft, useStoredHomework } from './state.ts';
+import { assignmentHistory, notify, setDraft, useStoredHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
 import { useWorksheet } from './use-worksheet.ts';
 
 const COUNTS = Array.from({ length: HOMEWORK_LIMITS.count }, (_, i) => i + 1);
-const BUILT_IN_KINDS = ['lessons', 'challenges'] as const;
 
 export function Compose(): ReactNode {
   const { compose: words } = useWords(HOMEWORK_WORDS).homework;
   const id = draftId(useRoute());
   const draft = useStoredHomework().draft(id);
   const sheet = useWorksheet(draft);
+  const [isAdding, setAdding] = useState(false);
+  const history = undoActions(assignmentHistory(id), (text) => homework.editDraft(JSON.parse(text), id));
+  useUndoKeys(history);
   const isEmpty = draft.items.length === 0;
   return (
     <>
       <p>{words.about}</p>
       <Heading draft={draft} />
       <section className={styles.card} aria-label={words.items}>
-        <h2>{words.items}</h2>
+        <div className={styles.row}>
+          <h2 className={styles.grow}>{words.items}</h2>
+          <UndoButtons history={history} />
+        </div>
         <p className={styles.hint}>{isEmpty ? words.empty : words.pointsAbout(HOMEWORK_LIMITS.points)}</p>
         {homework.handedOut(fingerprintOf(draft)) !== undefined && <p>{words.handedOut}</p>}
         <ol className={styles.items}>
@@ -44,8 +47,14 @@ export function Compose(): ReactNode {
             <ItemRow key={at} draft={draft} at={at} section={sheet?.sections[at]} />
           ))}
         </ol>
+        <div className={styles.row}>
+          <Button onClick={() => setAdding(true)}>
+            <Icon name="plus" size={14} />
+            {words.add}
+          </Button>
+        </div>
       </section>
-      <AddItem />
+      {isAdding && <AddItem onClose={() => setAdding(false)} />}
       {!isEmpty && (
         <section className={styles.card} aria-label={words.share}>
           <div className={styles.row}>
@@ -72,7 +81,11 @@ function Heading({ draft }: { readonly draft: Assignment }): ReactNode {
       <div className={styles.row}>
         <label className={`${styles.field} ${styles.grow}`}>
           {words.name}
-          <input value={title} maxLength={HOMEWORK_LIMITS.text} onChange={({ target }) => setDraft({ ...draft, title: target.value })} />
+          <input
+            value={title}
+            maxLength={HOMEWORK_LIMITS.text}
+            onChange={({ target }) => setDraft({ ...draft, title: target.value }, 'title')}
+          />
         </label>
         <label className={styles.field}>
           {words.due}
@@ -80,7 +93,7 @@ function Heading({ draft }: { readonly draft: Assignment }): ReactNode {
             type="date"
             max="9999-12-31"
             value={due}
-            onChange={({ target }) => setDraft({ ...draft, due: target.value || undefined })}
+            onChange={({ target }) => setDraft({ ...draft, due: target.value || undefined }, 'due')}
           />
         </label>
       </div>
@@ -91,7 +104,7 @@ function Heading({ draft }: { readonly draft: Assignment }): ReactNode {
             rows={2}
             value={instructions}
             maxLength={HOMEWORK_LIMITS.instructions}
-            onChange={({ target }) => setDraft({ ...draft, instructions: target.value || undefined })}
+            onChange={({ target }) => setDraft({ ...draft, instructions: target.value || undefined }, 'instructions')}
           />
         </label>
       </div>
@@ -127,6 +140,7 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
         <small>{section && type ? `${words.itemTypes[type]} · ${words.points(pointsOf(section.tasks))}` : words.loading}</small>
       </div>
       {edited !== undefined && <Button onClick={() => void addLesson(edited.source ?? '', edited.id)}>{words.compose.update}</Button>}
+      {item.type === 'logs' && <GeneratedFields item={item} at={at} />}
       <label className={styles.points}>
         {words.compose.points}
         <input
@@ -150,86 +164,16 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
   );
 }
 
-/** Picks one of the author's lessons and challenges. */
-function AddDraft(): ReactNode {
-  const { compose: words } = useWords(HOMEWORK_WORDS).homework;
-  const lessons = useAuthoredWork().filter(({ source }) => source !== undefined);
-  const [id, setId] = useState<string>();
-  const chosen = lessons.find((lesson) => lesson.id === id) ?? lessons[0];
-  if (chosen === undefined) return null;
-  return (
-    <div className={styles.row}>
-      <label className={`${styles.field} ${styles.grow}`}>
-        {words.drafts}
-        <select value={chosen.id} onChange={({ target }) => setId(target.value)}>
-          {lessons.map((lesson) => (
-            <option key={lesson.id} value={lesson.id}>
-              {lesson.title} · {lesson.detail}
-            </option>
-          ))}
-        </select>
-      </label>
-      <Button onClick={() => void addLesson(chosen.source ?? '', chosen.id)}>{words.addDraft}</Button>
-    </div>
-  );
-}
-
-function AddItem(): ReactNode {
-  const { compose: words, spec: labels } = useWords(HOMEWORK_WORDS).homework;
-  const { course, language } = useText();
-  const [spec, setSpec] = useState(FIRST_SPEC);
-  const [count, setCount] = useState(2);
-  const [builtIn, setBuiltIn] = useState(COURSE.find(({ kind }) => kind === 'lessons')?.id);
-  const [own, setOwn] = useState('');
-  const titleOf = (id: string): string => {
-    const file = courseFile(id);
-    return file === undefined ? id : saidIn(file.title, file, language);
-  };
-  return (
-    <section className={styles.card} aria-label={words.add}>
-      <h2>{words.add}</h2>
-      <AddDraft />
-      <div className={styles.row}>
-        <SpecFields spec={spec} onChange={setSpec} />
-        <label className={styles.field}>
-          {labels.count}
-          <select value={count} onChange={({ target }) => setCount(Number(target.value))}>
-            {COUNTS.map((each) => (
-              <option key={each}>{each}</option>
-            ))}
-          </select>
-        </label>
-        <Button onClick={() => addItem({ type: 'logs', ...spec, count, ...(spec.question === 'entry' && { generator: 2 }) })}>
-          {words.addQuestions}
-        </Button>
-      </div>
-      <AddChange />
-      <div className={styles.row}>
-        <label className={`${styles.field} ${styles.grow}`}>
-          {words.builtIn}
-          <select value={builtIn} onChange={({ target }) => setBuiltIn(target.value)}>
-            {BUILT_IN_KINDS.map((kind) => (
-              <optgroup key={kind} label={course.kinds[kind]}>
-                {COURSE.filter((each) => each.kind === kind).map(({ id }) => (
-                  <option key={id} value={id}>
-                    {titleOf(id)}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
-        </label>
-        <Button onClick={() => void addLesson(COURSE.find(({ id }) => id === builtIn)?.text ?? '')}>{words.addBuiltIn}</Button>
-      </div>
-      <div className={styles.row}>
-        <label className={`${styles.field} ${styles.grow}`}>
-          {words.own}
-          <textarea rows={2} value={own} placeholder={words.ownHint} onChange={({ target }) => setOwn(target.value)} />
-        </label>
-        <Button disabled={own.trim() === ''} onClick={() => void addLesson(own).then((isAdded) => isAdded && setOwn(''))}>
-          {words.addOwn}
-        </Button>
-      </div>
-    </section>
-  );
+function GeneratedFields({ item, at }: { readonly item: Extract<Item, { type: 'logs' }>; readonly at: number }): ReactNode {
+  const { spec: labels } = useWords(HOMEWORK_WORDS).homework;
+  return (['nodes', 'count'] as const).map((field) => (
+    <label key={field} className={styles.points}>
+      {labels[field]}
+      <select value={item[field]} onChange={({ target }) => addItem({ ...item, [field]: Number(target.value) }, at)}>
+        {(field === 'nodes' ? QUESTION_SIZES : COUNTS).map((each) => (
+          <option key={each}>{each}</option>
+        ))}
+      </select>
+    </label>
+  ));
 }

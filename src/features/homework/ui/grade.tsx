@@ -10,6 +10,7 @@ import { fingerprintOf, HOMEWORK_LIMITS, isResult, pointsOf } from '../core/inde
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';
 import { ClassListCard } from './class-list.tsx';
+import { ClearGrading } from './clear-grading.tsx';
 import { ContinueOffer } from './continue-work.tsx';
 import { AnswerChart, Notes, Rejections, ResultsTable } from './grades.tsx';
 import { cancelReading, useMarking, useReading } from './grading-host.ts';
@@ -54,7 +55,7 @@ export function Grade(): ReactNode {
             {book?.assignmentFiles.map(words.assignmentFile).join(' ')}
           </p>
           {isUnfinished && <Button onClick={() => setStopped(!isStopped)}>{isStopped ? words.resume : words.cancel}</Button>}
-          {received.length > 0 && <Button onClick={() => gradings.clear(fingerprint)}>{words.clear}</Button>}
+          <ClearGrading fingerprint={fingerprint} hasFiles={received.length > 0} />
           {book !== undefined && book.results.length > 0 && (
             <Button
               {...(outcome?.filled === undefined && { kind: 'strong' })}

@@ -1,6 +1,8 @@
 /** The state of the homework screen. */
+
 import { create } from 'zustand';
-import { useWorkStore } from '#page/work/store.ts';
+import { useWorkStore, workStore } from '#page/work/store.ts';
+import { type DraftHistory, historyOf } from '#ui/kit/editing.ts';
 import type { Assignment, DocumentProblem } from '../core/index.ts';
 import type { HomeworkWords } from '../text/index.ts';
 import { draftId } from './route.ts';
@@ -31,8 +33,17 @@ export function useStoredHomework(): StoredHomework {
   return homework;
 }
 
-/** Saves the assignment that is being composed. */
-export function setDraft(draft: Assignment): void {
+export function assignmentHistory(id: string): DraftHistory {
+  return historyOf(`assignment ${id}`, JSON.stringify(homework.draft(id)));
+}
+
+/** Saves the assignment that is being composed. Consecutive changes to one `field` are undone together. */
+export function setDraft(draft: Assignment, field?: string): void {
+  const id = draftId();
+  const history = assignmentHistory(id);
   notify(undefined);
-  homework.editDraft(draft, draftId());
+  homework.editDraft(draft, id);
+  // After a conflict the stored assignment is another tab's, which Undo must not remove.
+  if (!workStore.hasMadeCopy() || homework.draft(id).items === draft.items)
+    history.edit(JSON.stringify(homework.draft(id)), field, performance.now());
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FakeStorage } from '#page/storage.testkit.ts';
+import { restoreBackup, writeBackup } from '#page/work/backup.ts';
 import { WorkStore } from '#page/work/store.ts';
 import { GRADING, StoredGradings } from './stored-grading.ts';
 
@@ -65,4 +66,16 @@ test('files over the limit are graded but not called saved, and what was stored 
   gradings.add('one', [table(new Uint8Array(2_000_000).fill(65))]);
   expect([gradings.isSaved('one'), sourcesOf(gradings.read('one'))]).toEqual([false, ['a.json', 'list.csv']]);
   expect(sourcesOf(open(storage).read('one'))).toEqual(['a.json']);
+});
+
+test('a grading over the limit is in the backup, and clearing it can be undone', () => {
+  const [here, there] = [new FakeStorage(), new FakeStorage()].map((storage) => new WorkStore(() => storage));
+  const gradings = new StoredGradings(here);
+  gradings.add('one', [result('a.json'), table(new Uint8Array(2_000_000).fill(65))]);
+  const undo = here.undoable(() => gradings.clear('one'));
+  expect(gradings.fingerprints()).toEqual([]);
+  undo();
+  expect(restoreBackup(there, [GRADING], writeBackup(here, [GRADING]))).toMatchObject({ ok: true, hasUnsaved: true });
+  expect(sourcesOf(new StoredGradings(there).read('one'))).toEqual(['a.json', 'list.csv']);
+  expect(JSON.parse(writeBackup(here, [GRADING], true)).items).toEqual([]);
 });

@@ -67,6 +67,8 @@ export const GRADING: WorkKind<Grading> = {
     parse: parseGrading,
     format: ({ received, choices }) => JSON.stringify({ version: 1, received: received.map(withTextTable), choices }),
   },
+  // The quota leaves most of the browser's storage to lessons and answers.
+  quota: HOMEWORK_LIMITS.keptGrading,
   owns: (key) => key.startsWith(keyOf('')),
   /** Both sets of files stay. Of the decisions, those that were just made in a tab replace the stored ones, and those of a restored file do not. */
   merge(existing, incoming, base) {
@@ -84,28 +86,26 @@ export const GRADING: WorkKind<Grading> = {
 
 export class StoredGradings {
   readonly #store: WorkStore;
-  /** Gradings that exceed the limit. They last until the page is closed. */
-  readonly #tooLarge = new Map<string, Grading>();
 
   constructor(store: WorkStore) {
     this.#store = store;
   }
 
   read(fingerprint: string): Grading {
-    return this.#tooLarge.get(fingerprint) ?? this.#store.read(GRADING, keyOf(fingerprint)) ?? EMPTY;
+    return this.#store.read(GRADING, keyOf(fingerprint)) ?? EMPTY;
   }
 
   /** The fingerprints of the assignments that have files. */
   fingerprints(): readonly string[] {
-    return [...new Set([...this.#store.list(GRADING).map(([key]) => key.slice(keyOf('').length)), ...this.#tooLarge.keys()])];
+    return this.#store.list(GRADING).map(([key]) => key.slice(keyOf('').length));
   }
 
   isTooLarge(fingerprint: string): boolean {
-    return this.#tooLarge.has(fingerprint);
+    return this.#store.isOverQuota(keyOf(fingerprint));
   }
 
   isSaved(fingerprint: string): boolean {
-    return !this.isTooLarge(fingerprint) && this.#store.isSaved(keyOf(fingerprint));
+    return this.#store.isSaved(keyOf(fingerprint));
   }
 
   /** A result or a class list that is already there under the same name is not added again. */
@@ -121,21 +121,11 @@ export class StoredGradings {
   }
 
   clear(fingerprint: string): void {
-    this.#tooLarge.delete(fingerprint);
     this.#store.remove(GRADING, keyOf(fingerprint));
   }
 
-  /** The limit leaves most of the browser's storage to lessons and answers. */
   #write(fingerprint: string, grading: Grading): void {
-    const others = this.#store.storedTexts((key) => GRADING.owns(key) && key !== keyOf(fingerprint));
-    const size = others.reduce((sum, [, text]) => sum + text.length, GRADING.codec.format(grading).length);
-    if (size > HOMEWORK_LIMITS.keptGrading) {
-      this.#tooLarge.set(fingerprint, grading);
-      this.#store.refresh();
-    } else {
-      this.#tooLarge.delete(fingerprint);
-      this.#store.write(GRADING, keyOf(fingerprint), grading);
-    }
+    this.#store.write(GRADING, keyOf(fingerprint), grading);
   }
 }
 

@@ -114,7 +114,7 @@ export class StoredHomework {
   }
 
   hasUnsaved(): boolean {
-    return this.#store.unsavedKeys().some((key) => key.startsWith(PREFIX));
+    return this.#store.unsavedKeys().some((key) => key.startsWith(PREFIX) && !this.#store.isOverQuota(key));
   }
 
   /** One of the lecturer's assignments; a blank one if none has this id. */

@@ -2,12 +2,25 @@
 export const STORED_WORK_EN = {
   summary: 'Browsers may delete stored work. Keep a backup.',
   about:
-    'Your lessons, assignments, answers and programs are stored only in this browser. Safari deletes them after seven days without a visit, and other browsers may when space is low.',
+    'Your lessons, lectures, assignments, answers, results to grade and programs are stored only in this browser. Safari deletes them after seven days without a visit, and other browsers may when space is low.',
+  lacks: 'A backup holds all of these, but not settings, course progress or the open run.',
+  lacksGrading: 'It lacks the results and class lists that this browser could not keep, because they are too large. Keep their files.',
+  unsaved: 'This browser could not save your work. It is lost when you close or reload the page.',
+  editing: {
+    undo: 'Undo the last edit',
+    redo: 'Redo the edit',
+    deleted: (title: string): string => `Deleted “${title}”.`,
+    undelete: 'Undo',
+    undeleteUntil: 'You can undo this until you close or reload the page.',
+    search: 'Search',
+    noMatch: 'Nothing matches. Try fewer words.',
+    backToList: 'Back to the list',
+  },
   download: 'Download all work',
   restore: 'Restore from a file …',
   restored: 'The work in the file is now in this browser.',
   restoredUnsaved: 'This browser could not save all of the work. Keep the file.',
-  restoredCopies: 'Lessons, assignments and programs that differ from those here were added as copies.',
+  restoredCopies: 'Lessons, lectures, assignments and programs that differ from those here were added as copies.',
   restoredAnswers: 'Where the file has a different answer to a question, the answer in this browser was kept.',
   empty: 'The file contains no work that this version can open.',
   problems: {

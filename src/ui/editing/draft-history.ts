@@ -53,3 +53,18 @@ export class DraftHistory {
     this.#group = undefined;
   }
 }
+
+/** The histories outlive their editors, which close during a preview. */
+const histories = new Map<string, DraftHistory>();
+
+/**
+ * Returns the history of the work `name`, whose stored text is `stored`, or undefined if it was deleted. A new history starts when
+ * another tab has changed the text, so that Undo never removes that tab's work.
+ */
+export function historyOf(name: string, stored: string | undefined): DraftHistory {
+  const known = histories.get(name);
+  const source = stored ?? known?.source ?? '';
+  const history = known?.source === source ? known : new DraftHistory(source);
+  histories.set(name, history);
+  return history;
+}
