@@ -89,9 +89,35 @@ test('the table of folders and archives gives every limit of the input module', 
 });
 
 test('the table of grading gives its limits', () => {
-  const { results, files, textBytes, containerBytes, keptGrading, solutionCommands, solutionNodes } = HOMEWORK_LIMITS;
+  const {
+    results,
+    files,
+    textBytes,
+    containerBytes,
+    messageBytes,
+    messageLines,
+    listRows,
+    listColumns,
+    listCells,
+    keptGrading,
+    solutionCommands,
+    solutionNodes,
+  } = HOMEWORK_LIMITS;
   const documented = rowsOf(PAGE, 'Grading limit').map(([, value]) => parseQuantity(value?.text ?? ''));
-  expect(documented).toEqual([results, files, textBytes, containerBytes, keptGrading, solutionCommands, solutionNodes]);
+  expect(documented).toEqual([
+    results,
+    files,
+    textBytes,
+    containerBytes,
+    messageBytes,
+    messageLines,
+    listRows,
+    listColumns,
+    listCells,
+    keptGrading,
+    solutionCommands,
+    solutionNodes,
+  ]);
 });
 
 /** The settings under which an option has its widest range. */

@@ -42,6 +42,9 @@ export interface Arguments<O extends Options> {
 /** An argument, or a file that it names, cannot be used. Reported with the help text and exit code 2. */
 export class UsageError extends Error {}
 
+/** An argument names a file that cannot be used. The help would not explain that, so only the cause is printed. */
+export class BadFileError extends UsageError {}
+
 /** The arguments are valid but the work cannot be done. Reported in one sentence with exit code 1. */
 export class CommandError extends Error {}
 
@@ -69,7 +72,9 @@ export async function runCommand<const O extends Options>(
     return await work(parse(spec.options, args));
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof CommandError)) throw error;
-    terminal.complain(error instanceof UsageError ? `${error.message}\n\n${helpText(spec, terminal)}` : error.message);
+    terminal.complain(
+      error instanceof UsageError && !(error instanceof BadFileError) ? `${error.message}\n\n${helpText(spec, terminal)}` : error.message,
+    );
     return error instanceof UsageError ? (spec.usageExitCode ?? 2) : 1;
   } finally {
     terminal.progress?.('');

@@ -38,13 +38,13 @@ const CANVAS_RESULTS = { 'lovelaceada_101_5_r.json': ['007', 3], 'byronbob_LATE_
 test('Canvas gets a new column with its points possible, by the user id in the file names', async () => {
   const { written, out } = await fill(`${CANVAS.join('\n')}\n`, CANVAS_RESULTS);
   expect(written).toBe(CANVAS.map((row, at) => `${row},${['Week 3', '', 3, 3, 1, '', 2][at]}\n`).join(''));
-  expect(out).toContain('byronbob (007): The typed id 007 belongs to Lovelace, Ada. The score goes to the submitter.');
+  expect(out).toContain('Byron, Bob (007): The typed id 007 belongs to Lovelace, Ada. The score goes to the submitter.');
   expect(out).toContain('Doe, Cy (103): no submission found');
   expect(out).toContain('3 results graded, 0 not counted.');
 });
 
 test('--column fills an existing Canvas column, scaled to its points, and leaves other cells', async () => {
-  const { written } = await fill(CANVAS.join('\r\n'), CANVAS_RESULTS, '--column', 'Quiz');
+  const { written } = await fill(CANVAS.join('\r\n'), CANVAS_RESULTS, '--column', 'Quiz', '--replace');
   expect(written).toBe(CANVAS.join('\r\n').replace('ada,A,', 'ada,A,10').replace('4.00', '3.33').replace('di,A,', 'di,A,6.67'));
 });
 
@@ -126,4 +126,51 @@ test('--csv does not replace the gradebook', async () => {
   const folder = folderWith({ 'a.json': writeDocument(ASSIGNMENT), 'list.csv': 'Id\n007\n', r: writeDocument(resultOf('007', 1)) });
   const [list, ...paths] = ['list.csv', 'a.json', 'r'].map((name) => join(folder, name));
   expect((await flotilla(['grade', '--gradebook', list, '--csv', list, ...paths])).errors).toContain('is one of the inputs');
+});
+
+test('a different grade is kept and listed with both values, and an equal one is not', async () => {
+  const results = { 'doecy_LATE_103_5_r.json': ['009', 3], 'bob.json': ['bob', 1], 'ada.json': ['ada', 3] };
+  const list = CANVAS.join('\n').replace('ada,A,', 'ada,A,10.00');
+  const { written, out } = await fill(list, results, '--column', 'Quiz');
+  expect(written).toBe(list);
+  expect(out).toContain('Doe, Cy (009): The class list has “EX”, and the result gives 10.');
+  expect(out).toContain('Byron, Bob (bob): The class list has “4.00”, and the result gives 3.33.');
+  expect(out).toContain('2 different grades kept');
+  expect(out).toContain('Doe, Cy (009): The course system marks this submission as late.');
+});
+
+const blackboard = (cell) =>
+  `"Last Name"\t"First Name"\t"Username"\t"Student ID"\t"Total [Total Pts: up to 90 Score] |1"\t"Lab [Total Pts: 60 Score] |2"\r\n"Doe"\t"Cy"\t"cy"\t"9"\t""\t${cell}\r\n`;
+const BRIGHTSPACE = 'OrgDefinedId,Username,Lab Points Grade <Numeric MaxPoints:15 Weight:5>,End-of-Line Indicator\n#9,#cy,,#\n#10,#di,,#\n';
+
+test.each([
+  [blackboard('"Needs Grading"'), ['--column', 'Lab'], blackboard('40')],
+  [blackboard('""').replace('60 Score', '60 Percentage'), ['--column', '6'], blackboard('66.67').replace('60 Score', '60 Percentage')],
+  [BRIGHTSPACE, ['--column', 'Lab'], BRIGHTSPACE.replace('cy,', 'cy,10')],
+  [
+    BRIGHTSPACE,
+    ['--out-of', '6'],
+    BRIGHTSPACE.replace('End', 'Week 3 Points Grade <Numeric MaxPoints:6>,End').replace('cy,,', 'cy,,4,').replace('di,', 'di,,'),
+  ],
+  ['id,Lab (out of 30)\ncy,\n', ['--column', '2'], 'id,Lab (out of 30)\ncy,20\n'],
+  ['id,Lab 3/20\ncy,\n', ['--column', '2'], 'id,Lab 3/20\ncy,2\n'],
+  ['id,Lab (30 pts)\ncy,\n', ['--column', '2', '--out-of', '1.5'], 'id,Lab (30 pts)\ncy,1\n'],
+  ['sep=;\r\nid;name\r\ncy;Cy\r\n', [], 'sep=;\r\nid;name;Week 3\r\ncy;Cy;2\r\n'],
+])('%j with %j gets the right scale and layout', async (list, options, expected) => {
+  expect((await fill(list, { 'r.json': ['cy', 2] }, ...options)).written).toBe(expected);
+});
+
+test.each([
+  [blackboard('""'), '5'],
+  [BRIGHTSPACE, '4'],
+  [CANVAS.join('\n').replace('read only', 'nur lesen'), 'Current Score'],
+])('a calculated column of %j is refused in one line', async (list, column) => {
+  const { written, errors } = await fill(list, { 'r.json': ['cy', 2] }, '--column', column);
+  expect([written, errors.split('\n')]).toEqual([undefined, [expect.stringContaining('is read-only')]]);
+});
+
+test('empty rows do not count towards the limit on rows', async () => {
+  const results = { 'r.json': ['cy', 2] };
+  expect((await fill(`id,name\n${',\n'.repeat(60_000)}cy,Cy`, results)).written.slice(-10)).toBe('\n,\ncy,Cy,2');
+  expect((await fill(`id,name\n${'a,b\n'.repeat(60_000)}cy,Cy`, results)).errors).toContain('limit of 50,000 rows');
 });

@@ -1,7 +1,7 @@
 /** The output of `flotilla grade`: the report and its JSON form. */
-import type { ClassList, FilledList, Gradebook, Note } from '#features/homework/core/index.ts';
+import type { ClassList, FilledList, Gradebook, Note, Rejection } from '#features/homework/core/index.ts';
 import { HOMEWORK_WORDS } from '#features/homework/text/index.ts';
-import { noteText, rejectionText, studentName, taskTitle } from '#features/homework/view/index.ts';
+import { answerLabel, changedQuestionLines, filledLines, noteText, rejectionText, taskTitle } from '#features/homework/view/index.ts';
 
 export interface Grading {
   readonly book: Gradebook;
@@ -15,6 +15,7 @@ const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '-' } as const;
 
 export function summaryOf({ book, returned }: Grading, base: string): object {
   const { assignment, tasks } = book.sheet;
+  const kept = new Set(returned?.differences.flatMap(({ isReplaced, result }) => (isReplaced ? [] : result)));
   return {
     title: assignment.title,
     maximum: book.maximum,
@@ -36,19 +37,21 @@ export function summaryOf({ book, returned }: Grading, base: string): object {
     })),
     dropped: book.dropped,
     assignmentFiles: book.assignmentFiles,
-    notes: book.notes.map((note) => ({
+    notes: [...book.notes, ...(returned?.differences ?? [])].map((note) => ({
       student: note.result.student,
       source: note.result.source,
       kind: note.kind,
       text: noteText(WORDS, note),
+      ...(note.kind === 'different-grade' && { existing: note.existing, computed: note.computed, replaced: note.isReplaced }),
     })),
     ...(returned && {
       gradebook: {
         system: returned.list.system,
         column: returned.column,
         outOf: returned.outOf,
-        filled: [...book.listed].map(([{ id, name }, { score }]) => ({ id, name, score })),
+        filled: [...book.listed].filter(([, result]) => !kept.has(result)).map(([{ id, name }, { score }]) => ({ id, name, score })),
         missing: book.missing,
+        warnings: returned.warnings.map((warning) => WORDS.classList.warnings[warning]),
       },
     }),
   };
@@ -56,25 +59,39 @@ export function summaryOf({ book, returned }: Grading, base: string): object {
 
 const part = (title: string, lines: readonly string[]): readonly string[] => (lines.length === 0 ? [] : [title, ...lines, '']);
 
+const labelOf = (rejection: Rejection): string =>
+  rejection.kind === 'damaged' && ['not-homework', 'worksheet'].includes(rejection.problem.code) ? 'no result' : rejection.kind;
+
+function optionHints({ differences, warnings }: FilledList): readonly string[] {
+  return [
+    differences.some(({ isReplaced }) => !isReplaced) && 'Use --replace to replace different grades.',
+    warnings.includes('second-assignment') && 'Use --column to choose a column.',
+    warnings.includes('no-maximum') && 'Use --out-of to scale the scores.',
+  ].filter((hint) => hint !== false);
+}
+
 /** Everything but the scores. */
 export function remarksOf({ book, returned }: Grading): readonly string[] {
   const { grade, notes, classList } = WORDS;
-  const noteLine = (note: Note): string => `  ${notes.who(studentName(note.result), note.result.student)}: ${noteText(WORDS, note)}`;
-  const filled = ({ list, filled, column, outOf }: NonNullable<Grading['returned']>): string =>
-    classList.filled(classList.systems[list.system], filled, list.students.length, column, outOf);
+  const noteLine = (note: Note): string => `  ${notes.who(book.nameOf(note.result), note.result.student)}: ${noteText(WORDS, note)}`;
+  const carried = book.results.filter(({ changed }) => changed !== undefined).length;
   return [
     ...part(
       grade.rejected,
-      book.rejected.map((each) => `  ${each.kind}: ${each.source}: ${rejectionText('en', each)}`),
+      book.rejected.map((each) => `  ${labelOf(each)}: ${each.source}: ${rejectionText('en', each)}`),
     ),
-    ...part(notes.title, book.notes.map(noteLine)),
+    ...part(notes.title, [
+      ...changedQuestionLines(WORDS, book).map((line) => `  ${line}`),
+      ...[...book.notes.filter(({ kind }) => kind !== 'changed-question'), ...(returned?.differences ?? [])].map(noteLine),
+    ]),
     ...part(
       classList.missing,
       book.missing.map(({ id, name, reason }) => `  ${notes.who(name, id)}: ${classList[reason]}`),
     ),
     ...book.assignmentFiles.map(grade.assignmentFile),
     ...(book.dropped.length === 0 ? [] : [grade.dropped(book.dropped)]),
-    ...(returned === undefined ? [] : [filled(returned)]),
+    ...(carried === 0 ? [] : [grade.fromVersions(carried)]),
+    ...(returned === undefined ? [] : [...filledLines(WORDS, returned.list, returned), ...optionHints(returned)]),
   ];
 }
 
@@ -82,9 +99,10 @@ export function reportOf(grading: Grading, base: string): readonly string[] {
   const { book } = grading;
   const { results, rejected } = book;
   const { tasks, assignment } = book.sheet;
+  const named = results.map((result) => ({ ...result, name: book.nameOf(result) }));
   const rows = [
     ['Student', 'Score', ...tasks.map(({ key }) => key), 'Name'],
-    ...results.map(({ student, name, score, claimed, marks }) => [
+    ...named.map(({ student, name, score, claimed, marks }) => [
       student,
       `${score}/${book.maximum}`,
       ...marks.map(({ verdict }) => SYMBOLS[verdict]),
@@ -102,7 +120,7 @@ export function reportOf(grading: Grading, base: string): readonly string[] {
     `  ${task.key} ${taskTitle(WORDS, task)}`,
     ...book.answersTo(task).map(({ answer, verdict, count }) => {
       const bar = '█'.repeat(Math.round((BAR_WIDTH * count) / results.length)).padEnd(BAR_WIDTH);
-      return `    ${bar} ${`${count}`.padStart(4)}  ${SYMBOLS[verdict]} ${answer || WORDS.grade.verdicts[verdict]}`;
+      return `    ${bar} ${`${count}`.padStart(4)}  ${SYMBOLS[verdict]} ${answerLabel(WORDS, task, answer) || WORDS.grade.verdicts[verdict]}`;
     }),
   ]);
   const solutions = results.flatMap(({ student, marks }) =>

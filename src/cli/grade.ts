@@ -7,11 +7,14 @@ import {
   ClassListError,
   entryOf,
   fillList,
+  fingerprintOf,
   Gradebook,
   HOMEWORK_LIMITS,
   isResult,
   readClassList,
+  readOutOf,
   rejectionOf,
+  versionsOf,
   worksheetOf,
 } from '#features/homework/core/index.ts';
 import { GRADES_START, receivedIn, receivedInText } from '#features/homework/core/intake.ts';
@@ -21,7 +24,7 @@ import { INPUT_WORDS, InputError, openInput } from '#input';
 import { sourcesOfPaths } from '#input/node';
 import { fetchProgram } from '#programs';
 import { plainOf } from '#scenario';
-import { CommandError, type CommandSpec, JSON_OPTION, messageOf, runCommand, UsageError } from './command.ts';
+import { BadFileError, CommandError, type CommandSpec, JSON_OPTION, messageOf, runCommand, UsageError } from './command.ts';
 import { type Grading, remarksOf, reportOf, summaryOf } from './grade-report.ts';
 import type { Subcommand } from './main.ts';
 import type { Terminal } from './terminal.ts';
@@ -38,9 +41,15 @@ const GRADE = {
     gradebook: {
       type: 'string',
       value: 'FILE',
-      about: 'a Canvas gradebook, Moodle grading worksheet or class list; --csv then writes it with the scores',
+      about: 'an export of Canvas, Moodle, Blackboard or Brightspace, or a class list; --csv then writes it with the scores',
     },
     column: { type: 'string', value: 'NAME', about: 'the existing column of the gradebook to fill (default: a new one)' },
+    'out-of': {
+      type: 'string',
+      value: 'N',
+      about: "the value of a full score in the gradebook (default: the column's maximum, or the assignment's)",
+    },
+    replace: { type: 'boolean', about: 'replaces different grades in that column (default: keeps and lists them)' },
     'id-column': {
       type: 'string',
       value: 'NAME',
@@ -63,6 +72,7 @@ const GRADE = {
     program,
   ) => `Each argument is a file or a link. RESULTS can also be folders, archives, mails, documents with links, or - for standard input.
 Every file is graded or listed, and none stops the rest. Results of one student are merged.
+Results for other versions of the assignment count with the points of ASSIGNMENT. If one is not recognised, add its version to RESULTS.
 --csv never replaces an input, an assignment or a result, and writes no file if nothing was graded.
 Example: ${program} --csv grades.csv week-3-assignment.json submissions.zip`,
   exitCodes: { 0: 'at least one result was graded', 1: 'no result was graded, or the CSV file cannot be written' },
@@ -76,10 +86,14 @@ const OPTION_FOR: Readonly<Record<string, string>> = { 'ambiguous-ids': ' Use --
 
 export function gradeCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   return runCommand(GRADE, args, terminal, async ({ values, positionals: [first, ...results] }) => {
-    const { csv, page, json, gradebook, column, 'id-column': idColumn } = values;
+    const { csv, page, json, gradebook, column, 'id-column': idColumn, 'out-of': maximum, replace } = values;
     if (first === undefined || results.length === 0) throw new UsageError('An assignment and at least one result are needed.');
     if (json && csv === '-') throw new UsageError('--json cannot be combined with --csv -.');
     if (gradebook === undefined && (column ?? idColumn) !== undefined) throw new UsageError('--column and --id-column need --gradebook.');
+    if (gradebook === undefined && (maximum !== undefined || replace)) throw new UsageError('--out-of and --replace need --gradebook.');
+    const outOf = maximum === undefined ? undefined : readOutOf(maximum);
+    if (maximum !== undefined && outOf === undefined)
+      throw new UsageError(`--out-of ${maximum}: ${WORDS.classList.badOutOf(HOMEWORK_LIMITS.outOf)}`);
     if (gradebook !== undefined && csv === '-')
       throw new UsageError('--gradebook keeps the encoding of its file, so --csv must name a file.');
     if (page !== undefined && !URL.canParse(page))
@@ -90,16 +104,13 @@ export function gradeCommand(args: readonly string[], terminal: Terminal): Promi
     const listBytes = gradebook === undefined ? undefined : await classListAt(gradebook);
     const sheet = await worksheetFrom(await assignmentAt(first));
     const dropped = droppedKeys(sheet, values.drop);
-    const entries: Entry[] = [];
-    for (const [at, argument] of results.entries()) {
-      for await (const received of receivedAt(argument, `link ${at + 1}`)) {
-        if (received.table !== undefined && gradebook !== undefined && isWithin(received.source, gradebook)) continue;
-        terminal.progress?.(`Grading result ${entries.length + 1}`);
-        entries.push(await entryOf(sheet, received));
-      }
-    }
-    terminal.progress?.('');
-    const grading = gradingOf(sheet, entries, { dropped, prefer: values.prefer, column, idColumn }, listBytes);
+    const entries = await entriesAt(sheet, results, gradebook, terminal);
+    const grading = gradingOf(
+      sheet,
+      entries,
+      { dropped, prefer: values.prefer, column, idColumn, outOf, replaced: replace ? 'all' : [] },
+      listBytes,
+    );
     if (json) terminal.say(JSON.stringify(summaryOf(grading, base), null, 1));
     else if (csv !== '-') for (const line of reportOf(grading, base)) terminal.say(plainOf(line, ' '));
     else {
@@ -109,6 +120,32 @@ export function gradeCommand(args: readonly string[], terminal: Terminal): Promi
     if (csvFile !== undefined) writeCsv(csvFile, grading, base);
     return grading.book.results.length > 0 ? 0 : 1;
   });
+}
+
+async function entriesAt(
+  sheet: Worksheet,
+  results: readonly string[],
+  gradebook: string | undefined,
+  terminal: Terminal,
+): Promise<readonly Entry[]> {
+  const entries: Entry[] = [];
+  const assignments = new Map<string, Assignment>();
+  // The version of a result may be among the files after it.
+  const foreign: Received[] = [];
+  for (const [at, argument] of results.entries()) {
+    for await (const received of receivedAt(argument, `link ${at + 1}`)) {
+      if (received.table !== undefined && gradebook !== undefined && isWithin(received.source, gradebook)) continue;
+      terminal.progress?.(`Grading result ${entries.length + 1}`);
+      if (received.ok && !isResult(received.document)) assignments.set(fingerprintOf(received.document), received.document);
+      const entry = await entryOf(sheet, received);
+      if (entry.kind === 'foreign') foreign.push(received);
+      else entries.push(entry);
+    }
+  }
+  const versions = await versionsOf(sheet.assignment, foreign.length === 0 ? [] : [...assignments.values()], fetchProgram);
+  for (const received of foreign) entries.push(await entryOf(sheet, received, versions));
+  terminal.progress?.('');
+  return entries;
 }
 
 function droppedKeys({ tasks }: Worksheet, option: string | undefined): readonly string[] {
@@ -125,16 +162,16 @@ interface Choices extends ListChoices {
 }
 
 function gradingOf(sheet: Worksheet, entries: readonly Entry[], choices: Choices, listBytes: Uint8Array | undefined): Grading {
-  const { dropped, prefer, column } = choices;
+  const { dropped, prefer } = choices;
   const typedIds = entries.flatMap((entry) => (entry.kind === 'marked' ? entry.student : []));
   try {
     const list = listBytes === undefined || typedIds.length === 0 ? undefined : readClassList(listBytes, typedIds, choices);
     const byRule = new Gradebook(sheet, entries, { dropped }, list);
     const book = prefer === undefined ? byRule : new Gradebook(sheet, entries, { dropped, preferred: preferredIn(byRule, prefer) }, list);
-    return { book, ...(list && { returned: { list, ...fillList(list, book, column) } }) };
+    return { book, ...(list && { returned: { list, ...fillList(list, book, choices) } }) };
   } catch (error) {
     if (!(error instanceof ClassListError)) throw error;
-    throw new UsageError(plainOf(`--gradebook: ${listProblemText(WORDS, error.problem)}${OPTION_FOR[error.problem.code] ?? ''}`, ' '));
+    throw new BadFileError(plainOf(`--gradebook: ${listProblemText(WORDS, error.problem)}${OPTION_FOR[error.problem.code] ?? ''}`, ' '));
   }
 }
 
@@ -156,10 +193,10 @@ async function classListAt(path: string): Promise<Uint8Array> {
     const { files, skipped } = await openInput(await sourcesOfPaths([path]));
     const [[file, ...others], [problem]] = [files, skipped];
     if (file === undefined && problem !== undefined) throw new InputError(problem.path, problem);
-    if (file === undefined || others.length > 0) throw new UsageError(`--gradebook ${path}: one CSV file is needed.`);
+    if (file === undefined || others.length > 0) throw new BadFileError(`--gradebook ${path}: one CSV file is needed.`);
     return await file.readBytes(HOMEWORK_LIMITS.textBytes);
   } catch (error) {
-    throw error instanceof InputError ? new UsageError(`--gradebook: ${INPUT_WORDS.en.problem(error.problem)}`) : error;
+    throw error instanceof InputError ? new BadFileError(`--gradebook: ${INPUT_WORDS.en.problem(error.problem)}`) : error;
   }
 }
 
@@ -217,7 +254,8 @@ function isWithin(path: string, input: string): boolean {
 
 function writeCsv(path: string, { book, returned }: Grading, base: string): void {
   if (book.results.length === 0) throw new CommandError(`${path} is not written, because no result was graded.`);
-  if (returned?.filled === 0) throw new CommandError(`${path} is not written, because no result belongs to a student of the class list.`);
+  if (returned !== undefined && book.listed.size === 0)
+    throw new CommandError(`${path} is not written, because no result belongs to a student of the class list.`);
   try {
     writeFileSync(path, returned?.bytes ?? gradesCsv(book, base, WORDS));
   } catch (error) {

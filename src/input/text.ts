@@ -45,6 +45,13 @@ export function latin1Text(bytes: Uint8Array): string {
   return text;
 }
 
+/** The inverse of `latin1Text`. `Uint8Array.from` would first build an array of eight bytes for each character. */
+export function latin1Bytes(text: string): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}
+
 /** For text in which only ASCII must be exact. What is not valid Unicode is read as GBK if it looks like it, and otherwise as Latin-1. */
 export function decodeAnyText(bytes: Uint8Array, encoding: Encoding = 'utf-8'): string {
   try {

@@ -50,6 +50,7 @@ export { FILE_CLAIMS } from './file/expect.ts';
 export type { Choice, CourseHead, Goal, GoalProgress, Question } from './file/lesson.ts';
 export { GoalWatch, LONGEST as LESSON_TEXT_LIMITS, MOST_CHOICES } from './file/lesson.ts';
 export { isChallenge, isLesson } from './file/lesson-checks.ts';
+export { editDistance } from './file/meant.ts';
 export { printScenarioFile, printWithRecording } from './file/print.ts';
 export type { FileProblem, FileProblemCode } from './file/problem.ts';
 export type { ReadScenarioFile, ScenarioFile } from './file/read.ts';

@@ -12,7 +12,7 @@ async function serve(request: ReadRequest | MarkRequest): Promise<void> {
   }
   const [{ worksheetOf }, { entryOf }] = await Promise.all([import('./core/worksheet.ts'), import('./core/entry.ts')]);
   const sheet = await worksheetOf(request.assignment, request.language, fetchProgram);
-  for (const received of request.received) postMessage(await entryOf(sheet, received));
+  for (const received of request.received) postMessage(await entryOf(sheet, received, request.versions));
 }
 
 // A rejected promise would not reach the page.

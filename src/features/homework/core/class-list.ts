@@ -1,10 +1,10 @@
-/** Recognises a Canvas gradebook, a Moodle grading worksheet or another class list, and finds its students. */
+/** Recognises an export of Canvas, Moodle, Blackboard or Brightspace, or another class list, and finds its students. */
 import { studentKey } from './documents.ts';
 import { type Cell, readTable, type Table, type TableProblem } from './table.ts';
 
 export type ListProblem =
   | TableProblem
-  | { readonly code: 'no-ids' | 'no-students' | 'altered-export' | 'moodle-scale' | 'moodle-column' }
+  | { readonly code: 'no-ids' | 'no-students' | 'altered-export' | 'moodle-scale' | 'moodle-column' | 'choose-column' }
   | { readonly code: 'ambiguous-ids'; readonly columns: readonly string[] }
   | { readonly code: 'unknown-column' | 'column-exists' | 'protected-column'; readonly column: string };
 
@@ -21,8 +21,12 @@ export class ClassListError extends Error {
 export interface ListChoices {
   /** The column with the ids that students type. */
   readonly idColumn?: string | undefined;
-  /** The existing column that gets the scores. */
+  /** The existing column that gets the scores; empty for a new one. */
   readonly column?: string | undefined;
+  /** The value of a full score, in place of the one that the list states. */
+  readonly outOf?: number | undefined;
+  /** The other grades to replace, by the `cell` of their notes. */
+  readonly replaced?: readonly string[] | 'all' | undefined;
 }
 
 type Row = readonly Cell[];
@@ -32,6 +36,8 @@ export interface ListedStudent {
   /** Canvas's user id or Moodle's participant number; in another list, the id as it is written. */
   readonly id: string;
   readonly name: string;
+  /** Moodle's status says so, in English or Chinese. */
+  readonly isLate?: boolean;
 }
 
 export interface ClassList {
@@ -53,8 +59,8 @@ export const textAt = (row: Row | undefined, column: number): string => row?.[co
 const filledCells = (row: Row): number => row.filter(({ text }) => text !== '').length;
 const range = (from: number, to: number): readonly number[] => Array.from({ length: Math.max(0, to - from) }, (_, at) => from + at);
 
-/** Spreadsheets keep an id as text with `'007` or `="007"`. */
-const idKey = (text: string): string => studentKey(text.replace(/^'|^="(.*)"$/, '$1'));
+/** Spreadsheets keep an id as text with `'007` or `="007"`, and Brightspace with `#007`. */
+const idKey = (text: string): string => studentKey(text.replace(/^'?#|^'|^="(.*)"$/, '$1'));
 /** Spreadsheets drop the leading zeros of a number, and some add decimals. */
 const numberKey = (key: string): string => /^0*(\d+)(?:[.,]0+)?$/.exec(key)?.[1] ?? key;
 
@@ -70,11 +76,15 @@ export function idIndex<T>(items: readonly T[], idsOf: (item: T) => readonly str
   return (typed) => [...(exact.get(idKey(typed)) ?? loose.get(numberKey(idKey(typed))) ?? [])];
 }
 
-/** Finds a column by its heading, by its heading without the id that Canvas appends, or by its number. */
+/** Finds a column by its heading, by its heading without what course systems append, or by its number. */
 export function columnNamed(header: Row, name: string): number | undefined {
   const wanted = studentKey(name);
   const headings = header.map(({ text }) => studentKey(text));
-  const candidates = [headings, headings.map((text) => text.replace(/\(\d+\)$/, '')), headings.map((_, at) => `${at + 1}`)];
+  const candidates = [
+    headings,
+    headings.map((text) => text.replace(/\(\d+\)$|(?:\[[^[]*\])?\|\d+$|\[totalpts.*|pointsgrade(?:<.*)?$/, '')),
+    headings.map((_, at) => `${at + 1}`),
+  ];
   const matches = candidates.find((names) => names.includes(wanted)) ?? [];
   return matches.filter((each) => each === wanted).length === 1 ? matches.indexOf(wanted) : undefined;
 }
@@ -89,7 +99,7 @@ export function requireColumn(header: Row, name: string): number {
 export function readClassList(bytes: Uint8Array, typedIds: readonly string[], { idColumn }: ListChoices = {}): ClassList {
   const table = readTable(bytes);
   if ('code' in table) throw new ClassListError(table);
-  const exported = canvasList(table) ?? moodleList(table);
+  const exported = canvasList(table) ?? vendorList(table) ?? moodleList(table);
   if (exported === undefined) {
     const list = plainList(table, typedIds, idColumn);
     if (isAlteredExport(list)) throw new ClassListError({ code: 'altered-export' });
@@ -131,6 +141,32 @@ function canvasList(table: Table): ClassList | undefined {
   return { system: 'canvas', table, header, students, idColumns: range(id + 1, section), firstScoreColumn: section + 1, points };
 }
 
+export const END_OF_LINE = /^End-of-Line Indicator$/i;
+
+/** Recognises the course systems whose students are matched by the ids that they type. */
+export function vendorOf(header: Row = []): 'blackboard' | 'brightspace' | undefined {
+  const has = (pattern: RegExp): boolean => header.some(({ text }) => pattern.test(text));
+  if (has(END_OF_LINE)) return 'brightspace';
+  return has(/\]\s*\|\d+$|\[Total Pts:/i) || [/^Username$/i, /^Last Access$/i, /^Availability$/i].every(has) ? 'blackboard' : undefined;
+}
+
+/** A student may type any of the ids that Blackboard and Brightspace export. With translated headings, the export is read as a plain list. */
+function vendorList(table: Table): ClassList | undefined {
+  const header = table.rows.find(vendorOf);
+  const columnsNamed = (pattern: RegExp): readonly number[] =>
+    (header ?? []).flatMap(({ text }, column) => (pattern.test(text) ? column : []));
+  const idColumns = columnsNamed(/^(?:Username|Student ID|Org ?Defined ?Id|Email)$/i);
+  if (header === undefined || idColumns.length === 0) return undefined;
+  const names = columnsNamed(/^(?:Last|First) Name$/i);
+  const textsAt = (row: Row, columns: readonly number[]): readonly string[] =>
+    columns.map((column) => textAt(row, column).replace(/^#/, '')).filter(Boolean);
+  const students = table.rows
+    .slice(table.rows.indexOf(header) + 1)
+    .map((row) => ({ row, id: textsAt(row, idColumns)[0] ?? '', name: textsAt(row, names).join(', ') }))
+    .filter(({ id }) => id !== '' && id !== textsAt(header, idColumns)[0]);
+  return { system: 'other', table, header, students, idColumns, firstScoreColumn: 0 };
+}
+
 const PARTICIPANT = /^(\p{L}\D+?)\s*(\d+)$/u;
 /** A time of day, or Moodle's dash for none. */
 const TIME = /^'?-$|\d\d?\s?[:：.h时時]\s?\d\d/;
@@ -157,7 +193,12 @@ function moodleList(table: Table): ClassList | undefined {
   );
   if (maximum === undefined) return undefined;
   // With hidden identities, the status follows the participant directly.
-  const students = rows.map((row) => ({ row, id: PARTICIPANT.exec(textAt(row, 0))?.[2] ?? '', name: textAt(row, maximum > 3 ? 1 : 0) }));
+  const students = rows.map((row) => ({
+    row,
+    id: PARTICIPANT.exec(textAt(row, 0))?.[2] ?? '',
+    name: textAt(row, maximum > 3 ? 1 : 0),
+    isLate: / - .*\blate\b|迟交/.test(textAt(row, maximum - 2)),
+  }));
   return { system: 'moodle', table, header, students, idColumns: range(2, maximum - 2), firstScoreColumn: maximum - 1 };
 }
 
@@ -210,7 +251,15 @@ function plainList(table: Table, typedIds: readonly string[], chosen: string | u
   }
   const id = chosen === undefined ? best : requireColumn(header ?? matched[0] ?? [], chosen);
   if (counts[id] === 0) throw new ClassListError({ code: 'no-ids' });
-  const nameOf = (row: Row): string => row.find(({ text }, column) => column !== id && /\p{L}/u.test(text))?.text ?? '';
+  const names = (header ?? []).flatMap(({ text }, column) =>
+    column !== id && /^(?:(?:full|first|last|given|family|student|sur) ?)?name$|^姓名$/i.test(text) ? column : [],
+  );
+  const nameOf = (row: Row): string =>
+    names
+      .map((column) => textAt(row, column))
+      .join(' ')
+      .trim() ||
+    (row.find(({ text }, column) => column !== id && /\p{L}/u.test(text))?.text ?? '');
   const students = rows
     .slice(header === undefined ? 0 : rows.indexOf(header) + 1)
     .filter((row) => textAt(row, id) !== '' && textAt(row, id) !== textAt(header, id))

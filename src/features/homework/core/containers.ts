@@ -1,4 +1,4 @@
-/** Finds assignments and results inside other text: JSON, Markdown, HTML, RTF and mail. */
+/** Finds assignments and results inside other text: JSON, Markdown, HTML and RTF. */
 import { type ReadDocument, readJson, readLinks } from './documents.ts';
 import { isMarkup, markupText, rtfText } from './markup.ts';
 
@@ -57,35 +57,4 @@ function leadingObject(text: string): string {
     else if (!isInString && token === '}' && --depth === 0) return text.slice(0, index + 1);
   }
   return text;
-}
-
-/** A header has a field in each line, and text that only quotes one or two fields is not parsed as mail. */
-export function isMail(head: string): boolean {
-  const [header = ''] = head.split(/\r?\n\r?\n/, 1);
-  return /^(?:From |[\w-]+:)/.test(header) && /^(?:MIME-Version|Content-Transfer-Encoding|Content-Type|Received):/im.test(header);
-}
-
-export interface Mail {
-  readonly found: readonly ReadDocument[];
-  readonly attachments: readonly { readonly name: string; readonly bytes: Uint8Array }[];
-}
-
-/** `raw`: one message or an mbox file, with one character for each byte. */
-export async function searchMail(raw: string): Promise<Mail> {
-  const { default: PostalMime } = await import('postal-mime');
-  const messages = raw.startsWith('From ') ? raw.split(/^From \S+ .*\d\d:\d\d.*\r?\n/m).filter(Boolean) : [raw];
-  const found: ReadDocument[] = [];
-  const attachments: Mail['attachments'][number][] = [];
-  for (const message of messages) {
-    const mail = await PostalMime.parse(Uint8Array.from(message, (character) => character.charCodeAt(0)));
-    // The plain and the HTML part say the same, so incomplete links are taken from only one of them.
-    const [plain = [], rich = []] = [mail.text, mail.html].map((part) => searchText(part ?? ''));
-    const complete = new Map([...plain, ...rich].filter(({ ok }) => ok).map((read) => [JSON.stringify(read), read]));
-    found.push(...complete.values(), ...(rich.length >= plain.length ? rich : plain).filter(({ ok }) => !ok));
-    for (const { filename, content } of mail.attachments) {
-      const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : new Uint8Array(content);
-      attachments.push({ name: filename?.replace(/[/\\]/g, '_') ?? `${attachments.length + 1}`, bytes });
-    }
-  }
-  return { found, attachments };
 }

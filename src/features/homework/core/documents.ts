@@ -2,12 +2,22 @@
 import * as v from 'valibot';
 import { deflate, encodeLink, inflate, openingScenario, plainOf, presetScenario } from '#scenario';
 import { finish, mixText } from '#sim';
-import { ASSIGNMENT, ASSIGNMENT_VERSION, type Assignment, HOMEWORK_LIMITS, RESULT, type Result } from './format.ts';
+import { ASSIGNMENT, ASSIGNMENT_VERSION, type Assignment, HOMEWORK_LIMITS, RESULT, RESULT_VERSION, type Result } from './format.ts';
 
 export type HomeworkDocument = Assignment | Result;
 
 export type DocumentProblem =
-  | { readonly code: 'not-homework' | 'not-json' | 'cut-off' | 'too-large' | 'later-version' | 'too-many-links' | 'worksheet' }
+  | {
+      readonly code:
+        | 'not-homework'
+        | 'not-json'
+        | 'cut-off'
+        | 'too-large'
+        | 'later-version'
+        | 'too-many-links'
+        | 'too-many-lines'
+        | 'worksheet';
+    }
   | { readonly code: 'bad-field' | 'unknown-field'; readonly field: string }
   | { readonly code: 'over-limit'; readonly field: string; readonly limit: number };
 
@@ -91,7 +101,7 @@ export function readJson(text: string): ReadDocument {
   }
   const { format, version } = Object(raw);
   if (format !== 'flotilla-assignment' && format !== 'flotilla-result') return failed({ code: 'not-homework' });
-  if (typeof version === 'number' && version > (format === 'flotilla-result' ? 1 : ASSIGNMENT_VERSION))
+  if (typeof version === 'number' && version > (format === 'flotilla-result' ? RESULT_VERSION : ASSIGNMENT_VERSION))
     return failed({ code: 'later-version' });
   const parsed = v.safeParse(format === 'flotilla-result' ? RESULT : ASSIGNMENT, raw, { abortEarly: true });
   if (parsed.success) return { ok: true, document: parsed.output };
@@ -104,7 +114,7 @@ function fieldProblem(issue: v.BaseIssue<unknown>): DocumentProblem {
   return { code: issue.type === 'strict_object' && issue.expected === 'never' ? 'unknown-field' : 'bad-field', field };
 }
 
-/** Identifies the questions and their points. Title, instructions and due date are left out, so that correcting them keeps the results valid. */
+/** Identifies one version of an assignment by its items. Title, instructions and due date are left out. */
 export function fingerprintOf({ seed, items }: Assignment): string {
   const fieldsOf = (item: object) => Object.entries(item).filter(([name, value]) => name !== 'draft' && value !== undefined);
   const text = JSON.stringify(items.map((item) => fieldsOf(item).sort(([a], [b]) => (a < b ? -1 : 1))));

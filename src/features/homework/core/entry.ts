@@ -1,8 +1,9 @@
 /** Turns one received file or link into its marks, or into the reason why it has none. It keeps marks and links, never runs. */
 import type { InputProblem } from '#input';
 import { plainOf } from '#scenario';
-import { type DocumentProblem, fingerprintOf, isResult, type ReadDocument } from './documents.ts';
+import { type DocumentProblem, isResult, type ReadDocument } from './documents.ts';
 import { type Mark, marksOf, scoreOf } from './marks.ts';
+import { type ChangedQuestion, carryResult, type Versions } from './versions.ts';
 import type { Worksheet } from './worksheet.ts';
 
 type UnsearchedFormat = 'pdf' | 'picture' | 'binary';
@@ -31,7 +32,7 @@ export type Rejection = { readonly source: string } & (
     }
   | { readonly kind: 'foreign'; readonly student: string; readonly title: string }
   | { readonly kind: 'other-assignment'; readonly title: string }
-  /** The assignment itself. */
+  /** The assignment itself, in any version. */
   | { readonly kind: 'assignment' }
   | { readonly kind: 'too-many' }
 );
@@ -44,6 +45,8 @@ export interface Submission {
   readonly name: string;
   /** The score that the result states, if that differs from the replayed one. */
   readonly claimed?: number;
+  /** Present if the result is for another version: its answered questions that this version lacks. */
+  readonly changed?: readonly ChangedQuestion[];
   /** One mark per task of the worksheet. */
   readonly marks: readonly Mark[];
 }
@@ -59,20 +62,25 @@ export function rejectionOf(received: Received & { readonly ok: false }): Reject
 }
 
 /** Never throws, so that one result cannot stop the others. */
-export async function entryOf(sheet: Worksheet, received: Received): Promise<Entry> {
+export async function entryOf(sheet: Worksheet, received: Received, versions: Versions = sheet.assignment.earlier ?? {}): Promise<Entry> {
   if (!received.ok) return rejectionOf(received);
   const { source, document } = received;
   const title = plainOf(document.title, ' ');
   if (!isResult(document))
-    return fingerprintOf(document) === sheet.fingerprint ? { source, kind: 'assignment' } : { source, kind: 'other-assignment', title };
+    return document.seed === sheet.assignment.seed ? { source, kind: 'assignment' } : { source, kind: 'other-assignment', title };
   const student = plainOf(document.student, ' ').trim();
-  if (document.assignment !== sheet.fingerprint) return { source, kind: 'foreign', student, title };
-  const unknown = Object.keys({ ...document.answers, ...document.solutions }).find((key) => !sheet.tasks.some((task) => task.key === key));
-  if (unknown !== undefined) return { source, kind: 'damaged', problem: { code: 'bad-field', field: `answers.${unknown.slice(0, 20)}` } };
+  const marked = { kind: 'marked', source, student, name: plainOf(document.name, ' ').trim() } as const;
   try {
+    if (document.assignment !== sheet.fingerprint) {
+      const carried = carryResult(sheet, document, versions);
+      if (carried === undefined) return { source, kind: 'foreign', student, title };
+      return { ...marked, changed: carried.changed, marks: await marksOf(sheet, carried.result) };
+    }
+    const unknown = Object.keys({ ...document.answers, ...document.solutions }).find((key) => !(key in sheet.questions));
+    if (unknown !== undefined) return { source, kind: 'damaged', problem: { code: 'bad-field', field: `answers.${unknown.slice(0, 20)}` } };
     const marks = await marksOf(sheet, document);
     const claim = document.score !== undefined && document.score !== scoreOf(marks, sheet.tasks) && { claimed: document.score };
-    return { kind: 'marked', source, student, name: plainOf(document.name, ' ').trim(), ...claim, marks };
+    return { ...marked, ...claim, marks };
   } catch (error) {
     return { source, kind: 'failed', detail: String(error) };
   }

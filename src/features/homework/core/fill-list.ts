@@ -1,7 +1,19 @@
-/** Writes the scores into a class list. */
-import { type ClassList, ClassListError, columnNamed, requireColumn, textAt } from './class-list.ts';
-import type { Gradebook } from './gradebook.ts';
+/** Writes the scores into a class list. A cell that holds another grade stays, unless the lecturer asks to replace it. */
+import {
+  type ClassList,
+  ClassListError,
+  columnNamed,
+  END_OF_LINE,
+  type ListChoices,
+  requireColumn,
+  textAt,
+  vendorOf,
+} from './class-list.ts';
+import type { Gradebook, Note } from './gradebook.ts';
+import { isProtected, newHeading, numberIn, statedMaximum } from './score-column.ts';
 import { type Cell, cellText, type Edit } from './table.ts';
+
+export type ListWarning = 'second-assignment' | 'renamed' | 'text-column' | 'no-maximum';
 
 export interface FilledList {
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -9,9 +21,17 @@ export interface FilledList {
   readonly column: string;
   /** The value of a full score in that column. */
   readonly outOf: number;
-  /** The number of students who got a score. */
+  /** The number of students whose cell has the score. */
   readonly filled: number;
+  /** One for each cell that had another grade. */
+  readonly differences: readonly GradeDifference[];
+  readonly warnings: readonly ListWarning[];
 }
+
+export type GradeDifference = Extract<Note, { readonly kind: 'different-grade' }>;
+
+/** What exports write into a cell without a grade. */
+const NO_GRADE = /^(?:'?-*|Needs (?:Grading|Marking)|In Progress)$/i;
 
 /** The headings of the existing columns that may get the scores. */
 export function scoreColumns(list: ClassList): readonly string[] {
@@ -19,18 +39,24 @@ export function scoreColumns(list: ClassList): readonly string[] {
   return (list.header ?? []).flatMap(({ text }, column) => (text === '' || isProtected(list, column) ? [] : [text]));
 }
 
-function isProtected({ idColumns, firstScoreColumn, points }: ClassList, column: number): boolean {
-  return column < firstScoreColumn || idColumns.includes(column) || /read\s+only/i.test(textAt(points, column));
+/** True if a course system has exported columns for scores. One of them has probably taken the uploads. */
+export function hasAssignments(list: ClassList): boolean {
+  return (list.system === 'canvas' || vendorOf(list.header) !== undefined) && scoreColumns(list).length > 0;
+}
+
+/** Returns the heading of the column that is named after the assignment. A title that is a number names no column by its position. */
+export function titledColumn({ header = [] }: ClassList, title: string): string | undefined {
+  const same = columnNamed(header, title);
+  return same === undefined || `${same + 1}` === title ? undefined : textAt(header, same);
 }
 
 function targetOf(list: ClassList, title: string, chosen: string | undefined): number | undefined {
   const { system, header = [] } = list;
-  if (system === 'moodle' && chosen !== undefined) throw new ClassListError({ code: 'moodle-column' });
+  if (system === 'moodle' && chosen) throw new ClassListError({ code: 'moodle-column' });
   if (system === 'moodle') return list.firstScoreColumn;
-  if (chosen === undefined) {
-    // Only the lecturer may decide to replace grades. A title that is a number must not name a column by its position.
-    const same = columnNamed(header, title);
-    if (same !== undefined && `${same + 1}` !== title) throw new ClassListError({ code: 'column-exists', column: textAt(header, same) });
+  if (!chosen) {
+    const same = titledColumn(list, title);
+    if (same !== undefined) throw new ClassListError({ code: 'column-exists', column: same });
     return undefined;
   }
   const column = requireColumn(header, chosen);
@@ -38,33 +64,69 @@ function targetOf(list: ClassList, title: string, chosen: string | undefined): n
   return column;
 }
 
-/** `chosen`: an existing column. Without it, Canvas and plain lists get a new one. Throws ClassListError. */
-export function fillList(list: ClassList, book: Gradebook, chosen?: string): FilledList {
-  const { table, header, students, points, system } = list;
-  const { title: fullTitle } = book.sheet.assignment;
+/** Without a chosen column, every list but Moodle's gets a new one. Throws ClassListError. */
+export function fillList(list: ClassList, book: Gradebook, choices: ListChoices = {}): FilledList {
+  const { table, header } = list;
+  const fullTitle = book.sheet.assignment.title.replace(/\s+/g, ' ');
   const title = (table.isUnicode ? fullTitle : fullTitle.normalize('NFKD').replace(/[^ -~]/g, '')).trim() || 'Flotilla';
-  const existing = targetOf(list, title, chosen);
-  const width = table.rows.reduce((most, row) => Math.max(most, row.length), 0);
-  const column = existing ?? width;
-  const stated = system === 'moodle' ? textAt(students[0]?.row, column + 1) : textAt(points, column);
-  const outOf = Number(stated.replace(/[.,](?=.*[.,])/g, '').replace(',', '.')) || book.maximum;
-  const scoreText = (score: number): string =>
-    `${Math.round((100 * score * outOf) / book.maximum) / 100}`.replace('.', /,\d*$/.test(stated) ? ',' : '.');
+  const column = targetOf(list, title, choices.column);
+  const stated = column === undefined ? '' : statedMaximum(list, column);
+  const outOf = choices.outOf ?? (numberIn(stated) || book.maximum);
   const values = new Map<readonly Cell[], string>();
-  if (existing === undefined) {
-    for (const row of table.rows) if (row.length === width && row.some(({ start, end }) => end > start || width > 1)) values.set(row, '');
-    if (header !== undefined) values.set(header, title);
-    if (points !== undefined) values.set(points, `${outOf}`);
+  const differences: GradeDifference[] = [];
+  for (const [{ row, id }, result] of book.listed) {
+    const score = Math.round((100 * result.score * outOf) / book.maximum) / 100;
+    const [existing, computed] = [textAt(row, column ?? -1), `${score}`.replace('.', /,\d*$/.test(stated) ? ',' : '.')];
+    if (Math.abs(numberIn(existing) - score) < 0.005) continue;
+    const cell = `${id} ${existing}`;
+    const isReplaced = choices.replaced === 'all' || choices.replaced?.includes(cell) === true;
+    if (!NO_GRADE.test(existing)) differences.push({ kind: 'different-grade', result, cell, existing, computed, isReplaced });
+    if (NO_GRADE.test(existing) || isReplaced) values.set(row, computed);
   }
-  for (const [{ row }, { score }] of book.listed) values.set(row, scoreText(score));
+  const counts = { outOf, differences, filled: book.listed.size - differences.filter(({ isReplaced }) => !isReplaced).length };
+  if (column !== undefined) {
+    const bytes = table.edited([...values].map(([row, value]) => cellEdit(list, row, column, value)));
+    return {
+      ...counts,
+      bytes,
+      column: textAt(header, column),
+      warnings: choices.outOf === undefined && !numberIn(stated) ? ['no-maximum'] : [],
+    };
+  }
+  const heading = newHeading(list, title, outOf);
+  const warnings = (
+    [
+      hasAssignments(list) && 'second-assignment',
+      !heading.startsWith(title) && 'renamed',
+      vendorOf(header) === 'blackboard' && 'text-column',
+    ] as const
+  ).filter((warning) => warning !== false);
+  return { ...counts, bytes: table.edited(newColumnEdits(list, heading, outOf, values)), column: heading, warnings };
+}
+
+function cellEdit({ table }: ClassList, row: readonly Cell[], column: number, value: string): Edit {
+  const text = cellText(value, table);
+  const { start, end } = row[column] ?? (row.at(-1) as Cell);
+  return column < row.length ? { start, end, text } : { start: end, end, text: table.separator.repeat(column + 1 - row.length) + text };
+}
+
+/** Adds a column at the end, or before Brightspace's end-of-line indicator. */
+function newColumnEdits(list: ClassList, heading: string, outOf: number, scores: ReadonlyMap<readonly Cell[], string>): readonly Edit[] {
+  const { table, header, points, system } = list;
+  const width = table.rows.reduce((most, row) => Math.max(most, row.length), 0);
+  const indicator = header?.findIndex(({ text }) => END_OF_LINE.test(text)) ?? -1;
+  const isWhole = (row: readonly Cell[]): boolean =>
+    row[indicator] !== undefined || (row.length === width && row.some(({ start, end }) => end > start || width > 1));
+  const values = new Map([...table.rows.filter(isWhole).map((row) => [row, ''] as const), ...scores]);
+  if (header !== undefined) values.set(header, heading);
+  if (points !== undefined) values.set(points, `${outOf}`);
   const edits = [...values].map(([row, value]): Edit => {
-    const text = cellText(value, table);
-    const { start, end } = row[column] ?? (row.at(-1) as Cell);
-    return column < row.length ? { start, end, text } : { start: end, end, text: table.separator.repeat(column + 1 - row.length) + text };
+    const start = row[indicator]?.start;
+    return start === undefined
+      ? cellEdit(list, row, indicator < 0 ? width : indicator, value)
+      : { start, end: start, text: cellText(value, table) + table.separator };
   });
-  if (system === 'canvas' && existing === undefined && points === undefined) {
-    const end = header?.at(-1)?.end ?? 0;
-    edits.push({ start: end, end, text: `${table.lineEnd}Points Possible${table.separator.repeat(width)}${outOf}` });
-  }
-  return { bytes: table.edited(edits), column: existing === undefined ? title : textAt(header, column), outOf, filled: book.listed.size };
+  if (system !== 'canvas' || points !== undefined) return edits;
+  const end = header?.at(-1)?.end ?? 0;
+  return [...edits, { start: end, end, text: `${table.lineEnd}Points Possible${table.separator.repeat(width)}${outOf}` }];
 }

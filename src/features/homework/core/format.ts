@@ -23,6 +23,15 @@ export const HOMEWORK_LIMITS = {
   textBytes: 16 * 1_048_576,
   /** Bytes of an office document or a mail, which can hold pictures. */
   containerBytes: 64 * 1_048_576,
+  /** Bytes and lines of one mail, without its pictures, films and PDF files. */
+  messageBytes: 16 * 1_048_576,
+  messageLines: 800_000,
+  /** Rows of a class list that are not empty, its columns, and the cells of those rows. */
+  listRows: 50_000,
+  listColumns: 2_000,
+  listCells: 1_000_000,
+  /** The value of a full score in a class list. */
+  outOf: 100_000,
   /** The student's commands in one solution. */
   solutionCommands: 500,
   /** A solution that adds more nodes than this must reach its goal in proportionally fewer events. */
@@ -44,6 +53,22 @@ const KEY = v.pipe(v.string(), v.regex(/^\d+\.\d+$/));
 /** Shared equally by the item's questions. Without it, each question is worth one point. */
 const POINTS = v.optional(wholeNumber(1, HOMEWORK_LIMITS.points));
 
+const FINGERPRINT = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
+const SEED = wholeNumber(0, 0xffff_ffff);
+const WORDING = v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.instructions));
+
+const QUESTION_IDENTITY = v.strictObject({
+  /** A digest of the kind of question and of the situation that it is about. */
+  about: SHORT_TEXT,
+  text: v.optional(WORDING),
+  choices: v.optional(v.array(WORDING)),
+  /** The positions of the correct choices, from 0. */
+  right: v.optional(v.array(v.number())),
+  /** Seeds a generated question, together with the student's id. */
+  variant: v.optional(SHORT_TEXT),
+});
+const QUESTIONS = v.record(KEY, QUESTION_IDENTITY);
+
 const ITEM = v.variant('type', [
   // The text of a lesson or challenge. A built-in one is copied in, so that a later release cannot change what is graded.
   v.strictObject({
@@ -60,6 +85,8 @@ const ITEM = v.variant('type', [
     count: wholeNumber(1, HOMEWORK_LIMITS.count),
     /** With 2, entry questions include the trap of Figure 8. Items without it keep the variants that they were handed out with. */
     generator: v.optional(v.literal(2)),
+    /** The fingerprint and the item number with which the item was first handed out. They seed its variants. */
+    variants: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{16} \d\d?$/))),
     points: POINTS,
   }),
   // "Is Raft still correct with this change?" `link` opens the changed program, relative to the page.
@@ -73,25 +100,28 @@ const ITEM = v.variant('type', [
   }),
 ]);
 
-export const ASSIGNMENT_VERSION = 2;
+export const ASSIGNMENT_VERSION = 3;
+export const RESULT_VERSION = 2;
 
 export const ASSIGNMENT = v.strictObject({
   format: v.literal('flotilla-assignment'),
-  version: v.picklist([1, ASSIGNMENT_VERSION]),
+  version: v.picklist([1, 2, ASSIGNMENT_VERSION]),
   title: SHORT_TEXT,
   instructions: v.optional(v.pipe(v.string(), v.maxLength(HOMEWORK_LIMITS.instructions))),
   /** Only shown; a late result is graded like any other. */
   due: v.optional(v.pipe(v.string(), v.isoDate())),
-  /** Makes the variants of two assignments differ even for the same student. */
-  seed: wholeNumber(0, 0xffff_ffff),
+  /** Makes the variants of two assignments differ even for the same student. All versions of one assignment share it. */
+  seed: SEED,
   items: v.pipe(v.array(ITEM), v.maxLength(HOMEWORK_LIMITS.items)),
+  /** The questions of earlier versions, by their fingerprint. */
+  earlier: v.optional(v.record(FINGERPRINT, QUESTIONS)),
 });
 
 export const RESULT = v.strictObject({
   format: v.literal('flotilla-result'),
-  version: v.literal(1),
+  version: v.picklist([1, RESULT_VERSION]),
   /** The fingerprint of the assignment. */
-  assignment: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
+  assignment: FINGERPRINT,
   /** The title of the assignment, to name it if the result is handed in for another one. */
   title: SHORT_TEXT,
   student: v.pipe(SHORT_TEXT, v.regex(/\S/)),
@@ -102,21 +132,27 @@ export const RESULT = v.strictObject({
   solutions: v.record(KEY, v.strictObject({ frame: wholeNumber(0, Number.MAX_SAFE_INTEGER), scenario: v.unknown() })),
   /** The score that the student saw. Grading only compares it with the replayed score. */
   score: v.optional(v.number()),
+  /** In version 2: the assignment's seed and questions, so that any other version can grade the result. */
+  seed: v.optional(SEED),
+  questions: v.optional(QUESTIONS),
 });
 
 export type Assignment = v.InferOutput<typeof ASSIGNMENT>;
 export type Item = Assignment['items'][number];
 export type LogsItem = Extract<Item, { type: 'logs' }>;
 export type ChangeItem = Extract<Item, { type: 'change' }>;
+export type QuestionIdentity = v.InferOutput<typeof QUESTION_IDENTITY>;
+export type Questions = v.InferOutput<typeof QUESTIONS>;
 export type Result = v.InferOutput<typeof RESULT>;
 
 /** Gives an assignment the lowest version that has its fields, so that earlier releases open whatever they can. */
 export function withVersion(assignment: Assignment): Assignment {
-  const { instructions, due, items } = assignment;
+  const { instructions, due, items, earlier } = assignment;
   const ofItems = items.flatMap((item) => [
     item.points,
     item.type === 'lesson' ? item.draft : item.type === 'logs' ? item.generator : undefined,
   ]);
-  const version = [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : ASSIGNMENT_VERSION;
+  const isCorrected = earlier !== undefined || items.some((item) => item.type === 'logs' && item.variants !== undefined);
+  const version = isCorrected ? ASSIGNMENT_VERSION : [instructions, due, ...ofItems].every((field) => field === undefined) ? 1 : 2;
   return version === assignment.version ? assignment : { ...assignment, version };
 }

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fingerprintOf, readDocuments } from './documents.ts';
+import { entryOf } from './entry.ts';
 import { sheetOf } from './homework.testkit.ts';
 import { marksOf, scoreOf } from './marks.ts';
 
@@ -32,4 +33,16 @@ test('instructions, the due date and the id of a draft are not part of the finge
   const same = [{ ...assignment, instructions: 'Alone.', due: '2027-03-01' }, withFirst({ draft: 'x', points: undefined })];
   expect(same.map(fingerprintOf)).toEqual(same.map(() => fingerprintOf(assignment)));
   expect(fingerprintOf(withFirst({ points: 5 }))).not.toBe(fingerprintOf(assignment));
+});
+
+test('a corrected assignment grades the results of its earlier version, and that version grades the new ones', async () => {
+  const [first, corrected, old, recent] = ['assignment-v1.json', 'assignment-v3.json', 'result-v1.json', 'result-v2.json'].flatMap(
+    documentsIn,
+  );
+  const scoreWith = async (assignment, document) => {
+    const sheet = await sheetOf(assignment);
+    return scoreOf((await entryOf(sheet, { ok: true, source: '', document })).marks, sheet.tasks);
+  };
+  const full = 10 * corrected.items.length;
+  expect([await scoreWith(corrected, old), await scoreWith(corrected, recent), await scoreWith(first, recent)]).toEqual([full, full, 20]);
 });

@@ -105,7 +105,7 @@ test.each([
     ['11', 3],
     ['12', 0],
   ]);
-  expect(book.notes.map(({ kind }) => kind)).toEqual(['shared-id', 'shared-id']);
+  expect(book.notes.map(({ kind }) => kind)).toEqual(['shared-id', 'shared-id', ...(bob.includes('LATE') ? ['late'] : [])]);
 });
 
 test('the lecturer can give a result with a mistyped id to a student who has none', async () => {

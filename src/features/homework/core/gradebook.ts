@@ -1,12 +1,13 @@
 /** The grades of a class. Every entry becomes a result, is merged into one, or is listed; the order of the entries does not matter. */
 import type { ClassList, ListedStudent } from './class-list.ts';
 import { studentKey } from './documents.ts';
-import type { Entry, Rejection } from './entry.ts';
+import type { Entry, Rejection, Submission } from './entry.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
 import { choiceLabel, type Mark, OVER_BUDGET, pointsOf } from './marks.ts';
 import { compareText, type Merged, type MergeRules, mergeResults } from './merge.ts';
 import { groupBy, Roster } from './roster.ts';
-import type { Submitter } from './submitter.ts';
+import { isLate, type Submitter } from './submitter.ts';
+import type { ChangedQuestion } from './versions.ts';
 import type { Task, Worksheet } from './worksheet.ts';
 
 export interface GradedResult extends Merged {
@@ -25,7 +26,16 @@ export function resultKey({ student, submitter }: GradedResult): string {
 
 /** Something about a graded result that the lecturer should check. */
 export type Note = { readonly result: GradedResult } & (
-  | { readonly kind: 'conflict' | 'merged' | 'shared-id' | 'not-listed' | 'ambiguous-row' }
+  | { readonly kind: 'conflict' | 'merged' | 'shared-id' | 'not-listed' | 'ambiguous-row' | 'late' }
+  | ({ readonly kind: 'changed-question' } & ChangedQuestion)
+  /** The class list has another grade. `cell` identifies the student and that grade. */
+  | {
+      readonly kind: 'different-grade';
+      readonly cell: string;
+      readonly existing: string;
+      readonly computed: string;
+      readonly isReplaced: boolean;
+    }
   /** The typed id is not the submitter's. `owner`: the student of the list who has it. */
   | { readonly kind: 'other-id'; readonly owner: string | undefined }
   | { readonly kind: 'assigned'; readonly row: ListedStudent }
@@ -67,14 +77,17 @@ export class Gradebook {
   readonly listed = new Map<ListedStudent, GradedResult>();
   /** The other students of the class list. */
   readonly missing: readonly MissingStudent[];
+  readonly #rows: ReadonlyMap<GradedResult, ListedStudent>;
 
   constructor(
     sheet: Worksheet,
     entries: readonly Entry[],
-    { dropped = [], preferred = [], assigned = {} }: Decisions = {},
+    { dropped: chosen = [], preferred = [], assigned = {} }: Decisions = {},
     list?: ClassList,
   ) {
     const { tasks } = sheet;
+    // A correction may have removed the only questions that counted.
+    const dropped = tasks.every(({ key }) => chosen.includes(key)) ? [] : chosen;
     const roster = new Roster(list);
     const students = roster
       .groupsOf(entries.filter((entry) => entry.kind === 'marked'))
@@ -97,8 +110,29 @@ export class Gradebook {
       ...excess.map(({ source }): Rejection => ({ source, kind: 'too-many' })),
     ].sort((a, b) => compareText(a.source, b.source));
     const rowNotes = list === undefined ? [] : this.#assignRows(roster).map((note) => this.#applyChoice(note, assigned, list));
-    this.notes = [...this.#resultNotes(), ...rowNotes];
+    this.#rows = new Map([...this.listed].map(([row, result]) => [result, row]));
+    this.notes = [
+      ...this.#resultNotes(),
+      ...rowNotes,
+      ...students.flatMap(({ result, submissions }) => this.#submissionNotes(result, submissions)),
+    ];
     this.missing = this.#missingOf(list?.students ?? [], roster);
+  }
+
+  /** The name in the class list comes first, then that in the file name, then the typed one. */
+  nameOf(result: GradedResult): string {
+    return this.#rows.get(result)?.name || result.submitter?.name || result.name;
+  }
+
+  #submissionNotes(result: GradedResult, submissions: readonly Submission[]): readonly Note[] {
+    const changed = new Map(
+      submissions.flatMap((each) => each.changed ?? []).map((question) => [`${question.key} ${question.text}`, question]),
+    );
+    const notes = [...changed]
+      .sort(([a], [b]) => compareText(a, b))
+      .map(([, question]): Note => ({ result, kind: 'changed-question', ...question }));
+    const wasLate = [result.source, ...(result.merged ?? [])].some(isLate) || this.#rows.get(result)?.isLate === true;
+    return wasLate ? [...notes, { result, kind: 'late' }] : notes;
   }
 
   #missingOf(students: readonly ListedStudent[], roster: Roster): readonly MissingStudent[] {

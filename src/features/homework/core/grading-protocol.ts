@@ -2,6 +2,7 @@
 import type { Source } from '#input';
 import type { Entry, Received } from './entry.ts';
 import type { Assignment } from './format.ts';
+import type { Versions } from './versions.ts';
 
 export interface ReadRequest {
   readonly sources: readonly Source[];
@@ -12,6 +13,7 @@ export type ReadReply = Received | null;
 
 export interface MarkRequest {
   readonly assignment: Assignment;
+  readonly versions: Versions;
   readonly language: string;
   readonly received: readonly Received[];
 }

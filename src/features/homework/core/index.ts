@@ -1,15 +1,15 @@
 /** Homework without a screen: its formats, generated questions and grading. `intake.ts` is imported directly, because its parsers are large. */
 
 export type { ClassList, ListChoices, ListProblem } from './class-list.ts';
-export { ClassListError, readClassList } from './class-list.ts';
+export { ClassListError, readClassList, vendorOf } from './class-list.ts';
 export type { DocumentProblem, HomeworkDocument, ReadDocument } from './documents.ts';
 export { documentFragment, fingerprintOf, isResult, readDocuments, readJson, readPayload, studentKey, writeDocument } from './documents.ts';
 export type { Entry, Received, Rejection } from './entry.ts';
 export { entryOf, rejectionOf } from './entry.ts';
-export type { FilledList } from './fill-list.ts';
-export { fillList, scoreColumns } from './fill-list.ts';
+export type { FilledList, GradeDifference } from './fill-list.ts';
+export { fillList, hasAssignments, scoreColumns, titledColumn } from './fill-list.ts';
 export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
-export { ASSIGNMENT_VERSION, HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES, withVersion } from './format.ts';
+export { ASSIGNMENT_VERSION, HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES, RESULT_VERSION, withVersion } from './format.ts';
 export type { AnswerCount, Decisions, GradedResult, MissingStudent, Note } from './gradebook.ts';
 export { Gradebook, resultKey } from './gradebook.ts';
 export { earlierVersion } from './lesson-versions.ts';
@@ -17,7 +17,12 @@ export type { LogQuestion, QuestionSpec } from './log-question.ts';
 export { FATES, generateQuestion, NEW_SERIES, nodesAnswer, POSSIBILITIES, seriesOf } from './log-question.ts';
 export type { Mark } from './marks.ts';
 export { markOf, marksOf, pointsOf, scoreOf } from './marks.ts';
+export { pairQuestions } from './question-identity.ts';
 export { reasonsOf } from './reasons.ts';
 export { repairSteps } from './repair.ts';
+export { groupBy } from './roster.ts';
+export { readOutOf } from './score-column.ts';
+export type { Versions } from './versions.ts';
+export { carryResult, keepVariants, versionsOf, withEarlier } from './versions.ts';
 export type { Section, Task, Worksheet } from './worksheet.ts';
 export { BrokenLessonError, emptyResult, sectionOf, variantOf, worksheetOf } from './worksheet.ts';

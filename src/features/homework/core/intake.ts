@@ -1,14 +1,14 @@
 /** Finds assignments and results in what a lecturer opens: files, folders and archives. Limits apply to one submission at a time. */
 import { decodeAnyText, type ExpandedInput, InputError, type InputFile, latin1Text, openInput, type Source, sourceOf } from '#input';
 import { moodleRows } from './class-list.ts';
-import { isMail, searchMail, searchText } from './containers.ts';
+import { searchText } from './containers.ts';
 import type { ReadDocument } from './documents.ts';
 import type { Received } from './entry.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
+import { isMail, type Mail, messagesIn, PICTURE, searchMessage } from './mail.ts';
 import { submittersIn } from './submitter.ts';
 
 const NOTHING: ReadDocument = { ok: false, problem: { code: 'not-homework' } };
-const PICTURE = /^(?:\x89PNG|\xff\xd8\xff|GIF8|RIFF.{4}WEBP|.{4}ftyp(?:hei|avif|mif))/s;
 /** The parts of Word, Excel, PowerPoint and OpenDocument files that hold text or links. */
 const OFFICE_PART = /\.(?:xml|rels)$/;
 /** The beginning of the table that grading itself writes. */
@@ -75,7 +75,9 @@ async function* receivedInFile(file: InputFile, mailDepth: number, isSource: boo
   const bytes = await file.readBytes(HOMEWORK_LIMITS.textBytes);
   // Without its zeros, the ASCII of UTF-32 is readable too.
   const text = decodeAnyText(bytes, encoding).replaceAll('\0', '');
-  if (isSource && /\.[ct]sv$/i.test(file.name) && !GRADES_START.test(text)) yield* receivedInTable(source, bytes, searchText(text));
+  // Blackboard names its tab-separated export .xls, and a spreadsheet saves such a file as .txt.
+  const isTable = /\.(?:[ct]sv|xls)$/i.test(file.name) || (/\.txt$/i.test(file.name) && /^.*\t.*\r?\n.*\t/.test(text.slice(0, 2_000)));
+  if (isSource && isTable && !GRADES_START.test(text)) yield* receivedInTable(source, bytes, searchText(text));
   else yield* receivedInText(source, text);
 }
 
@@ -91,9 +93,24 @@ function receivedInTable(source: string, table: Uint8Array, found: readonly Read
 
 async function* receivedInMail(file: InputFile, depth: number): AsyncGenerator<Received> {
   if (depth >= MAIL_DEPTH) throw new InputError(file.path, { code: 'too-deep', limit: MAIL_DEPTH });
-  const { found, attachments } = await searchMail(latin1Text(await file.readBytes(HOMEWORK_LIMITS.containerBytes)));
-  if (found.length > 0 || attachments.length === 0) yield* numbered(file.path, found);
-  for (const { name, bytes } of attachments) {
+  const messages = messagesIn(latin1Text(await file.readBytes(HOMEWORK_LIMITS.containerBytes)));
+  const found: ReadDocument[] = [];
+  const attachments: Mail['attachments'][number][] = [];
+  for (const [at, message] of messages.entries()) {
+    const source = messages.length === 1 ? file.path : `${file.path}/${at + 1}.eml`;
+    try {
+      if (message.length > HOMEWORK_LIMITS.messageBytes)
+        throw new InputError(source, { code: 'too-large', size: message.length, limit: HOMEWORK_LIMITS.messageBytes });
+      const mail = await searchMessage(message);
+      found.push(...mail.found);
+      attachments.push(...mail.attachments);
+      if (mail.found.length + mail.attachments.length === 0) yield { ...NOTHING, source };
+    } catch (error) {
+      yield failure(source, error);
+    }
+  }
+  if (found.length > 0) yield* numbered(file.path, found);
+  for (const [at, { name = `${at + 1}`, bytes }] of attachments.entries()) {
     const path = `${file.path}/${name}`;
     yield* receivedInInput(path, () => openInput([{ ...sourceOf(path, bytes), isNamed: true }]), depth + 1);
   }

@@ -31,7 +31,11 @@ export function scenarioOf({ logs }: LogQuestion, name: string): Scenario {
   return { version: 1, name, seed: 1, cluster: { ...DEFAULT_SETUP, voters: logs.length, algorithm: 'paper', given: logs }, acts: [] };
 }
 
-export async function markOf(sheet: Worksheet, task: Task, { student, answers, solutions }: Result): Promise<Mark> {
+export async function markOf(
+  sheet: Worksheet,
+  task: Task,
+  { student, answers, solutions, questions = sheet.questions }: Result,
+): Promise<Mark> {
   if (task.type === 'challenge') return markSolution(task, solutions[task.key]);
   const answer = answers[task.key];
   if (answer === undefined || answer === '') return UNANSWERED;
@@ -40,7 +44,7 @@ export async function markOf(sheet: Worksheet, task: Task, { student, answers, s
     return { verdict: verdictOf(choice?.isRight === true), answer: choice === undefined ? answer : choiceLabel(choice) };
   }
   if (task.type === 'change') return { verdict: verdictOf(answer === task.item.outcome), answer };
-  const question = variantOf(sheet, task, student);
+  const question = variantOf({ questions }, task, student);
   // The first frames start the nodes.
   const running = question.logs.filter(({ down }) => !down).length;
   const fragment = await encodeLink({ scenario: scenarioOf(question, task.key), step: running, view: { name: 'logs' } }, presetScenario);

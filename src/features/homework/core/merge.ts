@@ -57,8 +57,13 @@ export function mergeResults(submissions: readonly Submission[], rules: MergeRul
     const { source, student, marks: own } = each.submission;
     const { score } = each;
     // Another id has other variants. A later solution may replace an earlier one, so solutions never conflict.
+    // Neither do answers to different variants, whose links differ.
     const differs = (mark: Mark, at: number): boolean =>
-      counts[at] === true && tasks[at]?.type !== 'challenge' && mark.answer !== '' && ![mark.answer, ''].includes(marks[at]?.answer ?? '');
+      counts[at] === true &&
+      tasks[at]?.type !== 'challenge' &&
+      mark.fragment === marks[at]?.fragment &&
+      mark.answer !== '' &&
+      ![mark.answer, ''].includes(marks[at]?.answer ?? '');
     const isConflict = studentKey(student) !== studentKey(base.student) || own.some(differs);
     if (isConflict || each === first) versions.push({ source, student, score });
     if (each === first) continue;

@@ -24,3 +24,8 @@ export function submittersIn(path: string): readonly (Submitter & { readonly isC
     return [{ system: moodle === null ? 'canvas' : 'moodle', id, name: plainOf(name, ' '), isCertain }];
   });
 }
+
+/** True if Canvas has marked the file as handed in after the due date. */
+export function isLate(path: string): boolean {
+  return path.split(/[/\\]/).some((part) => /_late_\d+_/i.test(CANVAS.exec(part)?.[0] ?? ''));
+}

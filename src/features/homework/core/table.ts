@@ -1,7 +1,8 @@
 /// <reference path="./papaparse.d.ts" />
 /** A CSV file whose cells can be replaced while every other byte stays as it is. */
-import Papa from 'papaparse';
-import { decodeAnyText, encodingOf, latin1Text } from '#input';
+import Papa, { type Step } from 'papaparse';
+import { decodeAnyText, encodingOf, latin1Bytes, latin1Text } from '#input';
+import { HOMEWORK_LIMITS } from './format.ts';
 
 export interface Cell {
   /** Decoded and trimmed. */
@@ -27,12 +28,14 @@ export interface Table {
   edited(edits: readonly Edit[]): Uint8Array<ArrayBuffer>;
 }
 
-export type TableProblem = { readonly code: 'not-csv' } | { readonly code: 'bad-quotes'; readonly row: number };
+export type TableProblem = { readonly code: 'not-csv' | 'too-large' } | { readonly code: 'bad-quotes'; readonly row: number };
 
 const SEPARATORS = [',', ';', '\t', '|'];
 const SAMPLE_ROWS = 50;
-
-const bytesOf = (units: string): Uint8Array<ArrayBuffer> => Uint8Array.from(units, (unit) => unit.charCodeAt(0));
+/** The characters from which the separator is guessed. */
+const SAMPLE_LENGTH = 262_144;
+/** A spreadsheet can save a million empty rows. Those after this many are left out of `rows`. */
+const EMPTY_ROWS = 100;
 
 /** A cell as it is written: quoted where necessary, and never a formula. */
 export function cellText(text: string, { separator }: Table): string {
@@ -46,21 +49,13 @@ export function readTable(bytes: Uint8Array): Table | TableProblem {
   // Every ASCII-compatible encoding has the same separators and quotes, so such a file is parsed byte by byte.
   const units = isWide ? new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes) : latin1Text(bytes);
   if (/^(?:%PDF|PK)[^\n]*\0|^%PDF|\0\0/.test(units.slice(0, 100))) return { code: 'not-csv' };
-  const start = /^(?:\ufeff|\xef\xbb\xbf)*/.exec(units)?.[0].length ?? 0;
-  // The parser takes one kind of line end. The replacements keep every position.
-  const body = units.slice(start).replaceAll('\r\n', ' \n').replaceAll('\r', '\n');
-  const separator = separatorOf(body);
-  const { data, errors } = Papa.parse(body, { delimiter: separator, newline: '\n' });
-  if (errors.length > 0) return { code: 'bad-quotes', row: (errors[0]?.row ?? 0) + 1 };
-  const decode = (value: string): string => (isWide || !/[\x80-\xff]/.test(value) ? value : decodeAnyText(bytesOf(value)));
-  let next = start;
-  const cellOf = (value: string): Cell => {
-    const from = next;
-    let end = from + value.length + (units[from] === '"' ? value.split('"').length + 1 : 0);
-    while (end < units.length && ![separator, '\n'].includes(body[end - start] ?? '')) end += 1;
-    next = end + 1;
-    return { text: decode(value).trim(), start: from, end: end > from && units.startsWith('\r\n', end - 1) ? end - 1 : end };
-  };
+  // Excel reads the separator from a first line such as `sep=;`.
+  const [prefix = '', declared] = /^(?:\ufeff|\xef\xbb\xbf)*(?:"?sep=([,;\t|])"?(?:\r\n?|\n))?/i.exec(units) ?? [];
+  const body = withLineFeeds(units.slice(prefix.length));
+  const separator = declared ?? separatorOf(body.slice(0, SAMPLE_LENGTH));
+  const decode = (value: string): string => (isWide || !/[\x80-\xff]/.test(value) ? value : decodeAnyText(latin1Bytes(value)));
+  const rows = parseRows(units, body, separator, decode);
+  if ('code' in rows) return rows;
   const edited: Table['edited'] = (edits) => {
     let [text, position] = ['', 0];
     for (const edit of edits.toSorted((a, b) => a.start - b.start)) {
@@ -68,10 +63,51 @@ export function readTable(bytes: Uint8Array): Table | TableProblem {
       position = edit.end;
     }
     text += units.slice(position);
-    return isWide ? utf16Bytes(text, encoding === 'utf-16le') : bytesOf(text);
+    return isWide ? utf16Bytes(text, encoding === 'utf-16le') : latin1Bytes(text);
   };
   const lineEnd = /\r\n|\r|\n/.exec(units)?.[0] ?? '\r\n';
-  return { rows: data.map((row) => row.map(cellOf)), separator, lineEnd, isUnicode: isWide || isUtf8(bytes), edited };
+  return { rows, separator, lineEnd, isUnicode: isWide || isUtf8(bytes), edited };
+}
+
+/** The parser takes one kind of line end. The replacements keep every position, and are made in pieces to bound their memory. */
+function withLineFeeds(text: string): string {
+  return text.replace(/[\s\S]{1,65536}\n?/g, (piece) => piece.split('\r\n').join(' \n').split('\r').join('\n'));
+}
+
+/** `body`: the end of `units`, from the first row on, with line feeds. */
+function parseRows(units: string, body: string, separator: string, decode: (value: string) => string): Table['rows'] | TableProblem {
+  const { listRows, listColumns, listCells } = HOMEWORK_LIMITS;
+  if (hasWideLine(body, separator)) return { code: 'too-large' };
+  const start = units.length - body.length;
+  const rows: (readonly Cell[])[] = [];
+  let [next, count, empty, cells] = [start, 0, 0, 0];
+  let problem: TableProblem | undefined;
+  const cellOf = (value: string): Cell => {
+    const from = next;
+    let end = from + value.length + (units[from] === '"' ? value.split('"').length + 1 : 0);
+    while (end < units.length && ![separator, '\n'].includes(body[end - start] ?? '')) end += 1;
+    next = end + 1;
+    return { text: decode(value).trim(), start: from, end: end > from && units.startsWith('\r\n', end - 1) ? end - 1 : end };
+  };
+  const step: Step = ({ data, errors, meta }, parser) => {
+    const isEmpty = data.every((value) => value.trim() === '');
+    [count, empty, cells] = [count + 1, empty + Number(isEmpty), cells + (isEmpty ? 0 : data.length)];
+    if (errors.length > 0) problem = { code: 'bad-quotes', row: count };
+    else if (count - empty > listRows || cells > listCells || data.length > listColumns) problem = { code: 'too-large' };
+    if (problem !== undefined) parser.abort();
+    else if (!isEmpty || empty <= EMPTY_ROWS) rows.push(data.map(cellOf));
+    next = start + meta.cursor;
+  };
+  Papa.parse(body, { delimiter: separator, newline: '\n', fastMode: false, step });
+  return problem ?? rows;
+}
+
+/** Finds a line with so many separators that parsing it alone would take much memory. */
+function hasWideLine(body: string, separator: string): boolean {
+  let count = 0;
+  for (let at = 0; at < body.length && count <= HOMEWORK_LIMITS.listCells; at++)
+    count = body[at] === '\n' ? 0 : count + Number(body[at] === separator);
+  return count > HOMEWORK_LIMITS.listCells;
 }
 
 /** The separator that gives the most rows the same number of cells; on a tie, the most cells. */

@@ -12,8 +12,9 @@ import {
 } from '#scenario';
 import { finish, type GivenLogs, mixText } from '#sim';
 import { fingerprintOf, studentKey } from './documents.ts';
-import type { Assignment, ChangeItem, Item, LogsItem, Result } from './format.ts';
+import type { Assignment, ChangeItem, Item, LogsItem, QuestionIdentity, Questions, Result } from './format.ts';
 import { generateQuestion, type LogQuestion } from './log-question.ts';
+import { changeIdentity, lessonIdentities, logsIdentity } from './question-identity.ts';
 
 /** A lesson's question, with what a printed sheet shows in place of the stage. */
 interface LessonQuestion {
@@ -34,7 +35,7 @@ type Content =
   | { readonly type: 'change'; readonly item: ChangeItem; readonly text: string };
 
 /** One question or challenge. `key` is `ITEM.QUESTION`, both counted from 1. */
-export type Task = { readonly key: string; readonly points: number } & Content;
+export type Task = { readonly key: string; readonly points: number; readonly identity: QuestionIdentity } & Content;
 
 export interface Section {
   readonly item: Item;
@@ -48,6 +49,8 @@ export interface Worksheet {
   readonly fingerprint: string;
   readonly sections: readonly Section[];
   readonly tasks: readonly Task[];
+  /** The tasks' identities, by key. */
+  readonly questions: Questions;
 }
 
 /** A lesson of the assignment does not play. */
@@ -66,30 +69,52 @@ export class BrokenLessonError extends Error {
 /** Throws BrokenLessonError. */
 export async function worksheetOf(assignment: Assignment, language: string, loadProgram: ProgramLoader): Promise<Worksheet> {
   const sections: Section[] = [];
-  for (const item of assignment.items) sections.push(await sectionOf(item, sections.length + 1, language, loadProgram));
-  return { assignment, fingerprint: fingerprintOf(assignment), sections, tasks: sections.flatMap(({ tasks }) => tasks) };
+  const fingerprint = fingerprintOf(assignment);
+  for (const item of assignment.items) sections.push(await sectionOf(item, sections.length + 1, language, loadProgram, fingerprint));
+  const tasks = sections.flatMap((section) => section.tasks);
+  return { assignment, fingerprint, sections, tasks, questions: Object.fromEntries(tasks.map(({ key, identity }) => [key, identity])) };
 }
 
 /** `number`: the item's position, from 1. Throws BrokenLessonError. */
-export async function sectionOf(item: Item, number: number, language: string, loadProgram: ProgramLoader): Promise<Section> {
-  const section = (title: string, contents: readonly Content[]): Section => {
+export async function sectionOf(
+  item: Item,
+  number: number,
+  language: string,
+  loadProgram: ProgramLoader,
+  fingerprint = '',
+): Promise<Section> {
+  const section = (title: string, contents: readonly Content[], identities: readonly QuestionIdentity[]): Section => {
     const points = (item.points ?? contents.length) / contents.length;
-    return { item, title, tasks: contents.map((content, at) => ({ ...content, key: `${number}.${at + 1}`, points })) };
+    return {
+      item,
+      title,
+      tasks: contents.map((content, at) => ({
+        ...content,
+        key: `${number}.${at + 1}`,
+        points,
+        identity: identities[at] as QuestionIdentity,
+      })),
+    };
   };
-  if (item.type === 'logs')
-    return section(
-      '',
-      Array.from({ length: item.count }, () => ({ type: 'logs', item })),
-    );
-  if (item.type === 'change') return section('', [{ type: 'change', item, text: (language === 'zh' && item.zh) || item.text }]);
+  if (item.type === 'logs') {
+    const origin = item.variants ?? `${fingerprint} ${number}`;
+    const identities = Array.from({ length: item.count }, (_, at) => logsIdentity(item, `${origin}.${at + 1}`));
+    return section('', Array(item.count).fill({ type: 'logs', item }), identities);
+  }
+  if (item.type === 'change')
+    return section('', [{ type: 'change', item, text: (language === 'zh' && item.zh) || item.text }], [changeIdentity(item)]);
   const { source } = item;
   const options = await loadLessonOptions(source, loadProgram);
-  const played = runLesson(source, language, options);
-  if (!played.ok) throw new BrokenLessonError(number, played.problems[0] ?? played.trouble);
-  const { run } = played;
+  const playIn = (chosen: string): CourseRun => {
+    const played = runLesson(source, chosen, options);
+    if (!played.ok) throw new BrokenLessonError(number, played.problems[0] ?? played.trouble);
+    return played.run;
+  };
+  const run = playIn(language);
   return section(
     run.scenario.name,
     run.start === undefined ? lessonQuestions(run) : [{ type: 'challenge', source, run: { ...run, frames: [] }, options }],
+    lessonIdentities(source, language === 'en' ? run : playIn('en')),
   );
 }
 
@@ -105,11 +130,30 @@ function lessonQuestions({ steps, frames, scenario }: CourseRun): readonly Conte
   });
 }
 
-/** The student's own variant of a generated question. */
-export function variantOf({ fingerprint }: Worksheet, { key, item }: Task & { type: 'logs' }, student: string): LogQuestion {
-  return generateQuestion(item, finish(mixText(0, `${fingerprint} ${key} ${studentKey(student)}`)));
+/** The student's own variant of a generated question, as a worksheet asks it or as a result has answered it. */
+export function variantOf(
+  { questions }: { readonly questions?: Questions | undefined },
+  { key, item, identity }: Task & { type: 'logs' },
+  student: string,
+): LogQuestion {
+  return generateQuestion(item, finish(mixText(0, `${questions?.[key]?.variant ?? identity.variant} ${studentKey(student)}`)));
 }
 
-export function emptyResult({ fingerprint, assignment: { title } }: Worksheet, student: string, name: string): Result {
-  return { format: 'flotilla-result', version: 1, assignment: fingerprint, title, student, name, answers: {}, solutions: {} };
+/** Only a corrected assignment needs version 2, which earlier releases cannot grade. */
+export function emptyResult(
+  { fingerprint, questions, assignment: { title, version, seed } }: Worksheet,
+  student: string,
+  name: string,
+): Result {
+  const result: Result = {
+    format: 'flotilla-result',
+    version: 1,
+    assignment: fingerprint,
+    title,
+    student,
+    name,
+    answers: {},
+    solutions: {},
+  };
+  return version < 3 ? result : { ...result, version: 2, seed, questions };
 }

@@ -18,6 +18,7 @@ export const HOMEWORK_EN = {
     'cut-off': 'The link is incomplete or damaged. Ask for the whole link, or for the file.',
     'too-large': 'It is larger than the limit of 1,000,000 characters.',
     'later-version': 'It was made by a later version of Flotilla.',
+    'too-many-lines': 'It has a mail of more than 800,000 lines.',
     'too-many-links': 'It has more than 10,000 links.',
     worksheet: 'It is a Moodle grading worksheet. The results in its rows are graded one by one.',
   },
@@ -62,7 +63,7 @@ export const HOMEWORK_EN = {
     down: 'Move down',
     remove: 'Remove',
     share: 'Give it to students',
-    keep: 'Keep the link or the file: results are graded against it. Changing an item or its points makes a different assignment.',
+    keep: 'Keep the link or the file: results are graded against it.',
     preview: 'Try as a student',
     itemCount: (count: number) => plural(count, 'item'),
     due: 'Due date (only shown)',
@@ -71,7 +72,7 @@ export const HOMEWORK_EN = {
     pointsAbout: (most: number) =>
       `An item is worth up to ${most} points, which its questions share equally. By default each question is worth one.`,
     handedOut:
-      'Students may have this version. If you change an item or its points, they need the new link, and their earlier results are graded separately.',
+      'Students may have this version. After a correction, give them the new link. Their answers still count, except to questions that you change.',
     drafts: 'Your lessons and challenges',
     update: 'Use the edited lesson',
     replaced: (item: number) => `Item ${item} was replaced by this version of the lesson.`,
@@ -89,6 +90,9 @@ export const HOMEWORK_EN = {
     notMine: 'No, I am grading it',
     resume: 'Continue this work',
     needsAssignment: (title: string) => `Your answers are now in this browser. Open the link or the file of “${title}” to continue.`,
+    carried: 'Your answers to another version of this assignment count here too.',
+    changed: (count: number) =>
+      `${plural(count, 'question')} that you answered in another version ${count === 1 ? 'was' : 'were'} changed or removed. Those answers do not count here.`,
     keptOwn: 'This browser already had other answers to some questions. Those were kept.',
     change: 'Change student',
     staysWith: (student: string) => `Your answers so far stay with the id ${student}. Another id starts with none.`,
@@ -162,7 +166,7 @@ export const HOMEWORK_EN = {
   },
   grade: {
     about:
-      'Drop result files, a folder or a zip file here. Each result is replayed; no stored score is trusted. Add the Canvas gradebook, the Moodle grading worksheet or a class list as CSV to get it back with the scores.',
+      'Drop result files, a folder or a zip file here. Each result is replayed; no stored score is trusted. Add an export of Canvas, Moodle, Blackboard or Brightspace, or a class list as CSV, to get it back with the scores.',
     against: (title: string, points: number) => `Grading against “${title}”, ${plural(points, 'point')}.`,
     noAssignment: 'Add the file or the link of your assignment too.',
     waiting: (count: number) => `${plural(count, 'file')} waiting.`,
@@ -176,6 +180,9 @@ export const HOMEWORK_EN = {
     notKept: (most: number) =>
       `This browser keeps at most ${most.toLocaleString('en')} characters of results, so a reload loses the latest files and decisions. Download the grades first, or clear another assignment’s results.`,
     others: 'Other results in this browser',
+    gradeHere: 'Grade with the open version',
+    fromVersions: (count: number) =>
+      `${plural(count, 'result')} for another version ${count === 1 ? 'is' : 'are'} graded with the points of this one.`,
     asHandedOut: 'the version that was handed out',
     unknownAssignment: 'Without their assignment',
     files: (count: number) => plural(count, 'file'),
@@ -214,7 +221,7 @@ export const HOMEWORK_EN = {
       `It adds nothing to the result of student ${student} from ${first}. Alone it would score ${score}.`,
     copyOf: (student: string, first: string) => `It has the same answers of student ${student} as ${first}.`,
     foreign: (student: string, title: string) =>
-      `The result of student ${student} is for another assignment, or another version of “${title}”.`,
+      `The result of student ${student} is for another assignment, or another version of “${title}”. If it is another version, add that version’s file or link.`,
     otherAssignment: (title: string) => `It is another assignment, “${title}”.`,
     tooMany: (most: number) => `At most ${most} results are graded at once.`,
   },
@@ -225,6 +232,15 @@ export const HOMEWORK_EN = {
     choose: 'Result that counts',
     version: (source: string, student: string, score: number) => `${source} (id ${student}, ${plural(score, 'point')})`,
     merged: (sources: readonly string[]) => `Merged from ${sources.join(', ')}.`,
+    late: 'The course system marks this submission as late. No points are deducted.',
+    changedQuestion: (key: string, text: string) =>
+      `Question ${key} of another version${text === '' ? '' : `, “${text}”,`} was changed or removed, so the answers to it do not count.`,
+    affected: (students: readonly string[]) => `Answered by: ${students.join('; ')}.`,
+    gradeKept: (existing: string, computed: string) =>
+      `The class list has “${existing}”, and the result gives ${computed}. “${existing}” is kept.`,
+    gradeReplaced: (existing: string, computed: string) => `“${existing}” in the class list is replaced by ${computed}.`,
+    replace: 'Replace this grade',
+    replaceAll: (count: number) => `Replace all ${count} different grades`,
     sharedId: 'Another submitter typed the same id. Each has their own score.',
     otherId: (student: string, owner: string) =>
       `The typed id ${student} ${owner === '' ? 'is not the submitter’s in the class list' : `belongs to ${owner}`}. The score goes to the submitter.`,
@@ -239,7 +255,24 @@ export const HOMEWORK_EN = {
     title: 'Class list',
     file: 'File',
     none: 'None',
-    systems: { canvas: 'Canvas gradebook', moodle: 'Moodle grading worksheet', other: 'Class list' },
+    systems: {
+      canvas: 'Canvas gradebook',
+      moodle: 'Moodle grading worksheet',
+      blackboard: 'Blackboard gradebook',
+      brightspace: 'Brightspace gradebook',
+      other: 'Class list',
+    },
+    outOf: 'Out of',
+    badOutOf: (most: number) => `Enter a number above 0 and up to ${most}, with at most two decimals.`,
+    kept: (count: number) => `${plural(count, 'different grade')} kept; see “To check”.`,
+    tooLarge: (rows: number, columns: number, cells: number) =>
+      `It exceeds the limit of ${rows.toLocaleString('en')} rows, ${columns.toLocaleString('en')} columns or ${cells.toLocaleString('en')} cells. Empty rows do not count.`,
+    warnings: {
+      'second-assignment': 'Importing a new column creates another assignment. If an existing one took the uploads, choose its column.',
+      renamed: 'The heading has a hyphen, because Canvas ignores a column with the original title.',
+      'text-column': 'Blackboard imports a new column as text worth 0 points. Set its type and its points there.',
+      'no-maximum': 'The column states no maximum, so the scores are not scaled.',
+    },
     idColumn: 'Column with the student ids',
     chooseColumn: 'Choose…',
     column: 'Column for the scores',
@@ -253,6 +286,7 @@ export const HOMEWORK_EN = {
     unassigned: 'may have a result that is listed under “To check”',
     problems: {
       'not-csv': 'It is not a CSV file. Export or save it as CSV.',
+      'choose-column': 'Choose the column for the scores, usually that of the assignment that took the uploads.',
       'no-students': 'It is empty, or has only one row.',
       'no-ids': 'No column of student ids has an id from the results, and it is not laid out as Canvas or Moodle export it.',
       'altered-export': 'It looks like an export of Canvas or Moodle whose columns or maximum grade were changed. Export it again.',
@@ -263,7 +297,7 @@ export const HOMEWORK_EN = {
     ambiguousIds: (columns: readonly string[]) => `Several columns could hold the student ids: ${columns.join(', ')}. Choose one.`,
     unknownColumn: (column: string) => `It has no column “${column}”, or more than one.`,
     columnExists: (column: string) => `It already has the column “${column}”. Choose that column to fill it.`,
-    protectedColumn: (column: string) => `The column “${column}” identifies students or is read-only.`,
+    protectedColumn: (column: string) => `The column “${column}” identifies students, is read-only or takes no points.`,
   },
   print: {
     about:

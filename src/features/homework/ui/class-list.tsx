@@ -1,11 +1,11 @@
 /** The class list or course system export: its columns, its download with the scores, and the students who have none. */
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { save } from '#ui/kit/files.ts';
-import { scoreColumns } from '../core/index.ts';
+import { HOMEWORK_LIMITS, type MissingStudent, readOutOf, scoreColumns } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { listProblemText } from '../view/index.ts';
+import { filledLines, listProblemText } from '../view/index.ts';
 import grades from './grades.module.css';
 import styles from './homework.module.css';
 import type { Outcome } from './outcome.ts';
@@ -18,11 +18,20 @@ interface ClassListProps {
   readonly onChoose: (change: GradingChoices) => void;
 }
 
-export function ClassListCard({ outcome: { book, tables, table, list, filled, problem }, choices, onChoose }: ClassListProps): ReactNode {
+export function ClassListCard({
+  outcome: { book, tables, table, list, column, filled, problem },
+  choices,
+  onChoose,
+}: ClassListProps): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { classList: words } = all;
+  const [isOutOfValid, setOutOfValid] = useState(true);
+  const chooseTarget = (change: GradingChoices): void => {
+    setOutOfValid(true);
+    onChoose({ ...change, outOf: undefined, replaced: undefined });
+  };
   const idColumns = problem?.code === 'ambiguous-ids' ? problem.columns : [choices.idColumn ?? []].flat();
-  const [, stem = '', extension = 'csv'] = /([^/]*)\.([ct]sv)[^/]*$/i.exec(table ?? '') ?? [];
+  const [, stem = '', extension = 'csv'] = /([^/]*)\.([ct]sv|xls|txt)[^/]*$/i.exec(table ?? '') ?? [];
   return (
     <section className={styles.card} aria-label={words.title}>
       <h2>{words.title}</h2>
@@ -32,7 +41,7 @@ export function ClassListCard({ outcome: { book, tables, table, list, filled, pr
           empty={words.none}
           options={tables}
           value={table}
-          onChange={(source) => onChoose({ list: source ?? '', column: undefined, idColumn: undefined })}
+          onChange={(source) => chooseTarget({ list: source ?? '', column: undefined, idColumn: undefined })}
         />
         <Choice
           label={words.idColumn}
@@ -44,38 +53,79 @@ export function ClassListCard({ outcome: { book, tables, table, list, filled, pr
         <Choice
           label={words.column}
           empty={words.newColumn}
-          options={list === undefined ? [choices.column ?? []].flat() : [...scoreColumns(list), choices.column ?? []].flat()}
-          value={choices.column}
-          onChange={(column) => onChoose({ column })}
+          prompt={problem?.code === 'choose-column' ? words.chooseColumn : undefined}
+          options={[list === undefined ? [] : scoreColumns(list), column || []].flat()}
+          value={column}
+          onChange={(chosen) => chooseTarget({ column: chosen ?? '' })}
         />
-        {filled !== undefined && filled.filled > 0 && (
-          <Button kind="strong" onClick={() => save(fileName([stem, 'graded'], extension), new Blob([filled.bytes], { type: 'text/csv' }))}>
+        {filled !== undefined && (
+          <OutOf
+            key={`${table} ${column}`}
+            value={filled.outOf}
+            onChange={(outOf) => {
+              setOutOfValid(outOf !== undefined);
+              if (outOf !== undefined) onChoose({ outOf });
+            }}
+          />
+        )}
+        {filled !== undefined && book.listed.size > 0 && (
+          <Button
+            kind="strong"
+            disabled={!isOutOfValid}
+            onClick={() => save(fileName([stem, 'graded'], extension), new Blob([filled.bytes], { type: 'text/csv' }))}
+          >
             {words.download}
           </Button>
         )}
       </div>
+      {!isOutOfValid && <p role="alert">{words.badOutOf(HOMEWORK_LIMITS.outOf)}</p>}
       {problem !== undefined && <p role="alert">{listProblemText(all, problem)}</p>}
-      {list !== undefined && filled !== undefined && (
-        <p>{words.filled(words.systems[list.system], filled.filled, list.students.length, filled.column, filled.outOf)}</p>
-      )}
-      {book.missing.length > 0 && (
-        <>
-          <h3>{words.missing}</h3>
-          <ul className={grades.rejected}>
-            {book.missing.map(({ id, name, reason }, at) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a list can have an id twice.
-              <li key={at}>
-                <strong>{all.notes.who(name, id)}</strong> {words[reason]}
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
+      {list !== undefined && filled !== undefined && <p>{filledLines(all, list, filled).join(' ')}</p>}
+      {book.missing.length > 0 && <Missing students={book.missing} />}
     </section>
   );
 }
 
+function Missing({ students }: { readonly students: readonly MissingStudent[] }): ReactNode {
+  const { classList: words, notes } = useWords(HOMEWORK_WORDS).homework;
+  return (
+    <>
+      <h3>{words.missing}</h3>
+      <ul className={grades.rejected}>
+        {students.map(({ id, name, reason }, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a list can have an id twice.
+          <li key={at}>
+            <strong>{notes.who(name, id)}</strong> {words[reason]}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** `onChange` gets undefined for a text that is not valid. */
+function OutOf({ value, onChange }: { readonly value: number; readonly onChange: (value: number | undefined) => void }): ReactNode {
+  const { classList: words } = useWords(HOMEWORK_WORDS).homework;
+  const [typed, setTyped] = useState<string>();
+  return (
+    <label className={styles.field}>
+      {words.outOf}
+      <input
+        inputMode="decimal"
+        size={6}
+        value={typed ?? value}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          onChange(readOutOf(target.value));
+        }}
+      />
+    </label>
+  );
+}
+
 interface ChoiceProps {
+  /** Shown in place of a value while a choice is required. */
+  readonly prompt?: string | undefined;
   readonly label: string;
   /** The label of choosing nothing. */
   readonly empty: string;
@@ -84,12 +134,13 @@ interface ChoiceProps {
   readonly onChange: (value: string | undefined) => void;
 }
 
-function Choice({ label, empty, options, value, onChange }: ChoiceProps): ReactNode {
+function Choice({ label, prompt, empty, options, value, onChange }: ChoiceProps): ReactNode {
   if (options.length === 0) return null;
   return (
     <label className={styles.field}>
       {label}
-      <select value={value ?? ''} onChange={({ target }) => onChange(target.value || undefined)}>
+      <select value={prompt ?? value ?? ''} onChange={({ target }) => onChange(target.value || undefined)}>
+        {prompt !== undefined && <option disabled>{prompt}</option>}
         <option value="">{empty}</option>
         {[...new Set(options)].map((option) => (
           <option key={option} value={option}>

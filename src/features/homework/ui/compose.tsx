@@ -17,6 +17,7 @@ import { draftId, showView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
 import { assignmentHistory, notify, setDraft, useStoredHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
+import { usePublished } from './use-versions.ts';
 import { useWorksheet } from './use-worksheet.ts';
 
 const COUNTS = Array.from({ length: HOMEWORK_LIMITS.count }, (_, i) => i + 1);
@@ -29,6 +30,7 @@ export function Compose(): ReactNode {
   const [isAdding, setAdding] = useState(false);
   const history = undoActions(assignmentHistory(id), (text) => homework.editDraft(JSON.parse(text), id));
   useUndoKeys(history);
+  const published = usePublished(draft);
   const isEmpty = draft.items.length === 0;
   return (
     <>
@@ -61,7 +63,7 @@ export function Compose(): ReactNode {
             <h2 className={styles.grow}>{words.share}</h2>
             <Button onClick={() => void showView('solve', draft, { id })}>{words.preview}</Button>
           </div>
-          <ShareDocument document={draft} onShare={() => homework.keepHandedOut(draft)} />
+          {published && <ShareDocument document={published} onShare={() => homework.keepHandedOut(published)} />}
           <p className={styles.hint}>
             {words.keep} {words.notSecure}
           </p>

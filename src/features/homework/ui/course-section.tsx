@@ -13,7 +13,7 @@ import { useWorksheet } from './use-worksheet.ts';
 
 export function CourseSection(): ReactNode {
   const { solve: words } = useWords(HOMEWORK_WORDS).homework;
-  const taken = useStoredHomework().taken();
+  const taken = useStoredHomework().latestTaken();
   if (taken.length === 0) return null;
   return (
     <CourseList title={words.yours}>

@@ -21,6 +21,7 @@ import { showView, useView } from './route.ts';
 import { fileName } from './share-document.tsx';
 import { useStoredHomework } from './state.ts';
 import { type GradingChoices, gradings, WAITING } from './stored-grading.ts';
+import { type GradedVersions, useGradedVersions } from './use-versions.ts';
 import { useWorksheet } from './use-worksheet.ts';
 
 export function Grade(): ReactNode {
@@ -31,10 +32,13 @@ export function Grade(): ReactNode {
   const fingerprint = useMemo(() => (assignment === undefined ? WAITING : fingerprintOf(assignment)), [assignment]);
   const { received, choices } = gradings.read(fingerprint);
   const sheet = useWorksheet(assignment);
-  const { entries, done, isStopped, setStopped } = useMarking(sheet, received);
+  const { versions, takeOver } = useGradedVersions(sheet, received);
+  const { entries, done, isStopped, setStopped } = useMarking(sheet, versions, received);
   const outcome = useMemo(() => sheet && entries && outcomeOf(sheet, received, entries, choices), [sheet, received, entries, choices]);
   const choose = (change: GradingChoices): void => gradings.choose(fingerprint, change);
   const book = outcome?.book;
+  const differences = outcome?.filled?.differences ?? [];
+  const carried = book?.results.filter(({ changed }) => changed !== undefined).length ?? 0;
   const isUnfinished = sheet !== undefined && done < received.length;
   const title = assignment?.title || all.untitled;
   const [only, ...others] = received.flatMap((each) => (each.ok && isResult(each.document) ? [{ ...each, result: each.document }] : []));
@@ -52,7 +56,7 @@ export function Grade(): ReactNode {
               {isUnfinished && (isStopped ? words.stopped(done, received.length) : words.progress(done + 1, received.length))}
               {book !== undefined && words.summary(book.results.length, book.rejected.length)}
             </strong>{' '}
-            {book?.assignmentFiles.map(words.assignmentFile).join(' ')}
+            {carried > 0 && words.fromVersions(carried)} {book?.assignmentFiles.map(words.assignmentFile).join(' ')}
           </p>
           {isUnfinished && <Button onClick={() => setStopped(!isStopped)}>{isStopped ? words.resume : words.cancel}</Button>}
           <ClearGrading fingerprint={fingerprint} hasFiles={received.length > 0} />
@@ -70,7 +74,9 @@ export function Grade(): ReactNode {
         {gradings.isTooLarge(fingerprint) && <p role="alert">{words.notKept(HOMEWORK_LIMITS.keptGrading)}</p>}
       </section>
       {outcome !== undefined && outcome.tables.length > 0 && <ClassListCard outcome={outcome} choices={choices} onChoose={choose} />}
-      {book !== undefined && book.notes.length > 0 && <Notes book={book} decisions={choices} onChoose={choose} />}
+      {book !== undefined && book.notes.length + differences.length > 0 && (
+        <Notes book={book} differences={differences} decisions={choices} onChoose={choose} />
+      )}
       {book !== undefined && book.rejected.length > 0 && <Rejections book={book} />}
       {book !== undefined && book.results.length > 0 && (
         <>
@@ -78,13 +84,13 @@ export function Grade(): ReactNode {
           <AnswerChart book={book} onChoose={choose} />
         </>
       )}
-      <OtherGradings except={fingerprint} />
+      <OtherGradings except={fingerprint} versions={versions} takeOver={takeOver} />
     </>
   );
 }
 
 /** The other assignments whose results this browser keeps. */
-function OtherGradings({ except }: { readonly except: string }): ReactNode {
+function OtherGradings({ except, versions, takeOver }: { readonly except: string } & GradedVersions): ReactNode {
   const { grade: words, untitled, compose } = useWords(HOMEWORK_WORDS).homework;
   const stored = useStoredHomework();
   const others = gradings.fingerprints().filter((fingerprint) => fingerprint !== except);
@@ -105,6 +111,7 @@ function OtherGradings({ except }: { readonly except: string }): ReactNode {
                   {assignment !== undefined && !stored.drafts().some(([, draft]) => draft === assignment) && ` · ${words.asHandedOut}`}
                 </small>
               </div>
+              {versions?.[fingerprint] !== undefined && <Button onClick={() => takeOver(fingerprint)}>{words.gradeHere}</Button>}
               <Button onClick={() => void showView('grade', assignment)}>{words.open}</Button>
             </li>
           );

@@ -4,23 +4,26 @@ import type { ReactNode } from 'react';
 import { pageAddress } from '#page/address.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { useText } from '#ui/session-context.tsx';
-import { type Decisions, type Gradebook, type Mark, type Note, resultKey } from '../core/index.ts';
+import { type Decisions, type Gradebook, type GradeDifference, type Mark, type Note, resultKey } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
-import { noteText, rejectionText, studentName, taskTitle } from '../view/index.ts';
+import { answerLabel, changedQuestionLines, noteText, rejectionText, taskTitle } from '../view/index.ts';
 import styles from './grades.module.css';
 import shared from './homework.module.css';
+import type { GradingChoices } from './stored-grading.ts';
 
 interface BookProps {
   readonly book: Gradebook;
 }
 
 interface DecisionProps extends BookProps {
-  readonly onChoose: (decisions: Decisions) => void;
+  readonly onChoose: (decisions: GradingChoices) => void;
 }
 
 const SYMBOLS = { right: '✓', wrong: '✗', unanswered: '–' } as const;
 
-export function ResultsTable({ book: { sheet, results, maximum, dropped } }: BookProps): ReactNode {
+export function ResultsTable({ book }: BookProps): ReactNode {
+  const { sheet, maximum, dropped } = book;
+  const results = book.results.map((result) => ({ ...result, name: book.nameOf(result) }));
   const all = useWords(HOMEWORK_WORDS).homework;
   const { grade: words } = all;
   return (
@@ -42,12 +45,12 @@ export function ResultsTable({ book: { sheet, results, maximum, dropped } }: Boo
             </tr>
           </thead>
           <tbody>
-            {results.map(({ student, name, submitter, score, claimed, marks, source, conflict }) => (
+            {results.map(({ student, name, score, claimed, marks, source, conflict }) => (
               <tr key={source}>
                 <th scope="row" title={source}>
                   {student}
                 </th>
-                <td>{submitter?.name || name}</td>
+                <td>{name}</td>
                 <td>
                   {score}/{maximum} {claimed !== undefined && <small>{words.claimed(claimed)}</small>}
                   {conflict !== undefined && <small> {all.notes.title}</small>}
@@ -103,7 +106,7 @@ export function AnswerChart({ book, onChoose }: DecisionProps): ReactNode {
             {book.answersTo(task).map(({ answer, verdict, count }) => (
               <div key={`${verdict} ${answer}`} className={styles.bar} data-verdict={verdict}>
                 <span>
-                  {SYMBOLS[verdict]} {answer || words.verdicts[verdict]}
+                  {SYMBOLS[verdict]} {answerLabel(all, task, answer) || words.verdicts[verdict]}
                 </span>
                 <i style={{ width: `${(100 * count) / total}%` }} />
                 <span className="number">{count}</span>
@@ -129,7 +132,8 @@ interface NotesProps extends DecisionProps {
   readonly decisions: Decisions;
 }
 
-export function Notes({ book, decisions, onChoose }: NotesProps): ReactNode {
+export function Notes({ book, differences, decisions, onChoose }: NotesProps & DifferencesProps): ReactNode {
+  const notes = book.notes.filter(({ kind }) => kind !== 'changed-question');
   const { preferred = [] } = decisions;
   const all = useWords(HOMEWORK_WORDS).homework;
   const { notes: words } = all;
@@ -137,12 +141,16 @@ export function Notes({ book, decisions, onChoose }: NotesProps): ReactNode {
     <section className={shared.card} aria-label={words.title}>
       <h2>{words.title}</h2>
       <ul className={styles.rejected}>
-        {book.notes.map((note) => {
+        {changedQuestionLines(all, book).map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+        <Differences book={book} differences={differences} onChoose={onChoose} />
+        {notes.map((note) => {
           const { source, student, conflict = [] } = note.result;
           const others = preferred.filter((each) => !conflict.some((version) => version.source === each));
           return (
             <li key={`${conflict[0]?.source ?? source} ${needsRow(note) || note.kind} ${'key' in note && note.key}`}>
-              <strong>{words.who(studentName(note.result), student)}</strong> {noteText(all, note)}
+              <strong>{words.who(book.nameOf(note.result), student)}</strong> {noteText(all, note)}
               {needsRow(note) && <RowChoice note={note} book={book} decisions={decisions} onChoose={onChoose} />}
               {note.kind === 'conflict' && (
                 <div className={shared.row}>
@@ -163,6 +171,38 @@ export function Notes({ book, decisions, onChoose }: NotesProps): ReactNode {
         })}
       </ul>
     </section>
+  );
+}
+
+interface DifferencesProps extends DecisionProps {
+  readonly differences: readonly GradeDifference[];
+}
+
+/** The cells of the class list that hold another grade, each with the choice to replace it. */
+function Differences({ book, differences, onChoose }: DifferencesProps): ReactNode {
+  const all = useWords(HOMEWORK_WORDS).homework;
+  const { notes: words } = all;
+  const checkbox = (label: string, chosen: readonly GradeDifference[]): ReactNode => {
+    const isChecked = chosen.every(({ isReplaced }) => isReplaced);
+    const toggle = (): void =>
+      onChoose({ replaced: differences.filter((each) => (chosen.includes(each) ? !isChecked : each.isReplaced)).map(({ cell }) => cell) });
+    return (
+      <label className={styles.counts}>
+        <input type="checkbox" checked={isChecked} onChange={toggle} />
+        {label}
+      </label>
+    );
+  };
+  return (
+    <>
+      {differences.map((note) => (
+        <li key={note.result.source}>
+          <strong>{words.who(book.nameOf(note.result), note.result.student)}</strong> {noteText(all, note)}
+          {checkbox(words.replace, [note])}
+        </li>
+      ))}
+      {differences.length > 1 && <li>{checkbox(words.replaceAll(differences.length), differences)}</li>}
+    </>
   );
 }
 

@@ -5,7 +5,7 @@ import type { Source } from '#input';
 import { Beside } from '#session';
 import { useText } from '#ui/session-context.tsx';
 import type { MarkReply, MarkRequest, ReadReply, ReadRequest } from '../core/grading-protocol.ts';
-import type { Entry, Received, Worksheet } from '../core/index.ts';
+import type { Entry, Received, Versions, Worksheet } from '../core/index.ts';
 import { notify } from './state.ts';
 
 /** Milliseconds without a reply after which the worker counts as lost. Far more than one submission takes. */
@@ -54,7 +54,7 @@ export function readSources(sources: readonly Source[]): Promise<readonly Receiv
   });
 }
 
-/** Finished marks, by the assignment's fingerprint and the language. They outlive the screen, and go with their files. */
+/** Finished marks, by the assignment's fingerprint, the language and the known versions. They outlive the screen, and go with their files. */
 const finished = new Map<string, WeakMap<Received, Entry>>();
 
 function finishedFor(key: string): WeakMap<Received, Entry> {
@@ -72,15 +72,15 @@ interface Marking {
 }
 
 /** Replays the results that have no marks yet. Adding files continues a stopped grading. */
-export function useMarking(sheet: Worksheet | undefined, received: readonly Received[]): Marking {
+export function useMarking(sheet: Worksheet | undefined, versions: Versions | undefined, received: readonly Received[]): Marking {
   const { language } = useText();
   const [stoppedAt, setStoppedAt] = useState<readonly Received[]>();
   const [, setLatest] = useState<Entry>();
   const isStopped = stoppedAt === received;
-  const marks = finishedFor(`${sheet?.fingerprint} ${language}`);
+  const marks = finishedFor(`${sheet?.fingerprint} ${language} ${Object.keys(versions ?? {}).sort()}`);
   useEffect(() => {
     const waiting = received.filter((each) => !marks.has(each));
-    if (sheet === undefined || isStopped || waiting.length === 0) return undefined;
+    if (sheet === undefined || versions === undefined || isStopped || waiting.length === 0) return undefined;
     let next = 0;
     const worker = new Beside<MarkRequest, MarkReply>(startWorker, {
       patience: PATIENCE,
@@ -98,9 +98,9 @@ export function useMarking(sheet: Worksheet | undefined, received: readonly Rece
         reportFailure(detail);
       },
     });
-    worker.ask({ assignment: sheet.assignment, language, received: waiting });
+    worker.ask({ assignment: sheet.assignment, versions, language, received: waiting });
     return () => worker.end();
-  }, [sheet, received, marks, language, isStopped]);
+  }, [sheet, versions, received, marks, language, isStopped]);
   const done = received.filter((each) => marks.has(each)).length;
   const isComplete = done > 0 && done === received.length;
   const entries = useMemo(() => (isComplete ? received.map((each) => marks.get(each) as Entry) : undefined), [isComplete, received, marks]);

@@ -5,27 +5,27 @@ import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { useText } from '#ui/session-context.tsx';
-import { type Mark, nodesAnswer, type Task, variantOf, type Worksheet } from '../core/index.ts';
+import { type Mark, nodesAnswer, type Result, type Task, variantOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { answerText, explanationOf, optionsOf, promptOf } from '../view/index.ts';
 import { LogsTable } from './logs-table.tsx';
 import styles from './question.module.css';
 
 interface LogTaskProps {
-  readonly sheet: Worksheet;
   readonly task: Task & { readonly type: 'logs' };
-  readonly student: string;
+  readonly work: Result;
   readonly answer: string | undefined;
   readonly mark: Mark | undefined;
   readonly onAnswer: (answer: string) => void;
 }
 
-export function LogTask({ sheet, task, student, answer, mark, onAnswer }: LogTaskProps): ReactNode {
+export function LogTask({ task, work, answer, mark, onAnswer }: LogTaskProps): ReactNode {
   const text = useText();
   const language = useText().language;
   const words = useWords(HOMEWORK_WORDS).homework;
   const id = useId();
-  const question = useMemo(() => variantOf(sheet, task, student), [sheet, task, student]);
+  const { student, questions } = work;
+  const question = useMemo(() => variantOf({ questions }, task, student), [questions, task, student]);
   const [picked, setPicked] = useState<readonly string[]>([]);
   const isMultiple = question.kind === 'electable';
   const chosen = answer?.split(' ') ?? picked;

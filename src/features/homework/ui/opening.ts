@@ -8,8 +8,19 @@ import type { LessonOffer } from '#ui/feature.ts';
 import { features } from '#ui/installed-features.ts';
 import { currentCatalogue } from '#ui/kit/language.ts';
 import type { Language } from '#view/text';
-import type { Assignment, Item, Received } from '../core/index.ts';
-import { earlierVersion, fingerprintOf, HOMEWORK_LIMITS, isResult, readDocuments, rejectionOf, writeDocument } from '../core/index.ts';
+import type { Assignment, Item, Received, Result } from '../core/index.ts';
+import {
+  carryResult,
+  earlierVersion,
+  fingerprintOf,
+  HOMEWORK_LIMITS,
+  isResult,
+  readDocuments,
+  rejectionOf,
+  versionsOf,
+  worksheetOf,
+  writeDocument,
+} from '../core/index.ts';
 import { problemText, rejectionText } from '../view/index.ts';
 import { readSources } from './grading-host.ts';
 import { draftId, linkedDocument, showView, VIEWS, viewOf } from './route.ts';
@@ -89,16 +100,41 @@ async function receive(added: readonly Received[]): Promise<void> {
   if (!only?.ok) return grade(added, replace);
   const { document } = only;
   if (!isResult(document)) {
-    if (view === 'grade') return grade([], replace, document);
+    // A version that some results were waiting for does not replace the one that the lecturer grades with.
+    if (view === 'grade')
+      return assignment && isAwaited(document, assignment) ? grade(added, replace, assignment) : grade([], replace, document);
     return view === 'compose' ? editCopy(document) : showView(view, document, { replace });
   }
-  if (view === 'solve' && assignment !== undefined && document.assignment === fingerprintOf(assignment))
-    return notify(continueWork(document) ? undefined : ({ solve }) => solve.keptOwn);
+  const own = view === 'solve' && assignment !== undefined ? await resultFor(assignment, document) : undefined;
+  if (own !== undefined) return notify(continueWork(own) ? undefined : ({ solve }) => solve.keptOwn);
   const isStudents = view === 'solve' && homework.authored(document.assignment) === undefined;
   return isStudents ? showView(view, document, { replace }) : grade(added, replace);
 }
 
+function isAwaited(version: Assignment, open: Assignment): boolean {
+  const fingerprint = fingerprintOf(version);
+  if (version.seed !== open.seed || version.version > open.version || homework.authored(fingerprint) !== undefined) return false;
+  return gradings
+    .read(fingerprintOf(open))
+    .received.some((each) => each.ok && isResult(each.document) && each.document.assignment === fingerprint);
+}
+
+/** Returns a student's result as one for the open version, if it belongs to this assignment. */
+async function resultFor(assignment: Assignment, result: Result): Promise<Result | undefined> {
+  if (result.assignment === fingerprintOf(assignment)) return result;
+  const { loadProgram } = features();
+  const carried = carryResult(
+    await worksheetOf(assignment, 'en', loadProgram),
+    result,
+    await versionsOf(assignment, homework.taken(), loadProgram),
+  );
+  if (carried !== undefined) homework.adopt(result);
+  return carried?.result;
+}
+
 function editCopy(assignment: Assignment): Promise<void> {
+  // Students may have a link or a file, so an edit must keep its variants.
+  homework.keepHandedOut(assignment);
   return showView('compose', undefined, { id: homework.startDraft(assignment), replace: currentRoute().data !== undefined });
 }
 
@@ -129,20 +165,36 @@ function openFormerView(stored: string): Promise<void> {
   return showView(known ?? 'compose', shown, { replace: true });
 }
 
-/** The assignment that most results are for. On a tie the lecturer's own copies come before those among the files. */
+/** The assignment that most results are for, in any version. On a tie the open one, drafts and the lecturer's copies come before the files. */
 function assignmentFor(added: readonly Received[]): Assignment | undefined {
   const { view, assignment } = viewOf();
   const documents = [...gradings.read(WAITING).received, ...added].flatMap((each) => (each.ok ? [each.document] : []));
-  const wanted = documents.filter(isResult).map((result) => result.assignment);
+  const wanted = documents.filter(isResult);
   const dropped = documents.flatMap((document) => (isResult(document) ? [] : [document]));
+  const authored = [...new Set(wanted.map((result) => result.assignment))].flatMap((each) => homework.authored(each) ?? []);
+  const seeds = new Map([...authored, ...dropped].map((each) => [fingerprintOf(each), each.seed]));
+  const countFor = (candidate: Assignment): number => {
+    const { seed, title, earlier = {} } = candidate;
+    const fingerprint = fingerprintOf(candidate);
+    const isVersion = (result: Result): boolean => result.assignment in earlier || (result.seed ?? seeds.get(result.assignment)) === seed;
+    // A copy with another title may have become another assignment.
+    return wanted.filter(
+      (result) => result.assignment === fingerprint || (isVersion(result) && (candidate === assignment || result.title === title)),
+    ).length;
+  };
   if (view === 'grade' && assignment !== undefined) {
     const fingerprint = fingerprintOf(assignment);
     // Once results are shown, only files that are all for another assignment switch to that one.
     const isUnderWay = gradings.read(fingerprint).received.some(({ ok }) => ok);
-    if (wanted.includes(fingerprint) ? isUnderWay || dropped.length === 0 : isUnderWay && wanted.length === 0) return assignment;
+    if (countFor(assignment) > 0 ? isUnderWay || dropped.length === 0 : isUnderWay && wanted.length === 0) return assignment;
   }
-  const candidates = [assignment ?? [], [...new Set(wanted)].flatMap((each) => homework.authored(each) ?? []), dropped].flat();
-  const counts = candidates.map(fingerprintOf).map((fingerprint) => wanted.filter((each) => each === fingerprint).length);
+  const candidates = [
+    assignment ?? [],
+    homework.drafts().map(([, draft]) => draft),
+    authored,
+    dropped.toSorted((a, b) => b.version - a.version),
+  ].flat();
+  const counts = candidates.map(countFor);
   const most = Math.max(...counts);
   return most > 0 ? candidates[counts.indexOf(most)] : (dropped[0] ?? assignment);
 }

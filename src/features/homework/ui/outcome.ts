@@ -1,6 +1,6 @@
 /** Applies the lecturer's choices and the class list to the finished marks. */
 import type { ClassList, Entry, FilledList, ListProblem, Received, Worksheet } from '../core/index.ts';
-import { ClassListError, fillList, Gradebook, readClassList } from '../core/index.ts';
+import { ClassListError, fillList, Gradebook, hasAssignments, readClassList, titledColumn } from '../core/index.ts';
 import type { GradingChoices } from './stored-grading.ts';
 
 export interface Outcome {
@@ -9,6 +9,8 @@ export interface Outcome {
   readonly tables: readonly string[];
   readonly table: string | undefined;
   readonly list?: ClassList | undefined;
+  /** The chosen column, or the one that is named after the assignment. */
+  readonly column?: string | undefined;
   readonly filled?: FilledList;
   readonly problem?: ListProblem;
 }
@@ -23,9 +25,12 @@ export function outcomeOf(sheet: Worksheet, received: readonly Received[], entri
   try {
     list = used?.table === undefined || typedIds.length === 0 ? undefined : readClassList(used.table, typedIds, choices);
     const book = new Gradebook(sheet, submitted, choices, list);
-    return { ...files, book, ...(list && { list, filled: fillList(list, book, choices.column) }) };
+    if (list === undefined) return { ...files, book };
+    const column = choices.column ?? (list.system === 'moodle' ? undefined : titledColumn(list, sheet.assignment.title));
+    if (column === undefined && hasAssignments(list)) return { ...files, book, list, problem: { code: 'choose-column' } };
+    return { ...files, book, list, column, filled: fillList(list, book, { ...choices, column }) };
   } catch (error) {
     if (!(error instanceof ClassListError)) throw error;
-    return { ...files, book: new Gradebook(sheet, submitted, choices, list), list, problem: error.problem };
+    return { ...files, book: new Gradebook(sheet, submitted, choices, list), list, column: choices.column, problem: error.problem };
   }
 }

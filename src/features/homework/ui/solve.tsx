@@ -6,7 +6,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { leaveLesson, openLessonSource } from '#ui/kit/lesson.ts';
 import { StoredWork } from '#ui/kit/stored-work.ts';
-import type { Assignment, Mark, Result, Section, Task, Worksheet } from '../core/index.ts';
+import type { Assignment, Mark, Result, Section, Task, Versions, Worksheet } from '../core/index.ts';
 import { HOMEWORK_LIMITS, marksOf, pointsOf, scoreOf, studentKey } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { sectionTitle } from '../view/index.ts';
@@ -19,12 +19,14 @@ import { useView } from './route.ts';
 import { ShareDocument } from './share-document.tsx';
 import { useHomework } from './state.ts';
 import { homework } from './stored-homework.ts';
+import { useVersions } from './use-versions.ts';
 import { useWorksheet } from './use-worksheet.ts';
-import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useWork } from './work.ts';
+import { beginWork, changeStudent, recordAnswer, recordSolution, resumeWork, useCarriedAnswers, useWork } from './work.ts';
 
 export function Solve({ assignment }: { readonly assignment: Assignment }): ReactNode {
   const { homework: words, language } = useWords(HOMEWORK_WORDS);
   const sheet = useWorksheet(assignment);
+  const versions = useVersions(assignment, [...homework.taken(), ...homework.allHandedOut()]);
   const { notice } = useHomework();
   const { isPreview } = useView();
   useEffect(() => {
@@ -34,7 +36,11 @@ export function Solve({ assignment }: { readonly assignment: Assignment }): Reac
     <>
       {assignment.due !== undefined && <strong>{dueText(language, assignment)}</strong>}
       {assignment.instructions !== undefined && <p className={styles.instructions}>{assignment.instructions}</p>}
-      {sheet === undefined ? notice === undefined && <p>{words.loading}</p> : <Work sheet={sheet} />}
+      {sheet === undefined || versions === undefined ? (
+        notice === undefined && <p>{words.loading}</p>
+      ) : (
+        <Work sheet={sheet} versions={versions} />
+      )}
       <StoredWork />
     </>
   );
@@ -47,12 +53,13 @@ interface Marked {
   readonly marks: readonly Mark[];
 }
 
-function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
+function Work({ sheet, versions }: { readonly sheet: Worksheet; readonly versions: Versions }): ReactNode {
   const all = useWords(HOMEWORK_WORDS).homework;
   const { solve: words } = all;
   const work = useWork(sheet);
   const [latest, setMarked] = useState<Marked>();
-  useLayoutEffect(() => resumeWork(sheet), [sheet]);
+  useLayoutEffect(() => resumeWork(sheet, versions), [sheet, versions]);
+  const { carried, changed } = useCarriedAnswers(sheet, versions, work);
   useEffect(() => {
     if (work === undefined) return undefined;
     let isCurrent = true;
@@ -77,6 +84,11 @@ function Work({ sheet }: { readonly sheet: Worksheet }): ReactNode {
           {words.change}
         </Button>
       </div>
+      {carried + changed > 0 && (
+        <p>
+          {carried > 0 && words.carried} {changed > 0 && words.changed(changed)}
+        </p>
+      )}
       {sheet.sections.map((section, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: items have no identity but their position.
         <section key={at} className={styles.card} aria-label={sectionTitle(all, section)}>
@@ -123,7 +135,7 @@ function TaskForm({ sheet, task, work, mark }: TaskFormProps): ReactElement | nu
     case 'change':
       return <ChangeTask task={task} answer={answer} onAnswer={onAnswer} />;
     case 'logs':
-      return <LogTask sheet={sheet} task={task} student={work.student} answer={answer} mark={mark} onAnswer={onAnswer} />;
+      return <LogTask task={task} work={work} answer={answer} mark={mark} onAnswer={onAnswer} />;
     case 'choice':
     case 'challenge':
       // These are answered inside the lesson that `LessonRow` opens.

@@ -42,8 +42,8 @@ export function setDraft(draft: Assignment, field?: string): void {
   const id = draftId();
   const history = assignmentHistory(id);
   notify(undefined);
-  homework.editDraft(draft, id);
+  const { items } = homework.editDraft(draft, id);
   // After a conflict the stored assignment is another tab's, which Undo must not remove.
-  if (!workStore.hasMadeCopy() || homework.draft(id).items === draft.items)
+  if (!workStore.hasMadeCopy() || homework.draft(id).items === items)
     history.edit(JSON.stringify(homework.draft(id)), field, performance.now());
 }

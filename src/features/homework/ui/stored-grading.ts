@@ -1,5 +1,5 @@
 /** The files that a lecturer has dropped for grading, and the decisions about them, in the work store. Marks are replayed, never stored. */
-import { latin1Text } from '#input';
+import { latin1Bytes, latin1Text } from '#input';
 import { type WorkKind, type WorkStore, workStore } from '#page/work/store.ts';
 import { type Decisions, HOMEWORK_LIMITS, type ListChoices, type Received, readJson, rejectionOf } from '../core/index.ts';
 import { rejectionText } from '../view/index.ts';
@@ -30,14 +30,19 @@ function parseReceived({ table, ...item }: Omit<Received, 'table'> & { table?: s
   const read = (item.ok ? { ...item, ...readJson(JSON.stringify(item.document)) } : item) as Received;
   if (!isText(read.source) || read.ok !== item.ok || (!read.ok && !isText(rejectionText('en', rejectionOf(read)))))
     throw new Error('damaged');
-  return table === undefined ? read : { ...read, table: Uint8Array.from(table, (character) => character.charCodeAt(0)) };
+  return table === undefined ? read : { ...read, table: latin1Bytes(table) };
 }
 
 function parseGrading(text: string): Grading | undefined {
   const { version, received, choices } = JSON.parse(text);
-  const { dropped = [], preferred = [], assigned = {}, list = '', column = '', idColumn = '' } = choices;
+  const { dropped = [], preferred = [], assigned = {}, list = '', column = '', idColumn = '', replaced = [], outOf = 1 } = choices;
   const isValid =
-    version === 1 && [list, column, idColumn, ...Object.values(assigned)].every(isText) && dropped.every(isText) && preferred.every(isText);
+    version === 1 &&
+    [list, column, idColumn, ...Object.values(assigned)].every(isText) &&
+    dropped.every(isText) &&
+    preferred.every(isText) &&
+    replaced.every(isText) &&
+    outOf > 0;
   return isValid ? { received: received.map(parseReceived), choices } : undefined;
 }
 
@@ -118,6 +123,14 @@ export class StoredGradings {
   choose(fingerprint: string, change: GradingChoices): void {
     const { received, choices } = this.read(fingerprint);
     this.#write(fingerprint, { received, choices: { ...choices, ...change } });
+  }
+
+  /** Moves the files and decisions to another version of the assignment. `keys` maps the questions; that version's own decisions stay. */
+  move(from: string, to: string, keys: ReadonlyMap<string, string>): void {
+    const [{ received, choices }, existing] = [this.read(from), this.read(to)];
+    const dropped = choices.dropped?.flatMap((key) => keys.get(key) ?? []);
+    this.clear(from);
+    this.#write(to, GRADING.merge(existing, { received, choices: { ...choices, ...(dropped && { dropped }) } }, undefined).value);
   }
 
   clear(fingerprint: string): void {

@@ -8,6 +8,8 @@ import {
   fingerprintOf,
   type HomeworkDocument,
   isResult,
+  keepVariants,
+  RESULT_VERSION,
   type Result,
   readDocuments,
   studentKey,
@@ -26,6 +28,7 @@ const takenKey = (fingerprint: string): string => `${PREFIX}taken/${fingerprint}
 const handedOutKey = (fingerprint: string): string => `${PREFIX}set/${fingerprint}`;
 const resultKey = ({ assignment, student }: ResultId): string => `${PREFIX}work/${assignment}/${studentKey(student)}`;
 const lastStudentKey = (fingerprint: string): string => `${PREFIX}student/${fingerprint}`;
+const lastOpenedKey = (seed: number | ''): string => `${PREFIX}opened/${seed}`;
 
 type ResultId = Pick<Result, 'assignment' | 'student'>;
 type Solution = Result['solutions'][string];
@@ -77,6 +80,7 @@ const LAST_STUDENT: WorkKind<string> = {
 
 const RESULT: WorkKind<Result> = {
   codec: documentCodec(isResult),
+  version: RESULT_VERSION,
   owns: (key) => key.startsWith(`${PREFIX}work/`),
   keyOf: resultKey,
   /** The answer that was saved first counts. A solution gives way only to a shorter one that another tab has just found. */
@@ -89,11 +93,28 @@ const RESULT: WorkKind<Result> = {
     const isKept = (mine: object, all: Readonly<Record<string, unknown>>): boolean =>
       Object.entries(mine).every(([key, each]) => JSON.stringify(each) === JSON.stringify(all[key]));
     const conflict = isKept(incoming.answers, answers) && isKept(incoming.solutions, solutions) ? undefined : 'dropped';
-    return { value: { ...existing, name: existing.name || incoming.name, answers, solutions }, conflict };
+    return {
+      value: { ...existing, ...mergedQuestions(existing, incoming), name: existing.name || incoming.name, answers, solutions },
+      conflict,
+    };
   },
 };
 
-export const HOMEWORK_KINDS: readonly AnyWorkKind[] = [DRAFT, HANDED_OUT, RESULT, LAST_STUDENT, TAKEN, GRADING];
+/** Each answer stays with the variant for which it was given. A result that lists no questions has those of its assignment. */
+function mergedQuestions(existing: Result, incoming: Result): Partial<Result> {
+  const { version, seed, questions } = existing.questions === undefined ? incoming : existing;
+  if (questions === undefined) return {};
+  const merged = Object.entries(questions).map(([key, identity]) => {
+    const answered = [existing, incoming].find(({ answers }) => key in answers);
+    return [key, answered === undefined ? identity : (answered.questions?.[key] ?? { ...identity, variant: undefined })];
+  });
+  return { version, seed, questions: Object.fromEntries(merged) };
+}
+
+/** The fingerprint of the version that a student has opened last, by the assignment's seed. */
+const LAST_OPENED: WorkKind<string> = { ...LAST_STUDENT, owns: (key) => key.startsWith(lastOpenedKey('')) };
+
+export const HOMEWORK_KINDS: readonly AnyWorkKind[] = [DRAFT, HANDED_OUT, RESULT, LAST_STUDENT, LAST_OPENED, TAKEN, GRADING];
 
 function commandCount(solution: Solution | undefined): number {
   const read = solution && fromCompact(solution.scenario);
@@ -123,8 +144,13 @@ export class StoredHomework {
     return this.#store.read(DRAFT, draftKey(id)) ?? (this.#blanks.get(id) as Assignment);
   }
 
-  editDraft(draft: Assignment, id = DEFAULT_ID): void {
-    this.#store.write(DRAFT, draftKey(id), withVersion(draft));
+  /** Returns the draft as it is written. After it was handed out, an edit keeps the students' variants. */
+  editDraft(draft: Assignment, id = DEFAULT_ID): Assignment {
+    const before = this.draft(id);
+    const [wasHandedOut, isHandedOut] = [before, draft].map((each) => this.handedOut(fingerprintOf(each)) !== undefined);
+    const edited = withVersion(wasHandedOut && !isHandedOut ? keepVariants(before, draft) : draft);
+    this.#store.write(DRAFT, draftKey(id), edited);
+    return edited;
   }
 
   /** Returns the id of a new draft, or of an existing one that equals it. */
@@ -158,11 +184,26 @@ export class StoredHomework {
     return this.#store.list(TAKEN).map(([, assignment]) => assignment);
   }
 
+  /** Like `taken`, with one version of each assignment: a corrected one before the original, and otherwise the one opened last. */
+  latestTaken(): readonly Assignment[] {
+    const rank = (each: Assignment): number =>
+      2 * Number(each.version > 2) + Number(this.#store.read(LAST_OPENED, lastOpenedKey(each.seed)) === fingerprintOf(each));
+    const ranked = this.taken().toSorted((a, b) => rank(a) - rank(b));
+    return [...new Map(ranked.map((each) => [`${each.seed} ${each.title}`, each])).values()];
+  }
+
   /** A later link with the same questions brings its title, instructions and due date. */
   keepTaken(assignment: Assignment): void {
     const key = takenKey(fingerprintOf(assignment));
     const known = this.#store.read(TAKEN, key);
     if (known === undefined || !isSame(known, assignment)) this.#store.write(TAKEN, key, assignment);
+    if (this.taken().filter(({ seed }) => seed === assignment.seed).length < 2) return;
+    const [openedKey, fingerprint] = [lastOpenedKey(assignment.seed), fingerprintOf(assignment)];
+    if (this.#store.read(LAST_OPENED, openedKey) !== fingerprint) this.#store.write(LAST_OPENED, openedKey, fingerprint);
+  }
+
+  allHandedOut(): readonly Assignment[] {
+    return this.#store.list(HANDED_OUT).map(([, assignment]) => assignment);
   }
 
   handedOut(fingerprint: string): Assignment | undefined {
@@ -177,6 +218,11 @@ export class StoredHomework {
 
   result(id: ResultId): Result | undefined {
     return this.#store.read(RESULT, resultKey(id));
+  }
+
+  /** The results of all students and assignments in this browser. */
+  results(): readonly Result[] {
+    return this.#store.list(RESULT).map(([, result]) => result);
   }
 
   /** The result of the student who worked on this assignment last. */

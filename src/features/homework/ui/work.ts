@@ -1,8 +1,9 @@
 /** A student's work on the open assignment. It outlives the homework screen, which gives way to a lesson while that is open. */
+import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import { useWorkStore } from '#page/work/store.ts';
 import { type Scenario, toCompact } from '#scenario';
-import { emptyResult, type Result, type Worksheet } from '../core/index.ts';
+import { carryResult, emptyResult, type Result, studentKey, type Versions, type Worksheet } from '../core/index.ts';
 import { homework } from './stored-homework.ts';
 
 /** The student who works in this tab, as a result without answers, by the fingerprint of the assignment. Null: nobody has begun. */
@@ -14,10 +15,34 @@ export function useWork({ fingerprint }: Worksheet): Result | undefined {
   return student ? (homework.result(student) ?? student) : undefined;
 }
 
-export function resumeWork(sheet: Worksheet): void {
+export function resumeWork(sheet: Worksheet, versions: Versions): void {
   if (useStudents.getState()[sheet.fingerprint] !== undefined) return;
-  const last = homework.lastResult(sheet.fingerprint);
+  const last =
+    homework.lastResult(sheet.fingerprint) ??
+    homework.lastResult(homework.results().findLast((result) => carryResult(sheet, result, versions))?.assignment ?? '');
   useStudents.setState({ [sheet.fingerprint]: last === undefined ? null : emptyResult(sheet, last.student, last.name) });
+}
+
+const answeredKeys = ({ answers, solutions }: Result): readonly string[] => Object.keys({ ...answers, ...solutions });
+
+/** Adds the student's answers from other versions, also those that another tab gives later. Counts those that fit, and those that do not. */
+export function useCarriedAnswers(
+  sheet: Worksheet,
+  versions: Versions,
+  work: Result | undefined,
+): { readonly carried: number; readonly changed: number } {
+  const others = homework
+    .results()
+    .filter(({ assignment, student }) => assignment !== sheet.fingerprint && studentKey(student) === studentKey(work?.student ?? ''));
+  const carried = others.flatMap((result) => carryResult(sheet, result, versions) ?? []);
+  const known = work === undefined ? [] : answeredKeys(work);
+  useLayoutEffect(() => {
+    for (const { result } of carried) if (answeredKeys(result).some((key) => !known.includes(key))) homework.adopt(result);
+  });
+  return {
+    carried: new Set(carried.flatMap(({ result }) => answeredKeys(result))).size,
+    changed: new Set(carried.flatMap(({ changed }) => changed.map(({ key, text }) => text || key))).size,
+  };
 }
 
 export function beginWork(sheet: Worksheet, student: string, name: string): void {

@@ -17,7 +17,10 @@ function asText(text: string): string {
  * One row per student, 1 or 0 per question and an empty cell for no answer. `base`: the page's address, for links to solutions.
  * The last column, `note`, exists only if there is something to check.
  */
-export function gradesCsv({ sheet: { tasks }, results, maximum, notes }: Gradebook, base: string, words: HomeworkWords): string {
+export function gradesCsv(book: Gradebook, base: string, words: HomeworkWords): string {
+  const { results, maximum, notes } = book;
+  const { tasks } = book.sheet;
+  const names = results.map((result) => result.name || book.nameOf(result));
   const challenges = tasks.flatMap(({ type, key }, index) => (type === 'challenge' ? [{ key, index }] : []));
   const header = [
     'student',
@@ -30,9 +33,9 @@ export function gradesCsv({ sheet: { tasks }, results, maximum, notes }: Gradebo
     ...(notes.length === 0 ? [] : ['note']),
   ];
   const noteCell = (at: number): string => notes.flatMap((note) => (note.result === results[at] ? noteText(words, note) : [])).join(' ');
-  const rows = results.map(({ student, name, score, marks, source }, at) => [
+  const rows = results.map(({ student, score, marks, source }, at) => [
     asText(student),
-    asText(name),
+    asText(names[at] ?? ''),
     score,
     maximum,
     ...marks.map(({ verdict }) => ({ right: 1, wrong: 0, unanswered: '' })[verdict]),

@@ -2,8 +2,11 @@
 export { gradesCsv } from './csv.ts';
 export type { AnswerOption } from './sentences.ts';
 export {
+  answerLabel,
   answerText,
+  changedQuestionLines,
   explanationOf,
+  filledLines,
   listProblemText,
   noteText,
   optionsOf,
@@ -11,6 +14,5 @@ export {
   promptOf,
   rejectionText,
   sectionTitle,
-  studentName,
   taskTitle,
 } from './sentences.ts';

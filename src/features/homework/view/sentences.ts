@@ -1,8 +1,19 @@
 /** The sentences of homework that the page, the printed sheets and the command line share. */
 import { INPUT_WORDS } from '#input';
 import type { Language } from '#view/text';
-import type { DocumentProblem, GradedResult, ListProblem, LogQuestion, Note, Rejection, Section, Task } from '../core/index.ts';
-import { FATES, HOMEWORK_LIMITS, POSSIBILITIES, reasonsOf, repairSteps } from '../core/index.ts';
+import type {
+  ClassList,
+  DocumentProblem,
+  FilledList,
+  Gradebook,
+  ListProblem,
+  LogQuestion,
+  Note,
+  Rejection,
+  Section,
+  Task,
+} from '../core/index.ts';
+import { FATES, groupBy, HOMEWORK_LIMITS, POSSIBILITIES, reasonsOf, repairSteps, vendorOf } from '../core/index.ts';
 import { HOMEWORK_WORDS, type HomeworkWords } from '../text/index.ts';
 
 export function problemText(words: HomeworkWords, problem: DocumentProblem): string {
@@ -45,9 +56,32 @@ export function rejectionText(language: Language, rejection: Rejection): string 
   }
 }
 
-/** The name in the course system comes before the typed one. */
-export function studentName({ submitter, name }: GradedResult): string {
-  return submitter?.name || name;
+/** Returns an answer as the student saw it. Marks name the choice of a node `n1`. */
+export function answerLabel(words: HomeworkWords, task: Task, answer: string): string {
+  const choice = task.type === 'choice' ? task.question.choices.find(({ text, node }) => text === '' && `n${node}` === answer) : undefined;
+  return choice === undefined ? answer : words.question.node(choice.node);
+}
+
+/** One line for each changed question, with the students who answered it. */
+export function changedQuestionLines(words: HomeworkWords, book: Gradebook): readonly string[] {
+  const groups = groupBy(
+    book.notes.filter(({ kind }) => kind === 'changed-question'),
+    (note) => noteText(words, note),
+  );
+  return [...groups].map(
+    ([text, notes]) => `${text} ${words.notes.affected(notes.map(({ result }) => words.notes.who(book.nameOf(result), result.student)))}`,
+  );
+}
+
+/** Sums up a filled class list, with the warnings about it. */
+export function filledLines(
+  { classList: words }: HomeworkWords,
+  list: ClassList,
+  { filled, column, outOf, differences, warnings }: FilledList,
+): readonly string[] {
+  const kept = differences.filter(({ isReplaced }) => !isReplaced).length;
+  const summary = words.filled(words.systems[vendorOf(list.header) ?? list.system], filled, list.students.length, column, outOf);
+  return [summary, ...(kept === 0 ? [] : [words.kept(kept)]), ...warnings.map((warning) => words.warnings[warning])];
 }
 
 export function noteText({ notes: words }: HomeworkWords, note: Note): string {
@@ -67,6 +101,12 @@ export function noteText({ notes: words }: HomeworkWords, note: Note): string {
       return words.ambiguousRow;
     case 'assigned':
       return words.assigned(words.who(note.row.name, note.row.id));
+    case 'late':
+      return words.late;
+    case 'changed-question':
+      return words.changedQuestion(note.key, note.text);
+    case 'different-grade':
+      return (note.isReplaced ? words.gradeReplaced : words.gradeKept)(note.existing, note.computed);
     case 'over-budget':
       return words.overBudget(note.key);
   }
@@ -74,6 +114,8 @@ export function noteText({ notes: words }: HomeworkWords, note: Note): string {
 
 export function listProblemText({ classList: words }: HomeworkWords, problem: ListProblem): string {
   switch (problem.code) {
+    case 'too-large':
+      return words.tooLarge(HOMEWORK_LIMITS.listRows, HOMEWORK_LIMITS.listColumns, HOMEWORK_LIMITS.listCells);
     case 'bad-quotes':
       return words.badQuotes(problem.row);
     case 'ambiguous-ids':

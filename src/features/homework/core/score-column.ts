@@ -1,0 +1,56 @@
+/** What course systems write into the headings of score columns, and what they accept there. */
+import { type ClassList, textAt, vendorOf } from './class-list.ts';
+import { HOMEWORK_LIMITS } from './format.ts';
+
+/** Blackboard's `[Total Pts: 100 Score] |123`, whose words are translated. A calculated column has "up to" before the number. */
+const BLACKBOARD = /\[[^\][:：]*[:：]\s*([^\]\d]*)(\d[\d.,]*)\s*([^\]]*)\]\s*(?:\|\d+)?$/;
+const MAXIMA: readonly RegExp[] = [
+  /\bMaxPoints:\s*(\d[\d.,]*)/i,
+  /(?:\bout of|\bmax(?:imum)?\.?(?: points| score)?:?|满分[:：]?|(?<!\d)\/)\s*(\d[\d.,]*)\s*(?:pts?\.?|points?|marks?|分)?\s*[)\]）]?$/i,
+  /[([（]\s*(\d[\d.,]*)\s*(?:pts?\.?|points?|marks?|分)\s*[)\]）]/i,
+];
+/** Canvas's importer skips a column whose heading contains one of these (lib/gradebook_importer.rb). */
+const CANVAS_TOTAL = /((?:Current|Final) (?:Score|Points|Grade)|Override (?:Score|Grade|Status))/g;
+
+/** Reads `1,000.50`, `1.000,50` and `7,5`. NaN for any other text. */
+export function numberIn(text: string): number {
+  return /^-?[\d.,]+$/.test(text) ? Number(text.replace(/[.,](?=.*[.,])/g, '').replace(',', '.')) : Number.NaN;
+}
+
+/** Reads a maximum that the lecturer has typed; undefined if it is not valid. */
+export function readOutOf(text: string): number | undefined {
+  const outOf = /^\d+(?:[.,]\d{0,2})?$/.test(text.trim()) ? numberIn(text.trim()) : 0;
+  return outOf > 0 && outOf <= HOMEWORK_LIMITS.outOf ? outOf : undefined;
+}
+
+/** Returns the value of a full score as the list writes it; empty if the list states none. */
+export function statedMaximum({ system, header, students, points }: ClassList, column: number): string {
+  if (system === 'moodle') return textAt(students[0]?.row, column + 1);
+  if (system === 'canvas') return textAt(points, column);
+  const heading = textAt(header, column);
+  const [, , total, display = ''] = (vendorOf(header) === 'blackboard' && BLACKBOARD.exec(heading)) || [];
+  if (/^(?:percent|pro[cz]ent|po[u]?rcent|百分)/i.test(display)) return '100';
+  const stated = total ?? MAXIMA.map((pattern) => pattern.exec(heading)?.[1]).find(Boolean) ?? '';
+  return stated.replace(/^(\d{1,3})[.,](000)$/, '$1$2');
+}
+
+/** True if the column describes the student, is calculated, or cannot take a number. */
+export function isProtected({ idColumns, firstScoreColumn, points, header }: ClassList, column: number): boolean {
+  if (column < firstScoreColumn || idColumns.includes(column)) return true;
+  const [heading, vendor] = [textAt(header, column), vendorOf(header)];
+  if (vendor === 'brightspace') return !/Points Grade\s*(?:<|$)/i.test(heading);
+  if (vendor === 'blackboard')
+    return (
+      Boolean(BLACKBOARD.exec(heading)?.[1]) ||
+      /^(?:Last Name|First Name|Last Access|Availability|Child Course ID)$/i.test(heading) ||
+      column < (header ?? []).findIndex(({ text }) => BLACKBOARD.test(text))
+    );
+  // Canvas translates "(read only)".
+  return /^\D*\p{L}\D*$/u.test(textAt(points, column));
+}
+
+/** Returns a heading for a new column that the list's course system imports. */
+export function newHeading({ system, header }: ClassList, title: string, outOf: number): string {
+  if (vendorOf(header) === 'brightspace') return `${title} Points Grade <Numeric MaxPoints:${outOf}>`;
+  return system === 'canvas' ? title.replace(CANVAS_TOTAL, (name) => name.replace(' ', '-')) : title;
+}

@@ -1,0 +1,103 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { fetchProgram } from '#programs';
+import { readJson, writeDocument } from './documents.ts';
+import { entryOf } from './entry.ts';
+import { withVersion } from './format.ts';
+import { Gradebook } from './gradebook.ts';
+import { perfectResult, SAMPLE, sheetOf } from './homework.testkit.ts';
+import { keepVariants, versionsOf, withEarlier } from './versions.ts';
+import { variantOf, worksheetOf } from './worksheet.ts';
+
+const CHOICES = ['  choice "Only node 1" if electable 1\n', '  choice "Nodes 1 and 2" if electable 1 2\n'];
+const source = `scenario: Logs\nlogs:\n  1: 1 1 2\n  2: 1 1\n  3: 1\nsteps:\n  step 0: scene "Three logs": Look.\n  ask "Which nodes can win the next electoin?"\n${CHOICES.join('')}  step 0: scene "Answer": Two can.\n`;
+const LOGS = { type: 'logs', question: 'electable', nodes: 3, count: 2 };
+const CHANGE = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe', link: '?exercise=a' };
+const FIRST = { ...SAMPLE, items: [{ type: 'lesson', source }, SAMPLE.items[1], LOGS, { ...LOGS, count: 1 }, CHANGE] };
+
+const throughFile = (document) => readJson(writeDocument(document)).document;
+const rewrite = (from, to) => (items) => items.map((item) => (item.source ? { ...item, source: item.source.replace(from, to) } : item));
+
+/** Hands out a correction of the last version, as the editor does. */
+async function corrected(history, edit) {
+  const last = history.at(-1);
+  const draft = withVersion(keepVariants(last, { ...last, items: edit(last.items) }));
+  return throughFile(withEarlier(draft, history, await versionsOf(draft, history, fetchProgram)));
+}
+
+async function bookOf(sheet, results, versions?) {
+  const received = results.map((result, at) => ({ ok: true, source: `${at}`, document: throughFile(result) }));
+  return new Gradebook(sheet, await Promise.all(received.map((each) => entryOf(sheet, each, versions))));
+}
+
+const position = fc.nat(FIRST.items.length - 1);
+const harmlessEdit = fc.oneof(
+  fc.tuple(position, fc.integer({ min: 1, max: 100 })).map(
+    ([at, points]) =>
+      (items) =>
+        items.with(at, { ...items[at], points }),
+  ),
+  fc.tuple(position, position).map(
+    ([from, to]) =>
+      (items) =>
+        items.toSpliced(from, 1).toSpliced(to, 0, items[from]),
+  ),
+  fc.constantFrom(
+    rewrite('Look.', 'Compare the last entries.'),
+    rewrite('electoin', 'election'),
+    rewrite('"Nodes 1 and 2"', '"Nodes 1 and 2."'),
+    rewrite('scenario: Logs', 'scenario: Who wins'),
+    rewrite('The old leader must be running and', 'It'),
+    rewrite(CHOICES.join(''), CHOICES.toReversed().join('')),
+  ),
+);
+
+test('after any edits that keep the questions, each version counts the answers to every version, and no variant changes', async () => {
+  const property = fc.asyncProperty(fc.array(harmlessEdit, { minLength: 1, maxLength: 3 }), fc.nat(), async (edits, chosen) => {
+    const history = [FIRST];
+    for (const edit of edits) history.push(await corrected(history, edit));
+    const sheets = await Promise.all(history.map((each, at) => worksheetOf(each, at % 2 === 0 ? 'en' : 'zh', fetchProgram)));
+    const variants = sheets.map((sheet) =>
+      sheet.tasks.flatMap((task) => (task.type === 'logs' ? JSON.stringify([task.item.count, variantOf(sheet, task, 's')]) : [])).sort(),
+    );
+    expect(variants).toEqual(sheets.map(() => variants[0]));
+    const results = sheets.map((sheet, at) => perfectResult(sheet, `s${at}`));
+    // One student hands in the answers for one version, and the solution for another.
+    const halves = [
+      { ...perfectResult(sheets[0], 't'), solutions: {} },
+      { ...perfectResult(sheets.at(-1), 't'), answers: {} },
+    ];
+    const book = await bookOf(sheets[chosen % sheets.length], [...results, ...halves]);
+    expect(book.results.map(({ score }) => score)).toEqual(Array(results.length + 1).fill(book.maximum));
+    expect(book.notes.map(({ kind }) => kind)).toEqual(['merged']);
+  });
+  await fc.assert(property, { seed: 68, numRuns: 25 });
+});
+
+test.each([
+  ['1.1', rewrite('2: 1 1\n', '2: 1 1 2\n')],
+  ['1.1', rewrite('can win', 'cannot win')],
+  ['1.1', rewrite('"Nodes 1 and 2"', '"Nodes 1 and 3"')],
+  ['1.1', rewrite(CHOICES.join(''), '  choice "Only node 1" if electable 1 2\n  choice "Nodes 1 and 2" if electable 1\n')],
+  ['2.1', rewrite('.term >= 2', '.term >= 1')],
+  ['4.1', (items) => items.toSpliced(3, 1)],
+  ['5.1', (items) => items.with(4, { ...CHANGE, outcome: 'stalls' })],
+])('a real change to question %s is listed, and the other answers count', async (key, edit) => {
+  const book = await bookOf(await sheetOf(await corrected([FIRST], edit)), [perfectResult(await sheetOf(FIRST), 's')]);
+  expect(book.notes).toMatchObject([{ kind: 'changed-question', key, result: { student: 's', score: 5 } }]);
+});
+
+test('a wrong answer stays wrong when the choices change places', async () => {
+  const sheet = await sheetOf(await corrected([FIRST], rewrite(CHOICES.join(''), CHOICES.toReversed().join(''))));
+  const book = await bookOf(sheet, [{ ...perfectResult(await sheetOf(FIRST), 's'), answers: { '1.1': '1' } }]);
+  expect(book.results[0].marks[0]).toEqual({ verdict: 'wrong', answer: 'Only node 1' });
+});
+
+test('a file that was edited by hand needs the earlier file, and marks each answer against its own variant', async () => {
+  const [first, edited] = await Promise.all([FIRST, { ...FIRST, items: FIRST.items.with(2, { ...LOGS, points: 10 }) }].map(sheetOf));
+  const results = ['a', 'b', 'c'].map((student) => perfectResult(first, student));
+  expect((await bookOf(edited, results)).results).toEqual([]);
+  const book = await bookOf(edited, results, await versionsOf(edited.assignment, [FIRST], fetchProgram));
+  expect(book.results.map(({ score }) => score)).toEqual([14, 14, 14]);
+  expect(await versionsOf({ ...edited.assignment, seed: 8 }, [FIRST], fetchProgram)).toEqual({});
+});

@@ -1,0 +1,90 @@
+/** The versions of one assignment. They share its seed, and an answer counts in each that has its question. */
+import { type ProgramLoader, plainOf } from '#scenario';
+import { fingerprintOf } from './documents.ts';
+import { type Assignment, type Item, type LogsItem, type QuestionIdentity, type Questions, type Result, withVersion } from './format.ts';
+import { movedAnswer, pairQuestions } from './question-identity.ts';
+import { BrokenLessonError, emptyResult, type Worksheet, worksheetOf } from './worksheet.ts';
+
+/** The questions of other versions, by fingerprint. */
+export type Versions = Readonly<Record<string, Questions>>;
+
+/** Returns the versions that an assignment lists, and those among `others`. One whose lesson does not play is left out. */
+export async function versionsOf(assignment: Assignment, others: readonly Assignment[], loadProgram: ProgramLoader): Promise<Versions> {
+  const related = others.filter(({ seed }) => seed === assignment.seed);
+  const versions: Record<string, Questions> = { ...assignment.earlier };
+  const own = fingerprintOf(assignment);
+  for (const other of related) {
+    const fingerprint = fingerprintOf(other);
+    try {
+      if (fingerprint !== own) versions[fingerprint] ??= (await worksheetOf(other, 'en', loadProgram)).questions;
+    } catch (error) {
+      if (!(error instanceof BrokenLessonError)) throw error;
+    }
+  }
+  return Object.assign({}, ...related.map(({ earlier }) => earlier), versions);
+}
+
+/** Returns the assignment to hand out. It describes the earlier versions whose results do not describe their questions themselves. */
+export function withEarlier(draft: Assignment, handedOut: readonly Assignment[], versions: Versions): Assignment {
+  const own = fingerprintOf(draft);
+  const needed = [...Object.keys(draft.earlier ?? {}), ...handedOut.filter(({ version }) => version < 3).map(fingerprintOf)];
+  const earlier = Object.entries(versions).filter(([fingerprint]) => fingerprint !== own && needed.includes(fingerprint));
+  return earlier.length === 0 ? draft : withVersion({ ...draft, earlier: Object.fromEntries(earlier) });
+}
+
+/** Variants follow from the fingerprint and the position. After an edit of `handedOut`, its items name those that students already have. */
+export function keepVariants(handedOut: Assignment, edited: Assignment): Assignment {
+  const fingerprint = fingerprintOf(handedOut);
+  const gone = new Set(handedOut.items.flatMap((item, at) => (edited.items.includes(item) ? [] : at)));
+  const pin = (item: Item, at: number): Item => {
+    if (item.type !== 'logs' || item.variants !== undefined) return item;
+    // Undo gives copies of the items, and a change of points replaces one in place.
+    const origin = [handedOut.items.indexOf(item), at, ...gone].find(
+      (position) => handedOut.items[position] === item || (asksSame(handedOut.items[position], item) && gone.delete(position)),
+    );
+    return origin === undefined ? item : { ...item, variants: `${fingerprint} ${origin + 1}` };
+  };
+  return fingerprintOf(edited) === fingerprint ? edited : { ...edited, items: edited.items.map(pin) };
+}
+
+function asksSame(item: Item | undefined, { question, nodes }: LogsItem): boolean {
+  return item?.type === 'logs' && item.question === question && item.nodes === nodes;
+}
+
+/** An answered question that the other version has changed or removed. `key` is its number in the student's version. */
+export interface ChangedQuestion {
+  readonly key: string;
+  readonly text: string;
+}
+
+export interface CarriedResult {
+  readonly result: Result;
+  readonly changed: readonly ChangedQuestion[];
+}
+
+/** Rewrites a result of another version for this one. Returns undefined if it belongs to another assignment, or to an unknown version. */
+export function carryResult(sheet: Worksheet, from: Result, versions: Versions): CarriedResult | undefined {
+  const { seed, title } = sheet.assignment;
+  const asked = from.questions === undefined ? versions[from.assignment] : from.seed === seed ? from.questions : undefined;
+  const keys = pairQuestions(asked ?? {}, sheet.questions);
+  // A copy that became another assignment has the same seed.
+  if (asked === undefined || (keys.size === 0 && from.title !== title)) return undefined;
+  const result = emptyResult(sheet, from.student, from.name);
+  const otherVariants: Record<string, QuestionIdentity> = {};
+  for (const [old, key] of keys) {
+    const [before, now] = [asked[old], sheet.questions[key]] as [QuestionIdentity, QuestionIdentity];
+    const [answer, solution] = [from.answers[old], from.solutions[old]];
+    if (solution !== undefined) result.solutions[key] = solution;
+    if (answer !== undefined) result.answers[key] = movedAnswer(answer, before, now);
+    if (answer !== undefined && before.variant !== now.variant) otherVariants[key] = before;
+  }
+  const changed = Object.keys({ ...from.answers, ...from.solutions }).flatMap((key) =>
+    keys.has(key) ? [] : { key, text: plainOf(asked[key]?.text ?? '', ' ') },
+  );
+  // A version that was edited as a file has other variants. An answer stays with the one that it was given for.
+  const hasOtherVariants = Object.keys(otherVariants).length > 0;
+  return {
+    result: hasOtherVariants ? { ...result, version: 2, seed, questions: { ...sheet.questions, ...otherVariants } } : result,
+    changed,
+  };
+}
