@@ -31,6 +31,7 @@ const items = (page: Page) => region(page, 'Items').getByRole('listitem');
 async function shownLink(page: Page): Promise<string> {
   const link = page.getByRole('textbox', { name: 'Link', exact: true });
   await expect(link).toHaveValue(/(homework|lecture)=/);
+  await link.focus();
   return link.inputValue();
 }
 
@@ -116,6 +117,26 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await letAllFall(page, { 'submissions.zip': submissions, 'export.csv': gradebook.join('\n') });
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('6/7');
   expect(await download(page, 'Download with scores')).toBe(gradebook.map((row, at) => `${row},${['Week 3', 7, 6, ''][at]}`).join('\n'));
+
+  // A correction of the points and the order keeps the answers, and grading again keeps a grade that was entered by hand.
+  await button(page, 'Assignment').click();
+  await items(page).first().getByRole('textbox', { name: 'Points' }).fill('9');
+  await button(items(page).first(), 'Move down').click();
+  await phone.goto(await shownLink(page));
+  await expect(region(phone, 'Hand in')).toContainText('Your score: 4.5 of 10.');
+  await button(phone, 'Learn').tap();
+  await expect(region(phone, 'Your assignments').getByRole('link')).toHaveCount(1);
+  await button(page, 'Grade').click();
+  await expect(region(page, 'Results').getByRole('row').last()).toContainText('9/10');
+  const withGrade = (grade) => gradebook.map((row, at) => `${row},${['Week 3 (5)', 20, grade, ''][at]}`).join('\n');
+  await page
+    .locator('main input[type="file"]')
+    .setInputFiles({ name: 'again.csv', mimeType: 'text/csv', buffer: Buffer.from(withGrade('EX')) });
+  await expect(region(page, 'To check')).toContainText('has “EX”, and the result gives 18');
+  expect(await download(page, 'Download with scores')).toBe(withGrade('EX'));
+  await page.getByRole('checkbox', { name: 'Replace this grade' }).check();
+  await page.getByRole('textbox', { name: 'Out of' }).fill('100');
+  expect(await download(page, 'Download with scores')).toBe(withGrade(90));
 });
 
 test('the grid, the stage, the cards and the text edit one draft with one undo, and its assignment prints', async ({ page }) => {
