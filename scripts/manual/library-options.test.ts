@@ -26,6 +26,7 @@ const DOCUMENTED = [
   ),
   ...HEARTBEAT_WAYS.map((way) => ['heartbeats', way]),
   ['algorithm', 'paper'],
+  ['electionSpread', '0'],
   ['membership', 'paper'],
   ['brokenRules', 'M01 M06'],
   ['regions', 'a on 1 2 3 | m on 2 3 4'],

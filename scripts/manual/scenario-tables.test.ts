@@ -20,6 +20,7 @@ const DIFFERENCES = 'docs/etcd-vs-paper.md';
 const SAMPLE_ARGUMENTS: Readonly<Record<string, string>> = {
   COMMAND: 'crash 1',
   CONDITION: 'safe',
+  EXPRESSION: 'time - 1',
   FILE: 'wal/0000000000000000-0000000000000000.wal 8 "AAAA"',
   KEY: 'x',
   KIND: 'append',
@@ -109,7 +110,7 @@ test('the tables list every moment and action, and every documented form is acce
 
 test('the tables list every key of a file', () => {
   const keys = [...codeIn(SCENARIOS, 'Key'), ...codeIn(LESSONS, 'Key')];
-  expect(keys.toSorted()).toEqual(sortedSet([...Object.keys(SETTINGS), 'cluster', 'logs', 'steps', 'zh']));
+  expect(keys.toSorted()).toEqual(sortedSet([...Object.keys(SETTINGS), 'cluster', 'logs', 'steps', 'zh', 'runs', 'compare']));
   expect(rowsOf(LESSONS, 'Key').find(([key]) => key?.text === 'hide')?.[1]?.code).toEqual(HIDDEN);
 });
 
@@ -122,7 +123,9 @@ test('the tables list every name, function and field of expressions, every prope
 });
 
 test('the tables list every option with its default', () => {
-  expect(codeIn(SCENARIOS, 'Option').toSorted()).toEqual(sortedSet([...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership']));
+  expect(codeIn(SCENARIOS, 'Option').toSorted()).toEqual(
+    sortedSet([...Object.keys(DEFAULT_SETUP), 'algorithm', 'electionSpread', 'membership']),
+  );
   const clusterOf = (lines: readonly string[]): unknown => {
     const result = readOptions(lines);
     return result.ok ? result.file.cluster : result.problems;
@@ -131,6 +134,7 @@ test('the tables list every option with its default', () => {
     const name = option?.text ?? '';
     const context = name === 'epochs' || name === 'leaderMissing' ? ['regions: a on 1 2 3'] : [];
     if (value?.text === 'none') expect(clusterOf([]), name).toHaveProperty(name, []);
+    else if (value?.text === 'as electionTick') expect(clusterOf([]), name).not.toHaveProperty(name);
     else expect(clusterOf([...context, `${name}: ${value?.text}`]), name).toEqual(clusterOf(context));
   }
 });

@@ -20,7 +20,7 @@ type WrittenOptions = {
 /** Converts written values. A malformed one is left as it is, for validation to reject. */
 function parseOptions({ algorithm = 'etcd', membership = 'etcd', ...options }: WrittenOptions): Partial<ClusterSetup> {
   const entries = Object.entries(options).map(([name, value]) => {
-    if (!Object.hasOwn(NEW_CLUSTER, name)) throw new RangeError(`Unknown cluster option "${name}".`);
+    if (!Object.hasOwn(NEW_CLUSTER, name) && name !== 'electionSpread') throw new RangeError(`Unknown cluster option "${name}".`);
     return [name, typeof value === 'string' ? (optionOf(name as keyof ClusterSetup, value) ?? value) : value];
   });
   // A setup stands for etcd's algorithm by having none.

@@ -1,25 +1,37 @@
 /** `flotilla/scenario`: reads and runs scenario files; see docs/library.md. */
 import {
+  type ExperimentResult,
   encodeLink,
   type FileProblem,
   type FileRun,
   type RunTrouble,
   runScenario as replay,
   runScenarioFile as runFile,
+  runTrials,
   type Scenario,
   type ScenarioFile,
+  summarize,
+  trialCount,
+  withRuns,
 } from '#scenario';
 import type { Frame } from '#sim';
 import { fileProblemText, fileTroubleText } from '#view/export';
 import { EN } from '#view/text';
 import { runOptionsFor } from './run-options.ts';
 
-export type { Expectation, FileProblem, FileRun, ReadScenarioFile, RunTrouble, Scenario, ScenarioFile } from '#scenario';
+export type { Expectation, ExperimentResult, FileProblem, FileRun, ReadScenarioFile, RunTrouble, Scenario, ScenarioFile } from '#scenario';
 export { readScenarioFile } from '#scenario';
 
 /** Runs a file to its last step. A failed expectation is reported in `expectations`, and a step that cannot be taken in `trouble`. */
 export function runScenarioFile(file: ScenarioFile): FileRun {
   return runFile(file, runOptionsFor(file.cluster));
+}
+
+/** Runs every variant of a file with a `measure` step, on this thread. Throws a RangeError for another file, or for invalid `runs`. */
+export function runExperiment(file: ScenarioFile, { runs }: { readonly runs?: number } = {}): ExperimentResult {
+  const sized = withRuns(file, runs);
+  const options = sized.experiment.variants.map(({ cluster }) => runOptionsFor(cluster));
+  return summarize(sized, runTrials(sized, options, 0, trialCount(sized)));
 }
 
 /** Replays a scenario up to frame `upTo` (default: its last command). It ends earlier if no event is pending. */

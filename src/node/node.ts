@@ -177,7 +177,8 @@ export class Node {
       disableProposalForwarding: config.disableProposalForwarding,
       stepDownOnRemoval: config.stepDownOnRemoval,
       membership: config.membership ?? 'etcd',
-      random: (n) => random.below(n),
+      // The core draws only election timeouts, and passes `electionTick` as their range.
+      random: (range) => random.below(Math.max(1, config.electionSpread ?? range)),
       report: (fact) => this.out.facts.push(fact),
       rules: this.rules,
     });

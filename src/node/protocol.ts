@@ -40,6 +40,8 @@ export interface NodeConfig extends MultiRaftConfig {
   /** The founding membership (etcd's initial-cluster): the configuration at index 0, before any entry. */
   readonly initial: ConfState;
   readonly electionTick: number;
+  /** The width of the range of election timeouts. Absent: `electionTick`. */
+  readonly electionSpread?: number;
   readonly heartbeatTick: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;

@@ -35,8 +35,8 @@ export function checkLiveness(run: DrivenRun, chance: Random): Liveness {
   const core = chooseCore(run.head, chance);
   if (core === undefined) return { outcome: 'unrecoverable' };
   heal(run, core);
-  const { electionTick, tick } = run.cluster;
-  const timeout = 2 * electionTick * tick;
+  const { electionTick, electionSpread = electionTick, tick } = run.cluster;
+  const timeout = (electionTick + electionSpread) * tick;
   const within = (timeouts: number, holds: () => boolean) => until(run, timeouts * timeout, core, holds);
   const stuck = (missing: 'leader' | 'commit' | 'convergence'): Liveness =>
     isDeadlocked(run.head, core) || isLedByStranger(run) || isLedByUnheard(run.head, core)

@@ -237,6 +237,7 @@ const cluster = v.pipe(
     learners: whole(0, LIMITS.machines),
     tick: whole(100, 1_000_000),
     electionTick: ticks,
+    electionSpread: v.exactOptional(whole(0, 100_000)),
     heartbeatTick: ticks,
     preVote: flag,
     checkQuorum: flag,
@@ -341,7 +342,7 @@ export function toCompact(scenario: Scenario): Compact {
 export function fromCompact(raw: unknown): Decoded<Scenario> {
   const top = v.safeParse(head, raw);
   if (!top.success) return problem('wrong-shape', whereOf(top.issues, ''));
-  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership', 'code', 'electionTimer', 'given'];
+  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership', 'code', 'electionTimer', 'electionSpread', 'given'];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
   const setup = v.safeParse(cluster, { ...DEFAULT_SETUP, ...top.output.c });

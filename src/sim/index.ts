@@ -76,4 +76,5 @@ export {
 } from './setup.ts';
 export type { SimEvent, SimulationOptions, Upcoming, World } from './simulation.ts';
 export { Simulation } from './simulation.ts';
+export { STREAM, stream } from './streams.ts';
 export { prepareWorld, worldOf } from './world.ts';

@@ -19,6 +19,8 @@ export interface ClusterSetup {
   /** Microseconds of one Raft tick. */
   readonly tick: number;
   readonly electionTick: number;
+  /** The width of the range of election timeouts, in ticks; 0 means no randomness. Absent: `electionTick`. */
+  readonly electionSpread?: number;
   readonly heartbeatTick: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
@@ -293,6 +295,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     id,
     initial: foundingConf(setup),
     electionTick: setup.electionTick,
+    ...(setup.electionSpread !== undefined && { electionSpread: setup.electionSpread }),
     heartbeatTick: setup.heartbeatTick,
     preVote: setup.preVote,
     checkQuorum: setup.checkQuorum,

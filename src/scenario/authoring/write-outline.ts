@@ -2,7 +2,8 @@
 import type { ClusterSetup, GivenLogs } from '#sim';
 import { writeOption } from '../file/cluster.ts';
 import { freeText, viewWords } from '../file/print.ts';
-import { colonIn, readScenarioFile } from '../file/read.ts';
+import { readScenarioFile } from '../file/read.ts';
+import { colonIn } from '../file/source-line.ts';
 import { tidyLine } from '../file/tidy.ts';
 import { printLogs } from '../given/rows.ts';
 import { plainOf } from '../plain-text.ts';

@@ -5,7 +5,18 @@
  * neither fail nor do anything but look. No names but those of names.ts; limits on length and depth.
  */
 import type { Frame } from '#sim';
-import { type ExpressionProblem, ExpressionTrouble, FIELDS, FUNCTIONS, type Kind, NAMES, NOBODY, type Part, type Who } from './names.ts';
+import {
+  type DefinedNames,
+  type ExpressionProblem,
+  ExpressionTrouble,
+  FIELDS,
+  FUNCTIONS,
+  type Kind,
+  NAMES,
+  NOBODY,
+  type Part,
+  type Who,
+} from './names.ts';
 import { type Token, tokensOf } from './tokens.ts';
 
 /** UTF-16 units: a line that a person writes by hand. */
@@ -25,16 +36,25 @@ export type Condition =
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
 /** `names`: words that stand for nodes, where the condition is a part of something that has given them. */
-export function readExpression(text: string, names: ReadonlySet<string> = new Set()): Condition {
+export function readExpression(text: string, names: DefinedNames = new Set()): Condition {
   if (text.length > EXPRESSION_LENGTH) return { ok: false, problem: { code: 'too-long', at: EXPRESSION_LENGTH + 1, found: '' } };
   try {
     const parser = new Parser(tokensOf(text), names);
-    const { value } = parser.whole();
+    const { value } = parser.whole('condition');
     return { ok: true, holds: (frame, who = NOBODY) => value(frame, who) === true, doubt: parser.doubt, nodes: parser.nodes };
   } catch (error) {
     if (error instanceof ExpressionTrouble) return { ok: false, problem: error.problem };
     throw error;
   }
+}
+
+/** Parses an expression whose value is a number, and lists the nodes that it names by number. Throws an ExpressionTrouble. */
+export function parseNumber(text: string, names: DefinedNames): Part & { readonly nodes: readonly number[] } {
+  if (text.length > EXPRESSION_LENGTH) throw new ExpressionTrouble({ code: 'too-long', at: EXPRESSION_LENGTH + 1, found: '' });
+  const parser = new Parser(tokensOf(text), names);
+  const part = parser.whole('number');
+  if (parser.doubt !== undefined) throw new ExpressionTrouble(parser.doubt);
+  return { ...part, nodes: parser.nodes };
 }
 
 /** How tightly each sign between two parts binds; a higher one first. */
@@ -69,21 +89,21 @@ const NUMBERS: Record<string, Calculate> = {
 
 class Parser {
   readonly #tokens: readonly Token[];
-  readonly #names: ReadonlySet<string>;
+  readonly #names: DefinedNames;
   #next = 0;
   #depth = 0;
   /** The first word that does not exist. */
   doubt: ExpressionProblem | undefined;
   readonly nodes: number[] = [];
 
-  constructor(tokens: readonly Token[], names: ReadonlySet<string>) {
+  constructor(tokens: readonly Token[], names: DefinedNames) {
     this.#tokens = tokens;
     this.#names = names;
   }
 
-  whole(): Part {
+  whole(kind: Kind): Part {
     if (this.#peek().type === 'end') this.#fail('empty');
-    const part = this.#needs('condition', () => this.#part(0));
+    const part = this.#needs(kind, () => this.#part(0));
     if (this.#peek().type !== 'end') this.#fail('unexpected');
     return part;
   }
@@ -158,6 +178,8 @@ class Parser {
     if (name.text === 'nodes') return this.#node();
     if (Object.hasOwn(FUNCTIONS, name.text)) return this.#call(name);
     if (Object.hasOwn(NAMES, name.text)) return NAMES[name.text] as Part;
+    if (this.#names.numbers?.has(name.text) || this.#names.literals?.has(name.text))
+      return { kind: 'number', value: (_frame, who) => who(name.text) };
     if (this.#names.has(name.text)) return { kind: 'number', value: (_frame, who) => who(name.text), isNode: true };
     return this.#failAt(name, 'unknown-name');
   }

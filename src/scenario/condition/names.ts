@@ -10,6 +10,9 @@ export type Value = number | boolean | string;
 export type Who = (name: string) => NodeId;
 export const NOBODY: Who = () => NONE;
 
+/** The names that a file has defined. They stand for nodes, except for those in `numbers`. Those in `literals` may be either. */
+export type DefinedNames = ReadonlySet<string> & { readonly numbers?: ReadonlySet<string>; readonly literals?: ReadonlySet<string> };
+
 /** A piece of a condition that has been read. */
 export interface Part {
   readonly kind: Kind;

@@ -134,7 +134,10 @@ const TIMES = new Set([
   'leaderMissing',
 ]);
 
-interface Written {
+/** A value of each option, which tells its type. */
+const SAMPLE_SETUP: ClusterSetup = { ...DEFAULT_SETUP, electionSpread: DEFAULT_SETUP.electionTick };
+
+export interface Written {
   readonly number: number;
   readonly at: number;
   readonly value: string;
@@ -157,10 +160,10 @@ export function readOptions(written: ReadonlyMap<string, Written>, recorded: boo
       if (value.toLowerCase() === 'paper') given[key] = 'paper';
       continue;
     }
-    if (!Object.hasOwn(DEFAULT_SETUP, key))
+    if (!Object.hasOwn(SAMPLE_SETUP, key))
       throw new FileTrouble('unknown-option', 1, key, {
         onLine: number,
-        meant: meantBy(key, [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership']),
+        meant: meantBy(key, [...Object.keys(SAMPLE_SETUP), 'algorithm', 'membership']),
       });
     const read = optionOf(key as keyof ClusterSetup, value);
     if (read === undefined) throw notOfItsKind(key as keyof ClusterSetup, at, number);
@@ -186,7 +189,7 @@ export function readOptions(written: ReadonlyMap<string, Written>, recorded: boo
 
 /** What can stand there: a switch, a time, a number, or several. */
 function notOfItsKind(key: keyof ClusterSetup, at: number, line: number): FileTrouble {
-  const standard = DEFAULT_SETUP[key];
+  const standard = SAMPLE_SETUP[key];
   if (typeof standard === 'boolean') return new FileTrouble('expected', at, 'on / off', { onLine: line });
   if (TIMES.has(key)) return new FileTrouble('bad-time', at, writeTime(LIMITS.micros), { onLine: line });
   const isPerMille = key === 'loss' || key === 'duplicate';
@@ -197,7 +200,7 @@ function notOfItsKind(key: keyof ClusterSetup, at: number, line: number): FileTr
 
 /** Parses the text of an option's value. Returns undefined if it is malformed; its range is not checked. */
 export function optionOf(key: keyof ClusterSetup, text: string): unknown {
-  const standard = DEFAULT_SETUP[key];
+  const standard = SAMPLE_SETUP[key];
   if (typeof standard === 'boolean') return { on: true, off: false, true: true, false: false }[text];
   if (typeof standard === 'number') {
     const micros = TIMES.has(key) ? microsOf(text) : undefined;

@@ -384,7 +384,7 @@ const VERBS: Record<Verb, Reader> = { ...CLIENT, ...MACHINES, ...OPERATOR, ...NE
 export const FILE_VERBS: readonly string[] = Object.keys(VERBS);
 
 /** The other words with which a step may begin, for suggestions. */
-const STEP_WORDS = 'when unless after past expect let beat scene view region ask choice'.split(' ');
+const STEP_WORDS = 'when unless after past expect let measure beat scene view region ask choice'.split(' ');
 
 /** The whole line is one command. */
 export function readCommand(line: LineReader): Making {

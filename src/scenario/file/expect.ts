@@ -7,9 +7,11 @@ import { NONE } from '#raft';
 import type { Frame, NodeView, PropertyName, Role } from '#sim';
 import { type ClusterSetup, GIVEN_LIMITS, LIMITS, leaderOf, nodeOf, ROLES, roleOf } from '#sim';
 import { readExpression } from '../condition/expression.ts';
+import { EXPRESSION_WORDS, type ExpressionProblem } from '../condition/names.ts';
 import { ClaimChecker, type ClaimResult, type LogsClaim } from '../given/claims.ts';
 import { allAgree, establishedLeader, isFollowedWithoutEntry } from './leaders.ts';
 import { LineReader, type NodeRef } from './line.ts';
+import { meantBy } from './meant.ts';
 import { FileTrouble } from './problem.ts';
 
 /** Who a name stands for at the moment of asking; 0 = nobody. */
@@ -193,7 +195,7 @@ export function readClaim(text: string, at: number, names: ReadonlySet<string>):
     return (frame, who) => {
       // Resolving a node that does not exist is an error, also in a branch that is not evaluated.
       for (const id of condition.nodes) who({ type: 'id', id });
-      return condition.holds(frame, (name) => who({ type: 'name', name }));
+      return condition.holds(frame, (name) => who({ type: 'name', name, asNumber: true }));
     };
   }
   const [, first = '', next = ''] = /^\s*([a-z]+)\s*(.?)/.exec(text) ?? [];
@@ -204,6 +206,12 @@ export function readClaim(text: string, at: number, names: ReadonlySet<string>):
     line.end();
     if (claim !== undefined) return claim;
   }
-  const { problem } = condition;
-  throw new FileTrouble('condition', at + problem.at - 1, problem.found, { condition: problem });
+  throw expressionError(condition.problem, at, condition.problem.at === 1 ? [...names, ...FILE_CLAIMS] : [...names]);
+}
+
+/** Returns the error for an expression at column `at`. `words` may have been meant, in addition to the built-in names. */
+export function expressionError(problem: ExpressionProblem, at: number, words: readonly string[]): FileTrouble {
+  const known = new Set([...words, ...EXPRESSION_WORDS.names, ...EXPRESSION_WORDS.functions]);
+  const meant = problem.code === 'unknown-name' ? meantBy(problem.found, [...known]) : undefined;
+  return new FileTrouble('condition', at + problem.at - 1, problem.found, { condition: problem, meant });
 }

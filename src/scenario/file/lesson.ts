@@ -22,6 +22,7 @@
  */
 import type { NodeId } from '#raft';
 import { type ClusterSetup, entryAt, type Frame, type FrameNumber, isSplitVote, lastIdOf, type VirtualTime } from '#sim';
+import type { DefinedNames } from '../condition/names.ts';
 import { isPlain } from '../plain-text.ts';
 import { type Claim, readClaim, type WhoIs } from './expect.ts';
 import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
@@ -129,10 +130,11 @@ export function readInside(text: string, at: number): { readonly step: InsideRef
 }
 
 /** After `ask`. */
-export function readAsk(text: string, at: number, names: ReadonlySet<string>, choices: readonly FileChoice[]): Ask {
+export function readAsk(text: string, at: number, names: DefinedNames, choices: readonly FileChoice[]): Ask {
   const { said, rest, restAt } = quotedIn(text, at, LONGEST.ask);
   if (rest !== '' && !rest.startsWith(':')) throw new FileTrouble('expected', restAt, ':');
-  const node = rest === '' ? undefined : readClaim(rest.slice(1), restAt + 1, new Set([...names, ASKED_NODE]));
+  const numbers = new Set([...(names.numbers ?? [])].filter((name) => name !== ASKED_NODE));
+  const node = rest === '' ? undefined : readClaim(rest.slice(1), restAt + 1, Object.assign(new Set([...names, ASKED_NODE]), { numbers }));
   return { type: 'ask', question: said, node, condition: rest.slice(1).trim(), choices };
 }
 

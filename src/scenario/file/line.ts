@@ -1,8 +1,10 @@
 /** One line of a scenario file in words: what each reader of a command or a claim takes from it, in order. */
 import type { NodeId } from '#raft';
 import { LIMITS, type VirtualTime } from '#sim';
+import type { DefinedNames } from '../condition/names.ts';
 import { piecesOf } from '../condition/pieces.ts';
 import { isPlain } from '../plain-text.ts';
+import { meantBy } from './meant.ts';
 import { FileTrouble } from './problem.ts';
 
 export interface Word {
@@ -21,7 +23,8 @@ export type NodeRef =
   | { readonly type: 'follower'; readonly place: number }
   /** The node after that one by number; after the last comes the first. */
   | { readonly type: 'next'; readonly of: NodeRef }
-  | { readonly type: 'name'; readonly name: string };
+  /** `asNumber`: an expression reads the name, so its value need not be a node. */
+  | { readonly type: 'name'; readonly name: string; readonly asNumber?: true };
 
 /** Text in quotes, a sign, or a word. */
 const PIECE = /\s*(?:("(?:[^"\\]|\\.)*")|(<->|->|[|=])|((?:[^\s"|=<>#-]|-(?!>))+))/y;
@@ -37,11 +40,13 @@ export class LineReader {
   /** Column after the last word. */
   readonly #end: number;
   readonly #words: readonly Word[];
-  readonly #names: ReadonlySet<string>;
+  readonly #names: DefinedNames;
   #next = 0;
+  /** The optional keywords that were looked for, each with the last word that stood in its place. */
+  readonly #missed = new Map<string, Word | undefined>();
 
   /** `at`: the column at which `text` begins; `names`: given to nodes by lines before. */
-  constructor(text: string, at: number, names: ReadonlySet<string>) {
+  constructor(text: string, at: number, names: DefinedNames) {
     this.#words = wordsOf(text, at);
     this.#end = at + text.trimEnd().length;
     this.#names = names;
@@ -79,6 +84,7 @@ export class LineReader {
   /** True, and read, if it is the next word. */
   has(wanted: string): boolean {
     const word = this.peek();
+    this.#missed.set(wanted, word);
     if (word === undefined || word.quoted || word.text !== wanted) return false;
     this.#next += 1;
     return true;
@@ -120,8 +126,19 @@ export class LineReader {
     if (word.text.startsWith('follower')) return { type: 'follower', place: placeOf(place, word.at) };
     if (word.text === 'leader') return { type: 'leader' };
     if (/^\d+$/.test(word.text)) return { type: 'id', id: placeOf(word.text, word.at) };
-    if (!this.#names.has(word.text)) throw new FileTrouble(NAME.test(word.text) ? 'unknown-name' : 'bad-node', word.at, word.text);
+    if (!this.#names.has(word.text)) throw this.#unknownNode(word);
+    if (this.#names.numbers?.has(word.text)) throw new FileTrouble('number-as-node', word.at, word.text);
     return { type: 'name', name: word.text };
+  }
+
+  /** Suggests a keyword or a name that is allowed here. Only a word that resembles none is taken for a missing `let`. */
+  #unknownNode(word: Word): FileTrouble {
+    const { text, at } = word;
+    const keywords = [...this.#missed].flatMap(([keyword, found]) => (found === word ? [keyword] : []));
+    const meant = meantBy(text, [...keywords, 'leader', 'follower', ...this.#names]);
+    if (meant !== undefined) return new FileTrouble('unknown-word', at, text, { meant });
+    const isName = NAME.test(text) && !OWN.has(meantBy(text, [...OWN]) ?? text);
+    return new FileTrouble(isName ? 'unknown-name' : 'bad-node', at, text);
   }
 
   /** A name that the file gives. */

@@ -26,6 +26,16 @@ export type FileProblemCode =
   | 'bad-time'
   | 'bad-node'
   | 'unknown-name'
+  /** A word that resembles a keyword or a defined name, which is in `meant`. */
+  | 'unknown-word'
+  | 'number-as-node'
+  /** A random wait ends before it starts. */
+  | 'bad-range'
+  /** In an experiment. `found` is the key, the step or the limit. */
+  | 'no-measure'
+  | 'not-in-experiment'
+  | 'too-many-variants'
+  | 'too-many-measures'
   | 'bad-name'
   | 'bad-text'
   | 'unknown-property'

@@ -27,7 +27,9 @@ import { isPlain } from '../plain-text.ts';
 import { isViewAvailable, type StageView, type ViewName } from '../stage-view.ts';
 import { type Chapter, type Header, readHeader, readOptions, SETTINGS } from './cluster.ts';
 import { type Making, readCommand } from './command.ts';
+import { type Definition, Definitions } from './definitions.ts';
 import { type Claim, readClaim } from './expect.ts';
+import { type Experiment, ExperimentBlock } from './experiment-block.ts';
 import {
   type Ask,
   addGoalPart,
@@ -45,25 +47,25 @@ import { LogsBlock } from './logs-block.ts';
 import { meantBy } from './meant.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
 import { type FileRecording, withRecordedProgram } from './recording.ts';
-import { tidyLine } from './tidy.ts';
+import { colonIn, keyOf, type Line, lineOf } from './source-line.ts';
 import { readViewStep, type ViewStep } from './view.ts';
 
 /** UTF-16 units: 2,000 acts and their notes fit well; a disk loaded into the run may not. */
 export const FILE_LIMIT = 262_144;
 /** A list longer than this helps nobody. */
 const PROBLEMS_TOLD = 50;
-const TOP_LEVEL_KEYS: readonly string[] = [...Object.keys(SETTINGS), 'cluster', 'logs', 'steps', 'zh'];
+const TOP_LEVEL_KEYS: readonly string[] = [...Object.keys(SETTINGS), 'cluster', 'logs', 'steps', 'zh', 'runs', 'compare'];
 
 export type Moment =
   | { readonly type: 'now' }
   | { readonly type: 'at'; readonly time: VirtualTime }
-  /** So long after the step before. */
-  | { readonly type: 'after'; readonly micros: VirtualTime }
+  /** So long after the step before. With `upTo`, a uniformly random time between the two. */
+  | { readonly type: 'after'; readonly micros: VirtualTime; readonly upTo?: VirtualTime }
   /** After the first frame that is at least so long after the step before. */
   | { readonly type: 'past'; readonly micros: VirtualTime }
   /** After that frame; at that time, if it is given. */
   | { readonly type: 'step'; readonly frame: FrameNumber; readonly at: VirtualTime | undefined }
-  | { readonly type: 'when'; readonly claim: Claim }
+  | { readonly type: 'when'; readonly claim: Claim; readonly within?: VirtualTime }
   /** Only if it does not come true in frames that are less than so long after the step before. */
   | { readonly type: 'unless'; readonly claim: Claim; readonly micros: VirtualTime };
 
@@ -76,7 +78,7 @@ export type Action =
   | { readonly type: 'expect'; readonly claim: Claim; readonly by: VirtualTime | undefined; readonly relative: boolean }
   /** `inside`: a scene of a lesson, where people look into the node. */
   | { readonly type: 'beat'; readonly name: string; readonly note: string; readonly inside?: InsideRef }
-  | { readonly type: 'let'; readonly name: string; readonly node: NodeRef }
+  | Definition
   | Ask
   | ViewStep
   /** The next command is the learner's to give. */
@@ -113,6 +115,8 @@ export interface ScenarioFile {
   readonly steps: readonly FileStep[];
   /** The run of a changed or a user's program, which the steps must follow. */
   readonly recording?: FileRecording;
+  /** Present if the file has a `measure` step. `cluster` is then that of the first variant. */
+  readonly experiment?: Experiment;
   /** What stands in the library's list. */
   readonly title: string;
   readonly summary: string;
@@ -131,14 +135,7 @@ export type ReadScenarioFile =
 /** A text, and what is said with it. */
 export type Said = readonly [text: string, more: string];
 
-type Part = 'cluster' | 'logs' | 'steps' | 'zh' | 'reached' | undefined;
-
-/** A line without its comment, and where its text begins. */
-interface Line {
-  readonly number: number;
-  readonly text: string;
-  readonly at: number;
-}
+type Part = 'cluster' | 'logs' | 'steps' | 'zh' | 'reached' | 'compare' | undefined;
 
 /** Returns the file or its problems, and never throws. Bytes, such as a Buffer, are read as UTF-8. */
 export function readScenarioFile(content: string | Uint8Array): ReadScenarioFile {
@@ -170,7 +167,9 @@ class FileReader {
   #beats = 0;
   /** The question that is open, with its line: the next beat answers it. */
   #asked: { readonly ask: Ask; readonly choices: FileChoice[]; readonly line: Line } | undefined;
-  readonly #names = new Set<string>();
+  readonly #definitions = new Definitions();
+  readonly #names = this.#definitions.names;
+  readonly #experiment = new ExperimentBlock();
   readonly #seen = new Set<string>();
   /** Every view that the file names. They are checked once the cluster is known. */
   readonly #views: { readonly name: ViewName; readonly line: Line }[] = [];
@@ -192,6 +191,7 @@ class FileReader {
         if (isTopLevel) part = this.#heading(line);
         else if (part === 'cluster') this.#option(line);
         else if (part === 'logs') this.#row(line, raw);
+        else if (part === 'compare') this.#experiment.addVariant(line, raw);
         else if (part === 'steps') this.#step(line);
         else if (part === 'zh') this.#translation(line);
         else if (part === 'reached') this.#goalPart(line);
@@ -203,14 +203,25 @@ class FileReader {
     const goal = this.#header.course?.reached;
     if (goal?.parts.length === 0 && this.#problems.length === 0) this.#tell(goal.line, new FileTrouble('expected', 1, '"…" if …: …'));
     const recorded = this.#steps.some(({ moment, action }) => moment.type === 'step' && action.type === 'command');
-    const cluster = this.#withLogs(this.#try(1, () => readOptions(this.#options, recorded || this.#header.chapter !== undefined)));
+    const variants = this.#experiment.variants(this.#options, this.#problems, (options) =>
+      this.#withLogs(
+        this.#try(1, () => readOptions(options, recorded || this.#header.chapter !== undefined)),
+        options.has('voters'),
+      ),
+    );
+    const cluster = variants[0]?.cluster;
+    const experiment =
+      this.#problems.length > 0 ? undefined : this.#try(1, () => this.#experiment.finish(variants, this.#steps, this.#header));
     if (cluster !== undefined) this.#checkViews(cluster);
     if (this.#problems.length === 0) this.#problems.push(...lessonProblems(this.#header.course ?? {}, this.#steps));
     if (this.#header.title !== undefined) this.#header.name ??= this.#header.title;
     if (this.#header.name === undefined && this.#problems.length === 0) this.#tell(1, new FileTrouble('missing', 1, 'scenario'));
     if (this.#problems.length > 0 || cluster === undefined) return { ok: false, problems: this.#problems.sort((a, b) => a.line - b.line) };
     const { name = '', seed = 1, show, view, title = name, summary = '', chapter, course = {}, recording } = this.#header;
-    const run = recording === undefined ? { cluster } : { cluster: withRecordedProgram(cluster, recording), recording };
+    const run =
+      recording === undefined
+        ? { cluster, ...(experiment && { experiment }) }
+        : { cluster: withRecordedProgram(cluster, recording), recording };
     return {
       ok: true,
       file: { name, seed, ...run, show, ...(view && { view }), steps: this.#steps, title, summary, chapter, course, zh: this.#zh },
@@ -222,8 +233,8 @@ class FileReader {
     this.#logs?.add({ text: raw.slice(at - 1, at - 1 + text.length), line: number, at });
   }
 
-  #withLogs(cluster: ClusterSetup | undefined): ClusterSetup | undefined {
-    const result = cluster && (this.#logs?.applyTo(cluster, this.#options.has('voters')) ?? cluster);
+  #withLogs(cluster: ClusterSetup | undefined, namesVoters: boolean): ClusterSetup | undefined {
+    const result = cluster && (this.#logs?.applyTo(cluster, namesVoters) ?? cluster);
     if (result === undefined || 'voters' in result) return result;
     this.#problems.push(...result);
     return undefined;
@@ -261,6 +272,7 @@ class FileReader {
     this.#seen.add(key);
     if (key === 'logs') this.#logs = new LogsBlock(line.number);
     else for (const name of this.#logs?.names() ?? []) this.#names.add(name);
+    if (key === 'runs' || key === 'compare') return this.#experiment.readHeading(line);
     if (key !== 'cluster' && key !== 'logs' && key !== 'steps' && key !== 'zh') {
       if (!Object.hasOwn(SETTINGS, key)) throw new FileTrouble('unknown-key', line.at, key, { meant: meantBy(key, TOP_LEVEL_KEYS) });
       readHeader(this.#header, key, value, at, line.number);
@@ -323,9 +335,12 @@ class FileReader {
     const rest = { ...line, text: after.trim(), at: line.at + colon + 1 + after.length - after.trimStart().length };
     const words = line.text.slice(first.length, colon);
     const at = line.at + first.length;
-    if (first === 'when') return { moment: { type: 'when', claim: this.#claim(words, at) }, rest };
+    const [, claim = words, time = ''] = /^(.*)\swithin\s+([^\s"]+)\s*$/.exec(words) ?? [];
+    if (first === 'when') {
+      const limit = /^\d/.test(time) && { within: timeOf(time, at + words.lastIndexOf(time)) };
+      return { moment: { type: 'when', claim: this.#claim(limit ? claim : words, at), ...limit }, rest };
+    }
     if (first === 'unless') {
-      const [, claim = words, time = ''] = /^(.*)\swithin\s+(\S+)\s*$/.exec(words) ?? [];
       if (time === '') throw new FileTrouble('expected', line.at + colon, 'within 60ms');
       return { moment: { type: 'unless', claim: this.#claim(claim, at), micros: timeOf(time, at + words.lastIndexOf(time)) }, rest };
     }
@@ -350,6 +365,7 @@ class FileReader {
     }
     if (first === 'expect') return this.#expectation(line);
     const [more, at] = [line.text.slice(first.length), line.at + first.length];
+    if (first === 'let' || first === 'measure') return this.#definitions.read(first, more, at);
     if (first === 'ask') return this.#question(line, more, at);
     if (first === 'you') return { type: 'you', text: readYou(more, at) };
     const reader = new LineReader(line.text, line.at, this.#names);
@@ -365,14 +381,7 @@ class FileReader {
       const region = reader.whole(1, LIMITS.regions);
       return reader.isDone() ? { type: first, region } : { type: 'command', making: readCommand(reader), region };
     }
-    if (first !== 'let') return { type: 'command', making: readCommand(reader) };
-    reader.take('let');
-    const name = reader.newName();
-    reader.word('=');
-    const node = reader.node();
-    reader.end();
-    this.#names.add(name);
-    return { type: 'let', name, node };
+    return { type: 'command', making: readCommand(reader) };
   }
 
   #question(line: Line, more: string, at: number): Action {
@@ -429,7 +438,13 @@ function timeOf(text: string, at: number): VirtualTime {
 
 function momentOf(word: 'at' | 'after' | 'past' | 'step', line: LineReader): Moment {
   if (word === 'at') return { type: 'at', time: line.time(Number.MAX_SAFE_INTEGER) };
-  if (word === 'after' || word === 'past') return { type: word, micros: line.time() };
+  if (word === 'after' || word === 'past') {
+    const [at, micros] = [line.peek()?.at ?? 1, line.time()];
+    if (word === 'past' || !line.has('to')) return { type: word, micros };
+    const upTo = line.time();
+    if (upTo < micros) throw new FileTrouble('bad-range', at);
+    return { type: word, micros, upTo };
+  }
   const frame = line.whole(0, LIMITS.frames);
   return { type: 'step', frame, at: line.has('at') ? line.time(Number.MAX_SAFE_INTEGER) : undefined };
 }
@@ -457,31 +472,6 @@ function translationOf(line: Line): readonly [string, Said] {
   if (said.length > BOOKMARK_LENGTH + NOTE_LENGTH || !isPlain(said)) throw new FileTrouble('bad-text', at, `${NOTE_LENGTH}`);
   const [text = '', ...more] = said.split(' | ');
   return [unquoted(quoted, line.at), [text, more.join(' | ')]];
-}
-
-function keyOf({ text, at }: Line): { readonly key: string; readonly value: string; readonly at: number } {
-  const colon = text.indexOf(':');
-  if (colon < 0) throw new FileTrouble('expected', at + text.length, ':');
-  const after = text.slice(colon + 1);
-  return { key: text.slice(0, colon).trim(), value: after.trim(), at: at + colon + 1 + after.length - after.trimStart().length };
-}
-
-function lineOf(raw: string, number: number): Line {
-  const text = tidyLine(raw).trimEnd();
-  return { number, text: text.trimStart(), at: text.length - text.trimStart().length + 1 };
-}
-
-/** The first colon outside quotes of either kind. */
-export function colonIn(text: string): number {
-  let quote = '';
-  for (let i = 0; i < text.length; i++) {
-    const sign = text.charAt(i);
-    if (quote === '') {
-      if (sign === ':') return i;
-      if (sign === '"' || sign === "'") quote = sign;
-    } else if (sign === quote) quote = '';
-  }
-  return -1;
 }
 
 function readPoint(reader: LineReader): PointRef {

@@ -9,6 +9,11 @@ import type { PointedPanel } from './read.ts';
 export type RunTroubleCode =
   /** What a step waits for does not come within PATIENCE frames, or never. */
   | 'never-happened'
+  /** The time limit of a `when` step, which is `found`, has passed. */
+  | 'timed-out'
+  /** `found` is the name of a number that is too large, or whose definition was skipped. */
+  | 'overflow'
+  | 'undefined-name'
   /** The moment of a step lies before the step before it. */
   | 'passed'
   /** The world became quiet before that frame. */
@@ -94,7 +99,19 @@ export interface LessonStep extends Beat {
 /** Where a step asks people to look. */
 export type Point = NodeId | 'log' | { readonly link: readonly [NodeId, NodeId] } | { readonly panel: PointedPanel };
 
+export interface Measurement {
+  readonly name: string;
+  readonly value: number;
+  /** False if the run ended before the step. `value` is then the duration up to that end, a lower bound. */
+  readonly isReached: boolean;
+  /** The frame of the last `let` that the measure reads, or 0. */
+  readonly from: FrameNumber;
+  readonly frame: FrameNumber;
+}
+
 export interface FileRun {
+  /** Present if the file is an experiment. */
+  readonly measures?: readonly Measurement[];
   readonly scenario: Scenario;
   readonly expectations: readonly Expectation[];
   readonly warnings: readonly RunWarning[];

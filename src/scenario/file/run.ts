@@ -6,18 +6,34 @@
 import type { NodeId } from '#raft';
 import { NONE } from '#raft';
 import type { Command, Frame, FrameNumber, MessageId, VirtualTime } from '#sim';
-import { LIMITS, LocalRun, leaderOf, needsStartedNode, nodeOf, prepareWorld, type RunOptions, regionFrame } from '#sim';
+import {
+  LIMITS,
+  LocalRun,
+  type LocalRunOptions,
+  leaderOf,
+  needsStartedNode,
+  nodeOf,
+  prepareWorld,
+  type RunOptions,
+  regionFrame,
+  STREAM,
+  stream,
+} from '#sim';
 import type { Act, Scenario } from '../scenario.ts';
 import { fromCompact, toCompact } from '../schema.ts';
 import type { StageView } from '../stage-view.ts';
+import { Bindings } from './bindings.ts';
 import { type Cast, exceedsLegacyChange, type MessageRef } from './command.ts';
+import type { Definition } from './definitions.ts';
 import type { Claim } from './expect.ts';
-import { type Ask, answered, GoalWatch } from './lesson.ts';
-import type { NodeRef } from './line.ts';
+import { findMessage } from './find-message.ts';
+import { answered, GoalWatch } from './lesson.ts';
+import { type NodeRef, writeTime } from './line.ts';
 import { labelName } from './logs-block.ts';
 import type { Action, FileStep, Moment, PointRef, ScenarioFile } from './read.ts';
 import { isRecordedRun } from './recording.ts';
-import type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode, RunWarning } from './run-result.ts';
+import type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunWarning } from './run-result.ts';
+import { type Deferred, giveUp, type OpenQuestion, Trouble } from './run-state.ts';
 import type { ViewStep } from './view.ts';
 import { writeCommand } from './write.ts';
 
@@ -26,47 +42,20 @@ export type * from './run-result.ts';
 /** Frames that a step may wait. */
 const PATIENCE = 20_000;
 
-/** `scene`: the index of the scene that asks it. */
-interface OpenQuestion {
-  readonly ask: Ask;
-  readonly line: number;
-  readonly frame: FrameNumber;
-  readonly scene: number;
-}
-
-/** Work for a given frame, with the names and the region of the step that asked for it. */
-interface Deferred {
-  readonly line: number;
-  readonly frame: FrameNumber;
-  readonly names: Map<string, NodeId>;
-  readonly region: number;
-  readonly work: () => void;
-}
-
-class Trouble extends Error {
-  readonly code: RunTroubleCode;
-  readonly found: string;
-  /** Another line than that of the step. */
-  readonly line: number | undefined;
-
-  constructor(code: RunTroubleCode, found = '', line?: number) {
-    super(code);
-    this.code = code;
-    this.found = found;
-    this.line = line;
-  }
-}
-
-function giveUp(code: RunTroubleCode, found: string): never {
-  throw new Trouble(code, found);
-}
-
 /** @deprecated Regions need no preparation. For etcd, pass the result of `loadRunOptions` to the run. */
 export const preparePlay = ({ cluster }: Pick<Scenario, 'cluster'>): Promise<void> => prepareWorld(cluster);
 
 /** Plays the whole file. Throws if its cluster runs etcd and `options.program` is missing. */
 export function runScenarioFile(file: ScenarioFile, options?: RunOptions): FileRun {
-  const pieces = playScenarioFile(file, options);
+  return playToEnd(playScenarioFile(file, options));
+}
+
+/** Plays one run of an experiment. `frames` has only the last frame, and `scenario` is not validated for a link. */
+export function runWithoutFrames(file: ScenarioFile, options?: RunOptions): FileRun {
+  return playToEnd(new FilePlayer(file, { ...options, forgets: true }).play());
+}
+
+function playToEnd(pieces: Generator<FrameNumber, FileRun>): FileRun {
   for (;;) {
     const { done, value } = pieces.next();
     if (done) return value;
@@ -91,7 +80,7 @@ export const scenarioOfFile = (file: ScenarioFile, options?: RunOptions): Scenar
 
 /** Plays it in pieces: gives the frame that it has come to, and at the end the run. */
 export function playScenarioFile(file: ScenarioFile, options?: RunOptions): Generator<FrameNumber, FileRun> {
-  return new FilePlayer(file, options).play();
+  return new FilePlayer(file, { program: options?.program }).play();
 }
 
 class FilePlayer implements Cast {
@@ -126,11 +115,16 @@ class FilePlayer implements Cast {
   #row: { readonly first: FrameNumber; readonly last: FrameNumber } = { first: 0, last: 0 };
   /** Not before the newest frame. */
   #now: VirtualTime = 0;
+  readonly #bindings = new Bindings();
+  readonly #forgets: boolean;
+  /** The number of random waits so far. Each has a stream of its own. */
+  #waits = 0;
 
-  constructor(file: ScenarioFile, { program }: RunOptions = {}) {
+  constructor(file: ScenarioFile, { program, forgets = false }: LocalRunOptions) {
+    this.#forgets = forgets;
     this.#file = file;
     this.#view = file.view;
-    this.#run = new LocalRun(file.cluster, file.seed, { program });
+    this.#run = new LocalRun(file.cluster, file.seed, { program, forgets });
     for (const [at, { label }] of file.cluster.given?.entries() ?? []) if (label !== undefined) this.#names.set(labelName(label), at + 1);
   }
 
@@ -157,7 +151,7 @@ class FilePlayer implements Cast {
     }
     const { name, seed, cluster, recording } = this.#file;
     const made: Scenario = { version: 1, name, seed, cluster, acts: this.#acts };
-    const checked = fromCompact(toCompact(made));
+    const checked = this.#forgets ? ({ ok: true, value: made } as const) : fromCompact(toCompact(made));
     if (!checked.ok) trouble ??= { line: 1, code: 'no-run', frame: this.#head.number, found: checked.problem.detail };
     if (recording !== undefined && checked.ok && !isRecordedRun(checked.value, recording))
       trouble ??= { line: recording.line, code: 'not-recorded', frame: this.#head.number, found: `${recording.lastFrame}` };
@@ -166,7 +160,21 @@ class FilePlayer implements Cast {
     const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
     const start = this.#start?.frame;
     const [expectations, warnings, stepFrames] = [this.#expectations, this.#warnings, this.#stepFrames];
-    return { scenario, expectations, warnings, beats, steps: this.#steps, stepFrames, start, trouble, frames: this.#run.frames };
+    const measures = this.#file.experiment && {
+      measures: this.#bindings.finish(this.#file.steps.slice(stepFrames.length), this.#present, this.#find),
+    };
+    return {
+      scenario,
+      expectations,
+      warnings,
+      beats,
+      steps: this.#steps,
+      stepFrames,
+      start,
+      trouble,
+      frames: this.#run.frames,
+      ...measures,
+    };
   }
 
   /** Whether what follows the start of a challenge still solves it, with as many commands as it says. */
@@ -226,6 +234,11 @@ class FilePlayer implements Cast {
     return regionFrame(this.#examined ?? this.#run.head, this.#region);
   }
 
+  /** The newest frame at the current time, which is later after a wait that ended between two events. */
+  get #present(): Frame {
+    return { ...this.#head, time: Math.max(this.#now, this.#head.time) };
+  }
+
   /** The command, as its region sees the cast. */
   #made({ making, region = this.#region }: Action & { type: 'command' }): Command {
     const before = this.#region;
@@ -251,21 +264,16 @@ class FilePlayer implements Cast {
   }
 
   message(ref: MessageRef): MessageId {
-    if (ref.type === 'id') return ref.id;
-    const onWay = this.#head.flights.filter(({ status }) => status !== 'lost');
-    if (ref.type === 'copy') return onWay.find(({ copyOf }) => copyOf !== 0)?.id ?? giveUp('no-message', ref.type);
-    const [from, to] = [ref.from && this.node(ref.from), ref.to && this.node(ref.to)];
-    const found = onWay.find(
-      ({ message }) =>
-        message.type === ref.kind && (from === undefined || message.from === from) && (to === undefined || message.to === to),
-    );
-    return found?.id ?? giveUp('no-message', ref.kind);
+    return findMessage(ref, this.#head, this);
   }
 
   /** 0 = nobody. */
   readonly #find = (ref: NodeRef): NodeId => {
     if (ref.type === 'id') return this.#existing(ref.id);
-    if (ref.type === 'name') return this.#names.get(ref.name) ?? NONE;
+    if (ref.type === 'name') {
+      const value = this.#names.get(ref.name) ?? NONE;
+      return ref.asNumber || value === NONE ? value : this.#existing(value);
+    }
     const { nodes } = this.#head;
     if (ref.type === 'next') {
       const one = this.#find(ref.of);
@@ -329,8 +337,9 @@ class FilePlayer implements Cast {
         this.#region = action.region;
         return;
       case 'let':
-        this.#names.set(action.name, this.node(action.node));
-        return;
+      case 'let-number':
+      case 'measure':
+        return this.#define(action);
       case 'beat':
         return this.#scene(action, line);
       case 'wait':
@@ -355,6 +364,14 @@ class FilePlayer implements Cast {
         this.#expectations.push({ line, text, ok, frame: this.#head.number, time: this.#now, ...(reason && { reason }) });
       }
     }
+  }
+
+  #define(action: Definition): void {
+    if (action.type === 'measure') return this.#bindings.measure(action, this.#present, this.#find);
+    if (action.type !== 'let') this.#names.set(action.name, this.#bindings.evaluate(action, this.#present, this.#find));
+    // In an experiment, `let n = 10` may name a number, so the node is checked where it is used.
+    else this.#names.set(action.name, this.#file.experiment && action.node.type === 'id' ? action.node.id : this.node(action.node));
+    this.#bindings.define(action, this.#head.number);
   }
 
   /** A beat at a frame of its own needs no run up to there: what comes later makes it. */
@@ -388,7 +405,9 @@ class FilePlayer implements Cast {
         yield* this.#past(moment.micros, () => false);
         break;
       case 'when':
-        yield* this.#until(moment.claim);
+        if (moment.within === undefined) yield* this.#until(moment.claim);
+        else if (!(yield* this.#comesTrue({ type: 'expect', claim: moment.claim, by: moment.within, relative: true })))
+          giveUp('timed-out', writeTime(moment.within));
         break;
       case 'step':
         if (this.#hasPassed(moment.frame)) throw new Trouble('passed');
@@ -400,12 +419,16 @@ class FilePlayer implements Cast {
         this.#now = Math.max(this.#head.time, moment.at ?? 0);
         return moment.at;
       default: {
-        const time = moment.type === 'at' ? moment.time : this.#now + moment.micros;
+        const time = moment.type === 'at' ? moment.time : this.#now + this.#lengthOf(moment);
         if (time < this.#now) throw new Trouble('passed');
         yield* this.#pass(time, () => false);
       }
     }
     return this.#now > this.#head.time ? this.#now : undefined;
+  }
+
+  #lengthOf({ micros, upTo }: Moment & { type: 'after' }): VirtualTime {
+    return upTo === undefined ? micros : micros + stream(this.#file.seed, STREAM.wait, this.#waits++, 0).below(upTo - micros + 1);
   }
 
   /** Makes the frames up to `frame`, unless they exist. */

@@ -8,10 +8,9 @@ import { FIELDS, FUNCTIONS } from '../condition/names.ts';
 
 /** Names that are not all lower case, by their lower-case form. */
 const SPELLINGS: ReadonlyMap<string, string> = new Map(
-  [...Object.keys(DEFAULT_SETUP), ...Object.keys({ ...FIELDS, ...FUNCTIONS }), ...MESSAGE_TYPES, ...BREAK_IDS].map((name) => [
-    name.toLowerCase(),
-    name,
-  ]),
+  [...Object.keys(DEFAULT_SETUP), 'electionSpread', ...Object.keys({ ...FIELDS, ...FUNCTIONS }), ...MESSAGE_TYPES, ...BREAK_IDS].map(
+    (name) => [name.toLowerCase(), name],
+  ),
 );
 
 /** A string in straight quotes. An unclosed one runs to the end of the line, where its reader reports it. */
@@ -83,6 +82,8 @@ function syntaxAt(folded: string, at: number, context: string): string {
   const word = matchAt(WORD, folded, at)?.[0];
   if (word === undefined) return folded.charAt(at);
   const lower = word.toLowerCase();
+  // `m10` is the id of a broken rule only in that option. Elsewhere it is a name.
+  if (/^m\d/.test(lower) && !context.includes('brokenRules')) return lower;
   // An unknown word in camel case is reported as it was written.
   return SPELLINGS.get(lower) ?? (/[a-z][A-Z]/.test(word) ? word : lower);
 }

@@ -22,12 +22,13 @@ export class Elections extends Monitor {
   private readonly most: number;
   private readonly countsStored: boolean;
 
-  constructor(findings: Finding[], { membership, electionTick }: ClusterSetup) {
+  constructor(findings: Finding[], { membership, electionTick, electionSpread = electionTick }: ClusterSetup) {
     super(findings);
     this.countsStored = membership === 'paper';
     let most = 0;
-    for (let unlikely = 1; unlikely < NEVER_BY_CHANCE; unlikely *= electionTick) most += 1;
-    this.most = most;
+    for (let unlikely = 1; electionSpread > 1 && unlikely < NEVER_BY_CHANCE; unlikely *= electionSpread) most += 1;
+    // A cluster that is configured without randomness always repeats its timeout.
+    this.most = most || Number.POSITIVE_INFINITY;
   }
 
   check({ before, after, input, output, lives }: Observed): void {

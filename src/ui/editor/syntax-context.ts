@@ -9,6 +9,7 @@ export interface Word {
 }
 
 const ACTIONS: HelpTable = { ...ACTION_HELP, ...COMMAND_HELP };
+const OPTIONS = [...Object.keys(NEW_CLUSTER), 'electionSpread'];
 const MOMENT = /^(?:when|after|past|at|step|unless)\s(?:[^":]|"[^"]*")*:\s*/;
 const QUOTED = /"(?:[^"\\]|\\.)*"/g;
 
@@ -39,7 +40,9 @@ export function wordsAt(before: string): readonly Word[] {
       if (line.startsWith('view:')) return wordsOf(VIEW_NAMES);
       return line.startsWith('reached:') ? conditionWords(line.slice('reached:'.length), []) : [];
     case 'cluster':
-      return line === '' ? wordsOf(Object.keys(NEW_CLUSTER)) : [];
+      return line === '' ? wordsOf(OPTIONS) : [];
+    case 'compare':
+      return /[:;]\s*$/.test(line) ? wordsOf(OPTIONS) : [];
     case 'reached':
       return /^""\s+(?:if|once)\s[^:]*$/.test(line) ? conditionWords(line.replace(/^""\s+\w+/, ''), []) : [];
     case 'steps':
@@ -55,6 +58,8 @@ function stepWords(line: string, names: readonly Word[]): readonly Word[] {
   const [, condition] = /^(?:(?:when|unless|expect)\s|ask\s*""\s*:|choice\s*""\s+if\s)([^:]*)$/.exec(action) ?? [];
   if (condition !== undefined) return conditionWords(condition, names);
   if (/^choice\s*""\s+$/.test(action)) return wordsOf(['correct', 'wrong', 'if']);
+  if (/^measure\s/.test(action)) return action.includes('=') ? conditionWords(action, names) : [];
+  if (/^let\s.*=/.test(action)) return conditionWords(action, [...wordsOf(['follower']), ...names]);
   if (/^view\s+$/.test(action)) return wordsOf(VIEW_NAMES);
   if (/^point\s+$/.test(action)) return wordsOf(['node', 'link', 'log', 'panel']);
   const isFreeText = /^(?:scene|beat|inside|ask|you|choice|after|past|at|step)\b/.test(action);

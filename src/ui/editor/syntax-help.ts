@@ -38,6 +38,8 @@ export const KEY_HELP: HelpTable = helpTable(({ key }) => key, {
   next: 'next: 04-log',
   also: 'also: figure-8',
   zh: 'zh:',
+  runs: 'runs: 1000',
+  compare: 'compare:',
 });
 
 export const MOMENT_HELP: HelpTable = helpTable(({ moment }) => moment, {
@@ -60,6 +62,7 @@ export const ACTION_HELP: HelpTable = helpTable(({ action }) => action, {
   inside: 'inside append "Name": text',
   expect: 'expect leader within 1s',
   let: 'let old = leader',
+  measure: 'measure elected = time',
   wait: 'wait',
   start: 'start',
   region: 'region 2',

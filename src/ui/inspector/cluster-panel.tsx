@@ -139,6 +139,8 @@ const SetupList = memo(function SetupList() {
   const ms = (micros: number) => String(Math.round(micros / 100) / 10);
   const between = (from: number, spread: number) => words.between(ms(from), ms(from + spread));
   const election = setup.electionTick * setup.tick;
+  // etcd's core excludes the upper end of the range.
+  const spreadTicks = Math.max(0, (setup.electionSpread ?? setup.electionTick) - (setup.algorithm === undefined ? 1 : 0));
   const options = [
     setup.preVote ? words.preVote : '',
     setup.checkQuorum ? words.checkQuorum : '',
@@ -151,7 +153,7 @@ const SetupList = memo(function SetupList() {
       <dl className={styles.facts}>
         {setup.algorithm !== 'own' && (
           <>
-            <Fact name={words.electionTimeout}>{between(election, election - setup.tick)}</Fact>
+            <Fact name={words.electionTimeout}>{between(election, spreadTicks * setup.tick)}</Fact>
             <Fact name={words.heartbeat}>{screen.millis(setup.heartbeatTick * setup.tick)}</Fact>
           </>
         )}

@@ -12,9 +12,8 @@ interface Problem {
 }
 
 export function fileProblemText({ screen, exports, breakpoints }: Catalogue, { code, found, meant, condition }: Problem): string {
-  const told = exports.problem[code](found);
-  if (condition === undefined) return meant === undefined ? told : screen.sentences([told, exports.meant(meant)]);
-  return exports.problem[code](breakpoints.problem(condition.code, condition.at, condition.found));
+  const told = exports.problem[code](condition === undefined ? found : breakpoints.problem(condition.code, condition.at, condition.found));
+  return meant === undefined ? told : screen.sentences([told, exports.meant(meant)]);
 }
 
 export function fileTroubleText(

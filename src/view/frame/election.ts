@@ -9,6 +9,7 @@ export interface Timing {
   /** Ticks. */
   readonly heartbeatTick: number;
   readonly electionTick: number;
+  readonly electionSpread?: number;
   readonly checkQuorum: boolean;
 }
 

@@ -7,8 +7,8 @@ import { DIAMOND } from './node-size.ts';
 import { ringPoint } from './ring-point.ts';
 
 /** The fraction of the circle that the node's whole timeout takes. The full circle is the longest timeout that can be drawn. */
-function shareOf({ state, electionTimeout }: NodeView, { electionTick }: Timing): number {
-  return state === 'StateLeader' ? 1 : Math.min(1, electionTimeout / (2 * electionTick));
+function shareOf({ state, electionTimeout }: NodeView, { electionTick, electionSpread = electionTick }: Timing): number {
+  return state === 'StateLeader' ? 1 : Math.min(1, electionTimeout / (electionTick + electionSpread));
 }
 
 /** The fraction of the circle that is left at `now`. */

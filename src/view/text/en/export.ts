@@ -21,6 +21,13 @@ const PROBLEMS = {
   'bad-time': (most: string) => `A time with a unit is expected here, such as 200ms or 1.5s; the maximum is ${most}.`,
   'bad-node': (found: string) => `“${found}” is not a node. Write its number, leader, follower(2), next(1), or a name defined with “let”.`,
   'unknown-name': (name: string) => `“${name}” is not defined. Write “let ${name} = leader” before this line.`,
+  'unknown-word': (word: string) => `Unknown word “${word}”.`,
+  'number-as-node': (name: string) => `“${name}” names a number, but a node is needed here.`,
+  'bad-range': () => 'Write the shorter time first, as in “after 0ms to 75ms”.',
+  'no-measure': () => 'An experiment needs a “measure” step, such as “when leader: measure elected = time”.',
+  'not-in-experiment': (word: string) => `“${word}” belongs to a single run, so a file with a “measure” step cannot have it.`,
+  'too-many-variants': (most: string) => `An experiment can compare at most ${most} variants.`,
+  'too-many-measures': (most: string) => `An experiment can have at most ${most} measures.`,
   'bad-name': (name: string) => `“${name}” cannot be a name. Use a lowercase word that is not a keyword.`,
   'bad-text': (most: string) => `This text is longer than ${most} characters, or contains a character that cannot be shown.`,
   'unknown-property': (name: string) => `Unknown safety property “${name}”.`,
@@ -53,6 +60,9 @@ const PROBLEMS = {
 const TROUBLES = {
   'not-recorded': (last: string) =>
     `This run is a recording that ends at step ${last}. Its cluster, seed and commands cannot change, and students cannot give commands.`,
+  'timed-out': (time: string) => `The condition of this step does not become true within ${time}.`,
+  'undefined-name': (name: string) => `“${name}” has no value, because its “let” step was skipped.`,
+  overflow: (name: string) => `The value of “${name}” is too large.`,
   'never-happened': () => 'The condition of this step never becomes true.',
   passed: () => 'The time of this step has already passed.',
   quiet: (frame: string) => `The cluster is idle before step ${frame}.`,

@@ -25,6 +25,13 @@ const PROBLEMS: Exports['problem'] = {
   'bad-time': (most) => `这里应为带单位的时间，如 200ms 或 1.5s；最长为 ${most}。`,
   'bad-node': (found) => `“${found}”不是节点。请写编号、leader、follower(2)、next(1)，或用“let”定义的名称。`,
   'unknown-name': (name) => `“${name}”未定义。请在此行之前写“let ${name} = leader”。`,
+  'unknown-word': (word) => `未知的词“${word}”。`,
+  'number-as-node': (name) => `“${name}”表示一个数，但此处需要节点。`,
+  'bad-range': () => '请先写较短的时间，例如“after 0ms to 75ms”。',
+  'no-measure': () => '实验需要一个“measure”步骤，例如“when leader: measure elected = time”。',
+  'not-in-experiment': (word) => `“${word}”只适用于单次运行，不能用在含“measure”步骤的文件中。`,
+  'too-many-variants': (most) => `一个实验最多比较 ${most} 个变体。`,
+  'too-many-measures': (most) => `一个实验最多有 ${most} 个指标。`,
   'bad-name': (name) => `“${name}”不能用作名称。请使用非关键字的小写单词。`,
   'bad-text': (most) => `此文本超过 ${most} 个字符，或含有无法显示的字符。`,
   'unknown-property': (name) => `未知的安全性质“${name}”。`,
@@ -56,6 +63,9 @@ const PROBLEMS: Exports['problem'] = {
 
 const TROUBLES: Exports['trouble'] = {
   'not-recorded': (last) => `这次运行是一份录制，到第 ${last} 步结束。它的集群、种子和命令不能更改，学生也不能发出命令。`,
+  'timed-out': (time) => `该步骤的条件在 ${time} 内未满足。`,
+  'undefined-name': (name) => `“${name}”没有值，因为它的“let”步骤被跳过了。`,
+  overflow: (name) => `“${name}”的值太大。`,
   'never-happened': () => '该步骤的条件始终未满足。',
   passed: () => '该步骤指定的时间已过。',
   quiet: (frame) => `集群在第 ${frame} 步之前已进入空闲。`,

@@ -4,12 +4,16 @@ import type { Env, Saved } from '../adapter/host.ts';
 import { builtInProgram } from '../adapter/program-node.ts';
 import { Raft } from './raft.ts';
 
-export const PAPER_PROGRAM: Program = builtInProgram(({ electionTick, heartbeatTick, algorithm }) => {
+export const PAPER_PROGRAM: Program = builtInProgram(({ electionTick, electionSpread = electionTick, heartbeatTick, algorithm }) => {
   if (algorithm?.name !== 'paper') throw new Error(`A cluster with algorithm "${algorithm?.name}" needs its own program.`);
   const millis = (ticks: number): number => (ticks * algorithm.tick) / 1_000;
   return class extends Raft {
     constructor(env: Env, saved: Saved) {
       super(env, saved, { election: millis(electionTick), heartbeat: millis(heartbeatTick) });
+    }
+
+    override resetElectionTimer(): void {
+      this.env.setTimer('election', millis(electionTick), millis(electionTick + electionSpread));
     }
   };
 });

@@ -1,0 +1,40 @@
+/** The pending work of a file that is being played, and the error that ends its run. */
+import type { NodeId } from '#raft';
+import type { FrameNumber } from '#sim';
+import type { Ask } from './lesson.ts';
+import type { RunTroubleCode } from './run-result.ts';
+
+/** `scene`: the index of the scene that asks it. */
+export interface OpenQuestion {
+  readonly ask: Ask;
+  readonly line: number;
+  readonly frame: FrameNumber;
+  readonly scene: number;
+}
+
+/** Work for a given frame, with the names and the region of the step that asked for it. */
+export interface Deferred {
+  readonly line: number;
+  readonly frame: FrameNumber;
+  readonly names: Map<string, NodeId>;
+  readonly region: number;
+  readonly work: () => void;
+}
+
+export class Trouble extends Error {
+  readonly code: RunTroubleCode;
+  readonly found: string;
+  /** Another line than that of the step. */
+  readonly line: number | undefined;
+
+  constructor(code: RunTroubleCode, found = '', line?: number) {
+    super(code);
+    this.code = code;
+    this.found = found;
+    this.line = line;
+  }
+}
+
+export function giveUp(code: RunTroubleCode, found: string): never {
+  throw new Trouble(code, found);
+}
