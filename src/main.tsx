@@ -27,7 +27,8 @@ import { STEP_TEXTS } from './ui/story/use-narration.ts';
 const SOON = 400;
 
 async function screen(): Promise<ReactNode> {
-  const app = features().all.find(({ app }) => app?.parameters.some((name) => pageParameter(name) !== null))?.app;
+  const apps = features().all.flatMap(({ app }) => (app?.parameters.some((name) => pageParameter(name) !== null) ? [app] : []));
+  const app = apps.find(({ fragment }) => fragment?.test(currentUrl().hash)) ?? apps.find(({ fragment }) => fragment === undefined);
   if (app !== undefined) {
     const FeatureApp = lazy(app.load);
     return <FeatureApp />;

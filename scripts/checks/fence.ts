@@ -77,6 +77,7 @@ const RIGHTS: readonly Rights[] = [
     may: ['#node', '#scenario', 'sucrase', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   },
   { of: /^features\/homework\/grading-worker\.ts$/, may: ['#programs'] },
+  { of: /^features\/experiments\/trial-worker\.ts$/, may: ['#programs', '#scenario'] },
   { of: /^features\/programs\.ts$/, may: ['#node'] },
   { of: /^features\//, may: ['#page/', ...KIT_IMPORTS, '#scenario', 'react'] },
   {

@@ -25,6 +25,7 @@ export const SUBCOMMANDS: ReadonlyMap<string, () => Promise<{ readonly COMMAND: 
   ['serve', () => import('./serve.ts')],
   ['site', () => import('./site.ts')],
   ['scenario', () => import('./scenario.ts')],
+  ['experiment', () => import('./experiment.ts')],
   ['grade', () => import('./grade.ts')],
   ['logs', () => import('./logs.ts')],
   ['wal', () => import('./wal.ts')],

@@ -3,6 +3,7 @@ export { CALLS } from './calls/about.ts';
 export { CREATE } from './create/about.ts';
 export { EMBED } from './embed/about.ts';
 export { ETCD } from './etcd/about.ts';
+export { EXPERIMENTS } from './experiments/about.ts';
 export { EXPORT } from './export/about.ts';
 export { HOMEWORK } from './homework/about.ts';
 export { INSIDE_NODE } from './inside-node/about.ts';

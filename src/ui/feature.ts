@@ -7,6 +7,7 @@ import type { AnyWorkKind } from '#page/work/store.ts';
 import type { ViewName } from '#scenario';
 import type { StageLayout } from '#view/stage';
 import type { TakeProps } from './files/take.tsx';
+import type { Picture } from './picture/picture.ts';
 
 /** By language. */
 export interface Label {
@@ -72,6 +73,20 @@ export interface DialogProps {
   readonly part: string | undefined;
 }
 
+/** What a lecture needs to show experiments. `experiment` is the id of a built-in one, or the text of a file. */
+export interface ExperimentSlides {
+  /** Fills its parent. */
+  readonly Slide: ComponentType<{ readonly experiment: string }>;
+  /** Waits for all runs. Rejects with a sentence for the user. */
+  readonly svgOf: (experiment: string, language: keyof Label) => Promise<Picture>;
+  readonly builtIns: (language: keyof Label) => readonly { readonly id: string; readonly title: string; readonly description: string }[];
+  /** Returns undefined for an invalid experiment. */
+  readonly describe: (experiment: string, language: keyof Label) => { readonly title: string; readonly description: string } | undefined;
+  /** Returns the experiment that a link opens, if it opens one. */
+  readonly fromLink: (link: string) => string | undefined;
+  readonly destinationOf: (experiment: string) => Promise<Destination>;
+}
+
 /** A feature that needs no panel. */
 export interface ScreenFeature {
   /** The name of its folder. */
@@ -97,8 +112,9 @@ export interface ScreenFeature {
   readonly work?: () => Promise<readonly AnyWorkKind[]>;
   /** A dialog that `openDialog` opens by this name. */
   readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
-  /** Replaces the whole page if the address has one of these page parameters. */
-  readonly app?: { readonly parameters: readonly string[]; readonly load: () => Promise<ComponentType> };
+  readonly experimentSlides?: () => Promise<ExperimentSlides>;
+  /** Replaces the whole page if the address has one of these page parameters. One with a `fragment` needs that too, and has priority. */
+  readonly app?: { readonly parameters: readonly string[]; readonly fragment?: RegExp; readonly load: () => Promise<ComponentType> };
 }
 
 /** A feature with a panel. */

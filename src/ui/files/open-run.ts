@@ -1,5 +1,6 @@
 /** A scenario file or a trace, opened: each tells how far it has come, and in the end how it went. */
 import type { InputFile } from '#input';
+import { navigate } from '#page/route.ts';
 import {
   FILE_LIMIT,
   type FileProblem,
@@ -8,6 +9,7 @@ import {
   loadRunOptions,
   ownLessonId,
   PRESETS,
+  packExperiment,
   playScenarioFile,
   readScenarioFile,
   readTrace,
@@ -69,7 +71,7 @@ export async function openScenarioText(
   if (failed.length + warnings.length > 0) say(text.screen.sentences([outcome, ...firstFailure]), true);
 }
 
-/** Plays `file`, which was read from `source`. Unless a step of it fails, opens it as a lesson or as a run. Undefined: it was stopped. */
+/** Plays `file`, which was read from `source`. Unless a step of it fails, opens it as a lesson or as a run. Undefined: it was stopped, or is an experiment. */
 export async function openScenarioFile(
   session: Session,
   text: Catalogue,
@@ -79,6 +81,11 @@ export async function openScenarioFile(
   stop: AbortSignal,
 ) {
   const { file: words } = text.exports;
+  if (file.experiment !== undefined) {
+    navigate({ screen: 'experiment', parameters: { file: await packExperiment(source) } });
+    say('');
+    return undefined;
+  }
   const options = await loadRunOptions(file, features().loadProgram);
   const played = await inPieces(playScenarioFile(file, options), (frame) => say(words.playing(frame)), stop);
   if (played === undefined) return undefined;

@@ -4,3 +4,4 @@ export { PICTURE_VIEWS, type PictureView, pictureWords, ViewPicture, viewTitle }
 export { TakeButtons, type TakeProps, useDrawn } from '../files/take.tsx';
 export { draw, fitsPng, type Picture, pngOf } from '../picture/picture.ts';
 export { stagePicture } from '../picture/stage-picture.ts';
+export { Shapes } from '../space-time/shapes.tsx';

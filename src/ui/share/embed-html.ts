@@ -12,7 +12,7 @@ const KEPT_PARAMETERS = ['lang', 'names', 'layout', 'tab', 'lesson'];
 
 function heightOf(link: string): number {
   const { searchParams, hash } = new URL(link);
-  return searchParams.has('layout') || searchParams.has('lesson') || hash.startsWith('#lesson/') ? TALL : HEIGHT;
+  return searchParams.has('layout') || searchParams.has('lesson') || /^#(?:lesson\/|experiment\?)/.test(hash) ? TALL : HEIGHT;
 }
 
 export function embedHtml(link: string, title: string): string {

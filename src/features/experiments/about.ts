@@ -1,0 +1,21 @@
+/** Experiments: one scenario run with many seeds, as a plot in which every point opens its run. */
+import type { ScreenFeature } from '#ui/feature.ts';
+
+const load = (): Promise<typeof import('./ui/entry.ts')> => import('./ui/entry.ts');
+
+export const EXPERIMENTS = {
+  id: 'experiments',
+  screens: [
+    {
+      // core/address.ts lists the parameters.
+      name: 'experiment',
+      manual: 'experiments',
+      title: { en: 'Run many times', zh: '多次运行' },
+      showsRun: false,
+      listedAs: { en: 'Experiments, such as Figure 16', zh: '实验，例如图 16' },
+      load: async () => (await load()).ExperimentScreen,
+    },
+  ],
+  experimentSlides: async () => (await load()).SLIDES,
+  app: { parameters: ['embed'], fragment: /^#experiment\b/, load: async () => (await load()).ExperimentEmbed },
+} as const satisfies ScreenFeature;

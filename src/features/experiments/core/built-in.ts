@@ -1,0 +1,129 @@
+/** The built-in experiments. Links and lectures name them by id, so an id is never removed. */
+import { EXPERIMENT_WORDS } from '../text/index.ts';
+import { splitVoteProbability } from './formulas.ts';
+
+export type BuiltInId = keyof typeof EXPERIMENT_WORDS.en.experiments.builtIn;
+
+/** A figure from section 9.3 of the Raft paper, in milliseconds. */
+export interface Published {
+  readonly variant: string;
+  readonly statistic: 'median' | 'mean' | 'longest';
+  readonly value: number;
+  readonly isLowerBound?: true;
+}
+
+export interface BuiltIn {
+  readonly id: BuiltInId;
+  readonly source: string;
+  readonly isLogarithmic?: true;
+  /** These two refer to the first measure. */
+  readonly published?: readonly Published[];
+  /** The predicted probability of a split vote, by variant. */
+  readonly splitVotes?: readonly number[];
+}
+
+function figure16(runs: number, variants: readonly string[], longestWait: number): string {
+  return `cluster:
+  algorithm: paper
+  heartbeatTick: 75
+  # A round trip takes about 15 ms, the paper's broadcast time.
+  latency: 7ms
+  jitter: 1ms
+logs:
+  1: 1 1; leader
+  2: 1 1
+  3: 1 1
+  4: 1
+  5: 1
+runs: ${runs}
+compare:
+  ${variants.join('\n  ')}
+steps:
+  # Without their replies, the logs of nodes 4 and 5 stay too short to win.
+  topology 4 -> 1 5 -> 1
+  # The range is a multiple of every heartbeat interval.
+  after 0ms to ${longestWait}ms: crash 1
+  let start = time
+  let before = term
+  when leader within 10s: measure downtime = time - start
+  measure terms = term - before`;
+}
+
+const SPREADS = [0, 1, 5, 25, 50, 150].map((spread) => `"150–${150 + spread} ms": electionSpread ${spread}`);
+const TIMEOUTS = [12, 25, 50, 100, 150].map((ms) => `"${ms}–${2 * ms} ms": electionTick ${ms}; heartbeatTick ${Math.floor(ms / 2)}`);
+const LATENCIES = [5, 10, 20, 30];
+const SPREAD = 100;
+const SIZES = [3, 5, 7, 9];
+const SIZE_LABELS = Object.fromEntries(SIZES.map((size) => [`${size} nodes`, EXPERIMENT_WORDS.zh.experiments.nodes(`${size}`)]));
+
+const SPLIT_VOTES = `cluster:
+  algorithm: paper
+  electionSpread: ${SPREAD}
+  jitter: 0ms
+runs: 1000
+compare:
+  ${LATENCIES.map((ms) => `"${ms} ms": latency ${ms}ms`).join('\n  ')}
+steps:
+  crash 5
+  when leader: measure terms = term
+  measure elected = time`;
+
+function commitLatency(fault: string): string {
+  return `runs: 500
+compare:
+  ${SIZES.map((size) => `"${size} nodes": voters ${size}`).join('\n  ')}
+steps:
+  when agreed: let before = commit${fault}
+  after 0ms to 50ms: put x = 1 at leader
+  let start = time
+  when commit > before: measure latency = time - start`;
+}
+
+const PRE_VOTE = `runs: 300
+compare:
+  "PreVote off": preVote off
+  "PreVote on": preVote on
+steps:
+  when agreed: let before = term
+  partition follower | rest
+  put x = 1 at leader
+  after 500ms to 1000ms: heal-all
+  # Waits until the leader steps down, if it does.
+  unless no leader within 300ms: wait
+  let start = time
+  when leader: measure disruption = time - start
+  measure increase = term - before`;
+
+/** `labels`: the Chinese form of the variants' labels. */
+function builtIn(id: BuiltInId, body: string, labels: Readonly<Record<string, string>> = {}): BuiltIn {
+  const { title } = EXPERIMENT_WORDS.en.experiments.builtIn[id];
+  const translations = Object.entries({ [title]: EXPERIMENT_WORDS.zh.experiments.builtIn[id].title, ...labels });
+  return { id, source: `scenario: ${title}\n${body}\nzh:\n${translations.map(([en, zh]) => `  "${en}": ${zh}\n`).join('')}` };
+}
+
+export const BUILT_IN: readonly BuiltIn[] = [
+  {
+    ...builtIn('figure-16-top', figure16(200, SPREADS, 75)),
+    isLogarithmic: true,
+    published: [
+      { variant: '150–150 ms', statistic: 'median', value: 10_000, isLowerBound: true },
+      { variant: '150–155 ms', statistic: 'median', value: 287 },
+      { variant: '150–200 ms', statistic: 'longest', value: 513 },
+    ],
+  },
+  {
+    ...builtIn('figure-16-bottom', figure16(1_000, TIMEOUTS, 300)),
+    published: [
+      { variant: '12–24 ms', statistic: 'mean', value: 35 },
+      { variant: '12–24 ms', statistic: 'longest', value: 152 },
+    ],
+  },
+  { ...builtIn('split-votes', SPLIT_VOTES), splitVotes: LATENCIES.map((ms) => splitVoteProbability(5, 4, ms / SPREAD)) },
+  builtIn('commit-latency', commitLatency(''), SIZE_LABELS),
+  builtIn('slow-follower', commitLatency('\n  link leader <-> follower latency 50ms'), SIZE_LABELS),
+  builtIn('pre-vote', PRE_VOTE, { 'PreVote off': 'PreVote 关', 'PreVote on': 'PreVote 开' }),
+];
+
+export function builtInNamed(id: string | undefined): BuiltIn | undefined {
+  return BUILT_IN.find((each) => each.id === id);
+}

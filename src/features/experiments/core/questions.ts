@@ -1,0 +1,141 @@
+/** Writes and edits the text of an experiment, for users who choose from menus. */
+import { tidyLine, writeOptions, writeTime } from '#scenario';
+import type { ClusterSetup } from '#sim';
+import type { ExperimentWords } from '../text/en.ts';
+
+export const QUESTIONS = ['election', 'crash', 'write'] as const;
+export type Question = (typeof QUESTIONS)[number];
+
+const RUNS = 400;
+
+function stepsOf(question: Question, { tick, heartbeatTick, regions }: ClusterSetup): readonly string[] {
+  // The crash or the write comes at any time between two heartbeats.
+  const wait = `after 0ms to ${writeTime(tick * heartbeatTick)}`;
+  if (question === 'election') return ['when leader: measure elected = time', 'measure terms = term'];
+  if (question === 'crash') {
+    const crash = ['when established: wait', `${wait}: wait`, 'when established: crash leader', 'let start = time', 'let before = term'];
+    return [...crash, 'when leader: measure downtime = time - start', 'measure terms = term - before'];
+  }
+  // Conditions refer to the first region, which has the lowest keys.
+  const write = `put ${regions.length > 0 ? '0' : 'x'} = 1 at leader`;
+  return [
+    'when agreed: wait',
+    `${wait}: wait`,
+    'when established: let before = nodes[leader].last',
+    write,
+    'let start = time',
+    'when commit > before: measure latency = time - start',
+  ];
+}
+
+/** The cluster keeps its options, but starts by itself with empty logs and random timeouts. It must not run a user's program. */
+export function questionSource(question: Question, cluster: ClusterSetup, words: ExperimentWords): string {
+  const options = writeOptions({ ...cluster, firstTimeouts: [], manualStart: false }, false);
+  const lines = [...section('cluster', options), `runs: ${RUNS}`, ...section('steps', stepsOf(question, cluster))];
+  return `scenario: ${words.question[question]}\n${lines.join('\n')}\n`;
+}
+
+function section(key: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : [`${key}:`, ...lines.map((line) => `  ${line}`)];
+}
+
+/** Replaces a top-level key with its section, or adds it before the steps. All other lines stay as they are. */
+function withKey(source: string, key: string, replacement: readonly string[]): string {
+  const lines = source.replace(/^\ufeff/, '').split(/\r\n|\r|\n/);
+  const tidy = lines.map(tidyLine);
+  const margin = Math.min(...tidy.filter((line) => /^\s*steps\s*:/.test(line)).map((line) => line.search(/\S/)));
+  const keys = tidy.map((line) => (line.search(/\S/) <= margin ? /^\s*(\w+|```|---)/.exec(line)?.[1] : undefined));
+  const found = keys.indexOf(key);
+  const next = keys.findIndex((each, index) => index > found && each !== undefined);
+  const end = tidy.slice(0, next < 0 ? undefined : next).findLastIndex((line) => line.trim() !== '') + 1;
+  const indented = replacement.map((line) => ' '.repeat(margin) + line);
+  return (found < 0 ? lines.toSpliced(keys.indexOf('steps'), 0, ...indented) : lines.toSpliced(found, end - found, ...indented)).join('\n');
+}
+
+/** `source` must be a valid experiment. */
+export function withRunsLine(source: string, runs: number): string {
+  return withKey(source, 'runs', [`runs: ${runs}`]);
+}
+
+/** The options that the menu offers, with the values that it suggests. Switches have none. */
+export const COMPARABLE = {
+  electionTick: '50, 100, 150, 300',
+  electionSpread: '10, 50, 150',
+  heartbeatTick: '10, 50, 100',
+  voters: '3, 5, 7, 9',
+  latency: '1, 10, 30',
+  loss: '0, 5, 20',
+  flushLatency: '1, 10, 30',
+  preVote: '',
+  checkQuorum: '',
+  algorithm: '',
+} as const;
+export type Comparable = keyof typeof COMPARABLE;
+
+export function comparableIn({ algorithm, given, etcd, regions }: ClusterSetup): readonly Comparable[] {
+  const lacking = [
+    ...(algorithm === undefined ? [] : ['flushLatency', 'preVote', 'checkQuorum']),
+    ...(given !== undefined || regions.length > 0 ? ['voters', 'algorithm'] : []),
+    ...(etcd ? ['algorithm'] : []),
+  ];
+  return (Object.keys(COMPARABLE) as Comparable[]).filter((option) => !lacking.includes(option));
+}
+
+/** Returns the numbers of a list such as `5, 10 ms`, or undefined if it has none or has anything else. */
+export function numbersIn(list: string): readonly number[] | undefined {
+  const words = list
+    .normalize('NFKC')
+    .replace(/(?<=\d)\s*(?:ms|%)/g, ' ')
+    .match(/[^\s,;、]+/g);
+  return words?.every((word) => /^\d+(?:\.\d+)?$/.test(word)) ? words.map(Number) : undefined;
+}
+
+/** Returns the value of a numeric option in the unit of the menu. */
+export function valueIn(cluster: ClusterSetup, option: Comparable): number {
+  const value = Number(cluster[option] ?? cluster.electionTick);
+  if (option === 'voters' || option === 'loss') return option === 'loss' ? value / 10 : value;
+  return (option === 'latency' || option === 'flushLatency' ? value : value * cluster.tick) / 1_000;
+}
+
+/** `value` is in milliseconds for a time, and in percent for `loss`. */
+function variantLine(option: Comparable, value: number, cluster: ClusterSetup, words: ExperimentWords): string {
+  const { tick, electionTick, heartbeatTick, electionSpread } = cluster;
+  const ticks = Math.round(value * 1_000) / tick;
+  const range = (from: number, spread: number): string => `"${(from * tick) / 1_000}–${((from + spread) * tick) / 1_000} ms"`;
+  switch (option) {
+    case 'electionTick': {
+      const heartbeat = Math.max(1, Math.floor((ticks * heartbeatTick) / electionTick));
+      return `${range(ticks, electionSpread ?? ticks)}: electionTick ${ticks}; heartbeatTick ${heartbeat}`;
+    }
+    case 'electionSpread':
+      return `${range(electionTick, ticks)}: electionSpread ${ticks}`;
+    case 'heartbeatTick':
+      return `"${value} ms": heartbeatTick ${ticks}`;
+    case 'voters':
+      return `"${words.nodes(`${value}`)}": voters ${value}`;
+    case 'loss':
+      return `"${value}%": loss ${Math.round(value * 1_000) / 100}`;
+    default:
+      return `"${value} ms": ${option} ${value}ms`;
+  }
+}
+
+export function withoutComparison(source: string): string {
+  return withKey(source, 'compare', []);
+}
+
+/** Replaces the variants of a valid experiment. `cluster` is its cluster without any variant. The result may be invalid. */
+export function withComparison(
+  source: string,
+  cluster: ClusterSetup,
+  option: Comparable,
+  values: readonly number[],
+  words: ExperimentWords,
+): string {
+  const switched =
+    option === 'algorithm'
+      ? ['"etcd": algorithm etcd', `"${words.paper}": algorithm paper`]
+      : (['off', 'on'] as const).map((state) => `"${words.option[option]} ${words[state]}": ${option} ${state}`);
+  const lines = COMPARABLE[option] === '' ? switched : values.map((value) => variantLine(option, value, cluster, words));
+  return withKey(source, 'compare', section('compare', lines));
+}

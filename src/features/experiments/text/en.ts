@@ -1,0 +1,138 @@
+/** English: experiments. */
+const runs = (count: number): string => (count === 1 ? '1 run' : `${count.toLocaleString('en')} runs`);
+
+export const EXPERIMENTS_EN = {
+  label: 'Experiment',
+  askTitle: 'Ask about the open cluster',
+  askAbout: (nodes: number): string =>
+    `Each run starts a cluster of ${nodes} with the options of the one in the laboratory, empty logs and another seed.`,
+  ownProgram:
+    'The open cluster runs edited code, which experiments cannot run. These questions use the paper’s unchanged algorithm instead.',
+  question: { election: 'The first election', crash: 'Replacing a crashed leader', write: 'Committing a write' },
+  builtInTitle: 'Built-in experiments',
+  builtIn: {
+    'figure-16-top': {
+      title: 'Figure 16: random election timeouts',
+      description:
+        'The leader of five nodes crashes. Without randomness, the vote splits again and again, and most runs still have no leader after 10 s. The wider the range of timeouts, the sooner a split ends.',
+    },
+    'figure-16-bottom': {
+      title: 'Figure 16: shorter election timeouts',
+      description:
+        'The leader of five nodes crashes, and shorter timeouts detect that sooner. Near the round trip of 15 ms, however, nodes time out before an election can finish, so the curve has a long tail.',
+    },
+    'split-votes': {
+      title: 'Split votes and latency',
+      description:
+        'Four of five nodes hold an election with timeouts of 150–250 ms. The longer a RequestVote travels, the more nodes become candidates before it arrives, and each split vote costs another term. The dissertation’s formula predicts how often.',
+    },
+    'commit-latency': {
+      title: 'Commit latency and cluster size',
+      description:
+        'A leader sends an entry to all followers at once and waits for the faster half. Nine nodes therefore commit almost as fast as three. The model has no CPU cost for each message.',
+    },
+    'slow-follower': {
+      title: 'Commit latency with one slow follower',
+      description:
+        'A round trip to one follower takes over 100 ms, but no commit waits for it, because the other nodes are a majority. Three nodes vary the most: their leader now depends on a single follower.',
+    },
+    'pre-vote': {
+      title: 'A node returns, with and without PreVote',
+      description:
+        'A follower is isolated for up to a second, and then returns. Without PreVote, its higher term forces a working leader to step down. With PreVote, its term never rises and the leader stays.',
+    },
+  },
+  known: {
+    downtime: {
+      title: 'Time without a leader',
+      median: (value: string): string => `Half of the clusters have a new leader within ${value}.`,
+    },
+    elected: {
+      title: 'Time until the first leader',
+      median: (value: string): string => `Half of the clusters have a leader within ${value}.`,
+    },
+    latency: { title: 'Time to commit', median: (value: string): string => `Half of the writes are committed within ${value}.` },
+    disruption: { title: 'Time without a leader', median: (value: string): string => `The median time without a leader is ${value}.` },
+    terms: { title: 'Terms until a leader', median: (value: string): string => `The median number of terms is ${value}.` },
+    increase: { title: 'Increase of the term', median: (value: string): string => `The median increase of the term is ${value}.` },
+  },
+  medianIs: (name: string, value: string): string => `The median of ${name} is ${value}.`,
+  splitShare: (share: string): string => `The first vote splits in ${share} of the runs.`,
+  mostlyUnfinished: 'More than half of the runs do not finish.',
+  withVariant: (label: string, sentence: string): string => `With ${label}, ${sentence.charAt(0).toLowerCase()}${sentence.slice(1)}`,
+  curveHint: 'Each step of a curve is one run. Click anywhere on a curve to see that run.',
+  barHint: 'Each bar is the share of runs with that value. Click a bar to see one of them.',
+  keys: '← and → choose a run, ↑ and ↓ a variant. Enter steps through the run.',
+  option: {
+    electionTick: 'Election timeout',
+    electionSpread: 'Timeout range',
+    heartbeatTick: 'Heartbeat interval',
+    voters: 'Cluster size',
+    latency: 'Network latency',
+    loss: 'Message loss',
+    flushLatency: 'Disk sync time',
+    preVote: 'PreVote',
+    checkQuorum: 'CheckQuorum',
+    algorithm: 'Algorithm',
+  },
+  nodes: (count: string): string => (count === '1' ? '1 node' : `${count} nodes`),
+  on: 'on',
+  off: 'off',
+  paper: 'Paper',
+  formula: 'Formula',
+  ours: 'Flotilla',
+  splitVotes: 'Split votes',
+  published: 'Published figures (ms)',
+  modelDiffers: 'The paper measured real machines. This model has no disk time or scheduling noise, so its numbers differ.',
+  details: 'Details',
+  measure: 'Measure',
+  compare: 'Compare',
+  nothing: 'Nothing',
+  variant: 'Variant',
+  allRuns: 'All runs',
+  chosen: (name: string, value: string): string => `${name}: ${value}`,
+  values: 'Values',
+  badValues: 'Write numbers with commas between them, such as 3, 5, 7.',
+  heartbeatFollows: 'Each value is the shortest timeout. The heartbeat interval changes in proportion.',
+  runsEach: (count: number): string => `${runs(count)} each`,
+  logarithmic: 'Log axis',
+  edit: 'Edit as text',
+  source: 'The text of the experiment',
+  run: 'Run',
+  cancel: 'Cancel',
+  resume: 'Continue',
+  leave: 'Exit',
+  notRun: 'The edited text has not been run yet.',
+  progress: (done: number, total: number): string => `${done.toLocaleString('en')} of ${runs(total)}`,
+  large: (total: number): string =>
+    `This is a large experiment: ${runs(total)}. It uses all cores of this device and may take minutes or longer.`,
+  runFirst: 'This is a large experiment. Run it on its slide first.',
+  failed: (cause: string): string => `The experiment has stopped: ${cause}`,
+  safe: (count: number): string => `No violation in ${runs(count)}`,
+  unsafe: (count: number): string => `Violations in ${runs(count)}`,
+  violated: (property: string, count: number): string => `Violated in ${runs(count)}: ${property}.`,
+  incident: (line: number, count: number, cause: string): string => `Line ${line}, in ${runs(count)}: ${cause}`,
+  expectationFails: (step: string): string => `“${step}” fails.`,
+  showFirst: 'Show the first',
+  statistic: { median: 'median', p99: '99%', longest: 'longest', mean: 'mean' },
+  unfinished: 'unfinished',
+  moreThan: (value: string): string => `more than ${value}`,
+  runTitle: (seed: number, label: string): string => (label === '' ? `Seed ${seed}` : `Seed ${seed}, ${label}`),
+  rank: (title: string, value: string, percent: number): string => `${title}: ${value}. ${percent}% of these runs have less.`,
+  runUnfinished: 'This run does not reach the measure.',
+  step: 'Step through this run',
+  copyLink: 'Copy link',
+  copyEmbed: 'Copy embed code',
+  copied: 'Copied.',
+  notCopied: 'The browser refuses to copy. Select the text and copy it.',
+  save: (format: string): string => `Save as ${format}`,
+  noPng: 'The browser cannot make a PNG. Save as SVG instead.',
+  link: {
+    later: 'This version of Flotilla does not know this experiment. The link may come from a newer one.',
+    damaged: 'The link of this experiment is damaged or cut off. Ask for the whole link.',
+    runs: 'The number of runs in this link is not a whole number from 1 to 100,000.',
+  },
+  invalid: 'The text of this experiment has an error.',
+};
+
+export type ExperimentWords = typeof EXPERIMENTS_EN;

@@ -1,0 +1,93 @@
+/** Lets the user pick a cluster option and its values, which become the variants of an experiment. */
+
+import { type ReactNode, useMemo, useState } from 'react';
+import { readExperiment } from '#scenario';
+import type { ClusterSetup } from '#sim';
+import { Button } from '#ui/controls/button.tsx';
+import { useCloseMenu } from '#ui/controls/menu.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { fileProblemText } from '#view/export';
+import { COMPARABLE, type Comparable, comparableIn, numbersIn, valueIn, withComparison, withoutComparison } from '../core/questions.ts';
+import { EXPERIMENT_WORDS } from '../text/index.ts';
+import styles from './experiments.module.css';
+
+interface CompareFormProps {
+  /** A valid experiment, and the cluster of each of its variants. */
+  readonly source: string;
+  readonly clusters: readonly ClusterSetup[];
+  /** The option that those variants compare. */
+  readonly compared?: string | undefined;
+  readonly onRun: (source: string) => void;
+  readonly onEdit?: (source: string) => void;
+}
+
+export function CompareForm({ source, clusters, compared, onRun, onEdit }: CompareFormProps): ReactNode {
+  const text = useWords(EXPERIMENT_WORDS);
+  const words = text.experiments;
+  const closeMenu = useCloseMenu();
+  const base = useMemo(() => readExperiment(withoutComparison(source)), [source]);
+  const cluster = base.ok ? base.file.cluster : (clusters[0] as ClusterSetup);
+  const options = comparableIn(cluster);
+  const [option, setOption] = useState(options.find((each) => each === compared));
+  const [list, setList] = useState(option === undefined ? '' : clusters.map((each) => valueIn(each, option)).join(', '));
+  const [error, setError] = useState('');
+  const hasValues = option !== undefined && COMPARABLE[option] !== '';
+  const choose = (chosen: Comparable | undefined): void => {
+    setOption(chosen);
+    setList(chosen === undefined ? '' : COMPARABLE[chosen]);
+    setError('');
+  };
+  const submit = (open: (source: string) => void): void => {
+    const values = hasValues ? numbersIn(list) : [];
+    if (values === undefined) return setError(words.badValues);
+    const changed = option === undefined ? withoutComparison(source) : withComparison(source, cluster, option, values, words);
+    const read = readExperiment(changed);
+    const [problem] = read.ok ? [] : read.problems;
+    if (problem !== undefined)
+      return setError(words.chosen(changed.split('\n')[problem.line - 1]?.split(':')[0]?.trim() ?? '', fileProblemText(text, problem)));
+    closeMenu();
+    open(changed);
+  };
+  return (
+    <div className={styles.form}>
+      <label>
+        {words.compare}
+        <select data-first value={option ?? ''} onChange={({ target }) => choose(options.find((each) => each === target.value))}>
+          <option value="">{words.nothing}</option>
+          {options.map((each) => (
+            <option key={each} value={each}>
+              {words.option[each]}
+            </option>
+          ))}
+        </select>
+      </label>
+      {hasValues && (
+        <label>
+          {words.values + (option === 'voters' ? '' : option === 'loss' ? ' (%)' : ' (ms)')}
+          <input
+            value={list}
+            aria-invalid={error !== ''}
+            onChange={({ target }) => setList(target.value)}
+            onKeyDown={(event) => {
+              if (event.key !== 'Enter') return;
+              event.preventDefault();
+              submit(onRun);
+            }}
+          />
+        </label>
+      )}
+      {option === 'electionTick' && <p className={styles.note}>{words.heartbeatFollows}</p>}
+      {error !== '' && (
+        <p role="alert" className={styles.error}>
+          {error}
+        </p>
+      )}
+      <div className={styles.row}>
+        <Button kind="strong" onClick={() => submit(onRun)}>
+          {words.run}
+        </Button>
+        {onEdit && <Button onClick={() => submit(onEdit)}>{words.edit}</Button>}
+      </div>
+    </div>
+  );
+}

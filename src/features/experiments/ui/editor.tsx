@@ -1,0 +1,85 @@
+/** The text of an experiment. Every edit goes into the address, so it survives a reload and Back. */
+
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { currentRoute, setRouteParameters, useRoute } from '#page/route.ts';
+import { packExperiment, readExperiment, unpackExperiment } from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import { ManualLink } from '#ui/controls/manual-link.tsx';
+import { type Finding, RaftEditor } from '#ui/editor/raft-editor.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { fileProblemText } from '#view/export';
+import { EXPERIMENT_WORDS } from '../text/index.ts';
+import styles from './experiments.module.css';
+import { launch, pick } from './launch.ts';
+import { Problem } from './status.tsx';
+
+/** The least milliseconds between two writes. Safari allows 100 changes of the address in 30 seconds. */
+const WRITE_INTERVAL = 320;
+
+function textOf(draft: string | undefined, source: string): string {
+  const unpacked = unpackExperiment(draft ?? '');
+  return unpacked.ok ? unpacked.value : source;
+}
+
+/** `source` is the text that the plot shows. */
+export function Editor({ source }: { readonly source: string }): ReactNode {
+  const text = useWords(EXPERIMENT_WORDS);
+  const { parameters } = useRoute();
+  const { draft } = parameters;
+  const [value, setValue] = useState(() => textOf(draft, source));
+  const stored = useRef({ draft, source, edits: 0, writtenAt: 0 });
+  // Follows Back, Forward and the menus, but not this editor's own writes.
+  useEffect(() => {
+    if (draft === stored.current.draft && source === stored.current.source) return;
+    Object.assign(stored.current, { draft, source });
+    setValue(textOf(draft, source));
+  }, [draft, source]);
+  const store = async (edited: string): Promise<void> => {
+    const edit = ++stored.current.edits;
+    await new Promise((resolve) => setTimeout(resolve, stored.current.writtenAt + WRITE_INTERVAL - performance.now()));
+    const packed = edited === source ? undefined : await packExperiment(edited);
+    const { id, file } = currentRoute().parameters;
+    if (edit !== stored.current.edits || id !== parameters.id || file !== parameters.file) return;
+    Object.assign(stored.current, { draft: packed, writtenAt: performance.now() });
+    setRouteParameters({ draft: packed });
+  };
+  const problems = useMemo(() => {
+    const read = readExperiment(value);
+    return read.ok ? [] : read.problems;
+  }, [value]);
+  const findings = useMemo(
+    () => problems.map((each): Finding => ({ ...each, severity: 'error', message: fileProblemText(text, each) })),
+    [problems, text],
+  );
+  const root = useRef<HTMLDivElement>(null);
+  // On a phone the editor stands below the plot.
+  useEffect(() => void root.current?.scrollIntoView({ block: 'nearest' }), []);
+  return (
+    <div ref={root} className={styles.editor}>
+      <div className={styles.row}>
+        <Button
+          kind="strong"
+          disabled={problems.length > 0}
+          onClick={() => void launch(value, { ...pick(parameters, 'measure', 'axis'), mode: 'edit' })}
+        >
+          {text.experiments.run}
+        </Button>
+        <span className={styles.note}>{value !== source && text.experiments.notRun}</span>
+        <span className={styles.end}>
+          <ManualLink page="experiments">{text.experiments.details}</ManualLink>
+        </span>
+      </div>
+      <RaftEditor
+        ref={null}
+        label={text.experiments.source}
+        value={value}
+        findings={findings}
+        onChange={(edited) => {
+          setValue(edited);
+          void store(edited);
+        }}
+      />
+      <Problem problems={problems} />
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+/** An experiment as a slide, and what a lecture needs to include one. */
+
+import { type ReactNode, useMemo } from 'react';
+import { fragmentParameters, repairFragment } from '#scenario';
+import type { ExperimentSlides } from '#ui/feature.ts';
+import { useWords } from '#ui/feature-text.ts';
+import type { Language } from '#view/text';
+import { experimentAt, parametersOf } from '../core/address.ts';
+import { BUILT_IN } from '../core/built-in.ts';
+import { type OpenExperiment, openExperiment } from '../core/open.ts';
+import { EXPERIMENT_WORDS } from '../text/index.ts';
+import { type PlotPicture, plotPicture } from '../view/plot.ts';
+import { describe, Report } from '../view/report.ts';
+import { Chart } from './chart.tsx';
+import styles from './experiments.module.css';
+import { type JobState, jobOf } from './job.ts';
+import { type PlotState, usePlotState } from './plot-state.ts';
+import { Incidents, Problem, Progress, Verdict } from './status.tsx';
+
+export function SlideBody({ state, children }: { readonly state: PlotState; readonly children?: ReactNode }): ReactNode {
+  const { report, job, selected } = state;
+  return (
+    <div className={styles.slide}>
+      <div className={styles.row}>
+        <h2>{describe(report.open, report.language).title}</h2>
+        <Verdict report={report} />
+        {children}
+      </div>
+      <Incidents report={report} kind="violations" />
+      <Chart {...state} />
+      <Progress job={job} />
+      <p className={styles.headline}>{report.headline(selected?.variant)}</p>
+    </div>
+  );
+}
+
+function ValidSlide({ open }: { readonly open: OpenExperiment }): ReactNode {
+  return <SlideBody state={usePlotState(open, {})} />;
+}
+
+function Slide({ experiment }: { readonly experiment: string }): ReactNode {
+  const { experiments: words } = useWords(EXPERIMENT_WORDS);
+  const open = useMemo(() => openExperiment(experiment), [experiment]);
+  if ('file' in open) return <ValidSlide open={open} />;
+  const isId = /^[\w-]+$/.test(experiment);
+  return <div className={styles.slide}>{isId ? <p>{words.link.later}</p> : <Problem problems={open.problems} />}</div>;
+}
+
+async function svgOf(experiment: string, language: Language): Promise<PlotPicture> {
+  const words = EXPERIMENT_WORDS[language].experiments;
+  const open = openExperiment(experiment);
+  if (!('file' in open)) throw new Error(words.invalid);
+  const job = jobOf(open);
+  if (job.store.getState().status === 'asking') throw new Error(words.runFirst);
+  const leave = job.watch();
+  const { result, error } = await new Promise<JobState>((resolve) => {
+    const unsubscribe = job.store.subscribe((state) => {
+      if (state.status === 'running') return;
+      unsubscribe();
+      resolve(state);
+    });
+    job.start();
+  });
+  leave();
+  if (error !== undefined) throw new Error(words.failed(error));
+  return plotPicture(new Report(open, result, language));
+}
+
+export const SLIDES: ExperimentSlides = {
+  Slide,
+  svgOf,
+  builtIns: (language) => BUILT_IN.map(({ id }) => ({ id, ...EXPERIMENT_WORDS[language].experiments.builtIn[id] })),
+  describe: (experiment, language) => {
+    const open = openExperiment(experiment);
+    return 'file' in open ? describe(open, language) : undefined;
+  },
+  fromLink: (link) => {
+    const fragment = repairFragment(link.replace(/^[^#]*/, ''));
+    const open = fragment.startsWith('#experiment?') ? experimentAt(Object.fromEntries(fragmentParameters(fragment))) : undefined;
+    if (typeof open !== 'object' || !('file' in open)) return undefined;
+    return open.source === open.builtIn?.source ? open.builtIn.id : open.source;
+  },
+  destinationOf: async (experiment) => ({ screen: 'experiment', parameters: await parametersOf(experiment) }),
+};

@@ -1,0 +1,62 @@
+/** The first page of the screen: common questions about the open cluster, and the built-in experiments. */
+
+import { type ReactNode, useState } from 'react';
+import { hrefOf } from '#page/route.ts';
+import { type ClusterSetup, NEW_CLUSTER } from '#sim';
+import { useWords } from '#ui/feature-text.ts';
+import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
+import { useSetup } from '#ui/session-context.tsx';
+import type { LinkProblem } from '../core/address.ts';
+import { BUILT_IN } from '../core/built-in.ts';
+import { QUESTIONS, type Question, questionSource } from '../core/questions.ts';
+import { EXPERIMENT_WORDS } from '../text/index.ts';
+import { CompareForm } from './compare-form.tsx';
+import styles from './experiments.module.css';
+import { launch } from './launch.ts';
+
+export function Start({ problem }: { readonly problem: LinkProblem | undefined }): ReactNode {
+  const { experiments: words } = useWords(EXPERIMENT_WORDS);
+  const open = useSetup();
+  const isOwn = open.code !== undefined || open.algorithm === 'own';
+  const cluster: ClusterSetup = isOwn ? { ...NEW_CLUSTER, voters: open.voters, algorithm: 'paper' } : open;
+  const [question, setQuestion] = useState<Question>('crash');
+  return (
+    <ScreenPage label={words.label} width="wide">
+      {problem && (
+        <div role="alert" className={styles.error}>
+          {words.link[problem]}
+          {problem === 'later' && <UpdateOffer />}
+        </div>
+      )}
+      <div className={styles.start}>
+        <section>
+          <h2>{words.askTitle}</h2>
+          <p className={styles.note}>{isOwn ? words.ownProgram : words.askAbout(cluster.voters + cluster.learners)}</p>
+          <div role="radiogroup" aria-label={words.askTitle}>
+            {QUESTIONS.map((each) => (
+              <label key={each} className={styles.row}>
+                <input type="radio" name="question" checked={each === question} onChange={() => setQuestion(each)} />
+                {words.question[each]}
+              </label>
+            ))}
+          </div>
+          <CompareForm
+            source={questionSource(question, cluster, words)}
+            clusters={[cluster]}
+            onRun={(source) => void launch(source)}
+            onEdit={(source) => void launch(source, { mode: 'edit' })}
+          />
+        </section>
+        <section>
+          <h2>{words.builtInTitle}</h2>
+          {BUILT_IN.map(({ id }) => (
+            <a key={id} className={styles.card} href={hrefOf({ screen: 'experiment', parameters: { id } })}>
+              <strong>{words.builtIn[id].title}</strong>
+              <span className={styles.note}>{words.builtIn[id].description}</span>
+            </a>
+          ))}
+        </section>
+      </div>
+    </ScreenPage>
+  );
+}

@@ -1,0 +1,62 @@
+/** Places each curve's label beside it, where it covers the least. */
+import { least, range } from 'd3';
+import {
+  type Area,
+  areaOf,
+  boxMark,
+  colourOf,
+  lineMark,
+  type Mark,
+  type PlotStyle,
+  type Point,
+  shortened,
+  textMark,
+  textWidth,
+} from './marks.ts';
+
+/** The distances of a label from its curve, in font sizes. A line connects a distant label with its curve. */
+const GAPS = [0.5, 1.5, 3, 5, 8];
+const HEIGHTS = range(0.06, 0.96, 0.06);
+
+function overlap(a: Area, b: Area): boolean {
+  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+}
+
+/** `traces` has the points along each curve, from the bottom up. */
+export function labelMarks(labels: readonly string[], traces: readonly (readonly Point[])[], style: PlotStyle): readonly Mark[] {
+  const { font, palette } = style;
+  const area = areaOf(style);
+  const all = traces.flat();
+  const rows = HEIGHTS.map((share) => {
+    const y = area.bottom + share * (area.top - area.bottom);
+    return { share, y, occupied: all.filter((point) => Math.abs(point[1] - y) < 0.6 * font).map(([x]) => x) };
+  });
+  const placed: Area[] = [];
+  return labels.flatMap((whole, variant) => {
+    const label = shortened(whole, font, (area.right - area.left) / 2);
+    const width = textWidth(label, font);
+    const candidates = rows.flatMap(({ share, y, occupied }) => {
+      const x = traces[variant]?.find((point) => point[1] <= y)?.[0];
+      if (x === undefined) return [];
+      return GAPS.flatMap((gap) => [gap, -gap]).map((gap) => {
+        const edge = x + gap * font;
+        const left = gap > 0 ? edge : edge - width;
+        const box = { left, right: left + width, top: y - 0.6 * font, bottom: y + 0.6 * font };
+        const withLine = { ...box, left: Math.min(x, left), right: Math.max(x, box.right) };
+        const covered = occupied.filter((at) => at > left - 2 && at < box.right + 2).length;
+        const clashes = placed.filter((other) => overlap(withLine, other)).length + (left < area.left || box.right > style.width ? 2 : 0);
+        return { x, y, edge, gap, box, withLine, cost: 1_000 * clashes + 2 * covered + Math.abs(gap) + Math.abs(share - 0.5) };
+      });
+    });
+    const best = least(candidates, ({ cost }) => cost);
+    if (best === undefined || label === '') return [];
+    const { x, y, edge, gap, box } = best;
+    placed.push(best.withLine);
+    const colour = colourOf(palette, variant);
+    return [
+      boxMark(box, palette.ground, 0.85),
+      lineMark(`M${x} ${y}H${edge - 2 * Math.sign(gap)}`, colour, 1),
+      textMark(label, [edge, y + 0.35 * font], colour, { fontWeight: 600, textAnchor: gap > 0 ? 'start' : 'end' }),
+    ];
+  });
+}

@@ -1,0 +1,163 @@
+/** An experiment's result as text: the same titles, figures and sentences for the page, pictures and the command. */
+import { format } from 'd3';
+import { csvRow, fileTroubleText, fileWarningText } from '#view/export';
+import type { Language } from '#view/text';
+import type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, OpenExperiment, Sample } from '../core/open.ts';
+import type { ExperimentWords } from '../text/en.ts';
+import { EXPERIMENT_WORDS, type ExperimentText } from '../text/index.ts';
+
+export const STATISTICS = ['median', 'p99', 'longest'] as const;
+
+const percent = format('.1%');
+
+/** Three significant digits, but never fewer than the whole part has. */
+export function figureText(value: number): string {
+  return format(Math.abs(value) >= 100 ? ',.0f' : '.3~r')(value);
+}
+
+function entryOf<T>(table: Readonly<Record<string, T>>, key: string): T | undefined {
+  return Object.hasOwn(table, key) ? table[key] : undefined;
+}
+
+export function describe({ file, builtIn }: OpenExperiment, language: Language): { readonly title: string; readonly description: string } {
+  if (builtIn !== undefined) return EXPERIMENT_WORDS[language].experiments.builtIn[builtIn.id];
+  const [title, description] = (language === 'zh' && file.zh.get(file.title)) || [];
+  return { title: title || file.title, description: description || file.summary };
+}
+
+/** The report on one measure. */
+export class Report {
+  readonly open: OpenExperiment;
+  readonly result: ExperimentResult;
+  readonly language: Language;
+  readonly words: ExperimentWords;
+  readonly measure: MeasureSummary;
+  /** The label of each variant. */
+  readonly labels: readonly string[];
+
+  /** `column` is the index of the measure. If there is no such measure, the first is taken. */
+  constructor(open: OpenExperiment, result: ExperimentResult, language: Language, column = 0) {
+    this.open = open;
+    this.result = result;
+    this.language = language;
+    this.words = EXPERIMENT_WORDS[language].experiments;
+    this.measure = (result.measures[column] ?? result.measures[0]) as MeasureSummary;
+    this.labels = open.file.experiment.variants.map(({ label }) => (language === 'zh' && open.file.zh.get(label)?.[0]) || label);
+  }
+
+  /** The built-in experiment, if its published figures and predictions are about this measure. */
+  get reference(): OpenExperiment['builtIn'] {
+    return this.measure === this.result.measures[0] ? this.open.builtIn : undefined;
+  }
+
+  #known(name: string): ExperimentWords['known']['terms'] | undefined {
+    return this.open.hasKnownSteps ? entryOf(this.words.known, name) : undefined;
+  }
+
+  titleOf(name: string): string {
+    return this.#known(name)?.title ?? name;
+  }
+
+  get axisTitle(): string {
+    return this.titleOf(this.measure.name) + (this.measure.isTime ? ' (ms)' : '');
+  }
+
+  /** The option that every variant sets first, if there is one. */
+  get comparedOption(): string | undefined {
+    const [first, ...others] = new Set(this.open.file.experiment.variants.flatMap(({ options }) => options.slice(0, 1)));
+    return others.length === 0 ? first : undefined;
+  }
+
+  get variantsTitle(): string {
+    return entryOf(this.words.option, this.comparedOption ?? '') ?? this.comparedOption ?? this.words.variant;
+  }
+
+  get verdict(): string {
+    const { violations, trials } = this.result;
+    return violations > 0 ? this.words.unsafe(violations) : this.words.safe(trials.length);
+  }
+
+  #withUnit(value: string): string {
+    return this.measure.isTime ? `${value} ms` : value;
+  }
+
+  cell(sample: Sample | undefined): string {
+    if (sample === undefined) return '–';
+    if (sample.value !== null) return figureText(sample.value);
+    return sample.moreThan === undefined ? this.words.unfinished : this.words.moreThan(format(',')(Math.floor(sample.moreThan)));
+  }
+
+  /** The table with its header row. */
+  get table(): readonly (readonly string[])[] {
+    const { words, labels } = this;
+    const rows = this.measure.variants.map((each, index) => [
+      labels[index] || words.allRuns,
+      ...STATISTICS.map((name) => this.cell(each[name])),
+      `${each.unfinished}`,
+    ]);
+    return [[this.variantsTitle, ...STATISTICS.map((name) => words.statistic[name]), words.unfinished], ...rows];
+  }
+
+  /** Our figures beside the paper's or the formula's, with a header row. Empty if there are none. */
+  get comparison(): readonly (readonly string[])[] {
+    const { words, reference } = this;
+    const { variants } = this.measure;
+    if (reference?.splitVotes !== undefined) {
+      const rows = variants.map((each, index) => [each.variant, splitShare(each), percent(reference.splitVotes?.[index] ?? 0)]);
+      return [[words.splitVotes, words.ours, words.formula], ...rows];
+    }
+    const rows = reference?.published?.map(({ variant, statistic, value, isLowerBound }) => {
+      const own = variants.find((each) => each.variant === variant)?.[statistic] ?? undefined;
+      const published = isLowerBound ? words.moreThan(figureText(value)) : figureText(value);
+      return [`${variant}, ${words.statistic[statistic]}`, typeof own === 'number' ? figureText(own) : this.cell(own), published];
+    });
+    return rows === undefined ? [] : [[words.published, words.ours, words.paper], ...rows];
+  }
+
+  /** One sentence about a variant, by default the last. Empty before its first run. */
+  headline(variant: number = this.labels.length - 1): string {
+    const [distribution, label] = [this.measure.variants[variant], this.labels[variant]];
+    if (distribution?.median === undefined) return '';
+    const sentence = this.reference?.splitVotes ? this.words.splitShare(splitShare(distribution)) : this.#medianText(distribution.median);
+    return label ? this.words.withVariant(label, sentence) : sentence;
+  }
+
+  #medianText({ value }: Sample): string {
+    if (value === null) return this.words.mostlyUnfinished;
+    const shown = this.#withUnit(figureText(value));
+    return this.#known(this.measure.name)?.median(shown) ?? this.words.medianIs(this.measure.name, shown);
+  }
+
+  /** Gives a run's exact value and its rank. */
+  runText(variant: number, value: number | null): string {
+    if (value === null) return this.words.runUnfinished;
+    const samples = this.measure.variants[variant]?.samples ?? [];
+    const smaller = samples.filter((each) => each.value !== null && each.value < value).length;
+    return this.words.rank(
+      this.titleOf(this.measure.name),
+      this.#withUnit(`${value}`),
+      Math.floor((1_000 * smaller) / (samples.length || 1)) / 10,
+    );
+  }
+}
+
+function splitShare({ samples }: Distribution): string {
+  return samples.length === 0 ? '–' : percent(samples.filter(({ value }) => value !== 1).length / samples.length);
+}
+
+export function incidentText(text: ExperimentText, incident: IncidentSummary): string {
+  const { experiments: words } = text;
+  if (incident.type === 'violation') return words.violated(text.screen.property[incident.property], incident.runs);
+  if (incident.type === 'expectation') return words.incident(incident.line, incident.runs, words.expectationFails(incident.text));
+  return words.incident(
+    incident.line,
+    incident.runs,
+    incident.type === 'trouble' ? fileTroubleText(text, incident) : fileWarningText(text, incident),
+  );
+}
+
+/** One row for each run. The cell of a measure that the run did not reach is empty. */
+export function resultCsv({ measures, trials }: ExperimentResult): string {
+  const rows = trials.map(({ variant, seed, values }) => csvRow([measures[0]?.variants[variant]?.variant, seed, ...values]));
+  return `${[csvRow(['variant', 'seed', ...measures.map(({ name }) => name)]), ...rows].join('\n')}\n`;
+}
