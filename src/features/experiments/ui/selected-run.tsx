@@ -81,12 +81,12 @@ function Diagram({ run, measure }: { readonly run: FileRun; readonly measure: st
     return spaceTimeDrawing(diagram.plan, spaceTimeScene(diagram.plan, from, to), '', from, to);
   }, [diagram, offset, width]);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the diagram.
     <div
       ref={box}
       className={styles.diagram}
       role="img"
       aria-label={text.spaceTime.label}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the diagram.
       tabIndex={0}
       onScroll={(event) => setOffset(event.currentTarget.scrollLeft)}
     >

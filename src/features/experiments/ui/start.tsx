@@ -5,7 +5,7 @@ import { hrefOf } from '#page/route.ts';
 import { type ClusterSetup, NEW_CLUSTER } from '#sim';
 import { useWords } from '#ui/feature-text.ts';
 import { ScreenPage, UpdateOffer } from '#ui/kit/screens.ts';
-import { useSetup } from '#ui/session-context.tsx';
+import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { LinkProblem } from '../core/address.ts';
 import { BUILT_IN } from '../core/built-in.ts';
 import { QUESTIONS, type Question, questionSource } from '../core/questions.ts';
@@ -16,7 +16,8 @@ import { launch } from './launch.ts';
 
 export function Start({ problem }: { readonly problem: LinkProblem | undefined }): ReactNode {
   const { experiments: words } = useWords(EXPERIMENT_WORDS);
-  const open = useSetup();
+  const session = useSession();
+  const open = useSessionState(() => session.scenario().cluster);
   const isOwn = open.code !== undefined || open.algorithm === 'own';
   const cluster: ClusterSetup = isOwn ? { ...NEW_CLUSTER, voters: open.voters, algorithm: 'paper' } : open;
   const [question, setQuestion] = useState<Question>('crash');
