@@ -234,7 +234,7 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   await page.goto('./?lesson=lessons/03-split-vote');
   await expect(lessonOf(page)).toContainText('Which node wins term 1?');
   await page.keyboard.press('p');
-  await expect(page.getByRole('dialog', { name: 'Vote with your phone' })).toContainText('?card');
+  await expect(page.getByRole('region', { name: 'Presentation' })).toContainText('Learn why Raft randomizes');
   const wall = page.getByRole('region', { name: 'What just happened' });
   const opened = context.waitForEvent('page');
   await page.keyboard.press('n');
@@ -245,6 +245,8 @@ test('a hall is asked, sees the answer played, and goes on to the next lesson; t
   await expect(speaker.getByText('This cluster has four nodes.')).toBeVisible();
   await next();
   await expect(wall).toContainText(/Which node wins term 1\?\s*A\s*Node 1\s*B\s*Node 2\s*C\s*Neither/);
+  await expect(page.getByRole('region', { name: 'Voting card' })).toContainText('No answers are collected.');
+  await expect(speaker.locator('[data-part="next-slide"] [data-mark="node"]')).toHaveCount(4);
   await expect(speaker.getByRole('listitem').filter({ hasText: 'A Node 1' })).toContainText('reaches only one of the two followers');
   await next();
   await expect(wall).toContainText(/A split vote\s*Scene 2\/4\s*Answer:\s*C\s*Neither/);

@@ -187,35 +187,77 @@ test('the grid, the stage, the cards and the text edit one draft with one undo, 
 });
 
 test('a lecture is presented as one, from its link in another browser', { tag: '@guide-lecture' }, async ({ page, browser }) => {
+  test.slow();
   await startDraft(page, /^New lesson/, 'Welcome');
   await addScene(page, 'Hello', 'Five followers.');
   await button(page, 'Back to Teach').click();
   await button(page, /^New lecture/).click();
   await page.getByRole('textbox', { name: 'Title of the lecture' }).fill('Monday');
-  await button(page, 'Add to the lecture').click();
-  await page.getByRole('combobox', { name: 'Lesson or scenario' }).selectOption('preset/leader-crash');
-  await button(page, 'Add to the lecture').click();
+  await pick(page, /^Welcome/);
+  await button(page, 'Edit the lesson').click();
+  await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('Start');
+  await page.goBack();
+  await expect(button(page, /^1\. Welcome/)).toBeVisible();
+  await button(page, 'Use the edited lesson').click();
+  await button(page, 'Add a slide').click();
+  await page.getByRole('textbox', { name: 'Text of the slide' }).fill('- **One** <b>leader</b>');
+  await pick(page, /^Leader crash /);
+  await button(page, 'Delete item 2').click();
+  await button(page, 'Undo the last edit').click();
   await page.reload();
   await expect(page.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
   await expectNoViolation(page, ['light', 'dark'], 'a lecture', 'main');
 
   const hall = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
   await hall.goto(await shownLink(page));
-  await expect(hall.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveText(['1. Welcome', '2. Leader crash']);
+  await expect(hall.getByRole('list', { name: 'Parts' }).getByRole('listitem')).toHaveText([
+    /^1\. Start/,
+    /^2\. New slide/,
+    /^3\. Leader crash/,
+  ]);
   await button(hall, 'Present the lecture').click();
-  for (const slide of [/Five followers\./, /Leader crash/, /A leaderScene 1\//]) {
+  for (const slide of [/^Monday/, /Five followers\./, /One <b>leader<\/b>/, /A leaderScene 1\//]) {
+    await expect(region(hall, 'Presentation')).toContainText(slide);
+    if (slide.source.startsWith('One')) await hall.reload();
     await expect(region(hall, 'Presentation')).toContainText(slide);
     await hall.keyboard.press('PageDown');
   }
   await expect(region(hall, 'Presentation')).toContainText(/Scene 2\//);
   await hall.reload();
   await expect(region(hall, 'Presentation')).toContainText(/Scene 2\//);
+  await hall.keyboard.press('ArrowDown');
+  await expect(region(hall, 'Presentation')).not.toContainText(/Scene 2\//);
   // A part without questions has no voting card, so Q shows the link to the step.
   await hall.keyboard.press('q');
-  await expect(hall.getByRole('dialog')).not.toContainText('Vote');
+  await expect(hall.getByRole('dialog')).not.toContainText('Voting');
   await hall.keyboard.press('Escape');
   await hall.keyboard.press('Escape');
-  await expect(lessonArea(hall)).toContainText('Monday, part 2 of 2');
+  await expect(lessonArea(hall)).toContainText('Monday, part 3 of 3');
   await button(hall, 'Back to the lecture').click();
   await expect(hall.getByRole('heading', { name: 'Monday' })).toBeVisible();
+  await letAllFall(hall, { 'monday.json': await download(page, 'Download file') });
+  await expect(hall.getByRole('textbox', { name: 'Title of the lecture' })).toHaveValue('Monday');
+});
+
+test('the unit is presented with one click, and its copies give a handout and an assignment', async ({ page }) => {
+  const unit = page.getByRole('list', { name: 'Raft in two weeks' }).getByRole('listitem');
+  await page.goto('./#teach');
+  await button(unit.first(), 'Present').click();
+  await expect(region(page, 'Presentation')).toContainText('Raft 1: Elections and replication');
+  await page.goBack();
+  await button(unit.nth(2), 'Edit a copy').click();
+  await expect(items(page)).toHaveText(Array(10).fill(/· \d points?/));
+  await button(page, 'Back to Teach').click();
+  await button(unit.last(), 'Edit a copy').click();
+  await pick(page, /^Split votes Learn/);
+  await button(page, 'Handout').click();
+  await expect(button(page, 'Print or save as PDF')).toBeEnabled({ timeout: 30_000 });
+  const handout = page.getByRole('article', { name: 'Handout' });
+  await expect(handout.getByRole('img', { name: 'Two candidates' })).toHaveAttribute('src', /candidate/);
+  await expect(handout).toContainText(/What to hand in.*Which node wins term 1\?.*Answer: C/);
+  const link = await handout.getByRole('link', { name: 'Open this step' }).last().getAttribute('href');
+  await page.getByRole('checkbox', { name: 'With answers' }).uncheck();
+  await expect(handout).not.toContainText(/Answer:|Node 4 wins/);
+  await page.goto(link);
+  await expect(button(page, /^Node 4, leader/)).toBeVisible();
 });

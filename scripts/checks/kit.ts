@@ -43,6 +43,7 @@ const INTERFACES = [
   'kit/ring.ts',
   'kit/run.ts',
   'kit/screens.ts',
+  'kit/slides.ts',
   'kit/stage.tsx',
   'kit/stored-work.ts',
 ];

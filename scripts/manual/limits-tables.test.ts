@@ -13,7 +13,7 @@ import {
   TRACE_LIMIT,
 } from '#scenario';
 import { DEFAULT_SETUP, GIVEN_LIMITS, LIMITS } from '#sim';
-import { LECTURE_LIMITS } from '../../src/features/create/ui/lecture.ts';
+import { LECTURE_LIMITS } from '../../src/features/create/ui/lecture/lecture.ts';
 import { HOMEWORK_LIMITS } from '../../src/features/homework/core/format.ts';
 import { INFLATED_LIMIT } from '../../src/scenario/pack/deflate.ts';
 import { codeIn, constantIn, readOptions, rowsOf, sortedSet } from './tables.testkit.ts';
@@ -67,7 +67,8 @@ test('the tables give every limit of a run, a text and a file', () => {
     'Name of a goal part': lesson('part'),
     'Characters in a scenario file': FILE_LIMIT,
     'Parts of a lecture': LECTURE_LIMITS.parts,
-    'Lecture title': LECTURE_LIMITS.title,
+    'Title of a lecture or a slide': LECTURE_LIMITS.title,
+    'Text of a slide, or speaker notes of a part': LECTURE_LIMITS.text,
     'Characters in a lecture, with its own lessons': LECTURE_LIMITS.characters,
     'Characters in a trace': TRACE_LIMIT,
     'Characters in a link, from the #': FRAGMENT_LIMIT,

@@ -23,6 +23,11 @@ export interface SpeakerNews {
   /** Of a lesson: what the hall is asked, or has just been; empty: nothing. */
   readonly question: string;
   readonly answers: readonly SpeakerAnswer[];
+  /** In a lecture: the number and title of the part, and its speaker notes. */
+  readonly part?: string;
+  readonly partNotes?: string;
+  /** The next slide as JSON, for its picture. */
+  readonly preview?: string;
   readonly dark: boolean;
   /** Milliseconds since the epoch. */
   readonly since: number;
@@ -66,9 +71,11 @@ function isNews(data: unknown): data is SpeakerNews {
   if (typeof data !== 'object' || data === null) return false;
   const news = data as Partial<Record<keyof SpeakerNews, unknown>>;
   const numbers = [news.step, news.head, news.since].every((value) => Number.isFinite(value) && Number(value) >= 0);
-  const texts = [news.sentence, news.why, news.beat, news.note, news.next, news.question].every(isText);
+  const texts = [news.sentence, news.why, news.beat, news.note, news.next, news.question, news.part ?? '', news.partNotes ?? ''].every(
+    isText,
+  );
   const answers = Array.isArray(news.answers) && news.answers.length <= ANSWERS && news.answers.every(isAnswer);
-  return numbers && texts && answers && typeof news.dark === 'boolean';
+  return numbers && texts && answers && typeof (news.preview ?? '') === 'string' && typeof news.dark === 'boolean';
 }
 
 function isAnswer(data: unknown): data is SpeakerAnswer {

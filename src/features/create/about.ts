@@ -3,8 +3,9 @@ import type { ScreenFeature } from '#ui/feature.ts';
 
 export const CREATE = {
   id: 'create',
+  claimsText: /"format"\s*:\s*"flotilla-lecture"/,
   authored: async () => (await import('./ui/authored.ts')).authoredWork,
-  work: async () => [(await import('./ui/lesson-drafts.ts')).LESSON_DRAFT, (await import('./ui/lecture.ts')).LECTURE],
+  work: async () => [(await import('./ui/lesson-drafts.ts')).LESSON_DRAFT, (await import('./ui/lecture/lecture.ts')).LECTURE],
   screens: [
     {
       name: 'teach',
@@ -30,13 +31,14 @@ export const CREATE = {
       load: async () => (await import('./ui/create-panel.tsx')).CreatePanel,
     },
     {
-      // The parameter `id` names the author's lecture, and `lecture` holds one that came as a link.
+      // The parameter `id` names the author's lecture, `unit` a built-in one, and `lecture` holds one that came as a link.
+      // `item` opens a part, and `show=handout` the handout.
       name: 'lecture',
       manual: 'guide-lecture',
       title: { en: 'Lecture', zh: '讲座' },
       showsRun: false,
       parent: 'teach',
-      load: async () => (await import('./ui/lecture-screen.tsx')).LectureScreen,
+      load: async () => (await import('./ui/lecture/lecture-screen.tsx')).LectureScreen,
     },
   ],
 } as const satisfies ScreenFeature;

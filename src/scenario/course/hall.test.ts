@@ -29,3 +29,8 @@ test('choices are cards; nodes with the same reply are one answer', () => {
     ['3', true],
   ]);
 });
+
+test('a second question at one step gets no empty slide before it', () => {
+  const steps = [{ name: 'One', question: {} }, { name: '', note: 'The answer.' }, { name: '', question: {} }, { name: '' }];
+  expect(stopsOf(steps).map(({ step, hasActed }) => `${step}${hasActed ? '?' : ''}`)).toEqual(['0', '0?', '1', '2?', '3', '4']);
+});

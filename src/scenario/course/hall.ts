@@ -6,7 +6,12 @@ import { type Place, placeAt } from './taking.ts';
 
 /** All stops of a lesson; one that `hasActed` puts the question of its step. The last is the end. */
 export function stopsOf(steps: readonly LessonStep[]): readonly Place[] {
-  const stops = steps.flatMap(({ question }, i) => (question === undefined ? [placeAt(i)] : [placeAt(i), { step: i, hasActed: true }]));
+  const stops = steps.flatMap(({ name, note, you, question }, i) => {
+    if (question === undefined) return [placeAt(i)];
+    // A scene that only holds its question, and answers none, would be an empty slide.
+    const isEmpty = !name && !note && you === undefined && steps[i - 1]?.question === undefined;
+    return [...(isEmpty ? [] : [placeAt(i)]), { step: i, hasActed: true }];
+  });
   return [...stops, placeAt(steps.length)];
 }
 

@@ -1,6 +1,7 @@
 /** The callbacks and options for a feature that opens a lesson, such as homework or a preview. */
 import type { Question, Scenario } from '#scenario';
 import type { FrameNumber } from '#sim';
+import type { DeckPlace } from '../slides/deck.ts';
 
 export interface FirstAnswer {
   /** The question's index in `questionsOf(run)`. */
@@ -32,9 +33,10 @@ export interface LessonHost {
   readonly onEnd?: () => void;
   /** Called when the learner leaves the lesson for the host's screen. */
   readonly onLeave?: () => void;
-  /** The lessons around this one in a series. The end of the lesson offers the next, and a presentation goes on to either. */
+  /** The next part of a series, which the end of the lesson offers. */
   readonly next?: Neighbour | undefined;
-  readonly previous?: Neighbour | undefined;
+  /** The lesson's place in a lecture. */
+  readonly place?: DeckPlace;
   /** Replaces the buttons at the end of a lesson, and is offered beside `label`. The lesson stays open unless it closes it. */
   readonly closing?: { readonly label: string; readonly onClick: () => void };
 }

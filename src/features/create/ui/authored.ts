@@ -4,7 +4,7 @@ import { workStore } from '#page/work/store.ts';
 import type { AuthoredItem } from '#ui/feature.ts';
 import type { Language } from '#view/text';
 import { CREATE_WORDS } from '../text/index.ts';
-import { LECTURE, LECTURE_PREFIX } from './lecture.ts';
+import { LECTURE, LECTURE_PREFIX } from './lecture/lecture.ts';
 import { drafts, openDraft } from './open-draft.ts';
 
 /** Reads the title without the parser, because a draft may have errors. */
@@ -34,7 +34,7 @@ export function authoredWork(language: Language): readonly AuthoredItem[] {
       kind: 'lecture',
       id,
       title: title || words.lecture.untitled,
-      detail: words.lecture.count(parts.length),
+      detail: words.lecture.count(parts.length) + (id.startsWith('copy-') ? ` · ${words.drafts.copy}` : ''),
       isSaved: workStore.isSaved(key),
       open: () => navigate({ screen: 'lecture', parameters: { id } }),
       remove: () => workStore.remove(LECTURE, key),

@@ -1,6 +1,6 @@
 /** The form of one card. Every valid change goes into the draft at once. */
 
-import { useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import {
   BOOKMARK_LENGTH,
   type CardText,
@@ -18,6 +18,7 @@ import { useUnsavedInput } from '#ui/kit/editing.ts';
 import { CREATE_WORDS } from '../text/index.ts';
 import { problemOf, validPart } from './card-problems.ts';
 import styles from './create.module.css';
+import { Field } from './field.tsx';
 import { ICONS } from './icons.ts';
 
 interface CardFormProps {
@@ -93,28 +94,6 @@ export function CardForm({ initial, correctRules, shownExplanation, onChange, on
         </span>
       </div>
     </form>
-  );
-}
-
-interface FieldProps {
-  readonly label: string;
-  readonly value: string;
-  readonly max: number;
-  readonly isLong?: boolean;
-  readonly onChange: (value: string) => void;
-}
-
-/** The browser would cut pasted text silently, so a full field says that it is full. */
-function Field({ label, value, max, isLong = false, onChange }: FieldProps) {
-  const { form: words } = useWords(CREATE_WORDS).create;
-  const id = useId();
-  const Input = isLong ? 'textarea' : 'input';
-  return (
-    <div className={styles.field}>
-      <label htmlFor={id}>{label}</label>
-      <Input id={id} value={value} maxLength={max} onChange={(event) => onChange(event.target.value)} />
-      {value.length >= max && <span className={styles.error}>{words.full(max)}</span>}
-    </div>
   );
 }
 

@@ -2,7 +2,7 @@
 import { json } from '#page/storage.ts';
 import { newWorkId, type WorkKind, type WorkStore } from '#page/work/store.ts';
 
-const DRAFT_PREFIX = 'flotilla/draft/';
+export const DRAFT_PREFIX = 'flotilla/draft/';
 const COPY_PREFIX = `${DRAFT_PREFIX}copy-`;
 
 interface StoredDraft {

@@ -2,7 +2,11 @@
 import { currentRoute, navigate } from '#page/route.ts';
 import { workStore } from '#page/work/store.ts';
 import { forgetLeftLesson } from '#ui/kit/lesson.ts';
+import { LECTURE } from './lecture/lecture.ts';
 import { LessonDrafts } from './lesson-drafts.ts';
+
+// Lectures of version 1 take their copies before a draft can be edited or deleted.
+workStore.upgrade(LECTURE);
 
 export const drafts = new LessonDrafts(workStore);
 

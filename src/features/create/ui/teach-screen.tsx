@@ -12,11 +12,14 @@ import { StoredWork } from '#ui/kit/stored-work.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { CREATE_WORDS } from '../text/index.ts';
 import styles from './create.module.css';
+import { isLectureFile } from './lecture/lecture.ts';
+import { openLectureFiles } from './lecture/open-lecture.ts';
 import { startDraft } from './open-draft.ts';
 import { challengeTemplate, lessonTemplate, logsTemplate } from './templates.ts';
+import { UnitList } from './unit/unit-list.tsx';
 import { WorkList } from './work-list.tsx';
 
-/** More than the largest assignment. */
+/** More than the largest assignment or lecture. */
 const ASSIGNMENT_BYTES = 4_194_304;
 
 export function TeachScreen() {
@@ -33,7 +36,8 @@ export function TeachScreen() {
   const openFile = (picked: File) =>
     withOneFile(text, picked, setProblem, async (file) => {
       const source = await file.readText(file.kind === 'json' ? ASSIGNMENT_BYTES : SCENARIO_BYTES);
-      if (file.kind === 'json') navigate({ screen: 'assignment', parameters: { id: newWorkId() }, data: { source } });
+      if (file.kind === 'json' && isLectureFile(source)) openLectureFiles([source]);
+      else if (file.kind === 'json') navigate({ screen: 'assignment', parameters: { id: newWorkId() }, data: { source } });
       else startDraft(source);
     });
   return (
@@ -41,6 +45,7 @@ export function TeachScreen() {
       <div className={styles.teach}>
         <p className={styles.muted}>{words.about}</p>
         <WorkList />
+        <UnitList />
         <h2>{words.drafts.startNew}</h2>
         <ul className={styles.cards}>
           <StartOption {...words.start.lesson} onClick={() => startDraft(lessonTemplate(words))} />

@@ -140,9 +140,13 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
           {at + 1}. {section?.tasks[0]?.type === 'change' ? section.tasks[0].text : section && sectionTitle(words, section)}
         </strong>
         <small>{section && type ? `${words.itemTypes[type]} · ${words.points(pointsOf(section.tasks))}` : words.loading}</small>
+        {item.type === 'logs' && (
+          <div className={styles.generated}>
+            <GeneratedFields item={item} at={at} />
+          </div>
+        )}
       </div>
       {edited !== undefined && <Button onClick={() => void addLesson(edited.source ?? '', edited.id)}>{words.compose.update}</Button>}
-      {item.type === 'logs' && <GeneratedFields item={item} at={at} />}
       <label className={styles.points}>
         {words.compose.points}
         <input
@@ -169,8 +173,8 @@ function ItemRow({ draft, at, section }: ItemRowProps): ReactNode {
 function GeneratedFields({ item, at }: { readonly item: Extract<Item, { type: 'logs' }>; readonly at: number }): ReactNode {
   const { spec: labels } = useWords(HOMEWORK_WORDS).homework;
   return (['nodes', 'count'] as const).map((field) => (
-    <label key={field} className={styles.points}>
-      {labels[field]}
+    <label key={field}>
+      {labels[field]}{' '}
       <select value={item[field]} onChange={({ target }) => addItem({ ...item, [field]: Number(target.value) }, at)}>
         {(field === 'nodes' ? QUESTION_SIZES : COUNTS).map((each) => (
           <option key={each}>{each}</option>

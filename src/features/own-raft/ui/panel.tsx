@@ -21,6 +21,7 @@ import { Change } from './change.tsx';
 import styles from './panel.module.css';
 import { AttemptStatus, VerdictCard } from './report.tsx';
 import { Share } from './share.tsx';
+import { StartOver } from './start-over.tsx';
 import { copyOf } from './stored-programs.ts';
 import { useDifference, useMistake } from './use-mistake.ts';
 import { useVerdict } from './use-verdict.ts';
@@ -28,7 +29,6 @@ import {
   builtInSource,
   cancel,
   check,
-  edit,
   followRun,
   isPaperVariant,
   OWN,
@@ -197,17 +197,12 @@ function Task() {
   const [original, change] = [builtInSource(id), ruleChangeOf(id)?.[language]];
   if (id === OWN || copyOf(id) !== undefined || (attempt !== undefined && change === undefined)) return null;
   if (original === undefined) return <p className={styles.status}>{words.linkedHint}</p>;
-  const isChanged = (sources[id] ?? original) !== original;
   const isAnswered = attempt?.hasPassed !== undefined && attempt.source === original;
   const about = isExercise(id) ? `${exercises[id].about} ${words.exerciseHint}` : (change?.[1] ?? paper.programHint);
   return (
     <p className={styles.status}>
       {about} {isAnswered && change?.[2]}{' '}
-      {isChanged && (
-        <Button kind="plain" onClick={() => edit(original)}>
-          {isExercise(id) ? words.startOver : paper.restore}
-        </Button>
-      )}
+      <StartOver label={isExercise(id) ? words.startOver : paper.restore} source={sources[id] ?? original} original={original} />
     </p>
   );
 }

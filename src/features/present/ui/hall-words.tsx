@@ -1,6 +1,8 @@
 /** The text of a presented lesson: a scene with its note, or a question with its choices. */
-import type { CourseRun, HallAnswer } from '#scenario';
+import type { ReactNode } from 'react';
+import { type CourseRun, type HallAnswer, saidIn } from '#scenario';
 import { nextTitleOf, titleOf, useLessonOnStage } from '#ui/kit/lesson.ts';
+import { useNarration } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';
 import cards from './card.module.css';
@@ -13,17 +15,34 @@ export function HallWords() {
   useLessonOnStage(scene);
   const stop = scene?.step && `${scene.run.steps.indexOf(scene.step)} ${scene.isAsked}`;
   return (
-    <section className={styles.words} aria-label={screen.narration.label} data-lesson="" data-stop={stop}>
-      {scene !== undefined && (scene.isAsked ? <Asked {...scene} /> : <Told {...scene} />)}
+    <section
+      className={styles.words}
+      aria-label={screen.narration.label}
+      data-lesson=""
+      data-stop={stop}
+      data-narrates={scene?.isAtStop === false}
+    >
+      {scene?.isAtStop === false && <Narration />}
+      {scene?.isAtStop && (scene.isAsked ? <Asked {...scene} /> : <Told {...scene} />)}
     </section>
   );
+}
+
+/** Keeps “x = 1” on one line. */
+function keepEquations(text = ''): string {
+  return text.replaceAll(' = ', '\u00a0=\u00a0');
+}
+
+/** Between stops, the caption describes the step that is shown. */
+function Narration(): ReactNode {
+  return <p className={styles.title}>{useNarration(false).headline}</p>;
 }
 
 function Asked({ question, answers }: HallScene) {
   const { present } = useText();
   return (
     <>
-      <p className={styles.question}>{question?.text}</p>
+      <p className={styles.question}>{keepEquations(question?.text)}</p>
       {question?.choices.some(({ node }) => node !== 0) ? <p className={styles.sentence}>{present.fingers}</p> : <Answers of={answers} />}
       <Announcer text={question?.text ?? ''} step={0} />
     </>
@@ -64,7 +83,9 @@ function Told({ run, step, isEnd, answers }: HallScene) {
           {present.answer} <Answers of={right} />
         </div>
       )}
-      {step !== undefined && <p className={styles.sentence}>{step.note}</p>}
+      <p className={styles.sentence}>
+        {step === undefined ? saidIn(run.file.course.goal ?? '', run.file, text.language) : keepEquations(step.note)}
+      </p>
       <Announcer text={title} step={0} />
     </>
   );

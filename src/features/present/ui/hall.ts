@@ -1,6 +1,8 @@
 /** A lesson that is presented: which stop of it the hall sees, and the ways to the others. The run is the lesson's own, whatever has been done to it. */
+
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
+import { currentRoute } from '#page/route.ts';
 import {
   answersOf,
   type CourseId,
@@ -25,14 +27,17 @@ import {
   useLesson,
   useLessonPace,
 } from '#ui/kit/lesson.ts';
+import { deckPlaceOf } from '#ui/kit/slides.ts';
 import { useSession, useSessionState } from '#ui/session-context.tsx';
 import type { Road } from './show.ts';
 
-/** Before the first stop: the hall sees how to vote. */
+/** Before the first stop: the lesson's title. A lecture has its own title slide instead. */
 const COVER = -1;
 
 interface State {
   readonly run: CourseRun | undefined;
+  /** Why the open lesson cannot be played. */
+  readonly failure?: string | undefined;
   /** Of its stops. */
   readonly at: number;
 }
@@ -52,31 +57,49 @@ export function asksQuestions({ source }: CourseId): boolean {
   return read.ok && read.file.steps.some(({ action }) => action.type === 'ask');
 }
 
-/** Takes the lesson that is open to the hall: from where it was left, or with how to vote. */
-export function useHall(): void {
+/** The stops of a presented lesson. In a lecture, the next part takes the place of the lesson's end. */
+export function presentedStops({ steps, of }: CourseRun): readonly Place[] {
+  return stopsOf(steps).slice(0, (of as OpenLesson).host?.place === undefined ? undefined : -1);
+}
+
+/** Presents the open lesson from where it was left. Returns why it cannot be played, if so. */
+export function useHall(): string | undefined {
   const session = useSession();
-  const { run } = useCourseRun(usePresentedLesson());
+  const { run, failure } = useCourseRun(usePresentedLesson());
+  useEffect(() => {
+    store.setState({ failure });
+    return () => store.setState({ failure: undefined });
+  }, [failure]);
   const isFirst = useRef(true);
   useLessonPace();
   useEffect(() => {
     if (run === undefined) return undefined;
-    const at = isFirst.current ? startOf(run) : 0;
+    const at = startOf(run, isFirst.current);
     isFirst.current = false;
     let isWanted = true;
     void session
       .idle()
       .then(() => (isWanted ? openLessonRun(session, run.scenario, restAt(run, at)) : undefined))
-      .then(() => isWanted && store.setState({ run, at }));
+      .then(() => {
+        if (!isWanted) return;
+        store.setState({ run, at });
+        if (run.of.host?.place !== undefined) show(run, at);
+      });
     return () => {
       isWanted = false;
       store.setState({ run: undefined });
     };
   }, [session, run]);
+  return failure;
 }
 
-function startOf({ of, steps }: CourseRun): number {
-  const step = stepReached(of);
-  return step === 0 && asksQuestions(of) ? COVER : stopsOf(steps).findIndex((stop) => stop.step === step);
+function startOf(run: CourseRun, isFirst: boolean): number {
+  const place = (run.of as OpenLesson).host?.place;
+  const stops = presentedStops(run);
+  if (!isFirst && place === undefined) return 0;
+  const step = stepReached(run.of);
+  if (step === 0 && place?.startsAtEnd) return stops.length - 1;
+  return step === 0 && place === undefined && asksQuestions(run.of) ? COVER : stops.findIndex((stop) => stop.step === step);
 }
 
 export interface HallScene {
@@ -84,6 +107,10 @@ export interface HallScene {
   /** Undefined before the first stop and after the last. */
   readonly step: LessonStep | undefined;
   readonly isEnd: boolean;
+  /** The index in `presentedStops`; -1 before the first. */
+  readonly stop: number;
+  /** The stage shows the stop's own step, which its text describes. */
+  readonly isAtStop: boolean;
   /** What the hall is asked, or has just been. */
   readonly question: Question | undefined;
   readonly isAsked: boolean;
@@ -93,7 +120,7 @@ export interface HallScene {
 export function useHallScene(): HallScene | undefined {
   const session = useSession();
   store();
-  useSessionState(({ cursor }) => cursor);
+  useSessionState(({ cursor }) => session.frame(cursor));
   return hallScene(session);
 }
 
@@ -101,13 +128,16 @@ export function useHallScene(): HallScene | undefined {
 export function hallScene(session: Session): HallScene | undefined {
   const { run, at } = store.getState();
   if (run === undefined) return undefined;
-  const shown = session.store.getState().cursor < restAt(run, at) ? Math.max(COVER, at - 1) : at;
+  const { cursor } = session.store.getState();
+  const shown = cursor < restAt(run, at) ? Math.max(COVER, at - 1) : at;
   const { step, hasActed: isAsked } = placeOf(run, shown);
   const question = run.steps[isAsked ? step : step - 1]?.question;
   return {
     run,
     step: shown === COVER ? undefined : run.steps[step],
     isEnd: step >= run.steps.length,
+    stop: shown,
+    isAtStop: cursor === restAt(run, shown) && cursor <= lastCommonFrame(run.scenario, session.scenario()),
     question,
     isAsked,
     answers: question === undefined ? [] : answersOf(question),
@@ -116,58 +146,62 @@ export function hallScene(session: Session): HallScene | undefined {
 
 export const onHall = store.subscribe;
 
-/** What a clicker asks for while a lesson is being opened waits for it. */
-function opened(): Promise<State & { readonly run: CourseRun }> {
+/** Waits while a lesson is being opened, so that no key press is lost. `run` is undefined on a slide, and if the lesson has an error. */
+function opened(): Promise<State> {
+  const place = deckPlaceOf(currentRoute());
+  if (place !== undefined && place.deck.parts[place.position]?.type !== 'lesson') return Promise.resolve({ run: undefined, at: 0 });
   return new Promise((resolve) => {
-    const look = ({ run, at }: State) => {
-      if (run === undefined) return;
+    const look = (state: State): void => {
+      if (state.run === undefined && state.failure === undefined) return;
       stop();
-      resolve({ run, at });
+      resolve(state);
     };
     const stop = store.subscribe(look);
     look(store.getState());
   });
 }
 
-let pressed = Promise.resolve();
-
-/** Each press counts, also one that comes before the last has been done. */
-function next(session: Session): Promise<void> {
-  pressed = pressed.then(() => goOn(session));
-  return pressed;
+/** Opens the next or the previous part of the lecture, if one is presented. */
+function turnPart(direction: -1 | 1): void {
+  const place = deckPlaceOf(currentRoute());
+  place?.deck.open(place.position + direction, direction < 0);
 }
 
 /** Plays to the next stop; who is still on the way sees at once where it ends; after the last comes the next lesson. */
-async function goOn(session: Session): Promise<void> {
+async function next(session: Session): Promise<void> {
   const { run, at } = await opened();
+  if (run === undefined) return turnPart(1);
   const here = restAt(run, at);
   if (isOwn(session, run) && session.store.getState().cursor < here) return session.runTo(here);
-  if (at < stopsOf(run.steps).length - 1) return goTo(session, run, at + 1);
+  if (at < presentedStops(run).length - 1) return goTo(session, run, at + 1);
   const { host }: OpenLesson = run.of;
-  if (host !== undefined) host.next?.open();
+  if (host !== undefined) turnPart(1);
   else if (run.next !== undefined) openLesson(run.next);
 }
 
 async function previous(session: Session): Promise<void> {
   const { run, at } = await opened();
-  const { host }: OpenLesson = run.of;
-  if (at > 0) await returnTo(session, run, at - 1);
-  else host?.previous?.open();
+  if (run !== undefined && at > 0) await returnTo(session, run, at - 1);
+  else turnPart(-1);
 }
 
 async function first(session: Session): Promise<void> {
   const { run } = await opened();
-  await returnTo(session, run, 0);
+  if (run === undefined) deckPlaceOf(currentRoute())?.deck.open(0);
+  else await returnTo(session, run, 0);
 }
 
 async function last(session: Session): Promise<void> {
   const { run } = await opened();
-  await returnTo(session, run, stopsOf(run.steps).length - 1);
+  const deck = deckPlaceOf(currentRoute())?.deck;
+  if (run === undefined) deck?.open(deck.parts.length - 1, true);
+  else await returnTo(session, run, presentedStops(run).length - 1);
 }
 
 /** Once more what led to this stop. */
 async function reset(session: Session): Promise<void> {
   const { run, at } = await opened();
+  if (run === undefined) return;
   await openLessonRun(session, run.scenario, restAt(run, at - 1));
   await playTo(session, run, restAt(run, at));
 }

@@ -1,13 +1,11 @@
 /** The run for a room: the picture and one sentence, and controls that go when nobody moves. Fetched when somebody presents. */
 
-import { type ReactNode, Suspense, useEffect, useMemo, useState } from 'react';
-import { currentUrl } from '#page/address.ts';
-import { isLocalAddress, linkForStudents } from '#page/student-address.ts';
-import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
-import { stepReached } from '#ui/kit/lesson.ts';
-import { momentAddress, QrCode } from '#ui/kit/links.ts';
-import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
-import { asksQuestions, STOPS, useHall, usePresentedLesson } from './hall.ts';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { navigate, useRoute } from '#page/route.ts';
+import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, TextSlide } from '#ui/kit/slides.ts';
+import { useText } from '#ui/session-context.tsx';
+import { CardCode, CardOffer, cardOffer, MomentCode } from './codes.tsx';
+import { asksQuestions, STOPS, useHall, useHallScene, usePresentedLesson } from './hall.ts';
 import { HallWords } from './hall-words.tsx';
 import { Ink, Laser } from './ink.tsx';
 import styles from './present.module.css';
@@ -19,91 +17,82 @@ import { useSpeaker } from './speaker.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
 
-export function Present() {
+export function Present(): ReactNode {
+  const route = useRoute();
+  const place = deckPlaceOf(route);
+  // After a reload or Back, only the lecture's screen can open a slide again.
+  const lacksDeck = route.parameters.from === 'lecture' && place === undefined;
+  useEffect(() => {
+    const { from = '', ...parameters } = route.parameters;
+    if (lacksDeck) navigate({ screen: from, parameters, data: RESUME_DECK }, { replace: true });
+  }, [lacksDeck, route]);
+  return lacksDeck ? null : <Presentation place={place} />;
+}
+
+function Presentation({ place }: { readonly place: DeckPlace | undefined }): ReactNode {
   const { present } = useText();
   const lesson = usePresentedLesson();
   const hasVotes = useMemo(() => lesson !== null && asksQuestions(lesson), [lesson]);
-  const [beginsWithCard] = useState(() => lesson !== null && hasVotes && stepReached(lesson) === 0);
-  useHall();
-  const show = useShow(lesson === null ? BEATS : STOPS, beginsWithCard);
-  const speaker = useSpeaker(show);
-  usePresenterKeys(show, speaker.open);
+  const part = place?.deck.parts[place.position];
+  const hasRun = part === undefined || part.type === 'lesson';
+  const failure = useHall();
+  const show = useShow(lesson === null && place === undefined ? BEATS : STOPS);
+  const speaker = useSpeaker(show, place);
+  // A slide has no run to step through.
+  usePresenterKeys(hasRun ? show : { ...show, event: show.next, back: show.previous, play: show.next }, speaker.open);
   useContrast(show.contrast);
   const still = useStill();
   return (
     <section className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
-      {lesson === null ? <SceneWords hasSpeakerWindow={speaker.isInUse} /> : <HallWords />}
-      <Slide />
+      {(part?.type === 'title' || part?.type === 'slide') && (
+        <div className={styles.whole}>
+          <TextSlide {...part} />
+        </div>
+      )}
+      {part?.type === 'experiment' && (
+        <div className={styles.whole}>
+          <ExperimentSlide key={place?.position} experiment={part.experiment} />
+        </div>
+      )}
+      {failure !== undefined && (
+        <div className={styles.whole} role="alert">
+          <TextSlide type="slide" title={part?.title ?? ''} text={failure} />
+        </div>
+      )}
+      {lesson !== null && failure === undefined && <LessonSlide place={place} />}
+      {lesson === null && hasRun && (
+        <>
+          <SceneWords hasSpeakerWindow={speaker.isInUse} />
+          <Slide />
+        </>
+      )}
+      {place !== undefined && place.position > 0 && (
+        <p className={styles.footer}>
+          <span>{hasRun ? part?.title : place.deck.title}</span>
+          {present.part(place.position, place.deck.parts.length - 1)}
+        </p>
+      )}
       <Ink key={show.page} on={show.ink} />
       <Laser />
-      <PresenterControls show={show} still={still} onSpeaker={speaker.open} blocked={speaker.blocked} />
-      {show.qr && (hasVotes ? <CardCode /> : <MomentCode />)}
+      <PresenterControls show={show} hasRun={hasRun} still={still} onSpeaker={speaker.open} blocked={speaker.blocked} />
+      {show.qr && (hasVotes || !hasRun ? <CardCode /> : <MomentCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}
     </section>
   );
 }
 
-/** Characters of a link that somebody may want to read, or to type. */
-const READABLE = 240;
-
-function MomentCode() {
-  const { card } = useText().present;
-  const session = useSession();
-  const [link, setLink] = useState('');
-  const cursor = useSessionState((state) => state.cursor);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another step is another link.
-  useEffect(() => {
-    let wanted = true;
-    const lang = languageOfAddress();
-    void momentAddress(session, { ...(lang && { lang }), ...namingParameter() }).then((address) => {
-      if (wanted) setLink(linkForStudents(address));
-    });
-    return () => {
-      wanted = false;
-    };
-  }, [session, cursor]);
+/** Shows no picture until the lesson's run is open, because the session still holds the previous one. */
+function LessonSlide({ place }: { readonly place: DeckPlace | undefined }): ReactNode {
+  const scene = useHallScene();
+  const offer = scene && cardOffer(scene, place);
   return (
-    <Code link={link}>
-      {link.length <= READABLE ? link : ''}
-      {link !== '' && isLocalAddress(new URL(link)) && <small>{card.localLink}</small>}
-    </Code>
-  );
-}
-
-/** With it every phone is a voting card. */
-function CardCode() {
-  const { card } = useText().present;
-  const lang = languageOfAddress();
-  const url = new URL(linkForStudents(currentUrl().href));
-  url.search = new URLSearchParams({ ...(lang && { lang }), card: '' }).toString().replace(/=$/, '');
-  url.hash = '';
-  return (
-    <Code link={url.href} title={card.offer}>
-      {url.href}
-      {isLocalAddress(url) && <small>{card.ownMachine}</small>}
-    </Code>
-  );
-}
-
-interface CodeProps {
-  readonly link: string;
-  readonly title?: string;
-  /** Under it. */
-  readonly children: ReactNode;
-}
-
-function Code({ link, title, children }: CodeProps) {
-  const { present } = useText();
-  return (
-    <div className={styles.qr} role="dialog" aria-label={title ?? present.qr}>
-      {title !== undefined && <h2>{title}</h2>}
-      {link !== '' && (
-        <Suspense>
-          <QrCode text={link} />
-        </Suspense>
-      )}
-      <p>{children}</p>
-    </div>
+    <>
+      <HallWords />
+      <div className={styles.picture} data-offer={offer}>
+        {scene !== undefined && <Slide />}
+        {offer !== undefined && <CardOffer offer={offer} />}
+      </div>
+    </>
   );
 }
 
@@ -139,6 +128,11 @@ function useStill(): boolean {
       for (const type of MOVEMENTS) window.removeEventListener(type, moved);
     };
   }, []);
+  useEffect(() => {
+    const root = document.documentElement;
+    root.toggleAttribute('data-pointer-rests', still);
+    return () => root.removeAttribute('data-pointer-rests');
+  }, [still]);
   return still;
 }
 

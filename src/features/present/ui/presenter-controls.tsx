@@ -10,13 +10,15 @@ import type { Show } from './use-show.ts';
 
 interface PresenterControlsProps {
   readonly show: Show;
+  /** False on a slide without a stage. */
+  readonly hasRun: boolean;
   readonly still: boolean;
   readonly onSpeaker: () => void;
   /** The browser has refused the speaker's window. */
   readonly blocked: boolean;
 }
 
-export function PresenterControls({ show, still, onSpeaker, blocked }: PresenterControlsProps) {
+export function PresenterControls({ show, hasRun, still, onSpeaker, blocked }: PresenterControlsProps) {
   const { present, screen, views } = useText();
   const playing = useSessionState((state) => state.playing);
   const hint = useFullScreenRefused() ? present.noFullScreen : present.laser;
@@ -25,18 +27,21 @@ export function PresenterControls({ show, still, onSpeaker, blocked }: Presenter
       <Tool icon="start" label={present.first} onClick={show.first} />
       <Tool icon="back" label={present.previous} onClick={show.previous} />
       <Tool icon="forward" label={present.next} onClick={show.next} />
-      <Tool icon="next" label={present.event} onClick={show.event} />
-      <Tool icon={playing ? 'pause' : 'play'} label={playing ? screen.transport.pause : screen.transport.play} onClick={show.play} />
-      <Tool icon="undo" label={present.reset} onClick={show.reset} />
+      <Tool disabled={!hasRun} icon="next" label={present.event} onClick={show.event} />
+      <Tool
+        disabled={!hasRun}
+        icon={playing ? 'pause' : 'play'}
+        label={playing ? screen.transport.pause : screen.transport.play}
+        onClick={show.play}
+      />
+      <Tool disabled={!hasRun} icon="undo" label={present.reset} onClick={show.reset} />
       <Tool icon="ink" label={present.ink} on={show.ink} onClick={() => show.turn('ink')} />
       <Tool icon="qr" label={present.qr} on={show.qr} onClick={() => show.turn('qr')} />
       <Tool icon="contrast" label={present.contrast} on={show.contrast} onClick={() => show.turn('contrast')} />
       <Tool icon="stop" label={present.blank} on={show.dark} onClick={() => show.turn('dark')} />
       <Tool icon="look" label={present.speaker} onClick={onSpeaker} />
       <Tool icon="close" label={present.leave} onClick={show.leave} />
-      <div className={styles.views}>
-        <ViewSwitch iconsOnly={true} />
-      </div>
+      <div className={styles.views}>{hasRun && <ViewSwitch iconsOnly={true} />}</div>
       <Tool icon="present" label={views.fullScreen} onClick={toggleFullScreen} />
       <p className={styles.hint} role="status">
         {blocked ? present.noPopup : hint}
@@ -48,13 +53,14 @@ export function PresenterControls({ show, still, onSpeaker, blocked }: Presenter
 interface ToolProps {
   readonly icon: IconName;
   readonly label: string;
+  readonly disabled?: boolean;
   readonly on?: boolean;
   readonly onClick: () => void;
 }
 
-function Tool({ icon, label, on, onClick }: ToolProps) {
+function Tool({ icon, label, on, disabled, onClick }: ToolProps) {
   return (
-    <Button kind="icon" label={label} aria-pressed={on} onClick={onClick}>
+    <Button kind="icon" label={label} aria-pressed={on} disabled={disabled} onClick={onClick}>
       <Icon name={icon} size={24} />
     </Button>
   );

@@ -1,4 +1,4 @@
-/** The window of who presents: what is on the screen, what comes, what to say, and how late it is. It has no run of its own. */
+/** The speaker window: the current slide with its notes, the next slide, and a clock. */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { pageParameter } from '#page/address.ts';
@@ -7,9 +7,13 @@ import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { PlainShell } from '#ui/kit/app.ts';
 import { latinKey } from '#ui/kit/keyboard.ts';
+import { lazy } from '#ui/loading/lazy.ts';
 import { useText } from '#ui/session-context.tsx';
 import { CardApp } from './card-app.tsx';
 import styles from './speaker.module.css';
+
+// The voting card shares this module, and needs no stage.
+const NextPicture = lazy(async () => (await import('./next-picture.tsx')).NextPicture, 'nowhere');
 
 export function SpeakerApp() {
   if (pageParameter('card') !== null) return <CardApp />;
@@ -32,36 +36,41 @@ function Speaker() {
     <main className={styles.speaker} data-dark={news.dark}>
       <h1 className="hidden-text">{words.title}</h1>
       <Clock since={news.since} />
-      <section className={styles.now}>
-        <h2>{words.now}</h2>
-        <p className={styles.beat}>{news.beat}</p>
-        <p className={styles.sentence}>{news.sentence}</p>
-        <p className={styles.why}>{news.why}</p>
-        <p className={styles.why}>{words.step(news.step, news.head)}</p>
-      </section>
-      <section>
-        <h2>{words.notes}</h2>
-        <p className={styles.notes}>{news.note === '' ? words.noNotes : news.note}</p>
-      </section>
-      {news.question !== '' && (
+      <div className={styles.current}>
         <section>
-          <h2>{words.question}</h2>
-          <p className={styles.notes}>{news.question}</p>
-          <ul className={styles.answers}>
-            {news.answers.map(({ name, text, isRight, reply }) => (
-              <li key={name} data-right={isRight}>
-                <b>
-                  {isRight && <Icon name="check" />} {name}
-                </b>{' '}
-                {text} <span>{reply}</span>
-              </li>
-            ))}
-          </ul>
+          <h2>{words.now}</h2>
+          <p className={styles.why}>{news.part}</p>
+          <p className={styles.beat}>{news.beat}</p>
+          <p className={styles.sentence}>{news.sentence}</p>
+          <p className={styles.why}>{news.why}</p>
+          {news.sentence !== '' && <p className={styles.why}>{words.step(news.step, news.head)}</p>}
         </section>
-      )}
+        <section>
+          <h2>{words.notes}</h2>
+          <p className={styles.notes}>{news.note === '' && news.part === undefined ? words.noNotes : news.note}</p>
+          <p className={styles.notes}>{news.partNotes}</p>
+        </section>
+        {news.question !== '' && (
+          <section>
+            <h2>{words.question}</h2>
+            <p className={styles.notes}>{news.question}</p>
+            <ul className={styles.answers}>
+              {news.answers.map(({ name, text, isRight, reply }) => (
+                <li key={name} data-right={isRight}>
+                  <b>
+                    {isRight && <Icon name="check" />} {name}
+                  </b>{' '}
+                  {text} <span>{reply}</span>
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
+      </div>{' '}
       <section>
         <h2>{words.nextBeat}</h2>
         <p className={styles.notes}>{news.next === '' ? words.noNext : news.next}</p>
+        {news.preview !== undefined && <NextPicture json={news.preview} />}
       </section>
       <div className={styles.buttons}>
         {BUTTONS.map((act) => (

@@ -3,16 +3,18 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { PLAIN_TEXT, tabValue } from '#page/storage.ts';
-import { saidIn } from '#scenario';
+import { ownLessonId, saidIn } from '#scenario';
 import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerNews } from '#session';
 import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
-import { nextTitleOf, titleOf } from '#ui/kit/lesson.ts';
+import { titleOf, useCourseRun } from '#ui/kit/lesson.ts';
 import { onPresetBeats } from '#ui/kit/run.ts';
+import type { DeckPlace } from '#ui/kit/slides.ts';
 import { useSession, useText } from '#ui/session-context.tsx';
 import { keyStepText } from '#view/story';
 import type { Catalogue } from '#view/text';
-import { type HallScene, hallScene, onHall } from './hall.ts';
-import { currentBeat, upcomingBeat } from './show.ts';
+import { hallScene, onHall } from './hall.ts';
+import { currentBeat } from './show.ts';
+import { upcomingSlide } from './upcoming.ts';
 import type { Show } from './use-show.ts';
 
 interface Speaker {
@@ -25,7 +27,7 @@ interface Speaker {
 
 let wasUsed = false;
 
-export function useSpeaker(show: Show): Speaker {
+export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
   const session = useSession();
   const text = useText();
   const [blocked, setBlocked] = useState(false);
@@ -34,15 +36,29 @@ export function useSpeaker(show: Show): Speaker {
     wasUsed = isInUse;
   }, [isInUse]);
   const { id, since } = useMemo(() => ({ id: channelId(), since: Date.now() }), []);
-  const latest = useRef(show);
-  latest.current = show;
+  const nextPart = isInUse ? place?.deck.parts[place.position + 1] : undefined;
+  const { run: nextRun } = useCourseRun(
+    useMemo(() => (nextPart?.type === 'lesson' ? ownLessonId(nextPart.source, false) : null), [nextPart]),
+  );
+  const news = (): SpeakerNews => {
+    const { title: next, preview } = upcomingSlide(session, text, place, nextRun);
+    return {
+      ...currentSlide(session, text, place),
+      next,
+      ...(isInUse && preview && { preview: JSON.stringify(preview) }),
+      dark: show.dark,
+      since,
+    };
+  };
+  const latest = useRef({ show, news });
+  latest.current = { show, news };
   const tell = useRef(() => {});
   useEffect(() => {
     const line = presenterLine(id, (act) => {
       setInUse(true);
-      obey(act, latest.current, tell.current);
+      obey(act, latest.current.show, tell.current);
     });
-    tell.current = () => line.send(newsOf(session, text, latest.current.dark, since));
+    tell.current = () => line.send(latest.current.news());
     const stops = [
       session.store.subscribe(() => tell.current()),
       onPresetBeats(session, () => tell.current()),
@@ -53,15 +69,14 @@ export function useSpeaker(show: Show): Speaker {
       line.send(null);
       line.close();
     };
-  }, [session, text, id, since]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the window shows whether the screen is dark.
-  useEffect(() => tell.current(), [show.dark]);
+  }, [session, id]);
+  useEffect(() => tell.current());
   const open = () => {
     const url = currentUrl();
     const lang = languageOfAddress();
     url.search = new URLSearchParams({ ...(lang && { lang }), ...namingParameter(), speaker: id }).toString();
     url.hash = '';
-    setBlocked(window.open(url.href, `speaker-${id}`, 'popup,width=760,height=620') === null);
+    setBlocked(window.open(url.href, `speaker-${id}`, 'popup,width=1040,height=680') === null);
   };
   return { open, blocked, isInUse };
 }
@@ -90,32 +105,26 @@ function obey(act: SpeakerAct, show: Show, tell: () => void): void {
   }
 }
 
-function newsOf(session: Session, text: Catalogue, dark: boolean, since: number): SpeakerNews {
-  const { cursor: step, head } = session.store.getState();
-  const { headline: sentence, reason: why = '' } = keyStepText(session, step, text);
-  const now = { step, head, sentence, why, dark, since };
+function currentSlide(session: Session, text: Catalogue, place: DeckPlace | undefined): Omit<SpeakerNews, 'next' | 'dark' | 'since'> {
+  const { cursor, head } = session.store.getState();
+  const part = place?.deck.parts[place.position];
+  const inLecture = place &&
+    part && {
+      part:
+        place.position === 0
+          ? ''
+          : `${text.present.part(place.position, place.deck.parts.length - 1)} · ${part.type === 'lesson' ? part.title : place.deck.title}`,
+      partNotes: part.notes,
+    };
+  const base = { step: cursor, head, question: '', answers: [], ...inLecture };
   const scene = hallScene(session);
-  if (scene !== undefined) return { ...now, ...lessonNews(scene, text) };
-  const beat = currentBeat(session);
-  const next = upcomingBeat(session);
-  const name =
-    next === undefined
-      ? ''
-      : next.name || (next.frame <= head ? keyStepText(session, next.frame, text).headline : text.present.unnamed(next.frame));
-  return { ...now, beat: beat?.name ?? '', note: beat?.note ?? '', next: name, question: '', answers: [] };
-}
-
-function lessonNews(scene: HallScene, text: Catalogue): Pick<SpeakerNews, 'beat' | 'note' | 'next' | 'question' | 'answers'> {
-  const { run, step, isAsked, isEnd, question, answers } = scene;
-  const { present, language } = text;
-  const { file } = run;
-  const after = isEnd ? nextTitleOf(text, run) : run.steps[step === undefined ? 0 : run.steps.indexOf(step) + 1]?.name;
-  const next = isAsked ? present.playAnswer : (step?.question?.text ?? after ?? present.lessonEnd);
-  return {
-    beat: step?.name ?? titleOf(text, run),
-    note: step?.note ?? saidIn(file.course.goal ?? '', file, language),
-    next: [isAsked ? undefined : step?.you?.text, next].filter(Boolean).join(' '),
-    question: question?.text ?? '',
-    answers,
-  };
+  if (part !== undefined && scene === undefined) return { ...base, sentence: '', why: '', beat: part.title, note: '' };
+  const { headline: sentence, reason: why = '' } = keyStepText(session, cursor, text);
+  if (scene === undefined) {
+    const { name = '', note = '' } = currentBeat(session) ?? {};
+    return { ...base, sentence, why, beat: name, note };
+  }
+  const { run, step, question, answers } = scene;
+  const note = step?.note ?? saidIn(run.file.course.goal ?? '', run.file, text.language);
+  return { ...base, sentence, why, beat: step?.name ?? titleOf(text, run), note, question: question?.text ?? '', answers };
 }

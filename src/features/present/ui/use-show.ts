@@ -34,10 +34,9 @@ export type Overlay = 'dark' | 'ink' | 'qr' | 'contrast';
 
 const NOTHING = { dark: false, ink: false, qr: false };
 
-/** `qr`: it begins with the code. */
-export function useShow(road: Road, qr: boolean): Show {
+export function useShow(road: Road): Show {
   const session = useSession();
-  const [over, setOver] = useState({ ...NOTHING, contrast: false, qr });
+  const [over, setOver] = useState({ ...NOTHING, contrast: false });
   const [page, setPage] = useState(0);
   useEffect(() => {
     // Without the keyboard lock, the browser takes Esc to end full screen and the page gets no key.

@@ -1,4 +1,5 @@
 /** Finds the topic of a scene from the Raft terms in its text, so that a lesson needs no markup for its slides. */
+import type { SlideLayout } from '../state/slide.ts';
 
 export interface SceneText {
   readonly name: string;
@@ -22,4 +23,9 @@ export function isAboutProgress(scene: SceneText): boolean {
 /** A scene about the consistency check names AppendEntries too, but its subject is in the logs. */
 export function isAboutMessages(scene: SceneText): boolean {
   return MESSAGES.test(textOf(scene)) && !isAboutProgress(scene);
+}
+
+/** The ring has one size for all `scenes`, so that the picture stays in place between slides. */
+export function slideLayoutOf(scenes: readonly SceneText[], scene: SceneText | undefined): SlideLayout {
+  return { showsProgress: scene !== undefined && isAboutProgress(scene), hasLargeRing: scenes.some(isAboutMessages) };
 }

@@ -1,0 +1,76 @@
+/** The picker that adds a lesson, a scenario or an experiment to a lecture. */
+import { type ReactNode, useState } from 'react';
+import { PRESETS, presetWords } from '#scenario';
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { courseEntries, ItemPicker, type PickerEntry } from '#ui/kit/editing.ts';
+import { useExperiments } from '#ui/kit/slides.ts';
+import { CREATE_WORDS } from '../../text/index.ts';
+import { authoredWork } from '../authored.ts';
+import styles from '../create.module.css';
+import type { Part } from './lecture.ts';
+
+interface AddPartProps {
+  readonly onAdd: (part: Part) => void;
+  readonly onClose: () => void;
+}
+
+export function AddPart({ onAdd, onClose }: AddPartProps): ReactNode {
+  const text = useWords(CREATE_WORDS);
+  const { lecture: words } = text.create;
+  const experiments = useExperiments(true)?.builtIns(text.language) ?? [];
+  const entries: readonly PickerEntry[] = [
+    ...authoredWork(text.language).flatMap(({ kind, id, title, detail, source = '' }) =>
+      kind === 'lesson' ? { id, group: words.groups.own, title, about: detail, add: () => onAdd({ type: 'own', id, source }) } : [],
+    ),
+    ...courseEntries(text, ['lessons', 'misconceptions'], ({ id }) => onAdd({ type: 'course', id })),
+    ...experiments.map(({ id, title, description }) => ({
+      id,
+      group: words.groups.experiment,
+      title,
+      about: description,
+      add: () => onAdd({ type: 'experiment', title, experiment: id }),
+    })),
+    {
+      id: 'pasted',
+      group: words.groups.experiment,
+      title: words.ownExperiment.title,
+      about: words.ownExperiment.about,
+      form: <PastedExperiment onAdd={onAdd} onClose={onClose} />,
+    },
+    ...PRESETS.map(({ id, text: source }) => {
+      const { title = id, summary = '' } = presetWords(id, text.language) ?? {};
+      const about = /^ +brokenRules:/m.test(source) ? text.screen.sentences([words.breaksRule, summary]) : summary;
+      return { id, group: words.groups.preset, title, about, add: () => onAdd({ type: 'preset', id }) };
+    }),
+  ];
+  return <ItemPicker title={words.add} entries={entries} onClose={onClose} />;
+}
+
+function PastedExperiment({ onAdd, onClose }: AddPartProps): ReactNode {
+  const { create, language } = useWords(CREATE_WORDS);
+  const { ownExperiment: words } = create.lecture;
+  const experiments = useExperiments(true);
+  const [pasted, setPasted] = useState('');
+  const [refused, setRefused] = useState<string>();
+  const add = (): void => {
+    const experiment = experiments?.fromLink(pasted.trim()) ?? pasted;
+    const title = experiments?.describe(experiment, language)?.title;
+    if (title === undefined) return setRefused(pasted);
+    onAdd({ type: 'experiment', title, experiment });
+    onClose();
+  };
+  return (
+    <>
+      <textarea rows={6} aria-label={words.title} value={pasted} onChange={({ target }) => setPasted(target.value)} />
+      {refused === pasted && (
+        <p role="alert" className={styles.error}>
+          {words.invalid}
+        </p>
+      )}
+      <Button kind="strong" disabled={experiments === undefined || pasted.trim() === ''} onClick={add}>
+        {words.add}
+      </Button>
+    </>
+  );
+}

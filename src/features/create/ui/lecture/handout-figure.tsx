@@ -1,0 +1,24 @@
+/** The pictures of a handout, and the links beside them. */
+import { type ReactNode, Suspense, useMemo } from 'react';
+import { linkForStudents, studentAddress } from '#page/student-address.ts';
+import { addressOf, QrCode } from '#ui/kit/links.ts';
+import type { Picture } from '#ui/kit/pictures.ts';
+import paper from './handout.module.css';
+
+export function PrintedPicture({ picture, label }: { readonly picture: Picture; readonly label: string }): ReactNode {
+  const address = useMemo(() => `data:image/svg+xml,${encodeURIComponent(picture.svg)}`, [picture]);
+  return <img src={address} alt={label} />;
+}
+
+export function LinkWithCode({ fragment, label }: { readonly fragment: string; readonly label: string }): ReactNode {
+  const link = linkForStudents(addressOf(fragment, {}), studentAddress.use());
+  const code = useMemo(() => <QrCode text={link} />, [link]);
+  return (
+    <div className={paper.link}>
+      <Suspense>{code}</Suspense>
+      <a href={link} target="_blank" rel="noreferrer">
+        {label}
+      </a>
+    </div>
+  );
+}

@@ -1,0 +1,107 @@
+/** A lesson in the handout: each scene with its picture, its note, its question, and the link to its step. */
+import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
+import { answersOf, type CourseRun, encodeLink, type LessonStep, ownLessonId, PRESETS, placeAt, type Question } from '#scenario';
+import { useWords } from '#ui/feature-text.ts';
+import { useCourseRun } from '#ui/kit/lesson.ts';
+import type { Picture } from '#ui/kit/pictures.ts';
+import { lessonStill, type Still, StillStage } from '#ui/kit/slides.ts';
+import { CREATE_WORDS } from '../../text/index.ts';
+import paper from './handout.module.css';
+import { LinkWithCode, PrintedPicture } from './handout-figure.tsx';
+
+interface HandoutLessonProps {
+  readonly source: string;
+  readonly position: number;
+  readonly hasAnswers: boolean;
+  readonly onDone: (position: number) => void;
+}
+
+interface Drawn {
+  readonly picture: Picture | undefined;
+  readonly fragment: string;
+}
+
+/** A preset gets its short link. */
+function fragmentOf({ of }: CourseRun, { scenario, frame, step: { view, inside, region } }: Still): Promise<string> {
+  const preset = PRESETS.find(({ text }) => text === of.source);
+  const named = { ...scenario, name: preset?.id ?? scenario.name };
+  const shown = inside === undefined ? view : ({ name: 'inside', target: inside.node } as const);
+  return encodeLink({ scenario: named, step: frame, ...(shown && { view: shown }), ...(region && { region }) }, () => preset && named);
+}
+
+export function HandoutLesson({ source, position, hasAnswers, onDone }: HandoutLessonProps): ReactNode {
+  const { run, failure } = useCourseRun(useMemo(() => ownLessonId(source, false), [source]));
+  const [drawn, setDrawn] = useState<readonly Drawn[]>([]);
+  const still = useMemo(() => (run && drawn.length < run.steps.length ? lessonStill(run, placeAt(drawn.length)) : undefined), [run, drawn]);
+  const onPicture = useCallback(
+    (picture: Picture | undefined) =>
+      void (run && still && fragmentOf(run, still).then((fragment) => setDrawn([...drawn, { picture, fragment }]))),
+    [run, still, drawn],
+  );
+  const isDone = failure !== undefined || drawn.length === run?.steps.length;
+  useEffect(() => {
+    if (isDone) onDone(position);
+  }, [isDone, onDone, position]);
+  if (run === undefined) return <p>{failure}</p>;
+  return (
+    <>
+      {drawn.map((each, at) => {
+        const step = run.steps[at] as LessonStep;
+        const revealsAnswer = !hasAnswers && run.steps[at - 1]?.question !== undefined;
+        if (revealsAnswer && step.question === undefined) return null;
+        // biome-ignore lint/suspicious/noArrayIndexKey: a scene has no identity but its place.
+        return <Scene key={at} {...each} step={revealsAnswer ? { ...step, name: '', note: '' } : step} hasAnswers={hasAnswers} />;
+      })}
+      {still !== undefined && (
+        <div className={paper.easel}>
+          <StillStage still={still} onPicture={onPicture} />
+        </div>
+      )}
+    </>
+  );
+}
+
+function Scene({ step, picture, fragment, hasAnswers }: Drawn & { readonly step: LessonStep; readonly hasAnswers: boolean }): ReactNode {
+  const { create, screen } = useWords(CREATE_WORDS);
+  const { handout: words } = create.lecture;
+  return (
+    <div className={paper.scene}>
+      <p>
+        {step.name !== '' && <strong>{step.name}</strong>}
+        {step.note}
+      </p>
+      {picture === undefined ? (
+        <span>{words.noPicture}</span>
+      ) : (
+        <PrintedPicture picture={picture} label={step.name || screen.stage.label} />
+      )}
+      <LinkWithCode fragment={fragment} label={words.openStep} />
+      {step.you !== undefined && <p>{words.command(step.you.text)}</p>}
+      {step.question !== undefined && <PrintedQuestion question={step.question} hasAnswer={hasAnswers} />}
+    </div>
+  );
+}
+
+function PrintedQuestion({ question, hasAnswer }: { readonly question: Question; readonly hasAnswer: boolean }): ReactNode {
+  const { present } = useWords(CREATE_WORDS);
+  const answers = answersOf(question);
+  const correct = answers.filter(({ isRight }) => isRight).map(({ name, text }) => (text === '' ? present.nodes(name) : name));
+  return (
+    <p className={paper.question}>
+      <strong>{question.text}</strong>
+      {answers.map(
+        ({ name, text }) =>
+          text !== '' && (
+            <span key={name}>
+              {name}. {text}
+            </span>
+          ),
+      )}
+      {hasAnswer && (
+        <em>
+          {present.answer} {correct.join(', ')}
+        </em>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,89 @@
+/** A lecture on paper. Its pictures are drawn one part after the other, and printing is offered when all are there. */
+import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { navigate } from '#page/route.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { useWords } from '#ui/feature-text.ts';
+import { LocalAddress } from '#ui/kit/links.ts';
+import { SlideText } from '#ui/kit/slides.ts';
+import { CREATE_WORDS } from '../../text/index.ts';
+import styles from '../create.module.css';
+import paper from './handout.module.css';
+import { HandoutExperiment } from './handout-experiment.tsx';
+import { HandoutLesson } from './handout-lesson.tsx';
+import type { LectureDeck } from './lecture-parts.ts';
+
+export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
+  const { lecture: words } = useWords(CREATE_WORDS).create;
+  const [shown, setShown] = useState({ answers: true, notes: false });
+  const [finished, setFinished] = useState(0);
+  const illustrated = deck.parts.flatMap(({ type }, position) => (type === 'title' || type === 'slide' ? [] : position));
+  const drawing = illustrated.find((position) => position > finished);
+  const onDone = useCallback((position: number) => setFinished((before) => Math.max(before, position)), []);
+  useDocumentTitle(deck.title);
+  useLightTheme(drawing !== undefined);
+  return (
+    <>
+      <div className={styles.teach} data-paper="no">
+        <div className={paper.controls}>
+          <Button onClick={() => navigate({ screen: 'lecture', parameters: deck.parameters })}>{words.back}</Button>
+          <Button kind="strong" disabled={drawing !== undefined} onClick={() => window.print()}>
+            {words.handout.print}
+          </Button>
+          {(['answers', 'notes'] as const).map((name) => (
+            <label key={name}>
+              <input type="checkbox" checked={shown[name]} onChange={({ target }) => setShown({ ...shown, [name]: target.checked })} />
+              {words.handout[name]}
+            </label>
+          ))}
+        </div>
+        {!shown.answers && <p className={styles.muted}>{words.handout.withoutAnswers}</p>}
+        {illustrated.length > 0 && <LocalAddress />}
+      </div>
+      {drawing !== undefined && <p role="status">{words.handout.drawing(drawing, deck.parts.length - 1)}</p>}
+      <article className={paper.handout} aria-label={words.handout.title} aria-busy={drawing !== undefined}>
+        {deck.parts.slice(0, drawing && drawing + 1).map((part, position) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its place.
+          <section key={position} data-type={part.type}>
+            {position === 0 ? (
+              <h2>{part.title}</h2>
+            ) : (
+              <h3>
+                {position}. {part.title}
+              </h3>
+            )}
+            {(part.type === 'title' || part.type === 'slide') && <SlideText text={part.text} />}
+            {part.type === 'lesson' && (
+              <HandoutLesson source={part.source} position={position} hasAnswers={shown.answers} onDone={onDone} />
+            )}
+            {part.type === 'experiment' && <HandoutExperiment experiment={part.experiment} position={position} onDone={onDone} />}
+            {shown.notes && part.notes !== '' && <p className={paper.notes}>{part.notes}</p>}
+          </section>
+        ))}
+      </article>
+    </>
+  );
+}
+
+/** Browsers name a PDF after the document. */
+function useDocumentTitle(title: string): void {
+  useEffect(() => {
+    const rename = (): void => {
+      const before = document.title;
+      document.title = title;
+      window.addEventListener('afterprint', () => Object.assign(document, { title: before }), { once: true });
+    };
+    window.addEventListener('beforeprint', rename);
+    return () => window.removeEventListener('beforeprint', rename);
+  }, [title]);
+}
+
+/** Pictures take their colours from the page, and paper is light. */
+function useLightTheme(isDrawing: boolean): void {
+  useEffect(() => {
+    const { dataset } = document.documentElement;
+    const { theme } = dataset;
+    if (!isDrawing) return undefined;
+    dataset.theme = 'light';
+    return () => void Object.assign(dataset, { theme });
+  }, [isDrawing]);
+}

@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { FakeStorage } from '#page/storage.testkit.ts';
+import { restoreBackup } from '#page/work/backup.ts';
+import { WorkStore } from '#page/work/store.ts';
+import { fetchProgram } from '#programs';
+import { loadLessonOptions, runLesson } from '#scenario';
+import { LESSON_DRAFT, LessonDrafts } from '../lesson-drafts.ts';
+import { LECTURE, packLecture, readLectureFile, sourceOf, unpackLecture, writeLectureFile } from './lecture.ts';
+
+/** Never edit this payload: it must open in every later release. */
+const GOLDEN =
+  'TY0xC8IwFIT_SnhzCxadsjs6OxiHkB42GF5CXrRK6X83QSpux913dws9kcVHJj10VHwJIE1n4K721FGyuQjpy0LlnVoSZ662H6t8DVVJfGTXAnFgm33U6uQZhqUgiTas1DyBVYAdkbVqGJShY4ArGA0ZprX7zacMQdkevqXeZSvTP-XqqWCjdoc-xBut1_UD';
+
+test('a link of version 1 opens, and each of its parts plays as a lesson', async () => {
+  const lecture = unpackLecture(GOLDEN);
+  expect([lecture.title, lecture.parts.map(({ type }) => type)]).toEqual(['Week 3', ['own', 'preset', 'course']]);
+  expect(unpackLecture(await packLecture(lecture))).toEqual(lecture);
+  for (const source of lecture.parts.map(sourceOf))
+    expect(runLesson(source, 'en', await loadLessonOptions(source, fetchProgram)).ok).toBe(true);
+});
+
+test('a refused link names its cause', async () => {
+  const lecture = unpackLecture(GOLDEN);
+  const own = (length) => ({ parts: [{ type: 'own', id: 'a', source: 'x'.repeat(length) }] });
+  expect([GOLDEN.slice(0, 80), '@@'].map(unpackLecture)).toEqual(['cut-off', 'damaged']);
+  for (const [change, problem] of [
+    [{ version: 3, parts: 'anything' }, 'later-version'],
+    [{ parts: [{ type: 'film', id: 'a' }] }, 'damaged'],
+    [{ parts: Array(101).fill(lecture.parts[1]) }, 'parts'],
+    [{ title: 'x'.repeat(81) }, 'title'],
+    [{ parts: [{ type: 'slide', title: '', text: 'x'.repeat(2_001) }] }, 'text'],
+    [{ notes: 7 }, 'damaged'],
+    [own(1_000_000), 'characters'],
+    [own(4_000_000), 'characters'],
+  ])
+    expect(unpackLecture(await packLecture({ ...lecture, ...change }))).toBe(problem);
+});
+
+test('a file of version 2 opens whole, also as a link', async () => {
+  const golden = readFileSync(new URL('./golden/lecture-v2.json', import.meta.url), 'utf8');
+  const lecture = readLectureFile(golden);
+  expect(JSON.parse(writeLectureFile(unpackLecture(await packLecture(lecture))))).toEqual(JSON.parse(golden));
+  expect(readLectureFile(golden.slice(0, -9))).toBe('damaged-file');
+});
+
+/** The work of a browser in which a lesson was edited after it was added to a lecture of version 1. */
+const formerWork = (source) => [
+  { key: 'flotilla/draft/x1', text: JSON.stringify({ version: 1, source, savedAt: 1 }) },
+  { key: 'flotilla/lecture/l1', text: '{"version":1,"title":"Monday","parts":[{"type":"own","id":"x1","source":"as added"}]}' },
+];
+
+function storeWith(items) {
+  const storage = new FakeStorage();
+  for (const { key, text } of items) storage.setItem(key, text);
+  return new WorkStore(() => storage);
+}
+
+const sourcesIn = (store) => store.list(LECTURE).map(([, { parts }]) => parts[0].source);
+
+test('a stored lecture of version 1 keeps the text that it showed, whatever happens to the lesson', () => {
+  const store = storeWith(formerWork('corrected'));
+  const drafts = new LessonDrafts(store);
+  for (const change of [() => drafts.write('x1', 'later'), () => drafts.remove('x1')]) {
+    store.upgrade(LECTURE);
+    change();
+    expect(sourcesIn(store)).toEqual(['corrected']);
+  }
+  expect(store.unsavedKeys()).toEqual([]);
+});
+
+test('a restored lecture has the texts of its file, and the stored one keeps its own', () => {
+  const file = JSON.stringify({ format: 'flotilla-work', version: 1, items: formerWork('newer'), unreadable: [] });
+  for (const [stored, shown] of [
+    [formerWork('older'), 'older'],
+    [formerWork('').slice(1), 'as added'],
+  ]) {
+    const store = storeWith(stored);
+    for (const _ of [1, 2]) restoreBackup(store, [LESSON_DRAFT, LECTURE], file);
+    expect(sourcesIn(store)).toEqual(['newer', shown]);
+  }
+});
+
+test('a lecture from a link of version 1 ignores a draft with the id of its part', () => {
+  const lecture = unpackLecture(GOLDEN);
+  expect(LECTURE.upgrade(lecture, () => formerWork('other')[0].text)).toEqual(lecture);
+});

@@ -1,0 +1,112 @@
+/** The QR codes of a presentation: the link to the step, and the voting card. */
+import { type ReactNode, Suspense, useEffect, useState } from 'react';
+import { currentUrl } from '#page/address.ts';
+import { isLocalAddress, linkForStudents } from '#page/student-address.ts';
+import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
+import { momentAddress, QrCode } from '#ui/kit/links.ts';
+import type { DeckPart, DeckPlace } from '#ui/kit/slides.ts';
+import { useSession, useSessionState, useText } from '#ui/session-context.tsx';
+import type { HallScene } from './hall.ts';
+import styles from './present.module.css';
+
+/** Characters of a link that somebody may want to read, or to type. */
+const READABLE = 240;
+
+export function MomentCode(): ReactNode {
+  const { card } = useText().present;
+  const session = useSession();
+  const [link, setLink] = useState('');
+  const cursor = useSessionState((state) => state.cursor);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another step is another link.
+  useEffect(() => {
+    let wanted = true;
+    const lang = languageOfAddress();
+    void momentAddress(session, { ...(lang && { lang }), ...namingParameter() }).then((address) => {
+      if (wanted) setLink(linkForStudents(address));
+    });
+    return () => {
+      wanted = false;
+    };
+  }, [session, cursor]);
+  return (
+    <Code link={link}>
+      {link.length <= READABLE ? link : ''}
+      {link !== '' && isLocalAddress(new URL(link)) && <small>{card.localLink}</small>}
+    </Code>
+  );
+}
+
+function cardAddress(): URL {
+  const lang = languageOfAddress();
+  const url = new URL(linkForStudents(currentUrl().href));
+  url.search = new URLSearchParams({ ...(lang && { lang }), card: '' }).toString().replace(/=$/, '');
+  url.hash = '';
+  return url;
+}
+
+export function CardCode(): ReactNode {
+  const { card } = useText().present;
+  const url = cardAddress();
+  return (
+    <Code link={url.href} title={card.title}>
+      {url.href}
+      <small>{isLocalAddress(url) ? card.ownMachine : card.offer}</small>
+      <small>{card.notCollected}</small>
+    </Code>
+  );
+}
+
+/** A question about nodes is answered with fingers, and has no choice in quotes. */
+function usesCards(part: DeckPart): boolean {
+  return part.type === 'lesson' && /^\s*choice\s+["“]/im.test(part.source);
+}
+
+/** `hands`: phones cannot open this page, so a code would not work. */
+type Offer = 'code' | 'hands';
+
+/** The voting card is offered with the first question that needs it. */
+export function cardOffer({ run, step, isAsked, isAtStop }: HallScene, place: DeckPlace | undefined): Offer | undefined {
+  const isFirst = isAsked && isAtStop && step === run.steps.find(({ question }) => question?.choices[0]?.node === 0);
+  if (!isFirst || place?.deck.parts.slice(0, place.position).some(usesCards)) return undefined;
+  return isLocalAddress(cardAddress()) ? 'hands' : 'code';
+}
+
+export function CardOffer({ offer }: { readonly offer: Offer }): ReactNode {
+  const { present, screen } = useText();
+  const { card } = present;
+  return (
+    <section className={styles.voting} aria-label={card.title}>
+      {offer === 'code' && (
+        <>
+          <h2>{card.title}</h2>
+          <Suspense>
+            <QrCode text={cardAddress().href} />
+          </Suspense>
+        </>
+      )}
+      <p>{screen.sentences([offer === 'code' ? card.offer : card.ownMachine, card.notCollected])}</p>
+    </section>
+  );
+}
+
+interface CodeProps {
+  readonly link: string;
+  readonly title?: string;
+  /** Under it. */
+  readonly children: ReactNode;
+}
+
+function Code({ link, title, children }: CodeProps) {
+  const { present } = useText();
+  return (
+    <div className={styles.qr} role="dialog" aria-label={title ?? present.qr}>
+      {title !== undefined && <h2>{title}</h2>}
+      {link !== '' && (
+        <Suspense>
+          <QrCode text={link} />
+        </Suspense>
+      )}
+      <p>{children}</p>
+    </div>
+  );
+}

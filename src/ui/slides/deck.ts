@@ -1,0 +1,32 @@
+/** A deck: the parts of a lecture, as Present shows them. The route's data carries the place in it. */
+import type { Route } from '#page/route.ts';
+
+export type DeckPart = { readonly title: string; readonly notes: string } & (
+  | { readonly type: 'title' | 'slide'; readonly text: string }
+  | { readonly type: 'experiment'; readonly experiment: string }
+  | { readonly type: 'lesson'; readonly source: string }
+);
+
+export interface Deck {
+  readonly title: string;
+  /** The first is the title slide. */
+  readonly parts: readonly DeckPart[];
+  /** Opens a part, in Present if that is open. Has no effect if there is no such part. */
+  readonly open: (position: number, startsAtEnd?: boolean) => void;
+}
+
+export interface DeckPlace {
+  readonly deck: Deck;
+  readonly position: number;
+  /** The presenter came backwards, so a lesson opens at its last scene. */
+  readonly startsAtEnd: boolean;
+}
+
+/** The data of a route that asks the deck's screen to present the part `item` again, after a reload or Back. */
+export const RESUME_DECK = Symbol('resume deck');
+
+/** A lesson carries its place in its host; any other part is opened with the data `{ place }`. */
+export function deckPlaceOf({ data }: Route): DeckPlace | undefined {
+  const { host, place } = Object(data);
+  return host?.place ?? place;
+}

@@ -1,0 +1,100 @@
+/** The stage at one scene, in a session of its own, for a handout or the speaker window. A page shows one at a time. */
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import { type CourseRun, type LessonStep, type Place, restOf, type Scenario } from '#scenario';
+import { openEmbeddedSession, type Session } from '#session';
+import type { FrameNumber } from '#sim';
+import { stampOf } from '#view/rulebook';
+import { features } from '../installed-features.ts';
+import { useAsking, useHidden, useOnPage, useStepView } from '../lesson/mark.ts';
+import type { Picture } from '../picture/picture.ts';
+import { stagePicture } from '../picture/stage-picture.ts';
+import { SessionContext, useText } from '../session-context.tsx';
+import { SlideContext, type SlideLayout } from '../state/slide.ts';
+import { speakToRoom } from '../state/wording.ts';
+import { Stage } from '../views/stage.tsx';
+import { slideLayoutOf } from './scene-topic.ts';
+import styles from './slides.module.css';
+
+export interface Still {
+  readonly scenario: Scenario;
+  readonly frame: FrameNumber;
+  readonly step: Pick<LessonStep, 'view' | 'inside' | 'question' | 'region'>;
+  /** The details that the lesson has not explained yet. */
+  readonly hidden: readonly string[];
+  readonly layout: SlideLayout;
+}
+
+export function lessonStill({ scenario, steps, file }: CourseRun, place: Place): Still {
+  const step = steps[place.step] ?? (steps.at(-1) as LessonStep);
+  return { scenario, frame: restOf(steps, place), step, hidden: file.course.hide ?? [], layout: slideLayoutOf(steps, step) };
+}
+
+interface StillStageProps {
+  readonly still: Still;
+  /** Receives the picture once the stage is drawn; undefined if it cannot be. */
+  readonly onPicture?: ((picture: Picture | undefined) => void) | undefined;
+}
+
+const NO_ADDRESS = { read: () => '', write: () => {}, push: () => {}, onChange: () => () => {} };
+
+export function StillStage({ still, onPicture }: StillStageProps): ReactNode {
+  const [opened, setOpened] = useState<{ readonly still: Still; readonly session: Session }>();
+  useEffect(() => {
+    const session = openEmbeddedSession(features().loadProgram, NO_ADDRESS);
+    let isWanted = true;
+    void session
+      .openScenario(still.scenario, still.frame, { addsBrowserEntry: false })
+      .then(() => isWanted && setOpened({ still, session }));
+    return () => {
+      isWanted = false;
+      session.dispose();
+    };
+  }, [still]);
+  if (opened?.still !== still) return <div className={styles.still} />;
+  return (
+    <SessionContext value={opened.session}>
+      <Suspense>
+        <Scene still={still} onPicture={onPicture} />
+      </Suspense>
+    </SessionContext>
+  );
+}
+
+function Scene({ still: { scenario, step, hidden, layout }, onPicture }: StillStageProps): ReactNode {
+  const text = useText();
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(speakToRoom, []);
+  useOnPage('lesson', 'lessons');
+  useHidden(hidden);
+  useAsking(step.question !== undefined);
+  useStepView(step, true, false);
+  useEffect(() => {
+    if (onPicture === undefined || box.current === null) return undefined;
+    const stamp = stampOf(text, scenario.cluster.brokenRules);
+    return whenDrawn(box.current, (isDrawn) => onPicture(isDrawn ? stagePicture(text.screen.stage.label, stamp) : undefined));
+  }, [onPicture, text, scenario]);
+  return (
+    <div ref={box} className={styles.still} inert>
+      <SlideContext value={layout}>
+        <Stage withLogs={true} />
+      </SlideContext>
+    </div>
+  );
+}
+
+/** Animation frames without a change after which the stage counts as drawn, and the most that its parts may take to load. */
+const FRAMES = { unchanged: 4, limit: 1_800 };
+
+/** Waits until the views have loaded and measured themselves. Returns a function that cancels the wait. */
+function whenDrawn(stage: HTMLElement, done: (isDrawn: boolean) => void): () => void {
+  let [markup, unchanged, waited] = ['', 0, 0];
+  const check = (): void => {
+    const isLoading = document.fonts.status === 'loading' || stage.querySelector('[data-part="main-view"]:empty') !== null;
+    unchanged = !isLoading && stage.innerHTML === markup ? unchanged + 1 : 0;
+    markup = stage.innerHTML;
+    if (unchanged >= FRAMES.unchanged || ++waited > FRAMES.limit) done(!isLoading);
+    else request = requestAnimationFrame(check);
+  };
+  let request = requestAnimationFrame(check);
+  return () => cancelAnimationFrame(request);
+}
