@@ -72,6 +72,7 @@ export function useHall(): string | undefined {
   }, [failure]);
   const isFirst = useRef(true);
   useLessonPace();
+  useAutoSpeedAtRest(session, run !== undefined);
   useEffect(() => {
     if (run === undefined) return undefined;
     const at = startOf(run, isFirst.current);
@@ -91,6 +92,20 @@ export function useHall(): string | undefined {
     };
   }, [session, run]);
   return failure;
+}
+
+/** What the presenter plays by hand runs at Auto speed. The pace of the last transition could be far too slow or too fast. */
+function useAutoSpeedAtRest(session: Session, isLesson: boolean): void {
+  const isPlaying = useSessionState(({ playing }) => playing);
+  useEffect(() => {
+    if (isLesson && !isPlaying) session.setPlay({ byMeaning: true });
+  }, [session, isLesson, isPlaying]);
+}
+
+async function playToStop(session: Session, run: CourseRun, frame: number): Promise<void> {
+  session.setPlay({ byMeaning: false });
+  await playTo(session, run, frame);
+  if (!session.store.getState().playing) session.setPlay({ byMeaning: true });
 }
 
 function startOf(run: CourseRun, isFirst: boolean): number {
@@ -203,7 +218,7 @@ async function reset(session: Session): Promise<void> {
   const { run, at } = await opened();
   if (run === undefined) return;
   await openLessonRun(session, run.scenario, restAt(run, at - 1));
-  await playTo(session, run, restAt(run, at));
+  await playToStop(session, run, restAt(run, at));
 }
 
 export const STOPS: Road = { next, previous, first, last, reset };
@@ -211,7 +226,7 @@ export const STOPS: Road = { next, previous, first, last, reset };
 async function goTo(session: Session, run: CourseRun, at: number): Promise<void> {
   if (!isOwn(session, run)) await openLessonRun(session, run.scenario, restAt(run, at - 1));
   show(run, at);
-  if (session.store.getState().cursor !== restAt(run, at)) await playTo(session, run, restAt(run, at));
+  if (session.store.getState().cursor !== restAt(run, at)) await playToStop(session, run, restAt(run, at));
 }
 
 async function returnTo(session: Session, run: CourseRun, at: number): Promise<void> {
