@@ -61,7 +61,7 @@ test('pasted rows get their answers, survive a reload, and "Show me" overwrites 
   await cluster.button('Back to the given logs').click();
   await page.getByLabel('Node 4: Down').check();
   await expect(cluster.button('Node 1, index 2, term 2, safe')).toBeVisible();
-  await cluster.button('Run').click();
+  await cluster.button('Start cluster').click();
   await expect(editor(page)).toBeHidden();
   await expect(page.locator('[data-part="sentence"]')).toBeVisible();
   await cluster.elect();

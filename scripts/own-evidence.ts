@@ -2,12 +2,16 @@
  * `npm run own-evidence -- correct [RUNS [PATTERN]]`: gives each correct test program many runs of stage 5, after the other stages.
  * `npm run own-evidence -- mutants [PATTERN]`: changes the reference program in one place at a time, and lists the mutants that pass.
  * `npm run own-evidence -- changes [RUNS [PATTERN]]`: changes one condition of the paper's program at a time, and asks "Is it still correct?".
+ * `npm run own-evidence -- snapshots [RUNS [PATTERN]]`: seeks each snapshot bug with five seeds, and gives each correct program many runs of stage 6.
  */
 import { check, finish } from '#features/own-raft/core/check/check.ts';
 import { isUnsafe } from '#features/own-raft/core/check/trial.ts';
 import { changeCheckOptions } from '#features/own-raft/core/paper/changes.ts';
-import { PAPER_SOURCE } from '#features/own-raft/core/paper/source.ts';
-import { CORRECT_PROGRAMS, native, REFERENCE, SAFE_PROGRAMS } from '#features/own-raft/programs.testkit.ts';
+import { PAPER_SOURCE, SNAPSHOT_SOURCE } from '#features/own-raft/core/paper/source.ts';
+import { recordedFrames } from '#features/own-raft/core/recording.ts';
+import { CORRECT_PROGRAMS, edited, native, REFERENCE, SAFE_PROGRAMS, SNAPSHOT_PROGRAMS } from '#features/own-raft/programs.testkit.ts';
+import { SNAPSHOT_BUGS } from '#features/own-raft/snapshot-bugs.testkit.ts';
+import { handlerName } from '#view/narrate';
 
 /** An empty statement that may also stand before `else`. */
 const REMOVED = 'if (false);';
@@ -87,12 +91,38 @@ function checkCorrect(runs: number, pattern: RegExp): void {
   }
 }
 
+function checkSnapshots(runs: number, pattern: RegExp): void {
+  const options = { stages: [6], shrinks: false, departures: 'stop' } as const;
+  const report = (isRight: boolean, text: string): void => {
+    console.log(`${isRight ? '✓' : '✗'} ${text}`);
+    if (!isRight) process.exitCode = 1;
+  };
+  for (const [name, rule, handler, ...edits] of SNAPSHOT_BUGS.filter(([each]) => pattern.test(each))) {
+    const found = [1, 2, 3, 4, 5].map((seed) => {
+      const { failure } = finish(check(native(edited(SNAPSHOT_SOURCE, ...edits)), { ...options, seed }));
+      const call = failure && recordedFrames(failure.scenario)[failure.verdict.frame]?.handled?.at(-1);
+      return call === undefined ? 'nothing' : `${failure?.verdict.rule} in ${handlerName(call)}`;
+    });
+    report(
+      found.every((each) => each === `${rule} in ${handler}`),
+      `${name}: ${[...new Set(found)].join(', ')}`,
+    );
+  }
+  for (const [name, source] of SNAPSHOT_PROGRAMS.filter(([each]) => pattern.test(each))) {
+    const { failure } = finish(check(native(source), { ...options, runs }));
+    report(failure === undefined, `${name}: ${JSON.stringify(failure?.verdict) ?? 'passes'}`);
+  }
+}
+
 const [mode, first, second] = process.argv.slice(2);
 if (mode === 'mutants') checkMutants(new RegExp(first ?? ''));
 else if (mode === 'changes' && /^[1-9]\d*$/.test(first ?? '1'))
   checkChanges(first === undefined ? undefined : Number(first), new RegExp(second ?? ''));
 else if (mode === 'correct' && /^[1-9]\d*$/.test(first ?? '500')) checkCorrect(Number(first ?? 500), new RegExp(second ?? ''));
+else if (mode === 'snapshots' && /^[1-9]\d*$/.test(first ?? '500')) checkSnapshots(Number(first ?? 500), new RegExp(second ?? ''));
 else {
-  console.error('usage: npm run own-evidence -- correct [RUNS [PATTERN]] | mutants [PATTERN] | changes [RUNS [PATTERN]]');
+  console.error(
+    'usage: npm run own-evidence -- correct [RUNS [PATTERN]] | mutants [PATTERN] | changes [RUNS [PATTERN]] | snapshots [RUNS [PATTERN]]',
+  );
   process.exitCode = 2;
 }

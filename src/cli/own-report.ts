@@ -4,7 +4,7 @@ import type { Stage } from '#features/own-raft/core/check/stages.ts';
 import { OWN_EN } from '#features/own-raft/text/en.ts';
 import { type CallSummary, summarizeCall } from '#features/own-raft/view/call-summary.ts';
 import { resultsText } from '#features/own-raft/view/results.ts';
-import { isStall, verdictText } from '#features/own-raft/view/verdict-text.ts';
+import { isStall, type Verdict, verdictText } from '#features/own-raft/view/verdict-text.ts';
 import { fetchProgram } from '#programs';
 import { encodeLink, loadRunOptions, runScenario } from '#scenario';
 import type { Frame } from '#sim';
@@ -27,32 +27,61 @@ export interface FailureReport {
   readonly step: number;
   readonly steps: number;
   readonly call: CallSummary | undefined;
+  readonly protectsSafety: true | undefined;
+  readonly cause: Verdict['cause'];
+  readonly wait: Verdict['wait'];
   readonly link: string;
   readonly trace: readonly string[] | undefined;
 }
 
-export interface DescribedReport extends Pick<CheckReport, 'stages' | 'unchecked'> {
+export interface DescribedReport extends Pick<CheckReport, 'stages' | 'unchecked' | 'idleRate'> {
+  readonly results: readonly string[];
   readonly failure: FailureReport | undefined;
   readonly faults: readonly FailureReport[];
   readonly departures: readonly FailureReport[];
 }
 
-export async function describeReport({ stages, unchecked, ...found }: CheckReport, hasTrace: boolean): Promise<DescribedReport> {
+export async function describeReport(found: CheckReport, hasTrace: boolean): Promise<DescribedReport> {
+  const { stages, unchecked, idleRate } = found;
   const all = [...found.faults, ...found.departures];
   const described = await Promise.all(all.map((failure) => describe(failure, hasTrace)));
   const [faults, departures] = [described.slice(0, found.faults.length), described.slice(found.faults.length)];
-  return { stages, unchecked, faults, departures, failure: found.failure && described[all.indexOf(found.failure)] };
+  return {
+    stages,
+    unchecked,
+    idleRate,
+    results: resultsText(OWN_EN, found),
+    faults,
+    departures,
+    failure: found.failure && described[all.indexOf(found.failure)],
+  };
 }
 
 async function describe({ verdict, scenario, retry: { steps } }: CheckFailure, hasTrace: boolean): Promise<FailureReport> {
-  const { stage, rule, node, frame: step } = verdict;
+  const { stage, rule, node, frame: step, isBreach: protectsSafety, cause, wait } = verdict;
   const { frames, last } = runScenario(scenario, hasTrace ? steps : step, await loadRunOptions(scenario, fetchProgram));
   const frame = frames[step] ?? last;
   const { title, rule: message, source, values } = verdictText({ ...EN, own: OWN_EN }, verdict, frame);
   const call = isStall(verdict) ? undefined : frame.handled?.at(-1);
   const link = await encodeLink({ scenario, step: Math.max(0, step - 1) }, () => undefined);
   const trace = hasTrace ? frames.flatMap(traceLines) : undefined;
-  return { stage, rule, title, message, source, values, node, step, steps, call: call && summarizeCall(call), link, trace };
+  return {
+    stage,
+    rule,
+    title,
+    message,
+    source,
+    values,
+    node,
+    step,
+    steps,
+    call: call && summarizeCall(call),
+    protectsSafety,
+    cause,
+    wait,
+    link,
+    trace,
+  };
 }
 
 function traceLines({ number, time, event, handled = [] }: Frame): readonly string[] {
@@ -70,7 +99,7 @@ function callLines(call: CallSummary, most: number, isShown: (row: CallSummary['
   const hasFailed = call.state.some(({ after }) => after === undefined);
   const rows = call.state
     .filter(isShown)
-    .map(({ field, before, after = before }) => `${field}: ${before}${after === before ? '' : ` → ${after}`}`);
+    .map(({ field, before, after = before }) => `${field}: ${before || 'none'}${after === before ? '' : ` → ${after}`}`);
   return [
     `${call.handler}(${call.arguments.join(', ')})`,
     ...(call.result === undefined ? [] : [`  returned  ${call.result}`]),
@@ -93,14 +122,25 @@ export function progressLine({ stage, runs, of, steps }: CheckProgress): string 
   return `${stageName(stage)}: ${steps === undefined ? OWN_EN.running(runs, of) : OWN_EN.shrinking(steps)}`;
 }
 
+/** The call that breaks a rule, with its node's state. It is printed at once, because shortening the run can take a while. */
+export function foundText({ stage, runs, found }: CheckProgress): string | undefined {
+  if (found === undefined) return undefined;
+  const { node, rule, field, expected } = found.verdict;
+  return [
+    `${stageName(stage)}, run ${runs}. ${OWN_EN.found(node, rule)}`,
+    ...callLines(summarizeCall(found.call), MOST_LISTED, () => true),
+    OWN_EN.verdict.values(field, found.verdict.found, expected),
+  ].join('\n  ');
+}
+
 /** `serve`: the program that starts the page. */
 export function findingText({ title, rule, message, source, values, call, steps, link, trace }: FailureReport, serve: string): string {
   return [
-    ...(trace === undefined ? [] : [...trace, '']),
     `${title} [${rule}]`,
     source === undefined ? message : `${message} (${source})`,
     ...(values === undefined ? [] : [values]),
     ...(call === undefined ? [] : ['', ...callLines(call, MOST_LISTED, () => true)]),
+    ...(trace === undefined ? [] : ['', ...trace]),
     '',
     `To see this run of ${steps} ${steps === 1 ? 'step' : 'steps'}, start \`${serve}\` and open this link. It contains none of your code.`,
     LOCAL_PAGE + link,
@@ -110,10 +150,10 @@ export function findingText({ title, rule, message, source, values, call, steps,
 /** The two results, and then each finding. The faults come last, because they matter most. */
 export function reportText(report: DescribedReport, serve: string): string {
   const findings = [...report.departures, ...report.faults].map((finding) => `\n${findingText(finding, serve)}`);
-  return [...resultsText(OWN_EN, report), ...findings].join('\n');
+  return [...report.results, ...findings].join('\n');
 }
 
-export function jsonOf({ stages, failure, faults, departures, unchecked }: DescribedReport, { seed, allStages }: CheckOptions) {
+export function jsonOf({ stages, failure, faults, departures, unchecked, idleRate }: DescribedReport, { seed, allStages }: CheckOptions) {
   const firstFailed = stages.findIndex(({ passed }) => !passed);
   const listed = allStages || firstFailed < 0 ? stages : stages.slice(0, firstFailed + 1);
   return {
@@ -126,5 +166,6 @@ export function jsonOf({ stages, failure, faults, departures, unchecked }: Descr
     faults,
     departures,
     unchecked,
+    idleRequestsPerSecond: idleRate ?? null,
   };
 }

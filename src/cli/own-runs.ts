@@ -1,7 +1,7 @@
 /** The runs of `flotilla own` that helper threads make ahead of the check, in memory that all threads share. */
 import { type CheckOptions, type CleanRun, type RunsAhead, runsOf, subjectOf } from '#features/own-raft/core/check/check.ts';
-import { STAGES, type Stage, stageRun } from '#features/own-raft/core/check/stages.ts';
-import { HARMLESS_RULES } from '#features/own-raft/core/referee/rules.ts';
+import { ALL_STAGES, STAGES, type Stage, stageRun } from '#features/own-raft/core/check/stages.ts';
+import { RULE_IDS } from '#features/own-raft/core/referee/rules.ts';
 import type { Program } from '#node';
 
 /** The runs of each stage that helpers may make. The check makes any later ones itself. */
@@ -9,8 +9,8 @@ const MOST_SHARED = 100_000;
 /** Milliseconds for which the check waits for a helper before it makes the run itself. */
 const PATIENCE = 10_000;
 
-/** A run's first number is its state. Its events and its departures, one bit for each harmless rule, follow. */
-const WIDTH = 3;
+/** A run's first number is its state. Its events and its departures, one bit for each rule, follow. */
+const WIDTH = 2 + Math.ceil(RULE_IDS.length / 32);
 const [FREE, CLAIMED, FAILED, CLEAN] = [0, 1, 2, 3];
 
 export class SharedRuns implements RunsAhead {
@@ -19,7 +19,7 @@ export class SharedRuns implements RunsAhead {
   readonly #perStage: number;
 
   static newTable(options: CheckOptions): Int32Array {
-    return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT * WIDTH * STAGES.length * perStage(options)));
+    return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT * WIDTH * ALL_STAGES.length * perStage(options)));
   }
 
   constructor(table: Int32Array, options: CheckOptions) {
@@ -33,8 +33,8 @@ export class SharedRuns implements RunsAhead {
     const slot = this.#slot(stage, number);
     Atomics.wait(this.#table, slot, CLAIMED, PATIENCE);
     if (Atomics.load(this.#table, slot) !== CLEAN) return undefined;
-    const [events = 0, mask = 0] = this.#table.subarray(slot + 1, slot + WIDTH);
-    return { events, departures: HARMLESS_RULES.filter((_, bit) => (mask & (1 << bit)) !== 0) };
+    const [events = 0, ...masks] = this.#table.subarray(slot + 1, slot + WIDTH);
+    return { events, departures: RULE_IDS.filter((_, bit) => ((masks[bit >> 5] ?? 0) & (1 << (bit % 32))) !== 0) };
   }
 
   skip(stage: Stage): void {
@@ -51,8 +51,9 @@ export class SharedRuns implements RunsAhead {
         if (!this.#claim(stage, number)) continue;
         const { trial } = stageRun(subject, stage, seed, number);
         const slot = this.#slot(stage, number);
-        const mask = HARMLESS_RULES.reduce((bits, rule, bit) => (trial.departures.includes(rule) ? bits | (1 << bit) : bits), 0);
-        this.#table.set([trial.head.number, mask], slot + 1);
+        this.#table[slot + 1] = trial.head.number;
+        for (const bit of trial.departures.map((rule) => RULE_IDS.indexOf(rule)))
+          Atomics.or(this.#table, slot + 2 + (bit >> 5), 1 << (bit % 32));
         Atomics.store(this.#table, slot, trial.failure === undefined ? CLEAN : FAILED);
         Atomics.notify(this.#table, slot);
         if (trial.isBroken) return;
@@ -72,5 +73,5 @@ export class SharedRuns implements RunsAhead {
 }
 
 function perStage(options: CheckOptions): number {
-  return Math.min(MOST_SHARED, Math.max(...STAGES.map((stage) => runsOf(options, stage))));
+  return Math.min(MOST_SHARED, Math.max(...ALL_STAGES.map((stage) => runsOf(options, stage))));
 }

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { SNAPSHOT_SOURCE } from '#features/own-raft/core/paper/source.ts';
 import PYTHON_REFERENCE from '#features/own-raft/programs/reference-py.txt?raw';
 import { edited, native, REFERENCE } from '#features/own-raft/programs.testkit.ts';
 import { SKELETONS } from '#features/own-raft/skeletons.ts';
@@ -51,6 +52,7 @@ test('a correct program gets a line for each stage and exit code 0', () => {
       '✓ Stage 5, Everything: no violation in 2 runs',
       'Safe and live: passed.',
       'Follows Figure 2: passed.',
+      'Three idle nodes send 40 requests per second.',
     ],
   ]);
 });
@@ -92,6 +94,12 @@ describe('grading', () => {
     expect([code, scores, tests[3].output]).toEqual([1, '20/20 20/20 20/20 0/20 0/20', expect.stringContaining('[persist-vote]')]);
   });
 
+  test('departures in all six stages cost less than one failed stage, and nothing if they are allowed', () => {
+    const file = fileWith('raft.ts', edited(SNAPSHOT_SOURCE, ['this.currentTerm += 1;', 'this.currentTerm += 2;']));
+    expect(resultsOf(file, '--runs', '1', '--snapshots').scores).toBe(Array(6).fill('17/20').join(' '));
+    expect(resultsOf(file, '--runs', '1', '--stage', '6', '--allow-departures').scores).toBe('20/20');
+  });
+
   test('--gradescope also writes its file if the program does not compile', () => {
     const none = '0/20 0/20 0/20 0/20 0/20';
     expect(resultsOf(fileWith('raft.ts', 'class {'))).toMatchObject({
@@ -128,6 +136,7 @@ test('a program may be saved as UTF-16', () => {
 test('a failure prints the rule, the call and a link, with exit code 1', () => {
   const { code, out } = own(fileWith('raft.js', edited(REFERENCE, ['isCurrent && isFree', 'isCurrent'])), '--stage', '1');
   expect(code).toBe(1);
+  expect(out).toMatch(/^Stage 1, Election, run \d+\. This call on node \d breaks the rule one-vote:\n {2}onRequestVote/);
   expect(out).toMatch(
     /\[one-vote\]\nA node votes for at most one candidate[\s\S]*onRequestVote\(args: \{ term: 1[\s\S]*\nhttp:\S+#v1\/\S+\?step=\d+\n$/,
   );
@@ -198,6 +207,26 @@ describe('--init', () => {
   });
 });
 
+const WITH_SNAPSHOTS = import.meta.glob('../features/own-raft/programs/snapshots/*-{py,go}.txt', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+for (const [path, source] of Object.entries(WITH_SNAPSHOTS)) {
+  const isGo = path.endsWith('-go.txt');
+  test.runIf(isGo ? has('go', 'version') : has('python3', '--version'))(
+    `${path.split('/').at(-1)} passes the stage for snapshots`,
+    () => {
+      const file = fileWith(isGo ? 'raft.go' : 'raft.py', source);
+      if (isGo) expect(spawnSync('go', ['build', '-o', `${file}.exe`, file]).status).toBe(0);
+      const { out } = own('--exec', isGo ? `${file}.exe` : `python3 ${file}`, '--stage', '6', '--runs', '11', '--json');
+      expect(JSON.parse(out)).toMatchObject({ passed: true, failure: null });
+    },
+    180_000,
+  );
+}
+
 describe.runIf(has('python3', '--version'))('Python', () => {
   const skeleton = SKELETONS[1]?.text ?? '';
   const program = skeleton.replace(/^class Raft:[\s\S]*?(?=^# The rest)/m, () => PYTHON_REFERENCE);
@@ -241,7 +270,8 @@ describe.runIf(has('python3', '--version'))('Python', () => {
 
 test.each([
   [[], 'Give a JavaScript or TypeScript file'],
-  [['raft.js', '--stage', '6'], '--stage 6: a number from 1 to 5'],
+  [['raft.js', '--stage', '7'], '--stage 7: a number from 1 to 6'],
+  [['raft.js', '--stage', '2', '--snapshots'], '--snapshots adds stage 6'],
   [['raft.js', '--runs', '0'], '--runs 0'],
   [['raft.js', '--exec', 'x'], "Unexpected argument 'raft.js'"],
   [['raft.py'], 'with --exec'],

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { CheckOptions, StageResult } from '#features/own-raft/core/check/check.ts';
-import { STAGES } from '#features/own-raft/core/check/stages.ts';
+import { ALL_STAGES, SNAPSHOT_STAGE } from '#features/own-raft/core/check/stages.ts';
 import { SKELETONS } from '#features/own-raft/skeletons.ts';
 import { OWN_EN } from '#features/own-raft/text/en.ts';
 import { INPUT_WORDS, InputError, openInput } from '#input';
@@ -21,7 +21,7 @@ import {
 } from './command.ts';
 import type { Installation, Subcommand } from './main.ts';
 import { type GradescopeResults, scoredResults, unscoredResults } from './own-gradescope.ts';
-import { describeReport, jsonOf, progressLine, reportText, stageLine } from './own-report.ts';
+import { describeReport, foundText, jsonOf, progressLine, reportText, stageLine } from './own-report.ts';
 import { checkOnThread, type ProgramSource, runCheck } from './own-runner.ts';
 import { printable, type Terminal } from './terminal.ts';
 
@@ -36,10 +36,15 @@ const SPEC = {
       about: 'checks a program in any language that speaks the JSON-lines protocol; it runs without a sandbox',
     },
     init: { type: 'boolean', about: 'writes a skeleton, by default to raft.ts, raft.py or raft.go' },
-    stage: { type: 'string', value: 'N', about: 'runs only this stage: 1 election, 2 replication, 3 bad network, 4 crashes, 5 everything' },
-    runs: { type: 'string', value: 'N', about: 'the number of runs of each stage (default: 10, 10, 40, 40 and 200)' },
+    stage: {
+      type: 'string',
+      value: 'N',
+      about: 'runs only this stage: 1 election, 2 replication, 3 bad network, 4 crashes, 5 everything, 6 snapshots',
+    },
+    snapshots: { type: 'boolean', about: 'adds stage 6, for a program that has the snapshots of section 7' },
+    runs: { type: 'string', value: 'N', about: 'the number of runs of each stage (default: 10, 10, 40, 40, 200 and 60)' },
     seed: { type: 'string', value: 'N', default: '1', about: 'selects the runs' },
-    'allow-departures': { type: 'boolean', about: 'makes a harmless departure from Figure 2 a warning' },
+    'allow-departures': { type: 'boolean', about: 'makes a departure from Figure 2 a warning, if no harm follows' },
     'all-stages': { type: 'boolean', about: 'runs and reports the later stages after one has failed' },
     gradescope: {
       type: 'string',
@@ -91,7 +96,11 @@ function run(args: readonly string[], terminal: Terminal, installation: Installa
 }
 
 function init({ positionals, given, values }: Arguments<typeof SPEC.options>, terminal: Terminal): number {
-  rejectWith('init', ['exec', 'stage', 'runs', 'seed', 'allow-departures', 'all-stages', 'gradescope', 'trace', 'threads'], given);
+  rejectWith(
+    'init',
+    ['exec', 'stage', 'snapshots', 'runs', 'seed', 'allow-departures', 'all-stages', 'gradescope', 'trace', 'threads'],
+    given,
+  );
   const [first = 'typescript', second] = positionals;
   const named = SKELETONS.find(({ language, extension }) => [language, extension].includes(first.toLowerCase()));
   const skeleton = named ?? SKELETONS.find(({ extension }) => first.endsWith(`.${extension}`));
@@ -118,11 +127,17 @@ async function checkProgram(parsed: Arguments<typeof SPEC.options>, terminal: Te
   // A grader whose time runs out still finds a file, and a path that cannot be written shows at once.
   writeResults(gradescope, unscoredResults(options, 'The check did not finish.'));
   let said = 0;
+  const announced = new Set<string>();
   const sayStages = (stages: readonly StageResult[]): void => {
     for (; !json && said < stages.length; said++) terminal.say(stageLine(stages[said] as StageResult));
   };
   const outcome = await runCheck(await sourceOf(parsed), options, threads, installation, (progress) => {
     sayStages(progress.stages);
+    const found = json ? undefined : foundText(progress);
+    if (found !== undefined && !announced.has(found)) {
+      announced.add(found);
+      terminal.say(printable(found));
+    }
     terminal.progress?.(progressLine(progress));
   });
   if ('exited' in outcome) throw new CannotRun(`The command '${exec}' ended before its first answer (${outcome.exited}).`, outcome.errors);
@@ -145,12 +160,14 @@ function writeResults(path: string | undefined, results: GradescopeResults): voi
 }
 
 function optionsOf({ values }: Arguments<typeof SPEC.options>): CheckOptions {
-  const { stage, runs, seed } = values;
-  const only = STAGES.find((each) => `${each}` === stage);
-  if (stage !== undefined && only === undefined) throw new UsageError(`--stage ${stage}: a number from 1 to 5 is needed.`);
+  const { stage, runs, seed, snapshots } = values;
+  const only = ALL_STAGES.find((each) => `${each}` === stage);
+  if (stage !== undefined && only === undefined) throw new UsageError(`--stage ${stage}: a number from 1 to 6 is needed.`);
+  if (snapshots && only !== undefined && only !== SNAPSHOT_STAGE)
+    throw new UsageError(`--snapshots adds stage 6, but --stage ${stage} runs only stage ${stage}.`);
   if (wholeNumber(seed, '--seed', 0) > 0xffff_ffff) throw new UsageError(`--seed ${seed}: at most ${0xffff_ffff} is allowed.`);
   return {
-    stages: only && [only],
+    stages: only === undefined ? (snapshots ? ALL_STAGES : undefined) : [only],
     runs: runs === undefined ? undefined : wholeNumber(runs, '--runs', 1),
     seed: Number(seed),
     departures: values['allow-departures'] ? 'warn' : 'fail',

@@ -76,13 +76,17 @@ export type {
   ProgramInput,
   ProgramProblem,
   ProgramRole,
+  ProgramSnapshot,
   ProgramState,
   Recording,
   Rpc,
   SavedState,
+  SnapshotArgs,
+  SnapshotReply,
   Verdict,
   VoteArgs,
   VoteReply,
+  WaitSummary,
 } from './raft-program.ts';
 export type { Epoch, GroupConfig, Letter, MemberView, Refusal, RegionInfo } from './region-protocol.ts';
 export type { Applied, StateMachine } from './state-machine.ts';

@@ -31,6 +31,8 @@ import type { MemberView, MultiRaftConfig, Refusal, RegionFact, SplitOp } from '
 export interface GivenDisk {
   readonly hardState: HardState;
   readonly entries: readonly Entry[];
+  /** For a Raft program: the last of `entries` that a snapshot covers. */
+  readonly snapshot?: Index;
   /** For a Raft program; absent if the node is down, because its first start is then a restart. */
   readonly volatile?: GivenVolatileState;
 }
@@ -67,7 +69,7 @@ export interface NodeConfig extends MultiRaftConfig {
   /** The contents of the disk before the node's first input. If absent, the disk is empty. */
   readonly given?: GivenDisk;
   /** Runs a Raft program in place of the core. `tick`: the length of a tick in microseconds. */
-  readonly algorithm?: { readonly name: Algorithm; readonly tick: number; readonly electionTimer?: string };
+  readonly algorithm?: { readonly name: Algorithm; readonly tick: number; readonly electionTimer?: string; readonly snapshots?: true };
 }
 
 /** What a client may ask of the key-value state machine. Keys and values are short text. */

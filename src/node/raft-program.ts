@@ -29,6 +29,24 @@ export interface Verdict {
   readonly field: string;
   readonly found: string;
   readonly expected: string;
+  /** Present if a rule that protects safety was broken. Without it, a rule's name stands for a departure. */
+  readonly isBreach?: true;
+  /** The departure in this run that most likely led to the failure. */
+  readonly cause?: { readonly rule: string; readonly node: NodeId };
+  readonly wait?: WaitSummary;
+}
+
+/** What happened while a check waited in vain for progress. */
+export interface WaitSummary {
+  /** The number of elections that were won. */
+  readonly elected: number;
+  /** The number of leaders whose term was ended by an election, and the nodes that started those elections. */
+  readonly deposed: number;
+  readonly deposedBy: readonly NodeId[];
+  /** The number of leaders that stepped down in their own term. */
+  readonly resigned: number;
+  /** The most steps that were complete at one time, of: elected, followed, appended, replicated, committed. */
+  readonly reached: number;
 }
 
 /** Where the answers of a user's program come from. */
@@ -70,11 +88,29 @@ export interface AppendReply {
   readonly success: boolean;
 }
 
-/** The persistent state. `entries[0]` has index 1. */
+/** The state machine up to an entry. `data` is a short handle that the adapter has made. */
+export interface ProgramSnapshot {
+  readonly index: Index;
+  readonly term: Term;
+  readonly data: string;
+}
+
+export interface SnapshotArgs {
+  readonly term: Term;
+  readonly leaderId: NodeId;
+  readonly snapshot: ProgramSnapshot;
+}
+
+export interface SnapshotReply {
+  readonly term: Term;
+}
+
+/** The persistent state. `entries[0]` has index 1, because the adapter keeps what a snapshot covers. Only the `start` line leaves that out. */
 export interface SavedState {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
   readonly entries: readonly LogEntry[];
+  readonly snapshot?: ProgramSnapshot;
 }
 
 /** The part of a given row that no disk holds. A restart loses it. */
@@ -99,7 +135,9 @@ export type Rpc =
   | { readonly type: 'requestVote'; readonly from: NodeId; readonly args: VoteArgs }
   | { readonly type: 'requestVoteReply'; readonly from: NodeId; readonly args: VoteArgs; readonly reply: VoteReply }
   | { readonly type: 'appendEntries'; readonly from: NodeId; readonly args: AppendArgs }
-  | { readonly type: 'appendEntriesReply'; readonly from: NodeId; readonly args: AppendArgs; readonly reply: AppendReply };
+  | { readonly type: 'appendEntriesReply'; readonly from: NodeId; readonly args: AppendArgs; readonly reply: AppendReply }
+  | { readonly type: 'installSnapshot'; readonly from: NodeId; readonly args: SnapshotArgs }
+  | { readonly type: 'installSnapshotReply'; readonly from: NodeId; readonly args: SnapshotArgs; readonly reply: SnapshotReply };
 
 /** One input line, without its `node`. */
 export type ProgramInput =
@@ -109,12 +147,15 @@ export type ProgramInput =
       readonly peers: readonly NodeId[];
       readonly saved: SavedState;
       readonly given?: GivenVolatileState;
+      /** Present if the run uses snapshots. */
+      readonly snapshots?: true;
     }
   | { readonly type: 'timer'; readonly name: string }
   | { readonly type: 'command'; readonly command: string }
+  | { readonly type: 'snapshot'; readonly index: Index; readonly data: string }
   | Rpc;
 
-/** Replaces all entries from the index `from` on. */
+/** Replaces all entries from the position `from` on. Position 1 is the first entry after the snapshot. */
 export interface LogChange {
   readonly from: Index;
   readonly entries: readonly LogEntry[];
@@ -123,10 +164,18 @@ export interface LogChange {
 export type Effect =
   | { readonly type: 'requestVote'; readonly to: NodeId; readonly args: VoteArgs }
   | { readonly type: 'appendEntries'; readonly to: NodeId; readonly args: AppendArgs }
+  | { readonly type: 'installSnapshot'; readonly to: NodeId; readonly args: SnapshotArgs }
+  | { readonly type: 'restore'; readonly snapshot: ProgramSnapshot }
   | { readonly type: 'apply'; readonly index: Index; readonly command: string | null }
   | { readonly type: 'setTimer'; readonly name: string; readonly min: number; readonly max: number }
   | { readonly type: 'clearTimer'; readonly name: string }
-  | { readonly type: 'persist'; readonly currentTerm: Term; readonly votedFor: NodeId | null; readonly log?: LogChange | undefined }
+  | {
+      readonly type: 'persist';
+      readonly currentTerm: Term;
+      readonly votedFor: NodeId | null;
+      readonly log?: LogChange | undefined;
+      readonly snapshot?: ProgramSnapshot | undefined;
+    }
   | { readonly type: 'print'; readonly text: string };
 
 /** Why a call has no usable output. The node stops. */
@@ -155,7 +204,7 @@ interface CallBase {
 
 export interface CompletedCall extends CallBase {
   readonly problem?: undefined;
-  readonly result: VoteReply | AppendReply | boolean | null;
+  readonly result: VoteReply | AppendReply | SnapshotReply | boolean | null;
   readonly effects: readonly Effect[];
   readonly after: ProgramState;
   /** The persistent state that a restart would load after this call. */

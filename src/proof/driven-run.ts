@@ -11,6 +11,8 @@ export interface Timed {
   readonly command: Command;
   /** The message that the command names: the `nth` on its way (from 0) from there to there of that kind. */
   readonly about?: About;
+  /** Present if the command came between two events, at exactly this time. */
+  readonly at?: VirtualTime;
 }
 
 interface About {
@@ -65,21 +67,27 @@ export class DrivenRun {
   }
 
   /** The same command in this run; undefined if its message is not on its way here. */
-  actAgain({ command, about }: Timed): void {
-    if (about === undefined) this.act(command);
+  actAgain({ command, about, at }: Timed): void {
+    if (about === undefined) this.act(command, at);
     else {
       const flight = this.head.flights.filter((other) => isAbout(other, about))[about.nth];
       if (flight !== undefined) this.act({ ...command, message: flight.id } as Command);
     }
   }
 
-  /** False once the scenario is as long as a scenario may be. */
-  act(command: Command): boolean {
+  /** False once the scenario is as long as a scenario may be. `at`: a time before the next event; by default, that of the last one. */
+  act(command: Command, at?: VirtualTime): boolean {
     if (this.#acts.length >= LIMITS.acts) return false;
-    this.#acts.push({ after: this.head.number, command });
+    this.#acts.push({ after: this.head.number, command, ...(at !== undefined && { at }) });
     const about = aboutOf(this.head, command);
-    this.timed.push({ time: this.head.time, after: this.#eventsNow, command, ...(about && { about }) });
-    this.#watch(this.#run.act(command));
+    this.timed.push({
+      time: this.head.time,
+      after: this.#eventsNow,
+      command,
+      ...(about && { about }),
+      ...(at !== undefined && { time: at, at }),
+    });
+    this.#watch(this.#run.act(command, at));
     return true;
   }
 

@@ -187,14 +187,26 @@ const recording = v.pipe(
   v.check(({ lines, nodes }) => nodes.every((answers) => answers.every((position) => position < lines.length))),
 );
 const quoted = v.pipe(v.string(), v.maxLength(400));
+const tally = whole(0, LIMITS.frames);
 const verdict = v.object({
-  stage: whole(1, 5),
+  stage: whole(1, 6),
   rule: text(40),
   frame: whole(0, LIMITS.frames),
   node: whole(0, LIMITS.machines),
   field: quoted,
   found: quoted,
   expected: quoted,
+  isBreach: v.exactOptional(v.literal(true)),
+  cause: v.exactOptional(v.object({ rule: text(40), node: id })),
+  wait: v.exactOptional(
+    v.object({
+      elected: tally,
+      deposed: tally,
+      deposedBy: v.pipe(v.array(id), v.maxLength(LIMITS.machines)),
+      resigned: tally,
+      reached: whole(0, 5),
+    }),
+  ),
 });
 const code = v.object({
   recording,
@@ -215,11 +227,12 @@ const givenRow = v.pipe(
     statesTerm: v.exactOptional(v.literal(true)),
     vote: whole(0, GIVEN_LIMITS.nodes),
     commit: whole(0, GIVEN_LIMITS.entries),
+    snapshot: v.exactOptional(whole(1, GIVEN_LIMITS.entries)),
     down: flag,
     leader: v.exactOptional(v.object({ nextIndex: byPeer(1), matchIndex: byPeer(0) })),
   }),
   v.check(({ leader, down, term }) => leader === undefined || (!down && term > 0)),
-  v.check(({ commit, entries }) => commit <= entries.length),
+  v.check(({ snapshot = 0, commit, entries }) => snapshot <= commit && commit <= entries.length),
 );
 const given = v.pipe(
   v.array(givenRow),
@@ -287,6 +300,7 @@ const cluster = v.pipe(
     zones: v.pipe(v.array(whole(0, LIMITS.machines)), v.maxLength(LIMITS.machines)),
     algorithm: v.exactOptional(v.picklist(['paper', 'own'])),
     membership: v.exactOptional(v.literal('paper')),
+    snapshots: v.exactOptional(v.literal(true)),
     code: v.exactOptional(code),
     electionTimer: v.exactOptional(quoted),
     given: v.exactOptional(given),
@@ -303,6 +317,10 @@ const cluster = v.pipe(
   v.check((setup) => setup.algorithm !== 'paper' || optionAgainstPaper(setup) === undefined, 'algorithm'),
   v.check(({ algorithm, given = [] }) => algorithm === 'paper' || given.every(({ leader }) => leader === undefined), 'given'),
   v.check(({ membership, algorithm, etcd, regions }) => !membership || (!algorithm && !etcd && regions.length === 0), 'membership'),
+  v.check(
+    ({ snapshots, algorithm, given = [] }) => (snapshots ? algorithm !== undefined : given.every((row) => !row.snapshot)),
+    'snapshots',
+  ),
   v.check((setup) => setup.electionTick > setup.heartbeatTick, 'electionTick'),
   // Where the rule against it is broken, a lease without the quorum check is what there is to see.
   v.check((setup) => !setup.leaseReads || setup.checkQuorum || setup.brokenRules.includes('M23'), 'leaseReads'),
@@ -342,7 +360,7 @@ export function toCompact(scenario: Scenario): Compact {
 export function fromCompact(raw: unknown): Decoded<Scenario> {
   const top = v.safeParse(head, raw);
   if (!top.success) return problem('wrong-shape', whereOf(top.issues, ''));
-  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership', 'code', 'electionTimer', 'electionSpread', 'given'];
+  const known = [...Object.keys(DEFAULT_SETUP), 'algorithm', 'membership', 'snapshots', 'code', 'electionTimer', 'electionSpread', 'given'];
   const stranger = Object.keys(top.output.c).find((key) => !known.includes(key));
   if (stranger !== undefined) return problem('wrong-shape', 'cluster');
   const setup = v.safeParse(cluster, { ...DEFAULT_SETUP, ...top.output.c });

@@ -86,9 +86,9 @@ export function hasScope<Scope extends CommandScope>(command: Command, scope: Sc
   return COMMANDS[command.type].scope === scope;
 }
 
-/** Returns true if the command also works on a cluster that runs a Raft program. */
-export function isFigure2Command(type: CommandType): boolean {
-  return COMMANDS[type].inFigure2;
+/** Returns true if the command also works on a cluster that runs a Raft program, with or without snapshots. */
+export function isFigure2Command(type: CommandType, hasSnapshots = false): boolean {
+  return COMMANDS[type].inFigure2 || (hasSnapshots && type === 'snapshot');
 }
 
 /** Returns true if the command is meant for a node's process, which must have started first. */

@@ -1,5 +1,5 @@
 /** How a run starts from given logs: what is on each disk, and how the nodes look in frame 0. */
-import { encodeGivenEntry, type GivenDisk, type GivenVolatileState } from '#node';
+import { encodeGivenEntry, type GivenDisk, type GivenVolatileState, type NodeConfig } from '#node';
 import type { NodeId } from '#raft';
 import type { NodeView } from './frame.ts';
 import { GIVEN_CALLS, type GivenLeader, type GivenLogs, type GivenRow } from './given.ts';
@@ -19,7 +19,12 @@ export function givenDiskOf(logs: GivenLogs | undefined, node: NodeId, runsProgr
     } as const;
   });
   const hardState = { term: row.term, vote: row.leader === undefined ? row.vote : node, commit: row.commit };
-  return { hardState, entries, ...(runsProgram && !row.down && { volatile: volatileStateOf(row, node, logs.length) }) };
+  return {
+    hardState,
+    entries,
+    ...(row.snapshot && { snapshot: row.snapshot }),
+    ...(runsProgram && !row.down && { volatile: volatileStateOf(row, node, logs.length) }),
+  };
 }
 
 /** The indexes are kept within the leader's log, which the editor may have shortened. */
@@ -36,14 +41,21 @@ function volatileStateOf({ commit, entries, leader }: GivenRow, node: NodeId, no
 }
 
 /** The node before its start. One that is down looks as if it had crashed. */
-export function givenView(unborn: NodeView, { hardState, entries }: GivenDisk, isDown: boolean): NodeView {
+export function givenView(unborn: NodeView, { hardState, entries, snapshot: index = 0 }: GivenDisk, isDown: boolean): NodeView {
   const last = { term: entries.at(-1)?.term ?? 0, index: entries.length };
+  const snapshot = { term: entries[index - 1]?.term ?? 0, index };
   return {
     ...unborn,
     ...hardState,
     incarnation: isDown ? 1 : 0,
     stable: last.index,
-    durable: { ...unborn.durable, ...hardState, last },
-    log: { ...unborn.log, buffer: [...entries], length: entries.length },
+    durable: { ...unborn.durable, ...hardState, last, snapshot },
+    log: { snapshot, buffer: entries.slice(index), length: entries.length - index },
   };
+}
+
+/** The node before its start, with the entries that its snapshot covers. The monitors compare those too. */
+export function withWholeLog({ view, config }: { readonly view: NodeView; readonly config: NodeConfig }): NodeView {
+  const buffer = config.given?.entries ?? [];
+  return { ...view, log: { snapshot: { term: 0, index: 0 }, buffer, length: buffer.length } };
 }

@@ -18,6 +18,8 @@ export interface GivenRow {
   /** 0: no vote is given. */
   readonly vote: NodeId;
   readonly commit: Index;
+  /** A snapshot has replaced the entries up to this index, which is at most `commit`. Only with `algorithm: paper`. */
+  readonly snapshot?: Index;
   /** The node counts as a member but does not start. */
   readonly down: boolean;
   /** The node starts as the leader of its term. Only with `algorithm: paper`. */

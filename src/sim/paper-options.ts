@@ -2,7 +2,18 @@
 import { type ClusterSetup, DEFAULT_SETUP } from './setup.ts';
 
 const SUPPORTED: ReadonlySet<string> = new Set<keyof ClusterSetup>([
-  ...(['algorithm', 'code', 'electionTimer', 'given', 'voters', 'tick', 'electionTick', 'heartbeatTick', 'firstTimeouts'] as const),
+  ...([
+    'algorithm',
+    'snapshots',
+    'code',
+    'electionTimer',
+    'given',
+    'voters',
+    'tick',
+    'electionTick',
+    'heartbeatTick',
+    'firstTimeouts',
+  ] as const),
   ...(['latency', 'jitter', 'reorder', 'bandwidth', 'loss', 'duplicate', 'callTimeout', 'clientRetries'] as const),
   'electionSpread',
   // New clusters have it on. It has no effect where writes take no time.
@@ -17,6 +28,7 @@ export function optionAgainstPaper(setup: ClusterSetup): string | undefined {
   if ([setup.electionTick, setup.heartbeatTick, setup.electionSpread ?? 0].some((ticks) => (ticks * setup.tick) % 1_000 !== 0))
     return 'tick';
   return Object.entries(setup).find(([key, value]: [string, unknown]) => {
+    if (key === 'snapshotEvery' && setup.snapshots) return false;
     if (SUPPORTED.has(key) || (DISK_TIMES.has(key) && value === 0)) return false;
     return JSON.stringify(value) !== JSON.stringify(DEFAULT_SETUP[key as keyof ClusterSetup]);
   })?.[0];

@@ -109,6 +109,8 @@ export interface ClusterSetup {
   readonly zones: readonly number[];
   /** Each node runs a Raft program in place of the etcd core. Absent: the etcd core. */
   readonly algorithm?: Algorithm;
+  /** That program also has snapshots (section 7). The built-in one then follows Figure 13 too. */
+  readonly snapshots?: true;
   /** Present if that program is a user's, and not the built-in one. */
   readonly code?: ProgramCode;
   /** The program's timer that starts elections, if it is not named `election`. The stage draws it, and `campaign` fires it. */
@@ -317,6 +319,7 @@ export function nodeConfig(setup: ClusterSetup, id: NodeId): NodeConfig {
     ...(setup.algorithm && {
       algorithm: {
         name: setup.algorithm,
+        ...(setup.snapshots && { snapshots: true }),
         tick: setup.tick,
         ...(setup.electionTimer !== undefined && { electionTimer: setup.electionTimer }),
       },

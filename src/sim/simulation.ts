@@ -15,6 +15,7 @@ import { EtcdHosts } from './etcd-hosts.ts';
 import { EventQueue, type QueueItem } from './event-queue.ts';
 import type { Frame, FrameEvent, NodeView, Violation } from './frame.ts';
 import { hashFrame } from './frame-hash.ts';
+import { withWholeLog } from './given-start.ts';
 import { type DiskClock, foldNode, Machine } from './machine.ts';
 import { applyToMachine } from './machine-commands.ts';
 import { Clusters } from './monitors/clusters.ts';
@@ -119,7 +120,7 @@ export class Simulation implements World {
     this.etcd = setup.etcd ? { hosts: new EtcdHosts(this.network, this.machines), clusters: new Clusters(setup, viewOf) } : undefined;
     this.monitors = this.etcd?.clusters ?? (options.watched === false ? undefined : new Monitors(setup, viewOf));
     for (const id of foundingIds(setup)) this.addMachine(id, 0);
-    if (setup.given !== undefined && this.monitors instanceof Monitors) this.monitors.startFrom(this.machines.map(({ view }) => view));
+    if (setup.given !== undefined && this.monitors instanceof Monitors) this.monitors.startFrom(this.machines.map(withWholeLog));
     this.origin = {
       number: 0,
       time: 0,
@@ -255,6 +256,7 @@ export class Simulation implements World {
     const what = plan(command, {
       machines: this.machines.length,
       runsProgram: this.setup.algorithm !== undefined,
+      hasSnapshots: this.setup.snapshots === true,
       mayGrow: this.machines.length < LIMITS.machines,
       hasTerminals: this.setup.etcd,
       isUp: (node) => this.machine(node).view.health === 'up',

@@ -81,6 +81,8 @@ export const BUGS: readonly Bug[] = [
   ['commits an entry of an earlier term', 'commit-term', [' && this.log[index].term === this.currentTerm', '']],
   ['uses a fixed election timeout', 'no-leader', ["'election', 150, 300", "'election', 150"]],
   ['sends heartbeats too rarely', 'unsteady', ["'heartbeat', 50", "'heartbeat', 400"]],
+  ['puts off its heartbeat at each command', 'unsteady-under-load', ['this.broadcast();\n    return true;', "this.env.setTimer('heartbeat', 50); return true;"]],
+  ['answers each reply with a request', 'request-rate', ['+ 1;\n      this.advanceCommitIndex();', '+ 1; this.advanceCommitIndex(); this.replicate(from);']],
   ['discards commands', 'not-appended', ['this.log.push({ term: this.currentTerm, command });', '']],
   ['never decrements nextIndex', 'not-replicated', ['this.nextIndex[from] -= 1;\n      this.replicate(from);', '']],
   ['never advances commitIndex', 'not-committed', ['+ 1;\n      this.advanceCommitIndex();', '+ 1;']],

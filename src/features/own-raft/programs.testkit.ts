@@ -3,8 +3,9 @@ import { transform } from 'sucrase';
 import type { Program } from '#node';
 import type { Env, RaftClass, Saved } from './core/adapter/host.ts';
 import { nativeProgram } from './core/adapter/program-node.ts';
+import { SNAPSHOT_SOURCE } from './core/paper/source.ts';
 import REFERENCE from './programs/reference.txt?raw';
-import { STYLES } from './styles.testkit.ts';
+import { SNAPSHOT_STYLES, STYLES } from './styles.testkit.ts';
 
 export { REFERENCE };
 
@@ -23,6 +24,15 @@ const WRITTEN_BLIND = import.meta.glob<string>('./programs/styles/*.txt', { quer
 export const SAFE_PROGRAMS: readonly (readonly [string, string])[] = Object.entries(WRITTEN_BLIND).map(
   ([path, source]) => [path.replace(/^.*\/|\.txt$/g, ''), source] as const,
 );
+
+const WITH_SNAPSHOTS = import.meta.glob<string>('./programs/snapshots/*-{js,ts}.txt', { query: '?raw', import: 'default', eager: true });
+
+/** Correct programs with snapshots: those that a model wrote from the manual alone, and the built-in one with its variations. */
+export const SNAPSHOT_PROGRAMS: readonly (readonly [string, string])[] = [
+  ...Object.entries(WITH_SNAPSHOTS).map(([path, source]) => [path.replace(/^.*programs\/|\.txt$/g, ''), source] as const),
+  ['the built-in program', SNAPSHOT_SOURCE],
+  ...SNAPSHOT_STYLES.map(([name, ...edits]) => [name, edited(SNAPSHOT_SOURCE, ...edits)] as const),
+];
 
 /** The same program with other timer names: `rename` is applied on the way out, and undone on the way in. */
 export function withRenamedTimers(source: string, rename: (name: string) => string): Program {

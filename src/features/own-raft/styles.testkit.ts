@@ -38,3 +38,17 @@ export const STYLES: readonly Style[] = [
   ['steps down without a quorum', ["this.env.clearTimer('election');", "this.active = new Set(); this.env.setTimer('election', 300);"], ['if (reply.success) {', 'this.active.add(from); if (reply.success) {'],
     [ON_TIMER, `if (name === 'election' && this.role === 'leader') { if (!this.isMajority(this.active.size + 1)) this.role = 'follower'; this.active.clear(); return this.resetElectionTimer(); } ${ON_TIMER}`]],
 ];
+
+/** The same for the built-in program with snapshots. */
+// biome-ignore format: a table.
+export const SNAPSHOT_STYLES: readonly Style[] = [
+  ['rejects a request inside its snapshot with a hint, and ignores a snapshot that its log matches',
+    ['if (!isCovered &&', 'if (isCovered) return { term: this.currentTerm, success: false, next: this.snapshotIndex() + 1 }; if (!isCovered &&'],
+    ['this.nextIndex[from] = args.prevLogIndex;', 'this.nextIndex[from] = reply.next ?? args.prevLogIndex;'],
+    ['if (snapshot.index <= this.snapshotIndex())', 'if (snapshot.index <= this.snapshotIndex() || this.termAt(snapshot.index) === snapshot.term)']],
+  ['restores and applies on a timer',
+    ['if (snapshot.index > this.lastApplied) this.restore(snapshot);', 'this.commitIndex = Math.max(this.commitIndex, snapshot.index); this.applyCommitted();'],
+    ['applyCommitted(): void {', `applyCommitted() { if (!this.isDue) this.env.setTimer('apply', 20); this.isDue = true; }
+      applyAll() { this.isDue = false; if (this.snapshotIndex() > this.lastApplied) { this.env.restore(this.snapshot); this.lastApplied = this.snapshot.index; }`],
+    [ON_TIMER, `if (name === 'apply') return this.applyAll(); ${ON_TIMER}`]],
+];

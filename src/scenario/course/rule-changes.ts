@@ -1,4 +1,4 @@
-/** Questions of the form "this rule of Figure 2 is changed; is Raft still correct?". The editor runs them, and homework asks them. */
+/** Questions of the form "this rule of Figure 2 or 13 is changed; is Raft still correct?". The editor runs them, and homework asks them. */
 
 /** `unsafe`: a safety property can be violated. `stalls`: it stays safe, but a majority no longer suffices for progress. */
 export const RULE_CHANGE_OUTCOMES = ['unsafe', 'stalls', 'harmless'] as const;
@@ -8,6 +8,8 @@ export interface RuleChange {
   /** Part of links: it never changes. */
   readonly id: string;
   readonly outcome: RuleChangeOutcome;
+  /** Present if the change is to the built-in program with snapshots. */
+  readonly snapshots?: true;
   /** Replacements in the source of the built-in program. Each old text occurs exactly once. */
   readonly edits: readonly (readonly [old: string, replacement: string])[];
   readonly en: readonly [title: string, change: string, reason: string];
@@ -168,6 +170,38 @@ export const RULE_CHANGES: readonly RuleChange[] = [
       '心跳不算数',
       '只有带条目的 AppendEntries 才会重置选举计时器。',
       '安全性从不依赖时间。但只要客户端空闲，跟随者就会超时，使领导者下台。',
+    ],
+  },
+  {
+    id: 'snapshot-on-rejection',
+    outcome: 'harmless',
+    snapshots: true,
+    edits: [['this.nextIndex[from] = args.prevLogIndex;', 'this.nextIndex[from] = this.snapshot?.index ?? args.prevLogIndex;']],
+    en: [
+      'A snapshot after each rejection',
+      'After a rejection, a leader that has a snapshot sends it, even if the follower lacks only later entries.',
+      'A follower that has the snapshot’s last entry retains the rest of its log. The change only costs bandwidth.',
+    ],
+    zh: [
+      '每次被拒绝都发快照',
+      '被拒绝后，有快照的领导者就发送快照，即使跟随者只缺少更靠后的条目。',
+      '拥有快照最后一个条目的跟随者会保留其余日志。这个改动只是多占带宽。',
+    ],
+  },
+  {
+    id: 'snapshot-discards-log',
+    outcome: 'unsafe',
+    snapshots: true,
+    edits: [['this.saveSnapshot(snapshot, this.log.slice(this.positionOf(snapshot.index) + 1));', 'this.saveSnapshot(snapshot, []);']],
+    en: [
+      'A snapshot replaces the whole log',
+      'A follower that installs a snapshot always discards its whole log.',
+      'It may have acknowledged entries after the snapshot. The leader still counts those copies, and commits an entry that the next leader lacks.',
+    ],
+    zh: [
+      '快照取代整份日志',
+      '跟随者安装快照时总是丢弃整份日志。',
+      '它可能已经确认了快照之后的条目。领导者仍会计入这些副本，从而提交下一个领导者所没有的条目。',
     ],
   },
 ];

@@ -160,10 +160,17 @@ export function readOptions(written: ReadonlyMap<string, Written>, recorded: boo
       if (value.toLowerCase() === 'paper') given[key] = 'paper';
       continue;
     }
+    if (key === 'snapshots') {
+      if (!/^(?:on|off|true|false)$/.test(value)) throw new FileTrouble('expected', at, 'on / off', { onLine: number });
+      if (written.get('algorithm')?.value.toLowerCase() !== 'paper')
+        throw new FileTrouble('snapshots-need-paper', 1, key, { onLine: number });
+      if (value === 'on' || value === 'true') given.snapshots = true;
+      continue;
+    }
     if (!Object.hasOwn(SAMPLE_SETUP, key))
       throw new FileTrouble('unknown-option', 1, key, {
         onLine: number,
-        meant: meantBy(key, [...Object.keys(SAMPLE_SETUP), 'algorithm', 'membership']),
+        meant: meantBy(key, [...Object.keys(SAMPLE_SETUP), 'algorithm', 'membership', 'snapshots']),
       });
     const read = optionOf(key as keyof ClusterSetup, value);
     if (read === undefined) throw notOfItsKind(key as keyof ClusterSetup, at, number);

@@ -32,9 +32,11 @@ export class LogsBlock {
     if (conflict !== undefined) return [{ ...place, code: 'logs-option', found: conflict }];
     const leader = given.findIndex((row) => row.leader !== undefined) + 1;
     if (leader > 0 && cluster.algorithm !== 'paper') return [{ ...place, code: 'leader-needs-paper', found: `${leader}` }];
+    const snapshot = given.find((row) => row.snapshot !== undefined)?.snapshot;
+    if (snapshot && cluster.algorithm !== 'paper') return [{ ...place, code: 'snapshots-need-paper', found: `snapshot ${snapshot}` }];
     if (namesVoters && cluster.voters > given.length) return [{ ...place, code: 'missing-row', found: `${given.length + 1}` }];
     if (namesVoters && cluster.voters < given.length) return [{ ...place, code: 'extra-row', found: `${cluster.voters}` }];
-    return { ...cluster, voters: given.length, given };
+    return { ...cluster, ...(snapshot && { snapshots: true }), voters: given.length, given };
   }
 }
 

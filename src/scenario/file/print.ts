@@ -44,9 +44,9 @@ export function printScenarioFile({ scenario, show, view, bookmarks = [] }: Prin
 /** As `printScenarioFile`, but also for a run that has a recording. */
 export async function printWithRecording(run: Printed): Promise<string> {
   const { scenario } = run;
-  const { code, electionTimer: _, algorithm, ...options } = scenario.cluster;
+  const { code, electionTimer: _, algorithm, snapshots, ...options } = scenario.cluster;
   if (code === undefined) return printScenarioFile(run);
-  const cluster = algorithm === 'paper' ? { ...options, algorithm } : options;
+  const cluster = algorithm === 'paper' ? { ...options, algorithm, ...(snapshots && { snapshots }) } : options;
   const payload = await deflate(JSON.stringify(toCompact(scenario)));
   return `${printScenarioFile({ ...run, scenario: { ...scenario, cluster } })}recording: "v1/${payload}"\n`;
 }

@@ -60,6 +60,8 @@ export type FileProblemCode =
   | 'extra-row'
   | 'logs-option'
   | 'leader-needs-paper'
+  /** `found` is the option `snapshots`, or the field `snapshot` of a row. */
+  | 'snapshots-need-paper'
   | 'bad-entry'
   | 'log-hole'
   | 'bad-row-text'

@@ -23,8 +23,14 @@ export function readRecording(value: string, at: number, line: number): FileReco
 
 /** Returns a file's cluster with the recorded program. */
 export function withRecordedProgram(cluster: ClusterSetup, { scenario }: FileRecording): ClusterSetup {
-  const { algorithm, code, electionTimer } = scenario.cluster;
-  return { ...cluster, ...(algorithm && { algorithm }), ...(code && { code }), ...(electionTimer !== undefined && { electionTimer }) };
+  const { algorithm, snapshots, code, electionTimer } = scenario.cluster;
+  return {
+    ...cluster,
+    ...(algorithm && { algorithm }),
+    ...(snapshots && { snapshots }),
+    ...(code && { code }),
+    ...(electionTimer !== undefined && { electionTimer }),
+  };
 }
 
 /** `played` must come from `fromCompact`, which puts its fields in order. */

@@ -70,7 +70,8 @@ class Director {
 
   constructor(logs: GivenLogs, rounds: readonly Round[], paper?: Program) {
     // Every round begins with an election, and a leader's first requests would change the logs before it.
-    const given = logs.map(({ leader: _leader, ...row }) => row);
+    // The rounds copy entries, so the logs start without their snapshots.
+    const given = logs.map(({ leader: _leader, snapshot: _snapshot, ...row }) => row);
     // Only with asynchronous writes does a leader go on replicating while its own write is pending.
     const options = paper === undefined ? { ...OPTIONS, asyncStorageWrites: rounds.some(losesEntries) } : PAPER_OPTIONS;
     this.#cluster = { ...NEW_CLUSTER, ...options, voters: given.length, given };

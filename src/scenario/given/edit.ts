@@ -14,7 +14,11 @@ type RowEdit =
   | { readonly type: 'remove-entry' | 'truncate'; readonly node: NodeId; readonly index: Index }
   | { readonly type: 'set-entries'; readonly node: NodeId; readonly entries: readonly GivenEntry[] }
   | { readonly type: 'set-label'; readonly node: NodeId; readonly label: string }
-  | { readonly type: 'set-state'; readonly node: NodeId; readonly state: Partial<Pick<GivenRow, 'term' | 'vote' | 'commit' | 'down'>> }
+  | {
+      readonly type: 'set-state';
+      readonly node: NodeId;
+      readonly state: Partial<Pick<GivenRow, 'term' | 'vote' | 'commit' | 'snapshot' | 'down'>>;
+    }
   | { readonly type: 'unstate-term'; readonly node: NodeId }
   | { readonly type: 'remove-node'; readonly node: NodeId };
 
@@ -24,7 +28,7 @@ export function editLogs(logs: GivenLogs, edit: LogsEdit): GivenLogs | undefined
     edit.type === 'add-node'
       ? withDefaultTerms([...writtenRows(logs), { ...rowOf({ entries: [] }), term: undefined }])
       : applied(logs, edit);
-  const isValid = ({ label, entries, term, vote, commit }: GivenRow, at: number, rows: GivenLogs): boolean =>
+  const isValid = ({ label, entries, term, vote, commit, snapshot = 0 }: GivenRow, at: number, rows: GivenLogs): boolean =>
     entries.length <= GIVEN_LIMITS.entries &&
     entries.every(
       (entry) =>
@@ -33,9 +37,12 @@ export function editLogs(logs: GivenLogs, edit: LogsEdit): GivenLogs | undefined
     (label === undefined || (isGivenText(label, GIVEN_LIMITS.label) && rows.findIndex((row) => row.label === label) === at)) &&
     isWithin(term, 0, GIVEN_LIMITS.term) &&
     isWithin(vote, 0, rows.length) &&
-    isWithin(commit, 0, entries.length);
+    isWithin(commit, 0, entries.length) &&
+    isWithin(snapshot, 0, GIVEN_LIMITS.entries);
   return isWithin(edited.length, 1, GIVEN_LIMITS.nodes) && edited.every(isValid)
-    ? edited.map((row, at) => rowOf(withValidLeader(row, at + 1, edited.length < logs.length)))
+    ? edited.map((row, at) =>
+        rowOf(withValidLeader({ ...row, snapshot: Math.min(row.snapshot ?? 0, row.commit) }, at + 1, edited.length < logs.length)),
+      )
     : undefined;
 }
 
@@ -81,8 +88,11 @@ function applied(logs: GivenLogs, edit: RowEdit): GivenLogs {
     }
     case 'set-label':
       return logs.with(at, { ...unlabelled, entries, ...(edit.label !== '' && { label: edit.label }) });
-    case 'set-state':
-      return withDefaultTerms(writtenRows(logs).map((each, place) => (place === at ? { ...each, ...edit.state } : each)));
+    case 'set-state': {
+      // A snapshot covers only committed entries.
+      const commit = Math.max(row.commit, edit.state.snapshot ?? 0);
+      return withDefaultTerms(writtenRows(logs).map((each, place) => (place === at ? { ...each, commit, ...edit.state } : each)));
+    }
     case 'unstate-term':
       return withDefaultTerms(writtenRows(logs).with(at, { ...row, term: undefined }));
     case 'remove-node': {

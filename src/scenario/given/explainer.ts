@@ -75,7 +75,7 @@ export class Explainer {
       const last = possibility.history.at(-1)?.term ?? 0;
       return this.#join(words.possible(possibility.history.length), ...(last > highestTermOf(this.#logs) ? [words.reachesTerm(last)] : []));
     }
-    if (possibility.verdict === 'unknown') return words.cannotTell[possibility.because](possibility.budget);
+    if (possibility.verdict === 'unknown') return this.#join(words.cannotTell[possibility.because](possibility.budget), words.narrowSearch);
     const { flaws, possibleIf } = possibility;
     const remedy =
       possibleIf === undefined ? [] : [words.possibleIf(this.names(possibleIf.nodes), possibleIf.nodes.length, possibleIf.term)];

@@ -6,7 +6,7 @@ import { GIVEN_LIMITS } from '#sim';
 import { plainOf } from '../plain-text.ts';
 import { type ReadLogs, type RowText, readRows } from './rows.ts';
 
-const FIELDS = ['term', 'vote', 'commit', 'down'];
+const FIELDS = ['term', 'vote', 'commit', 'snapshot', 'down'];
 /** The names of the paper's Figure 2, in lower case and without spaces. */
 const FIELD_ALIASES: Readonly<Record<string, string>> = { currentterm: 'term', votedfor: 'vote', commitindex: 'commit' };
 

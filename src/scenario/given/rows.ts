@@ -5,6 +5,7 @@
  *   2 (a): 1 1 1(x=3) 4; term 5; vote 3; commit 2
  *   3: -; down
  *   4: 1 1 1 4 4 5; leader; nextIndex 1=6 2=5; matchIndex 1=5
+ *   5: 1 1 1 4; snapshot 3
  */
 import type { NodeId, Term } from '#raft';
 import { GIVEN_LIMITS, GIVEN_TEXT, type GivenEntry, type GivenLeader, type GivenLogs, type GivenRow } from '#sim';
@@ -97,6 +98,7 @@ export function rowOf({
   statesTerm,
   vote = 0,
   commit = 0,
+  snapshot = 0,
   down = false,
   leader,
 }: Partial<GivenRow> & Pick<GivenRow, 'entries'>): GivenRow {
@@ -107,6 +109,7 @@ export function rowOf({
     ...(statesTerm && { statesTerm }),
     vote,
     commit,
+    ...(snapshot !== 0 && { snapshot }),
     down,
     ...(leader && { leader }),
   };
@@ -158,8 +161,8 @@ function readFields(
   length: number,
   node: NodeId,
   nodes: number,
-): Pick<WrittenRow, 'term' | 'vote' | 'commit' | 'down' | 'leader'> {
-  const ranges: Record<string, number> = { term: GIVEN_LIMITS.term, vote: GIVEN_LIMITS.nodes, commit: length };
+): Pick<WrittenRow, 'term' | 'vote' | 'commit' | 'snapshot' | 'down' | 'leader'> {
+  const ranges: Record<string, number> = { term: GIVEN_LIMITS.term, vote: GIVEN_LIMITS.nodes, commit: length, snapshot: length };
   const values = new Map<string, number>();
   const leader = { nextIndex: {}, matchIndex: {} };
   let at = start;
@@ -168,8 +171,8 @@ function readFields(
     at += field.length + 1;
     if (field.trim() === '') continue;
     const [, name, value] =
-      /^(down$|leader$|term|vote|commit|nextindex|matchindex)(?![a-z])\s*(.*)$/.exec(field.trim().toLowerCase()) ?? [];
-    if (name === undefined) throw new RowError('expected', column, 'term N / vote N / commit N / down / leader');
+      /^(down$|leader$|term|vote|commit|snapshot|nextindex|matchindex)(?![a-z])\s*(.*)$/.exec(field.trim().toLowerCase()) ?? [];
+    if (name === undefined) throw new RowError('expected', column, 'term N / vote N / commit N / snapshot N / down / leader');
     if (values.has(name)) throw new RowError('twice', column, name);
     values.set(name, name in ranges ? numberOf(value, 0, ranges[name] ?? 0, column) : 1);
     if (name === 'nextindex') leader.nextIndex = readIndexes(value, 1, length + 1, column, node, nodes);
@@ -179,10 +182,14 @@ function readFields(
   if (!isLeader && (values.has('nextindex') || values.has('matchindex'))) throw new RowError('expected', start, 'leader; nextIndex 2=4');
   if (isLeader && values.has('down')) throw new RowError('unexpected', start, 'down');
   if (isLeader && (values.get('vote') ?? node) !== node) throw new RowError('expected', start, `vote ${node}`);
+  // A snapshot covers only committed entries.
+  const snapshot = values.get('snapshot') ?? 0;
+  if ((values.get('commit') ?? snapshot) < snapshot) throw new RowError('expected', start, `commit ≥ ${snapshot}`);
   return {
     term: values.get('term'),
     vote: values.get('vote') ?? 0,
-    commit: values.get('commit') ?? 0,
+    commit: values.get('commit') ?? snapshot,
+    snapshot,
     down: values.has('down'),
     ...(isLeader && { leader }),
   };
@@ -226,12 +233,13 @@ export const isGivenText = (text: string, most: number): boolean => text.length 
 
 /** One line a node, without indentation and without what the defaults give. */
 export function printLogs(logs: GivenLogs): readonly string[] {
-  return logs.map(({ label, entries, term, vote, commit, down, leader }, at) => {
+  return logs.map(({ label, entries, term, vote, commit, snapshot = 0, down, leader }, at) => {
     const fields = [
       printEntries(entries),
       ...(isTermStated(logs, at + 1) ? [`term ${term}`] : []),
       ...(vote === 0 ? [] : [`vote ${vote}`]),
-      ...(commit === 0 ? [] : [`commit ${commit}`]),
+      ...(commit === snapshot ? [] : [`commit ${commit}`]),
+      ...(snapshot === 0 ? [] : [`snapshot ${snapshot}`]),
       ...(down ? ['down'] : []),
       ...(leader === undefined ? [] : ['leader', ...printIndexes('nextIndex', leader), ...printIndexes('matchIndex', leader)]),
     ];

@@ -163,7 +163,8 @@ export class Network {
   /** After a snapshot, the transport tells its sender how that ended: a way back later. */
   feedBack({ message }: Flight, ok: boolean, time: VirtualTime): void {
     if (ok && this.setup.reportsUnreachable) this.link(message.from, message.to).isReported = false;
-    if (message.type !== 'MsgSnap') return;
+    // A Raft program gets a reply to InstallSnapshot instead.
+    if (message.type !== 'MsgSnap' || this.setup.algorithm !== undefined) return;
     this.queue.push(time + this.setup.latency, message.from, { type: 'feedback', peer: message.to, ok });
   }
 

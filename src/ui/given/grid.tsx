@@ -6,13 +6,19 @@ import { type Cell, electableOf, isTermStated, printLogs, verdictsOf } from '#sc
 import { GIVEN_LIMITS, type GivenRow } from '#sim';
 import { termLook } from '#view/frame';
 import { useWords } from '../feature-text.ts';
+import { useSetup } from '../session-context.tsx';
 import { Field } from './field.tsx';
 import styles from './grid.module.css';
 import { effectOfKey } from './grid-keys.ts';
 import { LOGS_EDITOR_WORDS } from './text/index.ts';
 import type { Editor } from './use-editor.ts';
 
-const FIELDS = ['term', 'vote', 'commit'] as const;
+const FIELDS = ['term', 'vote', 'commit', 'snapshot'] as const;
+
+/** Only a cluster with snapshots has their column. */
+function useFields(): readonly (typeof FIELDS)[number][] {
+  return useSetup().snapshots ? FIELDS : FIELDS.slice(0, -1);
+}
 
 export function termColours(term: number): CSSProperties {
   return { '--fill': `var(--term-${termLook(term).slot})`, '--ink-on': `var(--term-${termLook(term).slot}-ink)` } as CSSProperties;
@@ -28,6 +34,7 @@ interface GridProps {
 export function Grid({ editor, marked, showsAnswers }: GridProps) {
   const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
   const { logs, place } = editor;
+  const fields = useFields();
   const table = useRef<HTMLTableElement>(null);
   const typing = useRef('');
   const movesFocus = useRef(false);
@@ -81,7 +88,7 @@ export function Grid({ editor, marked, showsAnswers }: GridProps) {
           {indexes.map((index) => (
             <th key={index}>{index}</th>
           ))}
-          {[...FIELDS, 'down' as const].map((field) => (
+          {[...fields, 'down' as const].map((field) => (
             <th key={field} className={styles.field}>
               {words.columns[field]}
             </th>
@@ -180,16 +187,17 @@ interface RowStateProps {
 
 function RowState({ editor, node, row, isMarked }: RowStateProps) {
   const words = useWords(LOGS_EDITOR_WORDS).logsEditor;
-  const isUnstated = { term: !isTermStated(editor.logs, node), vote: row.vote === 0, commit: false };
+  const isUnstated = { term: !isTermStated(editor.logs, node), vote: row.vote === 0, commit: false, snapshot: row.snapshot === undefined };
+  const fields = useFields();
   return (
     <>
-      {FIELDS.map((field) => (
+      {fields.map((field) => (
         <td key={field} className={styles.field}>
           <Field
             inputMode="numeric"
             aria-label={words.field(words.columns[field], node)}
-            placeholder={{ term: `${row.term}`, vote: '–', commit: undefined }[field]}
-            data-marked={isMarked(node, field)}
+            placeholder={{ term: `${row.term}`, vote: '–', commit: undefined, snapshot: '–' }[field]}
+            data-marked={field !== 'snapshot' && isMarked(node, field)}
             value={isUnstated[field] ? '' : `${row[field]}`}
             onText={(text) =>
               editor.edit(

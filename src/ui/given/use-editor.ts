@@ -52,9 +52,13 @@ export function useEditor(): Editor {
   const refusalOf = (change: LogsEdit): string => {
     if (change.type === 'set-label' || change.type === 'set-command') return words.refused.text;
     if (change.type !== 'set-state') return words.refused.entry(GIVEN_LIMITS.entries, GIVEN_LIMITS.term);
-    const { vote, commit } = change.state;
+    const { vote, commit, snapshot } = change.state;
     return words.refused.range(
-      vote !== undefined ? logs.length : commit !== undefined ? (logs[change.node - 1]?.entries.length ?? 0) : GIVEN_LIMITS.term,
+      vote !== undefined
+        ? logs.length
+        : (commit ?? snapshot) !== undefined
+          ? (logs[change.node - 1]?.entries.length ?? 0)
+          : GIVEN_LIMITS.term,
     );
   };
   const edit = (change: LogsEdit): boolean => {

@@ -162,7 +162,11 @@ const SetupList = memo(function SetupList() {
           <Fact name={words.flush}>{between(setup.flushLatency, setup.flushJitter)}</Fact>
         </EtcdOnly>
         <Fact name={words.algorithm}>
-          {setup.algorithm === 'own' ? handlers.ownProgram : setup.algorithm === 'paper' ? words.paperName : words.algorithmName}
+          {setup.algorithm === 'own'
+            ? handlers.ownProgram
+            : setup.algorithm === 'paper'
+              ? words[setup.snapshots ? 'snapshotPaperName' : 'paperName']
+              : words.algorithmName}
         </Fact>
         <Fact name={words.options}>{options.length === 0 ? words.plain : options.join(', ')}</Fact>
       </dl>

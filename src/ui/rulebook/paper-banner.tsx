@@ -10,12 +10,13 @@ import styles from './rules-banner.module.css';
 
 export function PaperBanner(): ReactNode {
   const { screen, rulebook } = useText();
-  const isChanged = useSetup().code !== undefined;
+  const { code, snapshots } = useSetup();
+  const isChanged = code !== undefined;
   const editor = features().all.find(({ opensFor }) => isChanged && opensFor === 'code');
   return (
     <section className={styles.banner} data-calm={isChanged ? undefined : ''} aria-label={screen.cluster.algorithm}>
       <p className={styles.words}>
-        <strong>{isChanged ? screen.cluster.changedPaperName : screen.cluster.paperName}</strong>
+        <strong>{isChanged ? screen.cluster.changedPaperName : screen.cluster[snapshots ? 'snapshotPaperName' : 'paperName']}</strong>
       </p>
       <Button
         kind="plain"

@@ -5,8 +5,8 @@ import { useSessionState, useSetup } from '../session-context.tsx';
 import { type ChallengeRule, challengeRule, useChallengeRule } from './open-lesson.ts';
 
 /** Returns false for a command that the open challenge forbids, or that the cluster's algorithm lacks. */
-export function isAllowed(command: Command, { algorithm }: ClusterSetup, rule: ChallengeRule | null): boolean {
-  return (algorithm === undefined || isFigure2Command(command.type)) && (rule?.(command) ?? true);
+export function isAllowed(command: Command, { algorithm, snapshots }: ClusterSetup, rule: ChallengeRule | null): boolean {
+  return (algorithm === undefined || isFigure2Command(command.type, snapshots)) && (rule?.(command) ?? true);
 }
 
 /** Returns a test of whether a command can be given now: it exists, it is allowed, and the run is not read-only. */

@@ -59,6 +59,8 @@ export function isFigure2Message(message: Pick<Message, 'type'>): boolean {
 /** Returns the type by which a message is named. In Figure 2 a heartbeat is an AppendEntries without entries, not a type of its own. */
 export function namedType(message: Pick<Message, 'type'>): MessageType {
   if (!isFigure2Message(message)) return message.type;
+  // etcd has no reply to a snapshot; its status report comes closest.
+  if ((message as { readonly rpc?: { readonly type: string } }).rpc?.type === 'installSnapshotReply') return 'MsgSnapStatus';
   return message.type === 'MsgHeartbeat' ? 'MsgApp' : message.type === 'MsgHeartbeatResp' ? 'MsgAppResp' : message.type;
 }
 

@@ -1,5 +1,6 @@
 /** The fields of a message, under the names of the paper's Figures 2 and 13 or of etcd's `raftpb.Message`. */
 import type { Entry, Message, MessageType } from '#raft';
+import { namedType } from '../frame/looks.ts';
 
 export type MessageField = readonly [name: string, value: number | boolean | readonly Entry[]];
 
@@ -34,7 +35,7 @@ const USED_FIELDS: Partial<Record<MessageType, readonly EtcdField[]>> = {
 export function messageFields(message: Message, names: FieldNames, isEtcd: boolean): readonly MessageField[] {
   const field = (name: EtcdField): MessageField => [name, ETCD_FIELDS[name](message)];
   const hint = isEtcd && message.type === 'MsgAppResp' && message.reject ? [field('RejectHint'), field('LogTerm')] : [];
-  const ofPaper = names === 'paper' ? paperFields(message, isEtcd) : undefined;
+  const ofPaper = names === 'paper' ? (namedType(message) === 'MsgSnapStatus' ? [] : paperFields(message, isEtcd)) : undefined;
   if (ofPaper !== undefined) return [['term', message.term], ...ofPaper, ...hint];
   const { index, term } = message.snapshot?.metadata ?? {};
   const snapshot: readonly MessageField[] =

@@ -5,6 +5,7 @@ import type { NodeView } from '#sim';
 import { decides, entryAt, lastIndexOf, quorumIndex, storedOn } from '#sim';
 import { namedType } from '../frame/looks.ts';
 import type { Catalogue } from '../text/catalogue.ts';
+import { narrateInstallReply } from './paper-snapshots.ts';
 import type { Narration, Scene } from './scene.ts';
 import { commitText, factOf, isFigure2, leaderName, say, sentNow, sentRange, writeName } from './scene.ts';
 import { narrateHigherTerm, sentences } from './terms.ts';
@@ -15,6 +16,8 @@ export function narrateAppendAnswer(scene: Scene, message: Message): Narration {
   const { reasons } = text;
   const deaf = deafReason(scene, message);
   if (deaf !== undefined) return deaf;
+  const ofSnapshot = narrateInstallReply(scene);
+  if (ofSnapshot !== undefined) return ofSnapshot;
   if (message.reject) return narrateRejection(scene, message);
   const received = t.receives(id, text.messageName('MsgAppResp'), message.from);
   if (before === undefined || after === undefined) return say(received);

@@ -16,7 +16,8 @@ export function narrateAppend(scene: Scene, message: Message): Narration {
     const because = reasons.alreadyCommitted(message.index, before.commit);
     return say(t.agrees(id, message.from, before.commit), because, reasons.alreadyCommittedSo(before.commit));
   }
-  const fits = reasons.fits(message.index, message.logTerm);
+  const covered = isFigure2(scene) ? (before?.log.snapshot.index ?? 0) : 0;
+  const fits = message.index < covered ? text.handlers.snapshots.covered(covered) : reasons.fits(message.index, message.logTerm);
   const last = message.index + message.entries.length;
   return (
     narrateNewEntries(scene, message, fits) ?? narrateNews(scene, message) ?? say(t.agrees(id, message.from, last), fits, reasons.knewSo())

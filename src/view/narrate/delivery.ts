@@ -5,6 +5,7 @@ import { messageShape } from '../frame/looks.ts';
 import { narrateAppendAnswer, narrateHeartbeatAnswer } from './answers.ts';
 import { narrateAppend, narrateHeartbeat, narrateSnapshot } from './append.ts';
 import { failureText } from './failure.ts';
+import { narrateInstall } from './paper-snapshots.ts';
 import { narrateProposal, narrateRead, narrateReadAnswer, narrateTransfer } from './requests.ts';
 import type { Narration, Scene } from './scene.ts';
 import { factOf, say } from './scene.ts';
@@ -23,7 +24,7 @@ const TELL: Partial<Record<MessageType, Tell>> = {
   MsgAppResp: narrateAppendAnswer,
   MsgHeartbeat: narrateHeartbeat,
   MsgHeartbeatResp: narrateHeartbeatAnswer,
-  MsgSnap: narrateSnapshot,
+  MsgSnap: (scene, message) => narrateInstall(scene) ?? narrateSnapshot(scene, message),
   MsgTimeoutNow: narrateTimeoutNow,
   MsgProp: narrateProposal,
   MsgReadIndex: narrateRead,

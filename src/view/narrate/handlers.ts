@@ -69,6 +69,8 @@ function narrateCall(scene: Scene, call: CompletedCall): Narration {
   switch (input.type) {
     case 'start':
       return say(words.starts(id), words.savedState(before.currentTerm, before.votedFor, before.entries.length));
+    case 'snapshot':
+      return say(words.snapshots.offered(id, input.index));
     case 'command':
       return say('', call.result === true ? words.acceptsCommand() : words.refusesCommand(before.role));
     case 'timer':
@@ -103,6 +105,10 @@ function narrateRpc(scene: Scene, rpc: Rpc, { before, after, result }: Completed
         entries.length === 0 ? words.acceptsEmpty(id, rpc.from, name) : words.accepts(id, rpc.from, prevLogIndex + 1, entries.length);
       return say((result as AppendReply).success ? accepted : t.rejectsAppend(id, rpc.from, name), sentences(scene, terms, check));
     }
+    case 'installSnapshot': {
+      const last = words.snapshots.lastEntry(rpc.args.snapshot.index, rpc.args.snapshot.term);
+      return say(t.receives(id, text.messageName('MsgSnap'), rpc.from), sentences(scene, terms, last));
+    }
     default: {
       const request = rpc.args.term === term ? undefined : words.answersTerm(rpc.args.term);
       const wins = after.role === 'leader' && before.role !== 'leader';
@@ -120,6 +126,7 @@ function narrateRpc(scene: Scene, rpc: Rpc, { before, after, result }: Completed
 function replyText({ id, t, text }: Scene, rpc: Extract<Rpc, { reply: unknown }>): string {
   if (rpc.type === 'requestVoteReply')
     return rpc.reply.voteGranted ? t.voteCounted(id, rpc.from, false) : t.refusalCounted(id, rpc.from, false);
+  if (rpc.type === 'installSnapshotReply') return t.receives(id, text.messageName('MsgSnapStatus'), rpc.from);
   const { prevLogIndex, entries } = rpc.args;
   if (!rpc.reply.success) return text.handlers.rejection(id, rpc.from, prevLogIndex);
   return text.handlers.success(id, rpc.from, prevLogIndex + entries.length);
@@ -141,11 +148,16 @@ function changes({ text }: Scene, { input, before, after, effects, setsElectionT
     [receivers(ofType('requestVote')), text.messageName('MsgVote')],
     [receivers(appends.filter(({ args }) => args.entries.length > 0)), text.messageName('MsgApp')],
     [receivers(appends.filter(({ args }) => args.entries.length === 0)), words.empty(text.messageName('MsgApp'))],
+    [receivers(ofType('installSnapshot')), text.messageName('MsgSnap')],
   ] as const;
+  const covered = after.snapshot?.index ?? 0;
+  const firstNew = Math.max(kept, covered) + 1;
   return [
     after.role !== before.role || after.currentTerm !== before.currentTerm ? words.isNow(after.role, after.currentTerm) : undefined,
     kept < before.entries.length ? words.deletes(kept + 1, before.entries.length) : undefined,
-    kept < after.entries.length ? words.appends(kept + 1, after.entries.length) : undefined,
+    covered === (before.snapshot?.index ?? 0) ? undefined : words.snapshots.covers(covered),
+    ...ofType('restore').map(({ snapshot }) => words.snapshots.restores(snapshot.index)),
+    firstNew <= after.entries.length ? words.appends(firstNew, after.entries.length) : undefined,
     isProgress && next !== undefined && match !== undefined ? words.progress(peer, next, match) : undefined,
     after.commitIndex === before.commitIndex ? undefined : words.commitIndex(before.commitIndex, after.commitIndex),
     applied.length === 0 ? undefined : words.applies(applied.length, applied.at(-1) ?? 0),

@@ -8,6 +8,7 @@ import { commitReason } from './answers.ts';
 import { narrateCampaign, narrateWin } from './campaign.ts';
 import { failureText } from './failure.ts';
 import { reportSo } from './faults.ts';
+import { narrateSnapshotTimer } from './paper-snapshots.ts';
 import type { Narration, Scene } from './scene.ts';
 import { appended, commitText, committedAsLeader, factOf, isFigure2, leaderName, say, sentNow, sentRange, writeName } from './scene.ts';
 import { sentences } from './terms.ts';
@@ -27,7 +28,7 @@ export function narrateTimer(scene: Scene): Narration {
   const beats = sentNow(frame, id).filter((flight) => flight.message.type === 'MsgHeartbeat').length;
   const isStale = after !== undefined && successorOf(frame, after) !== undefined;
   const sends = isStale ? t.staleHeartbeatsSent(id, after.term) : t.heartbeatsSent(id, beats);
-  const repeat = isFigure2(scene) ? narrateRepeat(scene) : undefined;
+  const repeat = isFigure2(scene) ? (narrateSnapshotTimer(scene) ?? narrateRepeat(scene)) : undefined;
   if (repeat !== undefined) return repeat;
   if (beats > 0)
     return {

@@ -15,10 +15,11 @@ import { factSentences } from './facts.ts';
 import { failureText } from './failure.ts';
 import { isTraced, narrateHandlers } from './handlers.ts';
 import { narrateFeedback, narrateStored, narrateTimer } from './local.ts';
+import { restoreText } from './paper-snapshots.ts';
 import { proposalResult } from './proposal.ts';
 import { recoverySteps } from './recovery.ts';
 import type { Narration, Scene } from './scene.ts';
-import { factOf, opText, resultText, say } from './scene.ts';
+import { factOf, isFigure2, opText, resultText, say } from './scene.ts';
 import { sentences } from './terms.ts';
 import { violationText } from './violation.ts';
 
@@ -95,7 +96,9 @@ function repeatedText(scene: Scene): string | undefined {
 /** A snapshot that the node took by itself, besides what the event was about. */
 function snapshotText(scene: Scene): string | undefined {
   const taken = factOf(scene, 'SnapshotTaken');
-  return taken === undefined || scene.frame.event.type === 'command' ? undefined : scene.t.snapshotTaken(scene.id, taken.snapshot.index);
+  return taken === undefined || isFigure2(scene) || scene.frame.event.type === 'command'
+    ? undefined
+    : scene.t.snapshotTaken(scene.id, taken.snapshot.index);
 }
 
 function sceneOf(frame: Frame, previous: Frame | undefined, text: Catalogue): Scene {
@@ -111,7 +114,7 @@ function narrateEvent(scene: Scene): Narration {
     case 'origin':
       return say(scene.t.origin(scene.frame.nodes.length));
     case 'boot':
-      return narrateBoot(scene);
+      return { ...narrateBoot(scene), effect: restoreText(scene) };
     case 'timer':
       return narrateTimer(scene);
     case 'deliver':

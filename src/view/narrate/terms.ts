@@ -13,7 +13,8 @@ export function narrateStale(scene: Scene, message: Message): Narration | undefi
   const term = input !== undefined && 'reply' in input ? input.args.term : message.term;
   if (term >= before.term) return undefined;
   const isIgnored = factOf(scene, 'LowerTermIgnored') !== undefined || (isFigure2(scene) && messageShape(message.type) === 'reply');
-  if (!isIgnored && namedType(message) !== 'MsgApp' && message.type !== 'MsgHeartbeat') return undefined;
+  if (!isIgnored && namedType(message) !== 'MsgApp' && message.type !== 'MsgHeartbeat' && input?.type !== 'installSnapshot')
+    return undefined;
   const effect = isIgnored ? text.reasons.staleSo() : text.reasons.staleToLeader(message.from, before.term);
   return { ...say(t.staleMessage(id, message.from, term, !isIgnored), text.reasons.stale(before.term)), effect };
 }

@@ -31,7 +31,7 @@ export function holdsAll(frame: Frame): boolean {
 }
 
 /** A message in one sentence. */
-export function messageSentence(message: Message, { network: { says } }: Catalogue): string {
+export function messageSentence(message: Message, { network: { says }, handlers }: Catalogue): string {
   const { term, index, logTerm, commit, reject } = message;
   const type = namedType(message);
   switch (type) {
@@ -54,6 +54,8 @@ export function messageSentence(message: Message, { network: { says } }: Catalog
       return says.heartbeatAnswer();
     case 'MsgSnap':
       return says.snapshot(message.snapshot?.metadata.index ?? 0, message.snapshot?.metadata.term ?? 0);
+    case 'MsgSnapStatus':
+      return handlers.snapshots.reply(term);
     case 'MsgTimeoutNow':
       return says.timeoutNow();
     case 'MsgProp':

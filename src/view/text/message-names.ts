@@ -27,6 +27,7 @@ export function paperNames({ reply, heartbeat, proposal, transfer, diskReport }:
     MsgHeartbeat: heartbeat,
     MsgHeartbeatResp: reply(heartbeat),
     MsgSnap: 'InstallSnapshot',
+    MsgSnapStatus: reply('InstallSnapshot'),
     MsgTimeoutNow: 'TimeoutNow',
     MsgReadIndex: 'ReadIndex',
     MsgReadIndexResp: reply('ReadIndex'),

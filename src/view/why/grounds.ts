@@ -40,7 +40,13 @@ export function groundsOf(frame: Frame, previous: Frame | undefined): readonly G
 /** Returns the rules of the paper that decided a call of the paper's algorithm. */
 export function paperGroundsOf(frame: Frame, previous: Frame | undefined): readonly Ground[] {
   const rules = [...new Set(rulesOf(frame, previous))].filter((rule) => FIGURE_2_RULES.has(rule));
-  return rules.slice(0, MOST).map(groundOfRule);
+  return [...snapshotRules(frame), ...rules].slice(0, MOST).map(groundOfRule);
+}
+
+function snapshotRules({ handled }: Frame): readonly RuleName[] {
+  const call = handled?.at(-1);
+  if (call?.input.type !== 'installSnapshot') return call?.input.type === 'snapshot' ? ['snapshotIndex'] : [];
+  return [call.input.args.term < call.before.currentTerm ? 'isStale' : 'isNewerSnapshot'];
 }
 
 const FIGURE_2_RULES: ReadonlySet<RuleName> = new Set<RuleName>([

@@ -95,6 +95,7 @@ function leaderEyes({ node, to }: Asked, leader: NodeView, peer: ProgressView | 
 function nextIndexCheck({ log }: NodeView, { next, match }: ProgressView, { text }: WhyNotContext): Check {
   const { sending } = text.why.not;
   const last = lastIndexOf(log);
+  if (next < firstIndexOf(log)) return check(true, '', sending.entries, sending.snapshotNeeded(firstIndexOf(log)));
   const detail = match >= last ? sending.nothing(match) : sending.nextIndex(next, last);
   return check(next <= last, match >= last ? 'up-to-date' : 'all-sent', sending.entries, detail);
 }

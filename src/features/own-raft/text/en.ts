@@ -1,11 +1,20 @@
 import { PAPER_EN } from './en/paper.ts';
 import { OUTCOMES_EN, RULES_EN } from './en/rules.ts';
 
+const REACHED = [
+  'there was no leader',
+  'there was a leader',
+  'all connected nodes followed one leader',
+  'the leader had appended the write',
+  'all connected nodes had the write',
+  'all connected nodes had committed the write',
+];
+
 export const OWN_EN = {
   paper: PAPER_EN,
   rules: RULES_EN,
   outcomes: OUTCOMES_EN,
-  stages: { 1: 'Election', 2: 'Replication', 3: 'Bad network', 4: 'Crashes', 5: 'Everything' },
+  stages: { 1: 'Election', 2: 'Replication', 3: 'Bad network', 4: 'Crashes', 5: 'Everything', 6: 'Snapshots' },
   stage: (stage: number, name: string): string => `Stage ${stage}, ${name}`,
   passed: (runs: number): string => `no violation in ${runs} ${runs === 1 ? 'run' : 'runs'}`,
   failed: (run: number): string => `failed in run ${run}`,
@@ -13,14 +22,28 @@ export const OWN_EN = {
   results: {
     safeAndLive: (passed: boolean): string => `Safe and live: ${passed ? 'passed' : 'failed'}.`,
     follows: (passed: boolean): string => `Follows Figure 2: ${passed ? 'passed' : 'not confirmed'}.`,
-    departs: (rules: readonly string[]): string => `Follows Figure 2: failed. These departures cannot harm safety: ${rules.join(', ')}.`,
+    departs: (rules: readonly string[]): string => `Follows Figure 2: failed. Departures: ${rules.join(', ')}.`,
+    breached: (rules: readonly string[]): string => `A rule that protects safety was broken: ${rules.join(', ')}.`,
+    harmed: (outcomes: readonly string[]): string => `A run failed: ${outcomes.join(', ')}.`,
+    idleRate: (rate: number): string => `Three idle nodes send ${rate.toLocaleString('en')} requests per second.`,
     unchecked: (rules: readonly string[]): string => `These rules cannot be checked for this program: ${rules.join(', ')}.`,
   },
   running: (run: number, of: number): string => `run ${run} of ${of}`,
   shrinking: (steps: number): string => `failed; shortening the run (${steps} steps)`,
+  found: (node: number, rule: string): string => `This call on node ${node} breaks the rule ${rule}:`,
   sourceProblem: (line: number | undefined, text: string): string => (line === undefined ? text : `Line ${line}: ${text}`),
   verdict: {
     departs: (node: number, step: number): string => `Node ${node} departs from Figure 2 in step ${step}`,
+    departsFromSection7: (node: number, step: number): string => `Node ${node} departs from section 7 in step ${step}`,
+    protectsSafety: 'This rule protects safety, so breaking it fails the check even before harm follows.',
+    cause: (node: number, rule: string): string => `Likely cause: in this run, node ${node} departed from the rule ${rule}.`,
+    elected: (count: number): string =>
+      `During the wait, ${count === 0 ? 'no new leader was' : count === 1 ? '1 leader was' : `${count} leaders were`} elected.`,
+    deposed: (count: number, nodes: readonly number[]): string =>
+      `${count === 1 ? '1 term was' : `${count} terms were`} ended by an election that node ${nodes.join(' or ')} started.`,
+    resigned: (count: number): string => `${count === 1 ? '1 leader' : `${count} leaders`} stepped down without seeing a later term.`,
+    reached: (steps: number): string => `Furthest point: ${REACHED[steps]}.`,
+    snapshotSource: 'Section 7 and Figure 13',
     stops: (node: number, step: number): string => `Node ${node} stops in step ${step}`,
     violates: (property: string, step: number): string => `${property} is violated in step ${step}`,
     stalls: 'The cluster makes no progress',
@@ -41,12 +64,14 @@ export const OWN_EN = {
     editor: 'Code of your Raft',
     run: 'Run',
     check: 'Check',
+    withSnapshots: 'With snapshots',
     cancel: 'Cancel',
     handler: 'Handler',
     starting: 'Starting…',
     cancelled: 'Cancelled.',
     status: (stage: string, progress: string): string => `${stage}: ${progress}`,
-    allPassed: (runs: number): string => `All five stages passed: no violation in ${runs} runs.`,
+    allPassed: (runs: number, hasSnapshots: boolean): string =>
+      `All ${hasSnapshots ? 'six' : 'five'} stages passed: no violation in ${runs} runs.`,
     stageFailed: (stage: string, passed: number): string => `${stage}: failed.${passed === 0 ? '' : ' The stages before it passed.'}`,
     beforeEdit: (result: string): string => `Before your last edit: ${result}`,
     unavailable: (detail: string): string => `The sandbox could not be started. It needs WebAssembly and workers (${detail}).`,

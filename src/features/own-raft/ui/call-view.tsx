@@ -5,7 +5,7 @@ import { OWN_WORDS } from '../text/index.ts';
 import { type CallSummary, summarizeCall } from '../view/call-summary.ts';
 import styles from './call-view.module.css';
 
-export function CallView({ frame: { event, handled = [] } }: { readonly frame: Frame }) {
+export function CallView({ frame: { event, handled = [] } }: { readonly frame: Pick<Frame, 'event' | 'handled'> }) {
   const { own } = useWords(OWN_WORDS);
   if (event.type === 'origin' || handled.length === 0) return <p className={styles.none}>{own.call.none}</p>;
   // biome-ignore lint/suspicious/noArrayIndexKey: a call has no identity but its position in the frame.

@@ -35,6 +35,7 @@ import {
   PAPER,
   programs,
   run,
+  SNAPSHOT_PAPER,
   select,
   showLine,
   sourceOfRun,
@@ -82,7 +83,7 @@ export function CodeScreen(): ReactNode {
         </p>
       )}
       <AttemptStatus isEdited={isEdited} />
-      <div className={styles.result}>
+      <div className={styles.result} data-compact={setup.given !== undefined && verdict === undefined}>
         {verdict && mistake && !isOutdated && (
           <VerdictCard
             verdict={verdict}
@@ -148,7 +149,7 @@ function Toolbar() {
   const { own, language } = text;
   const { given } = useSetup();
   const { panel: words, exercises, paper } = own;
-  const { selected, linked, attempt } = useWorkbench();
+  const { selected, linked, attempt, wantsSnapshots } = useWorkbench();
   const { sources } = usePrograms();
   const [startsFromGiven, setStartsFromGiven] = useState(false);
   const offered = isPaperVariant(selected) ? given : undefined;
@@ -159,6 +160,7 @@ function Toolbar() {
     if (copy !== undefined) return words.copy(copy.number, titleOf(copy.original));
     if (id === OWN) return words.myCode;
     if (id === PAPER) return paper.program;
+    if (id === SNAPSHOT_PAPER) return paper.programWithSnapshots;
     if (isExercise(id)) return exercises[id].title;
     return ruleChangeOf(id)?.[language][0] ?? words.linkedCode(nameOfChange(sources[id] ?? linked[id] ?? '') || id.slice('link-'.length));
   };
@@ -171,13 +173,19 @@ function Toolbar() {
     <div className={styles.row}>
       <select aria-label={words.program} value={selected} onChange={({ target }) => openProgram(target.value)}>
         {[OWN, ...EXERCISE_IDS].map(option)}
-        <optgroup label={paper.questions}>{[PAPER, ...RULE_CHANGES.map(({ id }) => id)].map(option)}</optgroup>
+        <optgroup label={paper.questions}>{[PAPER, SNAPSHOT_PAPER, ...RULE_CHANGES.map(({ id }) => id)].map(option)}</optgroup>
         {others.map(option)}
       </select>
       <Button onClick={() => void run(session, undefined, start)}>{words.run}</Button>
       <Button kind="strong" onClick={() => (attempt?.isBusy ? cancel() : void check(session, text, start))}>
         {attempt?.isBusy ? words.cancel : isPaperVariant(selected) ? paper.ask : words.check}
       </Button>
+      {!isPaperVariant(selected) && !isExercise(selected) && (
+        <label className={styles.row}>
+          <input type="checkbox" checked={wantsSnapshots} onChange={() => useWorkbench.setState({ wantsSnapshots: !wantsSnapshots })} />
+          {words.withSnapshots}
+        </label>
+      )}
       {offered !== undefined && (
         <label className={styles.row}>
           <input type="checkbox" checked={startsFromGiven} onChange={() => setStartsFromGiven(!startsFromGiven)} />
@@ -222,6 +230,7 @@ function Step({ mistake }: { readonly mistake: Frame | undefined }) {
   };
   const nextStep = algorithm === 'paper' ? paper.difference.next : words.nextStep;
   const frame = mistake?.number === current.number + 1 ? mistake : current;
+  if (frame.number === 0 && code === undefined) return null;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
     <section className={styles.step} aria-label={words.handler} tabIndex={0}>

@@ -8,6 +8,7 @@ import { OWN_WORDS } from '../text/index.ts';
 import { type Difference, differenceText } from '../view/difference.ts';
 import { changeResultsText, resultsText } from '../view/results.ts';
 import { isStall, type OwnCatalogue, type Verdict, verdictText } from '../view/verdict-text.ts';
+import { CallView } from './call-view.tsx';
 import styles from './panel.module.css';
 import { type Attempt, isPaperVariant, openFinding, useWorkbench } from './workbench.ts';
 
@@ -28,6 +29,12 @@ export function AttemptStatus({ isEdited }: { readonly isEdited: boolean }) {
           )}
         </p>
       )}
+      {progress?.found && (
+        <div className={styles.found}>
+          <p className={styles.status}>{own.found(progress.found.verdict.node, progress.found.verdict.rule)}</p>
+          <CallView frame={{ event: { type: 'timer', node: progress.found.verdict.node }, handled: [progress.found.call] }} />
+        </div>
+      )}
       <p className={styles.status} role="status" data-tone={isEdited ? undefined : tone}>
         {attempt && !progress && !(isEdited && attempt.problem) && statusText(text, attempt, isEdited)}
       </p>
@@ -41,7 +48,8 @@ function Findings({ attempt }: { readonly attempt: Attempt }) {
   const session = useSession();
   const text = useWords(OWN_WORDS);
   const { code } = useSetup();
-  const findings = [...(attempt.report?.faults ?? []), ...(attempt.report?.departures ?? [])];
+  const { faults = [], departures = [] } = attempt.report ?? {};
+  const findings = [...faults, ...departures.filter(({ verdict }) => faults.every((fault) => fault.verdict.rule !== verdict.rule))];
   if (findings.length < 2) return null;
   return (
     <div className={styles.row}>
@@ -71,7 +79,14 @@ function statusText(
   const { stages } = report;
   const failed = stages.find(({ isSafeAndLive }) => !isSafeAndLive);
   const ofStages = [
-    ...(hasPassed ? [own.panel.allPassed(stages.reduce((sum, stage) => sum + stage.runs, 0))] : []),
+    ...(hasPassed
+      ? [
+          own.panel.allPassed(
+            stages.reduce((sum, stage) => sum + stage.runs, 0),
+            stages.length > 5,
+          ),
+        ]
+      : []),
     ...(failed
       ? [
           own.panel.stageFailed(

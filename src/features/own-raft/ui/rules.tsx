@@ -5,25 +5,27 @@ import { navigate } from '#page/route.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { useFrame, useSession, useSessionState } from '#ui/session-context.tsx';
-import { PAPER_SOURCE } from '../core/paper/source.ts';
+import { useFrame, useSession, useSessionState, useSetup } from '#ui/session-context.tsx';
+import { PAPER_SOURCE, SNAPSHOT_SOURCE } from '../core/paper/source.ts';
 import { OWN_WORDS } from '../text/index.ts';
-import { linesOfRule, RULE_GROUPS, type RuleId, rulesRunIn } from '../view/figure-2.ts';
+import { linesOfRule, RULE_GROUPS, type RuleId, rulesRunIn, SNAPSHOT_RULE_GROUPS } from '../view/figure-2.ts';
 import styles from './rules.module.css';
-import { PAPER, select, selectedSource, showLine, useWorkbench } from './workbench.ts';
+import { PAPER, SNAPSHOT_PAPER, select, selectedSource, showLine, useWorkbench } from './workbench.ts';
 
 /** Opens the built-in program in the editor, with the user's earlier edits. */
-function changeRule(rule?: RuleId): void {
-  select(PAPER);
+function changeRule(hasSnapshots: boolean, rule?: RuleId): void {
+  const exercise = hasSnapshots ? SNAPSHOT_PAPER : PAPER;
+  select(exercise);
   const lines = rule && linesOfRule(selectedSource(useWorkbench.getState()), rule);
   if (lines !== undefined) showLine(lines.first);
-  navigate({ screen: 'code', parameters: { exercise: PAPER } });
+  navigate({ screen: 'code', parameters: { exercise } });
 }
 
 export function Rules(): ReactNode {
   const { paper: words, panel } = useWords(OWN_WORDS).own;
   const session = useSession();
   const frame = useFrame();
+  const { snapshots = false } = useSetup();
   const isPlaying = useSessionState(({ playing }) => playing);
   const [opened, setOpened] = useState<RuleId>();
   const list = useRef<HTMLElement>(null);
@@ -39,14 +41,14 @@ export function Rules(): ReactNode {
     for (const rule of marked) rule.scrollIntoView({ block: 'nearest' });
   }, [frame, isPlaying]);
   return (
-    <section ref={list} className={styles.rules} aria-label={words.title}>
+    <section ref={list} className={styles.rules} aria-label={snapshots ? words.titleWithSnapshots : words.title}>
       <header>
         <p>{ran.size === 0 ? words.none(frame.number) : words.ran(node, frame.number)}</p>
-        <Button onClick={() => changeRule()}>{words.change}</Button>
+        <Button onClick={() => changeRule(snapshots)}>{words.change}</Button>
       </header>
-      {Object.entries(RULE_GROUPS).map(([group, rules]) => (
+      {Object.entries<readonly RuleId[]>(snapshots ? SNAPSHOT_RULE_GROUPS : RULE_GROUPS).map(([group, rules]) => (
         <div key={group}>
-          <h3>{words.groups[group as keyof typeof RULE_GROUPS]}</h3>
+          <h3>{words.groups[group as keyof typeof SNAPSHOT_RULE_GROUPS]}</h3>
           <ul>
             {rules.map((rule) => (
               <li key={rule} aria-current={ran.has(rule)}>
@@ -72,12 +74,13 @@ function shortList(values: readonly string[]): string {
 
 function Lines({ rule }: { readonly rule: RuleId }): ReactNode {
   const { paper: words } = useWords(OWN_WORDS).own;
-  const { first = 0, text = '' } = linesOfRule(PAPER_SOURCE, rule) ?? {};
+  const { snapshots = false } = useSetup();
+  const { first = 0, text = '' } = linesOfRule(snapshots ? SNAPSHOT_SOURCE : PAPER_SOURCE, rule) ?? {};
   return (
     <div className={styles.lines}>
       <small>{words.line(first)}</small>
       <pre translate="no">{text}</pre>
-      <Button onClick={() => changeRule(rule)}>{words.changeThis}</Button>
+      <Button onClick={() => changeRule(snapshots, rule)}>{words.changeThis}</Button>
     </div>
   );
 }

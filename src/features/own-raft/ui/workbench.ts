@@ -6,26 +6,32 @@ import { possibilityOf, type Scenario } from '#scenario';
 import type { Session } from '#session';
 import { type ClusterSetup, DEFAULT_SETUP, finish, type GivenLogs, mixText } from '#sim';
 import { openRun } from '#ui/kit/run.ts';
-import type { CheckFailure, CheckProgress, CheckReport, Retry } from '../core/check/check.ts';
+import type { CheckFailure, CheckOptions, CheckProgress, CheckReport, Retry } from '../core/check/check.ts';
 import { changeCheckOptions, changedSource, paperCluster, ruleChangeOf } from '../core/paper/changes.ts';
 import { nameOfChange, withoutName } from '../core/paper/diff.ts';
-import { PAPER_SOURCE } from '../core/paper/source.ts';
+import { hasSnapshots, PAPER_SOURCE, SNAPSHOT_SOURCE } from '../core/paper/source.ts';
 import { recordedFrames } from '../core/recording.ts';
 import { exerciseSource, isExercise } from '../exercises.ts';
 import SKELETON from '../programs/skeleton-ts.txt?raw';
 import { checkInSandbox, clusterForProgram, SandboxError, type SandboxFailure, sandboxedProgram } from '../sandbox/client.ts';
 import { firstDifference, noteOfChange, scenesOfChange } from '../view/difference.ts';
-import { isStall, type OwnCatalogue } from '../view/verdict-text.ts';
+import type { OwnCatalogue } from '../view/verdict-text.ts';
 import { copyOf, type Programs, StoredPrograms } from './stored-programs.ts';
 
 export const OWN = 'own';
 /** The built-in program of `algorithm: paper`, as a draft to change. */
 export const PAPER = 'paper';
+/** The same with snapshots. */
+export const SNAPSHOT_PAPER = 'snapshots-paper';
+
+/** The entries between two snapshots after a click on Run. */
+const SNAPSHOT_EVERY = 5;
 
 /** Returns the source with which a built-in program starts; undefined for the user's own and for code from a link. */
 export function builtInSource(id: string | null): string | undefined {
   const change = ruleChangeOf(id);
   if (change !== undefined) return changedSource(change);
+  if (id === SNAPSHOT_PAPER) return SNAPSHOT_SOURCE;
   return id === PAPER ? PAPER_SOURCE : isExercise(id) ? exerciseSource(id) : undefined;
 }
 
@@ -54,6 +60,8 @@ interface Workbench {
   /** The code that links have brought, by id. */
   readonly linked: Readonly<Record<string, string>>;
   readonly attempt: Attempt | undefined;
+  /** The user has asked for snapshots, and so for the sixth stage. */
+  readonly wantsSnapshots: boolean;
   /** The line that the editor should move to; a new object for each request. */
   readonly target: { readonly line: number } | undefined;
 }
@@ -63,6 +71,7 @@ export const programs = new StoredPrograms(workStore);
 export const useWorkbench = create<Workbench>(() => ({
   selected: firstSelected(),
   linked: {},
+  wantsSnapshots: false,
   attempt: undefined,
   target: undefined,
 }));
@@ -104,6 +113,11 @@ export function select(id: string): void {
   cancel();
   programs.select(id);
   useWorkbench.setState({ selected: id, attempt: undefined, target: undefined });
+}
+
+/** A changed rule has snapshots if its program does. A user's program has them on request. */
+function usesSnapshots(id: string, source: string): boolean {
+  return isPaperVariant(id) ? hasSnapshots(source) : !isExercise(id) && useWorkbench.getState().wantsSnapshots;
 }
 
 export function showLine(line: number): void {
@@ -167,7 +181,9 @@ async function attempt(
 /** Puts the selected program on three nodes and plays. With `recorded`, it repeats the commands of that run up to the step shown. A changed rule may start from `given` logs. */
 export function run(session: Session, recorded?: Scenario, given?: GivenLogs): Promise<void> {
   return attempt(async ({ id, source }, _update, signal) => {
-    const fresh: ClusterSetup = isPaperVariant(id) ? paperCluster(given) : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
+    const snapshots = usesSnapshots(id, source);
+    const plain: ClusterSetup = isPaperVariant(id) ? paperCluster(given, snapshots) : { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
+    const fresh = snapshots ? { ...plain, snapshots, snapshotEvery: SNAPSHOT_EVERY } : plain;
     const [program, cluster] = await Promise.all([sandboxedProgram(source), clusterForProgram(source, recorded?.cluster ?? fresh, signal)]);
     if (signal.aborted) return;
     const scenario: Scenario = { version: 1, name: 'own-raft', seed: 1, acts: [], ...recorded, cluster };
@@ -188,8 +204,11 @@ export function run(session: Session, recorded?: Scenario, given?: GivenLogs): P
 export function check(session: Session, text: OwnCatalogue, given?: GivenLogs): Promise<void> {
   return attempt(async (begun, update, signal) => {
     const { id, source } = begun;
-    const options = isPaperVariant(id) ? changeCheckOptions(id, given) : {};
-    const start = `${id} ${JSON.stringify(given)}`;
+    const snapshots = usesSnapshots(id, source);
+    const options: CheckOptions = isPaperVariant(id)
+      ? changeCheckOptions(id, given, snapshots)
+      : { stages: snapshots ? [1, 2, 3, 4, 5, 6] : undefined };
+    const start = `${id} ${snapshots} ${JSON.stringify(given)}`;
     const report = await checkInSandbox(
       source,
       { ...options, retry: retries.get(start) ?? options.retry },
@@ -203,8 +222,9 @@ export function check(session: Session, text: OwnCatalogue, given?: GivenLogs): 
     if (fault === undefined) retries.delete(start);
     else retries.set(start, fault.retry);
     if (failure === undefined) return isExercise(id) ? programs.markSolved(id) : undefined;
-    // A departure is often the cause of a stall, so it comes first then.
-    await openFinding(session, text, begun, fault === undefined || isStall(fault.verdict) ? failure : fault);
+    // The cause shows the call to fix, so it comes before its consequence. An exception has its own line.
+    const cause = report.departures.find(({ verdict }) => verdict.rule === fault?.verdict.cause?.rule);
+    await openFinding(session, text, begun, fault?.verdict.rule === 'program-failed' ? fault : (cause ?? fault ?? failure));
   });
 }
 

@@ -48,16 +48,27 @@ function parametersOf(input: Call['input']): object {
   if (input.type === 'start') return { saved: input.saved };
   if (input.type === 'timer') return { name: input.name };
   if (input.type === 'command') return { command: input.command };
+  if (input.type === 'snapshot') return { index: input.index, data: input.data };
   return 'reply' in input ? { from: input.from, args: input.args, reply: input.reply } : { args: input.args };
 }
 
-function stateFields({ role, currentTerm, votedFor, entries, commitIndex, nextIndex, matchIndex }: State): Record<string, string> {
+function stateFields({
+  role,
+  currentTerm,
+  votedFor,
+  snapshot,
+  entries,
+  commitIndex,
+  nextIndex,
+  matchIndex,
+}: State): Record<string, string> {
   const progress = nextIndex === undefined ? {} : { nextIndex: notation(nextIndex), matchIndex: notation(matchIndex) };
   return {
     role,
     currentTerm: `${currentTerm}`,
     votedFor: `${votedFor}`,
-    log: entriesText(entries, 1),
+    ...(snapshot && { snapshot: `${snapshot.index}:t${snapshot.term}` }),
+    log: entriesText(entries.slice(snapshot?.index), (snapshot?.index ?? 0) + 1),
     commitIndex: `${commitIndex}`,
     ...progress,
   };
@@ -69,6 +80,8 @@ function effectText(effect: Exclude<Effect, { type: 'print' }>): string {
       return 'persist()';
     case 'apply':
       return `apply(${effect.index}, ${notation(effect.command)})`;
+    case 'restore':
+      return `restore(${notation(effect.snapshot)})`;
     case 'setTimer':
       return `setTimer(${notation(effect.name)}, ${effect.min}${effect.max === effect.min ? '' : `, ${effect.max}`})`;
     case 'clearTimer':
@@ -86,7 +99,7 @@ function entriesText(entries: State['entries'], first: number): string {
 
 function notation(value: unknown): string {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value) ?? 'undefined';
-  const { prevLogIndex = 0 } = value as { prevLogIndex?: number };
+  const { snapshot, prevLogIndex = snapshot?.index ?? 0 } = value as { snapshot?: State['snapshot']; prevLogIndex?: number };
   const isEntries = (name: string, field: unknown): field is State['entries'] =>
     name === 'entries' && Array.isArray(field) && field.every((entry) => typeof entry?.term === 'number');
   const fields = Object.entries(value).map(

@@ -4,6 +4,7 @@ import { Host } from '../core/adapter/host.ts';
 import { type OutputContext, readOutput } from '../core/adapter/output.ts';
 import { diffOfChange } from '../core/paper/diff.ts';
 import { Raft } from '../core/paper/raft.ts';
+import { Raft as RaftWithSnapshots } from '../core/paper/raft-with-snapshots.ts';
 import { type CallSummary, summarizeCall } from './call-summary.ts';
 import { type OwnCatalogue, type Verdict, verdictText } from './verdict-text.ts';
 
@@ -29,15 +30,22 @@ const LONGEST_QUOTE = 240;
 /** Gives each call to the unchanged program too. Up to the first difference both have had the same calls, so they are in the same state. */
 export function firstDifference(frames: readonly Frame[]): Difference | undefined {
   const twins = new Map<number, { readonly host: Host } & Pick<OutputContext, 'peers' | 'saved'>>();
+  const contents = new Map<string, OutputContext['saved']['entries']>();
   for (const frame of frames) {
     if (frame.event.type === 'origin') continue;
     const { node } = frame.event;
     for (const call of frame.handled ?? []) {
       const { input, before } = call;
-      const twin = input.type === 'start' ? { host: new Host(Raft), peers: input.peers, saved: input.saved } : twins.get(node);
+      // Every snapshot begins in a call of onSnapshot, or in given logs.
+      const made = input.type === 'snapshot' ? input : before.snapshot;
+      if (made !== undefined) contents.set(made.data, before.entries.slice(0, made.index));
+      const twin =
+        input.type === 'start'
+          ? { host: new Host(input.snapshots ? RaftWithSnapshots : Raft), peers: input.peers, saved: before }
+          : twins.get(node);
       if (twin === undefined) return undefined;
       const line = twin.host.answer(JSON.stringify({ node, ...input }));
-      const output = readOutput(line, { ...twin, input, before });
+      const output = readOutput(line, { ...twin, input, before, contents });
       if (output.problem !== undefined) return undefined;
       twins.set(node, { ...twin, saved: output.saved });
       if (line === call.line) continue;
@@ -57,19 +65,20 @@ function decisionOf({ result, state, effects }: CallSummary): string {
 export function differenceText({ own }: OwnCatalogue, { frame, node, original, changed }: Difference): readonly string[] {
   const words = own.paper.difference;
   const title = words.title(node, changed.handler, frame.number);
-  if (changed.state.some(({ after }) => after === undefined)) return [title, words.throws];
+  const figure = changed.handler.includes('Snapshot') ? 13 : 2;
+  if (changed.state.some(({ after }) => after === undefined)) return [title, words.throws(figure)];
   const values = [
-    ...(original.result === changed.result ? [] : [words.value('reply', original.result ?? '', changed.result ?? '')]),
+    ...(original.result === changed.result ? [] : [words.value('reply', original.result ?? '', changed.result ?? '', figure)]),
     ...original.state.flatMap(({ field, after }) => {
       const other = changed.state.find((row) => row.field === field)?.after;
-      return after && other && after !== other ? [words.value(field, after, other)] : [];
+      return after && other && after !== other ? [words.value(field, after, other, figure)] : [];
     }),
   ];
   const effects = [
     ...original.effects
       .filter((effect) => !changed.effects.includes(effect))
       .slice(0, 1)
-      .map(words.onlyOriginal),
+      .map((effect) => words.onlyOriginal(effect, figure)),
     ...changed.effects
       .filter((effect) => !original.effects.includes(effect))
       .slice(0, 1)

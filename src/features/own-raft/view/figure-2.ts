@@ -1,4 +1,4 @@
-/** The rules of Figure 2 as the built-in program marks them, and which of them a call has run. */
+/** The rules of Figures 2 and 13 as the built-in programs mark them, and which of them a call has run. */
 import type { Frame } from '#sim';
 
 type Call = Extract<NonNullable<Frame['handled']>[number], { readonly after: unknown }>;
@@ -11,7 +11,21 @@ export const RULE_GROUPS = {
   leaders: ['command', 'heartbeat', 'send-entries', 'reply-success', 'reply-failure', 'commit'],
 } as const;
 
-export type RuleId = (typeof RULE_GROUPS)[keyof typeof RULE_GROUPS][number];
+export const SNAPSHOT_RULE_GROUPS = {
+  snapshots: [
+    'take-snapshot',
+    'send-snapshot',
+    'install-term',
+    'install-old',
+    'install-retain',
+    'install-discard',
+    'restore',
+    'install-reply',
+  ],
+  ...RULE_GROUPS,
+} as const;
+
+export type RuleId = (typeof SNAPSHOT_RULE_GROUPS)[keyof typeof SNAPSHOT_RULE_GROUPS][number];
 
 /** A rule that ran, with the values that it compared or set, in the notation of the paper. */
 export type RuleRun = readonly [rule: RuleId, values: string];
@@ -46,12 +60,37 @@ function* rulesOfCall(call: Call, votes: readonly number[], nodes: number): Gene
     const count = new Set([...votes, ...(input.reply.voteGranted ? [input.from] : [])]).size;
     yield ['win-election', `votes ${count} ${sign(2 * count, nodes)} ${nodes}/2`];
   }
+  yield* snapshotRules(call);
   for (const effect of effects) {
     if (effect.type === 'apply') yield ['apply', compare('commitIndex', after.commitIndex, 'lastApplied', effect.index - 1)];
     if (effect.type !== 'appendEntries' || effect.args.entries.length === 0) continue;
     const { prevLogIndex, entries } = effect.args;
     yield ['send-entries', `n${effect.to}: nextIndex ${prevLogIndex + 1}, log[${range(prevLogIndex + 1, prevLogIndex + entries.length)}]`];
   }
+}
+
+function* snapshotRules(call: Call): Generator<RuleRun> {
+  const { input, before, after, effects } = call;
+  if (input.type === 'snapshot') yield ['take-snapshot', `log[${range((before.snapshot?.index ?? 0) + 1, input.index)}]`];
+  if (input.type === 'installSnapshot') yield* installRules(input, call);
+  if (input.type === 'installSnapshotReply' && after.role === 'leader' && input.args.term === after.currentTerm) {
+    yield ['install-reply', `nextIndex[${input.from}] ${before.nextIndex?.[input.from]} → ${after.nextIndex?.[input.from]}`];
+  }
+  for (const effect of effects) {
+    if (effect.type === 'restore') yield ['restore', `lastApplied → ${effect.snapshot.index}`];
+    if (effect.type !== 'installSnapshot') continue;
+    yield ['send-snapshot', `n${effect.to}: nextIndex ${after.nextIndex?.[effect.to]} ≤ lastIncludedIndex ${effect.args.snapshot.index}`];
+  }
+}
+
+function* installRules({ args }: Input<'installSnapshot'>, { before }: Call): Generator<RuleRun> {
+  yield ['install-term', compare('term', args.term, 'currentTerm', before.currentTerm)];
+  if (args.term < before.currentTerm) return;
+  const { index, term } = args.snapshot;
+  const [covered, own] = [before.snapshot?.index ?? 0, before.entries[index - 1]?.term];
+  if (index <= covered) yield ['install-old', compare('lastIncludedIndex', index, 'own', covered)];
+  else if (own === undefined) yield ['install-discard', compare('lastIncludedIndex', index, 'last index', before.entries.length)];
+  else yield [own === term ? 'install-retain' : 'install-discard', compare(`log[${index}].term`, own, 'lastIncludedTerm', term)];
 }
 
 function voteRule({ args }: Input<'requestVote'>, { before, result }: Call): RuleRun {
@@ -75,7 +114,11 @@ function* appendRules({ args }: Input<'appendEntries'>, { before, after, result 
       ? compare('prevLogIndex', prevLogIndex, 'last index', before.entries.length)
       : compare(`log[${prevLogIndex}].term`, own, 'prevLogTerm', prevLogTerm);
   const { success } = Object(result);
-  yield ['append-check', `${check} ⇒ ${success}`];
+  const covered = before.snapshot?.index ?? 0;
+  yield [
+    'append-check',
+    `${prevLogIndex < covered ? compare('prevLogIndex', prevLogIndex, 'lastIncludedIndex', covered) : check} ⇒ ${success}`,
+  ];
   if (success !== true) return;
   const firstNew = entries.findIndex((entry, at) => before.entries[prevLogIndex + at]?.term !== entry.term);
   const [index, last] = [prevLogIndex + firstNew + 1, prevLogIndex + entries.length];
@@ -83,9 +126,10 @@ function* appendRules({ args }: Input<'appendEntries'>, { before, after, result 
   if (replaced !== undefined) yield ['append-conflict', `log[${index}].term ${replaced.term} ≠ ${entries[firstNew]?.term}`];
   if (firstNew >= 0) yield ['append-new', `log[${range(index, last)}]`];
   if (leaderCommit <= before.commitIndex) return;
+  const least = `min(${leaderCommit}, ${last})`;
   yield [
     'append-commit',
-    `${compare('leaderCommit', leaderCommit, 'commitIndex', before.commitIndex)} ⇒ min(${leaderCommit}, ${last}) = ${after.commitIndex}`,
+    `${compare('leaderCommit', leaderCommit, 'commitIndex', before.commitIndex)} ⇒ ${Math.min(leaderCommit, last) < covered ? `max(${covered}, ${least})` : least} = ${after.commitIndex}`,
   ];
 }
 

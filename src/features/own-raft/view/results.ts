@@ -6,14 +6,20 @@ import type { OwnCatalogue } from './verdict-text.ts';
 type OwnWords = OwnCatalogue['own'];
 
 /** The two results of a student's program, and the rules that could not be checked. */
-export function resultsText(
-  { results: words }: OwnWords,
-  { stages, unchecked }: Pick<CheckReport, 'stages' | 'unchecked'>,
-): readonly string[] {
+export function resultsText({ results: words }: OwnWords, { stages, unchecked, faults, idleRate }: CheckReport): readonly string[] {
   const isSafeAndLive = stages.every((stage) => stage.isSafeAndLive);
-  const departures = [...new Set(stages.flatMap((stage) => stage.departures))];
-  const lines = [words.safeAndLive(isSafeAndLive), departures.length > 0 ? words.departs(departures) : words.follows(isSafeAndLive)];
-  return isSafeAndLive && unchecked.length > 0 ? [...lines, words.unchecked(unchecked)] : lines;
+  const verdicts = faults.map(({ verdict }) => verdict);
+  const breaches = [...new Set(verdicts.flatMap(({ rule, isBreach }) => (isBreach ? rule : [])))];
+  const harms = [...new Set(verdicts.flatMap(({ rule, field, isBreach }) => (isBreach ? [] : rule === 'violation' ? field : rule)))];
+  const departures = [...new Set([...stages.flatMap((stage) => stage.departures), ...breaches])];
+  return [
+    words.safeAndLive(isSafeAndLive),
+    breaches.length > 0 && words.breached(breaches),
+    harms.length > 0 && words.harmed(harms),
+    departures.length > 0 ? words.departs(departures) : words.follows(isSafeAndLive),
+    isSafeAndLive && unchecked.length > 0 && words.unchecked(unchecked),
+    isSafeAndLive && idleRate !== undefined && words.idleRate(idleRate),
+  ].filter((line) => line !== false);
 }
 
 /** The two answers for a changed rule: safety and progress. */

@@ -23,19 +23,34 @@ function isKeyOf<Table extends object>(table: Table, key: string): key is keyof 
 }
 
 /** `frame`: the frame of the mistake. For a changed rule, the advice on students' usual mistakes is left out. */
-export function verdictText(
+export function verdictText(text: OwnCatalogue, verdict: Verdict, frame: Pick<Frame, 'handled'>, isChangedRule = false): VerdictText {
+  const { verdict: words } = text.own;
+  const { isBreach, wait, cause } = verdict;
+  const finding = findingText(text, verdict, frame, !isChangedRule);
+  const notes = [
+    isBreach && words.protectsSafety,
+    wait && wait.reached > 0 && words.elected(wait.elected),
+    wait && wait.deposed > 0 && words.deposed(wait.deposed, wait.deposedBy),
+    wait && wait.resigned > 0 && words.resigned(wait.resigned),
+    wait && wait.reached > 0 && words.reached(wait.reached),
+    cause && words.cause(cause.node, cause.rule),
+  ];
+  return { ...finding, rule: text.screen.sentences([finding.rule, ...notes.filter((note) => typeof note === 'string')]) };
+}
+
+function findingText(
   text: OwnCatalogue,
   { rule, node, frame: step, field, found, expected }: Verdict,
-  frame: Frame,
-  isChangedRule = false,
+  frame: Pick<Frame, 'handled'>,
+  hasAdvice: boolean,
 ): VerdictText {
   const { verdict: words, rules, outcomes } = text.own;
   if (isKeyOf(rules, rule)) {
     const [box, section] = RULE_SOURCES[rule];
     return {
-      title: words.departs(node, step),
+      title: (section === '7' ? words.departsFromSection7 : words.departs)(node, step),
       rule: rules[rule],
-      source: words.source(box, section),
+      source: section === '7' ? words.snapshotSource : words.source(box, section),
       values: words.values(field, found, expected),
     };
   }
@@ -47,7 +62,7 @@ export function verdictText(
   const title = isStall({ rule, found }) ? words.stalls : words.fails(step);
   const outcome = isKeyOf(outcomes, rule) ? outcomes[rule]({ node, seconds: found }) : rule;
   // The first sentence says what happened, and the rest is advice.
-  return { title, rule: isChangedRule ? outcome.replace(/(?<=\.) .*|(?<=。).*/s, '') : outcome };
+  return { title, rule: hasAdvice ? outcome : outcome.replace(/(?<=\.) .*|(?<=。).*/s, '') };
 }
 
 /** Returns true if the run failed by waiting in vain. No single call is then to blame. */

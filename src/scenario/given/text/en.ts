@@ -61,6 +61,7 @@ export const GIVEN_EN = {
     unconfirmed: (_budget: number): string =>
       'Cannot tell: the search found no history, but could not rule out one with entries that were overwritten everywhere.',
   },
+  narrowSearch: 'Stating each node’s term (“; term 8”) or a leader (“; leader”) narrows the search, and may decide it.',
   flaws: {
     fallingTerms: (node: string, id: EntryId): string =>
       `Terms never fall within a log, but on ${node}, ${entry(id)} follows an entry of a later term.`,

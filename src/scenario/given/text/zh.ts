@@ -49,6 +49,7 @@ export const GIVEN_ZH: GivenWords = {
     budget: (budget) => `无法判断：搜索已达到 ${budget.toLocaleString('en')} 步的上限，既未找到历史，也未发现违反规则之处。`,
     unconfirmed: () => '无法判断：搜索未找到历史，但无法排除含有已被完全覆盖的条目的历史。',
   },
+  narrowSearch: '写明各节点的任期（“; term 8”）或领导者（“; leader”）可以缩小搜索范围，也许就能判定。',
   flaws: {
     fallingTerms: (node, id) => `日志中的任期不会递减，但${node} 的${entry(id)}排在任期更高的条目之后。`,
     logMatching: (nodes, id, differsAt) =>

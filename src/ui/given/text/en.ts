@@ -3,7 +3,7 @@ export const LOGS_EDITOR_EN = {
   name: 'Given logs',
   edit: 'Edit these logs',
   back: 'Back to the given logs',
-  run: 'Run',
+  run: 'Start cluster',
   asText: 'Text',
   answers: 'Answers',
   addNode: 'Add node',
@@ -17,7 +17,7 @@ export const LOGS_EDITOR_EN = {
     text: 'A label is unique, and labels and commands have no brackets, quotes, “;” or “#”.',
     range: (most: number): string => `A whole number from 0 to ${most} is expected.`,
   },
-  columns: { node: 'Node', label: 'Label', term: 'Term', vote: 'Vote', commit: 'Commit', down: 'Down' },
+  columns: { node: 'Node', label: 'Label', term: 'Term', vote: 'Vote', commit: 'Commit', snapshot: 'Snapshot', down: 'Down' },
   field: (column: string, node: number): string => `Node ${node}: ${column}`,
   cell: (node: number, index: number, term: number, notes: readonly string[]): string =>
     [`Node ${node}, index ${index}, term ${term}`, ...notes].join(', '),

@@ -334,7 +334,7 @@ export const EVENTS_EN = {
     'same-node': 'Nothing happens: a node has no link to itself.',
     'disk-is-lost': 'Nothing happens: its disk is lost, so it can rejoin only as a new member.',
     limit: 'Nothing happens: a limit is reached.',
-    'not-in-figure-2': 'Nothing happens: this cluster runs only Figure 2 of the paper, which has no such operation.',
+    'not-in-figure-2': 'Nothing happens: this cluster’s program has no such operation.',
     'not-inside': 'Nothing happens: the key is not inside this region.',
   } satisfies Record<CommandNote, string>,
   message: (type: string, from: NodeId, to: NodeId) => `${type} from node ${from} to node ${to}`,

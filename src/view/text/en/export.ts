@@ -43,9 +43,12 @@ const PROBLEMS = {
   'missing-row': (node: string) => `Node ${node} has no row. Every node needs one; write “${node}: -” for an empty log.`,
   'extra-row': (voters: string) => `There are more rows than the ${voters} voters. Remove the option “voters”, or a row.`,
   'not-in-paper': (option: string) =>
-    option === 'tick'
-      ? 'With “algorithm: paper”, the election timeout and the heartbeat interval must be whole milliseconds. Change “tick”.'
-      : `Figure 2 of the paper has no “${option}”. Remove that option, or “algorithm: paper”.`,
+    option === 'snapshotEvery'
+      ? 'With “algorithm: paper”, “snapshotEvery” needs “snapshots: on”.'
+      : option === 'tick'
+        ? 'With “algorithm: paper”, the election timeout and the heartbeat interval must be whole milliseconds. Change “tick”.'
+        : `Figure 2 of the paper has no “${option}”. Remove that option, or “algorithm: paper”.`,
+  'snapshots-need-paper': (what: string) => `“${what}” needs the cluster option “algorithm: paper”.`,
   'leader-needs-paper': (node: string) => `Node ${node} can start as the leader only with the cluster option “algorithm: paper”.`,
   'logs-option': (option: string) => `Given logs need a plain cluster. Remove the option “${option}”.`,
   'bad-entry': (found: string) => `“${found}” is not an entry. Write its term, such as 4, or term and command, such as 4(x=1).`,
@@ -78,7 +81,9 @@ const TROUBLES = {
     `At the next scene, ${count} answers to this question are true. Exactly one choice must be true, or some nodes but not all.`,
   'right-reply': () => 'One of the wrong-answer replies is for a node that is a correct answer.',
   'not-in-paper': (command: string) =>
-    `Figure 2 of the paper has no “${command}”. Remove that command, or “algorithm: paper”.${['conf-change', 'add-machine'].includes(command) ? ' For section 6, write “membership: paper” instead.' : ''}`,
+    command === 'snapshot'
+      ? 'With “algorithm: paper”, “snapshot” needs the cluster option “snapshots: on”.'
+      : `Figure 2 of the paper has no “${command}”. Remove that command, or “algorithm: paper”.${['conf-change', 'add-machine'].includes(command) ? ' For section 6, write “membership: paper” instead.' : ''}`,
   'stale-question': () => 'This question no longer fits the run. Delete it and ask it again, or undo the change to the run.',
   'no-explanation': (mark: string) => `${mark} works only in the scene that answers a generated question. Write the explanation here.`,
   'no-scene': () => 'A lesson needs at least one scene or question.',

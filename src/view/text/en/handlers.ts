@@ -61,5 +61,20 @@ export const HANDLERS_EN = {
   applies: (count: number, index: Index) =>
     count === 1 ? `It applies entry ${index}.` : `It applies ${count} entries, ending with entry ${index}.`,
   sends: (name: string, ids: readonly NodeId[]) => `It sends ${name} to ${nodes(ids)}.`,
+  snapshots: {
+    offered: (node: NodeId, index: Index) => `Node ${node}’s state machine has saved its state up to entry ${index}.`,
+    covers: (index: Index) => `Its snapshot now covers the entries up to ${index}.`,
+    lastEntry: (index: Index, term: Term) => `The snapshot ends at entry ${index} of term ${term}.`,
+    restores: (index: Index) => `It resets its state machine to the snapshot up to entry ${index}.`,
+    compacts: () => 'These entries are applied, so the snapshot replaces them in its log.',
+    needed: (node: NodeId, next: Index) => `Its nextIndex for node ${node} is ${next}, and it has discarded that entry.`,
+    notNewer: (index: Index) => `Its own snapshot already covers the entries up to ${index}.`,
+    retains: (index: Index, term: Term) => `It has entry ${index} of term ${term}, so it retains any entries after that one.`,
+    discards: (index: Index, term: Term) => `It has no entry ${index} of term ${term}, so it discards its whole log.`,
+    acknowledged: (node: NodeId, from: NodeId, index: Index) =>
+      `Node ${node} learns that node ${from} has everything up to entry ${index}.`,
+    covered: (index: Index) => `The request begins inside its snapshot, whose entries up to ${index} are committed and so match.`,
+    reply: (term: Term) => `I received your snapshot. My term is ${term}.`,
+  },
   setsElectionTimer: () => 'It sets its election timer.',
 };

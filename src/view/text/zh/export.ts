@@ -47,9 +47,12 @@ const PROBLEMS: Exports['problem'] = {
   'missing-row': (node) => `节点 ${node} 缺少对应的行。每个节点都需要一行；空日志写作“${node}: -”。`,
   'extra-row': (voters) => `行数多于 ${voters} 个投票者。请删除选项“voters”或多余的行。`,
   'not-in-paper': (option) =>
-    option === 'tick'
-      ? '使用“algorithm: paper”时，选举超时和心跳间隔必须是整数毫秒。请修改“tick”。'
-      : `论文的图 2 中没有“${option}”。请删除该选项，或删除“algorithm: paper”。`,
+    option === 'snapshotEvery'
+      ? '使用“algorithm: paper”时，“snapshotEvery”需要“snapshots: on”。'
+      : option === 'tick'
+        ? '使用“algorithm: paper”时，选举超时和心跳间隔必须是整数毫秒。请修改“tick”。'
+        : `论文的图 2 中没有“${option}”。请删除该选项，或删除“algorithm: paper”。`,
+  'snapshots-need-paper': (what) => `“${what}”需要集群选项“algorithm: paper”。`,
   'leader-needs-paper': (node) => `只有使用集群选项“algorithm: paper”，节点 ${node} 才能以领导者身份启动。`,
   'logs-option': (option) => `给定日志只适用于普通集群。请删除选项“${option}”。`,
   'bad-entry': (found) => `“${found}”不是条目。请写任期（如 4），或任期和命令（如 4(x=1)）。`,
@@ -81,7 +84,9 @@ const TROUBLES: Exports['trouble'] = {
     `到下一个场景时，这个问题有 ${count} 个答案成立。必须恰好有一个选项成立；若以节点作答，则必须有节点成立，但不能全部成立。`,
   'right-reply': () => '有一条答错时的反馈对应的节点其实是正确答案。',
   'not-in-paper': (command) =>
-    `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。${['conf-change', 'add-machine'].includes(command) ? '如需第 6 节的成员变更，请改用“membership: paper”。' : ''}`,
+    command === 'snapshot'
+      ? '使用“algorithm: paper”时，“snapshot”需要集群选项“snapshots: on”。'
+      : `论文的图 2 中没有“${command}”。请删除该命令，或删除“algorithm: paper”。${['conf-change', 'add-machine'].includes(command) ? '如需第 6 节的成员变更，请改用“membership: paper”。' : ''}`,
   'stale-question': () => '这个问题已与运行不符。请删除后重新提问，或撤销对运行的修改。',
   'no-explanation': (mark) => `${mark} 只能用在回答自动生成的问题的场景中。请在此写出讲解。`,
   'no-scene': () => '课程至少需要一个场景或问题。',

@@ -262,6 +262,7 @@ export const SCREEN_ZH: Screen = {
     algorithm: '算法',
     algorithmName: 'etcd 的 Raft',
     paperName: '论文的 Raft（图 2）',
+    snapshotPaperName: '论文的 Raft（图 2 和图 13）',
     changedPaperName: '论文的 Raft（规则已修改）',
     options: '扩展',
     preVote: 'PreVote',

@@ -12,6 +12,9 @@ import type {
   LogEntry,
   ProgramInput,
   ProgramRole,
+  ProgramSnapshot,
+  SnapshotArgs,
+  SnapshotReply,
   VoteArgs,
   VoteReply,
 } from '#node';
@@ -19,8 +22,9 @@ import type {
 export interface Saved {
   currentTerm: number;
   votedFor: number | null;
-  /** `log[0]` is a placeholder. */
+  /** `log[0]` is a placeholder, or stands for the snapshot's last entry. */
   log: LogEntry[];
+  snapshot?: ProgramSnapshot | undefined;
 }
 
 export interface Raft extends Saved {
@@ -34,6 +38,9 @@ export interface Raft extends Saved {
   onRequestVoteReply(from: number, args: VoteArgs, reply: VoteReply): void;
   onAppendEntries(args: AppendArgs): AppendReply;
   onAppendEntriesReply(from: number, args: AppendArgs, reply: AppendReply): void;
+  onSnapshot?(index: number, data: string): void;
+  onInstallSnapshot?(args: SnapshotArgs): SnapshotReply;
+  onInstallSnapshotReply?(from: number, args: SnapshotArgs, reply: SnapshotReply): void;
 }
 
 export interface Env {
@@ -41,6 +48,8 @@ export interface Env {
   peers: number[];
   requestVote(to: number, args: VoteArgs): void;
   appendEntries(to: number, args: AppendArgs): void;
+  installSnapshot(to: number, args: SnapshotArgs): void;
+  restore(snapshot: ProgramSnapshot): void;
   setTimer(name: string, min: number, max?: number): void;
   clearTimer(name: string): void;
   persist(): void;
@@ -64,6 +73,7 @@ export class Host {
   readonly #lineOf: (error: Error) => number | undefined;
   #raft: Raft | undefined;
   #peers: readonly number[] = [];
+  #hasSnapshots = false;
   /** The effects of the current call, as JSON. Encoding them at once copies each message when it is sent. */
   #effects: string[] = [];
   /** The logs that the last `state` and the last `persist` described, with the placeholder. */
@@ -115,12 +125,20 @@ export class Host {
         return raft.onAppendEntries(input.args);
       case 'appendEntriesReply':
         return void raft.onAppendEntriesReply(input.from, input.args, input.reply);
+      case 'snapshot':
+        return void raft.onSnapshot?.(input.index, input.data);
+      case 'installSnapshot':
+        return raft.onInstallSnapshot?.(input.args);
+      case 'installSnapshotReply':
+        return void raft.onInstallSnapshotReply?.(input.from, input.args, input.reply);
     }
   }
 
-  #start({ node, peers, saved, given }: Input & { type: 'start' }): undefined {
-    const log = [{ term: 0, command: null }, ...saved.entries].map((entry) => Object.freeze(entry));
+  #start({ node, peers, saved, given, snapshots }: Input & { type: 'start' }): { snapshots: true } | undefined {
+    const { currentTerm, votedFor, snapshot } = saved;
+    const log = [{ term: snapshot?.term ?? 0, command: null }, ...saved.entries].map((entry) => Object.freeze(entry));
     this.#peers = peers;
+    this.#hasSnapshots = snapshots === true;
     this.#reported = log.slice();
     this.#persisted = log.slice();
     this.#raft = undefined;
@@ -131,6 +149,8 @@ export class Host {
       peers: peers.slice(),
       requestVote: (to, args) => this.#send({ type: 'requestVote', to, args }),
       appendEntries: (to, args) => this.#send({ type: 'appendEntries', to, args }),
+      installSnapshot: (to, args) => this.#send({ type: 'installSnapshot', to, args }),
+      restore: (restored) => this.#emit({ type: 'restore', snapshot: restored }),
       setTimer: (name, min, max = min) => this.#setTimer(name, min, max),
       clearTimer: (name) => this.#emit({ type: 'clearTimer', name }),
       persist: () => this.#persist(),
@@ -141,13 +161,14 @@ export class Host {
       },
       print: (text) => this.print(text),
     };
-    const raft = new this.#class(env, { currentTerm: saved.currentTerm, votedFor: saved.votedFor, log });
-    for (const name of HANDLERS) {
+    const raft = new this.#class(env, { currentTerm, votedFor, log, ...(snapshot && { snapshot }) });
+    for (const name of snapshots ? [...HANDLERS, ...SNAPSHOT_HANDLERS] : HANDLERS) {
       if (typeof raft[name] !== 'function') throw new TypeError(`the class has no method ${name}`);
       if (raft[name].constructor.name === 'AsyncFunction') throw new TypeError(`handlers must not be async, but ${name} is`);
     }
     this.#raft = raft;
     if (given !== undefined) continueFrom(raft, env, given);
+    return snapshots && { snapshots };
   }
 
   /** Checks the arguments here, so that an error has the line of the call. */
@@ -175,7 +196,18 @@ export class Host {
   #persist(): void {
     if (this.#raft === undefined) return;
     const { currentTerm, votedFor, log } = this.#raft;
-    this.#emit({ type: 'persist', currentTerm, votedFor, log: takeChange(this.#persisted, log) });
+    this.#emit({
+      type: 'persist',
+      currentTerm,
+      votedFor,
+      log: takeChange(this.#persisted, log, this.#hasSnapshots),
+      snapshot: this.#snapshot(),
+    });
+  }
+
+  /** In a run without snapshots, a field of that name is the program's own business. */
+  #snapshot(): ProgramSnapshot | undefined {
+    return this.#hasSnapshots ? this.#raft?.snapshot : undefined;
   }
 
   #emit(effect: Effect | string): void {
@@ -185,12 +217,13 @@ export class Host {
 
   #state(): string {
     const { role, currentTerm, votedFor, commitIndex, log, nextIndex, matchIndex } = this.#raft as Raft;
-    const change = takeChange(this.#reported, log);
-    const values: unknown[] = [role, currentTerm, votedFor, commitIndex, change];
+    const change = takeChange(this.#reported, log, this.#hasSnapshots);
+    const snapshot = this.#snapshot();
+    const values: unknown[] = [role, currentTerm, votedFor, commitIndex, change, snapshot?.index, snapshot?.term, snapshot?.data];
     const next = role === 'leader' ? byPeer(nextIndex, this.#peers, values) : undefined;
     const match = role === 'leader' ? byPeer(matchIndex, this.#peers, values) : undefined;
     if (this.#lastState === undefined || !isSame(values, this.#lastState.values)) {
-      const json = JSON.stringify({ role, currentTerm, votedFor, commitIndex, log: change, nextIndex: next, matchIndex: match });
+      const json = JSON.stringify({ role, currentTerm, votedFor, commitIndex, log: change, snapshot, nextIndex: next, matchIndex: match });
       this.#lastState = { values, json };
     }
     return this.#lastState.json;
@@ -198,10 +231,12 @@ export class Host {
 }
 
 const HANDLERS = ['onTimer', 'onCommand', 'onRequestVote', 'onRequestVoteReply', 'onAppendEntries', 'onAppendEntriesReply'] as const;
+const SNAPSHOT_HANDLERS = ['onSnapshot', 'onInstallSnapshot', 'onInstallSnapshotReply'] as const;
 
 export const NUMBER_FIELDS = {
   requestVote: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm'],
   appendEntries: ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'leaderCommit'],
+  installSnapshot: ['term', 'leaderId'],
 } as const;
 
 function badArgument(method: string, name: string, expected: string, found: unknown): TypeError {
@@ -237,8 +272,11 @@ function continueFrom(raft: Raft & { applyCommitted?(): void }, env: Env, { comm
 }
 
 /** Returns how `log` differs from `known`, and updates `known`. Entries are frozen, so the same object is the same entry. */
-function takeChange(known: LogEntry[], log: readonly LogEntry[]): LogChange | undefined {
-  if (!Array.isArray(log) || log[0]?.term !== 0) throw new TypeError('log must be an array that keeps the placeholder of term 0 at log[0]');
+function takeChange(known: LogEntry[], log: readonly LogEntry[], hasSnapshots: boolean): LogChange | undefined {
+  if (hasSnapshots && log?.[0] === undefined)
+    throw new TypeError("log must be an array in which log[0] stands for the snapshot's last entry");
+  if (!Array.isArray(log) || (!hasSnapshots && log[0]?.term !== 0))
+    throw new TypeError('log must be an array that keeps the placeholder of term 0 at log[0]');
   const common = Math.min(known.length, log.length);
   let from = 1;
   while (from < common && known[from] === log[from]) from++;

@@ -1,9 +1,11 @@
 /** Wraps a program's requests and replies in the simulation's messages, so that the network and the views need no special case. */
 import type { LogEntry, Rpc } from '#node';
-import { type Entry, type Index, type Message, message, type NodeId } from '#raft';
+import { type ConfState, type Entry, type Index, type Message, message, type NodeId } from '#raft';
 
 export interface RpcMessage extends Message {
   readonly rpc: Rpc;
+  /** For InstallSnapshot: the entries that the snapshot covers. Only the receiver's adapter reads them. */
+  readonly covered?: readonly LogEntry[] | undefined;
 }
 
 const encoder = new TextEncoder();
@@ -28,11 +30,11 @@ export class EntryEncoder {
 }
 
 /** An AppendEntries without entries travels as a heartbeat, and so does its reply unless it is a rejection. */
-export function messageOf(to: NodeId, rpc: Rpc, entryEncoder: EntryEncoder): RpcMessage {
-  return Object.assign(envelope(to, rpc, entryEncoder), { rpc });
+export function messageOf(to: NodeId, rpc: Rpc, entryEncoder: EntryEncoder, members: ConfState): RpcMessage {
+  return Object.assign(envelope(to, rpc, entryEncoder, members), { rpc });
 }
 
-function envelope(to: NodeId, rpc: Rpc, entryEncoder: EntryEncoder): Message {
+function envelope(to: NodeId, rpc: Rpc, entryEncoder: EntryEncoder, members: ConfState): Message {
   const { from } = rpc;
   switch (rpc.type) {
     case 'requestVote':
@@ -44,6 +46,19 @@ function envelope(to: NodeId, rpc: Rpc, entryEncoder: EntryEncoder): Message {
       const entries = entryEncoder.entries(rpc.args.entries, index + 1);
       return message(entries.length === 0 ? 'MsgHeartbeat' : 'MsgApp', { to, from, term, index, logTerm, entries, commit });
     }
+    case 'installSnapshot': {
+      const { index, term, data } = rpc.args.snapshot;
+      const snapshot = { data: entryEncoder.data(data), metadata: { confState: members, index, term } };
+      return message('MsgSnap', { to, from, term: rpc.args.term, snapshot });
+    }
+    case 'installSnapshotReply':
+      return message('MsgAppResp', {
+        to,
+        from,
+        term: rpc.reply.term,
+        index: rpc.args.snapshot.index,
+        reject: rpc.reply.term > rpc.args.term,
+      });
     case 'appendEntriesReply': {
       const { term, success } = rpc.reply;
       const { prevLogIndex, entries } = rpc.args;

@@ -1,7 +1,8 @@
 /** Derives from a program's calls what the etcd core would report itself: the known leader, the votes received, and facts. */
-import type { AnyFact, AppendReply, CompletedCall, LogEntry, Rpc, VoteReply, VoteView } from '#node';
-import type { EntryId, MessageType, NodeId, VoteRefusal } from '#raft';
+import type { AnyFact, AppendReply, CompletedCall, LogEntry, ProgramInput, ProgressView, Rpc, VoteReply, VoteView } from '#node';
+import type { EntryId, Index, MessageType, NodeId, VoteRefusal } from '#raft';
 import { commonLength } from './output.ts';
+import { snapshotId } from './snapshots.ts';
 
 export function lastId(entries: readonly LogEntry[]): EntryId {
   return { term: entries.at(-1)?.term ?? 0, index: entries.length };
@@ -17,12 +18,25 @@ export function termOf(rpc: Rpc): number {
   return 'reply' in rpc ? rpc.reply.term : rpc.args.term;
 }
 
+/** Returns true for the requests that only a leader sends. */
+export function isLeaderRequest(input: ProgramInput): input is Extract<Rpc, { type: 'appendEntries' | 'installSnapshot' }> {
+  return input.type === 'appendEntries' || input.type === 'installSnapshot';
+}
+
 const MESSAGE_TYPES: Readonly<Record<Rpc['type'], MessageType>> = {
   requestVote: 'MsgVote',
   requestVoteReply: 'MsgVoteResp',
   appendEntries: 'MsgApp',
   appendEntriesReply: 'MsgAppResp',
+  installSnapshot: 'MsgSnap',
+  installSnapshotReply: 'MsgAppResp',
 };
+
+/** The fields of etcd's flow control get neutral values. */
+export function progressOf(id: NodeId, next: Index, match: Index): ProgressView {
+  const unused = { paused: false, pendingSnapshot: 0, recentActive: true, inflight: 0, inflightFull: false, learner: false };
+  return { id, state: 'StateReplicate', match, next, ...unused };
+}
 
 const NO_VOTES: readonly VoteView[] = [];
 
@@ -43,14 +57,35 @@ export class Observer {
     const node = this.#node;
     const term = after.currentTerm;
     if (term !== before.currentTerm || before.role === 'leader') this.lead = 0;
-    if (input.type === 'appendEntries' && input.args.term === term && after.role === 'follower') this.lead = input.from;
+    if (isLeaderRequest(input) && input.args.term === term && after.role === 'follower') this.lead = input.from;
     if (after.role === 'leader') this.lead = node;
     if ('from' in input) this.#noteRpc(input, call, facts);
     if (term !== before.currentTerm || after.role !== before.role) this.#noteRole(call, facts);
+    if (after.snapshot !== undefined) this.#noteSnapshots(call, facts);
     for (const effect of call.effects) {
       if (effect.type !== 'requestVote') continue;
       const last = { term: effect.args.lastLogTerm, index: effect.args.lastLogIndex };
       facts.push({ type: 'VoteRequested', node, voteType: 'MsgVote', to: effect.to, term: effect.args.term, last });
+    }
+  }
+
+  #noteSnapshots({ input, before, after, effects }: CompletedCall, facts: AnyFact[]): void {
+    const own = snapshotId(after);
+    if (own.index > snapshotId(before).index) {
+      if (input.type === 'snapshot') facts.push({ type: 'SnapshotTaken', snapshot: own, compactedTo: own.index });
+      if (input.type === 'installSnapshot') facts.push({ type: 'SnapshotInstalled', snapshot: own });
+    }
+    for (const effect of effects) {
+      if (effect.type !== 'installSnapshot') continue;
+      const progress = progressOf(effect.to, after.nextIndex?.[effect.to] ?? 0, after.matchIndex?.[effect.to] ?? 0);
+      facts.push({
+        type: 'SnapshotSent',
+        node: this.#node,
+        firstIndex: own.index + 1,
+        commit: after.commitIndex,
+        snapshot: snapshotId(effect.args),
+        progress,
+      });
     }
   }
 

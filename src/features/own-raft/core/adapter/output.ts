@@ -1,7 +1,19 @@
 /** Reads and validates one output line of a program. Lines from a recording are untrusted too. */
-import type { AppendArgs, CompletedCall, Effect, LogChange, LogEntry, ProgramInput, ProgramProblem, ProgramState, SavedState } from '#node';
+import type {
+  AppendArgs,
+  CompletedCall,
+  Effect,
+  LogChange,
+  LogEntry,
+  ProgramInput,
+  ProgramProblem,
+  ProgramSnapshot,
+  ProgramState,
+  SavedState,
+} from '#node';
 import type { NodeId } from '#raft';
 import { EFFECT_LIMIT, NUMBER_FIELDS } from './host.ts';
+import { retainedEntries, type SnapshotContents } from './snapshots.ts';
 
 /** The longest output line, in UTF-16 units. */
 export const LINE_LIMIT = 1_048_576;
@@ -40,6 +52,8 @@ export interface OutputContext {
   readonly peers: readonly NodeId[];
   readonly before: ProgramState;
   readonly saved: SavedState;
+  /** The snapshots that the process has been given. Undefined in a run without snapshots. */
+  readonly contents?: SnapshotContents | undefined;
 }
 
 export type Output = Pick<CompletedCall, 'result' | 'effects' | 'after' | 'saved' | 'problem'> | { readonly problem: ProgramProblem };
@@ -94,21 +108,26 @@ function reportedProblem({ error, limit, line }: Fields): ProgramProblem {
 
 function readFields(output: Fields, context: OutputContext): Output {
   const result = readResult(output.result, context.input);
-  const after = readState(object(output.state, 'state'), context.before);
+  const after = readState(object(output.state, 'state'), context);
   const effects: Effect[] = [];
   let { saved } = context;
   for (const [position, each] of list(output.effects, 'effects').entries()) {
-    const effect = readEffect(each, `effects[${position}]`, context.peers, saved);
+    const effect = readEffect(each, `effects[${position}]`, context, saved);
     if (effect.type === 'persist') {
       if (context.input.type === 'start') continue;
-      saved = { currentTerm: effect.currentTerm, votedFor: effect.votedFor, entries: changed(saved.entries, effect.log) };
+      saved = { currentTerm: effect.currentTerm, votedFor: effect.votedFor, ...wholeLog(saved, effect.log, effect.snapshot, context) };
     }
     effects.push(effect);
   }
   return { result, effects, after, saved };
 }
 
-function readResult(result: unknown, { type }: ProgramInput): CompletedCall['result'] {
+function readResult(result: unknown, input: ProgramInput): CompletedCall['result'] {
+  const { type } = input;
+  if (type === 'start' && input.snapshots && !(isObject(result) && result.snapshots === true)) {
+    throw new BadOutput('result', '{ "snapshots": true }', result);
+  }
+  if (type === 'installSnapshot') return { ...object(result, 'reply'), term: whole(object(result, 'reply').term, 'reply.term') };
   if (type === 'command') return flag(result, 'onCommand(…)');
   if (type !== 'requestVote' && type !== 'appendEntries') return null;
   const verdict = type === 'requestVote' ? 'voteGranted' : 'success';
@@ -118,7 +137,8 @@ function readResult(result: unknown, { type }: ProgramInput): CompletedCall['res
   return result as unknown as CompletedCall['result'];
 }
 
-function readState(state: Fields, before: ProgramState): ProgramState {
+function readState(state: Fields, context: OutputContext): ProgramState {
+  const { before } = context;
   const { role } = state;
   if (role !== 'follower' && role !== 'candidate' && role !== 'leader') {
     throw new BadOutput('role', '"follower" | "candidate" | "leader"', role);
@@ -129,13 +149,14 @@ function readState(state: Fields, before: ProgramState): ProgramState {
     currentTerm: whole(state.currentTerm, 'currentTerm'),
     votedFor: vote(state.votedFor, 'votedFor'),
     commitIndex: whole(state.commitIndex, 'commitIndex'),
-    entries: changed(before.entries, readLog(state.log, 'log', before.entries)),
+    ...wholeLog(before, readLog(state.log, 'log', retainedEntries(before)), optionalSnapshot(state.snapshot, 'snapshot', context), context),
     nextIndex: hasProgress ? indexes(state.nextIndex, 'nextIndex') : undefined,
     matchIndex: hasProgress ? indexes(state.matchIndex, 'matchIndex') : undefined,
   };
 }
 
-function readEffect(value: unknown, place: string, peers: readonly NodeId[], saved: SavedState): Effect {
+function readEffect(value: unknown, place: string, context: OutputContext, saved: SavedState): Effect {
+  const { peers } = context;
   const effect = object(value, place);
   const { type } = effect;
   // A student knows the method of `env`, and has never seen the list of effects.
@@ -143,8 +164,11 @@ function readEffect(value: unknown, place: string, peers: readonly NodeId[], sav
   switch (type) {
     case 'requestVote':
     case 'appendEntries':
+    case 'installSnapshot':
       if (!peers.includes(effect.to as NodeId)) throw new BadOutput(`${path}.to`, peers.join(' | ') || 'never', effect.to);
-      return { type, to: effect.to, args: readArgs(object(effect.args, `${path}.args`), `${path}.args`, type) } as Effect;
+      return { type, to: effect.to, args: readArgs(object(effect.args, `${path}.args`), `${path}.args`, type, context) } as Effect;
+    case 'restore':
+      return { type, snapshot: readSnapshot(effect.snapshot, `${path}.snapshot`, context) };
     case 'apply':
       return { type, index: whole(effect.index, `${path}.index`), command: command(effect.command, `${path}.command`) };
     case 'setTimer': {
@@ -158,19 +182,57 @@ function readEffect(value: unknown, place: string, peers: readonly NodeId[], sav
         type,
         currentTerm: whole(effect.currentTerm, `${path}.currentTerm`),
         votedFor: vote(effect.votedFor, `${path}.votedFor`),
-        log: readLog(effect.log, `${path}.log`, saved.entries),
+        log: readLog(effect.log, `${path}.log`, retainedEntries(saved)),
+        snapshot: optionalSnapshot(effect.snapshot, `${path}.snapshot`, context),
       };
     case 'print':
       return { type, text: text(effect.text, `${path}.text`) };
     default:
-      throw new BadOutput(`${place}.type`, 'requestVote | appendEntries | apply | setTimer | clearTimer | persist | print', type);
+      throw new BadOutput(
+        `${place}.type`,
+        'requestVote | appendEntries | installSnapshot | apply | restore | setTimer | clearTimer | persist | print',
+        type,
+      );
   }
 }
 
-function readArgs(args: Fields, path: string, type: keyof typeof NUMBER_FIELDS): Fields | AppendArgs {
+function readArgs(args: Fields, path: string, type: keyof typeof NUMBER_FIELDS, context: OutputContext): Fields | AppendArgs {
   for (const name of NUMBER_FIELDS[type]) whole(args[name], `${path}.${name}`);
   if (type === 'appendEntries') args.entries = readEntries(args.entries, `${path}.entries`);
+  if (type === 'installSnapshot') readSnapshot(args.snapshot, `${path}.snapshot`, context);
   return args;
+}
+
+/** The index and the term must be those of the state that `data` stands for. */
+function readSnapshot(value: unknown, path: string, { contents }: OutputContext): ProgramSnapshot {
+  if (!isObject(value)) throw new BadOutput(path, '{ index, term, data }', value);
+  const data = text(value.data, `${path}.data`);
+  const covered = contents?.get(data);
+  if (covered === undefined) throw new BadOutput(`${path}.data`, 'onSnapshot(…).data | args.snapshot.data | saved.snapshot.data', data);
+  const [index, term] = [covered.length, covered.at(-1)?.term ?? 0];
+  if (value.index !== index) throw new BadOutput(`${path}.index`, `${index}`, value.index);
+  if (value.term !== term) throw new BadOutput(`${path}.term`, `${term}`, value.term);
+  return { ...value, index, term, data };
+}
+
+/** A snapshot with index 0 counts as none. */
+function optionalSnapshot(value: unknown, path: string, context: OutputContext): ProgramSnapshot | undefined {
+  const isNone = context.contents === undefined || !isPresent(value) || (isObject(value) && value.index === 0);
+  return isNone ? undefined : readSnapshot(value, path, context);
+}
+
+/** Applies a change to the retained entries, and puts the entries that the snapshot covers before them. */
+function wholeLog(
+  previous: SavedState,
+  change: LogChange | undefined,
+  snapshot: ProgramSnapshot | undefined,
+  { contents }: OutputContext,
+): Pick<SavedState, 'entries' | 'snapshot'> {
+  const wholeChange =
+    snapshot?.data === previous.snapshot?.data
+      ? change && { ...change, from: change.from + (snapshot?.index ?? 0) }
+      : { from: 1, entries: [...((snapshot && contents?.get(snapshot.data)) ?? []), ...changed(retainedEntries(previous), change)] };
+  return { entries: changed(previous.entries, wholeChange), ...(snapshot && { snapshot }) };
 }
 
 function readLog(value: unknown, path: string, previous: readonly LogEntry[]): LogChange | undefined {

@@ -26,6 +26,7 @@ import { Host, type RaftClass } from './host.ts';
 import { EntryEncoder } from './messages.ts';
 import { type Dialogue, durableView, ProgramProcess } from './program-process.ts';
 import { readSaved, writeSaved } from './saved-file.ts';
+import { retainedEntries, snapshotOf } from './snapshots.ts';
 
 /** Returns the output line for an input line. It reports its own failures as lines too; see `problemLine`. */
 export type Connection = (line: string) => string;
@@ -96,7 +97,8 @@ export class ProgramNode {
     const { given } = config;
     if (given === undefined || disk.image().files.length > 0) return;
     const entries = given.entries.map(({ term, data }) => ({ term, command: new TextDecoder().decode(data) }));
-    writeSaved(disk, readSaved(disk), { currentTerm: given.hardState.term, votedFor: given.hardState.vote || null, entries });
+    const snapshot = given.snapshot === undefined ? {} : { snapshot: snapshotOf(entries.slice(0, given.snapshot)) };
+    writeSaved(disk, readSaved(disk), { currentTerm: given.hardState.term, votedFor: given.hardState.vote || null, entries, ...snapshot });
     this.#given = given.volatile;
   }
 
@@ -112,7 +114,7 @@ export class ProgramNode {
     const handled = yield* process.handle(input);
     writeSaved(this.#disk, saved, process.saved);
     const problem = handled.at(-1)?.problem;
-    if (problem === undefined) return { ...this.#out.take(process.timers.wakeIn(), process.delta()), handled };
+    if (problem === undefined) return { ...this.#out.take(process.wakeIn(), process.delta()), handled };
     const failure: NodeFailure = { code: 'program-failed', problem };
     this.#out.discard();
     this.#out.facts.push({ type: 'Stopped', failure });
@@ -124,7 +126,8 @@ export class ProgramNode {
     this.#process = undefined;
     const saved = readSaved(this.#disk);
     const durable = durableView(saved);
-    const log = { snapshot: durable.snapshot, from: 1, entries: new EntryEncoder().entries(saved.entries, 1) };
+    const from = durable.snapshot.index + 1;
+    const log = { snapshot: durable.snapshot, from, entries: new EntryEncoder().entries(retainedEntries(saved), from) };
     return this.#out.take(0, lifeless(failure === undefined ? 'down' : 'stopped', failure, durable, log));
   }
 }

@@ -1,26 +1,27 @@
 /** One process of a program, from a start to the next crash: it turns node inputs into calls, and carries out their effects. */
-import type { AppendReply, ClientRequest, CompletedCall, Effect, HandlerCall, NodeConfig, NodeDelta, NodeInput, Outbox } from '#node';
+import type { ClientRequest, CompletedCall, Effect, HandlerCall, NodeConfig, NodeDelta, NodeInput, Outbox } from '#node';
 import {
   type GivenVolatileState,
   KeyValue,
+  type LogEntry,
   type ProgramInput,
+  type ProgramSnapshot,
   type ProgramState,
   type ProgressView,
   type Rpc,
   type SavedState,
-  type VoteReply,
 } from '#node';
 import type { Index, NodeId } from '#raft';
 import { EntryEncoder, messageOf, type RpcMessage } from './messages.ts';
-import { lastId, Observer } from './observer.ts';
+import { lastId, Observer, progressOf } from './observer.ts';
 import { commonLength, readOutput, shortLine } from './output.ts';
+import { retainedEntries, snapshotId, snapshotOf } from './snapshots.ts';
 import { Timers } from './timers.ts';
 
 /** A computation that yields input lines and is resumed with the program's output lines. */
 export type Dialogue<Result> = Generator<string, Result, string>;
 
 const STATES = { follower: 'StateFollower', candidate: 'StateCandidate', leader: 'StateLeader' } as const;
-const ORIGIN = { term: 0, index: 0 };
 /** The most timers that may fire in one event. */
 const TIMERS_AT_ONCE = 100;
 
@@ -43,6 +44,10 @@ export class ProgramProcess {
   readonly #heartbeats = new Set<string>();
   #state: ProgramState;
   #applied: Index = 0;
+  /** By handle: the entries of each snapshot that the program has been given. Undefined in a run without snapshots. */
+  readonly #contents: Map<string, readonly LogEntry[]> | undefined;
+  /** The index of the last call of `onSnapshot`. */
+  #offered: Index = 0;
   /** The state that the last delta described; undefined before the first. */
   #shown: { readonly state: ProgramState; readonly saved: SavedState; readonly votes: NodeDelta['votes'] } | undefined;
 
@@ -55,12 +60,39 @@ export class ProgramProcess {
     this.#out = out;
     this.#observer = new Observer(config.id);
     this.#state = { ...saved, role: 'follower', commitIndex: 0 };
+    this.#contents = config.algorithm?.snapshots && new Map();
+    if (saved.snapshot !== undefined) this.#contents?.set(saved.snapshot.data, saved.entries.slice(0, saved.snapshot.index));
+  }
+
+  /** Returns the ticks until the next timer or snapshot; 0 if there is none. */
+  wakeIn(): number {
+    return this.#isSnapshotDue() ? 1 : this.timers.wakeIn();
+  }
+
+  #isSnapshotDue(): boolean {
+    return this.#config.snapshotEvery > 0 && this.#entriesSinceSnapshot() >= this.#config.snapshotEvery;
+  }
+
+  /** Returns 0 if no snapshot can be taken. */
+  #entriesSinceSnapshot(): number {
+    if (this.#contents === undefined || this.#applied > this.#state.entries.length) return 0;
+    return this.#applied - Math.max(this.#offered, snapshotId(this.#state).index);
+  }
+
+  #takeSnapshot(): ProgramInput {
+    const covered = this.#state.entries.slice(0, this.#applied);
+    const { index, data } = snapshotOf(covered);
+    this.#contents?.set(data, covered);
+    this.#offered = index;
+    return { type: 'snapshot', index, data };
   }
 
   /** Returns the calls that the input caused: due timers first, then the input itself. It stops after a call that failed. */
   *handle(input: NodeInput): Dialogue<readonly HandlerCall[]> {
     const calls: HandlerCall[] = [];
     this.timers.pass(input.ticks);
+    // A snapshot gets a step of its own, so a timer that is due at the same tick waits for the next one.
+    if (input.type === 'tick' && this.#isSnapshotDue()) return [yield* this.#call(this.#takeSnapshot())];
     for (let name = this.timers.takeDue(); name !== undefined; name = this.timers.takeDue()) {
       const call = yield* this.#call({ type: 'timer', name });
       calls.push(call);
@@ -75,9 +107,23 @@ export class ProgramProcess {
   }
 
   #programInput(input: NodeInput): ProgramInput | undefined {
-    if (input.type === 'start')
-      return { type: 'start', protocol: 1, peers: this.#peers, saved: this.saved, ...(this.#given && { given: this.#given }) };
-    if (input.type === 'message') return (input.message as RpcMessage).rpc;
+    if (input.type === 'start') {
+      const saved = { ...this.saved, entries: retainedEntries(this.saved) };
+      return {
+        type: 'start',
+        protocol: 1,
+        peers: this.#peers,
+        saved,
+        ...(this.#given && { given: this.#given }),
+        ...(this.#contents && { snapshots: true }),
+      };
+    }
+    if (input.type === 'message') {
+      const { rpc, covered = [] } = input.message as RpcMessage;
+      if (rpc.type === 'installSnapshot') this.#contents?.set(rpc.args.snapshot.data, covered);
+      return rpc;
+    }
+    if (input.type === 'admin' && input.op.type === 'snapshot') return this.#entriesSinceSnapshot() > 0 ? this.#takeSnapshot() : undefined;
     if (input.type === 'request') return { type: 'command', command: decoder.decode(this.#table.entryOf(input.request)) };
     const isCampaign = input.type === 'admin' && input.op.type === 'campaign';
     return isCampaign && this.timers.clear(this.timers.electionTimer) ? { type: 'timer', name: this.timers.electionTimer } : undefined;
@@ -86,14 +132,14 @@ export class ProgramProcess {
   *#call(input: ProgramInput, isForced = false): Dialogue<HandlerCall> {
     const before = this.#state;
     const line = yield JSON.stringify({ node: this.#config.id, ...input });
-    const output = readOutput(line, { input, peers: this.#peers, before, saved: this.saved });
+    const output = readOutput(line, { input, peers: this.#peers, before, saved: this.saved, contents: this.#contents });
     const clock = this.timers.millis;
     if (output.problem !== undefined) {
       const { problem } = output;
       return { input, line: shortLine(line, problem), clock, isForced, before, problem };
     }
     const { result, effects, after, saved } = output;
-    const sendsAppends = effects.some(({ type }) => type === 'appendEntries');
+    const sendsAppends = effects.some(({ type }) => type === 'appendEntries' || type === 'installSnapshot');
     for (const effect of effects) this.#changeTimers(effect, sendsAppends);
     const timers = this.timers.names();
     if (timers.length > TIMERS_AT_ONCE) return { input, line, clock, isForced, before, problem: { kind: 'timers' } };
@@ -103,11 +149,8 @@ export class ProgramProcess {
     this.saved = saved;
     this.#observer.note(call, this.#out.facts);
     for (const effect of effects) this.#perform(effect);
-    const from = this.#config.id;
-    if (input.type === 'requestVote')
-      this.#send(input.from, { type: 'requestVoteReply', from, args: input.args, reply: result as VoteReply });
-    if (input.type === 'appendEntries') {
-      this.#send(input.from, { type: 'appendEntriesReply', from, args: input.args, reply: result as AppendReply });
+    if ('args' in input && !('reply' in input)) {
+      this.#send(input.from, { type: `${input.type}Reply`, from: this.#config.id, args: input.args, reply: result } as Rpc);
     }
     return call;
   }
@@ -126,11 +169,23 @@ export class ProgramProcess {
 
   #perform(effect: Effect): void {
     if (effect.type === 'apply') this.#apply(effect.index, effect.command);
+    else if (effect.type === 'restore') this.#restore(effect.snapshot);
     else if ('args' in effect) this.#send(effect.to, { type: effect.type, from: this.#config.id, args: effect.args } as Rpc);
   }
 
   #send(to: NodeId, rpc: Rpc): void {
-    this.#out.messages.push(messageOf(to, rpc, this.#entryEncoder));
+    const sent = messageOf(to, rpc, this.#entryEncoder, this.#config.initial);
+    this.#out.messages.push(
+      rpc.type === 'installSnapshot' ? Object.assign(sent, { covered: this.#contents?.get(rpc.args.snapshot.data) }) : sent,
+    );
+  }
+
+  #restore({ index, data }: ProgramSnapshot): void {
+    const table = new KeyValue();
+    for (const [position, { command }] of (this.#contents?.get(data) ?? []).entries())
+      table.apply(this.#entryEncoder.data(command), position + 1);
+    this.#table.restore(table.encode());
+    this.#applied = index;
   }
 
   #apply(index: Index, command: string | null): void {
@@ -156,8 +211,7 @@ export class ProgramProcess {
     const election = this.timers.progress(this.timers.electionTimer);
     const heartbeats = this.timers.names().filter((name) => this.#isHeartbeat(name));
     const pairs = this.#table.takeChanges();
-    const common = shown === undefined ? 0 : commonLength(shown.state.entries, state.entries);
-    const isLogChanged = shown === undefined || common < Math.max(shown.state.entries.length, state.entries.length);
+    const log = this.#logChange(shown?.state);
     this.#shown = { state, saved, votes };
     return {
       health: 'up',
@@ -175,16 +229,24 @@ export class ProgramProcess {
       promotable: election.length > 0 || state.role === 'leader',
       leadTransferee: 0,
       durable: saved === shown?.saved ? undefined : durableView(saved),
-      log: isLogChanged
-        ? { snapshot: ORIGIN, from: common + 1, entries: this.#entryEncoder.entries(state.entries.slice(common), common + 1) }
-        : undefined,
+      log,
       conf: shown === undefined ? this.#config.initial : undefined,
       votes: votes === shown?.votes ? undefined : votes,
-      progress: shown !== undefined && !isLogChanged && this.#hasSameProgress(shown.state) ? undefined : this.#progress(),
+      progress: shown !== undefined && log === undefined && this.#hasSameProgress(shown.state) ? undefined : this.#progress(),
       pairs: pairs?.pairs,
       pairsReset: pairs?.reset ?? false,
       server: undefined,
     };
+  }
+
+  #logChange(shown: ProgramState | undefined): NodeDelta['log'] {
+    const { entries } = this.#state;
+    const snapshot = snapshotId(this.#state);
+    const common = shown === undefined || snapshot.index < snapshotId(shown).index ? 0 : commonLength(shown.entries, entries);
+    if (shown !== undefined && snapshot.index === snapshotId(shown).index && common === Math.max(shown.entries.length, entries.length))
+      return undefined;
+    const kept = Math.max(common, snapshot.index);
+    return { snapshot, from: kept + 1, entries: this.#entryEncoder.entries(entries.slice(kept), kept + 1) };
   }
 
   #hasSameProgress({ role, nextIndex, matchIndex }: ProgramState): boolean {
@@ -199,13 +261,20 @@ export class ProgramProcess {
     if (nextIndex === undefined || matchIndex === undefined) return [];
     return this.#config.initial.voters.flatMap((id): ProgressView[] => {
       const [next, match] = id === this.#config.id ? [entries.length + 1, entries.length] : [nextIndex[id], matchIndex[id]];
-      if (next === undefined || match === undefined) return [];
-      const unused = { paused: false, pendingSnapshot: 0, recentActive: true, inflight: 0, inflightFull: false, learner: false };
-      return [{ id, state: 'StateReplicate', match, next, ...unused }];
+      return next === undefined || match === undefined ? [] : [progressOf(id, next, match)];
     });
   }
 }
 
-export function durableView({ currentTerm, votedFor, entries }: SavedState): NonNullable<NodeDelta['durable']> {
-  return { term: currentTerm, vote: votedFor ?? 0, commit: 0, last: lastId(entries), snapshot: ORIGIN, unsyncedOps: 0, unsyncedBytes: 0 };
+export function durableView(saved: SavedState): NonNullable<NodeDelta['durable']> {
+  const { currentTerm, votedFor, entries } = saved;
+  return {
+    term: currentTerm,
+    vote: votedFor ?? 0,
+    commit: 0,
+    last: lastId(entries),
+    snapshot: snapshotId(saved),
+    unsyncedOps: 0,
+    unsyncedBytes: 0,
+  };
 }

@@ -62,7 +62,7 @@ export class Timers {
   /** Returns the ticks until the next timer fires; 0 if none is running. */
   wakeIn(): number {
     const next = this.#earliest();
-    return next === undefined ? 0 : next[1].due - this.#now;
+    return next === undefined ? 0 : Math.max(1, next[1].due - this.#now);
   }
 
   /** Returns the ticks since a timer was set, and its length; zeros if it is not running. */

@@ -3,6 +3,7 @@ import { fetchProgram } from '#programs';
 import { loadRunOptions, runScenario } from '#scenario';
 import { BUGS } from '../../bugs.testkit.ts';
 import { edited, native, REFERENCE } from '../../programs.testkit.ts';
+import { SNAPSHOT_BUGS } from '../../snapshot-bugs.testkit.ts';
 import { RULE_SOURCES } from '../referee/rules.ts';
 import { type CheckFailure, type CheckOptions, check, finish } from './check.ts';
 
@@ -27,7 +28,7 @@ test('a program that never calls persist passes the stages before crashes', () =
 });
 
 test('every rule has a planted bug', () => {
-  expect(BUGS.map(([, rule]) => rule)).toEqual(expect.arrayContaining(Object.keys(RULE_SOURCES)));
+  expect([...BUGS, ...SNAPSHOT_BUGS].map(([, rule]) => rule)).toEqual(expect.arrayContaining(Object.keys(RULE_SOURCES)));
 });
 
 test.each(BUGS)('a program that %s fails %s', (_name, rule, ...edits) => {
@@ -58,7 +59,7 @@ describe('the reported run', () => {
   test('is tried first by the next check, and does not fail the fixed program', () => {
     const source = withBug('skips the log check for heartbeats');
     const { retry } = failureOf(source) ?? expect.unreachable();
-    expect(finish(check(native(source), { retry })).stages).toMatchObject([{ stage: 3, passed: false, runs: 1 }]);
+    expect(finish(check(native(source), { retry, departures: 'stop' })).stages).toMatchObject([{ stage: 3, passed: false, runs: 1 }]);
     expect(failureOf(REFERENCE, { retry, runs: 1 })).toBeUndefined();
   });
 });

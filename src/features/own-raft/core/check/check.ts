@@ -1,8 +1,8 @@
 /** Checks a program: runs the stages in order, and shrinks what it finds. It is a generator, so that callers can show progress. */
-import type { Program, Verdict } from '#node';
+import type { HandlerCall, Program, Verdict } from '#node';
 import type { Scenario } from '#scenario';
 import { type ClusterSetup, DEFAULT_SETUP } from '#sim';
-import { HARMLESS_RULES, type RuleId } from '../referee/rules.ts';
+import { RULE_IDS, type RuleId } from '../referee/rules.ts';
 import { type Probe, probe } from './probe.ts';
 import { type Attempt, attemptOf, causeOf, replay, shrink } from './shrink.ts';
 import { DEFAULT_RUNS, STAGES, type Stage, type StageRun, stageRun } from './stages.ts';
@@ -11,7 +11,7 @@ import { type Finding, finding, isUnsafe, type Subject, type Trial } from './tri
 export const OWN_CLUSTER: ClusterSetup = { ...DEFAULT_SETUP, voters: 3, algorithm: 'own' };
 
 export interface CheckOptions {
-  /** Default: all. */
+  /** Default: the five stages without snapshots. */
   readonly stages?: readonly Stage[] | undefined;
   /** The number of runs of each stage. Default: `DEFAULT_RUNS`. */
   readonly runs?: number | undefined;
@@ -24,7 +24,7 @@ export interface CheckOptions {
   readonly cluster?: ClusterSetup | undefined;
   /** False: the first failing run is reported as it is. */
   readonly shrinks?: boolean | undefined;
-  /** A harmless departure from Figure 2 fails its stage and the check goes on (default), is only a warning, or ends the check. */
+  /** A departure from Figure 2 fails its stage and the check goes on (default), is only a warning, or ends the check. */
   readonly departures?: 'fail' | 'warn' | 'stop' | undefined;
   /** True: the later stages run even after one that is not safe and live. */
   readonly allStages?: boolean | undefined;
@@ -41,7 +41,7 @@ export interface StageResult {
   /** The runs up to and including the first that failed the stage, and their events. */
   readonly runs: number;
   readonly events: number;
-  /** True if the stage found nothing but harmless departures. */
+  /** True if the stage found nothing but departures. */
   readonly isSafeAndLive: boolean;
   readonly departures: readonly RuleId[];
 }
@@ -57,14 +57,16 @@ export interface CheckReport {
   readonly stages: readonly StageResult[];
   /** The first finding that fails the check. Without the referee, a violation takes the place of an earlier stall. */
   readonly failure: CheckFailure | undefined;
-  /** The findings that are not harmless departures, in order. */
+  /** The findings that are not departures, in order. */
   readonly faults: readonly CheckFailure[];
-  /** The first harmless departure from each rule. */
+  /** The first departure from each rule. */
   readonly departures: readonly CheckFailure[];
   /** The rules that the referee cannot apply to this program. */
   readonly unchecked: readonly RuleId[];
   /** Without the referee: the runs that went on to seek a violation after a stall or an exception. */
   readonly safetyRuns: number;
+  /** The requests per second of three idle nodes, if the check began with stage 1 or 2 and got that far. */
+  readonly idleRate: number | undefined;
 }
 
 export interface CheckProgress {
@@ -75,6 +77,8 @@ export interface CheckProgress {
   readonly of: number;
   /** Once a run has failed: the length of the shortest failing run so far. */
   readonly steps?: number;
+  /** While a run that breaks a rule is shortened: the call at fault, as it was first found. */
+  readonly found?: { readonly verdict: Verdict; readonly call: HandlerCall };
 }
 
 /** A run without a failure. */
@@ -98,7 +102,7 @@ export function runsOf({ runs }: CheckOptions, stage: Stage): number {
 /** Probes the program, and returns it as the subject of every run. */
 export function subjectOf(program: Program, options: CheckOptions): Subject & Pick<Probe, 'trial' | 'unchecked'> {
   const { stages = STAGES, seed = 1, hasReferee = true, cluster = OWN_CLUSTER, departures } = options;
-  return { ...probe(program, cluster, stages[0] ?? 1, seed), program, hasReferee, tolerated: departures === 'stop' ? [] : HARMLESS_RULES };
+  return { ...probe(program, cluster, stages[0] ?? 1, seed), program, hasReferee, stopsAt: departures === 'stop' ? RULE_IDS : [] };
 }
 
 export function check(program: Program, options: CheckOptions = {}, ahead?: RunsAhead): Generator<CheckProgress, CheckReport> {
@@ -114,6 +118,7 @@ class Checker {
   readonly #departures = new Map<RuleId, CheckFailure>();
   #failure: CheckFailure | undefined;
   #safetyRuns = 0;
+  #idleRate: number | undefined;
 
   constructor(program: Program, options: CheckOptions, ahead: RunsAhead | undefined) {
     this.#options = options;
@@ -133,7 +138,7 @@ class Checker {
       const fault = yield* this.#runStage(stage);
       if (fault === undefined || allStages) continue;
       if (!hasReferee && !isUnsafe(fault.failure as Finding) && !fault.isBroken)
-        yield* this.#seekViolation(wanted.filter((each) => each >= stage));
+        yield* this.#seekViolation(wanted.slice(wanted.indexOf(stage)));
       break;
     }
     const departures = [...this.#departures.values()];
@@ -144,6 +149,7 @@ class Checker {
       departures,
       unchecked: hasReferee ? unchecked : [],
       safetyRuns: this.#safetyRuns,
+      idleRate: this.#idleRate,
     };
   }
 
@@ -171,6 +177,7 @@ class Checker {
         const run = stageRun(this.#subject, stage, seed, number);
         clean = { events: run.trial.head.number, departures: run.trial.departures };
         if (run.trial.failure === undefined && this.#stages.length === 0 && number === 0) checkDeterminism(this.#subject, run.trial);
+        if (this.#stages.length === 0 && number === 0) this.#idleRate = run.trial.idleRate;
         if (run.trial.failure !== undefined) this.#ahead?.skip(stage);
         for (const rule of run.trial.isBroken ? [] : clean.departures) yield* this.#noteDeparture(rule, progress);
         if (run.trial.failure !== undefined) fault = this.#addFault(yield* this.#explain(this.#subject, run, progress));
@@ -183,7 +190,7 @@ class Checker {
       stage,
       ...tally,
       isSafeAndLive: fault === undefined,
-      departures: HARMLESS_RULES.filter((rule) => departed.has(rule)),
+      departures: RULE_IDS.filter((rule) => departed.has(rule)),
     });
     return fault;
   }
@@ -191,7 +198,7 @@ class Checker {
   /** Repeats a run up to its departure from a rule, if that rule is broken for the first time. */
   *#noteDeparture(rule: RuleId, progress: CheckProgress): Generator<CheckProgress> {
     if (this.#departures.has(rule)) return;
-    const subject = { ...this.#subject, tolerated: HARMLESS_RULES.filter((each) => each !== rule) };
+    const subject = { ...this.#subject, stopsAt: [rule] };
     const run = stageRun(subject, progress.stage, this.#options.seed ?? 1, progress.runs - 1);
     // Only a program that is not deterministic can get through the same run now.
     if (run.trial.failure === undefined) run.trial.fail(finding('not-deterministic', run.trial.head.number));
@@ -232,9 +239,13 @@ class Checker {
     const cause = causeOf(trial);
     checkDeterminism(subject, trial);
     if (this.#options.shrinks === false || causeOf(trial) !== cause) return trial;
+    const verdict = { stage: trial.stage, ...(trial.failure as Finding) };
+    const call = RULE_IDS.some((rule) => rule === verdict.rule) ? trial.frames[verdict.frame]?.handled?.at(-1) : undefined;
+    const shown = { ...progress, ...(call && { found: { verdict, call } }) };
+    yield { ...shown, steps: trial.end };
     const shrinking = shrink(subject, run);
     let step = shrinking.next();
-    for (; !step.done; step = shrinking.next()) yield { ...progress, steps: step.value };
+    for (; !step.done; step = shrinking.next()) yield { ...shown, steps: step.value };
     return step.value;
   }
 }

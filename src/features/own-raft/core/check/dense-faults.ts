@@ -11,13 +11,13 @@ export function addDenseFaults(trial: Trial, random: Random, limit: number): voi
     const { head } = trial;
     const isIdle = head.flights.every(({ status }) => status !== 'flying');
     const acts = head.number >= head.nodes.length && (isIdle ? random.below(4) > 0 : random.below(eventsPerFault) === 0);
-    if (acts) trial.act(...denseCommands(head, random, trial.stage >= FIRST_STAGE_WITH_CRASHES));
+    if (acts) trial.act(...denseCommands(head, random, trial.stage >= FIRST_STAGE_WITH_CRASHES, trial.run.cluster.snapshots === true));
     else if (!trial.step()) break;
   }
 }
 
 /** Draws commands that are likely to change something in this frame. */
-function denseCommands(frame: Frame, random: Random, mayCrash: boolean): readonly Command[] {
+function denseCommands(frame: Frame, random: Random, mayCrash: boolean, hasSnapshots: boolean): readonly Command[] {
   const ids = frame.nodes.map(({ id }) => id);
   const leaders = frame.nodes.filter(({ state }) => state === 'StateLeader');
   const others = frame.nodes.filter(({ state, health }) => state !== 'StateLeader' && health === 'up');
@@ -39,6 +39,9 @@ function denseCommands(frame: Frame, random: Random, mayCrash: boolean): readonl
       ),
     ];
     choices.push([{ type: 'partition', groups: [minority, ids.filter((id) => !minority.includes(id))] }]);
+  }
+  for (const { id, applied, log } of hasSnapshots ? frame.nodes : []) {
+    if (applied > log.snapshot.index) choices.push([{ type: 'snapshot', node: id }]);
   }
   const held = frame.flights.filter(({ status }) => status === 'held');
   if (held.length > 0) choices.push([{ type: 'deliver', message: pick(random, held).id }]);

@@ -4,7 +4,7 @@
  */
 import { pick } from '#proof';
 import type { NodeId, Random } from '#raft';
-import { type ClusterSetup, type Command, lastIndexOf, type NodeView } from '#sim';
+import { type ClusterSetup, type Command, lastIdOf, lastIndexOf, type NodeView } from '#sim';
 import { FIRST_STAGE_WITH_CRASHES, sized, type Trial } from './trial.ts';
 
 /** A program that polls needs many events for each election, so a script ends at this frame. */
@@ -12,9 +12,9 @@ const MOST_EVENTS = 30_000;
 /** Triggered elections before the script waits for a timeout instead. */
 const CAMPAIGNS = 10;
 /** Microseconds for a request and its reply over a healthy link. */
-const ROUND_TRIP = 30_000;
+export const ROUND_TRIP = 30_000;
 
-class Script {
+export class Script {
   readonly trial: Trial;
   readonly random: Random;
   /** The nodes in random order. */
@@ -102,8 +102,8 @@ class Script {
 }
 
 function compareLogs({ log: a }: NodeView, { log: b }: NodeView): number {
-  const [last, other] = [lastIndexOf(a), lastIndexOf(b)];
-  return (a.buffer[last - 1]?.term ?? 0) - (b.buffer[other - 1]?.term ?? 0) || last - other;
+  const [last, other] = [lastIdOf(a), lastIdOf(b)];
+  return last.term - other.term || last.index - other.index;
 }
 
 /** A leader's entries reach one follower and are overwritten. It is elected again, and may get that follower's old reply only then. */

@@ -10,7 +10,6 @@ import { Random } from '#raft';
 import type { ClusterSetup } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
 import { fitsFamilies, playFamily, playLateRequest } from './families.ts';
-import { STALLS } from './progress.ts';
 import { recover, type StageRun } from './stages.ts';
 import { type Subject, Trial } from './trial.ts';
 
@@ -23,6 +22,8 @@ const LONGEST_NEW_RUN = 120;
 const SHORTEST_FAMILY_RUN = 60;
 /** The patience, in election timeouts, with which a shorter run without progress is sought. It is then confirmed with the full one. */
 const SHORT_PATIENCE = 8;
+/** Only the scripts of the first two stages find these, so no other run can be shorter. */
+const OF_STEADY_PERIODS: readonly string[] = ['unsteady', 'unsteady-under-load', 'request-rate'];
 
 export interface Attempt {
   readonly cluster: ClusterSetup;
@@ -50,9 +51,12 @@ export function replay(subject: Subject, stage: number, attempt: Attempt, limit:
 }
 
 /** Yields the length of the best run after each attempt, so that the caller can report progress. */
-export function* shrink(subject: Subject, failed: StageRun): Generator<number, Trial> {
-  const rule = failed.trial.failure?.rule;
-  if (STALLS.some((stall) => stall === rule)) return yield* shrinkStall(subject, failed);
+export function* shrink(original: Subject, failed: StageRun): Generator<number, Trial> {
+  const { failure, run } = failed.trial;
+  const { snapshots, snapshotEvery } = run.cluster;
+  const subject = snapshots ? { ...original, cluster: { ...original.cluster, snapshots, snapshotEvery } } : original;
+  if (OF_STEADY_PERIODS.includes(failure?.rule ?? '')) return failed.trial;
+  if (failure?.wait !== undefined) return yield* shrinkStall(subject, failed);
   const search = new Search(subject, failed.trial);
   // A new run usually wins by far, so the first hit is not worth minimizing before some have been tried.
   while (search.hasBudget(0.25)) yield search.tryNewRun();
@@ -152,7 +156,7 @@ export function causeOf({ failure, head }: Trial): string {
   if (failure?.rule === 'violation') return failure.field;
   return failure?.rule === 'program-failed'
     ? JSON.stringify(head.handled?.at(-1)?.problem)
-    : `${failure?.rule ?? ''}${failure?.isHarmless ? ' harmless' : ''}`;
+    : `${failure?.rule ?? ''}${failure?.isBreach ? ' breach' : ''}`;
 }
 
 /** Seeks fewer faults after which the healed cluster still makes no progress. */

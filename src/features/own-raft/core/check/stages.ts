@@ -1,17 +1,24 @@
-/** The five stages. A run is a function of its stage and its seed. */
+/** The five stages, and the optional one for snapshots. A run is a function of its stage and its seed. */
 
 import { Driver, Oddities, pick, STRATEGIES, type Swarm, type Timed, type Trouble } from '#proof';
 import { type NodeId, Random } from '#raft';
 import type { Command, Frame } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
 import { fitsFamilies, playFamily } from './families.ts';
-import { awaitLeader, awaitWrites, heal, holdSteady, PATIENCE } from './progress.ts';
+import { awaitLeader, awaitWrites, heal, PATIENCE } from './progress.ts';
+import { playSnapshotFamily, SNAPSHOT_FAMILY_CLUSTER } from './snapshot-families.ts';
+import { holdSteady, holdUnderLoad } from './steady.ts';
 import { FIRST_STAGE_WITH_CRASHES, type Subject, sized, Trial } from './trial.ts';
 
 export const STAGES = [1, 2, 3, 4, 5] as const;
-export type Stage = (typeof STAGES)[number];
+export const SNAPSHOT_STAGE = 6;
+export const ALL_STAGES = [...STAGES, SNAPSHOT_STAGE] as const;
+export type Stage = (typeof ALL_STAGES)[number];
 
-export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = { 1: 10, 2: 10, 3: 40, 4: 40, 5: 200 };
+export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = { 1: 10, 2: 10, 3: 40, 4: 40, 5: 200, 6: 60 };
+
+/** For the first runs of stage 2: the writes in each election timeout. */
+const LOADS: readonly number[] = [15, 8, 40];
 
 const NETWORK_FAULTS: readonly Trouble[] = ['pause', 'partition', 'one-way', 'links', 'museum', 'campaign'];
 
@@ -35,8 +42,7 @@ export function stageRun(subject: Subject, stage: Stage, seed: number, number: n
   const runSeed = seedOfRun(seed, stage, number);
   const voters = number % 2 === 0 ? 3 : 5;
   if (stage > 2) {
-    const isFamily = number % 6 === 5 && fitsFamilies(subject.cluster);
-    const trial = (isFamily ? familyRun : number % 3 === 0 ? denseRun : swarmRun)(subject, stage, runSeed, number);
+    const trial = (stage === SNAPSHOT_STAGE ? snapshotRun : runWithFaults)(subject, stage, runSeed, number);
     const faults = [...trial.run.timed];
     recover(trial, trial.isSafetyOnly ? SAFETY_PATIENCE : PATIENCE);
     return { trial, faults };
@@ -47,7 +53,27 @@ export function stageRun(subject: Subject, stage: Stage, seed: number, number: n
     heal(trial);
   }
   (stage === 1 ? elect : replicate)(trial, idsOf(trial));
+  const load = stage === 2 ? LOADS[number] : undefined;
+  if (load !== undefined && number === 0) holdSteady(trial);
+  if (load !== undefined) holdUnderLoad(trial, load);
   return { trial };
+}
+
+function runWithFaults(subject: Subject, stage: Stage, seed: number, number: number): Trial {
+  const isFamily = number % 6 === 5 && fitsFamilies(subject.cluster);
+  return (isFamily ? familyRun : number % 3 === 0 ? denseRun : swarmRun)(subject, stage, seed, number);
+}
+
+/** Every other run is of a family. The others have the faults of stage 5, and a snapshot every 1 to 10 entries. */
+function snapshotRun(subject: Subject, stage: Stage, seed: number, number: number): Trial {
+  const random = new Random(seed, 2);
+  if (number % 2 === 1 || sized(subject.cluster, 3).voters !== 3) {
+    const cluster = { ...subject.cluster, snapshots: true, snapshotEvery: pick(random, [1, 1, 2, 2, 3, 4, 6, 10]) } as const;
+    return runWithFaults({ ...subject, cluster }, stage, seed, number >> 1);
+  }
+  const trial = new Trial(subject, stage, { ...subject.cluster, ...SNAPSHOT_FAMILY_CLUSTER }, seed);
+  playSnapshotFamily(trial, random, number >> 1);
+  return trial;
 }
 
 function idsOf(trial: Trial): readonly NodeId[] {
@@ -102,7 +128,7 @@ function swarmRun(subject: Subject, stage: Stage, seed: number, number: number):
   const swarm = drawSwarm(subject, stage, random, number);
   const trial = new Trial(subject, stage, swarm.cluster, seed);
   const driver = new Driver(swarm, random, new Oddities(swarm, random));
-  const events = stage === 5 ? 200 + random.below(1_000) : 200 + random.below(400);
+  const events = stage >= 5 ? 200 + random.below(1_000) : 200 + random.below(400);
   // Ticks that send nothing do not count, so that a program which polls a timer meets as many faults as any other.
   const hasTime = ({ number: frame, time }: Frame): boolean =>
     frame < 5 * events || (frame < POLLED_RUN.events && time < POLLED_RUN.timeouts * trial.timeout);
@@ -136,7 +162,7 @@ function drawSwarm({ cluster }: Subject, stage: Stage, random: Random, number: n
   const seldom = (values: readonly number[]) => (random.below(3) === 0 ? pick(random, values) : 0);
   const strategy = STRATEGIES[number % STRATEGIES.length] ?? 'swarm';
   const isTimed = strategy === 'moments' || strategy === 'museum';
-  const crashes = stage === FIRST_STAGE_WITH_CRASHES || (stage === 5 && random.below(2) === 0);
+  const crashes = stage === FIRST_STAGE_WITH_CRASHES || (stage >= 5 && random.below(2) === 0);
   const troubles: Trouble[] = [...NETWORK_FAULTS.filter(() => random.below(2) === 0), ...(crashes ? (['crash', 'crash'] as const) : [])];
   const network = {
     latency: pick(random, [1_000, 8_000, 30_000]),
@@ -146,12 +172,12 @@ function drawSwarm({ cluster }: Subject, stage: Stage, random: Random, number: n
     duplicate: seldom([20, 200]),
   };
   const clients = { clientRetries: pick(random, [0, 0, 3]), callTimeout: pick(random, [100_000, 1_000_000]) };
-  const voters = pick(random, stage === 5 ? [1, 2, 3, 3, 3, 3, 4, 5, 5, 5] : [3, 3, 5]);
+  const voters = pick(random, stage >= 5 ? [1, 2, 3, 3, 3, 3, 4, 5, 5, 5] : [3, 3, 5]);
   return {
-    cluster: { ...sized(cluster, voters), ...(isTimed && random.below(4) > 0 ? {} : network), ...(stage === 5 && clients) },
+    cluster: { ...sized(cluster, voters), ...(isTimed && random.below(4) > 0 ? {} : network), ...(stage >= 5 && clients) },
     strategy,
     troubles: troubles.length > 0 ? troubles : ['partition'],
-    oddities: stage === 5 && random.below(4) === 0 ? ['clocks'] : [],
+    oddities: stage >= 5 && random.below(4) === 0 ? ['clocks'] : [],
     calm: pick(random, isTimed ? [25, 50, 100] : [6, 12, 25, 50]),
     pace: pick(random, [6, 15, 40]),
     disks: 0,

@@ -1,11 +1,14 @@
-/** One run of a program under observation. It ends at the first failure: of the program itself, of a rule, or of a safety property. */
-import type { Program, Verdict } from '#node';
+/** One run of a program under observation. It ends at the first failure: of the program itself, of a rule that protects safety, or of a safety property. */
+import type { CompletedCall, Program, Verdict } from '#node';
 import { checkLinearizable, DrivenRun, History } from '#proof';
+import type { NodeId, Term } from '#raft';
 import { recordRun, type Scenario } from '#scenario';
 import type { ClusterSetup, Command, Frame } from '#sim';
-import { Referee } from '../referee/referee.ts';
+import { isLeaderRequest } from '../adapter/observer.ts';
+import { Referee, type Ruling } from '../referee/referee.ts';
 import type { RuleId } from '../referee/rules.ts';
 import { Timing, type TimingProfile } from '../referee/timing.ts';
+import { likelyCause } from './cause.ts';
 
 /** The first stage with crashes. Before it, a program need not call `persist`. */
 export const FIRST_STAGE_WITH_CRASHES = 4;
@@ -15,6 +18,9 @@ const BUSY_LIMIT = 60_000;
 
 /** The most events of a run in which only safety matters, so that endless messages cannot hold up the search. */
 const SAFETY_RUN_LIMIT = 4_000;
+
+/** A node's log must shrink at least once in this many calls of `onSnapshot`. */
+const MOST_IGNORED_SNAPSHOTS = 5;
 
 /** After these problems a program may be unable to answer again, or each attempt would take seconds. */
 const FATAL = ['time', 'memory', 'exited', 'not-json', 'extra-line', 'output-size'];
@@ -35,8 +41,8 @@ export interface Subject {
   readonly hasReferee: boolean;
   /** What a first run has shown of the program's timers. */
   readonly timing?: TimingProfile | undefined;
-  /** The rules from which a harmless departure does not end a run. */
-  readonly tolerated?: readonly RuleId[] | undefined;
+  /** The rules from which a departure ends a run. Other departures are only recorded. */
+  readonly stopsAt?: readonly RuleId[] | undefined;
   /** True: a stall is no failure, and an exception only stops its node. */
   readonly isSafetyOnly?: boolean | undefined;
 }
@@ -46,7 +52,7 @@ export function sized(cluster: ClusterSetup, voters: number): ClusterSetup {
   return { ...cluster, voters: cluster.given?.length ?? voters };
 }
 
-export type Finding = Omit<Verdict, 'stage'> & { readonly isHarmless?: true };
+export type Finding = Omit<Verdict, 'stage'>;
 
 /** Returns a finding without values. */
 export function finding(rule: string, frame: number, node = 0): Finding {
@@ -66,10 +72,18 @@ export class Trial {
   timedEvents = 0;
   readonly timing: Timing;
   readonly isSafetyOnly: boolean;
+  /** The requests per second of the idle cluster, if the run has measured them. */
+  idleRate: number | undefined;
+  /** By node: the latest term in which its process has had a request from the leader. */
+  readonly heardIn = new Map<NodeId, Term>();
   readonly #referee: Referee | undefined;
+  readonly #stopsAt: readonly RuleId[];
+  /** The first departure from each rule. */
+  readonly #departures = new Map<RuleId, Ruling>();
+  readonly #ignoredSnapshots = new Map<NodeId, number>();
 
   constructor(
-    { program, hasReferee, timing, tolerated, isSafetyOnly = false }: Subject,
+    { program, hasReferee, timing, stopsAt = [], isSafetyOnly = false }: Subject,
     stage: number,
     cluster: ClusterSetup,
     seed: number,
@@ -78,7 +92,8 @@ export class Trial {
     this.timing = new Timing(timing);
     this.isSafetyOnly = isSafetyOnly;
     this.limit = isSafetyOnly ? SAFETY_RUN_LIMIT : Number.POSITIVE_INFINITY;
-    this.#referee = hasReferee ? new Referee(stage >= FIRST_STAGE_WITH_CRASHES, this.timing, tolerated) : undefined;
+    this.#referee = hasReferee ? new Referee(stage >= FIRST_STAGE_WITH_CRASHES, this.timing) : undefined;
+    this.#stopsAt = stopsAt;
     this.run = new DrivenRun(sized(cluster, cluster.voters), seed, (frame) => this.#watch(frame), { program });
   }
 
@@ -91,9 +106,9 @@ export class Trial {
     return 1_000 * this.timing.timeout;
   }
 
-  /** The tolerated rules that the program has broken. */
+  /** The rules from which the program has departed, in order. */
   get departures(): readonly RuleId[] {
-    return [...(this.#referee?.departures ?? [])];
+    return [...this.#departures.keys()];
   }
 
   get isOver(): boolean {
@@ -120,10 +135,18 @@ export class Trial {
     for (const command of commands) if (!this.isOver) this.run.act(command);
   }
 
-  /** Keeps the first failure. */
-  fail(failure: Finding, end: number = this.head.number): void {
+  /** Records a departure. Without the referee there are none. */
+  depart(ruling: Ruling, end: number = this.head.number): void {
+    if (this.#referee === undefined || this.failure !== undefined) return;
+    if (this.#stopsAt.includes(ruling.rule)) [this.failure, this.end] = [ruling, end];
+    else if (!this.#departures.has(ruling.rule)) this.#departures.set(ruling.rule, ruling);
+  }
+
+  /** Keeps the first failure, with its likely cause among `suspects`. */
+  fail(failure: Finding, end: number = this.head.number, suspects: readonly Ruling[] = [...this.#departures.values()]): void {
     if (this.failure !== undefined || (this.isSafetyOnly && !isUnsafe(failure) && !this.isBroken)) return;
-    this.failure = failure;
+    const cause = likelyCause(failure.rule === 'violation' ? failure.field : failure.rule, suspects);
+    this.failure = cause === undefined ? failure : { ...failure, cause: { rule: cause.rule, node: cause.node } };
     this.end = end;
   }
 
@@ -139,8 +162,7 @@ export class Trial {
 
   /** Returns the failed run as a scenario that plays without the program. */
   recorded(): Scenario {
-    const { isHarmless: _, ...found } = this.failure as Finding;
-    const verdict = { stage: this.stage, ...found };
+    const verdict = { stage: this.stage, ...(this.failure as Finding) };
     return recordRun(this.run.scenario('own-raft'), this.frames.slice(0, this.end + 1), { verdict });
   }
 
@@ -148,17 +170,41 @@ export class Trial {
     this.frames.push(frame);
     if (this.failure !== undefined || frame.event.type === 'origin') return;
     const { number } = frame;
-    const ruling = this.#referee?.judge(frame);
-    if (ruling !== undefined) return this.fail(ruling, number);
+    this.#judge(frame);
+    if (this.failure !== undefined) return;
     for (const call of frame.handled ?? []) {
       if (call.problem !== undefined) this.fail(finding('program-failed', number, frame.event.node), number);
-      else {
-        if (this.#referee === undefined) this.timing.note(call);
-        if (call.input.type === 'timer') this.timedEvents += 1 + 2 * call.effects.filter((effect) => 'args' in effect).length;
-      }
+      else this.#noteCall(call, frame.event.node, number);
     }
     const [violation] = frame.violations;
     if (violation !== undefined) this.fail({ ...finding('violation', number, frame.event.node), field: violation.property }, number);
     else if (number - this.timedEvents >= BUSY_LIMIT) this.fail(finding('too-busy', 300), 300);
+  }
+
+  #judge(frame: Frame): void {
+    const rulings = this.#referee?.judge(frame) ?? [];
+    const breach = rulings.find(({ isBreach }) => isBreach);
+    // If the call itself departs from the broken rule, the departures after that one are consequences.
+    const own = rulings.findIndex((ruling) => ruling.rule === breach?.rule);
+    for (const ruling of breach === undefined ? rulings : rulings.slice(0, own)) this.depart(ruling, frame.number);
+    if (breach === undefined) return;
+    // Such a call needs no other cause, unless its node has started in a wrong state.
+    const isSuspect = ({ rule, frame: at }: Ruling): boolean =>
+      rulings[own] === breach || at === frame.number || (rule === 'snapshot-restart' && rule !== breach.rule);
+    this.fail(breach, frame.number, [...this.#departures.values()].filter(isSuspect));
+  }
+
+  #noteCall(call: CompletedCall, node: NodeId, frame: number): void {
+    const { input, before, after, effects } = call;
+    if (this.#referee === undefined) this.timing.note(call);
+    if (input.type === 'timer') this.timedEvents += 1 + 2 * effects.filter((effect) => 'args' in effect).length;
+    if (input.type === 'start') this.heardIn.delete(node);
+    if (isLeaderRequest(input) && input.args.term === after.currentTerm) this.heardIn.set(node, after.currentTerm);
+    if (input.type === 'start' || after.snapshot?.index !== before.snapshot?.index) this.#ignoredSnapshots.delete(node);
+    else if (input.type === 'snapshot' && this.#referee !== undefined) {
+      const ignored = (this.#ignoredSnapshots.get(node) ?? 0) + 1;
+      this.#ignoredSnapshots.set(node, ignored);
+      if (ignored >= MOST_IGNORED_SNAPSHOTS) this.fail(finding('not-compacted', frame, node), frame);
+    }
   }
 }

@@ -110,15 +110,17 @@ describe('a harmless departure', () => {
   });
 
   // Each of these breaks, in a harmful way, a rule that also has a harmless one.
-  test.each([
-    'keeps matchIndex from its last term',
-    'never truncates',
-    'commits up to its own last entry',
-    'applies only the last committed entry',
-    'always truncates',
-  ])('does not hide that a program %s', (name) => {
-    const { faults } = reportOf(withBugs(LATE, name), { departures: 'warn' });
-    expect(rulesOf(faults)).toEqual([BUGS.find(([each]) => each === name)?.[1]]);
+  test.each(['keeps matchIndex from its last term', 'applies only the last committed entry', 'always truncates'])(
+    'does not hide that a program %s',
+    (name) => {
+      const { faults } = reportOf(withBugs(LATE, name), { departures: 'warn' });
+      expect(rulesOf(faults)).toEqual([BUGS.find(([each]) => each === name)?.[1]]);
+    },
+  );
+
+  test('does not hide the departure that leads to a violation', () => {
+    const { failure } = reportOf(withBugs(LATE, 'never truncates'), { departures: 'warn', stages: [3] });
+    expect(failure?.verdict).toMatchObject({ rule: 'violation', cause: { rule: 'store-entries' } });
   });
 
   test('does not excuse a leader that takes an answer from commitIndex for its whole request', () => {

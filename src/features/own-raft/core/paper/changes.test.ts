@@ -1,11 +1,11 @@
-/** The built-in program under the checker, and the ten changed rules. `FLOTILLA_OWN_RUNS=500` gives the full evidence. */
+/** The built-in program under the checker, and the changed rules. `FLOTILLA_OWN_RUNS=500` gives the full evidence. */
 import { expect, test } from 'vitest';
 import { parseLogs, RULE_CHANGES } from '#scenario';
 import { edited, native } from '../../programs.testkit.ts';
 import { type CheckOptions, check, finish } from '../check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER } from './changes.ts';
 import { PAPER_PROGRAM } from './program.ts';
-import { PAPER_SOURCE } from './source.ts';
+import { PAPER_SOURCE, SNAPSHOT_SOURCE } from './source.ts';
 
 /** Runs of each of the five stages. */
 const RUNS = Number(process.env.FLOTILLA_OWN_RUNS ?? 30) / 5;
@@ -27,7 +27,7 @@ test('its source is a valid program of its own, short enough to read', () => {
 });
 
 test.each(RULE_CHANGES)('$id applies to the source', (change) => {
-  expect(changedSource(change)).toBe(edited(PAPER_SOURCE, ...change.edits));
+  expect(changedSource(change)).toBe(edited(change.snapshots ? SNAPSHOT_SOURCE : PAPER_SOURCE, ...change.edits));
 });
 
 test.each([
@@ -36,23 +36,30 @@ test.each([
   ['check-index-only', 'violation', 'log-matching'],
   ['vote-in-memory', 'violation', 'election-safety'],
   ['always-truncate', 'violation', 'leader-completeness'],
+  ['snapshot-discards-log', 'violation', 'leader-completeness'],
   ['unanimous-election', 'no-leader', ''],
   ['ignore-heartbeats', 'unsteady', ''],
 ])('%s is shown by a short first run: %s %s', (id, rule, field) => {
   const change = RULE_CHANGES.find((each) => each.id === id);
-  const { stages, failure } = finish(check(native(changedSource(change)), { ...changeCheckOptions(id), runs: RUNS }));
+  const { stages, failure } = finish(
+    check(native(changedSource(change)), { ...changeCheckOptions(id, undefined, change.snapshots), runs: RUNS }),
+  );
   expect(change.outcome).toBe(rule === 'violation' ? 'unsafe' : 'stalls');
   expect([stages.map(({ runs }) => runs), failure?.verdict]).toMatchObject([[1], { rule, field }]);
   expect(failure?.verdict.frame).toBeLessThan(160);
   // The unchanged program survives the same run.
-  expect(finish(check(PAPER_PROGRAM, { ...changeCheckOptions(id), stages: [1], runs: 1 })).failure).toBeUndefined();
+  expect(
+    finish(check(PAPER_PROGRAM, { ...changeCheckOptions(id, undefined, change.snapshots), stages: [1], runs: 1 })).failure,
+  ).toBeUndefined();
 });
 
 test.each(RULE_CHANGES.filter(({ outcome }) => outcome === 'harmless'))(
   '$id survives',
   (change) => {
-    const { stages, failure } = finish(check(native(changedSource(change)), { ...changeCheckOptions(change.id), runs: RUNS }));
-    expect([failure?.verdict, stages.length]).toEqual([undefined, 5]);
+    const { stages, failure } = finish(
+      check(native(changedSource(change)), { ...changeCheckOptions(change.id, undefined, change.snapshots), runs: RUNS }),
+    );
+    expect([failure?.verdict, stages.length]).toEqual([undefined, change.snapshots ? 6 : 5]);
   },
   PATIENCE,
 );

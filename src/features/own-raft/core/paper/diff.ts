@@ -1,5 +1,5 @@
 /** The name of a changed rule, and the lines in which its program differs from the paper's. */
-import { PAPER_SOURCE } from './source.ts';
+import { hasSnapshots, PAPER_SOURCE, SNAPSHOT_SOURCE } from './source.ts';
 
 /** The name is the source's last line, so that drafts and links hold it and no line number moves. */
 const NAME_LINE = /\n\/\/ Change: (.*)\s*$/;
@@ -28,7 +28,7 @@ export interface DiffLine {
 export function diffOfChange(source: string): readonly DiffLine[] {
   const linesOf = (whole: string) =>
     whole.split('\n').flatMap((text, at) => (text.trim() === '' ? [] : [{ line: at + 1, text: text.trim() }]));
-  const [old, changed] = [linesOf(PAPER_SOURCE), linesOf(withoutName(source))];
+  const [old, changed] = [linesOf(hasSnapshots(source) ? SNAPSHOT_SOURCE : PAPER_SOURCE), linesOf(withoutName(source))];
   const width = changed.length + 1;
   const lengths = new Uint16Array((old.length + 1) * width);
   const commonFrom = (i: number, j: number): number => lengths[i * width + j] ?? 0;

@@ -86,4 +86,22 @@ export const PINNED_RUNS: Readonly<Record<string, Omit<Retry, 'cluster'> & { rea
     stage: 5,
     steps: 85,
   },
+  'snapshot-discards-log': {
+    cluster: { snapshotEvery: 10, electionTimer: 'election' },
+    seed: 2298704399,
+    timed: [
+      { time: 0, after: 3, command: { type: 'campaign', node: 1 } },
+      { time: 18733, after: 1, command: { type: 'link', from: 2, to: 1, both: false, hold: true } },
+      { time: 18733, after: 1, command: { type: 'request', node: 1, op: { type: 'put', key: 'k1', value: '1' } } },
+      { time: 27066, after: 1, command: { type: 'cut', from: 1, to: 3, both: false } },
+      { time: 27066, after: 1, command: { type: 'request', node: 1, op: { type: 'put', key: 'k2', value: '1' } } },
+      { time: 37436, after: 1, command: { type: 'snapshot', node: 1 } },
+      { time: 76291, after: 1, command: { type: 'deliver', message: 16 }, about: { from: 1, to: 2, type: 'MsgSnap', nth: 0 } },
+      { time: 76291, after: 2, command: { type: 'deliver', message: 14 }, about: { from: 2, to: 1, type: 'MsgAppResp', nth: 0 } },
+      { time: 76291, after: 3, command: { type: 'deliver', message: 15 }, about: { from: 2, to: 1, type: 'MsgAppResp', nth: 0 } },
+      { time: 76291, after: 4, command: { type: 'campaign', node: 3 } },
+    ],
+    stage: 6,
+    steps: 31,
+  },
 };

@@ -1,8 +1,8 @@
 /** Checks for votes, candidates and timers (Figure 2, RequestVote RPC, Followers and Candidates; sections 5.2 and 5.4.1). */
 import type { VoteReply } from '#node';
-import { isUpToDate, lastId } from '../adapter/observer.ts';
+import { isLeaderRequest, isUpToDate, lastId } from '../adapter/observer.ts';
 import { ELECTION_TIMER } from '../adapter/timers.ts';
-import { type Case, type Departure, departure, harmless, isMajority, isRetry, isSticky } from './rules.ts';
+import { type Case, type Departure, departure, isMajority, isRetry, isSticky } from './rules.ts';
 
 /** The parts of the election timeout for which a program may put off its first requests, and becoming leader. */
 const SEND_WITHIN = 1 / 12;
@@ -21,7 +21,7 @@ export function checkVote(call: Case): Departure | undefined {
   }
   // Once a term has a leader, no vote in it matters.
   if (!isFree || !isQualified || record.followedIn === term || isSticky(call)) return undefined;
-  return harmless('grant-vote', 'reply.voteGranted', false, true);
+  return departure('grant-vote', 'reply.voteGranted', false, true);
 }
 
 export function checkVotedFor({ id, input, before, after, result }: Case): Departure | undefined {
@@ -31,7 +31,7 @@ export function checkVotedFor({ id, input, before, after, result }: Case): Depar
     return after.votedFor === id ? undefined : departure('start-election', 'votedFor', after.votedFor, id);
   if (after.votedFor === previous || (input.type === 'requestVote' && (result as VoteReply).voteGranted)) return undefined;
   // Some programs record the leader as their vote, which cannot elect a second one.
-  if (input.type === 'appendEntries' && input.args.term === after.currentTerm && after.votedFor === input.from) return undefined;
+  if (isLeaderRequest(input) && input.args.term === after.currentTerm && after.votedFor === input.from) return undefined;
   if (isNewTerm && after.votedFor === before.votedFor) return departure('vote-reset', 'votedFor', after.votedFor, null);
   return departure(previous === null ? 'record-vote' : 'one-vote', 'votedFor', after.votedFor, previous);
 }
@@ -44,7 +44,7 @@ export function checkRole(call: Case): Departure | undefined {
   if (!startsElection && after.role === 'candidate' && before.role !== 'candidate') {
     return departure('start-election', 'currentTerm', after.currentTerm, before.currentTerm + 1);
   }
-  if (input.type === 'appendEntries' && input.args.term === after.currentTerm && after.role !== 'follower') {
+  if (isLeaderRequest(input) && input.args.term === after.currentTerm && after.role !== 'follower') {
     return departure('accept-leader', 'role', after.role, 'follower');
   }
   const isStanding = startsElection || (before.role === 'candidate' && after.currentTerm === before.currentTerm);
@@ -60,7 +60,7 @@ export function checkRole(call: Case): Departure | undefined {
 /** The rules of Figure 2 trigger independently, so the votes may be counted on a later tick. It runs before the call's own changes count. */
 export function checkWin({ clock, timing, record: { term } }: Case): Departure | undefined {
   if (term.won === undefined || clock - term.won.clock <= WIN_WITHIN * timing.timeout) return undefined;
-  return { ...harmless('wins-election', 'role', 'candidate', 'leader'), frame: term.won.frame };
+  return { ...departure('wins-election', 'role', 'candidate', 'leader'), frame: term.won.frame };
 }
 
 export function checkVoteRequests({ id, after, effects, record }: Case): Departure | undefined {
@@ -82,7 +82,7 @@ export function checkFirstRequests({ before, clock, timing, record: { term } }: 
   if (term.unsent.size === 0 || clock - term.since.clock <= limit) return undefined;
   const [rule, request] =
     before.role === 'leader' ? (['first-heartbeat', 'appendEntries'] as const) : (['request-votes', 'requestVote'] as const);
-  return { ...harmless(rule, `${request}(${[...term.unsent][0]}, …)`, '0×', `≥ 1× / ${limit} ms`), frame: term.since.frame };
+  return { ...departure(rule, `${request}(${[...term.unsent][0]}, …)`, '0×', `≥ 1× / ${limit} ms`), frame: term.since.frame };
 }
 
 /**
@@ -93,7 +93,7 @@ export function checkTimers({ input, before, after, result, effects, timers, isF
   if (timers.length === 0 && after.role !== 'leader') return departure('election-timer', 'timers', '[]', `["${ELECTION_TIMER}"]`);
   if (timers.length === 0 && record.peers.length > 0) return departure('heartbeat-timer', 'timers', '[]', '["heartbeat"]');
   if (input.type === 'timer' && !isForced && after.currentTerm > before.currentTerm && record.unreset.names.has(input.name)) {
-    return { ...harmless('reset-timer', `setTimer(${JSON.stringify(input.name)}, …)`, '0×', '1×'), frame: record.unreset.frame };
+    return { ...departure('reset-timer', `setTimer(${JSON.stringify(input.name)}, …)`, '0×', '1×'), frame: record.unreset.frame };
   }
   // A new term may restart the timer, as it does in etcd.
   const name = timing.isPolled ? undefined : timing.electionTimer;
@@ -101,7 +101,7 @@ export function checkTimers({ input, before, after, result, effects, timers, isF
     return undefined;
   const isRefused =
     (input.type === 'requestVote' && !(result as VoteReply).voteGranted) ||
-    (input.type === 'appendEntries' && input.args.term < before.currentTerm);
+    (isLeaderRequest(input) && input.args.term < before.currentTerm);
   const resets = isRefused && effects.some((effect) => effect.type === 'setTimer' && effect.name === name);
-  return resets ? harmless('keep-timer', `setTimer(${JSON.stringify(name)}, …)`, '1×', '0×') : undefined;
+  return resets ? departure('keep-timer', `setTimer(${JSON.stringify(name)}, …)`, '1×', '0×') : undefined;
 }

@@ -18,7 +18,7 @@ export function judgeRun(known: Judgement | undefined, frameAt: (number: number)
   const end = frameAt(head).number;
   while (judgement.verdict === undefined && judgement.last.number < end) {
     const frame = frameAt(judgement.last.number + 1);
-    const ruling = judgement.referee.judge(frame);
+    const [ruling] = judgement.referee.judge(frame);
     judgement.last = frame;
     if (ruling !== undefined) judgement.verdict = { ...ruling, stage: 0 };
     else if (frame.handled?.at(-1)?.problem !== undefined && frame.event.type !== 'origin') {

@@ -1,7 +1,9 @@
 /** Checks for replication, commitment and applying (Figure 2, AppendEntries RPC and Leaders; sections 5.3 and 5.4.2). */
 import type { AppendArgs, AppendReply, LogEntry, ProgramState } from '#node';
+import { isLeaderRequest } from '../adapter/observer.ts';
 import { commonLength, isSameEntry } from '../adapter/output.ts';
-import { type Case, type Departure, departure, harmless, isAnsweredFromCommit, isMajority, isRetry, type RuleId } from './rules.ts';
+import { snapshotId } from '../adapter/snapshots.ts';
+import { type Case, type Departure, departure, isMajority, isRetry, type RuleId } from './rules.ts';
 import { entryText } from './terms.ts';
 
 /** Returns undefined beyond the end of the log. */
@@ -10,7 +12,7 @@ function termAt(entries: readonly LogEntry[], index: number): number | undefined
 }
 
 /** Reports the first entry in which a log differs from the expected one. */
-function difference(rule: RuleId, found: readonly LogEntry[], expected: readonly LogEntry[]): Departure | undefined {
+export function difference(rule: RuleId, found: readonly LogEntry[], expected: readonly LogEntry[]): Departure | undefined {
   const common = commonLength(found, expected);
   if (common === found.length && common === expected.length) return undefined;
   return departure(rule, `log[${common + 1}]`, entryText(found[common]), entryText(expected[common]));
@@ -23,7 +25,8 @@ export function checkAppend(call: Case): Departure | undefined {
   const matches = termAt(before.entries, prevLogIndex) === prevLogTerm;
   const { success } = result as AppendReply;
   if (success && !matches) return departure('log-check', 'reply.success', true, false);
-  if (!success && matches) return (after.entries === before.entries ? harmless : departure)('accept-entries', 'reply.success', false, true);
+  // A follower cannot compare an entry that its snapshot covers, so it may reject such a request.
+  if (!success && matches && prevLogIndex >= snapshotId(before).index) return departure('accept-entries', 'reply.success', false, true);
   if (!success) {
     // The entry at prevLogIndex conflicts with the leader's, so it may be deleted at once.
     const isConflictDeleted = difference('keep-entries', after.entries, before.entries.slice(0, prevLogIndex - 1)) === undefined;
@@ -32,14 +35,15 @@ export function checkAppend(call: Case): Departure | undefined {
   const firstNew = entries.findIndex(({ term }, position) => termAt(before.entries, prevLogIndex + 1 + position) !== term);
   const kept = firstNew < 0 ? before.entries.length : prevLogIndex + firstNew;
   const expected = firstNew < 0 ? before.entries : [...before.entries.slice(0, kept), ...entries.slice(firstNew)];
-  const found = difference(commonLength(after.entries, expected) < kept ? 'keep-entries' : 'store-entries', after.entries, expected);
-  return found && isAnsweredFromCommit(call) ? harmless('store-entries', found.field, found.found, found.expected) : found;
+  return difference(commonLength(after.entries, expected) < kept ? 'keep-entries' : 'store-entries', after.entries, expected);
 }
 
-/** Checks every change of a log that does not come from the current leader's AppendEntries. */
+/** Checks every change of a log that does not come from a request of the current leader. */
 export function checkOwnLog({ input, before, after, result }: Case): Departure | undefined {
   if (input.type === 'command' && result !== (before.role === 'leader')) return departure('command', 'result', result, !result);
-  if (after.entries === before.entries || (input.type === 'appendEntries' && input.args.term >= before.currentTerm)) return undefined;
+  if (after.entries === before.entries || (isLeaderRequest(input) && input.args.term >= before.currentTerm)) return undefined;
+  if (input.type === 'start') return undefined;
+  if (input.type === 'snapshot') return difference('snapshot-trim', after.entries, before.entries);
   if (after.role !== 'leader') return difference('follower-log', after.entries, before.entries);
   const { length } = before.entries;
   const wrong = after.entries.findIndex(({ term }, position) => position >= length && term !== after.currentTerm);
@@ -73,7 +77,6 @@ function wrongArgument(args: AppendArgs, id: number, { currentTerm, entries, com
 }
 
 export function checkProgress({ before, after, record }: Case): Departure | undefined {
-  let lesser: Departure | undefined;
   for (const peer of record.peers) {
     const [next, match] = [after.nextIndex?.[peer], after.matchIndex?.[peer]];
     if (before.role === 'leader') {
@@ -83,27 +86,28 @@ export function checkProgress({ before, after, record }: Case): Departure | unde
       return departure('progress-reset', `matchIndex[${peer}]`, match, 0);
     } else if (next !== undefined && (next <= before.entries.length || next > after.entries.length + 1)) {
       // The range allows for a no-op entry, which may be counted as sent.
-      lesser ??= harmless('progress-reset', `nextIndex[${peer}]`, next, before.entries.length + 1);
+      return departure('progress-reset', `nextIndex[${peer}]`, next, before.entries.length + 1);
     }
   }
-  return lesser;
+  return undefined;
 }
 
 export function checkCommit(call: Case): Departure | undefined {
-  const { input, before, after, result, record } = call;
+  const { input, before, after, result } = call;
   const [was, is] = [before.commitIndex, after.commitIndex];
+  if (input.type === 'start') return undefined;
+  const covered = Math.max(snapshotId(after).index, input.type === 'installSnapshot' ? input.args.snapshot.index : 0);
+  if (is > was && is === covered) return undefined;
   if (input.type === 'appendEntries' && (result as AppendReply).success && input.args.leaderCommit > was) {
     const target = Math.min(input.args.leaderCommit, input.args.prevLogIndex + input.args.entries.length);
     // Read literally, Figure 2 lowers commitIndex when a late request ends before it. Both readings are accepted.
     return is === target || is === Math.max(was, target)
       ? undefined
-      : (is >= was && is < target ? harmless : departure)('follower-commit', 'commitIndex', is, Math.max(was, target));
+      : departure('follower-commit', 'commitIndex', is, Math.max(was, target));
   }
   if (is < was) return departure('commit-monotonic', 'commitIndex', is, `≥ ${was}`);
   if (is === was) return undefined;
-  return after.role === 'leader'
-    ? checkLeaderCommit(call)
-    : (is <= record.leaderCommit ? harmless : departure)('follower-commit', 'commitIndex', is, was);
+  return after.role === 'leader' ? checkLeaderCommit(call) : departure('follower-commit', 'commitIndex', is, was);
 }
 
 function checkLeaderCommit({ after, saved, record, checksPersistence }: Case): Departure | undefined {
@@ -124,18 +128,12 @@ function checkLeaderCommit({ after, saved, record, checksPersistence }: Case): D
 
 export function checkApply({ after, effects, record }: Case): Departure | undefined {
   let { applied } = record;
-  let lesser: Departure | undefined;
   const committed = Math.max(record.highestCommit, after.commitIndex);
   for (const effect of effects) {
+    if (effect.type === 'restore') applied = effect.snapshot.index;
     if (effect.type !== 'apply') continue;
     applied += 1;
-    if (effect.index !== applied) {
-      const skipsOnlyNoOps =
-        effect.index > applied && after.entries.slice(applied - 1, effect.index - 1).every(({ command }) => command === null);
-      if (!skipsOnlyNoOps) return departure('apply-order', 'apply(index)', effect.index, applied);
-      lesser ??= harmless('apply-order', 'apply(index)', effect.index, applied);
-      applied = effect.index;
-    }
+    if (effect.index !== applied) return departure('apply-order', 'apply(index)', effect.index, applied);
     if (applied > committed) return departure('apply-committed', 'apply(index)', applied, `≤ ${committed}`);
     const command = after.entries[applied - 1]?.command;
     if (effect.command !== command)
@@ -146,5 +144,5 @@ export function checkApply({ after, effects, record }: Case): Departure | undefi
         command?.slice(0, 60) ?? null,
       );
   }
-  return lesser;
+  return undefined;
 }

@@ -1,9 +1,9 @@
 /** The rules that the referee checks, each with its place in the paper. The texts state them; docs/own-raft.md lists what they allow. */
-import type { AppendArgs, AppendReply, CompletedCall, VoteArgs, VoteReply } from '#node';
+import type { AppendArgs, AppendReply, CompletedCall, ProgramState, SnapshotArgs, VoteArgs, VoteReply } from '#node';
 import type { Index, NodeId, Term } from '#raft';
 import type { TimingProfile } from './timing.ts';
 
-/** For each rule: its box of Figure 2, and the section that explains it. */
+/** For each rule: its box of Figure 2 or 13, and the section that explains it. */
 export const RULE_SOURCES = {
   'start-state': ['State', '5.2'],
   restore: ['State', '5.1'],
@@ -49,24 +49,21 @@ export const RULE_SOURCES = {
   'entry-term': ['Leaders', '5.3'],
   'commit-majority': ['Leaders', '5.3'],
   'commit-term': ['Leaders', '5.4.2'],
+  'request-rate': ['Leaders', '5.2'],
+  'snapshot-trim': ['State', '7'],
+  'persist-snapshot': ['State', '7'],
+  'snapshot-restart': ['State', '7'],
+  'snapshot-prefix': ['AppendEntries RPC', '7'],
+  'send-snapshot': ['Leaders', '7'],
+  'snapshot-args': ['InstallSnapshot RPC', '7'],
+  'snapshot-suffix': ['InstallSnapshot RPC', '7'],
+  'snapshot-install': ['InstallSnapshot RPC', '7'],
+  'snapshot-rollback': ['All Servers', '7'],
 } as const;
 
 export type RuleId = keyof typeof RULE_SOURCES;
 
-/** The rules that a program can break without harm to safety: the first seven always, the others in the ways that `harmless` marks. */
-export const HARMLESS_RULES = [
-  'grant-vote',
-  'wins-election',
-  'request-votes',
-  'first-heartbeat',
-  'reset-timer',
-  'keep-timer',
-  'accept-entries',
-  'progress-reset',
-  'store-entries',
-  'follower-commit',
-  'apply-order',
-] as const satisfies readonly RuleId[];
+export const RULE_IDS = Object.keys(RULE_SOURCES) as readonly RuleId[];
 
 /** A departure from a rule. The three texts are in the notation of the program, which is the same in every language. */
 export interface Departure {
@@ -76,16 +73,27 @@ export interface Departure {
   readonly expected: string;
   /** The frame of the call that made the mistake, if it only shows in a later call. */
   readonly frame?: number;
-  readonly isHarmless?: true;
+  /** The node of that call, if it is another one. */
+  readonly node?: NodeId;
 }
 
 export function departure(rule: RuleId, field: string, found: unknown, expected: unknown): Departure {
   return { rule, field, found: String(found), expected: String(expected) };
 }
 
-/** A departure that cannot harm safety. A check returns it only if it has found no other, because the referee may go on after it. */
-export function harmless(rule: (typeof HARMLESS_RULES)[number], field: string, found: unknown, expected: unknown): Departure {
-  return { ...departure(rule, field, found, expected), isHarmless: true };
+/** When a call ran, on its node's clock and in the run. */
+export interface CallTime {
+  readonly clock: number;
+  readonly frame: number;
+}
+
+/** A leader's attempts to repair one follower's log, since that follower last accepted entries. */
+export interface RepairRecord {
+  /** By prevLogIndex: the first rejection, the number of times that a rejected request was sent again, and whether the last was rejected. */
+  readonly rejections: Map<Index, CallTime & { retries: number; isRejected: boolean }>;
+  hasSentSnapshot: boolean;
+  /** The call since which nextIndex lies within the snapshot and nothing was sent. */
+  silentSince?: CallTime | undefined;
 }
 
 /** The referee's record of one node in its current term and role. */
@@ -96,9 +104,10 @@ export interface TermRecord {
   readonly matched: Map<NodeId, Index>;
   /** The peers that have not been sent this term's first request, and the call that began the role. */
   readonly unsent: Set<NodeId>;
-  readonly since: { readonly clock: number; readonly frame: number };
+  readonly since: CallTime;
+  readonly repairs: Map<NodeId, RepairRecord>;
   /** The call after which the node, still a candidate, had the votes of a majority. */
-  won?: { readonly clock: number; readonly frame: number };
+  won?: CallTime;
 }
 
 /** The referee's record of one process. */
@@ -111,10 +120,12 @@ export interface ProcessRecord {
   followedIn: Term;
   /** The node's clock at the latest AppendEntries of a current leader. */
   heardAt: number;
-  /** The highest index that a leader has reported as committed in an accepted request. */
-  leaderCommit: Index;
+  /** The state after its latest call. */
+  state: ProgramState;
+  /** The latest frame in which it rejected AppendEntries that began inside its snapshot. */
+  rejectedInsideIn: number;
   /** The arguments of the requests that it has sent. */
-  readonly sent: (VoteArgs | AppendArgs)[];
+  readonly sent: (VoteArgs | AppendArgs | SnapshotArgs)[];
   /** The timers that were running before the current call. */
   timers: readonly string[];
   /** The timers that have not been set again since the last call that should have delayed an election, with that call's frame. */
@@ -125,6 +136,8 @@ export interface ProcessRecord {
 export interface Case extends CompletedCall {
   readonly id: NodeId;
   readonly record: ProcessRecord;
+  /** The records of all nodes. */
+  readonly records: ReadonlyMap<NodeId, ProcessRecord>;
   readonly timing: TimingProfile;
   /** False in the stages before crashes, where a program need not call `persist`. */
   readonly checksPersistence: boolean;
@@ -143,7 +156,7 @@ export function isSticky({ input, before, result, clock, record, timing }: Case)
 }
 
 /** As in etcd, a request that begins below commitIndex is not stored, and a field of the reply tells the leader how far the log reaches. */
-export function isAnsweredFromCommit({ input, before, after, result }: CompletedCall): boolean {
+function isAnsweredFromCommit({ input, before, after, result }: CompletedCall): boolean {
   if (input.type !== 'appendEntries' || !(result as AppendReply).success) return false;
   return input.args.prevLogIndex < before.commitIndex && after.entries === before.entries && Object.keys(result as AppendReply).length > 2;
 }
@@ -156,7 +169,7 @@ export function acknowledgedIndex(call: CompletedCall, { prevLogIndex, entries }
 }
 
 /** Returns true if the same request was sent before. A retry is always legal, because the network could have duplicated the original. */
-export function isRetry({ args }: { readonly args: VoteArgs | AppendArgs }, { sent }: ProcessRecord): boolean {
+export function isRetry({ args }: { readonly args: VoteArgs | AppendArgs | SnapshotArgs }, { sent }: ProcessRecord): boolean {
   const text = JSON.stringify(args);
   return sent.some((earlier) => earlier.term === args.term && JSON.stringify(earlier) === text);
 }

@@ -1,13 +1,13 @@
 /** Checks for every node: its start, its term, and what it saves (Figure 2, State and All Servers; section 5.1). */
 import type { AppendReply, VoteReply } from '#node';
-import { termOf } from '../adapter/observer.ts';
+import { isLeaderRequest, termOf } from '../adapter/observer.ts';
 import { commonLength } from '../adapter/output.ts';
 import { acknowledgedIndex, type Case, type Departure, departure, isSticky } from './rules.ts';
 
 export function checkStart({ input, before, after }: Case): Departure | undefined {
   if (input.type !== 'start') return undefined;
   if (after.role !== 'follower') return departure('start-state', 'role', after.role, 'follower');
-  if (after.commitIndex !== 0) return departure('start-state', 'commitIndex', after.commitIndex, 0);
+  if (before.snapshot === undefined && after.commitIndex !== 0) return departure('start-state', 'commitIndex', after.commitIndex, 0);
   if (after.currentTerm !== before.currentTerm) return departure('restore', 'currentTerm', after.currentTerm, before.currentTerm);
   if (after.votedFor !== before.votedFor) return departure('restore', 'votedFor', after.votedFor, before.votedFor);
   if (after.entries === before.entries) return undefined;
@@ -40,7 +40,7 @@ function isObsoleteReply({ input, before }: Case): boolean {
 }
 
 export function checkReply({ input, before, after, result }: Case): Departure | undefined {
-  if (input.type !== 'requestVote' && input.type !== 'appendEntries') return undefined;
+  if (input.type !== 'requestVote' && !isLeaderRequest(input)) return undefined;
   const reply = result as VoteReply & AppendReply;
   // Many programs fill in the reply's term before they adopt the sender's. The sender learns nothing from either value.
   if (reply.term !== after.currentTerm && reply.term !== before.currentTerm)
@@ -55,7 +55,7 @@ export function checkReply({ input, before, after, result }: Case): Departure | 
 export function checkPersistence(call: Case): Departure | undefined {
   const { input, after, saved, result, effects, checksPersistence } = call;
   if (!checksPersistence) return undefined;
-  const replies = input.type === 'requestVote' || input.type === 'appendEntries';
+  const replies = input.type === 'requestVote' || isLeaderRequest(input);
   if (replies || effects.some((effect) => 'args' in effect && effect.args.term === after.currentTerm)) {
     if (saved.currentTerm !== after.currentTerm)
       return departure('persist-vote', 'saved.currentTerm', saved.currentTerm, after.currentTerm);

@@ -13,7 +13,7 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
   'match-index':
     'matchIndex is the highest entry that the follower has acknowledged in this term: prevLogIndex plus the number of entries of the answered request.',
   'apply-order':
-    'A node applies every committed entry once and in order, no-op entries included. After a restart it begins again at index 1.',
+    'A node applies every committed entry once and in order, no-op entries included. After a restart it begins again at index 1, or after its snapshot.',
   'apply-committed': 'A node applies only committed entries, each with the command that its log has at that index.',
   'higher-term': 'A node that sees a higher term, in a request or in a reply, adopts it and becomes a follower.',
   'term-change': 'currentTerm changes only to a higher term from a message, or by 1 when a timeout starts an election.',
@@ -61,6 +61,22 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
   'commit-majority': 'A leader commits an entry only when a majority, itself included, has acknowledged it in this term.',
   'commit-term':
     'A leader commits by counting replicas only for an entry of its own term. An older entry on a majority can still be overwritten (Figure 8).',
+  'request-rate':
+    'An idle leader sends heartbeats at a steady rate. Here the rate kept growing. Do not answer a reply with another request unless there is something new to send.',
+  'snapshot-trim':
+    'A snapshot replaces exactly the entries up to its index. Afterwards, the entry with index i is log[i - snapshot.index].',
+  'persist-snapshot':
+    'A snapshot and the shortened log are saved together, and before InstallSnapshot is answered. Set both, then call persist().',
+  'snapshot-restart':
+    'A node that starts with a snapshot keeps it, passes it to restore(), and sets commitIndex and lastApplied to its index.',
+  'snapshot-prefix':
+    'AppendEntries may begin inside the follower’s snapshot. Skip the covered entries, or tell the leader where to continue. This follower rejected the same request again and again.',
+  'send-snapshot':
+    'A leader sends InstallSnapshot to a follower that needs an entry which the leader has discarded. None followed this call.',
+  'snapshot-args': 'Only a leader sends InstallSnapshot, with its term and its id.',
+  'snapshot-suffix': 'A follower that has the snapshot’s last entry retains the entries after it. It may have acknowledged them.',
+  'snapshot-install': 'A follower that lacks the snapshot’s last entry takes the snapshot and discards its whole log.',
+  'snapshot-rollback': 'The state machine never goes back. A late snapshot that ends before the last applied entry must not be restored.',
 };
 
 export const OUTCOMES = [
@@ -70,7 +86,10 @@ export const OUTCOMES = [
   'not-replicated',
   'not-committed',
   'not-applied',
+  'no-stable-leader',
+  'not-compacted',
   'unsteady',
+  'unsteady-under-load',
   'too-busy',
   'not-deterministic',
   'not-linearizable',
@@ -84,7 +103,7 @@ export const OUTCOMES_EN: OutcomeTexts = {
   'no-leader': ({ seconds }) =>
     `No leader was elected in ${seconds} s, although a majority was connected. Check that a timeout starts an election, and that timeouts are drawn from a range.`,
   'not-followed': ({ node, seconds }) =>
-    `Node ${node} is the leader, but in ${seconds} s the connected nodes never all followed it. Check that its heartbeats reach every node.`,
+    `Node ${node} is the leader, but after ${seconds} s not all connected nodes follow it. Check that its heartbeats reach every node.`,
   'not-appended': ({ node, seconds }) => `The leader, node ${node}, was given a command, and did not append it to its log in ${seconds} s.`,
   'not-replicated': ({ node, seconds }) =>
     `Node ${node} did not get the leader’s log in ${seconds} s over healthy links. Check that the leader sends from nextIndex, lowers it after a rejection, and retries.`,
@@ -94,6 +113,12 @@ export const OUTCOMES_EN: OutcomeTexts = {
     `Node ${node} did not apply its committed entries in ${seconds} s. Call apply for each entry up to commitIndex.`,
   unsteady: ({ node }) =>
     `Node ${node} ended a term whose leader was healthy and connected. Heartbeats must come well within the shortest election timeout.`,
+  'no-stable-leader': ({ seconds }) =>
+    `In ${seconds} s over healthy links, no leader kept its term until the cluster had caught up. Check what restarts the election timeout.`,
+  'not-compacted': ({ node }) =>
+    `Node ${node} did not shorten its log in five calls of onSnapshot. Set snapshot, and discard the entries that it covers.`,
+  'unsteady-under-load': ({ node }) =>
+    `Under steady writes, node ${node} ended a term whose leader was healthy and connected. Commands must not put off the leader’s next AppendEntries.`,
   'too-busy': () =>
     'One run needed more than 60,000 steps that no timer accounts for. Look for messages that answer each other without end.',
   'not-deterministic': ({ node }) =>

@@ -11,7 +11,7 @@ export const RULES_ZH: typeof RULES_EN = {
   'vote-reset': 'votedFor 只属于一个任期，因此新任期开始时没有投票。',
   'progress-reset': '新领导者把每个 nextIndex 设为自己最后的日志索引加 1，把每个 matchIndex 设为 0。',
   'match-index': 'matchIndex 是跟随者在本任期确认过的最高条目：被回复的请求的 prevLogIndex 加上其条目数。',
-  'apply-order': '节点按顺序把每个已提交的条目应用一次，包括空操作条目。重启后从索引 1 重新开始。',
+  'apply-order': '节点按顺序把每个已提交的条目应用一次，包括空操作条目。重启后从索引 1 或快照之后重新开始。',
   'apply-committed': '节点只应用已提交的条目，所用命令就是其日志中该索引处的命令。',
   'higher-term': '节点在请求或回复中看到更高的任期时，采用该任期并成为跟随者。',
   'term-change': 'currentTerm 只会变为消息中更高的任期，或在超时引发选举时加 1。',
@@ -48,13 +48,24 @@ export const RULES_ZH: typeof RULES_EN = {
   'entry-term': '领导者给每个新条目标上自己的 currentTerm。',
   'commit-majority': '只有多数节点（包括自己）在本任期确认了某个条目，领导者才提交它。',
   'commit-term': '领导者只对本任期的条目通过计数副本来提交。更早的条目即使在多数节点上也仍可能被覆盖（图 8）。',
+  'request-rate': '空闲的领导者以稳定的速率发送心跳，而这里的速率持续增长。除非有新内容要发送，否则不要在收到回复后再发请求。',
+  'snapshot-trim': '快照恰好取代其索引之前（含）的条目。此后，索引为 i 的条目是 log[i - snapshot.index]。',
+  'persist-snapshot': '快照和缩短后的日志必须一起保存，且在回复 InstallSnapshot 之前保存。请先设置两者，再调用 persist()。',
+  'snapshot-restart': '带着快照启动的节点要保留快照，把它传给 restore()，并把 commitIndex 和 lastApplied 设为快照的索引。',
+  'snapshot-prefix':
+    'AppendEntries 可能从跟随者的快照内部开始。请跳过快照涵盖的条目，或告诉领导者从哪里继续。这个跟随者反复拒绝了同一个请求。',
+  'send-snapshot': '跟随者需要的条目已被丢弃时，领导者向它发送 InstallSnapshot。这次调用之后没有发送。',
+  'snapshot-args': '只有领导者发送 InstallSnapshot，其中带有它的任期和编号。',
+  'snapshot-suffix': '拥有快照最后一个条目的跟随者要保留其后的条目，因为它可能已经确认过这些条目。',
+  'snapshot-install': '缺少快照最后一个条目的跟随者要采用该快照，并丢弃整份日志。',
+  'snapshot-rollback': '状态机从不倒退。迟到的快照如果止于最后应用的条目之前，就不得用它恢复状态机。',
 };
 
 export const OUTCOMES_ZH: OutcomeTexts = {
   'no-leader': ({ seconds }) =>
     `尽管多数节点相互连通，${seconds} 秒内仍没有选出领导者。请检查超时是否会引发选举，以及超时是否从一个范围中随机选取。`,
   'not-followed': ({ node, seconds }) =>
-    `节点 ${node} 是领导者，但 ${seconds} 秒内连通的节点始终没有全部跟随它。请检查它的心跳是否发往每个节点。`,
+    `节点 ${node} 是领导者，但 ${seconds} 秒后连通的节点仍没有全部跟随它。请检查它的心跳是否发往每个节点。`,
   'not-appended': ({ node, seconds }) => `领导者节点 ${node} 收到了命令，但 ${seconds} 秒内没有把它追加到日志。`,
   'not-replicated': ({ node, seconds }) =>
     `链路正常，但节点 ${node} 在 ${seconds} 秒内没有得到领导者的日志。请检查领导者是否从 nextIndex 开始发送、被拒绝后是否减小它并重试。`,
@@ -63,6 +74,10 @@ export const OUTCOMES_ZH: OutcomeTexts = {
   'not-applied': ({ node, seconds }) =>
     `节点 ${node} 在 ${seconds} 秒内没有应用已提交的条目。请对 commitIndex 之前（含）的每个条目调用 apply。`,
   unsteady: ({ node }) => `节点 ${node} 结束了一个领导者正常且连通的任期。心跳间隔必须明显短于最短的选举超时。`,
+  'no-stable-leader': ({ seconds }) => `链路正常，但 ${seconds} 秒内没有一个领导者把任期保持到集群完成同步。请检查哪些情况会重置选举超时。`,
+  'not-compacted': ({ node }) => `节点 ${node} 在五次 onSnapshot 调用中都没有缩短日志。请设置 snapshot，并丢弃它涵盖的条目。`,
+  'unsteady-under-load': ({ node }) =>
+    `在持续写入时，节点 ${node} 结束了一个领导者正常且连通的任期。命令不得推迟领导者的下一次 AppendEntries。`,
   'too-busy': () => '一次运行中与计时器无关的步骤超过了 60,000 步。请检查是否有消息无休止地相互触发。',
   'not-deterministic': ({ node }) =>
     `重复同一次运行时，节点 ${node} 给出了不同的回答。程序不得使用时钟、随机数、哈希表的遍历顺序或在重启后仍然存在的状态。`,

@@ -1,0 +1,44 @@
+/** The stage for snapshots. `npm run own-evidence -- snapshots` gives it more seeds and runs. */
+import { expect, test } from 'vitest';
+import { decodeLink, encodeLink, runScenario } from '#scenario';
+import { handlerName } from '#view/narrate';
+import { edited, native, REFERENCE, SNAPSHOT_PROGRAMS } from '../../programs.testkit.ts';
+import { SNAPSHOT_BUGS } from '../../snapshot-bugs.testkit.ts';
+import { SNAPSHOT_SOURCE } from '../paper/source.ts';
+import { recordedFrames } from '../recording.ts';
+import { check, finish } from './check.ts';
+
+const reportOf = (source, options = {}) => finish(check(native(source), { stages: [6], shrinks: false, departures: 'stop', ...options }));
+
+test.each(SNAPSHOT_PROGRAMS)('no false alarm: %s', (_name, source) => {
+  expect(reportOf(source, { runs: 11 }).failure?.verdict).toBeUndefined();
+});
+
+test.each(SNAPSHOT_BUGS)('a program that %s fails %s in %s', (_name, rule, handler, ...edits) => {
+  const { verdict, scenario } = reportOf(edited(SNAPSHOT_SOURCE, ...edits)).failure;
+  expect([verdict.rule, handlerName(recordedFrames(scenario)[verdict.frame].handled.at(-1))]).toEqual([rule, handler]);
+});
+
+test('the link of a failure plays the same frames without the program', async () => {
+  const source = edited(SNAPSHOT_SOURCE, ...SNAPSHOT_BUGS.find(([, rule]) => rule === 'snapshot-rollback').slice(3));
+  const { scenario, retry } = reportOf(source).failure;
+  const linked = decodeLink(await encodeLink({ scenario, step: 0 }, () => undefined), () => undefined).value.scenario;
+  expect(recordedFrames(linked).at(-1).hash).toBe(runScenario(scenario, retry.steps, { program: native(source) }).last.hash);
+});
+
+test.each([
+  ['has no snapshots', REFERENCE, { text: 'TypeError: the class has no method onSnapshot' }],
+  ['invents data', edited(SNAPSHOT_SOURCE, ['(index), data }', "(index), data: 'mine' }"]), { field: 'snapshot.data' }],
+  [
+    'gives its snapshot another term',
+    edited(SNAPSHOT_SOURCE, ['term: this.termAt(index), data', 'term: 99, data']),
+    { field: 'snapshot.term', found: '99' },
+  ],
+])('a program that %s is told so', (_name, source, problem) => {
+  expect(recordedFrames(reportOf(source).failure.scenario).at(-1).handled.at(-1).problem).toMatchObject(problem);
+});
+
+test('the other stages do not read a field named snapshot', () => {
+  const source = edited(REFERENCE, ['this.lastApplied = 0;', "this.lastApplied = 0; this.snapshot = 'mine';"]);
+  expect(reportOf(source, { stages: [4], runs: 1 })).toEqual(reportOf(REFERENCE, { stages: [4], runs: 1 }));
+});

@@ -1,0 +1,49 @@
+/** Narrates the snapshots of the paper's built-in program (section 7 and Figure 13). Each function returns undefined for other steps. */
+import type { CompletedCall } from '#node';
+import { factOf, type Narration, type Scene, say } from './scene.ts';
+import { sentences } from './terms.ts';
+
+function lastCall({ frame }: Scene): CompletedCall | undefined {
+  const call = frame.handled?.at(-1);
+  return call?.problem === undefined ? call : undefined;
+}
+
+/** A node takes a snapshot by itself, or a leader sends one in place of a heartbeat. */
+export function narrateSnapshotTimer(scene: Scene): Narration | undefined {
+  const { t, id, text, frame } = scene;
+  const words = text.handlers.snapshots;
+  const taken = factOf(scene, 'SnapshotTaken');
+  if (taken !== undefined) return say(t.snapshotTaken(id, taken.snapshot.index), words.compacts());
+  const [first, ...others] = frame.facts.filter((fact) => fact.type === 'SnapshotSent');
+  if (first === undefined) return undefined;
+  const sends = ({ progress, snapshot }: typeof first): string => t.snapshotSent(id, progress.id, snapshot.index);
+  return { ...say(sends(first), words.needed(first.progress.id, first.progress.next)), effect: sentences(scene, ...others.map(sends)) };
+}
+
+/** InstallSnapshot of the current leader. */
+export function narrateInstall(scene: Scene): Narration | undefined {
+  const { t, id, text } = scene;
+  const call = lastCall(scene);
+  if (call?.input.type !== 'installSnapshot') return undefined;
+  const words = text.handlers.snapshots;
+  const { index, term } = call.input.args.snapshot;
+  const own = call.before.snapshot?.index ?? 0;
+  if (index <= own) return say(t.snapshotIgnored(id, index), words.notNewer(own));
+  const because = (call.before.entries[index - 1]?.term === term ? words.retains : words.discards)(index, term);
+  return { ...say(t.snapshotArrives(id, call.input.from, index), because), effect: restoreText(scene) };
+}
+
+/** The reply to a snapshot of the current term, at the leader. */
+export function narrateInstallReply(scene: Scene): Narration | undefined {
+  const call = lastCall(scene);
+  if (call?.input.type !== 'installSnapshotReply') return undefined;
+  const { handlers } = scene.text;
+  const { from, args } = call.input;
+  const progress = handlers.progress(from, call.after.nextIndex?.[from] ?? 0, call.after.matchIndex?.[from] ?? 0);
+  return say(handlers.snapshots.acknowledged(scene.id, from, args.snapshot.index), progress);
+}
+
+export function restoreText(scene: Scene): string | undefined {
+  const restored = lastCall(scene)?.effects.find((effect) => effect.type === 'restore');
+  return restored && scene.text.handlers.snapshots.restores(restored.snapshot.index);
+}
