@@ -102,6 +102,10 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   } as const;
   await page.goto(`./${await encodeLink({ scenario, step: 3 }, () => undefined)}&screen=code&exercise=longer-log-wins`);
   await cluster.settled();
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const lines = () =>
+    page.locator('.cm-scroller').evaluate((box) => box.clientHeight / Number.parseFloat(getComputedStyle(box).lineHeight));
+  await expect.poll(lines).toBeGreaterThanOrEqual(20);
   await page.getByRole('checkbox', { name: 'Start from the given logs' }).check();
   await button(page, 'Is it still correct?').click();
   await expect(page.getByText('Every run started from the given logs.')).toBeVisible(SLOW);

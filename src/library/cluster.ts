@@ -20,11 +20,13 @@ type WrittenOptions = {
 /** Converts written values. A malformed one is left as it is, for validation to reject. */
 function parseOptions({ algorithm = 'etcd', membership = 'etcd', ...options }: WrittenOptions): Partial<ClusterSetup> {
   const entries = Object.entries(options).map(([name, value]) => {
-    if (!Object.hasOwn(NEW_CLUSTER, name) && name !== 'electionSpread') throw new RangeError(`Unknown cluster option "${name}".`);
+    if (!Object.hasOwn(NEW_CLUSTER, name) && name !== 'electionSpread' && name !== 'snapshots')
+      throw new RangeError(`Unknown cluster option "${name}".`);
     return [name, typeof value === 'string' ? (optionOf(name as keyof ClusterSetup, value) ?? value) : value];
   });
+  const stated = entries.filter(([name, value]) => name !== 'snapshots' || value !== false);
   // A setup stands for etcd's algorithm by having none.
-  return { ...Object.fromEntries(entries), ...(algorithm !== 'etcd' && { algorithm }), ...(membership !== 'etcd' && { membership }) };
+  return { ...Object.fromEntries(stated), ...(algorithm !== 'etcd' && { algorithm }), ...(membership !== 'etcd' && { membership }) };
 }
 
 /** Runs in virtual time, and only inside its methods. The same options and calls always give the same frames. */

@@ -135,7 +135,7 @@ const TIMES = new Set([
 ]);
 
 /** A value of each option, which tells its type. */
-const SAMPLE_SETUP: ClusterSetup = { ...DEFAULT_SETUP, electionSpread: DEFAULT_SETUP.electionTick };
+const SAMPLE_SETUP: ClusterSetup = { ...DEFAULT_SETUP, electionSpread: DEFAULT_SETUP.electionTick, snapshots: true };
 
 export interface Written {
   readonly number: number;
@@ -170,7 +170,7 @@ export function readOptions(written: ReadonlyMap<string, Written>, recorded: boo
     if (!Object.hasOwn(SAMPLE_SETUP, key))
       throw new FileTrouble('unknown-option', 1, key, {
         onLine: number,
-        meant: meantBy(key, [...Object.keys(SAMPLE_SETUP), 'algorithm', 'membership', 'snapshots']),
+        meant: meantBy(key, [...Object.keys(SAMPLE_SETUP), 'algorithm', 'membership']),
       });
     const read = optionOf(key as keyof ClusterSetup, value);
     if (read === undefined) throw notOfItsKind(key as keyof ClusterSetup, at, number);

@@ -134,3 +134,8 @@ describe('possible logs', () => {
     expect(new Explainer(logs, 'en').possibility(possibilityOf(logs, 5))).toMatch(/^Cannot tell: .* 5 steps/);
   });
 });
+
+test('"cannot tell" suggests what to state', () => {
+  const text = new Explainer([], 'en').possibility({ verdict: 'unknown', because: 'budget', budget: 1 });
+  expect(text).toMatch(/^Cannot tell: .* Stating each node’s term .* or a leader/);
+});

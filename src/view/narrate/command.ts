@@ -8,6 +8,7 @@ import { majorityText } from '../network/partition-text.ts';
 import type { MemberChange } from '../text/en/events.ts';
 import { narrateCampaign } from './campaign.ts';
 import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, restartReason, restartText } from './faults.ts';
+import { snapshotRestartText } from './paper-snapshots.ts';
 import { proposalResult } from './proposal.ts';
 import type { Narration, Scene } from './scene.ts';
 import { factOf, isFigure2, opText, say } from './scene.ts';
@@ -24,7 +25,7 @@ export function narrateCommand(scene: Scene, event: CommandEvent): Narration {
   if (note !== undefined) return say(what, scene.t.note[note]);
   const campaign = command.type === 'campaign' ? narrateCampaign(scene) : undefined;
   if (campaign !== undefined) return { ...campaign, what, result: campaign.what };
-  if (command.type === 'restart') return say(what, restartReason(scene), SO.restart?.(scene));
+  if (command.type === 'restart') return say(what, snapshotRestartText(scene) ?? restartReason(scene), SO.restart?.(scene));
   const isRefused = isFigure2(scene) && factOf(scene, 'RequestDropped') !== undefined;
   const because = isRefused ? scene.text.reasons.onlyLeaderAccepts() : (dropReason(scene) ?? (event.by && scene.t.byPlacement()));
   const narration = say(what, because, SO[command.type]?.(scene));

@@ -47,3 +47,8 @@ export function restoreText(scene: Scene): string | undefined {
   const restored = lastCall(scene)?.effects.find((effect) => effect.type === 'restore');
   return restored && scene.text.handlers.snapshots.restores(restored.snapshot.index);
 }
+
+export function snapshotRestartText(scene: Scene): string | undefined {
+  const saved = lastCall(scene)?.before;
+  return saved?.snapshot && scene.text.handlers.snapshots.restarts(saved.currentTerm, saved.snapshot.index);
+}

@@ -83,7 +83,7 @@ export function CodeScreen(): ReactNode {
         </p>
       )}
       <AttemptStatus isEdited={isEdited} />
-      <div className={styles.result} data-compact={setup.given !== undefined && verdict === undefined}>
+      <div className={styles.result}>
         {verdict && mistake && !isOutdated && (
           <VerdictCard
             verdict={verdict}
@@ -231,7 +231,7 @@ function Step({ mistake }: { readonly mistake: Frame | undefined }) {
   const nextStep = algorithm === 'paper' ? paper.difference.next : words.nextStep;
   const frame = mistake?.number === current.number + 1 ? mistake : current;
   if (frame.number === 0 && code === undefined) return null;
-  return (
+  const calls = (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
     <section className={styles.step} aria-label={words.handler} tabIndex={0}>
       <p className={styles.status}>{frame === current ? words.step(frame.number) : nextStep(frame.number)}</p>
@@ -243,5 +243,13 @@ function Step({ mistake }: { readonly mistake: Frame | undefined }) {
       )}
       {repeated === setup && <p role="status">{words.repeated}</p>}
     </section>
+  );
+  if (setup.given === undefined || code !== undefined) return calls;
+  // Until the editor's code runs from the given logs, the editor needs the space more.
+  return (
+    <details>
+      <summary>{words.handler}</summary>
+      {calls}
+    </details>
   );
 }

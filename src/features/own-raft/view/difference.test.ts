@@ -6,7 +6,7 @@ import { check, finish } from '../core/check/check.ts';
 import { changeCheckOptions, changedSource, PAPER_CLUSTER } from '../core/paper/changes.ts';
 import { diffOfChange, nameOfChange, withName, withoutName } from '../core/paper/diff.ts';
 import { PAPER_PROGRAM } from '../core/paper/program.ts';
-import { PAPER_SOURCE } from '../core/paper/source.ts';
+import { hasSnapshots, PAPER_SOURCE } from '../core/paper/source.ts';
 import { recordedFrames } from '../core/recording.ts';
 import { edited, native } from '../programs.testkit.ts';
 import { OWN_EN } from '../text/en.ts';
@@ -18,7 +18,7 @@ const MATCH = 'const match = Math.max(this.matchIndex[from] ?? 0, args.prevLogIn
 const WRONG_MATCH = edited(PAPER_SOURCE, [MATCH, 'const match = this.lastIndex();']);
 
 function ask(source: string, id = '', runs?: number) {
-  const report = finish(check(native(source), { ...changeCheckOptions(id), runs }));
+  const report = finish(check(native(source), { ...changeCheckOptions(id, undefined, hasSnapshots(source)), runs }));
   const { scenario, verdict } = report.failure ?? expect.unreachable();
   return { report, verdict, frames: recordedFrames(scenario) };
 }

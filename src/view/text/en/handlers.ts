@@ -66,6 +66,8 @@ export const HANDLERS_EN = {
     covers: (index: Index) => `Its snapshot now covers the entries up to ${index}.`,
     lastEntry: (index: Index, term: Term) => `The snapshot ends at entry ${index} of term ${term}.`,
     restores: (index: Index) => `It resets its state machine to the snapshot up to entry ${index}.`,
+    restarts: (term: Term, index: Index) =>
+      `It loads term ${term}, its snapshot and its log from disk. Its state machine and its commit index start at the snapshot’s last entry, ${index}.`,
     compacts: () => 'These entries are applied, so the snapshot replaces them in its log.',
     needed: (node: NodeId, next: Index) => `Its nextIndex for node ${node} is ${next}, and it has discarded that entry.`,
     notNewer: (index: Index) => `Its own snapshot already covers the entries up to ${index}.`,

@@ -207,7 +207,7 @@ export const SCREEN_EN = {
     algorithm: 'Algorithm',
     algorithmName: 'etcd’s Raft',
     paperName: 'The paper’s Raft (Figure 2)',
-    snapshotPaperName: 'The paper’s Raft (Figures 2 and 13)',
+    snapshotPaperName: 'The paper’s Raft (Figures 2, 13)',
     changedPaperName: 'The paper’s Raft, with changed rules',
     options: 'Extensions',
     preVote: 'PreVote',

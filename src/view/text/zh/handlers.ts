@@ -61,6 +61,7 @@ export const HANDLERS_ZH: Words<typeof HANDLERS_EN> = {
     covers: (index) => `它的快照现在涵盖到条目 ${index}。`,
     lastEntry: (index, term) => `快照止于任期 ${term} 的条目 ${index}。`,
     restores: (index) => `它用截至条目 ${index} 的快照重置状态机。`,
+    restarts: (term, index) => `它从磁盘载入任期 ${term}、快照和日志。状态机和提交索引都从快照的最后一个条目 ${index} 开始。`,
     compacts: () => '这些条目已经应用，因此快照在日志中取代它们。',
     needed: (node, next) => `它对节点 ${node} 的 nextIndex 是 ${next}，而该条目已被丢弃。`,
     notNewer: (index) => `它自己的快照已涵盖到条目 ${index}。`,

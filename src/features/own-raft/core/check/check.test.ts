@@ -32,7 +32,9 @@ test('every rule has a planted bug', () => {
 });
 
 test.each(BUGS)('a program that %s fails %s', (_name, rule, ...edits) => {
-  expect(failureOf(edited(REFERENCE, ...edits), { shrinks: false })?.verdict.rule).toBe(rule);
+  // Only crashes show these, so the stages before them would only take time.
+  const stages = /^(persist|restore|start-state)/.test(rule) ? ([4] as const) : undefined;
+  expect(failureOf(edited(REFERENCE, ...edits), { shrinks: false, stages })?.verdict.rule).toBe(rule);
 });
 
 describe('the reported run', () => {

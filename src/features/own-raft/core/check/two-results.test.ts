@@ -118,9 +118,9 @@ describe('a harmless departure', () => {
     },
   );
 
-  test('does not hide the departure that leads to a violation', () => {
+  test('does not hide the departure that leads to a breach', () => {
     const { failure } = reportOf(withBugs(LATE, 'never truncates'), { departures: 'warn', stages: [3] });
-    expect(failure?.verdict).toMatchObject({ rule: 'violation', cause: { rule: 'store-entries' } });
+    expect(failure?.verdict).toMatchObject({ rule: 'match-index', cause: { rule: 'store-entries' } });
   });
 
   test('does not excuse a leader that takes an answer from commitIndex for its whole request', () => {

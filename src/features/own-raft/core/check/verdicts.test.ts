@@ -57,7 +57,7 @@ test.each([
   ['commits an entry of an earlier term', 'commit-term', undefined],
   ['commits without a majority', 'commit-majority', undefined],
 ])('a program that %s breaks %s, which protects safety', (name, rule, cause) => {
-  const report = reportOf(withBug(name), { stages: [5] });
+  const report = reportOf(withBug(name), { stages: cause === undefined ? [5] : [3] });
   const { verdict } = report.failure;
   expect([verdict.rule, verdict.isBreach, verdict.cause?.rule]).toEqual([rule, true, cause]);
   expect(resultsText(OWN_EN, report).slice(0, 2)).toEqual(['Safe and live: failed.', `A rule that protects safety was broken: ${rule}.`]);
