@@ -186,7 +186,8 @@ export class Trial {
     const breach = rulings.find(({ isBreach }) => isBreach);
     // If the call itself departs from the broken rule, the departures after that one are consequences.
     const own = rulings.findIndex((ruling) => ruling.rule === breach?.rule);
-    for (const ruling of breach === undefined ? rulings : rulings.slice(0, own)) this.depart(ruling, frame.number);
+    const departures = rulings.filter((ruling, at) => ruling !== breach && (own < 0 || at < own || this.#stopsAt.includes(ruling.rule)));
+    for (const ruling of departures) this.depart(ruling, frame.number);
     if (breach === undefined) return;
     // Such a call needs no other cause, unless its node has started in a wrong state.
     const isSuspect = ({ rule, frame: at }: Ruling): boolean =>
