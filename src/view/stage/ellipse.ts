@@ -1,5 +1,5 @@
 /** Measures an ellipse along its outline, so that nodes on it can be spaced evenly. */
-import { bisectRight } from 'd3';
+import { lastAtMost } from '#sim';
 import { ringPoint } from './ring-point.ts';
 
 const SEGMENTS = 96;
@@ -22,7 +22,13 @@ export function perimeterOf(rx: number, ry: number): Perimeter {
     lengths.push(length);
   }
   const angleAt = (fraction: number) => {
-    const i = Math.max(0, Math.min(SEGMENTS - 1, bisectRight(lengths, fraction * length) - 1));
+    const i = Math.max(
+      0,
+      Math.min(
+        SEGMENTS - 1,
+        lastAtMost(lengths.length, (at) => lengths[at] ?? 0, fraction * length),
+      ),
+    );
     const [from = 0, to = length] = lengths.slice(i, i + 2);
     return (i + (fraction * length - from) / (to - from)) * step;
   };
