@@ -32,6 +32,7 @@ const MARKERS = {
   report: (page: Page) => page.getByRole('button', { name: 'Show step by step' }),
   recording: (page: Page) => page.getByRole('main', { name: 'The real cluster, reconstructed from its logs' }),
   wal: (page: Page) => page.getByText('Store after entry 7, at revision 4'),
+  experiment: (page: Page) => page.getByText('No violation in 4 runs'),
   present: (page: Page) => page.getByRole('region', { name: 'Presentation' }),
 } satisfies Record<string, (page: Page) => Locator>;
 type Screen = keyof typeof MARKERS;
@@ -64,6 +65,7 @@ const WAYS: Partial<Record<Screen, readonly [address: string, ...clicks: (string
   recording: [LINKS.report, 'Show step by step'],
   wal: [LINKS.wal],
   present: ['#figure-8', 'Present'],
+  experiment: ['#experiment?id=pre-vote&runs=2'],
 };
 
 async function expectOnly(page: Page, screen: Screen, when: string): Promise<void> {

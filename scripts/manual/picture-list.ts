@@ -79,6 +79,17 @@ async function gradeResults(page: Page): Promise<void> {
 export const PICTURES: Readonly<Record<string, Picture>> = {
   screen: { address: '#leader-crash?step=116', prepare: numberParts },
   'screen-zh': { address: '?lang=zh#leader-crash?step=116', prepare: numberParts },
+  experiment: {
+    address: '#experiment?id=figure-16-bottom',
+    prepare: async (page) => {
+      await page.getByText('No violation in 5,000 runs').waitFor({ timeout: 120_000 });
+      await page
+        .getByRole('row', { name: /^150–300/ })
+        .getByRole('button')
+        .first()
+        .click();
+    },
+  },
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
   'space-time': { address: '#leader-crash?step=118&view=space-time' },
   present: { address: '#figure-7', prepare: (page) => click(page, 'Present') },

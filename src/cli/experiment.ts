@@ -175,7 +175,7 @@ function write(path: string, content: string): void {
 async function runLink({ file }: OpenExperiment, id: RunId, measure = ''): Promise<string> {
   const single = fileOfTrial(file, id);
   const { scenario, beats, to } = excerptOf(runScenarioFile(single, await loadRunOptions(single, fetchProgram)), measure);
-  return encodeLink({ scenario, step: to, bookmarks: bookmarksOf(beats) }, () => undefined);
+  return encodeLink({ scenario, step: to, view: file.view, bookmarks: bookmarksOf(beats) }, () => undefined);
 }
 
 async function plotLink({ source }: OpenExperiment): Promise<string> {

@@ -66,6 +66,8 @@ interface FileResult {
   readonly checks: readonly Check[];
   /** Commands that had no effect. They do not change the exit code. */
   readonly warnings?: readonly { readonly line: number; readonly text: string }[];
+  /** For an experiment: the values of its first run. */
+  readonly measures?: Readonly<Record<string, number>>;
   /** The number and hash of the last frame. Absent if the file cannot be read. */
   readonly frames?: number;
   readonly hash?: number;
@@ -112,6 +114,9 @@ async function runFile(file: WantedFile, withLink: boolean): Promise<FileResult>
     path,
     checks: checksOf(run, reviewQuestions(read.file, run, 'en').misfits),
     warnings,
+    ...(run.measures && {
+      measures: Object.fromEntries(run.measures.filter(({ isReached }) => isReached).map(({ name, value }) => [name, value])),
+    }),
     frames: number,
     hash,
     ...(withLink && (await linksTo(content.text, read.file, run))),
@@ -140,10 +145,11 @@ function checksOf({ trouble, frames, ...run }: FileRun, misfits: readonly RunTro
   return expectations.length > 0 ? expectations : [{ ok: true, text: `${frames.length - 1} frames` }];
 }
 
-function resultText({ path, checks, warnings = [], link, runLink }: FileResult): string {
+function resultText({ path, checks, warnings = [], measures = {}, link, runLink }: FileResult): string {
   const lines = checks.map((check) => `${check.ok ? '✓' : '✗'} ${positionText(path, check)}${check.text}`);
   const notes = warnings.map(({ line, text }) => `! ${path}:${line} warning: ${text}`);
-  return [path, ...lines, ...notes, ...[link, runLink].filter((each) => each !== undefined)].join('\n  ');
+  const values = Object.entries(measures).map(([name, value]) => `${name} = ${value}`);
+  return [path, ...lines, ...values, ...notes, ...[link, runLink].filter((each) => each !== undefined)].join('\n  ');
 }
 
 function positionText(path: string, { line, column, frame, time }: Check): string {

@@ -23,7 +23,8 @@ export interface BuiltIn {
 }
 
 function figure16(runs: number, variants: readonly string[], longestWait: number): string {
-  return `cluster:
+  return `view: cluster
+cluster:
   algorithm: paper
   heartbeatTick: 75
   # A round trip takes about 15 ms, the paper's broadcast time.
@@ -49,12 +50,13 @@ steps:
   measure terms = term - before`;
 }
 
+const ZH = EXPERIMENT_WORDS.zh.experiments;
 const SPREADS = [0, 1, 5, 25, 50, 150].map((spread) => `"150–${150 + spread} ms": electionSpread ${spread}`);
 const TIMEOUTS = [12, 25, 50, 100, 150].map((ms) => `"${ms}–${2 * ms} ms": electionTick ${ms}; heartbeatTick ${Math.floor(ms / 2)}`);
 const LATENCIES = [5, 10, 20, 30];
 const SPREAD = 100;
 const SIZES = [3, 5, 7, 9];
-const SIZE_LABELS = Object.fromEntries(SIZES.map((size) => [`${size} nodes`, EXPERIMENT_WORDS.zh.experiments.nodes(`${size}`)]));
+const SIZE_LABELS = Object.fromEntries(SIZES.map((size) => [`${size} nodes`, ZH.nodes(`${size}`)]));
 
 const SPLIT_VOTES = `cluster:
   algorithm: paper
@@ -97,7 +99,7 @@ steps:
 /** `labels`: the Chinese form of the variants' labels. */
 function builtIn(id: BuiltInId, body: string, labels: Readonly<Record<string, string>> = {}): BuiltIn {
   const { title } = EXPERIMENT_WORDS.en.experiments.builtIn[id];
-  const translations = Object.entries({ [title]: EXPERIMENT_WORDS.zh.experiments.builtIn[id].title, ...labels });
+  const translations = Object.entries({ [title]: ZH.builtIn[id].title, ...labels });
   return { id, source: `scenario: ${title}\n${body}\nzh:\n${translations.map(([en, zh]) => `  "${en}": ${zh}\n`).join('')}` };
 }
 
@@ -121,7 +123,7 @@ export const BUILT_IN: readonly BuiltIn[] = [
   { ...builtIn('split-votes', SPLIT_VOTES), splitVotes: LATENCIES.map((ms) => splitVoteProbability(5, 4, ms / SPREAD)) },
   builtIn('commit-latency', commitLatency(''), SIZE_LABELS),
   builtIn('slow-follower', commitLatency('\n  link leader <-> follower latency 50ms'), SIZE_LABELS),
-  builtIn('pre-vote', PRE_VOTE, { 'PreVote off': 'PreVote 关', 'PreVote on': 'PreVote 开' }),
+  builtIn('pre-vote', PRE_VOTE, { 'PreVote off': `PreVote ${ZH.off}`, 'PreVote on': `PreVote ${ZH.on}` }),
 ];
 
 export function builtInNamed(id: string | undefined): BuiltIn | undefined {

@@ -21,11 +21,11 @@ export interface InvalidExperiment {
   readonly problems: readonly FileProblem[];
 }
 
-/** Returns the steps of a text that Flotilla wrote, without their times. */
+/** Returns the steps of a text that Flotilla wrote, without their times and keys. */
 function stepsIn(source: string): string | undefined {
   return /^steps:\n(.*?)(?:^zh:|(?!.))/ms
     .exec(source)?.[1]
-    ?.replace(/[\d.]+m?s\b/g, '')
+    ?.replace(/[\d.]+m?s\b|(?<=put )\S+/g, '')
     .trim();
 }
 

@@ -13,8 +13,14 @@ function stepsOf(question: Question, { tick, heartbeatTick, regions }: ClusterSe
   const wait = `after 0ms to ${writeTime(tick * heartbeatTick)}`;
   if (question === 'election') return ['when leader: measure elected = time', 'measure terms = term'];
   if (question === 'crash') {
-    const crash = ['when established: wait', `${wait}: wait`, 'when established: crash leader', 'let start = time', 'let before = term'];
-    return [...crash, 'when leader: measure downtime = time - start', 'measure terms = term - before'];
+    const crash = [
+      'when established: wait',
+      `${wait}: wait`,
+      'when established: let before = nodes[leader].term',
+      'crash leader',
+      'let start = time',
+    ];
+    return [...crash, 'when nodes[leader].term > before: measure downtime = time - start', 'measure terms = term - before'];
   }
   // Conditions refer to the first region, which has the lowest keys.
   const write = `put ${regions.length > 0 ? '0' : 'x'} = 1 at leader`;

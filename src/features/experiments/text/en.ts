@@ -4,8 +4,7 @@ const runs = (count: number): string => (count === 1 ? '1 run' : `${count.toLoca
 export const EXPERIMENTS_EN = {
   label: 'Experiment',
   askTitle: 'Ask about the open cluster',
-  askAbout: (nodes: number): string =>
-    `Each run starts a cluster of ${nodes} with the options of the one in the laboratory, empty logs and another seed.`,
+  askAbout: (nodes: number): string => `Each run starts the laboratory’s ${nodes}-node cluster again, with empty logs and another seed.`,
   ownProgram:
     'The open cluster runs edited code, which experiments cannot run. These questions use the paper’s unchanged algorithm instead.',
   question: { election: 'The first election', crash: 'Replacing a crashed leader', write: 'Committing a write' },
@@ -14,12 +13,12 @@ export const EXPERIMENTS_EN = {
     'figure-16-top': {
       title: 'Figure 16: random election timeouts',
       description:
-        'The leader of five nodes crashes. Without randomness, the vote splits again and again, and most runs still have no leader after 10 s. The wider the range of timeouts, the sooner a split ends.',
+        'The leader of five nodes crashes. Without randomness, the vote splits again and again, and there is still no leader after 10 s. A range of 5 ms ends the splits, and one of 50 ms makes them brief.',
     },
     'figure-16-bottom': {
       title: 'Figure 16: shorter election timeouts',
       description:
-        'The leader of five nodes crashes, and shorter timeouts detect that sooner. Near the round trip of 15 ms, however, nodes time out before an election can finish, so the curve has a long tail.',
+        'The leader of five nodes crashes, and shorter timeouts detect that sooner. Near the round trip of 15 ms, however, nodes time out before an election can finish, so in this model 12–24 ms is no better than 25–50 ms.',
     },
     'split-votes': {
       title: 'Split votes and latency',
@@ -92,6 +91,8 @@ export const EXPERIMENTS_EN = {
   allRuns: 'All runs',
   chosen: (name: string, value: string): string => `${name}: ${value}`,
   values: 'Values',
+  percentages: 'Values (%)',
+  times: 'Values (ms)',
   badValues: 'Write numbers with commas between them, such as 3, 5, 7.',
   heartbeatFollows: 'Each value is the shortest timeout. The heartbeat interval changes in proportion.',
   runsEach: (count: number): string => `${runs(count)} each`,
@@ -118,7 +119,8 @@ export const EXPERIMENTS_EN = {
   unfinished: 'unfinished',
   moreThan: (value: string): string => `more than ${value}`,
   runTitle: (seed: number, label: string): string => (label === '' ? `Seed ${seed}` : `Seed ${seed}, ${label}`),
-  rank: (title: string, value: string, percent: number): string => `${title}: ${value}. ${percent}% of these runs have less.`,
+  rank: (title: string, value: string, percent: number): string =>
+    `${title}: ${value}${percent > 0 ? `, more than in ${percent}% of these runs` : ''}.`,
   runUnfinished: 'This run does not reach the measure.',
   step: 'Step through this run',
   copyLink: 'Copy link',

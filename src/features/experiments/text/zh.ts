@@ -11,12 +11,13 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   builtIn: {
     'figure-16-top': {
       title: '图 16：随机的选举超时',
-      description: '五个节点的领导者崩溃。没有随机性时，选票一再被瓜分，多数运行在 10 秒后仍没有领导者。超时范围越宽，选票瓜分结束得越快。',
+      description:
+        '五个节点的领导者崩溃。没有随机性时，选票一再被瓜分，10 秒后仍没有领导者。5 ms 的随机范围就能结束瓜分，50 ms 则能让它很快结束。',
     },
     'figure-16-bottom': {
       title: '图 16：更短的选举超时',
       description:
-        '五个节点的领导者崩溃，超时越短，发现得越早。但超时接近 15 ms 的往返时间后，选举还没完成节点就再次超时，因此曲线出现长尾。',
+        '五个节点的领导者崩溃，超时越短，发现得越早。但超时接近 15 ms 的往返时间后，选举还没完成节点就再次超时，因此在本模型中 12–24 ms 并不优于 25–50 ms。',
     },
     'split-votes': {
       title: '选票瓜分与延迟',
@@ -83,6 +84,8 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   allRuns: '全部运行',
   chosen: (name, value) => `${name}：${value}`,
   values: '取值',
+  percentages: '取值 (%)',
+  times: '取值 (ms)',
   badValues: '请输入用逗号分隔的数，例如 3, 5, 7。',
   heartbeatFollows: '每个值是最短的超时。心跳间隔按比例变化。',
   runsEach: (count) => `各运行 ${count} 次`,
@@ -108,7 +111,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   unfinished: '未完成',
   moreThan: (value) => `超过 ${value}`,
   runTitle: (seed, label) => (label === '' ? `种子 ${seed}` : `种子 ${seed}，${label}`),
-  rank: (title, value, percent) => `${title}：${value}。这些运行中有 ${percent}% 低于此值。`,
+  rank: (title, value, percent) => `${title}：${value}${percent > 0 ? `，高于其中 ${percent}% 的运行` : ''}。`,
   runUnfinished: '这次运行没有到达该指标。',
   step: '单步查看这次运行',
   copyLink: '复制链接',

@@ -63,7 +63,7 @@ export function CompareForm({ source, clusters, compared, onRun, onEdit }: Compa
       </label>
       {hasValues && (
         <label>
-          {words.values + (option === 'voters' ? '' : option === 'loss' ? ' (%)' : ' (ms)')}
+          {option === 'voters' ? words.values : option === 'loss' ? words.percentages : words.times}
           <input
             value={list}
             aria-invalid={error !== ''}

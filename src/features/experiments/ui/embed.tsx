@@ -23,8 +23,8 @@ function openTab(fragment: string): void {
   window.open(addressOf(fragment, {}), '_blank', 'noopener');
 }
 
-async function stepThrough({ scenario, beats, from }: RunExcerpt): Promise<void> {
-  openTab(await encodeLink({ scenario, step: from, bookmarks: bookmarksOf(beats) }, () => undefined));
+async function stepThrough({ scenario, beats, from }: RunExcerpt, { file }: OpenExperiment): Promise<void> {
+  openTab(await encodeLink({ scenario, step: from, view: file.view, bookmarks: bookmarksOf(beats) }, () => undefined));
 }
 
 export function ExperimentEmbed(): ReactNode {
@@ -63,7 +63,7 @@ function Embedded({ open }: { readonly open: OpenExperiment }): ReactNode {
       <Results
         state={state}
         onChange={(changes) => setParameters({ ...parameters, ...changes })}
-        onStep={(excerpt) => void stepThrough(excerpt)}
+        onStep={(excerpt) => void stepThrough(excerpt, open)}
       />
     </main>
   );

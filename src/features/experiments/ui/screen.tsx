@@ -54,6 +54,7 @@ function Experiment({ open }: { readonly open: OpenExperiment }): ReactNode {
   const stepThrough = async ({ scenario, beats, from, to }: RunExcerpt): Promise<void> => {
     navigate(LAB);
     await openRun(session, scenario, to, beats);
+    session.chooseView(open.file.view ?? null);
     session.seek(from);
   };
   return (

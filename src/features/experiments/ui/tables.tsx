@@ -1,7 +1,7 @@
 /** The figures of a measure, each of which selects its run, and the published figures beside them. */
 
 import type { ReactNode } from 'react';
-import type { RunId, Sample } from '#scenario';
+import type { Distribution, RunId, Sample } from '#scenario';
 import { TextButton } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -25,6 +25,13 @@ function Head({ cells = [] }: { readonly cells: readonly string[] | undefined })
   );
 }
 
+/** The percentiles among unfinished runs have the same lower bound, so they share one cell. */
+function cellsOf(distribution: Distribution): readonly { readonly name: (typeof STATISTICS)[number]; readonly span: number }[] {
+  const first = STATISTICS.findIndex((name) => distribution[name]?.value === null);
+  const shown = first < 0 ? STATISTICS : STATISTICS.slice(0, first + 1);
+  return shown.map((name, index) => ({ name, span: index === first ? STATISTICS.length - first : 1 }));
+}
+
 export function Figures({ report, onSelect }: { readonly report: Report; readonly onSelect: (run: RunId) => void }): ReactNode {
   const link = (variant: number, sample: Sample | undefined, shown: string): ReactNode =>
     sample === undefined ? shown : <TextButton onClick={() => onSelect({ variant, seed: sample.seed })}>{shown}</TextButton>;
@@ -39,8 +46,10 @@ export function Figures({ report, onSelect }: { readonly report: Report; readonl
               <span className={styles.swatch} style={{ background: colourOf(PAGE_PALETTE, variant) }} />
               {report.labels[variant] || report.words.allRuns}
             </th>
-            {STATISTICS.map((name) => (
-              <td key={name}>{link(variant, each[name], report.cell(each[name]))}</td>
+            {cellsOf(each).map(({ name, span }) => (
+              <td key={name} colSpan={span}>
+                {link(variant, each[name], report.cell(each[name]))}
+              </td>
             ))}
             <td>{link(variant, each.samples[each.samples.length - each.unfinished], `${each.unfinished}`)}</td>
           </tr>
@@ -69,9 +78,10 @@ export function Comparison({ report }: { readonly report: Report }): ReactNode {
         </tbody>
       </table>
       {report.reference?.published && (
-        <p className={styles.note}>
-          {words.modelDiffers} <ManualLink page="experiments">{words.details}</ManualLink>
-        </p>
+        <>
+          <p className={styles.note}>{words.modelDiffers}</p>
+          <ManualLink page="experiments">{words.details}</ManualLink>
+        </>
       )}
     </div>
   );

@@ -18,7 +18,7 @@ import { extendRunIndex } from '#view/timeline';
 /** Pixels. */
 const MARGIN = 20;
 const HEIGHT = 170;
-const ZOOM = { least: 0.2, most: 4, scrolled: 0.6 };
+const ZOOM = { least: 0.6, most: 4, scrolled: 0.6 };
 
 export interface RunDiagram {
   readonly plan: SpaceTimePlan;

@@ -55,7 +55,7 @@ export function labelMarks(labels: readonly string[], traces: readonly (readonly
     const colour = colourOf(palette, variant);
     return [
       boxMark(box, palette.ground, 0.85),
-      lineMark(`M${x} ${y}H${edge - 2 * Math.sign(gap)}`, colour, 1),
+      ...(Math.abs(gap) > 1 ? [lineMark(`M${x} ${y}H${edge - 4 * Math.sign(gap)}`, colour, 1, { strokeDasharray: '2 2' })] : []),
       textMark(label, [edge, y + 0.35 * font], colour, { fontWeight: 600, textAnchor: gap > 0 ? 'start' : 'end' }),
     ];
   });

@@ -1,0 +1,56 @@
+/** Experiments: from the Tools menu to a single run and back, and from a link to the same numbers as the command. */
+import { readFileSync } from 'node:fs';
+import { expectNoViolation } from '../support/axe.ts';
+import { expect, type Page, test } from '../support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+const golden = (name: string) => readFileSync(new URL(`../../src/features/experiments/core/golden/${name}`, import.meta.url), 'utf8');
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+test('a question becomes a plot, a point opens its run, and edits survive Back and a reload', async ({ page }) => {
+  await page.goto('./#leader-crash');
+  await click(page, 'Tools');
+  await click(page, 'Run many times');
+  await page.getByRole('radio', { name: 'The first election' }).check();
+  await page.getByRole('combobox', { name: 'Compare' }).selectOption('Cluster size');
+  await page.getByRole('textbox', { name: 'Values' }).fill('1, 3');
+  await click(page, 'Run');
+  await expect(page.getByText('No violation in 800 runs')).toBeVisible();
+  await click(page, 'Edit as text');
+  const editor = page.getByRole('textbox', { name: 'The text of the experiment' });
+  await editor.fill('scenario: Mine\nruns: 9\ncluster:\n  brokenRules: M06\n  electionSpread: 20\nsteps:\n  when leader: measure t = time');
+  await expect(page).toHaveURL(/draft=/);
+  for (const key of ['End', 'ArrowDown']) await page.getByRole('slider').press(key);
+  await expect(page.getByRole('heading', { name: /^Seed \d+, 3 nodes/ })).toBeVisible();
+  await expectNoViolation(page, ['light', 'dark'], 'an experiment');
+
+  const workers: string[] = [];
+  page.on('worker', (worker) => workers.push(worker.url()));
+  await click(page, 'Step through this run');
+  await expect(page.getByRole('button', { name: 'Scenario: The first election' })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByText('No violation in 800 runs')).toBeVisible();
+  expect(workers.filter((url) => url.includes('trial-worker'))).toEqual([]);
+  await page.reload();
+  await expect(editor).toContainText('scenario: Mine');
+  await click(page, 'Run');
+  await expect(page.getByRole('alert').filter({ hasText: 'Violated in' })).toBeVisible();
+});
+
+test('a link gives the numbers of the command, asks if it is large, and can be embedded', async ({ page }) => {
+  const link = golden('link-v1.txt').trim();
+  await page.goto(`./${link}`);
+  await expect(page.getByText('No violation in 18 runs')).toBeVisible();
+  await click(page, 'Share');
+  const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Save as CSV')]);
+  expect(readFileSync(await download.path(), 'utf8')).toBe(`\ufeff${golden('link-v1.csv')}`);
+
+  await page.goto(`./?embed=1${link}&runs=50000`);
+  await expect(page.getByText('This is a large experiment: 150,000 runs.')).toBeVisible();
+  expect(page.workers()).toEqual([]);
+  await click(page, 'Run');
+  await expect(page.getByText('No violation in')).toBeVisible();
+  await click(page, 'Cancel');
+  await expect.poll(() => page.workers().length).toBe(0);
+});
