@@ -1,13 +1,13 @@
 /** The cost of an experiment's runs, and the speed-up of the command on two threads. The threads run this module too. */
 import { isMainThread } from 'node:worker_threads';
 import { COMMAND } from '../src/cli/experiment.ts';
-import { type ExperimentResult, readScenarioFile, runExperiment } from '../src/library/scenario.ts';
+import { type ExperimentResult, readScenarioFile, runExperiment, type ScenarioFile } from '../src/library/scenario.ts';
 import { Cluster, leaderOf } from '../src/library/sim.ts';
 import { type Context, collectGarbage, cpuMillis, type Figure, figure } from './benchmark.ts';
 
 type Algorithm = 'etcd' | 'paper';
 
-function experiment(algorithm: Algorithm, runs: number): ExperimentResult {
+function fileFor(algorithm: Algorithm): ScenarioFile {
   const read = readScenarioFile(`scenario: benchmark
 cluster:
   algorithm: ${algorithm}
@@ -16,7 +16,13 @@ steps:
   after 100ms: crash old
   when leader: measure end = step`);
   if (!read.ok) throw new Error('The benchmark has an invalid experiment.');
-  return runExperiment(read.file, { runs });
+  return read.file;
+}
+
+const FILES = { etcd: fileFor('etcd'), paper: fileFor('paper') };
+
+function experiment(algorithm: Algorithm, runs: number): ExperimentResult {
+  return runExperiment(FILES[algorithm], { runs });
 }
 
 /** Plays the same runs through `flotilla/sim`, and returns the last step of each. */
@@ -62,23 +68,25 @@ function atTenTimes(runs: number): readonly Figure[] {
   ];
 }
 
-async function elapsedSeconds(runs: number, threads: number, root: string): Promise<number> {
-  const start = performance.now();
+async function commandSeconds(runs: number, threads: number, root: string): Promise<{ readonly elapsed: number; readonly cpu: number }> {
+  const [start, cpuStart] = [performance.now(), cpuMillis()];
   const args = ['figure-16-bottom', '--runs', `${runs}`, '--threads', `${threads}`];
   const code = await COMMAND.run(args, { say: () => undefined, complain: console.error }, { entry: import.meta.url, root });
   if (code !== 0) throw new Error(`The command exited with ${code}.`);
-  return (performance.now() - start) / 1_000;
+  return { elapsed: (performance.now() - start) / 1_000, cpu: (cpuMillis() - cpuStart) / 1_000 };
 }
 
 if (!isMainThread) void COMMAND.runThread?.();
 
 export async function benchmark({ isSmoke, root }: Context): Promise<readonly Figure[]> {
   // These come first, so that neither starts with compiled code.
-  const two = await elapsedSeconds(isSmoke ? 5 : 1_000, 2, root);
-  const one = await elapsedSeconds(isSmoke ? 5 : 1_000, 1, root);
+  const two = await commandSeconds(isSmoke ? 5 : 1_000, 2, root);
+  const one = await commandSeconds(isSmoke ? 5 : 1_000, 1, root);
   return [
-    figure('Figure 16, lower half, two threads, elapsed', two, 's'),
-    figure('two threads relative to one', one / two, 'times'),
+    figure('Figure 16, lower half, two threads, elapsed', two.elapsed, 's'),
+    figure('its CPU time on two threads', two.cpu, 's'),
+    figure('its CPU time on one thread', one.cpu, 's'),
+    figure('two threads relative to one', one.elapsed / two.elapsed, 'times'),
     ...againstLibrary('paper', isSmoke ? 1 : 30),
     ...atTenTimes(isSmoke ? 1 : 200),
     ...againstLibrary('etcd', isSmoke ? 1 : 30),

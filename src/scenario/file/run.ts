@@ -458,7 +458,7 @@ class FilePlayer implements Cast {
     const last = this.#head.number + PATIENCE;
     while (!claim(this.#head, this.#find, this.#file.cluster)) {
       if (this.#head.number >= last || this.#makeOne() === undefined) throw new Trouble('never-happened');
-      yield this.#head.number;
+      if (!this.#forgets) yield this.#head.number;
     }
     this.#now = Math.max(this.#now, this.#head.time);
   }
@@ -481,7 +481,7 @@ class FilePlayer implements Cast {
         return;
       }
       this.#makeOne();
-      yield this.#head.number;
+      if (!this.#forgets) yield this.#head.number;
     }
     this.#now = Math.max(this.#now, this.#head.time);
   }

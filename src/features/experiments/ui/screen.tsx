@@ -53,7 +53,7 @@ function Experiment({ open }: { readonly open: OpenExperiment }): ReactNode {
   const isEditing = parameters.mode === 'edit';
   const stepThrough = async ({ scenario, beats, from, to }: RunExcerpt): Promise<void> => {
     navigate(LAB);
-    await openRun(session, scenario, to, beats);
+    await openRun(session, open.builtIn ? { ...scenario, name: describe(open, language).title } : scenario, to, beats);
     session.chooseView(open.file.view ?? null);
     session.seek(from);
   };

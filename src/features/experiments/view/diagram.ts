@@ -18,7 +18,7 @@ import { extendRunIndex } from '#view/timeline';
 /** Pixels. */
 const MARGIN = 20;
 const HEIGHT = 170;
-const ZOOM = { least: 0.6, most: 4, scrolled: 0.6 };
+const ZOOM = { least: 0.4, toScale: 0.6, most: 4 };
 
 export interface RunDiagram {
   readonly plan: SpaceTimePlan;
@@ -33,9 +33,13 @@ export function runDiagram(frames: readonly Frame[], from: FrameNumber, to: Fram
   const frameAt = (number: FrameNumber): Frame => shown[Math.max(0, Math.min(number, to))] as Frame;
   const { told, lanes } = extendRunIndex(undefined, frameAt, to);
   const index = extendAxis(EMPTY_AXIS, told.at(-1) === to ? told : [...told, to], frameAt);
-  const toScale: Axis = { index, mode: 'time', zoom: 1 };
-  const zoom = Math.min(ZOOM.most, (width - 2 * MARGIN) / (framePosition(toScale, frameAt(to)) - framePosition(toScale, frameAt(from))));
-  const axis: Axis = zoom >= ZOOM.least ? { ...toScale, zoom } : { index, mode: 'elide', zoom: ZOOM.scrolled };
+  const fittingZoom = (mode: Axis['mode']): number => {
+    const length = (zoom: number): number =>
+      framePosition({ index, mode, zoom }, frameAt(to)) - framePosition({ index, mode, zoom }, frameAt(from));
+    return Math.min(ZOOM.most, (width - 2 * MARGIN - length(0)) / (length(1) - length(0) || 1));
+  };
+  const mode = fittingZoom('time') >= ZOOM.toScale ? 'time' : 'elide';
+  const axis: Axis = { index, mode, zoom: Math.max(ZOOM.least, fittingZoom(mode)) };
   const choice = chooseLanes(frameAt(to), []);
   const plan: SpaceTimePlan = {
     index: extendSpaceTime(undefined, frameAt, to),
@@ -49,6 +53,7 @@ export function runDiagram(frames: readonly Frame[], from: FrameNumber, to: Fram
     gapText: text.spaceTime.gap,
     messageLabel: (message) => messageLabel(message, text),
     millis: text.spaceTime.tick,
+    hidesFuture: true,
     drawn: nothingDrawn(),
   };
   return { plan, start: framePosition(axis, frameAt(from)) - MARGIN, end: framePosition(axis, frameAt(to)) + MARGIN };
