@@ -130,7 +130,7 @@ const WIDEST: Readonly<Record<string, readonly string[]>> = {
 
 test('every numeric option has a range, whose ends are accepted and whose neighbours are not', () => {
   const numeric = Object.entries(DEFAULT_SETUP).flatMap(([name, value]) => (typeof value === 'number' ? [name] : []));
-  expect(codeIn(PAGE, 'Options').toSorted()).toEqual(sortedSet([...numeric, 'firstTimeouts', 'zones']));
+  expect(codeIn(PAGE, 'Options').toSorted()).toEqual(sortedSet([...numeric, 'electionSpread', 'firstTimeouts', 'zones']));
   for (const [options, minimum, maximum] of rowsOf(PAGE, 'Options')) {
     const [low, high] = [parseQuantity(minimum?.text ?? ''), parseQuantity(maximum?.text ?? '')];
     for (const name of options?.code ?? []) {
