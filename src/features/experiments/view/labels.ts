@@ -15,7 +15,7 @@ import {
 } from './marks.ts';
 
 /** The distances of a label from its curve, in font sizes. A line connects a distant label with its curve. */
-const GAPS = [0.5, 1.5, 3, 5, 8];
+const GAPS = [0.9, 1.8, 3, 5, 8];
 const HEIGHTS = range(0.06, 0.96, 0.06);
 
 function overlap(a: Area, b: Area): boolean {
