@@ -31,7 +31,7 @@ test('a question becomes a plot, a point opens its run, and edits survive Back a
   await expect(page.getByRole('button', { name: 'Scenario: The first election' })).toBeVisible();
   await page.goBack();
   await expect(page.getByText('No violation in 800 runs')).toBeVisible();
-  expect(workers.filter((url) => url.includes('trial-worker'))).toEqual([]);
+  expect(workers.filter((url) => url.includes('task-worker'))).toEqual([]);
   await page.reload();
   await expect(editor).toContainText('scenario: Mine');
   await click(page, 'Run');

@@ -152,6 +152,6 @@ function startWorker(
   failed: (detail: string) => void,
   patience: number | undefined,
 ): Beside<ProofRequest, ProofReply> {
-  const start = () => new Worker(new URL('../../search-worker.ts', import.meta.url), { type: 'module' });
+  const start = () => new Worker(new URL('../../task-worker.ts', import.meta.url), { type: 'module', name: 'search' });
   return new Beside(start, { heard, failed, patience });
 }

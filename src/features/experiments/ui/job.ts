@@ -93,7 +93,7 @@ export class Job {
 
   /** Gives batches to one worker until none is left. Where a worker cannot run, the page computes them between its other tasks. */
   async #compute(signal: AbortSignal): Promise<void> {
-    let worker = attemptNow(() => new Worker(new URL('../trial-worker.ts', import.meta.url), { type: 'module' }));
+    let worker = attemptNow(() => new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'trial' }));
     signal.addEventListener('abort', () => worker?.terminate());
     for (let size = 1; this.#next < this.total && !signal.aborted; ) {
       const [from, to, began] = [this.#next, Math.min(this.total, this.#next + size), performance.now()];
