@@ -142,6 +142,8 @@ test('a file with a question opens as a lesson, is presented with voting cards, 
   await page.keyboard.press('Escape');
 
   await button(page, 'Present').click();
+  await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
+  await page.keyboard.press('q');
   await expect(page.getByRole('dialog')).toContainText('?card');
   await expect(async () => {
     await page.keyboard.press('PageDown');

@@ -32,6 +32,7 @@ const PROMISES = {
   '#figure-8?screen=present': (page: Page) => page.getByRole('region', { name: 'Presentation' }),
   '#learn': heading('Learn'),
   '#teach': heading('Teach'),
+  '#lecture?unit=lecture-1': (page: Page) => page.getByRole('heading', { name: 'Raft 1: Elections and replication' }),
   '#assignment': heading('Assignment'),
   '#grade': heading('Grade'),
   '#print': heading('Print'),

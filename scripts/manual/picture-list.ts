@@ -92,7 +92,7 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
   },
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
   'space-time': { address: '#leader-crash?step=118&view=space-time' },
-  present: { address: '#figure-7', prepare: (page) => click(page, 'Present') },
+  present: { address: '#lecture?unit=lecture-2&item=3', prepare: (page) => click(page, 'Present') },
   create: {
     address: '#teach',
     prepare: async (page) => {
@@ -100,7 +100,13 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
       await click(page, 'Add a scene');
     },
   },
-  assignment: { address: '#teach', prepare: (page) => click(page, /^New assignment/) },
+  assignment: {
+    address: '#teach',
+    prepare: async (page) => {
+      await page.getByRole('button', { name: 'Edit a copy' }).nth(2).click();
+      await page.getByText('Lesson · 3 points').waitFor();
+    },
+  },
   answering: { address: '#assignment', prepare: answerQuestion },
   grading: { address: '#grade', prepare: gradeResults },
   code: {
