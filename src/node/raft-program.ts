@@ -36,7 +36,7 @@ export interface Verdict {
   readonly wait?: WaitSummary;
 }
 
-/** What happened while a check waited in vain for progress. */
+/** The summary of a wait for progress that ended without it. */
 export interface WaitSummary {
   /** The number of elections that were won. */
   readonly elected: number;

@@ -179,7 +179,7 @@ class Checker {
         if (run.trial.failure === undefined && this.#stages.length === 0 && number === 0) checkDeterminism(this.#subject, run.trial);
         if (this.#stages.length === 0 && number === 0) this.#idleRate = run.trial.idleRate;
         if (run.trial.failure !== undefined) this.#ahead?.skip(stage);
-        for (const rule of run.trial.isBroken ? [] : clean.departures) yield* this.#noteDeparture(rule, progress);
+        for (const rule of departuresToReport(run.trial)) yield* this.#noteDeparture(rule, progress);
         if (run.trial.failure !== undefined) fault = this.#addFault(yield* this.#explain(this.#subject, run, progress));
       }
       for (const rule of clean.departures) departed.add(rule);
@@ -248,6 +248,11 @@ class Checker {
     for (; !step.done; step = shrinking.next()) yield { ...shown, steps: step.value };
     return step.value;
   }
+}
+
+/** A run whose only departure grows into a breach of the same rule is reported, and shortened, once. */
+function departuresToReport({ isBroken, departures, failure }: Trial): readonly RuleId[] {
+  return isBroken || (failure?.cause === undefined && departures.every((rule) => rule === failure?.rule)) ? [] : departures;
 }
 
 /** Runs a check to its end. */
