@@ -124,7 +124,7 @@ test('the tables list every name, function and field of expressions, every prope
 
 test('the tables list every option with its default', () => {
   expect(codeIn(SCENARIOS, 'Option').toSorted()).toEqual(
-    sortedSet([...Object.keys(DEFAULT_SETUP), 'algorithm', 'electionSpread', 'membership']),
+    sortedSet([...Object.keys(DEFAULT_SETUP), 'algorithm', 'electionSpread', 'membership', 'snapshots']),
   );
   const clusterOf = (lines: readonly string[]): unknown => {
     const result = readOptions(lines);
@@ -132,7 +132,8 @@ test('the tables list every option with its default', () => {
   };
   for (const [option, value] of rowsOf(SCENARIOS, 'Option')) {
     const name = option?.text ?? '';
-    const context = name === 'epochs' || name === 'leaderMissing' ? ['regions: a on 1 2 3'] : [];
+    const context =
+      name === 'epochs' || name === 'leaderMissing' ? ['regions: a on 1 2 3'] : name === 'snapshots' ? ['algorithm: paper'] : [];
     if (value?.text === 'none') expect(clusterOf([]), name).toHaveProperty(name, []);
     else if (value?.text === 'as electionTick') expect(clusterOf([]), name).not.toHaveProperty(name);
     else expect(clusterOf([...context, `${name}: ${value?.text}`]), name).toEqual(clusterOf(context));

@@ -24,7 +24,7 @@ function parseOptions({ algorithm = 'etcd', membership = 'etcd', ...options }: W
       throw new RangeError(`Unknown cluster option "${name}".`);
     return [name, typeof value === 'string' ? (optionOf(name as keyof ClusterSetup, value) ?? value) : value];
   });
-  const stated = entries.filter(([name, value]) => name !== 'snapshots' || value !== false);
+  const stated = entries.filter(([name, value]) => name !== 'snapshots' || (value ?? false) !== false);
   // A setup stands for etcd's algorithm by having none.
   return { ...Object.fromEntries(stated), ...(algorithm !== 'etcd' && { algorithm }), ...(membership !== 'etcd' && { membership }) };
 }
