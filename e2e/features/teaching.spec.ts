@@ -256,6 +256,8 @@ test('the unit is presented with one click, and its copies give a handout and an
   await expect(handout.getByRole('img', { name: 'Two candidates' })).toHaveAttribute('src', /candidate/);
   await expect(handout).toContainText(/What to hand in.*Which node wins term 1\?.*Answer: C/);
   const link = await handout.getByRole('link', { name: 'Open this step' }).last().getAttribute('href');
+  const pdf = (await page.pdf()).toString('latin1');
+  expect([link, '#?screen=code'].filter((address) => !pdf.includes(address))).toEqual([]);
   await page.getByRole('checkbox', { name: 'With answers' }).uncheck();
   await expect(handout).not.toContainText(/Answer:|Node 4 wins/);
   await page.goto(link);

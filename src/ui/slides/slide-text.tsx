@@ -1,6 +1,6 @@
 /** The text of a slide: Markdown's paragraphs, lists, emphasis, code, and links within Flotilla. Everything else is shown as typed. */
 import { Marked, type MarkedToken, type Token } from 'marked';
-import { createElement, Fragment, type ReactNode, useMemo } from 'react';
+import { createContext, createElement, Fragment, type ReactNode, useContext, useMemo } from 'react';
 import styles from './slides.module.css';
 
 const disabled = (): undefined => undefined;
@@ -11,6 +11,12 @@ const MARKDOWN = new Marked({
 
 /** Deeper tokens are shown as typed. */
 const MAX_DEPTH = 12;
+
+const PageContext = createContext('');
+
+function Link({ fragment, children }: { readonly fragment: string; readonly children: ReactNode }): ReactNode {
+  return <a href={useContext(PageContext) + fragment}>{children}</a>;
+}
 
 function renderAll(tokens: readonly Token[], depth: number): ReactNode {
   return createElement(Fragment, null, ...tokens.map((token) => (depth > MAX_DEPTH ? token.raw : render(token as MarkedToken, depth + 1))));
@@ -38,7 +44,7 @@ function render(token: MarkedToken, depth: number): ReactNode {
     case 'codespan':
       return <code>{token.text}</code>;
     case 'link':
-      return token.href.startsWith('#') ? <a href={token.href}>{renderAll(token.tokens, depth)}</a> : token.raw;
+      return token.href.startsWith('#') ? <Link fragment={token.href}>{renderAll(token.tokens, depth)}</Link> : token.raw;
     case 'escape':
       return token.text;
     case 'text':
@@ -57,7 +63,12 @@ function renderText(text: string): ReactNode {
   }
 }
 
-export function SlideText({ text }: { readonly text: string }): ReactNode {
+/** `page` is the address of the page that links open; by default this one. */
+export function SlideText({ text, page = '' }: { readonly text: string; readonly page?: string }): ReactNode {
   const content = useMemo(() => renderText(text), [text]);
-  return <div className={styles.text}>{content}</div>;
+  return (
+    <div className={styles.text}>
+      <PageContext value={page}>{content}</PageContext>
+    </div>
+  );
 }

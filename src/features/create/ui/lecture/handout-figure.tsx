@@ -1,8 +1,11 @@
 /** The pictures of a handout, and the links beside them. */
+
 import { type ReactNode, Suspense, useMemo } from 'react';
+import { currentUrl } from '#page/address.ts';
 import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { addressOf, QrCode } from '#ui/kit/links.ts';
 import type { Picture } from '#ui/kit/pictures.ts';
+import { useText } from '#ui/session-context.tsx';
 import paper from './handout.module.css';
 
 export function PrintedPicture({ picture, label }: { readonly picture: Picture; readonly label: string }): ReactNode {
@@ -10,8 +13,14 @@ export function PrintedPicture({ picture, label }: { readonly picture: Picture; 
   return <img src={address} alt={label} />;
 }
 
+/** The page that a handout links to. Its query differs from this page's, because a PDF loses links to fragments of the printed page itself. */
+export function usePrintedPage(): string {
+  const { language } = useText();
+  return linkForStudents(addressOf('', currentUrl().search === '' ? { lang: language } : {}), studentAddress.use());
+}
+
 export function LinkWithCode({ fragment, label }: { readonly fragment: string; readonly label: string }): ReactNode {
-  const link = linkForStudents(addressOf(fragment, {}), studentAddress.use());
+  const link = usePrintedPage() + fragment;
   const code = useMemo(() => <QrCode text={link} />, [link]);
   return (
     <div className={paper.link}>

@@ -9,6 +9,7 @@ import { CREATE_WORDS } from '../../text/index.ts';
 import styles from '../create.module.css';
 import paper from './handout.module.css';
 import { HandoutExperiment } from './handout-experiment.tsx';
+import { usePrintedPage } from './handout-figure.tsx';
 import { HandoutLesson } from './handout-lesson.tsx';
 import type { LectureDeck } from './lecture-parts.ts';
 
@@ -19,6 +20,7 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
   const illustrated = deck.parts.flatMap(({ type }, position) => (type === 'title' || type === 'slide' ? [] : position));
   const drawing = illustrated.find((position) => position > finished);
   const onDone = useCallback((position: number) => setFinished((before) => Math.max(before, position)), []);
+  const page = usePrintedPage();
   useDocumentTitle(deck.title);
   useLightTheme(drawing !== undefined);
   return (
@@ -51,7 +53,7 @@ export function Handout({ deck }: { readonly deck: LectureDeck }): ReactNode {
                 {position}. {part.title}
               </h3>
             )}
-            {(part.type === 'title' || part.type === 'slide') && <SlideText text={part.text} />}
+            {(part.type === 'title' || part.type === 'slide') && <SlideText text={part.text} page={page} />}
             {part.type === 'lesson' && (
               <HandoutLesson source={part.source} position={position} hasAnswers={shown.answers} onDone={onDone} />
             )}
