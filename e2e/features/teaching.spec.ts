@@ -50,7 +50,7 @@ async function assign(page: Page): Promise<string> {
   await page.getByLabel('Due date').fill('2027-03-01');
   await pick(page, /^Who leads/);
   await items(page).getByRole('textbox', { name: 'Points' }).fill('6');
-  await pick(page, /^Commit/);
+  await pick(page, /^Commit by counting/);
   await button(items(page).first(), 'Remove').click();
   await expect(items(page)).toHaveCount(1);
   await page.keyboard.press('ControlOrMeta+z');
