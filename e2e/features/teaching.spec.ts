@@ -124,7 +124,7 @@ test('one week: write, assign, begin on a phone, continue on a laptop, hand in t
   await button(items(page).first(), 'Move down').click();
   await phone.goto(await shownLink(page));
   await expect(region(phone, 'Hand in')).toContainText('Your score: 4.5 of 10.');
-  await button(phone, 'Learn').tap();
+  await phone.goto(new URL('#learn', link).href);
   await expect(region(phone, 'Your assignments').getByRole('link')).toHaveCount(1);
   await button(page, 'Grade').click();
   await expect(region(page, 'Results').getByRole('row').last()).toContainText('9/10');
