@@ -81,5 +81,5 @@ test('long advice has the same numbered steps in both languages', () => {
     withCause('wal-corrupt')
       .map((each) => markdownOf(TEXT, each, () => ''))
       .join(),
-  ).toMatch(/\n1\. First check the disk.*\n2\. /);
+  ).toMatch(/\n1\. Check the disk.*\n2\. /);
 });

@@ -1,4 +1,4 @@
-/** Incidents that `npm run incidents` staged and repaired on a real etcd: the report names the cause, and advises what was done. */
+/** Incidents that `npm run incidents` staged and repaired on a real etcd: the report names the cause, and sees when it was repaired. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -14,7 +14,7 @@ import { FOLDER, type Incident, logs, RECORDED, readFiles, readIncident } from '
 const STAGED_FOLDER = recordingFolder('staged');
 const NAMES = readdirSync(STAGED_FOLDER).filter((name) => !name.endsWith('.repair'));
 const STAGED = NAMES.map((name) => readIncident(join(STAGED_FOLDER, name))) as (Incident & {
-  truth: { about: string[]; advice?: string };
+  truth: { about: string[] };
 })[];
 const ALL = [...STAGED, ...RECORDED.map(readIncident)];
 
@@ -47,11 +47,10 @@ test('every kind of the script is recorded', () => {
 describe.each(STAGED)('$name', (incident) => {
   const { files, truth } = incident;
 
-  test('the main finding is the true cause, with the advice that was carried out', () => {
+  test('the main finding is the true cause', () => {
     const made = report(files);
-    expect(made.findings[0]).toMatchObject({ code: truth.diagnosis[0], certainty: 'shown' });
+    expect(made.findings[0]).toMatchObject({ code: truth.diagnosis[0], certainty: incident.name === 'power-cut' ? 'likely' : 'shown' });
     expect(made.findings[0]?.members.map(nameOf)).toEqual(expect.arrayContaining(truth.about));
-    expect(texts(made)[0]?.advice ?? '').toContain(truth.advice ?? '');
     expect(JSON.stringify([texts(made), texts(made, 'zh')])).not.toMatch(/undefined|NaN/);
     expect(codes(made)).not.toContain('voted-twice');
   });
@@ -64,36 +63,30 @@ describe.each(STAGED)('$name', (incident) => {
     expect(link).not.toMatch(/var\/lib|invalid:|streaming/);
   });
 
-  if (truth.advice === undefined) return;
+  if (!existsSync(join(STAGED_FOLDER, `${incident.name}.repair`))) return;
 
-  test('after the repair, no advice asks for it again', () => {
+  test('after the repair, the report has a leader, and no outage lasts', () => {
     const made = report(repaired(incident));
     expect(codes(made)).toContain(truth.diagnosis[0]);
     expect(codes(made)).not.toContain('voted-twice');
-    expect(
-      texts(made)
-        .map(({ advice }) => advice)
-        .join('\n'),
-    ).not.toMatch(/member remove|once with --force|snapshot restore|start them with their data|alarm disarm/);
+    expect([made.end.state, made.findings.filter(({ code, isOver }) => code === 'quorum-lost' && !isOver)]).toEqual(['leader', []]);
   });
 });
 
 test.each(['two-wiped', 'two-gone', 'two-killed', 'second-cannot-start', 'only-wal-damaged'])(
-  '%s: no advice needs the quorum that is gone',
+  '%s: the report says that there is no leader',
   (name) => {
     const made = report(staged(name).files);
-    expect(made.findings[0]?.end?.quorum).toBe('lost');
-    expect(markdown(made)).not.toContain('member remove');
+    expect(made.end.state).toBe('no-leader');
   },
 );
 
-test.each(['forced', 'text-forced'])('%s: the outage ends with the forced cluster, whose old members must stay stopped', (name) => {
+test.each(['forced', 'text-forced'])('%s: the outage ends with the forced cluster, whose old members may hold other writes', (name) => {
   const { files, truth } = STAGED.find((each) => each.name === name) ?? expect.unreachable();
   const made = report(files);
   const outage = made.findings.find(({ code }) => code === 'quorum-lost');
   expect(outage).toMatchObject({ isOver: true, members: files.map((file) => file.name).filter((member) => !truth.about.includes(member)) });
-  expect(markdown(made)).toContain('never start them with their old data');
-  expect(markdown(made)).not.toContain('start them with their data');
+  expect(markdown(made)).toContain(`The data of ${outage.members.join(' and ')} may hold writes`);
 });
 
 test.each(['restored', 'text-restored'])('%s: the elections of both histories are listed, and nothing is compared across them', (name) => {

@@ -6,7 +6,7 @@ import { Random } from '#raft';
 import { diagnose, type Finding, observedRun } from '../src/features/server-logs/core/index.ts';
 import { timed } from './logs-forms.testkit.ts';
 import { FOLDER, readFiles, readIncident } from './logs-recordings.testkit.ts';
-import { DESTRUCTIVE, type Excerpt, excerptsOf, FAULTS, namesNoCause, type Outcome, outcomeOf } from './logs-windows.testkit.ts';
+import { DAMAGE, type Excerpt, excerptsOf, FAULTS, namesNoCause, type Outcome, outcomeOf } from './logs-windows.testkit.ts';
 
 const EXCERPTS = 40;
 const INCIDENTS = Object.entries(FAULTS).map(([name, fault]) => ({ ...readIncident(join(FOLDER, name)), fault }));
@@ -23,7 +23,7 @@ beforeAll(() => {
     const draw = excerptsOf(files, fault, truth.clockAheadSeconds);
     const random = new Random(i + 1);
     const isListed = ({ code, members: [about] }: Finding) =>
-      [...truth.diagnosis, ...(fault.also ?? [])].includes(code) && (!DESTRUCTIVE.includes(code) || about?.label === fault.member);
+      [...truth.diagnosis, ...(fault.also ?? [])].includes(code) && (!DAMAGE.includes(code) || about?.label === fault.member);
     for (let n = 0; n < EXCERPTS; n++) {
       const { files: cut, ...excerpt } = draw(random);
       const findings = diagnose(observedRun(readFiles(cut)));
@@ -47,8 +47,8 @@ test('no false cause is marked as shown', () => {
   expect(describedIf(({ certainty }) => certainty === 'shown')).toEqual([]);
 });
 
-test('no false finding has destructive advice', () => {
-  expect(describedIf(({ code }) => DESTRUCTIVE.includes(code))).toEqual([]);
+test('no false finding calls data unusable', () => {
+  expect(describedIf(({ code }) => DAMAGE.includes(code))).toEqual([]);
 });
 
 const percent = (some: readonly Result[], outcome: Outcome) =>

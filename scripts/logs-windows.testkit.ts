@@ -51,8 +51,8 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   'wrong-initial-cluster': { member: 'm3', from: '15:28:43.7', to: '15:29:11.8' },
 };
 
-/** The diagnoses whose advice deletes data or removes a member. */
-export const DESTRUCTIVE: readonly Code[] = [
+/** The diagnoses that call the data of a member unusable. */
+export const DAMAGE: readonly Code[] = [
   'data-inconsistent',
   'wal-corrupt',
   'database-damaged',

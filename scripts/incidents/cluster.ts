@@ -177,9 +177,15 @@ export class Cluster {
     for (const member of this.members) await this.write(member);
     // etcd counts a peer as healthy after five seconds.
     await sleep(size > 1 ? 5_000 : 1_000);
-    const leads: boolean[] = [];
-    for (const member of this.members) leads.push((await member.ctl('endpoint', 'status')).includes(', true, false, '));
-    return this.members.toSorted((a, b) => Number(leads[this.members.indexOf(b)]) - Number(leads[this.members.indexOf(a)]));
+    const leaders = await this.leaders();
+    return this.members.toSorted((a, b) => Number(leaders.includes(b)) - Number(leaders.includes(a)));
+  }
+
+  /** The running members that call themselves leader. */
+  async leaders(): Promise<readonly Member[]> {
+    const running = this.all.filter(({ isRunning }) => isRunning);
+    const states = await Promise.all(running.map((member) => member.tryCtl('endpoint', 'status')));
+    return running.filter((_, i) => states[i]?.includes(', true, false, '));
   }
 
   async write(at: Member): Promise<void> {

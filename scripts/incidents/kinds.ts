@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { output } from './cluster.ts';
 import { MISTAKES } from './mistakes.ts';
+import { SEQUENCES } from './sequences.ts';
 import {
   addAgain,
   addSecond,
@@ -13,10 +14,8 @@ import {
   damageDatabase,
   damageWal,
   EXISTING,
-  FORCE,
   type Kind,
   loseTwo,
-  REPLACE,
   restoreDifferently,
   save,
   startsInVain,
@@ -43,7 +42,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'port-in-use': {
     story: 'The only member is stopped. Another program takes its client port before it starts again.',
     cause: 'start-failed',
-    advice: 'which process holds the port',
     async stage(cluster) {
       const [member] = await cluster.start(1);
       await member.stop('SIGTERM');
@@ -56,7 +54,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'listen-address': {
     story: 'A follower is restarted with an incomplete IP address in --listen-peer-urls.',
     cause: 'start-failed',
-    advice: 'with the IP addresses of the host',
     async stage(cluster) {
       const [, member] = await cluster.start(3);
       await member.stop('SIGTERM');
@@ -67,7 +64,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'directory-unusable': {
     story: 'A follower is stopped, and a file takes the place of its data directory.',
     cause: 'start-failed',
-    advice: 'check --data-dir',
     async stage(cluster) {
       const [, member] = await cluster.start(3);
       await member.stop('SIGTERM');
@@ -85,7 +81,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'member-count': {
     story: 'A fourth member is added, and started with a list that lacks one member.',
     cause: 'start-failed',
-    advice: 'etcdctl member list',
     async stage(cluster) {
       const [leader, follower] = await cluster.start(3);
       const member = await cluster.create();
@@ -97,7 +92,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'name-not-resolved': {
     story: 'A new member advertises a peer URL whose name does not resolve.',
     cause: 'start-failed',
-    advice: 'resolves on that host',
     async stage(cluster) {
       const member = await cluster.create();
       cluster.members = [member];
@@ -142,7 +136,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'corrupt-alarm': {
     story: 'One member is restored from an older backup than the others. The periodic check raises the alarm CORRUPT.',
     cause: 'data-inconsistent',
-    advice: REPLACE,
     async stage(cluster) {
       const [first, , third] = await restoreDifferently(cluster, { 'experimental-corrupt-check-time': '8s' });
       await first.logs(/CORRUPT|hashes must match|hash mismatch/);
@@ -160,7 +153,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'second-never-starts': {
     story: 'A second member is added to a cluster of one, and is not started.',
     cause: 'quorum-lost',
-    advice: '--initial-cluster-state=existing',
     async stage(cluster) {
       const [, second] = await addSecond(cluster);
       return { about: [second], repair: () => cluster.join(second) };
@@ -169,7 +161,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'second-cannot-start': {
     story: 'A second member is added to a cluster of one, and its machine does not exist.',
     cause: 'quorum-lost',
-    advice: FORCE,
     async stage(cluster) {
       const [first, second] = await addSecond(cluster);
       return { about: [second], repair: () => cluster.force(first) };
@@ -191,7 +182,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   forced: {
     story: 'Two members die. The third is restarted with --force-new-cluster.',
     cause: 'cluster-forced',
-    advice: 'one at a time',
     async stage(cluster) {
       const [survivor, ...lost] = await loseTwo(cluster);
       await cluster.force(survivor);
@@ -202,7 +192,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'two-killed': {
     story: 'Two followers are killed.',
     cause: 'quorum-lost',
-    advice: 'start them with their data',
     async stage(cluster) {
       const [, ...lost] = await loseTwo(cluster);
       return { about: lost, repair: async () => lost.map((member) => member.start(cluster.members)) };
@@ -211,7 +200,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'two-gone': {
     story: 'Two followers are killed, and their disks are lost.',
     cause: 'quorum-lost',
-    advice: FORCE,
     async stage(cluster) {
       const [survivor, ...lost] = await loseTwo(cluster);
       return { about: lost, repair: () => cluster.force(survivor).then(() => addAgain(cluster, lost, survivor)) };
@@ -220,7 +208,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'two-wiped': {
     story: 'Two followers are killed, and started with empty directories.',
     cause: 'member-data-lost',
-    advice: FORCE,
     async stage(cluster) {
       const [survivor, ...lost] = await cluster.start(3);
       await Promise.all(lost.map((member) => member.stop()));
@@ -232,7 +219,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'one-wiped': {
     story: 'A follower is killed, and started with an empty directory as a member of the existing cluster.',
     cause: 'member-data-lost',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await cluster.start(3);
       await member.stop();
@@ -244,7 +230,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'wrong-data-dir': {
     story: 'A follower starts while its data is elsewhere, as with a volume that is not mounted.',
     cause: 'member-data-lost',
-    advice: 'check --data-dir',
     async stage(cluster) {
       const [, member] = await cluster.start(3);
       await member.stop('SIGTERM');
@@ -261,7 +246,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'old-copy': {
     story: 'A follower is started with an older copy of its data directory.',
     cause: 'member-data-lost',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await cluster.start(3);
       cpSync(member.dataDir, `${member.dataDir}.copy`, { recursive: true });
@@ -276,7 +260,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'wal-damaged': {
     story: 'One byte changes in the WAL of a follower.',
     cause: 'wal-corrupt',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await cluster.start(3);
       await damageWal(cluster, member);
@@ -286,7 +269,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'wal-damaged-no-quorum': {
     story: 'One follower is stopped, and one byte changes in the WAL of the other.',
     cause: 'wal-corrupt',
-    advice: 'Start the stopped members whose data is intact',
     async stage(cluster) {
       const [leader, member, stopped] = await cluster.start(3);
       await stopped.stop('SIGTERM');
@@ -301,7 +283,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'only-wal-damaged': {
     story: 'One byte changes in the WAL of the only member. Its database holds writes that the last backup lacks.',
     cause: 'wal-corrupt',
-    advice: '--skip-hash-check',
     async stage(cluster) {
       const [member] = await cluster.start(1);
       await damageWal(cluster, member);
@@ -317,7 +298,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'database-damaged': {
     story: 'Both meta pages of a follower’s database are overwritten.',
     cause: 'database-damaged',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await cluster.start(3);
       await damageDatabase(cluster, member);
@@ -327,7 +307,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'quota-reached': {
     story: 'One key is overwritten until the database reaches its quota.',
     cause: 'no-space',
-    advice: 'etcdctl alarm disarm',
     async stage(cluster) {
       const [member] = await cluster.start(1, { 'quota-backend-bytes': '2000000' });
       while (await member.call('kv/put', { key: base64('large'), value: base64('x'.repeat(200_000)) })) await sleep(150);
@@ -353,7 +332,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'removed-and-started': {
     story: 'A stopped follower is removed, and then started with its old data.',
     cause: 'member-removed',
-    advice: 'etcdctl member add',
     async stage(cluster) {
       const [leader, member] = await cluster.start(3);
       await member.stop('SIGTERM');
@@ -365,7 +343,6 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   'wrong-token': {
     story: 'One member of a new cluster is started with another token.',
     cause: 'cluster-id-mismatch',
-    advice: REPLACE,
     async stage(cluster) {
       const [first, second, odd] = [await cluster.create(), await cluster.create(), await cluster.create()];
       cluster.members = cluster.all;
@@ -378,4 +355,5 @@ export const KINDS: Readonly<Record<string, Kind>> = {
   },
   ...MISTAKES,
   ...STORAGE,
+  ...SEQUENCES,
 };

@@ -2,13 +2,12 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addAgain, EXISTING, type Kind, loseTwo, REPLACE, restoreDifferently, save, startsInVain } from './steps.ts';
+import { addAgain, EXISTING, type Kind, loseTwo, restoreDifferently, save, startsInVain } from './steps.ts';
 
 export const MISTAKES: Readonly<Record<string, Kind>> = {
   'forced-beside-old': {
     story: 'The third member is forced while two are down. These two are then started with their data, and it is paused meanwhile.',
     cause: 'cluster-forced',
-    advice: 'keep the data',
     async stage(cluster) {
       const [survivor, ...old] = await loseTwo(cluster);
       await cluster.force(survivor);
@@ -27,7 +26,6 @@ export const MISTAKES: Readonly<Record<string, Kind>> = {
   'fourth-while-one-down': {
     story: 'A follower is killed. With the strict check off, a fourth member is added and not started.',
     cause: 'quorum-lost',
-    advice: 'start them with their data',
     async stage(cluster) {
       const [leader, down] = await cluster.start(3, { 'strict-reconfig-check': 'false' });
       await down.stop();
@@ -47,7 +45,6 @@ export const MISTAKES: Readonly<Record<string, Kind>> = {
   'initial-hash-check': {
     story: 'One member is restored from an older backup than the others, and later restarts with the initial corruption check.',
     cause: 'data-inconsistent',
-    advice: REPLACE,
     async stage(cluster) {
       const [first, , third] = await restoreDifferently(cluster, {});
       await third.stop('SIGTERM');
@@ -58,7 +55,6 @@ export const MISTAKES: Readonly<Record<string, Kind>> = {
   'database-deleted': {
     story: 'The database file of a follower is deleted after a Raft snapshot, and its WAL is kept.',
     cause: 'database-damaged',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await cluster.start(3, { 'snapshot-count': '5' });
       for (let i = 0; i < 8; i++) await cluster.write(member);
@@ -71,7 +67,6 @@ export const MISTAKES: Readonly<Record<string, Kind>> = {
   'one-restored': {
     story: 'One follower is restored from a backup, while the others keep running.',
     cause: 'member-data-lost',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await cluster.start(3);
       const snapshot = await save(cluster, leader, 'backup.db');
@@ -85,7 +80,6 @@ export const MISTAKES: Readonly<Record<string, Kind>> = {
   'joins-without-add': {
     story: 'A fourth member is started as part of the existing cluster, but nobody has run `member add`.',
     cause: 'start-failed',
-    advice: 'etcdctl member add',
     async stage(cluster) {
       const [leader] = await cluster.start(3);
       const member = await cluster.create();

@@ -1,8 +1,8 @@
-/** `npm run incidents -- FOLDER [KIND…]` stages incidents on a real etcd, repairs them as the report advises, and saves the logs. */
+/** `npm run incidents -- FOLDER [KIND…]` stages incidents on a real etcd, repairs them, and saves the logs. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { Cluster, type Installation } from './cluster.ts';
+import { Cluster, type Installation, type Member } from './cluster.ts';
 import { KINDS } from './kinds.ts';
 import type { Kind } from './steps.ts';
 
@@ -14,8 +14,10 @@ async function record(kind: Kind, installation: Installation, folder: string): P
   try {
     const { about, repair } = await kind.stage(cluster);
     const lengths = cluster.all.map(({ log }) => log.lastIndexOf('\n') + 1);
+    const namesOf = (members: readonly Member[]): string[] => members.map(({ name }) => name);
+    const end = { running: namesOf(cluster.all.filter(({ isRunning }) => isRunning)), leaders: namesOf(await cluster.leaders()) };
     if (repair !== undefined) await repair().then(() => cluster.verify());
-    const truth = { diagnosis: [kind.cause], about: about.map(({ name }) => name), advice: kind.advice };
+    const truth = { diagnosis: [kind.cause], about: namesOf(about), end };
     const outcome = repair === undefined ? '' : ' After the repair, every member accepted a write and had all acknowledged keys.';
     mkdirSync(folder, { recursive: true });
     if (repair !== undefined) mkdirSync(`${folder}.repair`, { recursive: true });

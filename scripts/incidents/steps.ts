@@ -7,7 +7,7 @@ import type { Cluster, Flags, Member } from './cluster.ts';
 export interface Staged {
   /** The members that the main finding must name. */
   readonly about: readonly Member[];
-  /** Carries out the advice. Afterwards every member must accept writes and have all acknowledged keys. */
+  /** Repairs the fault. Afterwards every member must accept writes and have all acknowledged keys. */
   readonly repair?: () => Promise<unknown>;
 }
 
@@ -15,14 +15,10 @@ export interface Kind {
   readonly story: string;
   /** The code of the true cause. */
   readonly cause: string;
-  /** Words of the advice that `repair` carries out. */
-  readonly advice?: string;
   readonly stage: (cluster: Cluster) => Promise<Staged>;
 }
 
 export const EXISTING = { 'initial-cluster-state': 'existing' };
-export const REPLACE = 'remove it with `etcdctl member remove`';
-export const FORCE = '--force-new-cluster';
 export const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
 export function overwrite(path: string, position: number, length: number): void {

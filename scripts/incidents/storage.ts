@@ -3,7 +3,7 @@ import { cpSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, Member } from './cluster.ts';
-import { base64, damageDatabase, type Kind, overwrite, REPLACE, save } from './steps.ts';
+import { base64, damageDatabase, type Kind, overwrite, save } from './steps.ts';
 
 /** Makes a follower's write to its WAL fail in the middle of a record. Returns the leader and that follower. */
 async function failWrite(cluster: Cluster): Promise<[Member, Member]> {
@@ -24,7 +24,6 @@ export const STORAGE: Readonly<Record<string, Kind>> = {
   'write-fails': {
     story: 'A limit on file size makes a follower’s write to its WAL fail in the middle of a record.',
     cause: 'disk-error',
-    advice: 'then restart the member',
     async stage(cluster) {
       const [, member] = await failWrite(cluster);
       return { about: [member], repair: async () => member.start(cluster.members) };
@@ -33,7 +32,6 @@ export const STORAGE: Readonly<Record<string, Kind>> = {
   'write-fails-data-lost': {
     story: 'A follower’s write to its WAL fails, and its data directory is lost afterwards.',
     cause: 'disk-error',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member] = await failWrite(cluster);
       member.wipe();
@@ -43,7 +41,6 @@ export const STORAGE: Readonly<Record<string, Kind>> = {
   'older-term': {
     story: 'A follower is started with a copy of its data from an earlier term. The leader has changed meanwhile, so it keeps running.',
     cause: 'state-went-back',
-    advice: REPLACE,
     async stage(cluster) {
       const [leader, member, other] = await cluster.start(3);
       cpSync(member.dataDir, `${member.dataDir}.copy`, { recursive: true });
@@ -67,7 +64,6 @@ export const STORAGE: Readonly<Record<string, Kind>> = {
   'quota-raised': {
     story: 'One key is overwritten until the databases of three members reach their quota. Its old revisions are still needed.',
     cause: 'no-space',
-    advice: 'raise --quota-backend-bytes on every member',
     async stage(cluster) {
       const [leader] = await cluster.start(3, { 'quota-backend-bytes': '2000000' });
       while (await leader.call('kv/put', { key: base64('large'), value: base64('x'.repeat(200_000)) })) await sleep(150);
@@ -87,7 +83,6 @@ export const STORAGE: Readonly<Record<string, Kind>> = {
     story:
       'The database of the only member is overwritten before its first Raft snapshot. Its WAL holds writes that the last backup lacks.',
     cause: 'database-damaged',
-    advice: 'etcd rebuilds it from the WAL',
     async stage(cluster) {
       const [member] = await cluster.start(1);
       await save(cluster, member, 'backup.db');
@@ -103,7 +98,6 @@ export const STORAGE: Readonly<Record<string, Kind>> = {
   'only-backup-left': {
     story: 'The databases and WALs of all three members are overwritten. A backup was saved after the last write.',
     cause: 'database-damaged',
-    advice: 'restore the latest backup',
     async stage(cluster) {
       const [leader] = await cluster.start(3);
       const backup = await save(cluster, leader, 'backup.db');

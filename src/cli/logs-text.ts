@@ -1,14 +1,16 @@
 /** The report of `flotilla logs` as text and as JSON. */
-import { isoTime, type Micros, type Place, type Quote, type Report, type Summary } from '#features/server-logs/core/index.ts';
+import { boundsOf, isoTime, type Micros, type Place, type Quote, type Report, type Summary } from '#features/server-logs/core/index.ts';
 import { LOGS_WORDS } from '#features/server-logs/text/index.ts';
 import {
   accountCells,
   caveats,
   clockNotes,
   dateText,
+  endText,
   eventText,
   findingText,
   missingText,
+  NO_TIME,
   noFindingText,
   numbered,
   skippedText,
@@ -26,21 +28,23 @@ const QUOTED_LINES = 2;
 const DAY = 86_400_000_000;
 
 /** To the millisecond, and with the day if the logs span several. */
-function clockOf({ from, to }: Report): (at: Micros) => string {
+function clockOf({ from, to, isLab }: Report): (at: Micros) => string {
   const isOneDay = Math.floor(from / DAY) === Math.floor(to / DAY);
   return (at) =>
-    isoTime(at)
-      .slice(isOneDay ? 11 : 5, 23)
-      .replace('T', ' ');
+    at === 0 && !isLab
+      ? NO_TIME
+      : isoTime(at)
+          .slice(isOneDay ? 11 : 5, 23)
+          .replace('T', ' ');
 }
 
-/** The findings first, each with the lines that support it; then the events. */
+/** The state at the end; the findings, each with the lines that support it; then the events. */
 export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt): readonly string[] {
   const clock = clockOf(report);
-  const lines = report.findings.length === 0 ? [noFindingText(TEXT, report)] : [];
+  const lines = [endText(TEXT, report, clock), report.findings.length === 0 ? noFindingText(TEXT, report) : ''];
   for (const finding of report.findings) {
-    const { says, steps, basis } = findingText(TEXT, finding, clock);
-    lines.push(says, ...numbered(steps).map((step) => `  ${step}`), `  ${basis}`);
+    const { says, steps, links, basis } = findingText(TEXT, finding, clock);
+    lines.push(says, ...numbered(steps).map((step) => `  ${step}`), ...links.map(({ label, href }) => `  ${label}: ${href}`), `  ${basis}`);
     for (const place of finding.proof.slice(0, QUOTED_LINES)) {
       const { lines: [whole = ''] = [], record = '' } = quoteAt(place) ?? {};
       lines.push(`    ${report.files[place.file]}:${place.line} ${whole.length > MAX_LINE ? withNames(record, report.members) : whole}`);
@@ -51,8 +55,11 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
     lines.push(`  ${level}, ${member}, ${count}×, ${times}: ${message}`);
   lines.push(missingText(TEXT, report) ?? '', ...clockNotes(TEXT, report), dateText(TEXT, report));
   const at = (time: string) => clock(1_000 * Date.parse(time));
+  const when = (time: string, range: Summary['restarts'][number]['range']): string =>
+    range?.[0] ? `${at(range[0])} ${range[1] ? `to ${at(range[1])}` : 'or later'}:` : at(time);
   for (const { t, term, winner, votes } of summary.elections) lines.push(`${at(t)} ${winner} leads in term ${term}, by ${and(votes)}`);
-  for (const { from, to } of summary.leaderless) lines.push(`${at(from)} no leader, ${to === null ? 'to the end' : `until ${at(to)}`}`);
+  for (const { from, range, to } of summary.leaderless)
+    lines.push(`${when(from, range)} no leader, ${to === null ? 'to the end' : `until ${at(to)}`}`);
   for (const { member, from, to } of sawNoLeader(report)) {
     lines.push(`${at(from)} ${member} saw no leader, ${to === null ? 'to the end of its log' : `until ${at(to)}`}`);
   }
@@ -60,8 +67,8 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
     if (['stepped-down', 'transfer', 'outage', 'alarm', 'disarmed'].includes(event.type))
       lines.push(`${clock(event.at)} ${eventText(TEXT, event)}`);
   }
-  for (const { member, gone, how, back } of summary.restarts)
-    lines.push(`${at(gone)} ${member} ${how}${back === null ? '' : `, back at ${at(back)}`}`);
+  for (const { member, gone, range, how, back } of summary.restarts)
+    lines.push(`${when(gone, range)} ${member} ${how}${back === null ? '' : `, back at ${at(back)}`}`);
   return lines.filter(Boolean);
 }
 
@@ -85,13 +92,29 @@ function sawNoLeader({ events }: Report) {
 
 /** The object that `--json` prints. */
 export function jsonOf(report: Report, summary: Summary) {
+  const lineTime = (at: Micros): string | null => (at === 0 && !report.isLab ? null : isoTime(at));
   return {
+    end: { ...report.end, since: timeOf(report.end.since), text: endText(TEXT, report, clockOf(report)) },
     ...summary,
     findings: report.findings.map((finding) => {
-      const { code, certainty, members, from, to, wouldTell, proof } = finding;
-      const { says, advice = null } = findingText(TEXT, finding, clockOf(report));
+      const { code, certainty, members, from, range, to, wouldTell, proof, isOver, explained } = finding;
+      const { says, links, advice = null } = findingText(TEXT, finding, clockOf(report));
       const evidence = proof.map(({ file, line }) => ({ file: report.files[file], line }));
-      return { code, certainty, members, from: isoTime(from), to: timeOf(to), text: says, advice, wouldTell, evidence };
+      return {
+        code,
+        certainty,
+        members,
+        from: lineTime(from),
+        ...boundsOf(range),
+        to: timeOf(to),
+        text: says,
+        advice,
+        links,
+        ended: isOver,
+        explained,
+        wouldTell,
+        evidence,
+      };
     }),
     sawNoLeader: sawNoLeader(report),
     missing: report.members.flatMap(({ label, isMissing }) => (isMissing ? [label] : [])),
@@ -103,8 +126,8 @@ export function jsonOf(report: Report, summary: Summary) {
         message,
         member,
         count,
-        from: isoTime(from),
-        to: isoTime(to),
+        from: lineTime(from),
+        to: lineTime(to),
         evidence: { file: report.files[line.file], line: line.line },
       };
     }),

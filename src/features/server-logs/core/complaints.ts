@@ -33,9 +33,18 @@ const SLOW_WRITE: Complaint = { level: 'warning', message: SLOW_REQUEST };
 const TEXT_SLOW_REQUEST = ') to execute';
 
 const SIDE_EFFECTS: readonly (readonly [SideEffect, RegExp])[] = [
-  ['closing', /^(?:closed|stopped) TCP streaming connection with remote peer|^failed to find remote peer in cluster/],
-  ['refused', /^failed to get version: .*connection refused/],
-  ['bootstrapped', /^failed to start etcd: .*has already been bootstrapped/],
+  [
+    'closing',
+    /^(?:closed|stopped|lost) (?:the |an existing )?TCP streaming connection|^failed to find (?:remote peer|member \w+) in cluster|: raft: stopped$/,
+  ],
+  ['refused', /^(?:failed to get version|cannot get the version of member)/],
+  ['bootstrapped', /^failed to (?:start etcd|resolve URL Host)/],
+  [
+    'removed',
+    /from removed member|(?:because|since) it was removed|data-dir used by this member must be removed|^ignored streaming request; ID mismatch/,
+  ],
+  ['late', /failed to send out heartbeat on time|^server is likely overloaded|^request stats|^waiting for ReadIndex response/],
+  ['alarm', /^failed to apply request .*(?:no space|corrupt cluster)$/],
 ];
 
 export class Complaints {

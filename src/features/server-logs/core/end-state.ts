@@ -1,78 +1,95 @@
-/** The state of the cluster when the logs end. Advice depends on it, because a repair that needs a quorum fails without one. */
-import { type Code, endOfLogs, type Finding, factsOf, isAlive, leaderAt, livesOf, pendingVoters, votersAt } from './diagnose/finding.ts';
-import { untilOf } from './facts.ts';
-import { largest } from './lists.ts';
+/** The state of the cluster when the logs end. What the lines leave open is reported as unknown. */
+import { endOfLogs, hasLogAt, isAlive, isEndShown, livesOf, rangeAt, votersAt } from './diagnose/finding.ts';
+import type { Fact } from './facts.ts';
+import type { Life } from './lives.ts';
 import type { Member } from './members.ts';
-import { type ObservedRun, written } from './run.ts';
-import type { Micros } from './time.ts';
+import { type ObservedRun, shownMembers } from './run.ts';
+import { type Micros, SECOND } from './time.ts';
 
 export interface EndState {
-  /** Whether a majority of the voters runs with intact data. */
-  readonly quorum: 'held' | 'lost' | 'unknown';
-  /** The voters whose data is not known to be damaged, by whether they run. */
+  readonly state: 'leader' | 'no-leader' | 'unknown';
+  /** More than one if the members have formed separate clusters. */
+  readonly leaders: readonly string[];
+  /** There has been no leader since this time or earlier. */
+  readonly since: Micros | undefined;
   readonly running: readonly string[];
-  readonly stopped: readonly string[];
-  /** Voters that were added and have never joined. */
-  readonly pending: readonly string[];
-  /** Whether starting the stopped and pending voters would give a majority. */
-  readonly canRegain: boolean;
+  readonly down: readonly string[];
+  readonly unknown: readonly string[];
 }
 
-/** The member's files cannot be used again. */
-const DAMAGE = new Set<Code>(['data-inconsistent', 'wal-corrupt', 'database-damaged', 'member-data-lost', 'state-went-back']);
-/** The member may run and serve although the fault remains. */
-const LATENT = new Set<Code>(['data-inconsistent', 'state-went-back', 'cluster-restored']);
-const OF_MEMBERS = new Set<Code>([...DAMAGE, 'disk-error', 'start-failed', 'member-removed', 'cluster-id-mismatch']);
+/** `doubtful`: others have lost contact since its last line. `unseen`: no line tells. */
+type Status = 'running' | 'down' | 'doubtful' | 'unseen';
 
-const lastLineOf = ({ from, proof }: Finding): Micros => Math.max(from, largest(proof.map(untilOf)));
+function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
+  const life = livesOf(run, member).at(-1);
+  const peers = run.members.all.filter((peer) => peer !== member);
+  const contacts = peers.flatMap(({ facts }) => lastContact(run, facts, member) ?? []);
+  if (life?.to !== undefined) {
+    // Its log may end before its next start.
+    if (contacts.some(({ type, at }) => type === 'link-made' && at > (life.to ?? 0) + 10 * SECOND)) return 'unseen';
+    return member.files.length > 0 || isEndShown(run, member, life) ? 'down' : 'doubtful';
+  }
+  const lastLine = member.moments.at(-1) ?? 0;
+  const losses = contacts.filter((fact) => 'why' in fact && fact.why !== 'own' && fact.at > lastLine);
+  if (
+    !isAlive(run, member, end) ||
+    (losses.length > 0 && (lastLine < end - 2 * SECOND || losses.some((fact) => 'why' in fact && fact.why === 'ended')))
+  )
+    return 'doubtful';
+  // A quiet member runs if a connected peer would have logged its end. A peer that has started without reaching it speaks against that.
+  const witnesses = peers
+    .filter((peer) => hasLogAt(run, peer, end) && isAlive(run, peer, end - SECOND))
+    .flatMap((peer) => livesOf(run, peer).slice(-1));
+  const isConnected = ({ from, facts }: Life): boolean =>
+    (lastContact(run, facts, member)?.type ?? (Number.isFinite(from) ? undefined : 'link-made')) === 'link-made';
+  const isRecent = lastLine >= end - 2 * SECOND && witnesses.every(({ from }) => from <= lastLine);
+  return member.files.length > 0 && (isRecent || witnesses.some(isConnected)) ? 'running' : 'unseen';
+}
 
-/** Whether the member has since been repaired, replaced or removed. */
-function isRepaired(run: ObservedRun, finding: Finding, member: Member): boolean {
-  const end = endOfLogs(run);
-  const isLatent = LATENT.has(finding.code);
-  const since = isLatent ? finding.from : lastLineOf(finding);
-  const later = livesOf(run, member).filter((life) => factsOf(life, 'published').some(({ at }) => at > since));
-  const oldIds = new Set(member.facts.flatMap(({ at, by }) => (at <= since ? [by] : [])));
-  const isRenewed = later.some((life) =>
-    factsOf(life, 'raft-start').some(({ at, by, isRestored }) => at > since && (isRestored || !oldIds.has(by))),
+function lastContact(run: ObservedRun, facts: readonly Fact[], peer: Member): Fact | undefined {
+  return facts.findLast(
+    (fact) => (fact.type === 'link-made' || fact.type === 'link-lost' || fact.type === 'link-failed') && run.members.of(fact.peer) === peer,
   );
-  if (isLatent ? isRenewed : later.some(({ to, how }) => to === undefined || how === 'stopped' || how === 'killed')) return true;
-  return finding.code !== 'member-removed' && votersAt(run, finding.from).includes(member) && !votersAt(run, end).includes(member);
 }
 
-/** Whether the logs show that the fault has ended, so that its advice no longer applies. */
-export function isOver(run: ObservedRun, finding: Finding): boolean {
-  const { code, members } = finding;
-  const isDisarmed = (alarm: string) => written(run, 'disarmed').some(({ fact }) => fact.alarm === alarm && fact.at >= lastLineOf(finding));
-  if (code === 'no-space') return isDisarmed('NOSPACE');
-  if (code === 'quorum-lost') return finding.to !== undefined && leaderAt(run, endOfLogs(run)) !== undefined;
-  // A restore is a fault only if other members kept their data.
-  const isFault = OF_MEMBERS.has(code) || (code === 'cluster-restored' && (finding.others?.length ?? 0) > 0);
-  return isFault && members.length > 0 && members.every((member) => isRepaired(run, finding, member));
+/** The leader that the member's last process follows; null if it follows none, and undefined if its log does not say. */
+function followedBy(run: ObservedRun, member: Member): Member | null | undefined {
+  const last = livesOf(run, member)
+    .at(-1)
+    ?.facts.findLast(({ type }) => ['follows', 'campaign', 'no-quorum', 'raft-start'].includes(type));
+  return last && (last.type === 'follows' ? (run.members.of(last.leader ?? '') ?? null) : null);
 }
 
-export function endStateOf(run: ObservedRun, findings: readonly Finding[]): EndState {
+export function endStateOf(run: ObservedRun): EndState {
   const end = endOfLogs(run);
   const voters = votersAt(run, end);
-  const damaged = findings.flatMap((finding) =>
-    DAMAGE.has(finding.code) ? finding.members.filter((each) => !isRepaired(run, finding, each)) : [],
-  );
-  const pending = [...pendingVoters(run, end).keys()];
-  const intact = voters.filter((voter) => !damaged.includes(voter) && !pending.includes(voter));
-  const running = intact.filter((voter) => isAlive(run, voter, end));
-  const stopped = intact.filter((voter) => !running.includes(voter));
-  const isMajority = (count: number) => 2 * count > voters.length;
+  const members = shownMembers(run).filter((member) => member.files.length > 0 || voters.includes(member));
+  const statuses = new Map(members.map((member) => [member, statusOf(run, member, end)]));
+  const having = (...wanted: readonly Status[]): readonly Member[] =>
+    members.filter((member) => wanted.includes(statuses.get(member) as Status));
   const isListed = run.voters.some(({ fact }) => fact !== undefined);
-  // Members without a log may be cut off from the writer and still have a leader.
-  const isDoubtful = findings.some(({ code, certainty }) => code === 'quorum-lost' && certainty === 'likely');
-  const isLost = isListed && !isMajority(running.length) && !isDoubtful;
-  const isHeld = isMajority(running.length) && leaderAt(run, end) !== undefined;
-  const labels = (members: readonly Member[]) => members.map(({ label }) => label);
+  const size = isListed ? voters.length : Math.max(3, voters.length);
+  const count = (some: readonly Member[]): number => some.filter((member) => voters.includes(member)).length;
+  const [running, reign] = [having('running'), run.reigns.at(-1)];
+  const without = [...having('down'), ...running.filter((member) => followedBy(run, member) === null)];
+  const followers = running.filter((member) => followedBy(run, member) === reign?.leader);
+  const doubts = [...without, ...having('doubtful')];
+  const leader =
+    reign?.leader && followers.length > 0 && !doubts.includes(reign.leader) && 2 * count(doubts) < size ? reign.leader : undefined;
+  const leaders = members.filter(
+    (member) =>
+      member === leader ||
+      (run.recoveries.length > 0 && !voters.includes(member) && running.includes(member) && followedBy(run, member) === member),
+  );
+  const isLost = reign !== undefined && reign.leader === undefined && !reign.isUnknown;
+  const hasNone = leaders.length === 0 && (2 * count(without) >= size || (isLost && having('doubtful', 'unseen').length === 0));
+  const labels = (some: readonly Member[]): readonly string[] => some.map(({ label }) => label);
   return {
-    quorum: isHeld ? 'held' : isLost ? 'lost' : 'unknown',
+    state: leaders.length > 0 ? 'leader' : hasNone ? 'no-leader' : 'unknown',
+    leaders: labels(leaders),
+    since: hasNone && isLost ? (rangeAt(run, reign.from)?.to ?? reign.from) : undefined,
     running: labels(running),
-    stopped: labels(stopped),
-    pending: labels(pending),
-    canRegain: isMajority(intact.length + pending.length),
+    down: labels(having('down')),
+    unknown: labels(having('doubtful', 'unseen')),
   };
 }

@@ -1,12 +1,14 @@
 /** The sequence of events in a report. */
-import type { Finding } from './diagnose/finding.ts';
+import { type Finding, rangeAt } from './diagnose/finding.ts';
 import type { Fact, Place } from './facts.ts';
-import { type Ending, isStart } from './lives.ts';
+import { type Ending, isStart, type TimeRange } from './lives.ts';
 import { type ObservedRun, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
 
 interface Happened {
   readonly at: Micros;
+  /** Present if `at` is only a bound. */
+  readonly range?: TimeRange | undefined;
   readonly member: string;
   readonly line: Place | undefined;
 }
@@ -49,12 +51,21 @@ export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readon
     .filter(({ isUnknown }) => !isUnknown)
     .slice(0, MOST_EVENTS)
     .map(({ from, to, after, proof }): ReportedEvent => {
-      return { type: 'no-leader', at: from, member: after.label, line: lineOf(proof[0]), lasted: to === undefined ? undefined : to - from };
+      return {
+        type: 'no-leader',
+        at: from,
+        range: rangeAt(run, from),
+        member: after.label,
+        line: lineOf(proof[0]),
+        lasted: to === undefined ? undefined : to - from,
+      };
     });
   const processes = run.members.all.flatMap(({ label }, i) =>
-    (run.lives[i] ?? []).flatMap(({ from, to, how, facts, proof }): readonly ReportedEvent[] => [
+    (run.lives[i] ?? []).flatMap(({ from, to, range, how, facts, proof }): readonly ReportedEvent[] => [
       ...(Number.isFinite(from) && isStart(facts) ? [{ type: 'started', at: from, member: label, line: lineOf(facts[0]) } as const] : []),
-      ...(to === undefined || how === undefined ? [] : [{ type: 'ended', at: to, member: label, line: lineOf(proof[0]), how } as const]),
+      ...(to === undefined || how === undefined
+        ? []
+        : [{ type: 'ended', at: to, range, member: label, line: lineOf(proof[0]), how } as const]),
     ]),
   );
   const outages = findings.flatMap(({ outage, members: [leader] }): readonly ReportedEvent[] =>

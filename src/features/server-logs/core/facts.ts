@@ -1,5 +1,5 @@
 /** What lines of logs state, one fact a line: the form and the version of the line no longer matter. */
-import type { Micros } from './time.ts';
+import { DAY, type Micros } from './time.ts';
 
 /** A member's id as etcd writes it: hexadecimal without leading zeros. */
 export type MemberId = string;
@@ -28,8 +28,8 @@ export type TlsProblem = 'expired' | 'authority' | 'name' | 'usage' | 'plaintext
 /** The levels above `info`. A panic counts as fatal. */
 export type Level = 'warning' | 'error' | 'fatal';
 
-/** Warnings that accompany the end of a process: its connections close, it refuses new ones, or it repeats its fatal error. */
-export type SideEffect = 'closing' | 'refused' | 'bootstrapped';
+/** Warnings that follow from something else: a closed or failed connection, a failed start, a removal, a delay or an alarm. */
+export type SideEffect = 'closing' | 'refused' | 'bootstrapped' | 'removed' | 'late' | 'alarm';
 
 /** The level and the text of a line that reports a problem. A link does not hold the text. */
 export interface Complaint {
@@ -169,6 +169,9 @@ export type Fact = Statement &
   };
 
 export type FactOf<T extends Statement['type']> = Extract<Fact, { readonly type: T }>;
+
+/** The precision of a fatal error without a time. Its `at` is that of the line before it, or 0. */
+export const UNTIMED = DAY;
 
 /** Lines that the fact stands for. */
 export const countOf = ({ count = 1 }: Fact) => count;

@@ -8,7 +8,7 @@ export type { Fact, FactOf, Level, MemberId, Place, Role, Statement, TlsProblem 
 export { type ObservedFrame, type ObservedFrames, observedFrames } from './frames/frames.ts';
 export type { Said } from './frames/step.ts';
 export type { Election, Leaderless, Reign } from './leaders.ts';
-export type { Ending, Life } from './lives.ts';
+export type { Ending, Life, TimeRange } from './lives.ts';
 export { readInput, type Skipped } from './log-input.ts';
 export type { Member } from './members.ts';
 export { neutral } from './neutral.ts';
@@ -21,6 +21,6 @@ export type { FaultType } from './replay/faults.ts';
 export type { Replay, ReplayedFault } from './replay/replay.ts';
 export { type Report, type ReportedFinding, type ReportedMember, reportOf, type Span } from './report.ts';
 export { type ObservedRun, observedRun } from './run.ts';
-export { type Summary, summaryOf } from './summary.ts';
+export { boundsOf, type Summary, summaryOf } from './summary.ts';
 export { isoTime, type Micros } from './time.ts';
 export type { Unexplained } from './unexplained.ts';

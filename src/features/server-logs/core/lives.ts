@@ -1,6 +1,6 @@
 /** The lives of the processes: when each began, when it ended and how. */
 import { closedAfter, isGone, type Seen, seenOf } from './connections.ts';
-import { type Fact, untilOf } from './facts.ts';
+import { type Fact, UNTIMED, untilOf } from './facts.ts';
 import { between, groupsBy, latestAt } from './lists.ts';
 import { FIRST_FACTS, type Member, type Members, renewed } from './members.ts';
 import { MILLISECOND, MINUTE, type Micros, SECOND } from './time.ts';
@@ -15,11 +15,19 @@ export type Ending =
   | 'refused'
   | 'removed';
 
+/** The bounds of a time that no line gives. `to` is undefined if nothing limits it. */
+export interface TimeRange {
+  readonly from: Micros;
+  readonly to: Micros | undefined;
+}
+
 export interface Life {
   /** Minus infinity: it had begun before the logs do. */
   readonly from: Micros;
   /** Undefined: it goes on to the end of the logs. */
   readonly to: Micros | undefined;
+  /** Present if `to` is only an estimate. */
+  readonly range?: TimeRange | undefined;
   readonly how: Ending | undefined;
   readonly facts: readonly Fact[];
   /** The lines that prove its end; the others' where it said nothing itself. */
@@ -59,7 +67,9 @@ function withMissedLeader(life: Life, next: Life | undefined, member: Member, me
     (other) => between(other.facts, to, next.from, ({ at }) => at).find(({ type }) => type === 'campaign') ?? [],
   );
   const [first] = campaigns.sort((a, b) => a.at - b.at);
-  return first === undefined ? life : { ...life, to: first.at, proof: [first, ...next.facts.slice(0, 1)] };
+  return first === undefined
+    ? life
+    : { ...life, to: first.at, range: { from: to, to: first.at }, proof: [first, ...next.facts.slice(0, 1)] };
 }
 
 /** Nobody saw it end, so those who would have seen it were gone by then, as after a power cut. */
@@ -177,7 +187,7 @@ function dividedByStarts(facts: readonly Fact[]): readonly (readonly Fact[])[] {
   return parts.filter((own) => own.length > 0);
 }
 
-type End = Pick<Life, 'to' | 'how' | 'proof'>;
+type End = Pick<Life, 'to' | 'range' | 'how' | 'proof'>;
 
 const ALIVE: End = { to: undefined, how: undefined, proof: [] };
 
@@ -187,7 +197,12 @@ function endingOf(facts: readonly Fact[], lastLine: Micros, next: Micros | undef
   const fatal = facts.filter(({ type }) => type === 'fatal' || type === 'out-of-range');
   if (fatal[0] !== undefined) {
     const ran = facts.some(({ type }) => type === 'raft-start') || facts.every(({ type }) => type !== 'boot');
-    return { to: fatal[0].at, how: ran ? 'crashed' : 'refused', proof: fatal.slice(0, 2) };
+    return {
+      to: fatal[0].at,
+      ...(fatal[0].precision === UNTIMED && { range: { from: fatal[0].at, to: next } }),
+      how: ran ? 'crashed' : 'refused',
+      proof: fatal.slice(0, 2),
+    };
   }
   const signal = facts.find(({ type }) => type === 'signal') ?? facts.find(({ type }) => type === 'closing');
   if (signal !== undefined) return { to: signal.at, how: 'stopped', proof: [signal] };
@@ -195,7 +210,12 @@ function endingOf(facts: readonly Fact[], lastLine: Micros, next: Micros | undef
   // In whole seconds the next process may be there at once.
   const own = then.filter(({ fact }) => fact.type === 'link-lost' || next === undefined || fact.at < next);
   const closed = own.reduce<readonly Seen[]>(closedAfter, []);
-  const killed: End = { to: closed[0]?.fact.at ?? lastLine, how: 'killed', proof: closed.map(({ fact }) => fact) };
+  const killed: End = {
+    to: closed[0]?.fact.at ?? lastLine,
+    ...(closed.length === 0 && { range: { from: lastLine, to: next } }),
+    how: 'killed',
+    proof: closed.map(({ fact }) => fact),
+  };
   // Silence alone is no end: the others must have seen its connections close.
   return next !== undefined || isGone(closed, seen) ? killed : ALIVE;
 }

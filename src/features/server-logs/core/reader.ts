@@ -24,6 +24,8 @@ export interface FileCounts {
   readonly understood: number;
   /** Records that lack their end. */
   readonly cut: number;
+  /** Lines that have no level by which to recognize an error. */
+  readonly withoutLevel: number;
   /** The program that wrote the file, if nothing was recognized and the program is a known one. */
   readonly program?: string | undefined;
 }
@@ -170,7 +172,8 @@ export class LogReader {
     if (isOneWriter && streams.length > 1)
       this.#streams.push(merged(streams, named.length === 1 ? (named[0]?.writer ?? '') : '', isReversed));
     else this.#streams.push(...streams);
-    const total = (key: 'lines' | 'usedLines' | 'cutLines') => builders.reduce((sum, builder) => sum + builder[key], 0);
+    const total = (key: 'lines' | 'usedLines' | 'cutLines' | 'linesWithoutLevel') =>
+      builders.reduce((sum, builder) => sum + builder[key], 0);
     const recognized = total('lines');
     const { lines } = file.splitter;
     this.#counts.push({
@@ -178,6 +181,7 @@ export class LogReader {
       recognized,
       understood: total('usedLines'),
       cut: total('cutLines'),
+      withoutLevel: total('linesWithoutLevel'),
       ...(recognized === 0 && file.program !== undefined ? { program: file.program } : {}),
     });
   }
@@ -284,6 +288,7 @@ export class LogReader {
     for (const { says } of spoken) hasFacts ||= !isNoise(says);
     stream.addLine(line, hasFacts);
     file.isLastUsed = hasFacts || file.traced.event !== undefined;
+    if (line.kind === undefined && line.level === undefined) stream.linesWithoutLevel += 1;
     if (line.isCut) noteCut(stream, line.title, spoken);
     if (hasFacts) {
       // The first fact stands for the line. A fatal error is a fact with its own text.

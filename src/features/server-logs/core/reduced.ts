@@ -5,8 +5,11 @@ import { type Kind, SHAPES } from './shapes.ts';
 import { MILLISECOND, type Micros } from './time.ts';
 
 const TYPES = Object.keys(SHAPES) as readonly Statement['type'][];
-/** Version 2 adds the counts of each file. Version 3 adds the levels of lines and the warnings, without their text. Both add types of facts. */
-const VERSION = 3;
+/**
+ * Version 2 adds the counts of each file. Version 3 adds the levels of lines and the warnings, without their text. Both add types of facts.
+ * Version 4 adds kinds of warnings, and counts the lines without a level.
+ */
+const VERSION = 4;
 const LEVELS: readonly Level[] = ['warning', 'error', 'fatal'];
 /** Of one link. */
 const LIMITS = { facts: 50_000, streams: 300, text: 300, moments: 100_000 };
@@ -52,7 +55,7 @@ export function reducedText(logs: ReadLogs, from = Number.NEGATIVE_INFINITY, to 
   const files = used.map((file) => (logs.files[file] ?? '').slice(-LIMITS.text));
   const counts = used
     .flatMap((file) => logs.counts[file] ?? [])
-    .map(({ lines, recognized, understood, cut }) => [lines, recognized, understood, cut]);
+    .map(({ lines, recognized, understood, cut, withoutLevel }) => [lines, recognized, understood, cut, withoutLevel]);
   return JSON.stringify([VERSION, files, logs.lines, [...texts.keys()], written, counts]);
 }
 
@@ -94,7 +97,7 @@ export function isLaterReport(text: string): boolean {
 export function logsFrom(text: string): ReadLogs | undefined {
   try {
     const [version, files, lines, texts, streams, counts] = listOf(JSON.parse(text), 6);
-    if (version !== 1 && version !== 2 && version !== VERSION) return undefined;
+    if (![1, 2, 3, VERSION].includes(numberOf(version))) return undefined;
     const names = listOf(files, LIMITS.streams).map(textOf);
     const known = listOf(texts, LIMITS.facts).map(textOf);
     const read = listOf(streams, LIMITS.streams).map((stream) => streamOf(stream, known, names.length));
@@ -103,8 +106,14 @@ export function logsFrom(text: string): ReadLogs | undefined {
       lines: numberOf(lines),
       streams: read,
       counts: listOf(version === 1 ? [] : counts, names.length).map((numbers, file) => {
-        const [all, recognized, understood = usedLines(read, file), cut = 0] = listOf(numbers, 4);
-        return { lines: numberOf(all), recognized: numberOf(recognized), understood: numberOf(understood), cut: numberOf(cut) };
+        const [all, recognized, understood = usedLines(read, file), cut = 0, withoutLevel = 0] = listOf(numbers, 5);
+        return {
+          lines: numberOf(all),
+          recognized: numberOf(recognized),
+          understood: numberOf(understood),
+          cut: numberOf(cut),
+          withoutLevel: numberOf(withoutLevel),
+        };
       }),
       groups: [],
       traced: [],

@@ -1,11 +1,12 @@
 /** What the page shows of an incident: plain data, without the facts, since these may be a million. */
 
 import { accountsOf, type FileAccount } from './accounts.ts';
-import type { Certainty, Change, Code, Detail, Finding, Outage } from './diagnose/finding.ts';
+import { type Finding, rangeAt } from './diagnose/finding.ts';
 import { diagnose } from './diagnose/index.ts';
-import { type EndState, endStateOf, isOver } from './end-state.ts';
+import { statusOf } from './diagnose/lasting.ts';
+import { type EndState, endStateOf } from './end-state.ts';
 import { eventsOf, placeOf, type ReportedEvent } from './events.ts';
-import type { Fact, Place, Role, TlsProblem } from './facts.ts';
+import type { Fact, Place, Role } from './facts.ts';
 import type { Reign } from './leaders.ts';
 import { between, latestAt } from './lists.ts';
 import { hasEarlierProcess, isStart, type Life } from './lives.ts';
@@ -15,7 +16,7 @@ import type { ReadLogs } from './reader.ts';
 import { type Replay, replayOf } from './replay/replay.ts';
 import { type ObservedRun, observedRun, shownMembers } from './run.ts';
 import { DAY, type Micros } from './time.ts';
-import { type Unexplained, unexplainedOf } from './unexplained.ts';
+import { sortLines, type Unexplained } from './unexplained.ts';
 
 /** `deposed`: it still acts as leader, but no majority follows it. `down`: there is no process. `unknown`: its log is missing, or does not say. */
 export interface Span {
@@ -34,24 +35,12 @@ export interface ReportedMember {
   readonly spans: readonly Span[];
 }
 
-export interface ReportedFinding {
-  readonly code: Code;
-  readonly certainty: Certainty;
-  readonly from: Micros;
-  readonly to?: Micros | undefined;
+export interface ReportedFinding extends Omit<Finding, 'members' | 'others' | 'wouldTell' | 'proof'> {
   readonly members: readonly string[];
-  readonly count?: number | undefined;
-  readonly span?: Micros | undefined;
-  readonly outage?: Outage | undefined;
-  readonly how?: Change | undefined;
-  readonly isHarmless?: boolean | undefined;
-  readonly reason?: string | undefined;
-  readonly problem?: TlsProblem | undefined;
-  readonly detail?: Detail | undefined;
   /** The logs show that the fault has ended. */
   readonly isOver?: boolean | undefined;
-  /** The state of the cluster when the logs end. */
-  readonly end?: EndState | undefined;
+  /** The number of warnings and errors that it explains. */
+  readonly explained?: number | undefined;
   /** Whether the report has lines that are cut, or warnings or errors that no finding explains. */
   readonly hasUnexplained?: boolean | undefined;
   readonly others: readonly string[];
@@ -94,7 +83,10 @@ export interface Report {
   readonly isLab: boolean;
   /** None: no line was written by etcd or a lab. */
   readonly members: readonly ReportedMember[];
-  /** The main one first. */
+  readonly end: EndState;
+  /** See `SortedLines`. */
+  readonly commonEnd: string | undefined;
+  /** Lasting faults first. */
   readonly findings: readonly ReportedFinding[];
   readonly unexplained: readonly Unexplained[];
   readonly leading: readonly Leading[];
@@ -121,8 +113,7 @@ export function reportOf(
 ): Report {
   const { members, clocks, lives } = run;
   const findings = diagnose(run);
-  const end = endStateOf(run, findings);
-  const unexplained = unexplainedOf(logs, run, findings);
+  const { unexplained, explained, commonEnd } = sortLines(logs, run, findings);
   const written = members.all.filter(({ files }) => files.length > 0);
   const to = written.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0);
   const from = written.reduce((first, { moments }) => Math.min(first, moments[0] ?? first), to);
@@ -153,11 +144,13 @@ export function reportOf(
       others: finding.others?.map(({ label }) => label) ?? [],
       wouldTell: finding.wouldTell?.map(({ label }) => label) ?? [],
       proof: placesOf(finding.proof),
-      isOver: isOver(run, finding),
-      end,
+      isOver: statusOf(run, finding) === 'over',
+      explained: explained.get(finding) ?? 0,
       hasUnexplained: unexplained.length > 0 || logs.counts.some(({ cut }) => cut > 0),
     })),
+    end: endStateOf(run),
     unexplained,
+    commonEnd,
     leading: leadingOf(run, from, to),
     partitions: findings.flatMap((finding) => partitionOf(finding, to)),
     events: eventsOf(run, findings),
@@ -186,7 +179,16 @@ function placesOf(facts: readonly Fact[]): readonly Place[] {
   return [...places.values()];
 }
 
-function leadingOf({ reigns }: ObservedRun, begin: Micros, end: Micros): readonly Leading[] {
+function leadingOf(run: ObservedRun, begin: Micros, end: Micros): readonly Leading[] {
+  const reigns = run.reigns.flatMap((reign, i): readonly Reign[] => {
+    const latest = reign.leader === undefined ? rangeAt(run, reign.from)?.to : undefined;
+    return latest === undefined
+      ? [reign]
+      : [
+          { ...reign, isUnknown: true },
+          { ...reign, from: Math.min(latest, run.reigns[i + 1]?.from ?? end) },
+        ];
+  });
   const leading = reigns.flatMap(({ from, leader, isUnknown }, i) => {
     const to = Math.min(end, reigns[i + 1]?.from ?? end);
     return to > from ? { from: Math.max(begin, from), to, leader: leader?.label, isUnknown } : [];
@@ -197,10 +199,10 @@ function leadingOf({ reigns }: ObservedRun, begin: Micros, end: Micros): readonl
 /** What a member was from the beginning of the logs to their end, without gaps. */
 function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[], begin: Micros, end: Micros): readonly Span[] {
   const changes: { at: Micros; is: Span['is'] }[] = [{ at: begin, is: 'unknown' }];
-  for (const { from, to, facts } of lives) {
+  for (const { from, to, range, how, facts } of lives) {
     changes.push({ at: Math.max(begin, from), is: isStart(facts) ? 'follower' : 'unknown' });
     for (const fact of facts) if (fact.type === 'role' && fact.at < (to ?? end)) changes.push({ at: fact.at, is: fact.role });
-    if (to !== undefined) changes.push({ at: to, is: 'down' });
+    if (to !== undefined) changes.push({ at: to, is: how === 'killed' && (range?.to ?? to) > to ? 'unknown' : 'down' });
   }
   markDeposed(changes, member, reigns);
   // Before its first start there was none, as far as anybody can know.

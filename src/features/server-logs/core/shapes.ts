@@ -58,5 +58,5 @@ export const SHAPES = {
   unresolved: {},
   inconsistent: { peer: 'id' },
   disarmed: { alarm: ['NOSPACE', 'CORRUPT'] },
-  warning: { took: 'number', isRead: 'flag', sideEffect: ['closing', 'refused', 'bootstrapped'] },
+  warning: { took: 'number', isRead: 'flag', sideEffect: ['closing', 'refused', 'bootstrapped', 'removed', 'late', 'alarm'] },
 } satisfies Shapes;

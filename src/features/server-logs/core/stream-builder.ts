@@ -1,6 +1,6 @@
 /** Collects what one writer wrote in one file, and puts it in order once the file's direction is known. */
 import { Complaints } from './complaints.ts';
-import { countOf, type Fact, type Statement, untilOf } from './facts.ts';
+import { countOf, type Fact, type Statement, UNTIMED, untilOf } from './facts.ts';
 import type { OpenLine } from './read/open-line.ts';
 import { MILLISECOND, type Micros, SECOND } from './time.ts';
 
@@ -62,6 +62,7 @@ export class StreamBuilder {
   /** The part of these lines that the analysis uses. */
   usedLines = 0;
   cutLines = 0;
+  linesWithoutLevel = 0;
   /** A line about the membership was cut, so the other such lines give an incomplete list. */
   hasCutMembers = false;
   readonly complaints = new Complaints();
@@ -179,6 +180,7 @@ export class StreamBuilder {
       if (this.#untimed.has(fact) && (isNewestFirst || fact.at === 0)) open.at = earlier || fact.at || later || 0;
       else if (earlier > fact.at && earlier < fact.at + fact.precision)
         [open.at, open.precision] = [earlier, fact.precision - (earlier - fact.at)];
+      if (this.#untimed.has(fact) && fact.type === 'fatal') open.precision = UNTIMED;
       if (fact.until !== undefined) open.until = Math.max(fact.until, fact.at);
       if (fact.at > 0) addMoment(this.#moments, fact.at);
     }

@@ -1,16 +1,24 @@
 /** An observed run in one plain object, as scripts read it and as recorded incidents are described. */
-import type { Finding } from './diagnose/finding.ts';
+import { type Finding, rangeAt } from './diagnose/finding.ts';
+import type { TimeRange } from './lives.ts';
 import type { Member } from './members.ts';
 import type { ObservedRun } from './run.ts';
 import { DAY, isoTime, type Micros, SECOND } from './time.ts';
+
+/** The earliest and the latest possible time, where no line gives the exact one. */
+export type Bounds = readonly [string | null, string | null];
+
+export function boundsOf(range: TimeRange | undefined): { readonly range?: Bounds } {
+  return range === undefined ? {} : { range: [range.from ? isoTime(range.from) : null, range.to ? isoTime(range.to) : null] };
+}
 
 /** Times as `2026-12-17T15:23:01.525Z`; null: not in these logs. */
 export interface Summary {
   /** `atSeconds`: of a lab, whose logs count from their beginning. */
   readonly elections: readonly { t: string; atSeconds?: number; term: number; winner: string; votes: readonly string[] }[];
   /** Times in which the cluster had no leader; not those in which only some members saw none. */
-  readonly leaderless: readonly { from: string; to: string | null }[];
-  readonly restarts: readonly { member: string; gone: string; how: string; back: string | null }[];
+  readonly leaderless: readonly { from: string; range?: Bounds; to: string | null }[];
+  readonly restarts: readonly { member: string; gone: string; range?: Bounds; how: string; back: string | null }[];
   /** The main one first. */
   readonly diagnosis: readonly string[];
 }
@@ -26,16 +34,18 @@ export function summaryOf(run: ObservedRun, findings: readonly Pick<Finding, 'co
       winner: winner.label,
       votes: votes.map(({ label }) => label),
     })),
-    leaderless: run.leaderless.filter(({ isUnknown }) => !isUnknown).map(({ from, to }) => ({ from: isoTime(from), to: timeOf(to) })),
+    leaderless: run.leaderless
+      .filter(({ isUnknown }) => !isUnknown)
+      .map(({ from, to }) => ({ from: isoTime(from), ...boundsOf(rangeAt(run, from)), to: timeOf(to) })),
     restarts: ends
       .sort((a, b) => a.gone - b.gone)
-      .map(({ member, gone, how, back }) => ({ member, gone: isoTime(gone), how, back: timeOf(back) })),
-    diagnosis: findings.map(({ code }) => code),
+      .map(({ member, gone, range, how, back }) => ({ member, gone: isoTime(gone), ...boundsOf(range), how, back: timeOf(back) })),
+    diagnosis: [...new Set(findings.map(({ code }) => code))],
   };
 }
 
 function endsOf({ label }: Member, lives: ObservedRun['lives'][number]) {
-  return lives.flatMap(({ to, how }, i) =>
-    to === undefined || how === undefined ? [] : [{ member: label, gone: to, how, back: lives[i + 1]?.from }],
+  return lives.flatMap(({ to, range, how }, i) =>
+    to === undefined || how === undefined ? [] : [{ member: label, gone: to, range, how, back: lives[i + 1]?.from }],
   );
 }

@@ -1,10 +1,10 @@
-/** The warnings, errors and fatal errors that no finding explains, grouped by member and message. */
+/** Counts warnings and errors under the finding that explains them, and groups the rest by member and message. */
 import { groupKey } from './complaints.ts';
-import { type Code, type Finding, isAlive, livesOf, pendingVoters, settledAt, votersAt } from './diagnose/finding.ts';
-import { type Complaint, countOf, type Fact, type FactOf, type Level, type Place, untilOf } from './facts.ts';
+import { type Code, commonEnd, type Finding, isAlive, livesOf, pendingVoters, settledAt, votersAt } from './diagnose/finding.ts';
+import { type Complaint, countOf, type Fact, type FactOf, type Level, type Place, type SideEffect, untilOf } from './facts.ts';
 import type { Member } from './members.ts';
 import type { ReadLogs } from './reader.ts';
-import { type ObservedRun, written } from './run.ts';
+import { type ObservedRun, type Written, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
 
 export interface Unexplained extends Complaint {
@@ -25,17 +25,26 @@ const AFTERMATH = 30 * SECOND;
 
 const NETWORK: readonly Code[] = ['leader-cut-off', 'link-cut', 'member-cut-off', 'half-open-link', 'tls-refused', 'cluster-id-mismatch'];
 const NO_LEADER: readonly Code[] = [...NETWORK, 'quorum-lost', 'waiting-for-members'];
+const DOWN: readonly Code[] = ['leader-died', 'member-died', 'quorum-lost'];
+const REMOVAL: readonly Code[] = ['member-removed', 'cluster-forced', 'membership-changed'];
 const LATE: readonly Code[] = ['leader-stalled', 'disk-stalled', 'overloaded'];
 
 /** The findings that explain a kind of line while they last, even if it is not among their evidence. */
-const EXPLAINED_BY: Partial<Record<Fact['type'], readonly Code[]>> = {
-  'link-lost': [...NETWORK, 'leader-stalled', 'quorum-lost'],
-  'link-failed': [...NO_LEADER, 'leader-stalled', 'member-died'],
+const EXPLAINED_BY: Partial<Record<Fact['type'] | SideEffect, readonly Code[]>> = {
+  'link-lost': [...NETWORK, ...DOWN, 'leader-stalled'],
+  'link-failed': [...NO_LEADER, ...DOWN, 'leader-stalled'],
   'no-quorum': NO_LEADER,
   'no-leader': NO_LEADER,
-  unpublished: NO_LEADER,
+  unpublished: [...NO_LEADER, ...REMOVAL],
   'late-heartbeat': LATE,
-  'removed-for-good': ['member-removed', 'membership-changed'],
+  'removed-for-good': REMOVAL,
+  'tls-refused': ['tls-refused'],
+  closing: [...NETWORK, ...DOWN, ...REMOVAL, 'leader-stalled'],
+  refused: [...NO_LEADER, ...DOWN, 'leader-stalled'],
+  bootstrapped: ['start-failed', 'member-data-lost'],
+  removed: REMOVAL,
+  late: [...LATE, 'slow-requests'],
+  alarm: ['no-space', 'data-inconsistent'],
 };
 
 /** Some versions log these ordinary steps as warnings. */
@@ -62,42 +71,74 @@ function isExpected(run: ObservedRun, member: Member, fact: FactOf<'link-lost' |
   return isRemoved || !isAlive(run, peer, fact.at) || (run.voters.length > 1 && pendingVoters(run, fact.at).has(peer));
 }
 
-/** Whether a group of lines follows from the end of a process, which the events list. Only its first and last time are known. */
-function followsFromEnd(run: ObservedRun, fact: FactOf<'warning'>): boolean {
-  const { sideEffect } = fact;
-  if (sideEffect === undefined) return false;
-  const times = [fact.at, untilOf(fact)];
-  const logged = run.members.all.filter((member) => livesOf(run, member).length > 0);
-  if (sideEffect === 'refused') return times.every((at) => logged.some((member) => !isAlive(run, member, at)));
-  const lives = logged.flatMap((member) => livesOf(run, member));
-  const ends = lives.flatMap(({ to, how }) => (sideEffect === 'closing' || how === 'refused' ? (to ?? []) : []));
-  return times.every((at) => ends.some((end) => at > end - SECOND && at < end + 5 * SECOND));
+/** Whether a warning at that time follows from the start or the end of a process, which the events list. */
+function followsFromEnd(run: ObservedRun, sideEffect: SideEffect | undefined, at: Micros): boolean {
+  if (sideEffect === 'refused') return run.members.all.some((member) => livesOf(run, member).length > 0 && !isAlive(run, member, at));
+  const isNear = (edge: Micros | undefined): boolean => edge !== undefined && at > edge - SECOND && at < edge + 5 * SECOND;
+  return sideEffect === 'closing' && run.lives.some((lives) => lives.some(({ from, to }) => isNear(from) || isNear(to)));
 }
 
-export function unexplainedOf(logs: ReadLogs, run: ObservedRun, findings: readonly Finding[]): readonly Unexplained[] {
+function findingAt(
+  run: ObservedRun,
+  findings: readonly Finding[],
+  member: Member | undefined,
+  fact: Fact,
+  at: Micros,
+): Finding | undefined {
+  const codes = EXPLAINED_BY[(fact.type === 'warning' && fact.sideEffect) || fact.type];
+  const ends =
+    fact.type === 'link-lost' || fact.type === 'link-failed'
+      ? [member, run.members.of(fact.peer)]
+      : fact.type === 'late-heartbeat'
+        ? [member]
+        : undefined;
+  return findings.find(
+    ({ code, from, to = Number.POSITIVE_INFINITY, members, others = [] }) =>
+      codes?.includes(code) &&
+      at > from - AFTERMATH &&
+      at < to + AFTERMATH &&
+      (ends === undefined || [...members, ...others].some((each) => ends.includes(each))),
+  );
+}
+
+export interface SortedLines {
+  readonly unexplained: readonly Unexplained[];
+  /** The number of warnings and errors that each finding explains. */
+  readonly explained: ReadonlyMap<Finding, number>;
+  /** The member that is one end of every unexplained failed connection. */
+  readonly commonEnd: string | undefined;
+}
+
+export function sortLines(logs: ReadLogs, run: ObservedRun, findings: readonly Finding[]): SortedLines {
   const settled = settledAt(run);
-  const evidence = new Set<Fact>();
-  for (const { code, reason, proof } of findings) {
-    for (const fact of proof) if (fact.type !== 'fatal' || OF_FATAL.has(code) || reason === fact.reason) evidence.add(fact);
+  const evidence = new Map<Fact, Finding>();
+  for (const finding of findings.toReversed()) {
+    for (const fact of finding.proof)
+      if (fact.type !== 'fatal' || OF_FATAL.has(finding.code) || finding.reason === fact.reason) evidence.set(fact, finding);
   }
   // zap logs a panic of Raft as one line, which states both its cause and the end of the process.
-  const panics = new Set(written(run, 'out-of-range').flatMap(({ fact }) => (evidence.has(fact) ? placeOf(fact) : [])));
-  const isExplained = (member: Member | undefined, fact: Fact): boolean => {
-    if (evidence.has(fact) || (fact.type === 'fatal' && panics.has(placeOf(fact)))) return true;
-    if (fact.type === 'warning' && followsFromEnd(run, fact)) return true;
-    const isLink = fact.type === 'link-lost' || fact.type === 'link-failed';
-    const peer = isLink ? run.members.of(fact.peer) : undefined;
-    const concerns = ({ members, others = [] }: Finding) =>
-      (!isLink && fact.type !== 'late-heartbeat') || [...members, ...others].some((each) => each === member || each === peer);
-    const covers = ({ from, to = Number.POSITIVE_INFINITY }: Finding) => fact.at > from - AFTERMATH && fact.at < to + AFTERMATH;
-    if (findings.some((finding) => EXPLAINED_BY[fact.type]?.includes(finding.code) && covers(finding) && concerns(finding))) return true;
-    return isLink && member !== undefined && isExpected(run, member, fact, settled);
+  const panics = new Map(written(run, 'out-of-range').map(({ fact }) => [placeOf(fact), evidence.get(fact)]));
+  /** True stands for an event. */
+  const causeAt = (member: Member | undefined, fact: Fact, at: Micros): Finding | boolean => {
+    const finding = evidence.get(fact) ?? (fact.type === 'fatal' ? panics.get(placeOf(fact)) : findingAt(run, findings, member, fact, at));
+    if (fact.type === 'warning') return finding ?? followsFromEnd(run, fact.sideEffect, at);
+    return (
+      finding ??
+      ((fact.type === 'link-lost' || fact.type === 'link-failed') && member !== undefined && isExpected(run, member, fact, settled))
+    );
   };
   const table = new Table();
-  const add = (member: Member | undefined, facts: readonly Fact[]) => {
+  const explained = new Map<Finding, number>();
+  const failures: Written<'link-failed'>[] = [];
+  const add = (member: Member | undefined, facts: readonly Fact[]): void => {
     for (const fact of facts) {
       const complaint = complaintOf(fact);
-      if (complaint !== undefined && !isExplained(member, fact)) table.add(member?.label, complaint, fact);
+      if (complaint === undefined) continue;
+      // Of a group of warnings, only the first and the last time are known.
+      const cause = (fact.type !== 'warning' || causeAt(member, fact, untilOf(fact))) && causeAt(member, fact, fact.at);
+      if (cause === false) table.add(member?.label, complaint, fact);
+      else if (cause !== true) explained.set(cause, (explained.get(cause) ?? 0) + countOf(fact));
+      if (cause === false && fact.type === 'link-failed') failures.push({ member, fact });
     }
   };
   const claimed = new Set(run.members.all.flatMap(({ warnings }) => warnings.map(placeOf)));
@@ -111,7 +152,7 @@ export function unexplainedOf(logs: ReadLogs, run: ObservedRun, findings: readon
   const loose = new Set(run.members.unclaimed);
   if (loose.size > 0) for (const { facts } of run.members.all) for (const fact of facts) loose.delete(fact);
   add(undefined, [...loose, ...logs.streams.flatMap(({ warnings }) => warnings.filter((fact) => !claimed.has(placeOf(fact))))]);
-  return run.groups.length > 0 ? [] : table.rows();
+  return { unexplained: run.groups.length > 0 ? [] : table.rows(), explained, commonEnd: commonEnd(run, failures)?.label };
 }
 
 class Table {

@@ -44,7 +44,32 @@ export const SERVER_LOGS_EN = {
     unknown: (who: string, logs: number) =>
       `The cause is not shown. ${logs === 0 ? 'The system logs of the hosts' : logOf(who, logs)} may show it.`,
     over: 'This fault had ended by the end of the logs. Confirm with `etcdctl endpoint health --cluster` that every member you expect is listed and healthy.',
-    changeNothing: 'Change nothing yet: these lines are not enough. Open the complete log of this member first.',
+    explains: (lines: number) => `It explains ${count(lines, 'warning or error', 'warnings and errors')}.`,
+  },
+
+  end: {
+    leader: (who: string, leaders: number) =>
+      leaders === 1 ? `When the logs end, ${who} is the leader.` : `When the logs end, ${who} each lead a separate cluster.`,
+    none: (since: string) =>
+      since === '' ? 'When the logs end, there is no leader.' : `No leader from ${since} or earlier until the logs end.`,
+    unsure: 'It is unknown whether there is a leader when the logs end.',
+    running: (who: string) => `Running: ${who}.`,
+    down: (who: string) => `Down: ${who}.`,
+    unknown: (who: string) => `Unknown: ${who}.`,
+  },
+
+  repair: {
+    copyFirst: 'Before any repair, copy the data directory of every member. Logs cannot show that a repair is safe.',
+    guide: 'etcd’s guide',
+    exercise: 'Practise on a simulated cluster',
+  },
+
+  time: {
+    unknown: 'an unknown time',
+    between: (from: string, to: string) => `a time between ${from} and ${to}`,
+    notBefore: (from: string) => `${from} or later`,
+    atLeast: (length: string) => `at least ${length}`,
+    inexact: (time: string) => `No line gives the time; it was at ${time}.`,
   },
 
   input: {
@@ -67,6 +92,9 @@ export const SERVER_LOGS_EN = {
     unlisted: '(other messages, or text that a link does not hold)',
     count: (warnings: number, errors: number) =>
       `No finding explains ${[warnings > 0 && count(warnings, 'warning', 'warnings'), errors > 0 && count(errors, 'error', 'errors')].filter(Boolean).join(' and ')}.`,
+    withoutLevel: (lines: number) =>
+      `${count(lines, 'line has', 'lines have')} no level, so errors may be missing from this report. journalctl -p warning lists them.`,
+    commonEnd: (who: string) => `${who} is one end of every failed connection among them.`,
     cut: (lines: number) =>
       `${count(lines, 'line is', 'lines are')} cut off, so this report may be incomplete. Export the logs again, for example with journalctl --no-pager.`,
   },
@@ -133,6 +161,7 @@ export const SERVER_LOGS_EN = {
       lasted === '' ? 'Until the end of the logs, no leader is followed by a majority.' : `No leader for ${lasted}.`,
     'saw-no-leader': (who: string, lasted: string) =>
       `${who} saw no leader ${lasted === '' ? 'until the end of its log' : `for ${lasted}`}.`,
+    leaderLost: 'The cluster lost its leader.',
     replaced: (who: string) => `${who} was replaced as leader.`,
     started: (who: string) => `${who} started.`,
     steppedDown: (who: string, isCutOff: boolean) =>

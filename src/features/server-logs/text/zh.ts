@@ -39,7 +39,30 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     likely: (who) => `很可能如此，但尚未证实。${who === '' ? '所有成员更长时间的日志或主机的系统日志' : `${who} 当时的日志`}可以确定。`,
     unknown: (who) => `日志没有显示原因。${who === '' ? '各主机的系统日志' : `${who} 的日志`}或许可以说明。`,
     over: '日志结束时该故障已经结束。请用 `etcdctl endpoint health --cluster` 确认应有的成员都在列表中且状态正常。',
-    changeNothing: '先不要做任何更改：这些日志还不够。请先打开该成员的完整日志。',
+    explains: (lines) => `它解释了 ${lines} 条警告和错误。`,
+  },
+
+  end: {
+    leader: (who, leaders) => (leaders === 1 ? `日志结束时，${who} 是领导者。` : `日志结束时，${who} 各自领导一个独立的集群。`),
+    none: (since) => (since === '' ? '日志结束时没有领导者。' : `从 ${since} 或更早起，直到日志结束都没有领导者。`),
+    unsure: '无法确定日志结束时是否有领导者。',
+    running: (who) => `运行中：${who}。`,
+    down: (who) => `未运行：${who}。`,
+    unknown: (who) => `状态未知：${who}。`,
+  },
+
+  repair: {
+    copyFirst: '进行任何修复之前，先复制每个成员的数据目录。日志无法证明某项修复是安全的。',
+    guide: 'etcd 的指南',
+    exercise: '在模拟集群上练习',
+  },
+
+  time: {
+    unknown: '未知时间',
+    between: (from, to) => `${from} 与 ${to} 之间的某一时刻`,
+    notBefore: (from) => `${from} 或更晚`,
+    atLeast: (length) => `至少 ${length}`,
+    inexact: (time) => `没有日志行给出确切时间：${time}。`,
   },
 
   input: {
@@ -61,6 +84,8 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     unlisted: '（其他消息，或链接中未包含的文本）',
     count: (warnings, errors) =>
       `有 ${[warnings > 0 && `${warnings} 条警告`, errors > 0 && `${errors} 条错误`].filter(Boolean).join('和 ')}未得到解释。`,
+    withoutLevel: (lines) => `有 ${lines} 行没有级别，因此报告可能遗漏错误。可用 journalctl -p warning 列出它们。`,
+    commonEnd: (who) => `其中每个失败的连接都有一端是 ${who}。`,
     cut: (lines) => `有 ${lines} 行被截断，因此报告可能不完整。请重新导出日志，例如使用 journalctl --no-pager。`,
   },
 
@@ -118,6 +143,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     elected: (who, term, votes) => `${who} 在任期 ${term} 成为领导者${after('，投票者：', votes)}。`,
     'no-leader': (lasted) => (lasted === '' ? '直到日志结束，都没有得到多数派跟随的领导者。' : `没有领导者，持续 ${lasted}。`),
     'saw-no-leader': (who, lasted) => `${who} ${lasted === '' ? '直到其日志结束都' : `有 ${lasted} `}没有看到领导者。`,
+    leaderLost: '集群失去了领导者。',
     replaced: (who) => `${who} 的领导者身份被另一个成员取代。`,
     started: (who) => `${who} 启动。`,
     steppedDown: (who, isCutOff) => `领导者 ${who} 退位${isCutOff ? '：它没有收到多数派的消息' : ''}。`,

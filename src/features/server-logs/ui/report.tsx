@@ -1,6 +1,7 @@
 /** The report of an incident: the cause and what to do, the timeline, the lines that prove it, and all that happened. */
 
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
+import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
@@ -8,7 +9,18 @@ import { copyText } from '#ui/kit/links.ts';
 import { NotKeptNote } from '#ui/kit/recording.ts';
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { caveats, clockNotes, clockOf, dateText, eventText, findingText, markdownOf, missingText, noFindingText } from '../view/index.ts';
+import {
+  caveats,
+  clockNotes,
+  clockOf,
+  dateText,
+  endText,
+  eventText,
+  findingText,
+  markdownOf,
+  missingText,
+  noFindingText,
+} from '../view/index.ts';
 import { Accounts } from './accounts.tsx';
 import { Evidence } from './evidence.tsx';
 import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
@@ -34,6 +46,9 @@ export function ReportView({ report }: { readonly report: Report }) {
   return (
     <div className={styles.report}>
       <p className={styles.hint}>{dateText(text, report)}</p>
+      <p className={own.end} data-state={report.end.state}>
+        {endText(text, report)}
+      </p>
       {main === undefined ? (
         <p className={styles.main}>{noFindingText(text, report)}</p>
       ) : (
@@ -57,7 +72,7 @@ export function ReportView({ report }: { readonly report: Report }) {
         <section aria-label={words.also}>
           <h2>{words.also}</h2>
           {others.map((finding) => (
-            <details key={finding.code} className={styles.other}>
+            <details key={`${finding.code} ${finding.from} ${finding.members}`} className={styles.other}>
               <summary>{findingText(text, finding, clockOf(report)).says}</summary>
               <Finding finding={finding} report={report} />
               <Evidence places={finding.proof} files={report.files} />
@@ -109,7 +124,7 @@ function CopyButton({ report }: { readonly report: Report }) {
     const places = isLinked ? [] : report.findings.flatMap(({ proof }) => proof);
     void Promise.all(places.map(async (place) => [place, (await quote(place, 0)).record] as const)).then((all) => setRecords(new Map(all)));
   }, [report, isLinked]);
-  const markdown = () => markdownOf(text, report, (place) => records?.get(place));
+  const markdown = () => markdownOf(text, report, (place) => records?.get(place), pageAddress());
   return (
     <>
       <Button disabled={records === undefined} onClick={() => void copyText(markdown()).then(setCopied)}>
@@ -122,7 +137,7 @@ function CopyButton({ report }: { readonly report: Report }) {
 
 /** Advice puts commands between backticks. */
 function withCommands(advice: string): ReactNode {
-  return advice.split(/`((?:etcd|ss )[^`]*)`/).map((piece, i) => {
+  return advice.split(/`((?:etcd|ss |df|du|findmnt)[^`]*)`/).map((piece, i) => {
     const Part = i % 2 === 0 ? Fragment : 'code';
     // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a sentence never move.
     return <Part key={i}>{withWholeFlags(piece)}</Part>;
@@ -137,7 +152,7 @@ interface FindingProps {
 
 /** The sentence of the main one, and what to do. */
 function Finding({ finding, report, isMain = false }: FindingProps) {
-  const { says, steps, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report));
+  const { says, steps, links, basis } = findingText(useWords(LOGS_WORDS), finding, clockOf(report), pageAddress());
   return (
     <>
       {isMain && (
@@ -152,6 +167,15 @@ function Finding({ finding, report, isMain = false }: FindingProps) {
             <li key={step}>{withCommands(step)}</li>
           ))}
         </ol>
+      )}
+      {links.length > 0 && (
+        <p className={own.links}>
+          {links.map(({ label, href }) => (
+            <a key={href} href={href} target="_blank" rel="noopener noreferrer">
+              {label}
+            </a>
+          ))}
+        </p>
       )}
       <p className={own.basis} data-certainty={finding.certainty}>
         {basis}
@@ -173,7 +197,7 @@ function Happened({ report }: { readonly report: Report }) {
             <MomentButton at={event.at} line={event.line}>
               {clock(event.at)}
             </MomentButton>
-            <span>{eventText(text, event)}</span>
+            <span>{eventText(text, event, clock)}</span>
           </li>
         ))}
       </ol>

@@ -7,11 +7,12 @@ export {
   caveats,
   clockNotes,
   dateText,
+  endText,
   missingText,
   noFindingText,
   refusalText,
   skippedText,
   unexplainedRows,
 } from './report-text.ts';
-export { clockOf, eventText, findingText, fineClockOf, lengthText, numbered, withNames } from './sentences.ts';
+export { clockOf, eventText, findingText, fineClockOf, lengthText, NO_TIME, numbered, withNames } from './sentences.ts';
 export { type Bar, type TimelineDrawing, timelineDrawing } from './timeline.ts';

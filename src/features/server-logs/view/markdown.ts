@@ -6,6 +6,7 @@ import {
   caveats,
   clockNotes,
   dateText,
+  endText,
   eventRows,
   missingText,
   noFindingText,
@@ -24,21 +25,28 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 }
 
 /** `recordAt` returns what a line says, or undefined where the text is not available, as in a report from a link. */
-export function markdownOf(text: IncidentText, report: Report, recordAt: (place: Place) => string | undefined): string {
+export function markdownOf(text: IncidentText, report: Report, recordAt: (place: Place) => string | undefined, page?: string): string {
   const { serverLogs: words } = text;
   const findingBlocks = (finding: ReportedFinding): readonly string[] => {
-    const { says, steps, basis } = findingText(text, finding, clockOf(report));
+    const { says, steps, links, basis } = findingText(text, finding, clockOf(report), page);
     const lines = finding.proof.map((place) => {
       const where = words.place(report.files[place.file] || words.pasted, place.line);
       return `    ${where} ${withNames(recordAt(place) ?? '', report.members)}`.replace(/[\r\n]/g, ' ').trimEnd();
     });
-    return [`**${plain(says)}**`, numbered(steps.map(plain)).join('\n'), plain(basis), lines.join('\n')];
+    return [
+      `**${plain(says)}**`,
+      numbered(steps.map(plain)).join('\n'),
+      links.map(({ label, href }) => `[${label}](<${href}>)`).join(' · '),
+      plain(basis),
+      lines.join('\n'),
+    ];
   };
   const [main, ...others] = report.findings;
   const accounts = report.accounts.map((account) => accountCells(text, account, report.isLab));
   const blocks = [
     `# ${words.markdown.title}`,
     dateText(text, report),
+    `**${plain(endText(text, report))}**`,
     ...(main === undefined ? [`**${plain(noFindingText(text, report))}**`] : findingBlocks(main)),
     plain(missingText(text, report) ?? ''),
     ...caveats(text, report).map(plain),

@@ -13,6 +13,19 @@ export function refusalText(text: IncidentText, report: Report): string | undefi
   return programs.length > 0 ? refusal.program(and(programs)) : text.serverLogs.problem.empty(report.lines);
 }
 
+/** The opening of a report: the leader and the members when the logs end. */
+export function endText({ serverLogs: { end: words, and, sentences } }: IncidentText, report: Report, clock = clockOf(report)): string {
+  const { state, leaders, since } = report.end;
+  const leader =
+    state === 'leader'
+      ? words.leader(and(leaders), leaders.length)
+      : state === 'unknown'
+        ? words.unsure
+        : words.none(since ? clock(since) : '');
+  const lists = (['running', 'down', 'unknown'] as const).filter((status) => report.end[status].length > 0);
+  return sentences([leader, ...lists.map((status) => words[status](and(report.end[status])))]);
+}
+
 /** The headline of a report without findings. */
 export function noFindingText(text: IncidentText, report: Report): string {
   const { serverLogs: words } = text;
@@ -44,8 +57,11 @@ const MAX_REPEATED = 5;
 export function caveats({ serverLogs: { unexplained: words, input } }: IncidentText, report: Report): readonly string[] {
   const linesOf = (rows: Report['unexplained']) => rows.reduce((sum, { count }) => sum + count, 0);
   const [lines, errors] = [linesOf(report.unexplained), linesOf(report.unexplained.filter(({ level }) => level !== 'warning'))];
+  const withoutLevel = report.accounts.reduce((sum, account) => sum + account.withoutLevel, 0);
   return [
     ...(lines > 0 ? [words.count(lines - errors, errors)] : []),
+    ...(report.commonEnd === undefined ? [] : [words.commonEnd(report.commonEnd)]),
+    ...(withoutLevel > 0 ? [words.withoutLevel(withoutLevel)] : []),
     ...(cutLines(report) > 0 ? [words.cut(cutLines(report))] : []),
     ...repeatedFiles(report).map(([path, earlier]) => input.repeated(path, earlier)),
   ];
@@ -116,5 +132,5 @@ export function clockNotes(text: IncidentText, { members }: Report): readonly st
 
 /** Each event with its time. */
 export function eventRows(text: IncidentText, report: Report, clock = clockOf(report)): readonly (readonly [time: string, what: string])[] {
-  return report.events.map((event) => [clock(event.at), eventText(text, event)]);
+  return report.events.map((event) => [clock(event.at), eventText(text, event, clock)]);
 }

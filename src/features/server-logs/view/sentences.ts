@@ -1,21 +1,23 @@
 /** What happened, in words. */
-import { type Code, type EndState, isoTime, type Micros, type Report, type ReportedEvent, type ReportedFinding } from '../core/index.ts';
+import { type Code, isoTime, type Micros, type Report, type ReportedEvent, type ReportedFinding, type TimeRange } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
 
 export type Clock = (at: Micros) => string;
 
 const SECOND = 1_000_000;
 const DAY = 86_400 * SECOND;
+export const NO_TIME = '--:--:--';
 const SHORT = 10 * SECOND;
 
 /** How times of this incident are written: to the second, with the day if there are several; to the millisecond if it was short. */
 export function clockOf({ from, to, isLab }: Pick<Report, 'from' | 'to' | 'isLab'>): Clock {
-  if (to === 0) return () => '--:--:--';
+  if (to === 0) return () => NO_TIME;
   if (isLab) return (at) => `${Math.round(at / 10_000) / 100} s`;
   // Traces of tests are over in seconds.
-  if (to - from < SHORT) return (at) => isoTime(at).slice(11, 23);
+  if (to - from < SHORT) return (at) => (at === 0 ? NO_TIME : isoTime(at).slice(11, 23));
   const isOneDay = Math.floor(from / DAY) === Math.floor(to / DAY);
   return (at) => {
+    if (at === 0) return NO_TIME;
     const text = isoTime(Math.floor(at / SECOND) * SECOND);
     return isOneDay ? text.slice(11, 19) : text.slice(5, 19).replace('T', ' ');
   };
@@ -44,81 +46,114 @@ export function withNames(line: string, members: Report['members']): string {
   return line.replace(ID, (id) => members.find(({ ids }) => ids.includes(id))?.label ?? id);
 }
 
-/** The findings whose advice removes a member or deletes data. It is given only if the finding is shown. */
-const DESTRUCTIVE = new Set<Code>([
-  'data-inconsistent',
-  'wal-corrupt',
-  'database-damaged',
-  'disk-error',
-  'member-data-lost',
-  'state-went-back',
-  'member-removed',
-]);
+const GUIDE = 'https://etcd.io/docs/v3.6/op-guide/';
+const FAILED_MEMBER = 'runtime-configuration/#replace-a-failed-machine';
+const EXERCISE = '#?lesson=challenges/17-quorum-lost-for-good';
+/** Where `flotilla serve` shows the page. */
+const LOCAL_PAGE = 'http://127.0.0.1:8090/';
 
-const UNKNOWN_END: EndState = { quorum: 'unknown', running: [], stopped: [], pending: [], canRegain: false };
+/** The findings that may need a repair, with their section of etcd's guide. */
+const SECTIONS: Partial<Record<Code, string>> = {
+  'data-inconsistent': 'data_corruption/',
+  'wal-corrupt': FAILED_MEMBER,
+  'database-damaged': FAILED_MEMBER,
+  'disk-error': FAILED_MEMBER,
+  'member-data-lost': FAILED_MEMBER,
+  'state-went-back': FAILED_MEMBER,
+  'started-empty': 'recovery/',
+  'cluster-forced': 'recovery/',
+  'cluster-restored': 'recovery/',
+  'cluster-id-mismatch': 'runtime-configuration/#add-a-new-member',
+  'member-removed': 'runtime-configuration/#add-a-new-member',
+  'no-space': 'maintenance/#space-quota',
+  'quorum-lost': 'runtime-configuration/#restart-cluster-from-majority-failure',
+};
+
+/** A time as far as the lines give it. */
+function timeText({ serverLogs: { time } }: IncidentText, clock: Clock, at: Micros, range: TimeRange | undefined): string {
+  const [from, to] = [clock(range?.from ?? at), range?.to === undefined ? undefined : clock(range.to)];
+  if (from === NO_TIME) return time.unknown;
+  if (range === undefined || from === to) return from;
+  return to === undefined ? time.notBefore(from) : time.between(from, to);
+}
+
+/** The time until `end`, or its lower bound if the beginning is only known as a range. Empty if there is none. */
+function durationText(text: IncidentText, from: Micros, range: TimeRange | undefined, end: Micros | undefined): string {
+  if (end === undefined || range === undefined) return lengthText(text, end === undefined ? undefined : end - from);
+  return range.to !== undefined && range.to < end ? text.serverLogs.time.atLeast(lengthText(text, end - range.to)) : '';
+}
 
 export interface FindingText {
   readonly says: string;
   readonly advice: string | undefined;
   /** The same advice, divided into its steps. */
   readonly steps: readonly string[];
+  readonly links: readonly { readonly label: string; readonly href: string }[];
   /** Whether the lines show it or only make it likely, and which log would decide. */
   readonly basis: string;
 }
 
-export function findingText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'>, clock: Clock): FindingText {
-  const {
-    code,
-    certainty,
-    from,
-    to,
-    members,
-    others,
-    count,
-    span,
-    how = 'several',
-    isHarmless = false,
-    reason,
-    problem,
-    wouldTell,
-  } = finding;
-  const isLikely = certainty === 'likely';
-  const said = text.serverLogs.findings[code];
-  const told = {
-    who: text.serverLogs.and(members),
+/** `page`: the address of the page that has the exercise. */
+export function findingText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'>, clock: Clock, page = LOCAL_PAGE): FindingText {
+  const { code, from, range, to, members, count = 0, outage, wouldTell, explained = 0 } = finding;
+  const { certainty: words, repair, and, sentences } = text.serverLogs;
+  const isLikely = finding.certainty === 'likely';
+  const wording = text.serverLogs.findings[code];
+  const values = {
+    who: and(members),
     first: members[0] ?? '',
     second: members[1] ?? '',
-    isAll: members.length === count,
-    at: clock(from),
-    lasted: to === undefined ? '' : lengthText(text, to - from),
-    span: lengthText(text, span),
-    outage: lengthText(text, finding.outage && finding.outage.to - finding.outage.from),
-    count: count ?? 0,
-    how,
-    isHarmless,
+    isAll: members.length === finding.count,
+    at: timeText(text, clock, from, range),
+    lasted: durationText(text, from, range, to),
+    span: lengthText(text, finding.span),
+    timeout: lengthText(text, finding.timeout),
+    outage: lengthText(text, outage && outage.to - outage.from),
+    count,
+    how: finding.how ?? 'several',
+    isHarmless: finding.isHarmless === true,
     isLikely,
-    reason,
-    problem,
+    reason: finding.reason,
+    problem: finding.problem,
     detail: finding.detail,
-    end: finding.end ?? UNKNOWN_END,
     hasUnexplained: finding.hasUnexplained === true,
-    others: text.serverLogs.and(others),
-    wouldTell: text.serverLogs.and(wouldTell),
+    others: and(finding.others),
+    wouldTell: and(wouldTell),
   };
-  const { certainty: words } = text.serverLogs;
-  const says = said?.says(told) ?? code;
-  const usual = typeof said?.advice === 'function' ? said.advice(told) : said?.advice;
-  const steps = (finding.isOver ? words.over : DESTRUCTIVE.has(code) && isLikely ? words.changeNothing : usual)?.split('\n') ?? [];
-  const advice = steps.length === 0 ? undefined : text.serverLogs.sentences(steps);
-  if (code === 'unstable-leadership') return { says, advice, steps, basis: words.unknown(told.wouldTell, wouldTell.length) };
-  if (!isLikely) return { says, advice, steps, basis: words.shown(told.wouldTell, wouldTell.length) };
-  return { says: words.prefixed(says), advice, steps, basis: words.likely(told.wouldTell, wouldTell.length) };
+  const says = wording?.says(values) ?? code;
+  const checks = finding.isOver ? words.over : typeof wording?.advice === 'function' ? wording.advice(values) : wording?.advice;
+  const section = finding.isOver ? undefined : SECTIONS[code];
+  const steps = [...(checks?.split('\n') ?? []), ...(section === undefined ? [] : [repair.copyFirst])];
+  const links =
+    section === undefined
+      ? []
+      : [
+          { label: repair.guide, href: GUIDE + section },
+          { label: repair.exercise, href: page + EXERCISE },
+        ];
+  const certainty = code === 'unstable-leadership' ? 'unknown' : finding.certainty;
+  const basis = sentences([words[certainty](values.wouldTell, wouldTell.length), ...(explained === 0 ? [] : [words.explains(explained)])]);
+  return {
+    says: certainty === 'likely' ? words.prefixed(says) : says,
+    advice: steps.length === 0 ? undefined : sentences(steps),
+    steps,
+    links,
+    basis,
+  };
 }
 
 /** Microseconds: the others had elected before the old leader noticed. */
 const AT_ONCE = 100_000;
 
-export function eventText(text: IncidentText, event: ReportedEvent): string {
+export function eventText(text: IncidentText, event: ReportedEvent, clock: Clock = fineClockOf({ isLab: false })): string {
+  const { sentences, time, event: words } = text.serverLogs;
+  const { at, range } = event;
+  if (range === undefined || at === 0) return plainEventText(text, event);
+  const what = event.type === 'no-leader' ? words.leaderLost : plainEventText(text, event);
+  return sentences([what, time.inexact(timeText(text, clock, at, range))]);
+}
+
+function plainEventText(text: IncidentText, event: ReportedEvent): string {
   const { event: words, and } = text.serverLogs;
   switch (event.type) {
     case 'elected':

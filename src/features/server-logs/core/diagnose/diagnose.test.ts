@@ -171,7 +171,7 @@ test('a leader that was stopped for good handed over, and is missed', () => {
     'm2.log': voted(9.01, B, C, 3),
     'm3.log': elected(9, C, B, 3),
   });
-  expect(codesOf(runOf(files))).toEqual(['leadership-transferred', 'member-died']);
+  expect(codesOf(runOf(files))).toEqual(['member-died', 'leadership-transferred']);
 });
 
 test('a transfer of leadership is known by either side', () => {

@@ -1,8 +1,8 @@
 /** Excerpts as operators have them: one member, a few lines, no start and no election. */
 import { expect, test } from 'vitest';
 import { LOGS_WORDS } from '../../text/index.ts';
-import { findingText, noFindingText, refusalText } from '../../view/index.ts';
-import { elected, follows, LEADER_KILLED, started, voted } from '../incident.testkit.ts';
+import { caveats, clockOf, findingText, noFindingText, refusalText } from '../../view/index.ts';
+import { elected, follows, LEADER_KILLED, served, started, voted } from '../incident.testkit.ts';
 import { A, B, C, logsOf, zap } from '../lines.testkit.ts';
 import { reportOf } from '../report.ts';
 
@@ -116,7 +116,7 @@ test('a change of membership is news although no start is in the logs', () => {
 
 test('a lower term without a restart in the lines gives no destructive advice', () => {
   const files = { 'a.log': [zap(0, `${A} became follower at term 9`), zap(60, `${A} became follower at term 3`)] };
-  expect(textOf(files)?.advice).toMatch(/^Change nothing yet/);
+  expect(textOf(files)?.advice).toMatch(/^Check --data-dir/);
 });
 
 test('the panics, signals and disk errors of other programs in a journal are not etcd’s', () => {
@@ -141,4 +141,63 @@ test('two clusters that run side by side are not analyzed as one', () => {
 test('two votes of a running member with a small id mean several groups, not a lost vote', () => {
   const found = report({ 'n3.log': [...voted(1, '3', '1', 6), ...voted(2, '3', '2', 6)] });
   expect([found.findings, refusalText(LOGS_WORDS.en, found)]).toEqual([[], expect.stringContaining('several Raft groups.')]);
+});
+
+test('a kill that no peer saw has a range of times', () => {
+  const files = { 'm1.log': [...started(0, 'm1', A), idle(5, A), ...started(3_600, 'm1', A, 2)] };
+  const made = report(files);
+  expect(findingText(LOGS_WORDS.en, made.findings[0], clockOf(made)).says).toBe(
+    'The process of m1 ended at a time between 12:00:05 and 13:00:00.',
+  );
+});
+
+test.each([
+  [[], 'at an unknown time'],
+  [[idle(0, A), idle(20, A)], 'at 12:00:20 or later'],
+])('a panic without a time gets none', (before, time) => {
+  const made = report({ 'm1.log': [...before, 'panic: freepages: failed to get all reachable pages'] });
+  expect(findingText(LOGS_WORDS.en, made.findings[0], clockOf(made)).says).toContain(time);
+});
+
+test('the member at one end of every failed connection is named', () => {
+  const expired = 'x509: certificate has expired or is not yet valid';
+  const rejection = zap(7, 'rejected connection', { level: 'warn', 'remote-addr': '127.0.0.1:5000', error: `tls: ${expired}` });
+  const files = {
+    'a.log': [idle(0, A), probe(5, C, expired), rejection],
+    'b.log': [idle(0, B), probe(5, C, expired)],
+    'c.log': [idle(0, C), probe(6, A, expired)],
+  };
+  expect(report(files)).toMatchObject({
+    findings: [{ code: 'tls-refused', members: ['c'], others: ['a', 'b'], explained: 1 }],
+    unexplained: [],
+  });
+});
+
+test('a member that exits before it has published was started after its removal', () => {
+  const exit = zap(0, 'server error', { error: 'the member has been permanently removed from the cluster' });
+  expect(findingsOf({ 'c.log': [exit, zap(0.1, 'stopped publish because server is stopped', { 'local-member-id': C })] })).toEqual([
+    'member-removed shown c',
+  ]);
+});
+
+test('a snapshot that has only begun to arrive is not called received', () => {
+  expect(
+    textOf({ 'b.log': [zap(0, 'receiving database snapshot', { 'local-member-id': B, 'incoming-snapshot-index': 9 })] }).says,
+  ).toContain('do not show that it succeeded');
+});
+
+test('a journal without levels says so, and still shows a failure to bind', () => {
+  const lines = ['the server is already initialized as member before', 'listen tcp 192.0.2.11:2380: bind: address already in use'];
+  const made = report({ 'm1.log': lines.map((line) => `May 02 08:20:00 m1 etcd[7]: ${line}`) });
+  expect([made.findings[0].detail, caveats(LOGS_WORDS.en, made)]).toEqual(['port', [expect.stringContaining('no level')]]);
+});
+
+test('a heartbeat interval above another member’s election timeout is the cause of a silent leader', () => {
+  const start = (name, id, heartbeat, timeout) =>
+    started(0, name, id).with(0, zap(0, 'starting an etcd server', { name, 'heartbeat-interval': heartbeat, 'election-timeout': timeout }));
+  const files = {
+    'm1.log': [...start('m1', A, '3s', '15s'), ...elected(1, A, B, 2), served(1.1, 'm1', A), ...voted(5.01, A, B, 3), idle(30, A)],
+    'm2.log': [...start('m2', B, '100ms', '1s'), ...voted(1.01, B, A, 2), served(1.1, 'm2', B), ...elected(5, B, A, 3)],
+  };
+  expect(textOf(files).says).toContain('its heartbeat interval is 3 s, but another member’s election timeout is 1 s');
 });

@@ -2,7 +2,7 @@
 import { countOf, type Fact, type FactOf, type Statement, type TlsProblem, untilOf } from '../facts.ts';
 import type { Leaderless } from '../leaders.ts';
 import { between, firstFrom, latestAt } from '../lists.ts';
-import { hasEarlierProcess, type Life, LONGEST_SILENCE } from '../lives.ts';
+import { hasEarlierProcess, type Life, LONGEST_SILENCE, type TimeRange } from '../lives.ts';
 import type { Member } from '../members.ts';
 import type { START_FAILURES } from '../read/values.ts';
 import { type AnyWritten, type ObservedRun, type Written, written } from '../run.ts';
@@ -16,6 +16,7 @@ export const CODES = [
   'database-damaged',
   'disk-error',
   'member-data-lost',
+  'started-empty',
   'start-failed',
   'cluster-forced',
   'cluster-restored',
@@ -52,8 +53,11 @@ export type Code = (typeof CODES)[number];
 /** What was done to the members. `readded`: removed, and added again with a new id. */
 export type Change = 'removed' | 'added' | 'replaced' | 'readded' | 'several';
 
-/** Why a member does not start, or which requests were slow. `empty`: the member found no data, although the cluster knows it. */
-export type Detail = keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes';
+/**
+ * Why a member does not start, or which requests were slow. `empty`: the member found no data, although the cluster knows it.
+ * `behind`: the others had a leader while the member was away. `timers`: its heartbeat interval exceeds another member's election timeout.
+ */
+export type Detail = keyof typeof START_FAILURES | 'empty' | 'reads' | 'writes' | 'behind' | 'timers';
 
 /** `shown`: the lines leave no other explanation. `likely`: they fit this one best, and more logs could overturn it. */
 export type Certainty = 'shown' | 'likely';
@@ -68,6 +72,8 @@ export interface Finding {
   readonly code: Code;
   readonly certainty: Certainty;
   readonly from: Micros;
+  /** Present if `from` is only a bound. */
+  readonly range?: TimeRange | undefined;
   /** Undefined: one moment, or to the end of the logs. */
   readonly to?: Micros | undefined;
   /** Whom it is about; the first one has the trouble, or makes it. */
@@ -76,6 +82,8 @@ export interface Finding {
   readonly count?: number | undefined;
   /** How long, how late, or how far apart. */
   readonly span?: Micros | undefined;
+  /** The election timeout with which `span` is compared. */
+  readonly timeout?: Micros | undefined;
   readonly outage?: Outage | undefined;
   readonly how?: Change | undefined;
   /** No leader was lost for it, or the logs end with it: it is read after what has harmed the cluster. */
@@ -97,6 +105,9 @@ export type Diagnosed = Omit<Finding, 'code' | 'certainty'> & { readonly isLikel
 
 /** `found`: what is known already, by the codes before this one. */
 export type Diagnosis = (run: ObservedRun, found: readonly Finding[]) => Diagnosed | undefined;
+
+/** A diagnosis that can give several findings. */
+export type Diagnoses = (run: ObservedRun, found: readonly Finding[]) => readonly Diagnosed[];
 
 /** One of them is found, and did harm. */
 export const explains = (found: readonly Finding[], ...codes: readonly Code[]) =>
@@ -137,6 +148,21 @@ export function votersAt({ voters, members }: ObservedRun, at: Micros): readonly
 
 export function livesOf({ members, lives }: ObservedRun, member: Member): readonly Life[] {
   return lives[members.all.indexOf(member)] ?? [];
+}
+
+/** Returns the range of possible times if a process's end, for which no line gives a time, was placed at `at`. */
+export function rangeAt({ lives }: ObservedRun, at: Micros): TimeRange | undefined {
+  for (const own of lives) {
+    const { to, range } = latestAt(own, at, ({ from }) => from) ?? {};
+    if (to === at && range !== undefined) return range;
+  }
+  return undefined;
+}
+
+/** Returns the only member that is one end of all these failed connections. */
+export function commonEnd(run: ObservedRun, failures: readonly Written<'link-failed'>[]): Member | undefined {
+  const ends = run.members.all.filter((end) => failures.every(({ member, fact }) => member === end || run.members.of(fact.peer) === end));
+  return ends.length === 1 && failures.length > 0 ? ends[0] : undefined;
 }
 
 /** Its process runs, and no test of a lab has taken its network away. */

@@ -1,4 +1,5 @@
 /** Why it happened: every diagnosis that the lines support, the main one first. */
+import { UNTIMED } from '../facts.ts';
 import { largest } from '../lists.ts';
 import type { ObservedRun } from '../run.ts';
 import { SECOND } from '../time.ts';
@@ -8,10 +9,11 @@ import { dataInconsistent } from './data-inconsistent.ts';
 import { databaseDamaged } from './database-damaged.ts';
 import { diskError } from './disk-error.ts';
 import { diskStalled } from './disk-stalled.ts';
-import { CODES, type Code, type Diagnosis, type Finding, unseenAt } from './finding.ts';
+import { CODES, type Code, type Diagnosed, type Diagnoses, type Diagnosis, type Finding, rangeAt, unseenAt } from './finding.ts';
 import { followerNeedsSnapshot } from './follower-needs-snapshot.ts';
 import { halfOpenLink } from './half-open-link.ts';
 import { healthyStart } from './healthy-start.ts';
+import { statusOf } from './lasting.ts';
 import { leaderCutOff } from './leader-cut-off.ts';
 import { leaderDied } from './leader-died.ts';
 import { leaderStalled } from './leader-stalled.ts';
@@ -26,7 +28,7 @@ import { noSpace } from './no-space.ts';
 import { overloaded } from './overloaded.ts';
 import { plannedRestart } from './planned-restart.ts';
 import { quorumLost } from './quorum-lost.ts';
-import { clusterForced, clusterRestored } from './recovery.ts';
+import { clusterForced, clusterRestored, startedEmpty } from './recovery.ts';
 import { slowRequests } from './slow-requests.ts';
 import { startFailed } from './start-failed.ts';
 import { stateWentBack } from './state-went-back.ts';
@@ -37,10 +39,11 @@ import { votedTwice } from './voted-twice.ts';
 import { waitingForMembers } from './waiting-for-members.ts';
 import { walCorrupt } from './wal-corrupt.ts';
 
-const DIAGNOSES: Readonly<Record<Code, Diagnosis>> = {
+const DIAGNOSES: Readonly<Record<Code, Diagnosis | Diagnoses>> = {
   'voted-twice': votedTwice,
   'data-inconsistent': dataInconsistent,
   'start-failed': startFailed,
+  'started-empty': startedEmpty,
   'cluster-forced': clusterForced,
   'cluster-restored': clusterRestored,
   'client-tls-refused': clientTlsRefused,
@@ -85,30 +88,41 @@ function isAtEnd({ members }: ObservedRun, { from, to }: Pick<Finding, 'from' | 
   return isLong && to === undefined && from > end - 2 * SECOND;
 }
 
+function completed(run: ObservedRun, code: Code, { isLikely, ...finding }: Diagnosed): Finding {
+  const {
+    from,
+    members: [first],
+    proof,
+  } = finding;
+  // Why a process ended is in its own log.
+  const isUnexplained = (code === 'leader-died' || code === 'member-died') && first !== undefined && run.missing.includes(first);
+  const wouldTell = finding.wouldTell ?? (isUnexplained ? [first] : isLikely ? unseenAt(run, from) : []);
+  const isUntimed = proof[0]?.precision === UNTIMED && proof[0].at === from;
+  const range = (ENDS.has(code) ? rangeAt(run, from) : undefined) ?? (isUntimed ? { from, to: undefined } : undefined);
+  const isLast = ENDS.has(code) && isAtEnd(run, finding);
+  return {
+    code,
+    certainty: isLikely ? 'likely' : 'shown',
+    ...finding,
+    ...(range && { range }),
+    ...(wouldTell.length > 0 && { wouldTell }),
+    ...(isLast && { isHarmless: true }),
+  };
+}
+
 export function diagnose(run: ObservedRun): readonly Finding[] {
   const findings: Finding[] = [];
   if (run.members.all.length === 0) return findings;
+  const isLast = (finding: Finding): boolean => ENDS.has(finding.code) && isAtEnd(run, finding);
   for (const code of CODES) {
-    const finding = DIAGNOSES[code](run, findings);
-    if (finding === undefined) continue;
-    const isLast = isAtEnd(run, finding) && ENDS.has(code);
-    // Once is enough.
-    if (isLast && findings.some((each) => ENDS.has(each.code) && isAtEnd(run, each))) continue;
-    const [first] = finding.members;
-    // Why a process ended is in its own log.
-    const isUnexplained = (code === 'leader-died' || code === 'member-died') && first !== undefined && run.missing.includes(first);
-    const { isLikely, ...rest } = finding;
-    const wouldTell = finding.wouldTell ?? (isUnexplained ? [first] : isLikely ? unseenAt(run, finding.from) : []);
-    findings.push({
-      code,
-      certainty: isLikely ? 'likely' : 'shown',
-      ...rest,
-      ...(wouldTell.length > 0 ? { wouldTell } : {}),
-      ...(isLast ? { isHarmless: true } : {}),
-    });
+    for (const finding of [DIAGNOSES[code](run, findings) ?? []].flat().map((each) => completed(run, code, each))) {
+      if (!isLast(finding) || !findings.some(isLast)) findings.push(finding);
+    }
   }
-  const rankOf = ({ code, isHarmless }: Finding) => CODES.indexOf(isHarmless === true && code !== 'slow-requests' ? 'overloaded' : code);
-  findings.sort((a, b) => rankOf(a) - rankOf(b));
+  const lasting = new Set(findings.filter((finding) => !finding.isHarmless && statusOf(run, finding) === 'lasting'));
+  const rankOf = ({ code, isHarmless }: Finding): number =>
+    CODES.indexOf(isHarmless === true && code !== 'slow-requests' ? 'overloaded' : code);
+  findings.sort((a, b) => Number(lasting.has(b)) - Number(lasting.has(a)) || rankOf(a) - rankOf(b));
   // The test of a lab does one thing after the other, and that is the order to read them in.
   const isLab = run.members.all.some(({ facts }) => facts.some(({ type }) => type === 'network'));
   return isLab ? findings.sort((a, b) => (a.code === 'voted-twice' ? -1 : a.from - b.from)) : findings;

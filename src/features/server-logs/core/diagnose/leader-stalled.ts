@@ -1,5 +1,5 @@
 /** The leader said nothing when the others gave up, and lived on: a machine that stood still. */
-import type { Fact } from '../facts.ts';
+import type { Fact, FactOf } from '../facts.ts';
 import type { Election, Leaderless } from '../leaders.ts';
 import { between, firstFrom, largest } from '../lists.ts';
 import type { Member } from '../members.ts';
@@ -33,7 +33,8 @@ type Stall = NonNullable<ReturnType<Diagnosis>>;
 const NOTICED = 100 * MILLISECOND;
 
 export const leaderStalled: Diagnosis = (run, found) => {
-  if (explains(found, 'disk-stalled')) return undefined;
+  const byTimers = slowHeartbeats(run);
+  if (byTimers !== undefined || explains(found, 'disk-stalled')) return byTimers;
   const timeout = electionTimeout(run);
   const stalls = losses(run).flatMap((span): readonly Stall[] => {
     const { after: leader, to } = span;
@@ -76,6 +77,31 @@ export const leaderStalled: Diagnosis = (run, found) => {
   const [first] = stalls;
   return first === undefined ? stoodStill(run, found) : { ...first, count: stalls.length };
 };
+
+/** The leader was silent because its heartbeat interval is longer than another member's election timeout. */
+function slowHeartbeats(run: ObservedRun): Stall | undefined {
+  const setting = (member: Member, at: Micros, name: 'heartbeat' | 'electionTimeout'): FactOf<'settings'> | undefined =>
+    written(run, 'settings').findLast((each) => each.member === member && each.fact.at < at && each.fact.settings[name])?.fact;
+  const stalls = losses(run).flatMap((span): readonly Stall[] => {
+    const own = setting(span.after, span.from, 'heartbeat');
+    const interval = own?.settings.heartbeat ?? 0;
+    const timeouts = run.members.all.flatMap((member) => setting(member, span.from, 'electionTimeout') ?? []);
+    const shorter = timeouts.find(({ settings }) => (settings.electionTimeout ?? interval) < interval);
+    const isPlanned = between(span.after.facts, span.from - SECOND, span.from, ({ at }) => at).some(({ type }) => type === 'transfer');
+    if (own === undefined || shorter === undefined || isPlanned || endOfLeader(run, span) !== undefined) return [];
+    return [
+      {
+        from: span.from,
+        members: [span.after],
+        span: interval,
+        timeout: shorter.settings.electionTimeout,
+        detail: 'timers',
+        proof: [own, shorter, ...span.proof],
+      },
+    ];
+  });
+  return stalls[0] && { ...stalls[0], to: stalls.at(-1)?.from, count: stalls.length };
+}
 
 /** A slow write is logged when it ends, so the log must go on for this long to rule one out. */
 const AFTERMATH = 3 * SECOND;

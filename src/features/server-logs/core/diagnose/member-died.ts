@@ -1,10 +1,13 @@
 /** A member that did not lead was gone, again and again perhaps; the others went on. */
+import { groupsBy } from '../lists.ts';
+import type { Life } from '../lives.ts';
+import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
-import { MINUTE } from '../time.ts';
+import { MINUTE, type Micros } from '../time.ts';
 import {
   type Code,
   type Diagnosed,
-  type Diagnosis,
+  type Diagnoses,
   endOfLeader,
   explains,
   hasLogAt,
@@ -15,6 +18,7 @@ import {
   settledAt,
   votersAt,
 } from './finding.ts';
+import { lastLineOf } from './lasting.ts';
 
 /** They say themselves why processes ended. */
 const EXPLAINED: readonly Code[] = [
@@ -24,6 +28,8 @@ const EXPLAINED: readonly Code[] = [
   'database-damaged',
   'disk-error',
   'member-data-lost',
+  'started-empty',
+  'cluster-forced',
   'quorum-lost',
   'leader-died',
   'state-went-back',
@@ -47,8 +53,11 @@ function refusing(run: ObservedRun): Diagnosed | undefined {
   return undefined;
 }
 
-export const memberDied: Diagnosis = (run, found) => {
-  if (explains(found, ...EXPLAINED)) return undefined;
+export const memberDied: Diagnoses = (run, found) => {
+  const causes = found
+    .filter((finding) => explains([finding], ...EXPLAINED))
+    .map((finding) => ({ from: finding.from, to: finding.to ?? lastLineOf(finding) }));
+  const isExplained = (at: Micros): boolean => causes.some(({ from, to }) => at > from - MINUTE && at < to + MINUTE);
   const ofLeaders = losses(run).map((span) => endOfLeader(run, span));
   const ends = run.members.all.flatMap((member) =>
     livesOf(run, member).flatMap((life, i, all) => {
@@ -56,12 +65,30 @@ export const memberDied: Diagnosis = (run, found) => {
       const isPlanned = life.how === 'removed' || (life.how === 'stopped' && all[i + 1] !== undefined);
       // A leader that was stopped, and not started again, has a finding nowhere else.
       const isTold = ofLeaders.includes(life) && life.how !== 'stopped';
-      return life.to === undefined || isPlanned || isTold ? [] : [{ member, life, at: life.to }];
+      return life.to === undefined || isPlanned || isTold || isExplained(life.to) || isExplained(life.range?.to ?? life.to)
+        ? []
+        : [{ member, life, at: life.to }];
     }),
   );
-  const [first] = ends.sort((a, b) => a.at - b.at);
-  if (first === undefined) return explains(found, 'half-open-link', 'planned-restart', 'waiting-for-members') ? undefined : refusing(run);
-  const own = ends.filter(({ member }) => member === first.member);
+  if (ends.length > 0)
+    return [
+      ...groupsBy(
+        ends.sort((a, b) => a.at - b.at),
+        ({ member }) => member,
+      ).values(),
+    ].map((own) => deathsOf(run, own));
+  return explains(found, ...EXPLAINED, 'half-open-link', 'planned-restart', 'waiting-for-members') ? [] : [refusing(run) ?? []].flat();
+};
+
+interface Death {
+  readonly member: Member;
+  readonly life: Life;
+  readonly at: Micros;
+}
+
+/** `own`: the deaths of one member. */
+function deathsOf(run: ObservedRun, own: readonly Death[]): Diagnosed {
+  const first = own[0] as Death;
   const last = own.at(-1)?.life;
   const back = livesOf(run, first.member).find(({ from }) => from > (last?.to ?? from))?.from;
   const words = own.flatMap(({ life }) => life.proof).find(({ type }) => type === 'fatal' || type === 'signal');
@@ -71,7 +98,8 @@ export const memberDied: Diagnosis = (run, found) => {
   const proof =
     seen.length > 0 ? seen : livesOf(run, first.member).flatMap(({ from, facts }) => (from > first.at ? facts.slice(0, 1) : []));
   const voters = votersAt(run, first.at).filter((voter) => voter !== first.member);
-  const keptRunning = voters.every((voter) => hasLogAt(run, voter, first.at) && isAlive(run, voter, first.at));
+  const keptRunning =
+    first.life.proof.length > 0 && voters.every((voter) => hasLogAt(run, voter, first.at) && isAlive(run, voter, first.at));
   const isLikely = !isEndShown(run, first.member, first.life);
   return {
     from: first.at,
@@ -83,4 +111,4 @@ export const memberDied: Diagnosis = (run, found) => {
     isLikely,
     proof,
   };
-};
+}

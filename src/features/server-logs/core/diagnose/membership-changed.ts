@@ -7,10 +7,12 @@ import { isRecovery } from '../recoveries.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { SECOND } from '../time.ts';
 import { membershipNews } from '../voters.ts';
-import { type Change, type Diagnosed, type Diagnosis, listed, settledAt } from './finding.ts';
+import { type Change, type Diagnosed, type Diagnosis, explains, listed, settledAt } from './finding.ts';
 
-export const membershipChanged: Diagnosis = (run) => {
+export const membershipChanged: Diagnosis = (run, found) => {
   const change = ofVoters(run) ?? withoutVoters(run);
+  // The exit of a removed member does not date its removal.
+  if (change?.proof[0]?.type === 'removed-for-good' && explains(found, 'member-removed')) return undefined;
   return change && { ...change, isLikely: change.proof.every((fact) => mayBeReplayed(run, fact)) };
 };
 

@@ -2,10 +2,12 @@
 
 import { between, firstFrom } from '../lists.ts';
 import type { Member } from '../members.ts';
-import { written } from '../run.ts';
+import { type ObservedRun, written } from '../run.ts';
 import { MINUTE, type Micros, SECOND } from '../time.ts';
 import {
   covers,
+  type Diagnosed,
+  type Diagnoses,
   type Diagnosis,
   endedPeers,
   explains,
@@ -22,13 +24,22 @@ import {
   votersAt,
 } from './finding.ts';
 
-export const quorumLost: Diagnosis = (run, found) => {
-  const all = [addedInVain, gone, leaderStoodStill, majorityStoodStill].flatMap((each) => each(run, found) ?? []);
-  return all.sort((a, b) => a.from - b.from)[0] ?? unanswered(run, found);
+/** Of more outages than this, the latest are findings. The events list the others. */
+const MAX_OUTAGES = 10;
+
+export const quorumLost: Diagnoses = (run, found) => {
+  const all = [addedInVain, gone, leaderStoodStill, majorityStoodStill, aloneAfterStart]
+    .flatMap((each) => [...each(run)])
+    .sort((a, b) => a.from - b.from);
+  // Signs of one outage share its end.
+  const outages = all.filter(
+    ({ from, to }, i) => i === 0 || (to !== all[i - 1]?.to && from >= (all[i - 1]?.to ?? Number.POSITIVE_INFINITY)),
+  );
+  return outages.length > 0 ? outages.slice(-MAX_OUTAGES) : [unanswered(run, found) ?? []].flat();
 };
 
 /** A new voter raised the majority, and the leader stepped down because that voter had not joined. */
-const addedInVain: Diagnosis = (run) => {
+function* addedInVain(run: ObservedRun): Generator<Diagnosed> {
   for (const { fact } of written(run, 'no-quorum')) {
     const pending = pendingVoters(run, fact.at);
     const voters = votersAt(run, fact.at);
@@ -36,18 +47,30 @@ const addedInVain: Diagnosis = (run) => {
     if (2 * running > voters.length || 2 * running <= voters.length - pending.size) continue;
     const proof = [...pending.values(), fact];
     const to = run.reigns.find(({ from, leader }) => from > fact.at && leader !== undefined)?.from;
-    return { from: fact.at, to, members: [...pending.keys()], count: voters.length, how: 'added', proof };
+    yield { from: fact.at, to, members: [...pending.keys()], count: voters.length, how: 'added', proof };
   }
-  return undefined;
-};
+}
+
+/** A member restarts and reaches nobody, and the logs of the others end before its start, as after a power cut. */
+function* aloneAfterStart(run: ObservedRun): Generator<Diagnosed> {
+  for (const member of run.members.all) {
+    const { from = 0, facts = [], to } = livesOf(run, member).at(-1) ?? {};
+    const [waiting] = factsOf({ facts }, 'unpublished');
+    if (waiting === undefined || to !== undefined || facts.some(({ type }) => type === 'follows')) continue;
+    const voters = votersAt(run, from);
+    const silent = voters.filter(({ moments }) => (moments.at(-1) ?? from) < from);
+    if (2 * silent.length >= voters.length)
+      yield { from, members: silent, others: [member], count: voters.length, isLikely: true, proof: [waiting] };
+  }
+}
 
 /** Processes that end within this time of each other are one event. */
 const TOGETHER = 3 * SECOND;
 
 /** Their processes had ended. */
-const gone: Diagnosis = (run) => {
+function* gone(run: ObservedRun): Generator<Diagnosed> {
   const cuts = written(run, 'network').flatMap(({ fact }) => (fact.connected ? [] : [fact.at]));
-  if (run.voters[0]?.fact === undefined && cuts.length === 0 && written(run, 'asked').length === 0) return undefined;
+  if (run.voters[0]?.fact === undefined && cuts.length === 0 && written(run, 'asked').length === 0) return;
   const settled = settledAt(run);
   const ends = [
     ...cuts,
@@ -58,7 +81,9 @@ const gone: Diagnosis = (run) => {
     ...cuts,
     ...run.lives.flat().flatMap(({ to, how, proof }) => (how === 'killed' && proof.length === 0 ? [to] : [])),
   ]);
+  let reported = Number.NEGATIVE_INFINITY;
   for (const at of ends.sort((a, b) => a - b)) {
+    if (at < reported) continue;
     const voters = votersAt(run, at);
     const awayAt = (then: Micros) => voters.filter((voter) => !isAlive(run, voter, then));
     // No line lists the voters, and only the writer is mentioned.
@@ -73,13 +98,13 @@ const gone: Diagnosis = (run) => {
     const back = run.reigns.find(({ from, leader }) => from > at && leader !== undefined)?.from;
     const isShown = (member: Member) => livesOf(run, member).some((life) => life.to !== undefined && isEndShown(run, member, life));
     const isLikely = cuts.length === 0 && !away.every(isShown);
-    return { from: at, to: back, members: away, count: voters.length, isLikely, proof: ended.flatMap(({ proof }) => proof.slice(0, 1)) };
+    reported = back ?? Number.POSITIVE_INFINITY;
+    yield { from: at, to: back, members: away, count: voters.length, isLikely, proof: ended.flatMap(({ proof }) => proof.slice(0, 1)) };
   }
-  return undefined;
-};
+}
 
 /** Some were gone when the leader stood still, and too few were left to elect another one. */
-const leaderStoodStill: Diagnosis = (run) => {
+function* leaderStoodStill(run: ObservedRun): Generator<Diagnosed> {
   for (const { after: leader, from, to, proof } of losses(run)) {
     const voters = votersAt(run, from);
     const gone = voters.filter((voter) => voter !== leader && !isAlive(run, voter, from));
@@ -88,7 +113,7 @@ const leaderStoodStill: Diagnosis = (run) => {
     const ended = gone.flatMap(
       (member) => livesOf(run, member).findLast((life) => life.to !== undefined && life.to <= from)?.proof[0] ?? [],
     );
-    return {
+    yield {
       from,
       to,
       members: voters.filter((voter) => voter === leader || gone.includes(voter)),
@@ -97,11 +122,10 @@ const leaderStoodStill: Diagnosis = (run) => {
       proof: [...proof, ...ended],
     };
   }
-  return undefined;
-};
+}
 
 /** The processes of a majority were there and did nothing, so the leader had no answers. */
-const majorityStoodStill: Diagnosis = (run) => {
+function* majorityStoodStill(run: ObservedRun): Generator<Diagnosed> {
   const settled = settledAt(run);
   for (const { member: leader, fact } of written(run, 'no-quorum')) {
     const voters = votersAt(run, fact.at);
@@ -110,7 +134,7 @@ const majorityStoodStill: Diagnosis = (run) => {
     if (fact.at < settled || still.length === 0 || 2 * away.length < voters.length) continue;
     const woken = still.flatMap(({ moments }) => firstFrom(moments, fact.at, (moment) => moment) ?? []);
     const to = run.reigns.find(({ from, leader: next }) => from > fact.at && next !== undefined)?.from;
-    return {
+    yield {
       from: fact.at,
       to,
       members: away,
@@ -120,8 +144,7 @@ const majorityStoodStill: Diagnosis = (run) => {
       proof: [fact],
     };
   }
-  return undefined;
-};
+}
 
 /**
  * A member asks for votes and no majority answers. That alone also fits a member that is cut off, so there must be more: the others

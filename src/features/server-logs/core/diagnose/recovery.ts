@@ -1,35 +1,45 @@
-/** An operator recovered the cluster: from a snapshot, or by forcing a new cluster from one member. */
-import type { Member } from '../members.ts';
+/** Members began a new history: from a snapshot, as a forced cluster, or without data. */
+import { isEmptyStart, type Recovery } from '../recoveries.ts';
 import { type ObservedRun, written } from '../run.ts';
-import { MINUTE, type Micros, SECOND } from '../time.ts';
-import { type Diagnosis, endOfLogs, isAlive, votersAt, writersOf } from './finding.ts';
+import { MINUTE, SECOND } from '../time.ts';
+import { type Diagnosed, type Diagnosis, leaderAt, livesOf, votersAt, writersOf } from './finding.ts';
 
-/** The members of one restore are started within this time. */
-const ONE_RESTORE = 30 * MINUTE;
+/** The members of one recovery are started within this time. */
+const ONE_RECOVERY = 30 * MINUTE;
 
-/** The earlier voters that still run with their old data when the logs end. */
-function leftOver(run: ObservedRun, recovered: readonly Member[], at: Micros): readonly Member[] {
-  const isRenewed = (member: Member) =>
-    written(run, 'raft-start').some((each) => each.member === member && each.fact.at >= at && each.fact.term === 0);
-  const writesLater = ({ moments }: Member) => (moments.at(-1) ?? 0) > at;
-  return votersAt(run, at - SECOND).filter(
-    (member) => !recovered.includes(member) && writesLater(member) && !isRenewed(member) && isAlive(run, member, endOfLogs(run)),
-  );
-}
-
-export const clusterForced: Diagnosis = (run) => {
-  const starts = run.recoveries.filter(({ fact }) => fact.type === 'forced');
-  const last = starts.at(-1);
-  if (last === undefined) return undefined;
-  const { member, fact } = last;
-  return { from: fact.at, members: [member], others: leftOver(run, [member], fact.at), proof: starts.map((each) => each.fact).reverse() };
-};
-
-export const clusterRestored: Diagnosis = (run) => {
-  const all = run.recoveries.filter(({ fact }) => fact.type === 'raft-start');
-  const starts = all.filter(({ fact }) => fact.at > (all.at(-1)?.fact.at ?? 0) - ONE_RESTORE);
+/** Describes the latest group of starts. `others` are the earlier voters that, as far as the logs show, still have their old data. */
+function latestOf(run: ObservedRun, all: readonly Recovery[]): Diagnosed | undefined {
+  const starts = all.filter(({ fact }) => fact.at > (all.at(-1)?.fact.at ?? 0) - ONE_RECOVERY);
   const from = starts[0]?.fact.at;
   if (from === undefined) return undefined;
   const members = run.members.all.filter((member) => writersOf(starts).includes(member));
-  return { from, members, others: leftOver(run, members, from), proof: starts.map(({ fact }) => fact) };
+  const renewed = writersOf(written(run, 'raft-start').filter(({ fact }) => fact.at >= from && fact.term === 0));
+  const others = votersAt(run, from - SECOND).filter((member) => !members.includes(member) && !renewed.includes(member));
+  return { from, members, others, proof: starts.map(({ fact }) => fact) };
+}
+
+export const clusterForced: Diagnosis = (run) => {
+  const forced = latestOf(
+    run,
+    run.recoveries.filter(({ fact }) => fact.type === 'forced'),
+  );
+  const [member] = forced?.members ?? [];
+  if (forced === undefined || member === undefined) return undefined;
+  const left = (livesOf(run, member).findLast(({ to }) => to !== undefined && to < forced.from)?.to ?? forced.from) + SECOND;
+  const times = [left, ...run.reigns.map(({ from }) => from)].filter((at) => at >= left && at < forced.from);
+  return { ...forced, detail: times.some((at) => forced.others?.some((other) => other === leaderAt(run, at))) ? 'behind' : undefined };
 };
+
+export const clusterRestored: Diagnosis = (run) =>
+  latestOf(
+    run,
+    run.recoveries.filter(({ fact }) => fact.type === 'raft-start'),
+  );
+
+export const startedEmpty: Diagnosis = (run) =>
+  latestOf(
+    run,
+    written(run, 'raft-start').flatMap(({ member, fact }) =>
+      fact.term === 0 && member && isEmptyStart(member.facts, member.facts.indexOf(fact)) ? { member, fact } : [],
+    ),
+  );

@@ -4,7 +4,7 @@ import { groupsBy } from '../lists.ts';
 import { hostOf } from '../read/values.ts';
 import { type ObservedRun, type Written, written } from '../run.ts';
 import { MINUTE } from '../time.ts';
-import { type Diagnosis, linesOf, listed, writersOf } from './finding.ts';
+import { commonEnd, type Diagnosis, linesOf, listed, writersOf } from './finding.ts';
 
 /** Members retry several times a second, so fewer rejections from a member's host may be a client's. */
 const FEW = 20;
@@ -54,11 +54,13 @@ export const tlsRefused: Diagnosis = (run) => {
   const clearest = facts.find(({ problem = 'other' }) => problem !== 'rejected' && problem !== 'other') ?? first.fact;
   const writers = listed(...groupsBy(all, ({ member }) => member).keys());
   const peers = listed(...new Set(dials.map(({ fact }) => run.members.of(fact.peer))));
+  const common = commonEnd(run, dials);
+  const members = common === undefined ? writers : [common];
   return {
     from: first.fact.at,
     to: until,
-    members: writers,
-    others: peers.filter((peer) => !writers.includes(peer)),
+    members,
+    others: run.members.all.filter((each) => [...writers, ...peers].includes(each) && !members.includes(each)),
     count,
     problem: clearest.problem,
     isLikely: !isShown,

@@ -142,6 +142,7 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['rejected connection on client endpoint', rejected('client')],
   ['recovered/added member from store', located('recovered-remote-peer-id', 'recovered-remote-peer-urls')],
   ['failed to publish local member to cluster through raft', () => ({ type: 'unpublished' })],
+  ['stopped publish because server is stopped', () => ({ type: 'unpublished' })],
   ['request cluster ID mismatch', mismatch],
   ['request sent was ignored by remote peer due to cluster ID mismatch', mismatch],
   ['sending database snapshot', (fields) => ({ type: 'snapshot', way: 'sent', index: Number(fields.text('snapshot-index')) })],

@@ -58,6 +58,7 @@ const RULES: readonly (readonly [string, RegExp, Rule])[] = [
   ],
   ['start to send database snapshot ', /\[index: (\d{1,15})/y, ([, index]) => ({ type: 'snapshot', way: 'sent', index: Number(index) })],
   ['receiving database snapshot ', /\[index: ?(\d{1,15})/y, ([, index]) => ({ type: 'snapshot', way: 'received', index: Number(index) })],
+  ['aborting publish because server is stopped', /.*/y, () => ({ type: 'unpublished' })],
   ['publish error: ', /etcdserver: request timed out/y, () => ({ type: 'unpublished' })],
   ['/health error due to ', /.{0,200}NOSPACE/y, () => ({ type: 'no-space' })],
   ['alarm NOSPACE raised', /.*/y, () => ({ type: 'no-space' })],

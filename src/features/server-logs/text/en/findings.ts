@@ -1,7 +1,6 @@
 /** English: what happened to a real cluster, by the code of the diagnosis. */
 
-import type { Change, Detail, EndState, TlsProblem } from '../../core/index.ts';
-import { REPAIRS_EN as REPAIRS } from './repairs.ts';
+import type { Change, Detail, TlsProblem } from '../../core/index.ts';
 
 /** The values that a sentence may name. Texts are empty and numbers 0 where the lines do not tell. */
 export interface Told {
@@ -27,8 +26,7 @@ export interface Told {
   readonly isLikely: boolean;
   readonly problem: TlsProblem | undefined;
   readonly detail: Detail | undefined;
-  /** The state of the cluster when the logs end. */
-  readonly end: EndState;
+  readonly timeout: string;
   /** Some warnings or errors have no explanation. */
   readonly hasUnexplained: boolean;
   /** See `Finding.others`. */
@@ -41,7 +39,7 @@ export interface Told {
 
 export interface Said {
   readonly says: (told: Told) => string;
-  /** The recommended action, if any. */
+  /** What to check, with a line for each step. It never changes data or members: logs cannot show that such a step is safe. */
   readonly advice?: string | ((told: Told) => string);
 }
 
@@ -80,44 +78,70 @@ const TLS_PROBLEMS: Readonly<Record<TlsProblem, readonly [cause: string, advice:
 };
 const subject = (who: string, otherwise: string) => (who === '' ? otherwise : who);
 
-const START_FAILURES: Readonly<Partial<Record<Detail, string>>> = {
-  port: 'its port is in use',
-  address: 'its listen address is not one of its host',
-  members: 'its member list differs from the cluster’s',
-  name: 'the name in a peer URL does not resolve',
-  directory: 'it cannot use its data directory',
+const START_FAILURES: Readonly<Partial<Record<Detail, readonly [cause: string, advice: string]>>> = {
+  port: ['its port is in use', 'Check which process holds the port, for example with `ss -ltnp`: it may be an etcd that still runs.'],
+  address: [
+    'its listen address is not one of its host',
+    'Compare --listen-client-urls and --listen-peer-urls with the IP addresses of the host.',
+  ],
+  members: [
+    'its member list differs from the cluster’s',
+    'Compare --initial-cluster with `etcdctl member list`: both must have the same peer URLs, including the new member’s.',
+  ],
+  name: [
+    'the name in a peer URL does not resolve',
+    'Check that each name in --initial-advertise-peer-urls and --initial-cluster resolves on that host.',
+  ],
+  directory: ['it cannot use its data directory', 'Check --data-dir, its mount, its owner and its permissions.'],
 };
+
+const COMPARE = 'Compare the cluster ID, the leader and the revision that `etcdctl endpoint status -w json` shows on each running member.';
+const mayHold = (holders: string, who: string): string =>
+  holders === '' ? '' : ` The data of ${holders} may hold writes that are missing on ${who}. Keep it.`;
+const checkDisk = ({ who }: Told): string =>
+  `Check the disk, its file system and the limits of the process, and that --data-dir names the right directory.\n${COMPARE} Unless a majority is healthy, the files of ${subject(who, 'this member')} may hold writes that the others lack.`;
+const checkMount = ({ who, others }: Told): string =>
+  `Check --data-dir and its mount, for example with \`findmnt\`. The earlier data may still exist, with writes that are missing now.\n${COMPARE}${mayHold(others, who)}`;
+const was = (second: string): string => (second === '' ? 'was' : 'were');
 
 export const FINDINGS: Readonly<Record<string, Said>> = {
   'data-inconsistent': {
     says: ({ who, at }) =>
       `etcd found at ${at} that ${who === '' ? 'the members have different data' : `the data of ${who} differs from that of other members`}. While the alarm CORRUPT is raised, writes fail.`,
-    advice: REPAIRS.inconsistent,
+    advice:
+      'Compare the members with `etcdctl endpoint hashkv --cluster`. The logs do not show whose data is right: each member may hold writes that the others lack.',
   },
   'start-failed': {
     says: ({ who, at, detail, reason }) =>
-      `${subject(who, 'A member')} could not start at ${at}${after(': ', (detail && START_FAILURES[detail]) ?? '')}.${after(' Its log says: ', reason ?? '')}`,
-    advice: REPAIRS.start,
+      `${subject(who, 'A member')} could not start at ${at}${after(': ', (detail && START_FAILURES[detail]?.[0]) ?? '')}.${after(' Its log says: ', reason ?? '')}`,
+    advice: ({ detail }) => (detail && START_FAILURES[detail]?.[1]) ?? 'Check the member’s flags and its host for what the error names.',
+  },
+  'started-empty': {
+    says: ({ who, at }) => `${who} started without data at ${at}, as a new cluster, after having run before.`,
+    advice: checkMount,
   },
   'cluster-forced': {
-    says: ({ who, at, others }) =>
-      `${who} was restarted with --force-new-cluster at ${at}, and became a cluster of one. Writes that it had not received are not in it.${others === '' ? '' : ` ${others} still ran with the old data at the end of the logs, so there may be two clusters.`}`,
-    advice: REPAIRS.forced,
+    says: ({ who, second, at, others, detail }) =>
+      `${who} ${was(second)} restarted with --force-new-cluster at ${at}, and ${second === '' ? '' : 'each '}became a cluster of one. Writes that it had not received are not in it.${detail === 'behind' ? ` ${others} had a leader while it was away.` : ''}`,
+    advice: ({ who, second, others }) =>
+      `Check whether the flag is still in the configuration of ${who}: it acts again at every start.\n${COMPARE}${second === '' ? '' : ' Each cluster may hold writes that the others lack.'}${mayHold(others, who)}`,
   },
   'cluster-restored': {
     says: ({ who, at, others }) =>
-      `${who} started from a restored snapshot at ${at}. Later writes are not in it, and its terms begin again at 1.${others === '' ? '' : ` ${others} still ran with the old data at the end of the logs.`}`,
-    advice: REPAIRS.restored,
+      `${who} started from a restored snapshot at ${at}. Later writes are not in it, and its terms begin again at 1.${others === '' ? '' : ` The logs show no such start of ${others}.`}`,
+    advice: ({ who, others }) =>
+      `Check with \`etcdctl endpoint hashkv --cluster\` that all members have the same data. The previous data directories may hold writes that the snapshot lacks.${mayHold(others, who)}`,
   },
   'client-tls-refused': {
     says: ({ who, at, count, problem = 'other' }) =>
       `${subject(who, 'A member')} rejected TLS connections of clients from ${at} (${occurrences(count)}): ${TLS_PROBLEMS[problem][0]}.`,
-    advice: REPAIRS.clientTls,
+    advice:
+      'Check the dates, the CA and the key usage of the clients’ certificates, and that the clients use https. The lines give their addresses.',
   },
   'slow-requests': {
     says: ({ who, at, count: requests, span, detail }) =>
       `${detail === 'reads' ? 'Reads' : detail === 'writes' ? 'Writes' : 'Reads and writes'} were slow on ${who} from ${at}: ${count(requests, 'request', 'requests')} took too long, up to ${span}.`,
-    advice: REPAIRS.slow,
+    advice: 'The usual causes are a slow disk, a busy CPU and requests for many keys. The lines name the slowest requests.',
   },
   'voted-twice': {
     says: ({ who, count }) => `${who} voted for two candidates in term ${count}: two leaders may have been elected, and data may differ.`,
@@ -125,35 +149,38 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'wal-corrupt': {
     says: ({ who, at }) => `The write-ahead log of ${subject(who, 'a member')} is corrupt: it has been unable to start since ${at}.`,
-    advice: REPAIRS.damaged,
+    advice: checkDisk,
   },
   'database-damaged': {
     says: ({ who, at, reason }) =>
       `The database of ${subject(who, 'a member')} is damaged or missing (${reason}): it stopped at ${at} and cannot start with these files.`,
-    advice: REPAIRS.damaged,
+    advice: checkDisk,
   },
   'disk-error': {
     says: ({ who, at, reason = '' }) =>
       `The disk of ${subject(who, 'a member')} ${reason === FULL ? 'was full' : reason === TOO_LARGE ? 'rejected a write (file too large)' : 'failed'} at ${at}, and the member stopped, as it should.`,
-    advice: (told) => (told.reason === FULL ? 'Free disk space, then restart the member.' : REPAIRS.disk(told)),
+    advice: (told) =>
+      told.reason === FULL
+        ? 'Check with `df` and `du` what fills the disk. The member needs every file in its data directory.'
+        : checkDisk(told),
   },
   'member-data-lost': {
     says: ({ who, detail }) =>
       detail === 'empty'
         ? `${subject(who, 'A member')} found no data in the data directory, although the cluster had run with that data. etcd refused to start.`
         : `${subject(who, 'A member')} lost its data and rejoined under its old ID, without entries that it had acknowledged.`,
-    advice: REPAIRS.lost,
+    advice: checkMount,
   },
   'cluster-id-mismatch': {
-    says: ({ who, count }) =>
+    says: ({ who, second, count }) =>
       who === ''
         ? `Members of two different clusters contact each other (rejected ${occurrences(count)}).`
-        : `${who} was started with a different member list or token. The result is two clusters that reject each other (${occurrences(count)}).`,
-    advice: REPAIRS.mismatch,
+        : `${who} ${was(second)} started with a different member list or token. The result is two clusters that reject each other (${occurrences(count)}).`,
+    advice: `Compare --initial-cluster and --initial-cluster-token of all members.\n${COMPARE} Each cluster may hold writes that the other lacks.`,
   },
   'no-space': {
     says: ({ at }) => `The database was full from ${at}: there was a leader, but every write failed.`,
-    advice: REPAIRS.space,
+    advice: 'Check `etcdctl alarm list`, and compare the size in `etcdctl endpoint status` with --quota-backend-bytes.',
   },
   'quorum-lost': {
     says: ({ who, at, lasted, count, isAll, others, how }) =>
@@ -165,7 +192,10 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
             ? `${count === 1 ? `The only member, ${who}, was` : `All ${count} members were`} down from ${at}${after(', for ', lasted)}.`
             : `No leader and no writes from ${at}${after(', for ', lasted)}: of ${count} members, ${who} did not respond.`,
     // Processes that stood still have a length.
-    advice: (told) => (told.span === '' ? REPAIRS.quorum(told) : 'They were paused: look for paused VMs or CPU starvation.'),
+    advice: ({ span, who, how }) =>
+      span === ''
+        ? `Check whether etcd runs on ${who} and can be reached at the peer URL${how === 'added' ? ' that was added' : ''}.\n${COMPARE} A member that is down may hold acknowledged writes that the others lack.`
+        : 'They were paused: look for paused VMs or CPU starvation.',
   },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
@@ -176,16 +206,22 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         : 'Give etcd a dedicated disk.',
   },
   'leader-stalled': {
-    says: ({ first, second, at, span, count, wouldTell }) =>
-      wouldTell !== '' && second !== ''
-        ? `The leader ${first} stopped responding at ${at}, and ${second} replaced it. These lines cannot tell a pause from a slow disk or a network fault.${times(count)}`
-        : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member replaced it.' : `, and ${second} replaced it.`}${times(count)}`,
-    advice: ({ first, wouldTell }) =>
-      wouldTell === '' ? 'Look for a paused virtual machine or CPU starvation.' : `Check the load, the disk and the network of ${first}.`,
+    says: ({ first, second, at, span, count, wouldTell, detail, timeout }) =>
+      detail === 'timers'
+        ? `${first} lost the leadership ${occurrences(count)} from ${at}: its heartbeat interval is ${span}, but another member’s election timeout is ${timeout}.`
+        : wouldTell !== '' && second !== ''
+          ? `The leader ${first} stopped responding at ${at}, and ${second} replaced it. These lines cannot tell a pause from a slow disk or a network fault.${times(count)}`
+          : `The leader ${first} was paused at ${at}${after(', for at least ', span)}${second === '' ? '. No other member replaced it.' : `, and ${second} replaced it.`}${times(count)}`,
+    advice: ({ first, wouldTell, detail }) =>
+      detail === 'timers'
+        ? 'Compare --heartbeat-interval and --election-timeout: all members need the same values.'
+        : wouldTell === ''
+          ? 'Look for a paused virtual machine or CPU starvation.'
+          : `Check the load, the disk and the network of ${first}.`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count, others, isLikely, outage }) =>
-      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${outage === '' ? '' : ` No write could commit for about ${outage} or longer.`}${others === '' ? '' : ` The partition cut off ${others} with it.`}${isLikely && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
+    says: ({ first, second, at, count, others, wouldTell, outage }) =>
+      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${outage === '' ? '' : ` No write could commit for about ${outage} or longer.`}${others === '' ? '' : ` The partition cut off ${others} with it.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
     advice: ({ first, others }) =>
       `Check the network between ${others === '' ? first : `this side (${first}, ${others})`} and the other members.`,
   },
@@ -224,15 +260,15 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'state-went-back': {
     says: ({ who, at, count }) =>
       `The disk of ${who} lost persisted state: at ${at} it restarted with a term below ${count} or a shorter log. It may vote twice.`,
-    advice: REPAIRS.wentBack,
+    advice: checkMount,
   },
   'planned-restart': { says: ({ who, at }) => `Planned restart, from ${at}: ${who}.` },
   'leadership-transferred': { says: ({ first, second, at }) => `Planned leadership transfer from ${first} to ${second} at ${at}.` },
   'membership-changed': {
     says: ({ who, first, second, at, how }) =>
       ({
-        removed: `${subject(who, 'A member')} was removed from the cluster at ${at}.`,
-        added: `${who} was added to the cluster at ${at}.`,
+        removed: `${subject(who, 'A member')} ${was(second)} removed from the cluster at ${at}.`,
+        added: `${who} ${was(second)} added to the cluster at ${at}.`,
         replaced: `${first} was replaced by ${second}, from ${at}.`,
         readded: `${who} was removed from the cluster at ${at} and added again as a new member.`,
         several: `Membership changed from ${at}${after(': ', who)}.`,
@@ -240,11 +276,12 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'member-removed': {
     says: ({ who, at }) => `${who} had been removed from the cluster, was started with its old data, and stopped at ${at}.`,
-    advice: REPAIRS.removed,
+    advice: ({ who }) =>
+      `Check with \`etcdctl member list\` which members the cluster has. If it was rebuilt from another member, ${who} may hold writes that it lacks.`,
   },
   'follower-needs-snapshot': {
     says: ({ who, at, count }) =>
-      `${subject(who, 'A member')} was ${count > 1 ? `${count} entries` : 'far'} behind and received a snapshot at ${at}.`,
+      `${subject(who, 'A member')} was ${count > 1 ? `${count} entries` : 'far'} behind${count > 0 ? ` and received a snapshot at ${at}.` : `, and the transfer of a snapshot began at ${at}. These lines do not show that it succeeded.`}`,
   },
   'waiting-for-members': {
     says: ({ who, at, lasted, count }) =>
@@ -275,5 +312,6 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'healthy-start': {
     says: ({ who, at, hasUnexplained }) =>
       `A normal start: ${who} was elected at ${at}${hasUnexplained ? '. Some lines remain unexplained' : ', and these logs show no fault'}.`,
+    advice: 'The members began without data, as a new cluster. If you expected data, check --data-dir and its mount.',
   },
 };

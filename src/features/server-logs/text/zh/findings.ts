@@ -1,7 +1,6 @@
 /** Chinese: what happened to a real cluster, by the code of the diagnosis. */
 import type { Detail, TlsProblem } from '../../core/index.ts';
 import { FULL, type Said, TOO_LARGE, type Told } from '../en/findings.ts';
-import { REPAIRS_ZH as REPAIRS } from './repairs.ts';
 
 export const after = (words: string, value: string, end = '') => (value === '' ? '' : `${words}${value}${end}`);
 const times = (count: number) => (count > 1 ? `以这种方式失去领导者共 ${count} 次。` : '');
@@ -25,44 +24,57 @@ const TLS_PROBLEMS: Readonly<Record<TlsProblem, readonly [cause: string, advice:
 };
 const subject = (who: string) => (who === '' ? '某个成员' : ` ${who} `);
 
-const START_FAILURES: Readonly<Partial<Record<Detail, string>>> = {
-  port: '端口已被占用',
-  address: '监听地址不属于它的主机',
-  members: '它的成员列表与集群的不同',
-  name: 'peer URL 中的域名无法解析',
-  directory: '无法使用数据目录',
+const START_FAILURES: Readonly<Partial<Record<Detail, readonly [cause: string, advice: string]>>> = {
+  port: ['端口已被占用', '检查哪个进程占用了端口，例如用 `ss -ltnp`：可能是仍在运行的 etcd。'],
+  address: ['监听地址不属于它的主机', '将 --listen-client-urls 和 --listen-peer-urls 与主机的 IP 地址对照。'],
+  members: ['它的成员列表与集群的不同', '将 --initial-cluster 与 `etcdctl member list` 对照：两者的 peer URL 必须相同，包括新成员的。'],
+  name: ['peer URL 中的域名无法解析', '检查 --initial-advertise-peer-urls 和 --initial-cluster 中的每个域名能否在该主机上解析。'],
+  directory: ['无法使用数据目录', '检查 --data-dir 及其挂载、属主和权限。'],
 };
+
+const COMPARE = '在每个运行中的成员上执行 `etcdctl endpoint status -w json`，比较集群 ID、领导者和修订版本。';
+const mayHold = (holders: string, who: string): string => after('', holders, ` 的数据可能有 ${who} 缺少的写入，请保留。`);
+const checkDisk = ({ who }: Told): string =>
+  `检查磁盘、文件系统和进程的资源限制，并确认 --data-dir 指向正确的目录。\n${COMPARE}除非多数派状态正常，否则${subject(who)}的文件可能有其他成员缺少的写入。`;
+const checkMount = ({ who, others }: Told): string =>
+  `检查 --data-dir 及其挂载，例如用 \`findmnt\`。原来的数据可能还在，其中有现在缺少的写入。\n${COMPARE}${mayHold(others, who)}`;
 
 export const FINDINGS: Readonly<Record<string, Said>> = {
   'data-inconsistent': {
     says: ({ who, at }) =>
       `etcd 在 ${at} 发现${who === '' ? '各成员的数据不同' : ` ${who} 的数据与其他成员不同`}。CORRUPT 告警存在期间，写入会失败。`,
-    advice: REPAIRS.inconsistent,
+    advice: '用 `etcdctl endpoint hashkv --cluster` 比较各成员。日志无法说明谁的数据正确：每个成员都可能有其他成员缺少的写入。',
   },
   'start-failed': {
     says: ({ who, at, detail, reason }) =>
-      `${subject(who)}在 ${at} 无法启动${after('：', (detail && START_FAILURES[detail]) ?? '')}。${after('它的日志写道：', reason ?? '')}`,
-    advice: REPAIRS.start,
+      `${subject(who)}在 ${at} 无法启动${after('：', (detail && START_FAILURES[detail]?.[0]) ?? '')}。${after('它的日志写道：', reason ?? '')}`,
+    advice: ({ detail }) => (detail && START_FAILURES[detail]?.[1]) ?? '根据错误信息检查该成员的参数及其主机。',
+  },
+  'started-empty': {
+    says: ({ who, at }) => `${who} 此前运行过，却在 ${at} 不带数据地启动，成为一个新集群。`,
+    advice: checkMount,
   },
   'cluster-forced': {
-    says: ({ who, at, others }) =>
-      `${who} 在 ${at} 以 --force-new-cluster 重启，成为单成员集群，其中没有它尚未收到的写入。${after('日志结束时 ', others, ' 仍以旧数据运行，因此可能存在两个集群。')}`,
-    advice: REPAIRS.forced,
+    says: ({ who, second, at, others, detail }) =>
+      `${who} 在 ${at} 以 --force-new-cluster 重启，${second === '' ? '' : '各自'}成为单成员集群，其中没有它尚未收到的写入。${detail === 'behind' ? `它不在期间，${others} 有领导者。` : ''}`,
+    advice: ({ who, second, others }) =>
+      `检查 ${who} 的配置中是否仍有该参数：它在每次启动时都会再次生效。\n${COMPARE}${second === '' ? '' : '每个集群都可能有其他集群缺少的写入。'}${mayHold(others, who)}`,
   },
   'cluster-restored': {
     says: ({ who, at, others }) =>
-      `${who} 在 ${at} 从恢复的快照启动。快照之后的写入不在其中，任期从 1 重新开始。${after('日志结束时 ', others, ' 仍以旧数据运行。')}`,
-    advice: REPAIRS.restored,
+      `${who} 在 ${at} 从恢复的快照启动。快照之后的写入不在其中，任期从 1 重新开始。${after('日志中没有 ', others, ' 这样启动的记录。')}`,
+    advice: ({ who, others }) =>
+      `用 \`etcdctl endpoint hashkv --cluster\` 检查所有成员的数据是否相同。原来的数据目录可能有快照中缺少的写入。${mayHold(others, who)}`,
   },
   'client-tls-refused': {
     says: ({ who, at, count, problem = 'other' }) =>
       `自 ${at} 起${subject(who)}拒绝客户端的 TLS 连接（${count} 次）：${TLS_PROBLEMS[problem][0]}。`,
-    advice: REPAIRS.clientTls,
+    advice: '检查客户端证书的有效期、CA 和密钥用途，并确认客户端使用 https。日志行中有它们的地址。',
   },
   'slow-requests': {
     says: ({ who, at, count, span, detail }) =>
       `自 ${at} 起 ${who} 上的${detail === 'reads' ? '读取' : detail === 'writes' ? '写入' : '读取和写入'}缓慢：${count} 个请求耗时过长，最长 ${span}。`,
-    advice: REPAIRS.slow,
+    advice: '常见原因是磁盘缓慢、CPU 繁忙，或请求涉及大量的键。日志行中有最慢的请求。',
   },
   'voted-twice': {
     says: ({ who, count }) => `${who} 在任期 ${count} 中投票给两个候选人：可能选出了两个领导者，数据可能不一致。`,
@@ -70,34 +82,34 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'wal-corrupt': {
     says: ({ who, at }) => `${subject(who)}的预写日志已损坏：自 ${at} 起无法启动。`,
-    advice: REPAIRS.damaged,
+    advice: checkDisk,
   },
   'database-damaged': {
     says: ({ who, at, reason }) => `${subject(who)}的数据库已损坏或丢失（${reason}）：它在 ${at} 停止，无法用这些文件启动。`,
-    advice: REPAIRS.damaged,
+    advice: checkDisk,
   },
   'disk-error': {
     says: ({ who, at, reason }) =>
       `${subject(who)}的磁盘在 ${at} ${reason === FULL ? '已满' : reason === TOO_LARGE ? '拒绝了一次写入（文件过大）' : '出错'}，该成员按预期停止。`,
-    advice: (told) => (told.reason === FULL ? '腾出磁盘空间，然后重新启动该成员。' : REPAIRS.disk(told)),
+    advice: (told) => (told.reason === FULL ? '用 `df` 和 `du` 查看是什么占满了磁盘。该成员需要其数据目录中的每个文件。' : checkDisk(told)),
   },
   'member-data-lost': {
     says: ({ who, detail }) =>
       detail === 'empty'
         ? `${subject(who)}的数据目录中没有数据，而集群曾用这些数据运行。etcd 拒绝启动。`
         : `${subject(who)}丢失了数据，却以原 ID 重新加入，缺少它已确认过的条目。`,
-    advice: REPAIRS.lost,
+    advice: checkMount,
   },
   'cluster-id-mismatch': {
     says: ({ who, count }) =>
       who === ''
         ? `两个不同集群的成员在互相联系（拒绝 ${count} 次）。`
         : `${who} 启动时使用了不同的成员列表或令牌，形成两个互相拒绝连接的集群（${count} 次）。`,
-    advice: REPAIRS.mismatch,
+    advice: `比较所有成员的 --initial-cluster 和 --initial-cluster-token。\n${COMPARE}每个集群都可能有另一个集群缺少的写入。`,
   },
   'no-space': {
     says: ({ at }) => `数据库自 ${at} 起已满：有领导者，但所有写入都失败。`,
-    advice: REPAIRS.space,
+    advice: '查看 `etcdctl alarm list`，并将 `etcdctl endpoint status` 中的大小与 --quota-backend-bytes 比较。',
   },
   'quorum-lost': {
     says: ({ who, at, lasted, count, isAll, others, how }) =>
@@ -108,7 +120,10 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
           : isAll
             ? `${count === 1 ? `唯一的成员 ${who}` : `全部 ${count} 个成员`}自 ${at} 起没有运行${after('，持续 ', lasted)}。`
             : `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：${count} 个成员中，${who} 没有响应。`,
-    advice: (told) => (told.span === '' ? REPAIRS.quorum(told) : '它们曾停顿：检查虚拟机是否被暂停，或 CPU 资源是否不足。'),
+    advice: (told) =>
+      told.span === ''
+        ? `检查 etcd 是否在 ${told.who} 上运行，以及能否通过其 peer URL 访问。\n${COMPARE}未运行的成员可能有其他成员缺少的已确认写入。`
+        : '它们曾停顿：检查虚拟机是否被暂停，或 CPU 资源是否不足。',
   },
   'disk-stalled': {
     says: ({ who, at, span, count, isHarmless }) =>
@@ -116,16 +131,22 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: ({ isLikely }) => (isLikely ? '检查当时的磁盘延迟。机器停顿也可能造成单次写入缓慢。' : '为 etcd 配备专用磁盘。'),
   },
   'leader-stalled': {
-    says: ({ first, second, at, span, count, wouldTell }) =>
-      wouldTell !== '' && second !== ''
-        ? `自 ${at} 起收不到领导者 ${first} 的消息，由 ${second} 接替。这些日志无法区分停顿、磁盘缓慢和网络故障。${times(count)}`
-        : `领导者 ${first} 在 ${at} 停顿${after('，至少 ', span)}${second === '' ? '。没有其他成员接替它。' : `，由 ${second} 接替。`}${times(count)}`,
-    advice: ({ first, wouldTell }) =>
-      wouldTell === '' ? '检查虚拟机是否被暂停，或 CPU 资源是否不足。' : `检查 ${first} 的负载、磁盘和网络。`,
+    says: ({ first, second, at, span, count, wouldTell, detail, timeout }) =>
+      detail === 'timers'
+        ? `自 ${at} 起 ${first} 失去领导权 ${count} 次：它的心跳间隔为 ${span}，而另一个成员的选举超时为 ${timeout}。`
+        : wouldTell !== '' && second !== ''
+          ? `自 ${at} 起收不到领导者 ${first} 的消息，由 ${second} 接替。这些日志无法区分停顿、磁盘缓慢和网络故障。${times(count)}`
+          : `领导者 ${first} 在 ${at} 停顿${after('，至少 ', span)}${second === '' ? '。没有其他成员接替它。' : `，由 ${second} 接替。`}${times(count)}`,
+    advice: ({ first, wouldTell, detail }) =>
+      detail === 'timers'
+        ? '比较 --heartbeat-interval 和 --election-timeout：所有成员的值应当相同。'
+        : wouldTell === ''
+          ? '检查虚拟机是否被暂停，或 CPU 资源是否不足。'
+          : `检查 ${first} 的负载、磁盘和网络。`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count, others, isLikely, outage }) =>
-      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${after('约有 ', outage, ' 或更长时间无法提交写入。')}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${isLikely && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
+    says: ({ first, second, at, count, others, wouldTell, outage }) =>
+      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${after('约有 ', outage, ' 或更长时间无法提交写入。')}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${wouldTell !== '' && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
     advice: ({ first, others }) => `检查 ${first}${after('、', others)} 与其他成员之间的网络。`,
   },
   'leader-died': {
@@ -161,7 +182,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'state-went-back': {
     says: ({ who, at, count }) => `${who} 的磁盘丢失了已持久化的状态：在 ${at} 重启时，任期低于 ${count} 或日志变短。它可能重复投票。`,
-    advice: REPAIRS.wentBack,
+    advice: checkMount,
   },
   'planned-restart': { says: ({ who, at }) => `计划内的重启，自 ${at} 起：${who}。` },
   'leadership-transferred': { says: ({ first, second, at }) => `${at}，领导权按计划从 ${first} 转移给 ${second}。` },
@@ -177,10 +198,11 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'member-removed': {
     says: ({ who, at }) => `${who} 已被移出集群，又用旧数据启动，在 ${at} 停止。`,
-    advice: REPAIRS.removed,
+    advice: ({ who }) => `用 \`etcdctl member list\` 查看集群有哪些成员。如果集群是从另一个成员重建的，${who} 可能有它缺少的写入。`,
   },
   'follower-needs-snapshot': {
-    says: ({ who, at, count }) => `${subject(who)}${count > 1 ? `落后 ${count} 个条目` : '落后太多'}，在 ${at} 收到快照。`,
+    says: ({ who, at, count }) =>
+      `${subject(who)}${count > 1 ? `落后 ${count} 个条目` : '落后太多'}，在 ${at} ${count > 0 ? '收到快照。' : '开始传输快照。这些日志没有显示传输成功。'}`,
   },
   'waiting-for-members': {
     says: ({ who, at, lasted, count }) =>
@@ -209,5 +231,6 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'healthy-start': {
     says: ({ who, at, hasUnexplained }) =>
       `正常启动：${who} 在 ${at} 当选${hasUnexplained ? '。仍有一些日志行未得到解释' : '，这些日志中没有故障'}。`,
+    advice: '各成员启动时没有数据，组成的是新集群。如果本应有数据，请检查 --data-dir 及其挂载。',
   },
 };

@@ -1,0 +1,126 @@
+/** No report advises a destructive step, and its opening is true or says that it does not know: for all recordings, windows and concatenations. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { Random } from '#raft';
+import { recordingFolder } from '#recordings';
+import { CODES, reportOf } from '../src/features/server-logs/core/index.ts';
+import { LOGS_WORDS } from '../src/features/server-logs/text/index.ts';
+import { clockOf, endText, findingText, markdownOf } from '../src/features/server-logs/view/index.ts';
+import { timed } from './logs-forms.testkit.ts';
+import { RECORDED, readFiles, readIncident } from './logs-recordings.testkit.ts';
+
+const DESTRUCTIVE =
+  /\b(?:empty|delete|remove|rm|wipe|force|restore|replace|move|compact|defrag|disarm)\b|清空|删除|移除|移出|强制|恢复|替换|空的/i;
+const STAGED = readdirSync(recordingFolder('staged')).map((name) => join(recordingFolder('staged'), name));
+const ALL = [...RECORDED, ...STAGED].filter((folder) => existsSync(join(folder, 'truth.md'))).map(readIncident);
+const timeOf = (text) => (text === null ? Number.POSITIVE_INFINITY : Date.parse(text));
+/** Members notice a change within two election timeouts, and some lines have whole seconds. */
+const NOTICE = 3_000;
+
+function checkedReport(files, label) {
+  const report = reportOf(readFiles(files), undefined, { hasReplay: false });
+  for (const text of Object.values(LOGS_WORDS)) {
+    for (const finding of report.findings) expect(findingText(text, finding, clockOf(report)).advice ?? '', label).not.toMatch(DESTRUCTIVE);
+  }
+  const opening = markdownOf(LOGS_WORDS.en, report, () => undefined)
+    .split('\n\n')
+    .find((block) => block.startsWith('**'));
+  expect(opening.replaceAll('\\', '')).toBe(`**${endText(LOGS_WORDS.en, report)}**`);
+  return report;
+}
+
+/** Lists the claims about the end that the recording's truth contradicts at every moment near it. */
+function falseClaims({ end, to }, { truth, files }, isWhole) {
+  const nameOf = (label) => label.replace('192.0.2.1', 'm');
+  const known = (labels) => labels.map(nameOf).filter((name) => files.some((file) => file.name === name));
+  const leadersAt = (at) =>
+    truth.leaderless.some(({ from, to: until }) => at > timeOf(from[0]) && at < timeOf(until))
+      ? []
+      : truth.elections
+          .filter(({ t }) => timeOf(t) <= at)
+          .slice(-1)
+          .map(({ winner }) => winner);
+  const runningAt = (at) =>
+    files
+      .map(({ name }) => name)
+      .filter((name) => !truth.restarts.some(({ member, gone, back }) => member === name && at >= timeOf(gone) && at < timeOf(back)));
+  const moments = Array.from({ length: 81 }, (_, i) => to / 1_000 - NOTICE + 50 * i);
+  const states = truth.elections
+    ? moments.map((at) => ({ leaders: leadersAt(at), running: runningAt(at) }))
+    : isWhole && truth.end
+      ? [truth.end]
+      : undefined;
+  const claims = [
+    ...(end.state === 'no-leader' ? [['no leader', ({ leaders }) => leaders.length === 0]] : []),
+    ...known(end.leaders).map((name) => [`${name} leads`, ({ leaders }) => leaders.includes(name)]),
+    ...known(end.running).map((name) => [`${name} runs`, ({ running }) => running.includes(name)]),
+    ...known(end.down).map((name) => [`${name} is down`, ({ running }) => !running.includes(name)]),
+  ];
+  return claims.filter(([, holds]) => states?.some(holds) === false).map(([claim]) => claim);
+}
+
+test('no diagnosis has destructive advice, and each repair begins with a copy', () => {
+  for (const [code, text] of CODES.flatMap((each) => Object.values(LOGS_WORDS).map((words) => [each, words]))) {
+    const {
+      advice = '',
+      steps,
+      links,
+    } = findingText(text, { code, certainty: 'shown', from: 1, members: ['a'], others: ['b'], wouldTell: [] }, String);
+    expect(advice, code).not.toMatch(DESTRUCTIVE);
+    expect(links.length, code).toBe(steps.includes(text.serverLogs.repair.copyFirst) ? 2 : 0);
+  }
+});
+
+test('whole recordings', () => {
+  const reports = ALL.map(({ name, files }) => checkedReport(files, name));
+  expect(ALL.flatMap((incident, at) => falseClaims(reports[at], incident, true).map((claim) => `${incident.name}: ${claim}`))).toEqual([]);
+  expect(reports.filter(({ end }) => end.state === 'unknown').length).toBeLessThan(5);
+});
+
+const PLAIN = ALL.filter(({ name, truth }) => !name.startsWith('wrapped') && truth.clockAheadSeconds === undefined).map((incident) => {
+  const lines = incident.files.map(({ text }) => timed(text));
+  const times = lines.flatMap((own) => [Number(own[0].at), Number(own.at(-1).at)]).filter(Boolean);
+  return { ...incident, lines, from: Math.min(...times), to: Math.max(...times) };
+});
+
+test('random windows of some members', () => {
+  const random = new Random(69);
+  const [wrong, states] = [[], { leader: 0, 'no-leader': 0, unknown: 0 }];
+  for (const incident of PLAIN) {
+    for (let n = 0; n < (incident.truth.elections ? 25 : 4); n++) {
+      const [from, to] = [0, 1].map(() => incident.from + random.below(Math.ceil(incident.to - incident.from) + 1)).sort();
+      const mask = n % 2 === 0 ? -1 : 1 + random.below(2 ** incident.files.length - 1);
+      const begin = n % 3 === 0 ? 0 : from;
+      const files = incident.files
+        .map(({ name }, i) => ({
+          name,
+          text: incident.lines[i].flatMap(({ line, at }) => (at >= begin && at <= to ? line : [])).join('\n'),
+        }))
+        .filter((_, i) => (mask >> i) & 1);
+      const label = `${incident.name} ${files.map(({ name }) => name)} ${[begin, to].map((at) => new Date(at).toISOString().slice(11))}`;
+      const report = checkedReport(files, label);
+      states[report.end.state] += 1;
+      wrong.push(...falseClaims(report, incident, false).map((claim) => `${label}: ${claim}`));
+    }
+  }
+  expect(wrong).toEqual([]);
+  expect(Math.min(...Object.values(states))).toBeGreaterThan(30);
+});
+
+test('random concatenations', () => {
+  const random = new Random(70);
+  const wrong = [];
+  for (const later of PLAIN) {
+    const candidates = PLAIN.filter(({ to, files }) => to < later.from && files.length === later.files.length);
+    const earlier = candidates[random.below(Math.max(1, candidates.length))];
+    if (earlier === undefined) continue;
+    const label = `${earlier.name} + ${later.name}`;
+    const report = checkedReport(
+      later.files.map(({ name, text }, i) => ({ name, text: earlier.files[i].text + text })),
+      label,
+    );
+    wrong.push(...falseClaims(report, later, true).map((claim) => `${label}: ${claim}`));
+  }
+  expect(wrong).toEqual([]);
+});
