@@ -29,6 +29,7 @@ export { EXPRESSION_WORDS } from './condition/names.ts';
 export type { Card } from './course/cards.ts';
 export { CARDS } from './course/cards.ts';
 export { allowsCommand } from './course/challenge-rules.ts';
+export { commandCount } from './course/command-count.ts';
 export type { HallAnswer } from './course/hall.ts';
 export { answersOf, stopsOf } from './course/hall.ts';
 export type { CourseId, CourseKind, CourseText } from './course/library.ts';

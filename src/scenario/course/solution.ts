@@ -1,9 +1,11 @@
 /** Judges a solution of a challenge by replaying it. Nothing but the solution's commands is trusted. */
+
 import { type Frame, type FrameNumber, LIMITS, LocalRun, type RunOptions } from '#sim';
 import { GoalWatch } from '../file/lesson.ts';
 import { writeCommand } from '../file/write.ts';
 import type { Act, Scenario } from '../scenario.ts';
 import { allowsCommand } from './challenge-rules.ts';
+import { commandCount } from './command-count.ts';
 import type { CourseRun } from './taking.ts';
 
 /** Frames for which a run continues after its last command, if the caller names no last frame. */
@@ -46,7 +48,7 @@ export function verdictOn({ file }: Challenge, acts: readonly Act[], frame: Fram
   const counted = frame === undefined ? acts : acts.filter(({ after }) => after < frame);
   const forbidden = counted.find(({ command }) => !allowsCommand(file.course, command));
   if (forbidden !== undefined) return { type: 'forbidden', command: writeCommand(forbidden.command) };
-  return frame === undefined ? { type: 'not-reached' } : { type: 'solved', commands: counted.length, frame };
+  return frame === undefined ? { type: 'not-reached' } : { type: 'solved', commands: commandCount(counted), frame };
 }
 
 /** `lastFrame` bounds the replay; pass the frame at which the solution claims to reach the goal. */

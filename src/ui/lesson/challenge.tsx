@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { navigate } from '#page/route.ts';
-import { allowsCommand, attemptOf, type SolutionVerdict, saidIn } from '#scenario';
+import { allowsCommand, attemptOf, commandCount, type SolutionVerdict, saidIn } from '#scenario';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -22,7 +22,7 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
   const { course: words, language } = useText();
   const { of, file } = run;
   const { goal = '', hint = '', challenge } = file.course;
-  const best = file.course.best ?? attemptOf(run, run.scenario)?.length ?? 0;
+  const best = file.course.best ?? commandCount(attemptOf(run, run.scenario) ?? []);
   const title = saidIn(file.title, file, language);
   const closing = of.host?.closing;
   useStepView(file, true);

@@ -1,6 +1,6 @@
 /** Opens a challenge in the session, and follows the player's attempt at it. */
 import { useEffect, useMemo, useState } from 'react';
-import { attemptOf, type GoalProgress, GoalWatch, type Scenario, type SolutionVerdict, setupOf, verdictOn } from '#scenario';
+import { attemptOf, commandCount, type GoalProgress, GoalWatch, type Scenario, type SolutionVerdict, setupOf, verdictOn } from '#scenario';
 import type { Session } from '#session';
 import { useSession, useSessionState } from '../session-context.tsx';
 import type { OpenLesson } from '../state/open-lesson.ts';
@@ -48,7 +48,7 @@ export function useAttempt(run: OpenRun): Attempt {
   }, [session, of, solvedAt]);
   return {
     isOpen,
-    used: outcome.type === 'solved' ? outcome.commands : (acts?.length ?? 0),
+    used: outcome.type === 'solved' ? outcome.commands : commandCount(acts ?? []),
     progress: watch?.progress,
     outcome,
     restart: () => void openLessonRun(session, setupOf(run), start),

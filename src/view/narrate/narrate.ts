@@ -81,8 +81,14 @@ function narrateEtcdProcess(scene: Scene): Narration | undefined {
 /** A client that goes on, or has its answer, has more to tell than the clock that let it. `way`: the endpoints that it tried. */
 function narrateClient(scene: Scene, way: readonly string[]): Narration | undefined {
   const { frame, text, id } = scene;
-  if (frame.event.type !== 'timer') return undefined;
-  if (way[0] !== undefined) return say(way[0], text.reasons.endpointsInTurn());
+  const isTimer = frame.event.type === 'timer';
+  // A client may go on in the same event as a heartbeat that changes nothing.
+  const isIdleBeat =
+    frame.event.type === 'deliver' &&
+    frame.event.flight.message.type === 'MsgHeartbeat' &&
+    (['term', 'lead', 'commit'] as const).every((field) => scene.before?.[field] === scene.after?.[field]);
+  if (!isTimer && !isIdleBeat) return undefined;
+  if (isTimer && way[0] !== undefined) return say(way[0], text.reasons.endpointsInTurn());
   const printed = factOf(scene, 'Printed');
   return printed && say(text.story.headline.printed(id, printed.text.trim()));
 }

@@ -73,7 +73,7 @@ export const ETCD_EN = {
   lostMeans: 'This does not violate Raft. Its guarantees hold within one cluster, and the operator has started a new one.',
 
   database: 'Database file',
-  size: (inUse: string, free: string, quota: string) => `${inUse} in use, ${free} free, quota ${quota}`,
+  size: (inUse: string, free: string, quota: string) => `${inUse} in use, ${free} reusable, quota ${quota}`,
   alarm: (names: string) => `Alarm ${names}: all members reject writes until it is disarmed.`,
   leases: 'Leases',
   lease: (id: string, ttl: number) => `Lease ${id}, TTL ${ttl} s`,

@@ -66,7 +66,7 @@ export const ETCD_ZH: Words<typeof ETCD_EN> = {
   lostMeans: '这并不违反 Raft。它的保证只在同一个集群内成立，而运维人员建立的是一个新集群。',
 
   database: '数据库文件',
-  size: (inUse, free, quota) => `已用 ${inUse}，空闲 ${free}，配额 ${quota}`,
+  size: (inUse, free, quota) => `已用 ${inUse}，可重用 ${free}，配额 ${quota}`,
   alarm: (names) => `告警 ${names}：解除之前，所有成员都拒绝写入。`,
   leases: '租约',
   lease: (id, ttl) => `租约 ${id}，TTL ${ttl} 秒`,

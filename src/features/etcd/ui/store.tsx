@@ -147,15 +147,14 @@ function Ring({ part }: { readonly part: number | undefined }) {
   );
 }
 
-/** A quota that is much larger than the file would leave nothing of it to see. */
+/** Below this share of the quota, the size is left out where space is short. */
 const VISIBLE = 0.02;
 
 function Database({ server: { database } }: { readonly server: Server }) {
   const { etcd: words } = useWords(ETCD_WORDS);
   const { size, inUse, quota } = database;
   const isFilling = size > quota * VISIBLE;
-  const whole = isFilling ? Math.max(size, quota) : size;
-  const share = (bytes: number) => `${(100 * bytes) / whole}%`;
+  const share = (bytes: number) => `${(100 * bytes) / Math.max(size, quota)}%`;
   return (
     <div className={isFilling ? styles.database : `${styles.database} ${layout.optional}`}>
       <h4 className={layout.history}>{words.database}</h4>

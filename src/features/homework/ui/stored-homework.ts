@@ -1,7 +1,7 @@
 /** Assignments and answers in the work store. Every value but a student's id is in its versioned file format. */
 import { type Codec, PLAIN_TEXT } from '#page/storage.ts';
 import { type AnyWorkKind, newWorkId, type WorkKind, type WorkStore, workStore } from '#page/work/store.ts';
-import { fromCompact } from '#scenario';
+import { commandCount, fromCompact } from '#scenario';
 import {
   ASSIGNMENT_VERSION,
   type Assignment,
@@ -86,7 +86,7 @@ const RESULT: WorkKind<Result> = {
   /** The answer that was saved first counts. A solution gives way only to a shorter one that another tab has just found. */
   merge(existing, incoming, base) {
     const shorter = Object.entries(incoming.solutions).filter(
-      ([key, solution]) => base !== undefined && commandCount(solution) < commandCount(existing.solutions[key]),
+      ([key, solution]) => base !== undefined && lengthOf(solution) < lengthOf(existing.solutions[key]),
     );
     const answers = { ...incoming.answers, ...existing.answers };
     const solutions = { ...incoming.solutions, ...existing.solutions, ...Object.fromEntries(shorter) };
@@ -116,9 +116,9 @@ const LAST_OPENED: WorkKind<string> = { ...LAST_STUDENT, owns: (key) => key.star
 
 export const HOMEWORK_KINDS: readonly AnyWorkKind[] = [DRAFT, HANDED_OUT, RESULT, LAST_STUDENT, LAST_OPENED, TAKEN, GRADING];
 
-function commandCount(solution: Solution | undefined): number {
+function lengthOf(solution: Solution | undefined): number {
   const read = solution && fromCompact(solution.scenario);
-  return read?.ok ? read.value.acts.length : Number.POSITIVE_INFINITY;
+  return read?.ok ? commandCount(read.value.acts) : Number.POSITIVE_INFINITY;
 }
 
 function newAssignment(): Assignment {
@@ -256,9 +256,7 @@ export class StoredHomework {
   /** A solution replaces an earlier one, unless it has more commands. */
   recordSolution(shown: Result, key: string, solution: Solution): void {
     this.#changeResult(shown, (result) =>
-      commandCount(solution) <= commandCount(result.solutions[key])
-        ? { ...result, solutions: { ...result.solutions, [key]: solution } }
-        : result,
+      lengthOf(solution) <= lengthOf(result.solutions[key]) ? { ...result, solutions: { ...result.solutions, [key]: solution } } : result,
     );
   }
 

@@ -95,6 +95,21 @@ export class Files {
     for (const [name, stored] of this.release(source)) this.disk.move(stored, `${ROOT}/${target}${name.slice(source.length)}`);
   }
 
+  /** Copies a directory with everything in it. */
+  copy(from: string, to: string): void {
+    const [source, target] = [normalPath(from), normalPath(to)];
+    if (isWithin(target, source)) throw new FileError('Invalid argument');
+    if (this.kindOf(target) !== undefined) throw new FileError('File exists');
+    if (isInDataDirectory(source)) throw new FileError(WHOLE_DIRECTORY);
+    this.checkTarget(target);
+    try {
+      for (const [name] of this.under(source)) this.write(target + name.slice(source.length), this.read(name));
+    } catch (error) {
+      this.remove(target);
+      throw error;
+    }
+  }
+
   /** Where a file of a data directory, such as `info/member`, is on the disk. */
   storedPath(directory: string, file: string): string {
     // A disk that was loaded from outside has a log but no mount.

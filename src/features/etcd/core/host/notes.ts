@@ -13,6 +13,10 @@ export const NOTES = {
   'listen-name': (flag: string) => `a real etcd refuses a host name in --${flag}; it needs an IP address`,
   'listen-default': (flag: string) => `without --${flag}, a real etcd listens only on localhost; this one listens on its advertised URLs`,
   'empty-rejoin': () => 'a real etcd would start, and panic when the leader contacts it',
+  'removed-founder': () =>
+    'a real etcd would write a data directory and exit as removed; the corrected command would fail until that directory is gone',
+  'no-certificates': () =>
+    'certificates are not simulated: this member serves plain HTTP, so use http:// endpoints without certificate flags',
   'other-history': (machines: string) =>
     `another history of this cluster ID runs on ${machines}. Here they ignore each other; real members would exchange messages`,
   'skip-hash-check': () => '--skip-hash-check has no effect here; the backup was checked',

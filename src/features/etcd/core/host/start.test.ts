@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { emptyLab, startedLab, type TestLab } from '../conformance/lab.testkit.ts';
 
 const THREE = '--initial-cluster n1=http://n1:2380,n2=http://n2:2380,n3=http://n3:2380';
+const printed = (lab) =>
+  lab.run.frames.flatMap(({ facts }) => facts.flatMap((fact) => (fact.type === 'Printed' ? fact.text : []))).join('');
 
 test('a line restarts the member with its flags, and a later restart keeps them', () => {
   const lab = startedLab();
@@ -46,8 +48,7 @@ test('revision mode compacts every five minutes, by flag and by cluster option',
 test.each([
   ['etcd --max-wals=3', '--max-wals is not simulated'],
   ['ETCD_WAL_DIR=x etcd', 'ETCD_WAL_DIR is not simulated'],
-  ['etcd --cert-file=a.crt', '--cert-file: TLS is not simulated'],
-  ['etcd --advertise-client-urls https://n1:2379', 'TLS is not simulated'],
+  ['etcd --advertise-client-urls unix://n1:2379', 'Unix sockets are not simulated'],
   ['etcd --auth-token=jwt', 'authentication is not simulated'],
   ['etcd --enable-v2', 'the v2 API is not simulated'],
   ['etcd --discovery https://discovery.etcd.io/abc', 'v2 discovery is not simulated'],
@@ -146,4 +147,43 @@ test('interactive commands take the next typed lines as their input', () => {
   expect(watch.stdout).toBe('PUT\na\nnew\n');
   lab.interrupt(watch);
   expect(lab.ok(2, 'echo free')).toBe('free\n');
+});
+
+test('the commands of kubeadm’s manifests found a cluster and join it, each with one note about certificates', () => {
+  const lab = emptyLab(2);
+  const certificates = ['cert-file', 'key-file', 'trusted-ca-file'].map((flag) => `--${flag}=/pki/a --peer-${flag}=/pki/b`).join(' ');
+  const command = (
+    n,
+    members,
+  ) => `etcd --advertise-client-urls=https://10.0.0.${n}:2379 ${certificates} --client-cert-auth=true --data-dir=/var/lib/etcd \\
+    --experimental-initial-corrupt-check=true --experimental-watch-progress-notify-interval=5s --feature-gates=InitialCorruptCheck=true \\
+    --initial-advertise-peer-urls=https://10.0.0.${n}:2380 --initial-cluster=${members.map((m) => `cp${m}=https://10.0.0.${m}:2380`)} \\
+    --listen-client-urls=https://127.0.0.1:2379,https://10.0.0.${n}:2379 --listen-metrics-urls=http://127.0.0.1:2381 \\
+    --listen-peer-urls=https://10.0.0.${n}:2380 --name=cp${n} --peer-client-cert-auth=true --snapshot-count=10000`;
+  expect(lab.ok(1, command(1, [1]))).toContain('started cp1');
+  lab.ok(1, 'etcdctl put a 1 && etcdctl member add cp2 --peer-urls=https://10.0.0.2:2380');
+  expect(lab.ok(2, `${command(2, [1, 2])} --initial-cluster-state=existing`)).toContain('started cp2');
+  expect(lab.ok(2, 'etcdctl get a && etcdctl endpoint health --cluster')).toContain('a\n1\n');
+  expect(printed(lab).match(/note: certificates are not simulated/g)).toHaveLength(2);
+});
+
+test('a replaced member that is started as new gets a note', () => {
+  const lab = startedLab();
+  const id = lab.idOf(3);
+  lab.elapse(6_000);
+  lab.ok(3, 'pkill etcd; rm -rf n3.etcd');
+  lab.ok(1, `etcdctl member remove ${id}`);
+  expect(lab.fails(3, `etcd ${THREE}`)).toContain('already been bootstrapped');
+  expect(printed(lab)).toContain('exit as removed');
+});
+
+test('a copy of a data directory keeps the cluster from before it was forced', () => {
+  const lab = startedLab();
+  lab.ok(1, 'etcdctl put a 1');
+  lab.crash(2, 3);
+  lab.ok(1, 'pkill etcd && cp -r n1.etcd n1.copy && etcd --force-new-cluster && etcdctl put a 2 && etcd && etcdctl get a');
+  lab.ok(1, 'etcd --data-dir n1.copy');
+  lab.act({ type: 'restart', node: 2 });
+  lab.elapse(5_000);
+  expect(lab.ok(1, 'etcdctl put b 1 && etcdctl get a')).toBe('OK\na\n1\n');
 });

@@ -31,7 +31,9 @@ function noteOtherHistory({ connections, notes }: EtcdHost, { cluster }: Listene
   if (mixed.length > 0) notes.add('other-history', mixed.map(({ node }) => `n${node}`).join(', '));
 }
 
-export function noteFailure({ notes, failure }: EtcdHost, message: string): void {
+export function noteFailure({ notes, failure, connections }: EtcdHost, message: string): void {
+  const [, founder = ''] = /^member (\w+) has already been bootstrapped/.exec(message) ?? [];
+  if (connections.listeners.some(({ cluster }) => cluster?.removed.includes(founder))) notes.add('removed-founder');
   if (message.includes('its data is gone')) notes.add('empty-rejoin');
   if (failure?.code === 'log-damaged' && failure.etcd === message) notes.add('strict-recovery');
 }

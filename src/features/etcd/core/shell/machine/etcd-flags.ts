@@ -35,7 +35,7 @@ export const ETCD_FLAGS: Readonly<Record<string, FlagKind>> = {
   help: 'bool',
 };
 
-/** These only configure logging and profiling, so the member starts without them, and says so. */
+/** These only configure logging, monitoring and checks, so the member starts without them, and says so. */
 const WITHOUT_EFFECT: Readonly<Record<string, FlagKind>> = {
   logger: 'text',
   'log-level': 'text',
@@ -44,7 +44,26 @@ const WITHOUT_EFFECT: Readonly<Record<string, FlagKind>> = {
   'enable-pprof': 'bool',
   debug: 'bool',
   metrics: 'text',
+  'listen-metrics-urls': 'list',
+  'experimental-initial-corrupt-check': 'bool',
+  'feature-gates': 'text',
 };
+
+/** Members speak plain HTTP whatever these say. One note reports that. */
+const CERTIFICATE_FLAGS: Readonly<Record<string, FlagKind>> = Object.fromEntries([
+  ...['cert-file', 'key-file', 'trusted-ca-file', 'client-cert-file', 'client-key-file'].flatMap((name) => [
+    [name, 'text'],
+    [`peer-${name}`, 'text'],
+  ]),
+  ...['client-cert-auth', 'auto-tls'].flatMap((name) => [
+    [name, 'bool'],
+    [`peer-${name}`, 'bool'],
+  ]),
+  ...['cipher-suites', 'tls-min-version', 'tls-max-version', 'client-crl-file', 'peer-crl-file', 'peer-cert-allowed-cn'].map((name) => [
+    name,
+    'text',
+  ]),
+]);
 
 const REFUSED: readonly (readonly [RegExp, string])[] = [
   [/cert|key-file|ca-file|cacert|crl-file|tls|cipher|^discovery-(key|insecure)/, 'TLS is not simulated'],
@@ -86,8 +105,12 @@ export function readEtcdLine(args: readonly string[], env: Given): EtcdLine {
   return { given, ignored: [...given.keys()].filter((name) => Object.hasOwn(WITHOUT_EFFECT, name)) };
 }
 
+export function asksForTls(given: Given): boolean {
+  return [...given].some(([name, value]) => Object.hasOwn(CERTIFICATE_FLAGS, name) || value.includes('https://'));
+}
+
 function kindOf(name: string, shown: string): FlagKind {
-  const kind = [ETCD_FLAGS, WITHOUT_EFFECT].find((flags) => Object.hasOwn(flags, name))?.[name];
+  const kind = [ETCD_FLAGS, WITHOUT_EFFECT, CERTIFICATE_FLAGS].find((flags) => Object.hasOwn(flags, name))?.[name];
   if (kind !== undefined) return kind;
   const reason = REFUSED.find(([pattern]) => pattern.test(name))?.[1];
   throw new UsageError(reason === undefined ? `${shown} is not simulated; "etcd --help" lists the flags that are` : `${shown}: ${reason}`);
@@ -133,11 +156,11 @@ const isRemoteIp = (host: string): boolean => isIp(host) && !isLoopback(host) &&
 function urlsOf(list: string, flag: string): readonly string[] {
   return list.split(',').map((each) => {
     const url = each.trim();
-    if (/^(https|unixs?):/.test(url))
-      throw new UsageError(`--${flag}: ${url.startsWith('https') ? 'TLS is' : 'Unix sockets are'} not simulated; use http://`);
+    if (/^unixs?:/.test(url)) throw new UsageError(`--${flag}: Unix sockets are not simulated; use http://`);
     const problem = problemWithUrl(url) ?? (/:\d{1,5}$/.test(url) ? undefined : `invalid port in ${url}`);
     if (problem !== undefined) throw new UsageError(`invalid value ${JSON.stringify(list)} for --${flag}: ${problem}`);
-    return url;
+    // A peer URL is part of the member's identity. Clients dial their URLs, and speak only HTTP.
+    return flag.includes('client') ? url.replace(/^https:/, 'http:') : url;
   });
 }
 

@@ -11,7 +11,7 @@ import { optionsOf, UsageError } from '../options.ts';
 import type { Process } from '../world.ts';
 import { noteFailure, noteListening, noteStart } from './differences.ts';
 import { discover } from './discovery.ts';
-import { ETCD_FLAGS, readEtcdLine, settingsOf } from './etcd-flags.ts';
+import { asksForTls, ETCD_FLAGS, readEtcdLine, settingsOf } from './etcd-flags.ts';
 
 const BOOTSTRAP_FLAGS = ['initial-cluster', 'discovery-token'];
 const REMOVED = 'the member has been permanently removed from the cluster';
@@ -31,6 +31,7 @@ export function* etcd(process: Process, host: EtcdHost): Task<number> {
   const settings = settingsOf(given, host.launcher.settings, host.config);
   checkDiscoveryFlags(given);
   for (const name of ignored) process.stderr.writeLine(`etcd: --${name} is not simulated and has no effect`);
+  if (asksForTls(given)) host.notes.add('no-certificates');
   noteListening(host, given, settings);
   try {
     const hasData = host.files.hasLog(settings.dataDir);
@@ -80,7 +81,7 @@ function addressInUse({ connections }: EtcdHost, { peerUrls }: Settings): string
 
 function foreignAddress({ config }: EtcdHost, { listenPeerUrls, listenClientUrls }: Settings): string | undefined {
   const url = [...listenPeerUrls, ...listenClientUrls].find((each) => (machineNamed(hostOf(each)) ?? config.id) !== config.id);
-  return url && `listen tcp ${url.replace('http://', '')}: bind: cannot assign requested address`;
+  return url && `listen tcp ${url.replace(/^https?:\/\//, '')}: bind: cannot assign requested address`;
 }
 
 function failureText(failure: NodeFailure | undefined): string {

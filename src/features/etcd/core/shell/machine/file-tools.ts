@@ -65,8 +65,13 @@ export function mv(process: Process, { files }: EtcdHost): number {
 }
 
 export function cp(process: Process, { files }: EtcdHost): number {
-  const [from, to] = twoOperands(process);
-  return attempt(process, `cp: cannot copy '${from}' to '${to}'`, () => files.write(targetOf(files, from, to), files.read(from)));
+  const { given, rest } = optionsOf(process.args, { flags: 'arR', long: { archive: 'a', recursive: 'r' } });
+  const [from, to] = twoOperands({ args: ['--', ...rest] });
+  return attempt(process, `cp: cannot copy '${from}' to '${to}'`, () => {
+    const target = targetOf(files, from, to);
+    if (given.size > 0 && files.kindOf(from) === 'directory') files.copy(from, target);
+    else files.write(target, files.read(from));
+  });
 }
 
 /** `scp backup.db n2:`, `scp n1:backup.db .` */
@@ -90,7 +95,7 @@ function placeOf(operand: string, { config, machines }: EtcdHost): { readonly no
   return { node, path };
 }
 
-function twoOperands({ args }: Process): readonly [string, string] {
+function twoOperands({ args }: Pick<Process, 'args'>): readonly [string, string] {
   const [from, to, ...more] = optionsOf(args, {}).rest;
   if (from === undefined || to === undefined || more.length > 0) throw new UsageError('expected one source and one destination');
   return [from, to];
