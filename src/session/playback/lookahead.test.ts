@@ -53,3 +53,17 @@ test('"only heartbeats" is said of a stable cluster, but not while a message is 
   await session.nextMoment();
   expect(session.store.getState().notice?.code).toBe('no-key-event');
 });
+
+test('playback skips to the timeout of an etcdctl command that has no quorum', async () => {
+  const { session, pass } = await openDesk({ fragment: '#etcd-put?step=150', breath: { millis: () => 0, pause: () => Promise.resolve() } });
+  const frame = () => session.frame(session.store.getState().cursor);
+  await session.act({ type: 'crash', node: 2 });
+  await session.act({ type: 'crash', node: 3 });
+  await session.runUntil({ name: 'later', happens: (_, { time }) => time > 6_000_000 });
+  await session.act({ type: 'run', node: 1, line: 'etcdctl get order' });
+  const typedAt = frame().time;
+  session.setPlay({ byMeaning: true });
+  session.play();
+  await pass(12_000);
+  expect(frame().time - typedAt).toBeGreaterThanOrEqual(5_000_000);
+});

@@ -9,11 +9,11 @@ import type { Frames } from '../run/frames.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { SimulatedRun } from '../run/simulated-run.ts';
 import type { Scheduler } from '../state/scheduler.ts';
-import { isSteady, isWaiting } from './pending.ts';
+import { awaitsOutput, isSteady, isWaiting } from './pending.ts';
 
 /** The lookahead window, in minimum election timeouts. A follower starts an election within two. */
 const AHEAD = 2.2;
-/** While a client or a disk is waiting, the window extends up to this far, so that the outcome is found. */
+/** While a client, a terminal or a disk is waiting, the window extends up to this far, so that the outcome is found. */
 const MAX_WAIT: VirtualTime = 15_000_000;
 /** Milliseconds of one animation frame that looking ahead may take. */
 const SLICE = 4;
@@ -65,7 +65,8 @@ export class RunLookahead implements Lookahead {
     const { election } = this.pace();
     const wantsMore = (): boolean => {
       const last = copy.frames.seenBy(this.#run.frames().region()).last();
-      const isAwaited = isWaiting(last) && (copy.frames.moments().at(-1)?.time ?? 0) <= now;
+      const moments = copy.frames.moments();
+      const isAwaited = (moments.at(-1)?.time ?? 0) <= now && (isWaiting(last) || awaitsOutput(moments, now - MAX_WAIT));
       return last.time < now + Math.max(AHEAD * election, isAwaited ? MAX_WAIT : 0);
     };
     if (copy.engine.program?.isRemote) this.#extendRemotely(copy, wantsMore);
