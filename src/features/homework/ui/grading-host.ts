@@ -11,7 +11,7 @@ import { notify } from './state.ts';
 /** Milliseconds without a reply after which the worker counts as lost. Far more than one submission takes. */
 const PATIENCE = 300_000;
 
-const startWorker = (): Worker => new Worker(new URL('../grading-worker.ts', import.meta.url), { type: 'module' });
+const startWorker = (): Worker => new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'grading' });
 const reportFailure = (detail: string): void => notify(({ grade }) => grade.workerFailed(detail));
 
 /** The number of items found so far, while files are being read. */

@@ -111,7 +111,7 @@ export function showScreen(screen: string, parameters: RouteParameters = {}): vo
 function begin(request: LogsRequest): void {
   close();
   store.setState({ progress: 0, isLinked: request.type === 'open' });
-  worker = new Beside(() => new Worker(new URL('../core/logs-worker.ts', import.meta.url), { type: 'module' }), {
+  worker = new Beside(() => new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'logs' }), {
     // Of a large file; whoever waits can cancel.
     patience: undefined,
     heard,
