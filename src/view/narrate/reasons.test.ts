@@ -21,7 +21,8 @@ const CHOICES: ReadonlySet<string> = new Set([
 
 /** A person's act is its own reason, and so is the answer to a command line; what the core made of it is not. */
 function needsReason({ event, facts }: Frame): boolean {
-  if (event.type === 'timer' && facts.some(({ type }) => type === 'Printed') && !facts.some(({ type }) => CHOICES.has(type))) return false;
+  const wakesClient = event.type === 'timer' || (event.type === 'deliver' && event.flight.message.type === 'MsgHeartbeat');
+  if (wakesClient && facts.some(({ type }) => type === 'Printed') && !facts.some(({ type }) => CHOICES.has(type))) return false;
   if (event.type === 'deliver' || event.type === 'timer' || event.type === 'stored' || event.type === 'feedback') return true;
   if (event.type !== 'command' || event.note !== undefined) return false;
   // Done as asked: the act itself says why.

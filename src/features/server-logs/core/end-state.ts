@@ -43,7 +43,8 @@ function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
   const isConnected = ({ from, facts }: Life): boolean =>
     (lastContact(run, facts, member)?.type ?? (Number.isFinite(from) ? undefined : 'link-made')) === 'link-made';
   const isRecent = lastLine >= end - 2 * SECOND && witnesses.every(({ from }) => from <= lastLine);
-  return member.files.length > 0 && (isRecent || witnesses.some(isConnected)) ? 'running' : 'unseen';
+  // Peers name a member by its id, so they are no witnesses for an excerpt that lacks it.
+  return member.files.length > 0 && (isRecent || (member.ids.length > 0 && witnesses.some(isConnected))) ? 'running' : 'unseen';
 }
 
 function lastContact(run: ObservedRun, facts: readonly Fact[], peer: Member): Fact | undefined {
