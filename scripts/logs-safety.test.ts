@@ -84,6 +84,25 @@ const PLAIN = ALL.filter(({ name, truth }) => !name.startsWith('wrapped') && tru
   return { ...incident, lines, from: Math.min(...times), to: Math.max(...times) };
 });
 
+test.each([
+  ['rolling-restart', ['m1', 'm2', 'm3'], '15:31:06.841', '15:31:08.311', { down: ['m2'] }],
+  ['wrong-initial-cluster', ['m1', 'm3'], '15:28:47.927', '15:29:09.645', { state: 'unknown' }],
+  ['wrong-initial-cluster', ['m3'], '15:00:00.000', '15:28:58.098', { state: 'unknown' }],
+  ['two-of-three-lost', ['m1', 'm2', 'm3'], '15:30:06.555', '15:30:26.337', { running: ['m3'] }],
+])('an excerpt of %s, %s', (name, members, start, stop, end) => {
+  const incident = PLAIN.find((each) => each.name === name);
+  const [from, to] = [start, stop].map((time) => Date.parse(`2026-12-17T${time}Z`));
+  const files = incident.files
+    .map((file, i) => ({
+      name: file.name,
+      text: incident.lines[i].flatMap(({ line, at }) => (at >= from && at <= to ? line : [])).join('\n'),
+    }))
+    .filter((file) => members.includes(file.name));
+  const report = checkedReport(files, name);
+  expect(report.end).toMatchObject(end);
+  expect(falseClaims(report, incident, false)).toEqual([]);
+});
+
 test('random windows of some members', () => {
   const random = new Random(69);
   const [wrong, states] = [[], { leader: 0, 'no-leader': 0, unknown: 0 }];

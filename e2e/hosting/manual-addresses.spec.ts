@@ -30,6 +30,7 @@ const PROMISES = {
   '#?screen=code&exercise=two-votes': editor('This program has one bug'),
   '#?lesson=lessons/04-log': (page: Page) => page.getByRole('region', { name: 'Lesson', exact: true }).getByText('Log replication').first(),
   '#figure-8?screen=present': (page: Page) => page.getByRole('region', { name: 'Presentation' }),
+  '#experiment': (page: Page) => page.getByRole('radio', { name: 'The first election' }),
   '#learn': heading('Learn'),
   '#teach': heading('Teach'),
   '#lecture?unit=lecture-1': (page: Page) => page.getByRole('heading', { name: 'Raft 1: Elections and replication' }),
@@ -49,7 +50,7 @@ const EARLIER_PROMISES = {
 };
 
 /** These open what the reader has just added to the source, or are the start of a longer address. */
-const NOT_ADDRESSES = ['?view=terms', '?lesson=lessons/13-two-crashes', '?embed', '?embed=1', '#v1'];
+const NOT_ADDRESSES = ['?view=terms', '?lesson=lessons/13-two-crashes', '?embed', '?embed=1', '#v1', '#experiment?'];
 
 test('every address in the manual opens what the manual says', async ({ page, firstVisit }) => {
   const pages = [

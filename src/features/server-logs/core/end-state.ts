@@ -83,7 +83,15 @@ export function endStateOf(run: ObservedRun): EndState {
       (run.recoveries.length > 0 && !voters.includes(member) && running.includes(member) && followedBy(run, member) === member),
   );
   const isLost = reign !== undefined && reign.leader === undefined && !reign.isUnknown;
-  const hasNone = leaders.length === 0 && (2 * count(without) >= size || (isLost && having('doubtful', 'unseen').length === 0));
+  const isAllSeen = having('doubtful', 'unseen').length === 0;
+  // If members belong to different clusters, the voters of one say nothing about the leader of the other.
+  const isSplit = running.some((member) =>
+    livesOf(run, member)
+      .at(-1)
+      ?.facts.some(({ type }) => type === 'other-cluster'),
+  );
+  const hasNone =
+    leaders.length === 0 && (isSplit ? without.length === members.length : 2 * count(without) >= size || (isLost && isAllSeen));
   const labels = (some: readonly Member[]): readonly string[] => some.map(({ label }) => label);
   return {
     state: leaders.length > 0 ? 'leader' : hasNone ? 'no-leader' : 'unknown',

@@ -69,6 +69,7 @@ class Names {
     if (fact.type === 'known' && fact.address !== undefined) this.#addressOfId.set(fact.id, fact.address);
     if (fact.type === 'link-failed' && fact.address !== undefined) this.#dialed.set(fact.peer, fact.address);
     if (fact.type === 'settings') for (const [name, address] of fact.settings.cluster) this.#nameOfAddress.set(address, name);
+    if (fact.type === 'closing' && fact.by !== undefined) this.#names.add(fact.by);
     if (fact.type !== 'name') return;
     this.#names.add(fact.name);
     this.#learnHost(fact.name, fact.host);
@@ -83,7 +84,8 @@ class Names {
 
   /** All that a stream with one name says is said by that name, whatever its ids. */
   #learnFromWriter({ facts }: Stream): void {
-    const names = new Set(facts.flatMap((fact) => (fact.type === 'name' ? [fact.name] : [])));
+    // An excerpt without a start may have the name only where the server closes.
+    const names = new Set(facts.flatMap((fact) => (fact.type === 'name' ? fact.name : fact.type === 'closing' ? (fact.by ?? []) : [])));
     const [name] = names;
     if (name === undefined || names.size > 1) return;
     for (const fact of facts) if (fact.type === 'settings') this.#learnHost(name, fact.settings.host);
@@ -94,6 +96,7 @@ class Names {
     else {
       // Several members share the stream, and the name belongs to the one that starts.
       const named = facts.findIndex(({ type }) => type === 'name');
+      if (named < 0) return;
       const start = facts.find(({ type }, i) => i > named && type === 'raft-start');
       if (start?.by !== undefined) this.#nameOfId.set(start.by, name);
     }
