@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { framesOfActs, presetScenario } from '#scenario';
+import { playedOnce } from '#testkit/scenario/played';
 import { settledRun, until } from '#testkit/sim/run';
 import { placeOf } from '../stage/layout.ts';
 import { ringLayout } from '../stage/ring.ts';
@@ -132,4 +134,13 @@ test('a lasso round nobody, everybody, or a side that stands alone already chang
   expect(groupsAfterLasso([[1, 2, 3]], [])).toBeUndefined();
   expect(groupsAfterLasso([[1, 2, 3]], [1, 2, 3])).toBeUndefined();
   expect(groupsAfterLasso([[1], [2, 3]], [2, 3])).toBeUndefined();
+});
+
+test('in Figure 10 each side counts the voters of its own configuration', () => {
+  const scenario = presetScenario('figure-10');
+  const last = playedOnce(scenario, framesOfActs(scenario)).frames.at(-1);
+  expect(partitionGroups(last, scenario.cluster).map(({ quorum }) => quorum.incoming)).toEqual([
+    { voters: 2, of: 3 },
+    { voters: 3, of: 5 },
+  ]);
 });

@@ -1,7 +1,7 @@
 /** Partitions as people see them: groups of nodes that cannot hear each other, and what each can do. */
-import type { NodeId } from '#raft';
+import type { ConfState, NodeId } from '#raft';
 import type { ClusterSetup, Frame, LinkView } from '#sim';
-import { DEFAULT_SETUP, nodeOf } from '#sim';
+import { DEFAULT_SETUP, lastIdOf, lastIndexOf, nodeOf } from '#sim';
 import { isRunning } from './channels.ts';
 import type { Obstacle } from './forecast.ts';
 import { obstacleOf } from './forecast.ts';
@@ -48,10 +48,18 @@ export function groupsOf(count: number, links: readonly LinkView[]): readonly (r
   return groups;
 }
 
+/** With the paper's membership, each side counts by the configuration of its most up-to-date log, committed or not. */
+function sideConfiguration(frame: Frame, side: readonly NodeId[]): ConfState {
+  const [latest] = frame.nodes
+    .filter(({ id, conf }) => side.includes(id) && conf.voters.length > 0)
+    .sort((a, b) => lastIdOf(b.log).term - lastIdOf(a.log).term || lastIndexOf(b.log) - lastIndexOf(a.log));
+  return latest?.conf ?? configurationOf(frame);
+}
+
 export function partitionGroups(frame: Frame, setup: ClusterSetup = DEFAULT_SETUP): readonly PartitionGroup[] {
   if (frame.nodes.length === 0) return [];
-  const conf = configurationOf(frame);
   return groupsOf(frame.nodes.length, frame.links).map((nodes) => {
+    const conf = setup.membership === 'paper' ? sideConfiguration(frame, nodes) : configurationOf(frame);
     const quorum = quorumOf(conf, (id) => nodes.includes(id) && isRunning(nodeOf(frame.nodes, id)));
     const obstacle = obstacleOf(frame, setup, nodes);
     const lacksQuorum = obstacle?.isCertain === true && !quorum.reached;
