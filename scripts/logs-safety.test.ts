@@ -89,6 +89,9 @@ test.each([
   ['wrong-initial-cluster', ['m1', 'm3'], '15:28:47.927', '15:29:09.645', { state: 'unknown' }],
   ['wrong-initial-cluster', ['m3'], '15:00:00.000', '15:28:58.098', { state: 'unknown' }],
   ['two-of-three-lost', ['m1', 'm2', 'm3'], '15:30:06.555', '15:30:26.337', { running: ['m3'] }],
+  ['leader-frozen', ['m1', 'm3'], '15:23:27.391', '15:23:39.167', { state: 'unknown' }],
+  ['leader-killed', ['m1', 'm2', 'm3'], '15:22:59.366', '15:23:09.950', { leaders: ['m3'] }],
+  ['v35-leader-in-minority', ['m1', 'm2', 'm4'], '15:53:36.386', '15:53:38.988', { leaders: ['58d47fde07c92e98'] }],
 ])('an excerpt of %s, %s', (name, members, start, stop, end) => {
   const incident = PLAIN.find((each) => each.name === name);
   const [from, to] = [start, stop].map((time) => Date.parse(`2026-12-17T${time}Z`));

@@ -61,6 +61,12 @@ function followedBy(run: ObservedRun, member: Member): Member | null | undefined
   return last && (last.type === 'follows' ? (run.members.of(last.leader ?? '') ?? null) : null);
 }
 
+/** The term of the leader that the member last followed; 0 if it has lost that leader. */
+function termOf({ facts }: Member): number {
+  const last = facts.findLast((fact) => fact.type === 'follows');
+  return last?.leader === undefined ? 0 : last.term;
+}
+
 export function endStateOf(run: ObservedRun): EndState {
   const end = endOfLogs(run);
   const voters = votersAt(run, end);
@@ -75,8 +81,16 @@ export function endStateOf(run: ObservedRun): EndState {
   const without = [...having('down'), ...running.filter((member) => followedBy(run, member) === null)];
   const followers = running.filter((member) => followedBy(run, member) === reign?.leader);
   const doubts = [...without, ...having('doubtful')];
+  const isDisputed = running.some(
+    (member) =>
+      (voters.includes(member) || run.recoveries.length === 0) &&
+      !followers.includes(member) &&
+      termOf(member) > Math.max(...followers.map(termOf)),
+  );
   const leader =
-    reign?.leader && followers.length > 0 && !doubts.includes(reign.leader) && 2 * count(doubts) < size ? reign.leader : undefined;
+    reign?.leader && followers.length > 0 && !isDisputed && !doubts.includes(reign.leader) && 2 * count(doubts) < size
+      ? reign.leader
+      : undefined;
   const leaders = members.filter(
     (member) =>
       member === leader ||

@@ -257,7 +257,8 @@ function withLastOne(shares: readonly Share[], known: readonly string[], names: 
   // A member that it cannot reach is not itself.
   const mentions = (share: Share) => share.facts.some((fact) => 'peer' in fact && names.keyOf(fact.peer ?? '') === unheard);
   const isOther = shares.some((share) => share.writer === nameless && mentions(share));
-  const isClear = nameless !== undefined && others.length === 0 && unheard !== undefined && more.length === 0 && !isOther;
+  const isClear =
+    nameless !== undefined && others.length === 0 && unheard !== undefined && more.length === 0 && !isOther && known.length > 2;
   return shares.flatMap((share) => {
     if (isClear && share.writer === nameless) return { ...share, writer: unheard };
     return share.facts.length === 0 && share.isNameless && known.length > 0 ? [] : share;

@@ -67,8 +67,9 @@ export function votersOf(members: Members): readonly Voters[] {
     let last: Voters | undefined;
     walk(member, (fact, isNews) => {
       if (fact === undefined) {
-        // A start that ends while it replays the history has seen only the first member of it.
-        if (last !== undefined && (isServing || last.voters.size > 1)) caughtUp.push(last);
+        // A start that ends while it replays the history has seen only the first members of it.
+        const isCutShort = (member.moments.at(-1) ?? 0) < (last?.at ?? 0) + 2 * SECOND;
+        if (last !== undefined && (isServing || last.voters.size > (isCutShort ? 2 : 1))) caughtUp.push(last);
         return;
       }
       if (listsVoters && fact.type !== 'voters') return;
