@@ -207,7 +207,7 @@ describe('--init', () => {
   });
 });
 
-const WITH_SNAPSHOTS = import.meta.glob('../features/own-raft/programs/snapshots/*-{py,go}.txt', {
+const WITH_SNAPSHOTS = import.meta.glob('../features/own-raft/programs/snapshots/*-{py,go,mjs}.txt', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -215,12 +215,13 @@ const WITH_SNAPSHOTS = import.meta.glob('../features/own-raft/programs/snapshots
 
 for (const [path, source] of Object.entries(WITH_SNAPSHOTS)) {
   const isGo = path.endsWith('-go.txt');
-  test.runIf(isGo ? has('go', 'version') : has('python3', '--version'))(
+  const interpreter = path.endsWith('-py.txt') ? 'python3' : 'node';
+  test.runIf(isGo ? has('go', 'version') : has(interpreter, '--version'))(
     `${path.split('/').at(-1)} passes the stage for snapshots`,
     () => {
-      const file = fileWith(isGo ? 'raft.go' : 'raft.py', source);
+      const file = fileWith(`raft.${/(\w+)\.txt$/.exec(path)[1]}`, source);
       if (isGo) expect(spawnSync('go', ['build', '-o', `${file}.exe`, file]).status).toBe(0);
-      const { out } = own('--exec', isGo ? `${file}.exe` : `python3 ${file}`, '--stage', '6', '--runs', '11', '--json');
+      const { out } = own('--exec', isGo ? `${file}.exe` : `${interpreter} ${file}`, '--stage', '6', '--runs', '11', '--json');
       expect(JSON.parse(out)).toMatchObject({ passed: true, failure: null });
     },
     180_000,

@@ -13,7 +13,7 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
   'match-index':
     'matchIndex is the highest entry that the follower has acknowledged in this term: prevLogIndex plus the number of entries of the answered request.',
   'apply-order':
-    'A node applies every committed entry once and in order, no-op entries included. After a restart it begins again at index 1, or after its snapshot.',
+    'A node applies every committed entry once and in order, no-op entries included. After a restart it begins again at index 1. To continue after a snapshot, call restore with it first.',
   'apply-committed': 'A node applies only committed entries, each with the command that its log has at that index.',
   'higher-term': 'A node that sees a higher term, in a request or in a reply, adopts it and becomes a follower.',
   'term-change': 'currentTerm changes only to a higher term from a message, or by 1 when a timeout starts an election.',
@@ -110,7 +110,7 @@ export const OUTCOMES_EN: OutcomeTexts = {
   'not-committed': ({ node, seconds }) =>
     `Every connected node has the leader’s last entry, but node ${node} did not commit it in ${seconds} s. Check how matchIndex, commitIndex and leaderCommit advance.`,
   'not-applied': ({ node, seconds }) =>
-    `Node ${node} did not apply its committed entries in ${seconds} s. Call apply for each entry up to commitIndex.`,
+    `Node ${node} did not apply its committed entries in ${seconds} s. Call apply for each entry up to commitIndex, or restore for a snapshot that covers it.`,
   unsteady: ({ node }) =>
     `Node ${node} ended a term whose leader was healthy and connected. Heartbeats must come well within the shortest election timeout.`,
   'no-stable-leader': ({ seconds }) =>

@@ -11,7 +11,7 @@ export const RULES_ZH: typeof RULES_EN = {
   'vote-reset': 'votedFor 只属于一个任期，因此新任期开始时没有投票。',
   'progress-reset': '新领导者把每个 nextIndex 设为自己最后的日志索引加 1，把每个 matchIndex 设为 0。',
   'match-index': 'matchIndex 是跟随者在本任期确认过的最高条目：被回复的请求的 prevLogIndex 加上其条目数。',
-  'apply-order': '节点按顺序把每个已提交的条目应用一次，包括空操作条目。重启后从索引 1 或快照之后重新开始。',
+  'apply-order': '节点按顺序把每个已提交的条目应用一次，包括空操作条目。重启后从索引 1 重新开始。要从快照之后继续，请先用它调用 restore。',
   'apply-committed': '节点只应用已提交的条目，所用命令就是其日志中该索引处的命令。',
   'higher-term': '节点在请求或回复中看到更高的任期时，采用该任期并成为跟随者。',
   'term-change': 'currentTerm 只会变为消息中更高的任期，或在超时引发选举时加 1。',
@@ -72,7 +72,7 @@ export const OUTCOMES_ZH: OutcomeTexts = {
   'not-committed': ({ node, seconds }) =>
     `每个连通的节点都有领导者的最后一个条目，但节点 ${node} 在 ${seconds} 秒内没有提交它。请检查 matchIndex、commitIndex 和 leaderCommit 如何推进。`,
   'not-applied': ({ node, seconds }) =>
-    `节点 ${node} 在 ${seconds} 秒内没有应用已提交的条目。请对 commitIndex 之前（含）的每个条目调用 apply。`,
+    `节点 ${node} 在 ${seconds} 秒内没有应用已提交的条目。请对 commitIndex 之前（含）的每个条目调用 apply；若条目已被快照覆盖，则调用 restore。`,
   unsteady: ({ node }) => `节点 ${node} 结束了一个领导者正常且连通的任期。心跳间隔必须明显短于最短的选举超时。`,
   'no-stable-leader': ({ seconds }) => `链路正常，但 ${seconds} 秒内没有一个领导者把任期保持到集群完成同步。请检查哪些情况会重置选举超时。`,
   'not-compacted': ({ node }) => `节点 ${node} 在五次 onSnapshot 调用中都没有缩短日志。请设置 snapshot，并丢弃它涵盖的条目。`,
