@@ -145,7 +145,7 @@ export const REASONS_EN = {
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
   probing: (ids: readonly NodeId[]) => `The leader skips ${some(ids)} until it hears where their logs match.`,
   lostInFlight: (count: number) => `${count === 1 ? 'One message in flight is' : `${count} messages in flight are`} lost.`,
-  entriesArrive: (from: NodeId, to: NodeId) => `Node ${from}’s AppendEntries reaches node ${to}.`,
+  entriesArrive: (from: NodeId) => `Node ${from}’s AppendEntries arrives.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {
