@@ -17,6 +17,10 @@ test('a question becomes a plot, a point opens its run, and edits survive Back a
   await page.getByRole('textbox', { name: 'Values' }).fill('1, 3');
   await click(page, 'Run');
   await expect(page.getByText('No violation in 800 runs')).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('textbox', { name: 'Values' })).toHaveValue('1, 3');
+  await page.goForward();
+  await expect(page.getByText('No violation in 800 runs')).toBeVisible();
   await click(page, 'Edit as text');
   const editor = page.getByRole('textbox', { name: 'The text of the experiment' });
   await editor.fill('scenario: Mine\nruns: 9\ncluster:\n  brokenRules: M06\n  electionSpread: 20\nsteps:\n  when leader: measure t = time');

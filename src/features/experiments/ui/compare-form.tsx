@@ -11,17 +11,24 @@ import { COMPARABLE, type Comparable, comparableIn, numbersIn, valueIn, withComp
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import styles from './experiments.module.css';
 
+export interface Choice {
+  readonly compared: Comparable | undefined;
+  readonly typed: string;
+}
+
 interface CompareFormProps {
   /** A valid experiment, and the cluster of each of its variants. */
   readonly source: string;
   readonly clusters: readonly ClusterSetup[];
   /** The option that those variants compare. */
   readonly compared?: string | undefined;
-  readonly onRun: (source: string) => void;
-  readonly onEdit?: (source: string) => void;
+  /** The values to begin with; by default those of the variants. */
+  readonly typed?: string;
+  readonly onRun: (source: string, choice: Choice) => void;
+  readonly onEdit?: (source: string, choice: Choice) => void;
 }
 
-export function CompareForm({ source, clusters, compared, onRun, onEdit }: CompareFormProps): ReactNode {
+export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }: CompareFormProps): ReactNode {
   const text = useWords(EXPERIMENT_WORDS);
   const words = text.experiments;
   const closeMenu = useCloseMenu();
@@ -29,7 +36,7 @@ export function CompareForm({ source, clusters, compared, onRun, onEdit }: Compa
   const cluster = base.ok ? base.file.cluster : (clusters[0] as ClusterSetup);
   const options = comparableIn(cluster);
   const [option, setOption] = useState(options.find((each) => each === compared));
-  const [list, setList] = useState(option === undefined ? '' : clusters.map((each) => valueIn(each, option)).join(', '));
+  const [list, setList] = useState(option === undefined ? '' : (typed ?? clusters.map((each) => valueIn(each, option)).join(', ')));
   const [error, setError] = useState('');
   const hasValues = option !== undefined && COMPARABLE[option] !== '';
   const choose = (chosen: Comparable | undefined): void => {
@@ -37,7 +44,7 @@ export function CompareForm({ source, clusters, compared, onRun, onEdit }: Compa
     setList(chosen === undefined ? '' : COMPARABLE[chosen]);
     setError('');
   };
-  const submit = (open: (source: string) => void): void => {
+  const submit = (open: CompareFormProps['onRun']): void => {
     const values = hasValues ? numbersIn(list) : [];
     if (values === undefined) return setError(words.badValues);
     const changed = option === undefined ? withoutComparison(source) : withComparison(source, cluster, option, values, words);
@@ -46,7 +53,7 @@ export function CompareForm({ source, clusters, compared, onRun, onEdit }: Compa
     if (problem !== undefined)
       return setError(words.chosen(changed.split('\n')[problem.line - 1]?.split(':')[0]?.trim() ?? '', fileProblemText(text, problem)));
     closeMenu();
-    open(changed);
+    open(changed, { compared: option, typed: list });
   };
   return (
     <div className={styles.form}>

@@ -10,9 +10,12 @@ import type { LinkProblem } from '../core/address.ts';
 import { BUILT_IN } from '../core/built-in.ts';
 import { QUESTIONS, type Question, questionSource } from '../core/questions.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
-import { CompareForm } from './compare-form.tsx';
+import { type Choice, CompareForm } from './compare-form.tsx';
 import styles from './experiments.module.css';
 import { launch } from './launch.ts';
+
+/** The last question that was submitted, which the form shows again after Back. */
+let submitted: { readonly question: Question; readonly choice?: Choice } = { question: 'crash' };
 
 export function Start({ problem }: { readonly problem: LinkProblem | undefined }): ReactNode {
   const { experiments: words } = useWords(EXPERIMENT_WORDS);
@@ -20,7 +23,11 @@ export function Start({ problem }: { readonly problem: LinkProblem | undefined }
   const open = useSessionState(() => session.scenario().cluster);
   const isOwn = open.code !== undefined || open.algorithm === 'own';
   const cluster: ClusterSetup = isOwn ? { ...NEW_CLUSTER, voters: open.voters, algorithm: 'paper' } : open;
-  const [question, setQuestion] = useState<Question>('crash');
+  const [question, setQuestion] = useState(submitted.question);
+  const submit = (choice: Choice, ...launched: Parameters<typeof launch>): void => {
+    submitted = { question, choice };
+    void launch(...launched);
+  };
   return (
     <ScreenPage label={words.label} width="wide">
       {problem && (
@@ -44,8 +51,9 @@ export function Start({ problem }: { readonly problem: LinkProblem | undefined }
           <CompareForm
             source={questionSource(question, cluster, words)}
             clusters={[cluster]}
-            onRun={(source) => void launch(source)}
-            onEdit={(source) => void launch(source, { mode: 'edit' })}
+            {...submitted.choice}
+            onRun={(source, choice) => submit(choice, source)}
+            onEdit={(source, choice) => submit(choice, source, { mode: 'edit' })}
           />
         </section>
         <section>

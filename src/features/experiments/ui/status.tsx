@@ -1,4 +1,4 @@
-/** What stands around a plot: progress, the safety verdict, and problems. */
+/** The status of a plot: progress, the safety verdict, and problems. */
 
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
