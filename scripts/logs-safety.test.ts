@@ -78,6 +78,12 @@ test('whole recordings', () => {
   expect(reports.filter(({ end }) => end.state === 'unknown').length).toBeLessThan(5);
 });
 
+test('the timeline gives no role at the end to a member whose state is unknown', () => {
+  const { end, members } = checkedReport(ALL.find(({ name }) => name === 'two-forced').files, 'two-forced');
+  expect(end.unknown).toEqual(['m1', 'm3']);
+  expect(members.map(({ spans }) => spans.at(-1).is)).toEqual(['unknown', 'leader', 'unknown']);
+});
+
 const PLAIN = ALL.filter(({ name, truth }) => !name.startsWith('wrapped') && truth.clockAheadSeconds === undefined).map((incident) => {
   const lines = incident.files.map(({ text }) => timed(text));
   const times = lines.flatMap((own) => [Number(own[0].at), Number(own.at(-1).at)]).filter(Boolean);

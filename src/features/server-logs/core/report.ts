@@ -117,6 +117,7 @@ export function reportOf(
   const written = members.all.filter(({ files }) => files.length > 0);
   const to = written.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0);
   const from = written.reduce((first, { moments }) => Math.min(first, moments[0] ?? first), to);
+  const end = endStateOf(run);
   return {
     files: logs.files,
     lines: logs.lines,
@@ -130,12 +131,13 @@ export function reportOf(
     members: shownMembers(run).map((member) => {
       const place = members.all.indexOf(member);
       const { ahead = 0, zone = 0 } = clocks[place] ?? {};
+      const spans = spansOf(member, lives[place] ?? [], run.reigns, from, to);
       return {
         label: member.label,
         ids: member.ids,
         isMissing: member.files.length === 0,
         ahead: ahead - zone,
-        spans: spansOf(member, lives[place] ?? [], run.reigns, from, to),
+        spans: end.unknown.includes(member.label) ? unknownAfter(spans, member.moments.at(-1) ?? to) : spans,
       };
     }),
     findings: findings.map((finding) => ({
@@ -148,7 +150,7 @@ export function reportOf(
       explained: explained.get(finding) ?? 0,
       hasUnexplained: unexplained.length > 0 || logs.counts.some(({ cut }) => cut > 0),
     })),
-    end: endStateOf(run),
+    end,
     unexplained,
     commonEnd,
     leading: leadingOf(run, from, to),
@@ -216,6 +218,14 @@ function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[
     else spans.push({ from: at, to, is });
   }
   return thinned(spans);
+}
+
+/** Ends a member's last role at its last line, because nothing shows that it kept running. */
+function unknownAfter(spans: readonly Span[], lastLine: Micros): readonly Span[] {
+  const last = spans.at(-1);
+  if (last === undefined || last.is === 'down' || last.is === 'unknown' || last.to <= lastLine) return spans;
+  const from = Math.max(last.from, lastLine);
+  return [...spans.slice(0, -1), ...(from > last.from ? [{ ...last, to: from }] : []), { from, to: last.to, is: 'unknown' }];
 }
 
 /** Splits each time as leader at the moment when the member lost its majority. */

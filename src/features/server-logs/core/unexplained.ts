@@ -134,7 +134,7 @@ export function sortLines(logs: ReadLogs, run: ObservedRun, findings: readonly F
     for (const fact of facts) {
       const complaint = complaintOf(fact);
       if (complaint === undefined) continue;
-      // Of a group of warnings, only the first and the last time are known.
+      // A group of warnings has only its first and last time.
       const cause = (fact.type !== 'warning' || causeAt(member, fact, untilOf(fact))) && causeAt(member, fact, fact.at);
       if (cause === false) table.add(member?.label, complaint, fact);
       else if (cause !== true) explained.set(cause, (explained.get(cause) ?? 0) + countOf(fact));

@@ -24,7 +24,7 @@ import {
   votersAt,
 } from './finding.ts';
 
-/** Of more outages than this, the latest are findings. The events list the others. */
+/** The number of latest outages that become findings. The events list the others. */
 const MAX_OUTAGES = 10;
 
 export const quorumLost: Diagnoses = (run, found) => {

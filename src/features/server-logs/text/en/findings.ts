@@ -39,7 +39,7 @@ export interface Told {
 
 export interface Said {
   readonly says: (told: Told) => string;
-  /** What to check, with a line for each step. It never changes data or members: logs cannot show that such a step is safe. */
+  /** The advice, with a line for each step. It never changes data or members: logs cannot show that such a step is safe. */
   readonly advice?: string | ((told: Told) => string);
 }
 
@@ -122,7 +122,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
-      `${who} ${was(second)} restarted with --force-new-cluster at ${at}, and ${second === '' ? '' : 'each '}became a cluster of one. Writes that it had not received are not in it.${detail === 'behind' ? ` ${others} had a leader while it was away.` : ''}`,
+      `${who} ${was(second)} restarted with --force-new-cluster at ${at}, and ${second === '' ? '' : 'each '}became a cluster of one. A forced cluster lacks the writes that its member had not received.${detail === 'behind' ? ` ${others} had a leader while it was away.` : ''}`,
     advice: ({ who, second, others }) =>
       `Check whether the flag is still in the configuration of ${who}: it acts again at every start.\n${COMPARE}${second === '' ? '' : ' Each cluster may hold writes that the others lack.'}${mayHold(others, who)}`,
   },
