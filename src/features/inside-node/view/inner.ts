@@ -89,7 +89,8 @@ function after(inner: Inner, step: SmallStep, now: NodeView, steps: readonly Sma
       // What an etcd server has applied, no fact tells: the node has it.
       if (now.server !== undefined)
         return to < now.applied ? { ...inner, applied: to } : { ...inner, applied: to, pairs: now.pairs, server: now.server };
-      return { ...inner, applied: to, pairs: applied(inner.pairs, step, now, steps) };
+      // A leader can step down when it applies its own removal.
+      return { ...decided(inner, step, now), applied: to, pairs: applied(inner.pairs, step, now, steps) };
     case 'compact':
       return { ...inner, compacted: to, held: to };
     case 'snapshot':
