@@ -153,6 +153,7 @@ test.each([
     BRIGHTSPACE.replace('End', 'Week 3 Points Grade <Numeric MaxPoints:6>,End').replace('cy,,', 'cy,,4,').replace('di,', 'di,,'),
   ],
   ['id,Lab (out of 30)\ncy,\n', ['--column', '2'], 'id,Lab (out of 30)\ncy,20\n'],
+  ['id,Lab <Max Points:30>\ncy,\n', ['--column', '2'], 'id,Lab <Max Points:30>\ncy,20\n'],
   ['id,Lab 3/20\ncy,\n', ['--column', '2'], 'id,Lab 3/20\ncy,2\n'],
   ['id,Lab (30 pts)\ncy,\n', ['--column', '2', '--out-of', '1.5'], 'id,Lab (30 pts)\ncy,1\n'],
   ['sep=;\r\nid;name\r\ncy;Cy\r\n', [], 'sep=;\r\nid;name;Week 3\r\ncy;Cy;2\r\n'],

@@ -30,7 +30,7 @@ export interface FilledList {
 
 export type GradeDifference = Extract<Note, { readonly kind: 'different-grade' }>;
 
-/** What exports write into a cell without a grade. */
+/** The placeholders that exports write into a cell without a grade. */
 const NO_GRADE = /^(?:'?-*|Needs (?:Grading|Marking)|In Progress)$/i;
 
 /** The headings of the existing columns that may get the scores. */

@@ -1,11 +1,11 @@
-/** What course systems write into the headings of score columns, and what they accept there. */
+/** The headings of course systems' score columns, and the values that those columns accept. */
 import { type ClassList, textAt, vendorOf } from './class-list.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
 
 /** Blackboard's `[Total Pts: 100 Score] |123`, whose words are translated. A calculated column has "up to" before the number. */
 const BLACKBOARD = /\[[^\][:：]*[:：]\s*([^\]\d]*)(\d[\d.,]*)\s*([^\]]*)\]\s*(?:\|\d+)?$/;
 const MAXIMA: readonly RegExp[] = [
-  /\bMaxPoints:\s*(\d[\d.,]*)/i,
+  /\bMax ?Points:\s*(\d[\d.,]*)/i,
   /(?:\bout of|\bmax(?:imum)?\.?(?: points| score)?:?|满分[:：]?|(?<!\d)\/)\s*(\d[\d.,]*)\s*(?:pts?\.?|points?|marks?|分)?\s*[)\]）]?$/i,
   /[([（]\s*(\d[\d.,]*)\s*(?:pts?\.?|points?|marks?|分)\s*[)\]）]/i,
 ];

@@ -71,7 +71,7 @@ test('after any edits that keep the questions, each version counts the answers t
     expect(book.results.map(({ score }) => score)).toEqual(Array(results.length + 1).fill(book.maximum));
     expect(book.notes.map(({ kind }) => kind)).toEqual(['merged']);
   });
-  await fc.assert(property, { seed: 68, numRuns: 25 });
+  await fc.assert(property, { numRuns: 25 });
 });
 
 test.each([
