@@ -51,7 +51,7 @@ describe('the logs block', () => {
     ['logs:\n  1: 0', '3:6 bad-number 1-9999'],
     ['logs:\n  1: 1; commit 2', '3:9 bad-number 0-1'],
     ['logs:\n  1: 1; vote 2', '3:9 bad-number 1-1'],
-    ['logs:\n  1: 1; leading', '3:9 expected term N / vote N / commit N / down / leader'],
+    ['logs:\n  1: 1; leading', '3:9 expected term N / vote N / commit N / snapshot N / down / leader'],
     ['logs:\n  10: 1', '3:3 too-many-rows 9'],
     [`logs:\n  1:${' 1'.repeat(65)}`, '3:134 too-many-entries 64'],
   ])('%j is refused: %s', (text, problem) => {

@@ -90,7 +90,7 @@ function narrateClient(scene: Scene, way: readonly string[]): Narration | undefi
   if (!isTimer && !isIdleBeat) return undefined;
   if (isTimer && way[0] !== undefined) return say(way[0], text.reasons.endpointsInTurn());
   const printed = factOf(scene, 'Printed');
-  return printed && say(text.story.headline.printed(id, printed.text.trim()));
+  return printed && say(text.story.headline.printed(id, printed.text.trim().replaceAll(/\s*\n\s*/g, ' · ')));
 }
 
 /** A request that is in the log twice has come to be applied for the second time. */

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { NodeId } from '#raft';
 import type { ClusterSetup, Frame, LocalRun } from '#sim';
 import { leaderOf } from '#sim';
-import { settledRun } from '#testkit/sim/run';
+import { settledRun, until } from '#testkit/sim/run';
 import { narrate } from '../narrate/narrate.ts';
 import { EN } from '../text/en.ts';
 import { reachOf } from './reach.ts';
@@ -161,6 +161,7 @@ test('without a leader, or in a cluster that is too small, a shape is not on off
 test('the narration of a topology names the nodes that reach a majority', () => {
   const told = (name: TopologyName, cut?: readonly (readonly [NodeId, NodeId])[]) => {
     const { world } = settledRun({ voters: 5 }, 3);
+    until(world, ({ flights }) => flights.length === 0);
     world.act(cut === undefined ? (topologyCommand(name, world.head) ?? { type: 'heal-all' }) : { type: 'topology', cut });
     return narrate(world.head, world.frames.at(-2), EN).so;
   };

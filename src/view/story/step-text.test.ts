@@ -95,6 +95,16 @@ const CLAIMS = [
       message.from === from && (message.rpc?.args.term ?? message.term) === term && node(id).term > term,
   ],
   [/^Node (\d+) installs node \d+’s snapshot up to entry (\d+)/, ({ node }, [id, index]) => node(id).log.snapshot.index === index],
+  [
+    /^Node \d+ sends node (\d+) a snapshot up to entry (\d+)/,
+    ({ frame }, [to, index]) =>
+      sent(frame, 'MsgSnap').some(({ message }) => message.to === to && message.snapshot.metadata.index === index),
+  ],
+  [
+    /^Node \d+ learns that node (\d+) has everything up to entry (\d+)/,
+    ({ node, message }, [id, index]) =>
+      message.from === id && message.rpc.args.snapshot.index === index && lastIndexOf(node(id).log) >= index,
+  ],
   [/^Node \d+ ignores the snapshot up to entry (\d+)/, ({ message }, [index]) => message.snapshot.metadata.index === index],
   [
     /^Node (\d+) starts a pre-vote for term (\d+)/,

@@ -94,7 +94,7 @@ export function useHall(): string | undefined {
   return failure;
 }
 
-/** What the presenter plays by hand runs at Auto speed. The pace of the last transition could be far too slow or too fast. */
+/** Playback that the presenter starts uses Auto speed. The pace of the last transition could be far too slow or too fast. */
 function useAutoSpeedAtRest(session: Session, isLesson: boolean): void {
   const isPlaying = useSessionState(({ playing }) => playing);
   useEffect(() => {
