@@ -207,7 +207,7 @@ export const HOMEWORK_EN = {
     workerFailed: (detail: string) => `The browser stopped the work on these files. ${detail}`,
     counts: 'Counts towards the score',
     dropped: (keys: readonly string[]) => `Dropped from the score: ${keys.join(', ')}.`,
-    assignmentFile: (source: string) => `${source} is the assignment itself.`,
+    assignmentFile: (source: string) => `${source} is a version of the assignment.`,
     notResult: 'It is the assignment itself, not a result.',
     notSearched: {
       pdf: 'It is a PDF file, which is not searched.',

@@ -186,7 +186,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
     workerFailed: (detail) => `浏览器中止了对这些文件的处理。${detail}`,
     counts: '计入总分',
     dropped: (keys) => `不计入总分的题目：${keys.join('、')}。`,
-    assignmentFile: (source) => `${source} 是作业本身。`,
+    assignmentFile: (source) => `${source} 是该作业的一个版本。`,
     notResult: '这是作业本身，不是作答结果。',
     notSearched: {
       pdf: '这是 PDF 文件，不会在其中查找。',

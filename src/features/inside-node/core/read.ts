@@ -308,7 +308,7 @@ class Reader {
     if (isBetweenServers(flight) || this.isForLater(flight)) return true;
     const { message } = flight;
     const isAhead = (wanted: AnyFact['type']) => this.facts.some(({ type }, i) => i >= this.nextFact && type === wanted);
-    if (isAhead('ConfApplied') && !membersOf(this.was.conf).includes(message.to)) return true;
+    if (isAhead('ConfApplied') && !message.type.endsWith('Resp') && !membersOf(this.was.conf).includes(message.to)) return true;
     if (message.type === 'MsgApp' && this.commitNow() < this.now.commit && message.commit > this.commitNow()) return true;
     const last = lastIndexOf(this.was.log);
     return isAhead('AutoLeaveProposed') && message.entries.some(({ type, index }) => type !== 'EntryNormal' && index > last);
