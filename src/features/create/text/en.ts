@@ -177,7 +177,7 @@ export const CREATE_EN = {
     nodeReply: 'Reply to a wrong node (optional)',
     addChoice: 'Add a choice',
     full: (characters: number) => `The limit is ${characters} characters.`,
-    notSaved: 'The last change is not saved, because the form is incomplete.',
+    notSaved: 'The incomplete part of the form is not saved.',
     done: 'Done',
     problems: {
       name: 'The scene needs a name.',

@@ -170,7 +170,7 @@ export const CREATE_ZH: CreateWords = {
     nodeReply: '选错节点时的反馈（可选）',
     addChoice: '添加选项',
     full: (characters) => `最多 ${characters} 个字符。`,
-    notSaved: '表单尚未填完，最近的修改未保存。',
+    notSaved: '表单中未填完的部分未保存。',
     done: '完成',
     problems: { name: '请填写场景名称。', question: '请填写问题。', choice: '每个选项都需要文字。', twice: '有两个选项的文字相同。' },
   },
