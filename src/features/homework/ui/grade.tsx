@@ -44,7 +44,9 @@ export function Grade(): ReactNode {
   const [only, ...others] = received.flatMap((each) => (each.ok && isResult(each.document) ? [{ ...each, result: each.document }] : []));
   return (
     <>
-      {only !== undefined && others.length === 0 && <ContinueOffer key={only.source} result={only.result} assignment={assignment} />}
+      {only !== undefined && others.length === 0 && !outcome?.tables.length && (
+        <ContinueOffer key={only.source} result={only.result} assignment={assignment} />
+      )}
       <section className={styles.card} aria-label={all.views.grade}>
         <p>{words.about}</p>
         <Intake />
