@@ -175,3 +175,13 @@ test('empty rows do not count towards the limit on rows', async () => {
   expect((await fill(`id,name\n${',\n'.repeat(60_000)}cy,Cy`, results)).written.slice(-10)).toBe('\n,\ncy,Cy,2');
   expect((await fill(`id,name\n${'a,b\n'.repeat(60_000)}cy,Cy`, results)).errors).toContain('limit of 50,000 rows');
 });
+
+test.each([
+  [['--column', 'Quiz', '--out-of', '20'], true],
+  [['--column', 'Quiz', '--out-of', '10'], false],
+  [['--column', 'Quiz'], false],
+  [['--out-of', '20'], false],
+])('%j warns that the column has a different maximum: %s', async (options, warns) => {
+  const { out } = await fill(CANVAS.join('\n'), CANVAS_RESULTS, ...options);
+  expect(out.includes('The column still states a different maximum.')).toBe(warns);
+});

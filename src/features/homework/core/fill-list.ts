@@ -13,7 +13,7 @@ import type { Gradebook, Note } from './gradebook.ts';
 import { isProtected, newHeading, numberIn, statedMaximum } from './score-column.ts';
 import { type Cell, cellText, type Edit } from './table.ts';
 
-export type ListWarning = 'second-assignment' | 'renamed' | 'text-column' | 'no-maximum';
+export type ListWarning = 'second-assignment' | 'renamed' | 'text-column' | 'no-maximum' | 'different-maximum';
 
 export interface FilledList {
   readonly bytes: Uint8Array<ArrayBuffer>;
@@ -90,7 +90,7 @@ export function fillList(list: ClassList, book: Gradebook, choices: ListChoices 
       ...counts,
       bytes,
       column: textAt(header, column),
-      warnings: choices.outOf === undefined && !numberIn(stated) ? ['no-maximum'] : [],
+      warnings: scaleWarnings(numberIn(stated), choices.outOf),
     };
   }
   const heading = newHeading(list, title, outOf);
@@ -102,6 +102,11 @@ export function fillList(list: ClassList, book: Gradebook, choices: ListChoices 
     ] as const
   ).filter((warning) => warning !== false);
   return { ...counts, bytes: table.edited(newColumnEdits(list, heading, outOf, values)), column: heading, warnings };
+}
+
+function scaleWarnings(columnMaximum: number, outOf: number | undefined): readonly ListWarning[] {
+  if (outOf === undefined) return columnMaximum ? [] : ['no-maximum'];
+  return columnMaximum && columnMaximum !== outOf ? ['different-maximum'] : [];
 }
 
 function cellEdit({ table }: ClassList, row: readonly Cell[], column: number, value: string): Edit {

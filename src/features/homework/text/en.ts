@@ -271,6 +271,7 @@ export const HOMEWORK_EN = {
       'second-assignment': 'Importing a new column creates another assignment. If an existing one took the uploads, choose its column.',
       renamed: 'The heading has a hyphen, because Canvas ignores a column with the original title.',
       'text-column': 'Blackboard imports a new column as text worth 0 points. Set its type and its points there.',
+      'different-maximum': 'The column still states a different maximum. Check it before you import the scores.',
       'no-maximum': 'The column states no maximum, so the scores are not scaled.',
     },
     idColumn: 'Column with the student ids',

@@ -244,6 +244,7 @@ export const HOMEWORK_ZH: HomeworkWords = {
       'second-assignment': '导入新的一列会另建一份作业。如果学生是向已有的作业提交的，请选择它的那一列。',
       renamed: '列标题加了连字符，因为 Canvas 会忽略使用原标题的列。',
       'text-column': 'Blackboard 会把新的一列导入为 0 分的文本列。请在那里设置它的类型和分值。',
+      'different-maximum': '这一列注明的满分与此不同，且未被修改。请在导入分数前核对。',
       'no-maximum': '这一列没有注明满分，因此分数未经换算。',
     },
     idColumn: '学号所在的列',
