@@ -23,7 +23,10 @@ test('a question becomes a plot, a point opens its run, and edits survive Back a
   await expect(page.getByText('No violation in 800 runs')).toBeVisible();
   await click(page, 'Edit as text');
   const editor = page.getByRole('textbox', { name: 'The text of the experiment' });
-  await editor.fill('scenario: Mine\nruns: 9\ncluster:\n  brokenRules: M06\n  electionSpread: 20\nsteps:\n  when leader: measure t = time');
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText(
+    'scenario: Mine\nruns: 9\ncluster:\n  brokenRules: M06\n  electionSpread: 20\nsteps:\n  when leader: measure t = time',
+  );
   await expect(page).toHaveURL(/draft=/);
   for (const key of ['End', 'ArrowDown']) await page.getByRole('slider').press(key);
   await expect(page.getByRole('heading', { name: /^Seed \d+, 3 nodes/ })).toBeVisible();
