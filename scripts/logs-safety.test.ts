@@ -68,6 +68,10 @@ test('no diagnosis has destructive advice, and each repair begins with a copy', 
       links,
     } = findingText(text, { code, certainty: 'shown', from: 1, members: ['a'], others: ['b'], wouldTell: [] }, String);
     expect(advice, code).not.toMatch(DESTRUCTIVE);
+    expect(
+      links.some(({ href }) => href.includes('17-quorum')),
+      code,
+    ).toBe(code === 'quorum-lost');
     expect(links.length, code).toBe(steps.includes(text.serverLogs.repair.copyFirst) ? 2 : 0);
   }
 });
@@ -78,10 +82,10 @@ test('whole recordings', () => {
   expect(reports.filter(({ end }) => end.state === 'unknown').length).toBeLessThan(5);
 });
 
-test('the timeline gives no role at the end to a member whose state is unknown', () => {
+test('the timeline ends as the opening says, with two forced leaders and an unknown member', () => {
   const { end, members } = checkedReport(ALL.find(({ name }) => name === 'two-forced').files, 'two-forced');
-  expect(end.unknown).toEqual(['m1', 'm3']);
-  expect(members.map(({ spans }) => spans.at(-1).is)).toEqual(['unknown', 'leader', 'unknown']);
+  expect(end).toMatchObject({ leaders: ['m1', 'm2'], unknown: ['m3'] });
+  expect(members.map(({ spans }) => spans.at(-1).is)).toEqual(['leader', 'leader', 'unknown']);
 });
 
 const PLAIN = ALL.filter(({ name, truth }) => !name.startsWith('wrapped') && truth.clockAheadSeconds === undefined).map((incident) => {

@@ -42,9 +42,18 @@ function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
     .flatMap((peer) => livesOf(run, peer).slice(-1));
   const isConnected = ({ from, facts }: Life): boolean =>
     (lastContact(run, facts, member)?.type ?? (Number.isFinite(from) ? undefined : 'link-made')) === 'link-made';
-  const isRecent = lastLine >= end - 2 * SECOND && witnesses.every(({ from }) => from <= lastLine);
+  const isRecent = lastLine >= end - 2 * SECOND && (isForced(run, member) || witnesses.every(({ from }) => from <= lastLine));
   // Peers name a member by its id, so they are no witnesses for an excerpt that lacks it.
   return member.files.length > 0 && (isRecent || (member.ids.length > 0 && witnesses.some(isConnected))) ? 'running' : 'unseen';
+}
+
+/** True if the member's last process began a cluster of its own, which former peers do not contact. */
+function isForced(run: ObservedRun, member: Member): boolean {
+  return (
+    livesOf(run, member)
+      .at(-1)
+      ?.facts.some(({ type }) => type === 'forced') === true
+  );
 }
 
 function lastContact(run: ObservedRun, facts: readonly Fact[], peer: Member): Fact | undefined {
@@ -91,7 +100,11 @@ export function endStateOf(run: ObservedRun): EndState {
     reign?.leader && followers.length > 0 && !isDisputed && !doubts.includes(reign.leader) && 2 * count(doubts) < size
       ? reign.leader
       : undefined;
-  const leaders = members.filter(
+  // A silent member that leads its own cluster may be a second leader.
+  const hasUnseenLeader = having('unseen').some(
+    (member) => member !== leader && isForced(run, member) && followedBy(run, member) === member,
+  );
+  const leaders = (hasUnseenLeader ? [] : members).filter(
     (member) =>
       member === leader ||
       (run.recoveries.length > 0 && !voters.includes(member) && running.includes(member) && followedBy(run, member) === member),
@@ -105,7 +118,9 @@ export function endStateOf(run: ObservedRun): EndState {
       ?.facts.some(({ type }) => type === 'other-cluster'),
   );
   const hasNone =
-    leaders.length === 0 && (isSplit ? without.length === members.length : 2 * count(without) >= size || (isLost && isAllSeen));
+    leaders.length === 0 &&
+    !hasUnseenLeader &&
+    (isSplit ? without.length === members.length : 2 * count(without) >= size || (isLost && isAllSeen));
   const labels = (some: readonly Member[]): readonly string[] => some.map(({ label }) => label);
   return {
     state: leaders.length > 0 ? 'leader' : hasNone ? 'no-leader' : 'unknown',

@@ -206,7 +206,13 @@ function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[
     for (const fact of facts) if (fact.type === 'role' && fact.at < (to ?? end)) changes.push({ at: fact.at, is: fact.role });
     if (to !== undefined) changes.push({ at: to, is: how === 'killed' && (range?.to ?? to) > to ? 'unknown' : 'down' });
   }
-  markDeposed(changes, member, reigns);
+  // A forced member is its own majority, whatever the other cluster does.
+  const forcedAt = member.facts.findLast(({ type }) => type === 'forced')?.at ?? Number.POSITIVE_INFINITY;
+  markDeposed(
+    changes,
+    member,
+    reigns.filter(({ from }) => from < forcedAt),
+  );
   // Before its first start there was none, as far as anybody can know.
   if (changes[1]?.is === 'follower' && member.files.length > 0 && !hasEarlierProcess(lives)) changes[0] = { at: begin, is: 'down' };
   const spans: Span[] = [];

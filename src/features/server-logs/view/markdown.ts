@@ -18,6 +18,9 @@ import { clockOf, findingText, numbered, withNames } from './sentences.ts';
 /** Names and messages come from the logs, so they must not turn into markup. */
 const plain = (text: string): string => text.replace(/[\\`*_[\]<>|&]/g, '\\$&').replace(/\s+/g, ' ');
 
+/** Keeps the commands of a step as code. They have no character that could become markup. */
+const withCommands = (step: string): string => plain(step).replace(/\\`((?:etcd|ss |df|du|findmnt)[a-z =-]*)\\`/g, '`$1`');
+
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   return [head.map(plain), head.map(() => '---'), ...rows.map((row) => row.map(plain))]
     .map((cells) => `| ${cells.join(' | ')} |`)
@@ -35,7 +38,7 @@ export function markdownOf(text: IncidentText, report: Report, recordAt: (place:
     });
     return [
       `**${plain(says)}**`,
-      numbered(steps.map(plain)).join('\n'),
+      numbered(steps.map(withCommands)).join('\n'),
       links.map(({ label, href }) => `[${label}](<${href}>)`).join(' · '),
       plain(basis),
       lines.join('\n'),

@@ -48,7 +48,6 @@ export function withNames(line: string, members: Report['members']): string {
 
 const GUIDE = 'https://etcd.io/docs/v3.6/op-guide/';
 const FAILED_MEMBER = 'runtime-configuration/#replace-a-failed-machine';
-const EXERCISE = '#?lesson=challenges/17-quorum-lost-for-good';
 /** Where `flotilla serve` shows the page. */
 const LOCAL_PAGE = 'http://127.0.0.1:8090/';
 
@@ -68,6 +67,13 @@ const SECTIONS: Partial<Record<Code, string>> = {
   'no-space': 'maintenance/#space-quota',
   'quorum-lost': 'runtime-configuration/#restart-cluster-from-majority-failure',
 };
+
+/** Forcing a new cluster is practised only for a lost quorum: beside a working majority it would split the cluster. */
+function exerciseFor(code: Code): string {
+  if (code === 'quorum-lost') return '#?lesson=challenges/17-quorum-lost-for-good';
+  if (code === 'no-space') return '#etcd-full-disk';
+  return SECTIONS[code] === 'recovery/' ? '#etcd-restore' : '#etcd-learner';
+}
 
 /** A time as far as the lines give it. */
 function timeText({ serverLogs: { time } }: IncidentText, clock: Clock, at: Micros, range: TimeRange | undefined): string {
@@ -129,7 +135,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
       ? []
       : [
           { label: repair.guide, href: GUIDE + section },
-          { label: repair.exercise, href: page + EXERCISE },
+          { label: repair.exercise, href: page + exerciseFor(code) },
         ];
   const certainty = code === 'unstable-leadership' ? 'unknown' : finding.certainty;
   const basis = sentences([words[certainty](values.wouldTell, wouldTell.length), ...(explained === 0 ? [] : [words.explains(explained)])]);

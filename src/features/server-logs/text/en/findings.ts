@@ -96,12 +96,14 @@ const START_FAILURES: Readonly<Partial<Record<Detail, readonly [cause: string, a
 };
 
 const COMPARE = 'Compare the cluster ID, the leader and the revision that `etcdctl endpoint status -w json` shows on each running member.';
+const KEEP_APART =
+  'Hold back client writes, and start no member that is down, until you know which data to keep.\nCompare `etcdctl member list` and `etcdctl endpoint hashkv` on each running member. Separate clusters can have the same ID and revision.';
 const mayHold = (holders: string, who: string): string =>
   holders === '' ? '' : ` The data of ${holders} may hold writes that are missing on ${who}. Keep it.`;
 const checkDisk = ({ who }: Told): string =>
   `Check the disk, its file system and the limits of the process, and that --data-dir names the right directory.\n${COMPARE} Unless a majority is healthy, the files of ${subject(who, 'this member')} may hold writes that the others lack.`;
-const checkMount = ({ who, others }: Told): string =>
-  `Check --data-dir and its mount, for example with \`findmnt\`. The earlier data may still exist, with writes that are missing now.\n${COMPARE}${mayHold(others, who)}`;
+const checkMount = ({ who, others }: Told, check = COMPARE): string =>
+  `Check --data-dir and its mount, for example with \`findmnt\`. The earlier data may still exist, with writes that are missing now.\n${check}${mayHold(others, who)}`;
 const was = (second: string): string => (second === '' ? 'was' : 'were');
 
 export const FINDINGS: Readonly<Record<string, Said>> = {
@@ -118,13 +120,13 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'started-empty': {
     says: ({ who, at }) => `${who} started without data at ${at}, as a new cluster, after having run before.`,
-    advice: checkMount,
+    advice: (told) => checkMount(told, KEEP_APART),
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
-      `${who} ${was(second)} restarted with --force-new-cluster at ${at}, and ${second === '' ? '' : 'each '}became a cluster of one. A forced cluster lacks the writes that its member had not received.${detail === 'behind' ? ` ${others} had a leader while it was away.` : ''}`,
+      `${who} ${was(second)} restarted with --force-new-cluster${second === '' ? '' : ', the first'} at ${at}, and ${second === '' ? '' : 'each '}became a cluster of one. A forced cluster lacks the writes that its member had not received.${detail === 'behind' ? ` ${others} had a leader while it was away.` : ''}`,
     advice: ({ who, second, others }) =>
-      `Check whether the flag is still in the configuration of ${who}: it acts again at every start.\n${COMPARE}${second === '' ? '' : ' Each cluster may hold writes that the others lack.'}${mayHold(others, who)}`,
+      `Check whether the flag is still in the configuration of ${who}: it acts again at every start.\n${KEEP_APART}${second === '' ? '' : ' Each cluster may hold writes that the others lack.'}${mayHold(others, who)}`,
   },
   'cluster-restored': {
     says: ({ who, at, others }) =>

@@ -33,11 +33,13 @@ const START_FAILURES: Readonly<Partial<Record<Detail, readonly [cause: string, a
 };
 
 const COMPARE = '在每个运行中的成员上执行 `etcdctl endpoint status -w json`，比较集群 ID、领导者和修订版本。';
+const KEEP_APART =
+  '在确定保留哪份数据之前，请暂停客户端写入，也不要启动已停止的成员。\n在每个运行中的成员上比较 `etcdctl member list` 和 `etcdctl endpoint hashkv`。不同集群的 ID 和修订版本可能相同。';
 const mayHold = (holders: string, who: string): string => after('', holders, ` 的数据可能有 ${who} 缺少的写入，请保留。`);
 const checkDisk = ({ who }: Told): string =>
   `检查磁盘、文件系统和进程的资源限制，并确认 --data-dir 指向正确的目录。\n${COMPARE}除非多数派状态正常，否则${subject(who)}的文件可能有其他成员缺少的写入。`;
-const checkMount = ({ who, others }: Told): string =>
-  `检查 --data-dir 及其挂载，例如用 \`findmnt\`。原来的数据可能还在，其中有现在缺少的写入。\n${COMPARE}${mayHold(others, who)}`;
+const checkMount = ({ who, others }: Told, check = COMPARE): string =>
+  `检查 --data-dir 及其挂载，例如用 \`findmnt\`。原来的数据可能还在，其中有现在缺少的写入。\n${check}${mayHold(others, who)}`;
 
 export const FINDINGS: Readonly<Record<string, Said>> = {
   'data-inconsistent': {
@@ -52,13 +54,13 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'started-empty': {
     says: ({ who, at }) => `${who} 此前运行过，却在 ${at} 不带数据地启动，成为一个新集群。`,
-    advice: checkMount,
+    advice: (told) => checkMount(told, KEEP_APART),
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
-      `${who} 在 ${at} 以 --force-new-cluster 重启，${second === '' ? '' : '各自'}成为单成员集群，其中没有它尚未收到的写入。${detail === 'behind' ? `它不在期间，${others} 有领导者。` : ''}`,
+      `${who} ${second === '' ? `在 ${at} ` : `自 ${at} 起先后`}以 --force-new-cluster 重启，${second === '' ? '' : '各自'}成为单成员集群，其中没有它尚未收到的写入。${detail === 'behind' ? `它不在期间，${others} 有领导者。` : ''}`,
     advice: ({ who, second, others }) =>
-      `检查 ${who} 的配置中是否仍有该参数：它在每次启动时都会再次生效。\n${COMPARE}${second === '' ? '' : '每个集群都可能有其他集群缺少的写入。'}${mayHold(others, who)}`,
+      `检查 ${who} 的配置中是否仍有该参数：它在每次启动时都会再次生效。\n${KEEP_APART}${second === '' ? '' : '每个集群都可能有其他集群缺少的写入。'}${mayHold(others, who)}`,
   },
   'cluster-restored': {
     says: ({ who, at, others }) =>
