@@ -45,6 +45,15 @@ test('--force-new-cluster loses what its member had missed, and what the old clu
   expect(shown(lab)).toEqual({ keys: ['kept'], lost: ['missed', 'later'] });
 });
 
+test('forcing a cluster from an empty directory loses the writes of the earlier one', () => {
+  const lab = startedLab();
+  lab.ok(1, 'etcdctl put order paid');
+  lab.ok(1, 'etcd --name cp1 --data-dir empty --initial-cluster cp1=http://n1:2380 --initial-advertise-peer-urls http://n1:2380');
+  lab.elapse(3_000);
+  lab.ok(1, 'etcd --data-dir empty --force-new-cluster');
+  expect(shown(lab)).toEqual({ keys: [], lost: ['order'] });
+});
+
 test('a terminal knows when a command reads input, and that a crash ends its commands', () => {
   const lab = startedLab({ voters: 1 });
   const terminal = () => terminalAt(historyOf(lab).told, 1, lab.run.head.number);

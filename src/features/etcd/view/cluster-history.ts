@@ -79,6 +79,10 @@ export class ClusterHistory {
     }
   }
 
+  hasWrites(): boolean {
+    return this.gathered.length > 0;
+  }
+
   publish(): void {
     if (this.writes.length !== this.gathered.length) this.writes = [...this.gathered];
   }

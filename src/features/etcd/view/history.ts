@@ -74,7 +74,8 @@ function followCluster({ clusters, divergent, lastClusters }: Omit<EtcdHistory, 
     if (recovered !== undefined) cluster.recover(recovered, lastClusters.get(node.id) ?? [...clusters.values()].at(-1), frame.number);
     clusters.set(node.cluster, cluster);
   }
-  lastClusters.set(node.id, cluster);
+  // A start with an empty directory must not hide the writes of the member's earlier cluster.
+  if (!lastClusters.has(node.id) || cluster.hasWrites()) lastClusters.set(node.id, cluster);
   cluster.follow(node, frame);
 }
 
