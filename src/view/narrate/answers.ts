@@ -76,7 +76,8 @@ export function commitReason({ before, after, text: { reasons, rulebook } }: Sce
 
 /** The leader when it counted: the event may have applied a membership change after that, and what it counted by is the configuration before. */
 function asCounted(before: NodeView, after: NodeView, from: NodeId, match: Index): NodeView {
-  if (before.conf === after.conf) return after;
+  // Stepping down resets the progress, also where the configuration was already in force.
+  if (before.conf === after.conf && after.state === 'StateLeader') return after;
   const progress = before.progress.map((peer) => (peer.id === from ? { ...peer, match: Math.max(peer.match, match) } : peer));
   return { ...after, conf: before.conf, progress };
 }

@@ -71,8 +71,10 @@ function sidesSo({ frame, previous, text }: Scene): string | undefined {
 }
 
 /** Why the core dropped what was asked of it in this frame. */
-export function dropReason({ frame, t }: { readonly frame: Frame; readonly t: Scene['t'] }): string | undefined {
-  const reasons: Record<string, string> = t.droppedBecause;
+export function dropReason({ frame, text }: { readonly frame: Frame; readonly text: Scene['text'] }): string | undefined {
+  const ignored = frame.facts.find((each) => each.type === 'ConfChangeIgnored');
+  if (ignored !== undefined) return text.reasons.confChangeIgnored[ignored.reason.type];
+  const reasons: Record<string, string> = text.events.droppedBecause;
   const fact = frame.facts.find((each) => Object.hasOwn(reasons, each.type));
   return fact === undefined ? undefined : reasons[fact.type];
 }

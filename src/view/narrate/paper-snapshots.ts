@@ -1,7 +1,6 @@
 /** Narrates the snapshots of the paper's built-in program (section 7 and Figure 13). Each function returns undefined for other steps. */
 import type { CompletedCall } from '#node';
 import { factOf, type Narration, type Scene, say } from './scene.ts';
-import { sentences } from './terms.ts';
 
 function lastCall({ frame }: Scene): CompletedCall | undefined {
   const call = frame.handled?.at(-1);
@@ -16,8 +15,10 @@ export function narrateSnapshotTimer(scene: Scene): Narration | undefined {
   if (taken !== undefined) return say(t.snapshotTaken(id, taken.snapshot.index), words.compacts());
   const [first, ...others] = frame.facts.filter((fact) => fact.type === 'SnapshotSent');
   if (first === undefined) return undefined;
-  const sends = ({ progress, snapshot }: typeof first): string => t.snapshotSent(id, progress.id, snapshot.index);
-  return { ...say(sends(first), words.needed(first.progress.id, first.progress.next)), effect: sentences(scene, ...others.map(sends)) };
+  const { progress, snapshot } = first;
+  if (others.length === 0) return say(t.snapshotSent(id, progress.id, snapshot.index), words.needed(progress.id, progress.next));
+  const receivers = [first, ...others].map((fact) => fact.progress.id);
+  return say(text.reasons.snapshotsSent(id, receivers), text.reasons.snapshotsNeeded(snapshot.index));
 }
 
 /** InstallSnapshot of the current leader. */

@@ -34,7 +34,7 @@ function latestAttempt(title: string, call: ClientCall, context: WhyNotContext):
   // The paper's algorithm also puts reads into the log.
   if (call.op.type === 'get' && !isPaper(context)) return whyNotRead(title, call, asked, context);
   if (!asked.facts.some(({ type }) => type === 'RequestDropped')) return whyNotWritten(title, call, asked, context);
-  const because = dropReason({ frame: asked, t: text.events }) ?? (isPaper(context) ? served.notLeader : served.removedLeader);
+  const because = dropReason({ frame: asked, text }) ?? (isPaper(context) ? served.notLeader : served.removedLeader);
   return { title, reason: 'dropped', answer: served.writeDropped(call.node, because), eyes: [] };
 }
 

@@ -103,7 +103,7 @@ export const EVENTS_EN = {
     `Node ${node} learns that node ${from} has denied it a ${pre ? 'pre-vote' : 'vote'}.`,
   wins: (node: NodeId, term: Term) => `Node ${node} wins the election and becomes leader of term ${term}.`,
   winsSo: (isAlone: boolean, index: Index) =>
-    `It appends${isAlone ? '' : ' and sends'} entry ${index}, a no-op: committing it commits any earlier entries.`,
+    `It appends${isAlone ? '' : ' and sends'} an empty entry ${index} (a no-op)${index === 1 ? ', as every etcd leader does' : ', whose commit also commits all earlier entries'}.`,
   announces: () => 'It announces itself with heartbeats.',
   leader: (node: NodeId, isSole: boolean) => (isSole ? 'The leader' : `Node ${node}`),
   stepsDown: (node: NodeId, term: Term) => `Node ${node} sees term ${term} and steps down.`,
@@ -173,7 +173,6 @@ export const EVENTS_EN = {
     ProposalOverLimit: 'The limit on uncommitted bytes is reached.',
     ReadDroppedNoLeader: 'The node does not know of a leader.',
     TransferDroppedNoLeader: 'The node does not know of a leader.',
-    ConfChangeIgnored: 'Another membership change is in progress.',
     TransferToLearnerIgnored: 'A learner cannot become leader.',
     TransferToSelfIgnored: 'It is already the leader.',
   },
@@ -241,7 +240,7 @@ export const EVENTS_EN = {
     `Its latest entries were not on disk yet, so its log ${last.index === 0 ? 'is empty' : `ends at entry ${last.index}`}.`,
   crashLosesCommit: () => 'It forgets its latest commit index, which was not on disk but can be learned again.',
   restartReason: (term: Term, commit: Index) =>
-    `It loads term ${term}, its vote and its log from disk, and starts as a follower${commit === 0 ? ' with commit index 0.' : `. The commit index on its disk is ${commit}; a leader will tell it the current one.`}`,
+    `It loads term ${term}, its vote and its log from disk, and starts as a follower${commit === 0 ? ' with commit index 0.' : `. etcd saved commit index ${commit} with them; a leader will tell it the current one.`}`,
   restart: (node: NodeId) => `Node ${node} restarts.`,
   pause: (node: NodeId) => `Node ${node} is paused.`,
   pauseSo: () => 'Messages to it are queued.',

@@ -99,7 +99,8 @@ export const REASONS_EN = {
   newer: (from: NodeId, theirs: Term, own: Term) => `Node ${from}’s message has a higher term (${theirs}) than its own (${own}).`,
   newerSo: () => 'A node that sees a higher term adopts it and becomes a follower.',
   candidateFollows: (leader: NodeId, term: Term) => `Node ${leader} has won term ${term}, so this candidate becomes a follower.`,
-  onlyLeaderSends: (name: string) => `It has received that node’s ${name} message, which only the leader of a term sends.`,
+  onlyLeaderSends: (name: string) =>
+    `It has received that node’s ${name === 'Heartbeat' ? 'heartbeat' : `${name} message`}, which only the leader of a term sends.`,
   sentBeforeCrash: (from: NodeId) => `Node ${from} sent the message before it went down.`,
 
   // Appends.
@@ -111,7 +112,7 @@ export const REASONS_EN = {
     `The message starts after entry ${index}, but all entries up to ${commit} are already committed here.`,
   alreadyCommittedSo: (commit: Index) => `It replies that its log matches up to entry ${commit}.`,
   missing: (index: Index, last: Index) =>
-    `The message continues after entry ${index}, but this node’s log ${last === 0 ? 'is empty' : `ends at entry ${last}`}.`,
+    `The message requires the preceding entry ${index}, but this node’s log ${last === 0 ? 'is empty' : `ends at entry ${last}`}.`,
   mismatch: (index: Index, own: Term, theirs: Term) =>
     `The preceding entry ${index} has term ${own} here and term ${theirs} on the leader.`,
   hint: (index: Index, term: Term) =>
@@ -143,7 +144,9 @@ export const REASONS_EN = {
   stillLeads: (term: Term) => `It still acts as the leader of term ${term}.`,
   repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
-  probing: (ids: readonly NodeId[]) => `The leader skips ${some(ids)} until it hears where their logs match.`,
+  snapshotsSent: (node: NodeId, ids: readonly NodeId[]) => `Node ${node} sends its snapshot to ${nodes(ids)}.`,
+  snapshotsNeeded: (index: Index) => `It has discarded the entries up to ${index}, and they need some of those.`,
+  probing: (ids: readonly NodeId[]) => `etcd’s leader first waits for ${some(ids)} to answer an earlier request.`,
   lostInFlight: (count: number) => `${count === 1 ? 'One message in flight is' : `${count} messages in flight are`} lost.`,
   entriesArrive: (from: NodeId) => `Node ${from}’s AppendEntries arrives.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
@@ -215,7 +218,8 @@ export const REASONS_EN = {
   dropsSo: () => 'The proposal is dropped; the client has to retry.',
   confChangeIgnored: {
     pending: 'An earlier membership change may not be applied yet, so a no-op entry takes its place.',
-    'new-leader': 'A new leader must first commit an entry of its own term, so a no-op entry takes the place of the change.',
+    'new-leader':
+      'A new leader must first commit an entry of its own term, so a no-op entry takes the place of the change. Ask again later.',
     'still-joint': 'The cluster is still in joint consensus, so a no-op entry takes its place.',
     'not-joint': 'The cluster is not in joint consensus, so a no-op entry takes its place.',
   },

@@ -135,7 +135,6 @@ const REQUESTS = {
     ProposalOverLimit: '未提交的字节数已达上限。',
     ReadDroppedNoLeader: '它不知道谁是领导者。',
     TransferDroppedNoLeader: '它不知道谁是领导者。',
-    ConfChangeIgnored: '另一项成员变更尚未完成。',
     TransferToLearnerIgnored: '学习者不能成为领导者。',
     TransferToSelfIgnored: '它已经是领导者。',
   },

@@ -103,6 +103,8 @@ const APPENDS = {
   stillLeads: (term) => `它仍以任期 ${term} 的领导者身份行事。`,
   repeats: () => '每次心跳时，领导者都会重发跟随者尚未确认的条目。',
   fromClient: (what) => `该条目来自客户端的请求：${what}。`,
+  snapshotsSent: (node, ids) => tight(`节点 ${node} 向${nodes(ids)} 发送快照。`),
+  snapshotsNeeded: (index) => `它已丢弃截至 ${index} 的条目，而它们还需要其中一些。`,
   probing: (ids) => tight(`领导者尚不知${some(ids)} 的日志匹配到哪里，暂不发送。`),
   lostInFlight: (count) => `${count} 条在途消息丢失。`,
   entriesArrive: (from) => `节点 ${from} 的 AppendEntries 到达。`,
@@ -166,7 +168,7 @@ const REQUESTS = {
   dropsSo: () => '提案被丢弃，客户端需要重试。',
   confChangeIgnored: {
     pending: '另一项成员变更可能尚未应用，因此以空操作条目代替。',
-    'new-leader': '新领导者必须先提交一个本任期的条目，因此以空操作条目代替。',
+    'new-leader': '新领导者必须先提交一个本任期的条目，因此以空操作条目代替。请稍后重试。',
     'still-joint': '集群仍处于联合共识，因此以空操作条目代替。',
     'not-joint': '集群不处于联合共识，因此以空操作条目代替。',
   },
