@@ -22,9 +22,12 @@ class ChinesePage extends ClusterPage {
 
 /** What the person reads: no word of English is left but names. */
 async function expectChinese(page: Page): Promise<void> {
-  const seen = await page.locator('body').innerText();
-  expect(seen).toMatch(/\p{Script=Han}/u);
-  expect(seen).not.toMatch(/(?:[A-Za-z]{2,} ){2,}[a-z]{2,}/);
+  // The notes of a scenario's scenes are a download of their own.
+  await expect(async () => {
+    const seen = await page.locator('body').innerText();
+    expect(seen).toMatch(/\p{Script=Han}/u);
+    expect(seen).not.toMatch(/(?:[A-Za-z]{2,} ){2,}[a-z]{2,}/);
+  }).toPass({ timeout: 10_000 });
 }
 
 test.describe('a browser that prefers Chinese', () => {

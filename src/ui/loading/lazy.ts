@@ -47,7 +47,8 @@ export function loadRestSoon(): void {
   if (connection?.saveData !== true) prefetchQueue.start();
 }
 
-function partOf<Code>(load: () => Promise<Code>): Part<Code> {
+/** Returns a part that is also prefetched. */
+export function partOf<Code>(load: () => Promise<Code>): Part<Code> {
   const part = new Part(load);
   prefetchQueue.add(part);
   return part;

@@ -13,6 +13,7 @@ import { openScenarioText, openTrace, SCENARIO_BYTES } from '../files/open-run.t
 import { isBackup, restoreWork } from '../files/restore-work.ts';
 import type { Work } from '../files/work.ts';
 import { features } from '../installed-features.ts';
+import { partOf } from '../loading/lazy.ts';
 import { linkInText } from './link-file.ts';
 
 /** The files that the user opened, with folders and archives expanded. */
@@ -71,11 +72,16 @@ const link = single(
 
 const backup = single(isBackup, (file, { text, say }) => restoreWork(file, text, say));
 
+/** The features that take files, each with its code. */
+const TAKERS = features()
+  .all.filter(({ claimsText, claimsPaths, opensFiles }) => claimsText ?? claimsPaths ?? opensFiles)
+  .map((feature) => ({ feature, code: partOf(() => features().fetchScreen(feature.id)) }));
+
 /** Offers the files to each feature that `wants` them, until one takes them. */
 function offerTo(wants: (feature: ScreenFeature, files: readonly InputFile[]) => boolean): FileRoute {
   return async (opening) => {
-    for (const { id } of features().all.filter((feature) => wants(feature, opening.files))) {
-      if (!(await (await features().fetchScreen(id)).takeFiles?.(opening.sources, opening))) continue;
+    for (const { code } of TAKERS.filter(({ feature }) => wants(feature, opening.files))) {
+      if (!(await (await code.fetchOrFail()).takeFiles?.(opening.sources, opening))) continue;
       opening.say('');
       return true;
     }
