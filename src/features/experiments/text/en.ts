@@ -93,7 +93,7 @@ export const EXPERIMENTS_EN = {
   values: 'Values',
   percentages: 'Values (%)',
   times: 'Values (ms)',
-  badValues: 'Write numbers with commas between them, such as 3, 5, 7.',
+  badValues: 'Write single numbers in the unit of the label, with commas between them.',
   heartbeatFollows: 'Each value is the shortest timeout. The heartbeat interval changes in proportion.',
   runsEach: (count: number): string => `${runs(count)} each`,
   logarithmic: 'Log axis',

@@ -86,7 +86,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   values: '取值',
   percentages: '取值 (%)',
   times: '取值 (ms)',
-  badValues: '请输入用逗号分隔的数，例如 3, 5, 7。',
+  badValues: '请按标签所示的单位输入数值，并用逗号分隔。',
   heartbeatFollows: '每个值是最短的超时。心跳间隔按比例变化。',
   runsEach: (count) => `各运行 ${count} 次`,
   logarithmic: '对数轴',
