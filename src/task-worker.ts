@@ -2,7 +2,7 @@
  * The common entry of workers that need the simulator. The worker's name selects its module: `search` loads `search-worker.ts`.
  * Each entry is bundled separately, so an entry for each would put another copy of the simulator and the etcd server into the site.
  */
-const MODULES = import.meta.glob(['./search-worker.ts', './features/**/{trial,grading,logs}-worker.ts']);
+const MODULES = import.meta.glob(['./search-worker.ts', './features/**/{trial,grading,logs,sandbox}-worker.ts']);
 
 async function start(): Promise<void> {
   const [, load] = Object.entries(MODULES).find(([path]) => path.endsWith(`/${self.name}-worker.ts`)) ?? [];

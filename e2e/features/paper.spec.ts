@@ -120,5 +120,5 @@ test('a change is checked from given logs, and its run becomes a lesson that run
   await expect(page.getByText(/^The change first acts in step/).first()).toBeVisible();
   await button(page, 'Continue').click();
   await expect(page.getByText(/^Violated: Leader Completeness/i).first()).toBeVisible();
-  expect(workers.filter((url) => url.includes('sandbox'))).toEqual([]);
+  expect(workers.filter((url) => url.includes('task-worker'))).toEqual([]);
 });

@@ -29,7 +29,7 @@ export class SandboxError extends Error {
 
 /** Takes one request at a time. Every method rejects with a `SandboxError`, and the worker has then ended. */
 class SandboxWorker {
-  readonly #worker = new Worker(new URL('./sandbox-worker.ts', import.meta.url), { type: 'module' });
+  readonly #worker = new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'sandbox' });
   #fail: (failure: SandboxFailure) => void = () => undefined;
 
   async open(source: string): Promise<void> {
