@@ -9,10 +9,8 @@ export function NextPicture({ json }: { readonly json: string }): ReactNode {
   const preview = useMemo(() => attemptNow((): Preview => JSON.parse(json)), [json]);
   return (
     <div className={styles.preview} data-part="next-slide" inert>
-      <div>
-        {preview?.type === 'still' && <StillStage still={preview.still} />}
-        {(preview?.type === 'title' || preview?.type === 'slide') && <TextSlide {...preview} />}
-      </div>
+      {preview?.type === 'still' && <StillStage still={preview.still} />}
+      {(preview?.type === 'title' || preview?.type === 'slide') && <TextSlide {...preview} />}
     </div>
   );
 }

@@ -76,7 +76,7 @@ export function useSpeaker(show: Show, place: DeckPlace | undefined): Speaker {
     const lang = languageOfAddress();
     url.search = new URLSearchParams({ ...(lang && { lang }), ...namingParameter(), speaker: id }).toString();
     url.hash = '';
-    setBlocked(window.open(url.href, `speaker-${id}`, 'popup,width=1040,height=680') === null);
+    setBlocked(window.open(url.href, `speaker-${id}`, 'popup,width=1280,height=680') === null);
   };
   return { open, blocked, isInUse };
 }
