@@ -240,7 +240,7 @@ export const EVENTS_EN = {
     `Its latest entries were not on disk yet, so its log ${last.index === 0 ? 'is empty' : `ends at entry ${last.index}`}.`,
   crashLosesCommit: () => 'It forgets its latest commit index, which was not on disk but can be learned again.',
   restartReason: (term: Term, commit: Index) =>
-    `It loads term ${term}, its vote and its log from disk, and starts as a follower${commit === 0 ? ' with commit index 0.' : `. etcd saved commit index ${commit} with them; a leader will tell it the current one.`}`,
+    `It loads term ${term}, its vote and its log from disk, and starts as a follower${commit === 0 ? ' with commit index 0.' : `. etcd also saves a commit index, here ${commit}, which can lag behind; a leader will tell it the current one.`}`,
   restart: (node: NodeId) => `Node ${node} restarts.`,
   pause: (node: NodeId) => `Node ${node} is paused.`,
   pauseSo: () => 'Messages to it are queued.',
