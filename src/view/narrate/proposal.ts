@@ -9,10 +9,12 @@ export function proposalResult(scene: Scene): Pick<Narration, 'result' | 'effect
   const fresh = appended(scene);
   if (fresh === undefined || after === undefined) return undefined;
   const sent = sentNow(frame, id).filter(({ copyOf, message }) => copyOf === 0 && message.entries.at(-1)?.index === lastIndexOf(after.log));
-  const blocked = sent.filter(({ lostBy }) => lostBy === 'cut').map(({ message }) => message.to);
   const probed = after.progress.filter(
     (peer) => peer.state === 'StateProbe' && peer.paused && sent.every(({ message }) => message.to !== peer.id),
   );
+  const isCut = (peer: number): boolean => frame.links.some(({ from, to, cut }) => cut && from === id && to === peer);
+  const lost = sent.filter(({ lostBy }) => lostBy === 'cut').map(({ message }) => message.to);
+  const blocked = lost.length === 0 ? [] : [...lost, ...probed.map((peer) => peer.id).filter(isCut)].sort((a, b) => a - b);
   const write = writeName(scene, fresh.from, fresh.to);
   return {
     result: t.proposes(leaderName(scene), fresh.from, fresh.to, sent.length, after.progress.filter((peer) => peer.id !== id).length, write),

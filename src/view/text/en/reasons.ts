@@ -146,7 +146,7 @@ export const REASONS_EN = {
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
   snapshotsSent: (node: NodeId, ids: readonly NodeId[]) => `Node ${node} sends its snapshot to ${nodes(ids)}.`,
   snapshotsNeeded: (index: Index) => `It has discarded the entries up to ${index}, and they need some of those.`,
-  probing: (ids: readonly NodeId[]) => `Nothing is sent to ${some(ids)}, where an earlier AppendEntries is unanswered.`,
+  probing: (ids: readonly NodeId[]) => `etcd pauses sending to ${some(ids)} while an earlier AppendEntries is unanswered.`,
   lostInFlight: (count: number) => `${count === 1 ? 'One message in flight is' : `${count} messages in flight are`} lost.`,
   entriesArrive: (from: NodeId) => `Node ${from}’s AppendEntries arrives.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
@@ -175,7 +175,7 @@ export const REASONS_EN = {
   timerContinues: () => 'Its election timer is not reset.',
   alive: (from: NodeId) => `The reply is from the leader’s current term, so node ${from} is still its follower.`,
   lacksEntries: (from: NodeId) =>
-    `Node ${from} has replied to a heartbeat, which in etcd does not check the log. It has not yet acknowledged the leader’s last entry.`,
+    `In etcd, a heartbeat reply only shows that node ${from} is reachable. The leader then sends entries that are still unacknowledged.`,
   aliveSo: () => 'Nothing else changes.',
   unpaused: (to: NodeId) => `Replication to node ${to} resumes.`,
   readsConfirmed: (reads: number) =>
