@@ -16,7 +16,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
     await cluster.settled();
   };
   // A node's box includes its labels, so its centre may lie beside the node.
-  const tapNode = (id: number) => cluster.node(id).getByText(`${id}`, { exact: true }).first().tap({ force: true });
+  const tapNode = (id: number) => cluster.node(id).tap();
   const shows = (node: Locator, name: RegExp) => () => expect(node).toHaveAccessibleName(name);
 
   await cluster.button('Play').tap();

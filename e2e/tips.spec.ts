@@ -92,7 +92,8 @@ test.describe('a finger', () => {
     await page.locator('[data-message]').first().tap();
     await expect(cluster.button('Drop')).toBeVisible();
     await expect(tip(page)).toHaveCount(0);
-    await cluster.node(5).locator('circle').first().tap({ force: true });
+    // The inspector moves the nodes. A tap without `force` waits until this one has arrived.
+    await cluster.node(5).tap();
     await expect(tip(page)).toContainText(/^Node 5: leader/);
     await cluster.button('Next event').tap();
     await expect(tip(page)).toHaveCount(0);
