@@ -39,7 +39,7 @@ export function stepText(frame: Frame, previous: Frame | undefined, text: Catalo
 
 function arrivalText({ event }: Frame, text: Catalogue): string | undefined {
   const message = event.type === 'deliver' ? event.flight.message : undefined;
-  return message?.type === 'MsgApp' ? text.reasons.entriesArrive(message.from) : undefined;
+  return message?.type === 'MsgApp' ? text.reasons.entriesArrive(message.from, text.messageName(message.type)) : undefined;
 }
 
 /** Describes a step to someone who moves by key events: a decision and its disk write are one step, and other nodes' waits are named. */

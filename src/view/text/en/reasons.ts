@@ -146,9 +146,9 @@ export const REASONS_EN = {
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
   snapshotsSent: (node: NodeId, ids: readonly NodeId[]) => `Node ${node} sends its snapshot to ${nodes(ids)}.`,
   snapshotsNeeded: (index: Index) => `It has discarded the entries up to ${index}, and they need some of those.`,
-  probing: (ids: readonly NodeId[]) => `etcd pauses sending to ${some(ids)} while an earlier AppendEntries is unanswered.`,
+  probing: (ids: readonly NodeId[]) => `etcd pauses sending to ${some(ids)} while an earlier request is unanswered.`,
   lostInFlight: (count: number) => `${count === 1 ? 'One message in flight is' : `${count} messages in flight are`} lost.`,
-  entriesArrive: (from: NodeId) => `Node ${from}’s AppendEntries arrives.`,
+  entriesArrive: (from: NodeId, name: string) => `Node ${from}’s ${name} arrives.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {

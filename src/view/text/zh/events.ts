@@ -74,7 +74,8 @@ const ELECTIONS = {
   voteCounted: (node, from, pre) => `节点 ${node} 收到节点 ${from} 的${pre ? '预投票' : '选票'}。`,
   refusalCounted: (node, from, pre) => `节点 ${node} 得知节点 ${from} 拒绝了它的${pre ? '预投票' : '投票'}请求。`,
   wins: (node, term) => `节点 ${node} 赢得选举，成为任期 ${term} 的领导者。`,
-  winsSo: (isAlone, index) => `它追加${isAlone ? '' : '并复制'}空操作（no-op）条目 ${index}：提交它也就提交了之前的条目。`,
+  winsSo: (isAlone, index) =>
+    `它追加${isAlone ? '' : '并复制'}空操作（no-op）条目 ${index}${index === 1 ? '，etcd 的每个领导者都如此' : '：提交它也就提交了之前的条目'}。`,
   announces: () => '它发送心跳，宣告自己当选。',
   leader: (node, isSole) => (isSole ? '领导者' : `节点 ${node} `),
   stepsDown: (node, term) => `节点 ${node} 发现更高的任期 ${term} 并退位。`,
@@ -191,7 +192,7 @@ const ACTS = {
   crashLosesEntries: (last) => `它最新的条目尚未落盘，因此日志${logEnd(last)}。`,
   crashLosesCommit: () => '最新的提交索引不在磁盘上，重启后可重新得知。',
   restartReason: (term, commit) =>
-    `它从磁盘读取任期 ${term}、投票和日志，以跟随者身份启动${commit === 0 ? '，提交索引为 0。' : `。磁盘上的提交索引为 ${commit}，最新的值将由领导者告知。`}`,
+    `它从磁盘读取任期 ${term}、投票和日志，以跟随者身份启动${commit === 0 ? '，提交索引为 0。' : `。etcd 还保存提交索引，这里是 ${commit}，它可能滞后；最新的值将由领导者告知。`}`,
   restart: (node) => `节点 ${node} 重启。`,
   pause: (node) => `节点 ${node} 暂停。`,
   pauseSo: () => '发给它的消息将排队等待。',
