@@ -149,7 +149,7 @@ describe.skipIf(GIVEN.length === 0)(`inputs that are easy to misread (${EXTERNAL
     '03': { ...first('leader-cut-off', { certainty: 'likely', text: expect.stringContaining('may have a leader') }), leaderless: [] },
     '04': first('disk-stalled', { certainty: 'likely', text: expect.stringContaining('4.2 s') }),
     '05': first('tls-refused', { text: expect.stringContaining('has expired') }),
-    '06': first('database-damaged', { advice: expect.stringContaining('snapshot') }),
+    '06': first('database-damaged', { advice: expect.stringContaining('Before any repair, copy the data directory of every member.') }),
     '17': { ...first('leader-died'), elections: [{ winner: 'cp1' }, { winner: 'cp2' }], restarts: [{ member: 'cp1' }] },
   };
   const REFUSALS: Readonly<Record<string, string>> = { 14: 'several Raft groups', 19: 'Consul', 20: 'Kafka' };

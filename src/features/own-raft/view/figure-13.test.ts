@@ -48,7 +48,7 @@ test('Figure 12: a restart loads the state of the figure from the snapshot', () 
 });
 
 test.each([
-  [6, 'send-snapshot', 'Its nextIndex for node 4 is 5, and it has discarded that entry.'],
+  [6, 'send-snapshot', 'to nodes 4 and 5. It has discarded the entries up to 5, and they need some of those.'],
   [9, 'install-discard', 'It has no entry 5 of term 3, so it discards its whole log.'],
   [10, 'install-retain', 'It has entry 5 of term 3, so it retains any entries after that one.'],
   [13, 'install-reply', 'learns that node 4 has everything up to entry 5.'],

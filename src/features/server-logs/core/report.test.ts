@@ -20,6 +20,8 @@ test('the report of a killed leader has the cause, who led when, and what each m
     ['leader', 1],
     ['down', 10],
     ['follower', 20],
+    // Its log ends here, and no peer has logged a new connection to it.
+    ['unknown', 21],
   ]);
   expect(events.filter(({ member }) => member === 'm1').map(({ type }) => type)).toEqual([
     'started',
