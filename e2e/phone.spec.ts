@@ -15,8 +15,6 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
     await cluster.button('Pause').tap();
     await cluster.settled();
   };
-  // A node's box includes its labels, so its centre may lie beside the node.
-  const tapNode = (id: number) => cluster.node(id).tap();
   const shows = (node: Locator, name: RegExp) => () => expect(node).toHaveAccessibleName(name);
 
   await cluster.button('Play').tap();
@@ -27,7 +25,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.settled();
   const leader = await cluster.leaderId();
 
-  await tapNode(leader);
+  await cluster.tapNode(leader);
   await cluster.button('Write to this node').tap();
   await playUntil(shows(cluster.node(leader), / 2 committed/));
 
@@ -39,7 +37,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   await cluster.button('Heal all').tap();
   await playUntil(shows(cluster.node(leader), /follower/));
 
-  await tapNode(leader);
+  await cluster.tapNode(leader);
   await panel.getByRole('button', { name: 'Crash', exact: true }).first().tap();
   await expect(cluster.node(leader)).toHaveAccessibleName(/crashed/);
   await panel.getByRole('button', { name: 'Restart', exact: true }).tap();
@@ -79,7 +77,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
     for (let stillFrames = 0; stillFrames < 5; stillFrames = document.getAnimations().length === 0 ? stillFrames + 1 : 0)
       await new Promise(requestAnimationFrame);
   });
-  await tapNode(leader);
+  await cluster.tapNode(leader);
   await expect(panel.getByRole('button', { name: 'Crash', exact: true }).first()).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('region', { name: 'What just happened' }).getByRole('heading')).toBeInViewport({ ratio: 1 });
   await expect(cluster.button('Play')).toBeInViewport({ ratio: 1 });

@@ -92,8 +92,7 @@ test.describe('a finger', () => {
     await page.locator('[data-message]').first().tap();
     await expect(cluster.button('Drop')).toBeVisible();
     await expect(tip(page)).toHaveCount(0);
-    // The inspector moves the nodes. A tap without `force` waits until this one has arrived.
-    await cluster.node(5).tap();
+    await cluster.tapNode(5);
     await expect(tip(page)).toContainText(/^Node 5: leader/);
     await cluster.button('Next event').tap();
     await expect(tip(page)).toHaveCount(0);

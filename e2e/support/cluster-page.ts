@@ -23,6 +23,14 @@ export class ClusterPage {
     if (playsByItself) await this.page.emulateMedia({ reducedMotion: null });
   }
 
+  /** Taps the node's number. A node's box includes its labels, so its centre may lie beside the node. */
+  async tapNode(id: number): Promise<void> {
+    const number = this.node(id).getByText(`${id}`, { exact: true }).first();
+    // Nodes move when a panel opens, and a forced tap does not wait for that.
+    await (await number.elementHandle())?.waitForElementState('stable');
+    await number.tap({ force: true });
+  }
+
   /** Puts the link into the address of the page that is open, and waits until what it leads to, or why it leads nowhere, is drawn. */
   async follow(fragment: string): Promise<void> {
     await this.root.evaluate(
