@@ -1,5 +1,5 @@
 /** Places each curve's label beside it, where it covers the least. */
-import { least, range } from 'd3';
+import { least, range, sum } from 'd3';
 import {
   type Area,
   areaOf,
@@ -14,7 +14,7 @@ import {
   textWidth,
 } from './marks.ts';
 
-/** The distances of a label from its curve, in font sizes. A line connects a distant label with its curve. */
+/** The distances of a label from its curve, in font sizes. A line connects the two if they are far apart or another curve is near. */
 const GAPS = [0.9, 1.8, 3, 5, 8];
 const HEIGHTS = range(0.06, 0.96, 0.06);
 
@@ -26,10 +26,9 @@ function overlap(a: Area, b: Area): boolean {
 export function labelMarks(labels: readonly string[], traces: readonly (readonly Point[])[], style: PlotStyle): readonly Mark[] {
   const { font, palette } = style;
   const area = areaOf(style);
-  const all = traces.flat();
   const rows = HEIGHTS.map((share) => {
     const y = area.bottom + share * (area.top - area.bottom);
-    return { share, y, occupied: all.filter((point) => Math.abs(point[1] - y) < 0.6 * font).map(([x]) => x) };
+    return { share, y, occupied: traces.map((trace) => trace.filter((point) => Math.abs(point[1] - y) < 0.6 * font).map(([x]) => x)) };
   });
   const placed: Area[] = [];
   return labels.flatMap((whole, variant) => {
@@ -43,9 +42,12 @@ export function labelMarks(labels: readonly string[], traces: readonly (readonly
         const left = gap > 0 ? edge : edge - width;
         const box = { left, right: left + width, top: y - 0.6 * font, bottom: y + 0.6 * font };
         const withLine = { ...box, left: Math.min(x, left), right: Math.max(x, box.right) };
-        const covered = occupied.filter((at) => at > left - 2 && at < box.right + 2).length;
+        const covered = sum(occupied, (xs) => xs.filter((at) => at > left - 2 && at < box.right + 2).length);
+        const isNear = (at: number): boolean => at > Math.min(x - 2, left - font) && at < Math.max(x + 2, box.right + font);
+        const neighbours = occupied.filter((xs, other) => other !== variant && xs.some(isNear)).length;
         const clashes = placed.filter((other) => overlap(withLine, other)).length + (left < area.left || box.right > style.width ? 2 : 0);
-        return { x, y, edge, gap, box, withLine, cost: 1_000 * clashes + 2 * covered + Math.abs(gap) + Math.abs(share - 0.5) };
+        const cost = 1_000 * clashes + 2 * covered + 2 * neighbours + Math.abs(gap) + Math.abs(share - 0.5);
+        return { x, y, edge, gap, box, withLine, cost, needsLine: Math.abs(gap) > 1 || neighbours > 0 };
       });
     });
     const best = least(candidates, ({ cost }) => cost);
@@ -53,9 +55,13 @@ export function labelMarks(labels: readonly string[], traces: readonly (readonly
     const { x, y, edge, gap, box } = best;
     placed.push(best.withLine);
     const colour = colourOf(palette, variant);
+    const connector = [
+      lineMark(`M${x} ${y}H${edge - 4 * Math.sign(gap)}`, colour, font / 12),
+      lineMark(`M${x} ${y}h0.1`, colour, font / 2, { strokeLinecap: 'round' }),
+    ];
     return [
       boxMark(box, palette.ground, 0.85),
-      ...(Math.abs(gap) > 1 ? [lineMark(`M${x} ${y}H${edge - 4 * Math.sign(gap)}`, colour, 1, { strokeDasharray: '2 2' })] : []),
+      ...(best.needsLine ? connector : []),
       textMark(label, [edge, y + 0.35 * font], colour, { fontWeight: 600, textAnchor: gap > 0 ? 'start' : 'end' }),
     ];
   });
