@@ -52,6 +52,19 @@ test('a link gives the numbers of the command, asks if it is large, and can be e
   await click(page, 'Share');
   const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Save as CSV')]);
   expect(readFileSync(await download.path(), 'utf8')).toBe(`\ufeff${golden('link-v1.csv')}`);
+  expect(download.suggestedFilename()).not.toContain('-of-18-runs');
+
+  await page.goto(`./?lang=en${link}&runs=50000`);
+  await click(page, 'Run');
+  await expect(page.getByText('No violation in')).toBeVisible();
+  await click(page, 'Cancel');
+  await click(page, 'Share');
+  const [partial] = await Promise.all([page.waitForEvent('download'), click(page, 'Save as CSV')]);
+  const rows =
+    readFileSync(await partial.path(), 'utf8')
+      .trim()
+      .split('\n').length - 1;
+  expect(partial.suggestedFilename()).toContain(`-${rows}-of-150000-runs.csv`);
 
   await page.goto(`./?embed=1${link}&runs=50000`);
   await expect(page.getByText('This is a large experiment: 150,000 runs.')).toBeVisible();

@@ -121,6 +121,7 @@ export const EXPERIMENTS_EN = {
   runTitle: (seed: number, label: string): string => (label === '' ? `Seed ${seed}` : `Seed ${seed}, ${label}`),
   rank: (title: string, value: string, percent: number): string =>
     `${title}: ${value}${percent > 0 ? `, more than in ${percent}% of these runs` : ''}.`,
+  scrollDiagram: 'Scroll sideways to see the rest of the run.',
   runUnfinished: 'This run does not reach the measure.',
   step: 'Step through this run',
   copyLink: 'Copy link',

@@ -80,29 +80,34 @@ function Diagram({ run, measure }: { readonly run: FileRun; readonly measure: st
     const [from, to] = [diagram.start + offset, diagram.start + offset + width - NAMES];
     return spaceTimeDrawing(diagram.plan, spaceTimeScene(diagram.plan, from, to), '', from, to);
   }, [diagram, offset, width]);
+  const fullWidth = diagram === undefined ? 0 : Math.floor(diagram.end - diagram.start + NAMES);
   return (
-    <div
-      ref={box}
-      className={styles.diagram}
-      role="img"
-      aria-label={text.spaceTime.label}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the diagram.
-      tabIndex={0}
-      onScroll={(event) => setOffset(event.currentTarget.scrollLeft)}
-    >
-      {diagram && drawing && (
-        <div style={{ width: Math.floor(diagram.end - diagram.start + NAMES) }}>
-          <svg width={width} height={drawing.height} aria-hidden="true">
-            {drawing.layers.map(({ shapes, x, y, window }) => (
-              <svg key={window?.x ?? 0} {...window} aria-hidden="true">
-                <g transform={`translate(${x - (window?.x ?? 0)} ${y})`}>
-                  <Shapes shapes={shapes} />
-                </g>
-              </svg>
-            ))}
-          </svg>
-        </div>
-      )}
-    </div>
+    <>
+      {' '}
+      <div
+        ref={box}
+        className={styles.diagram}
+        role="img"
+        aria-label={text.spaceTime.label}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the diagram.
+        tabIndex={0}
+        onScroll={(event) => setOffset(event.currentTarget.scrollLeft)}
+      >
+        {diagram && drawing && (
+          <div style={{ width: fullWidth }}>
+            <svg width={width} height={drawing.height} aria-hidden="true">
+              {drawing.layers.map(({ shapes, x, y, window }) => (
+                <svg key={window?.x ?? 0} {...window} aria-hidden="true">
+                  <g transform={`translate(${x - (window?.x ?? 0)} ${y})`}>
+                    <Shapes shapes={shapes} />
+                  </g>
+                </svg>
+              ))}
+            </svg>
+          </div>
+        )}
+      </div>
+      {fullWidth > width + 1 && <p className={styles.note}>{text.experiments.scrollDiagram}</p>}
+    </>
   );
 }

@@ -24,7 +24,8 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
   const fragment = hrefOf({ screen: 'experiment', parameters: pick(parameters, 'id', 'file', 'runs', 'measure', 'axis', 'point') });
   const link = linkForStudents(addressOf(fragment, {}), studentAddress.use());
   const { title } = describe(report.open, language);
-  const stem = fileStem(title);
+  const count = report.result.trials.length;
+  const stem = fileStem(title) + (count < job.total ? `-${count}-of-${job.total}-runs` : '');
   const [message, setMessage] = useState('');
   const savePng = async (): Promise<void> => {
     const png = await pngOf(plotPicture(report, isLogarithmic));
@@ -53,7 +54,7 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
           <Button onClick={() => save(`${stem}.svg`, plotPicture(report, isLogarithmic).svg, 'image/svg+xml')}>{words.save('SVG')}</Button>
           <Button onClick={() => void savePng()}>{words.save('PNG')}</Button>
           <Button onClick={() => save(`${stem}.csv`, BYTE_ORDER_MARK + resultCsv(report.result), 'text/csv')}>{words.save('CSV')}</Button>
-          <Button onClick={() => save(`${stem}.raft`, report.open.source)}>{words.save('.raft')}</Button>
+          <Button onClick={() => save(`${fileStem(title)}.raft`, report.open.source)}>{words.save('.raft')}</Button>
         </div>
         <DownloadHint />
         <p role="status">{message}</p>
