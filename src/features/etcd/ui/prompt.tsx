@@ -10,7 +10,7 @@ import { giveAndPlay } from '#ui/kit/run.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { completionsOf } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
-import { type Told, terminalAt, withoutPrompt } from '../view/index.ts';
+import { pastedCommand, type Told, terminalAt } from '../view/index.ts';
 import styles from './workbench.module.css';
 
 interface PromptProps {
@@ -77,9 +77,9 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   };
   const paste = (event: ClipboardEvent<HTMLTextAreaElement>) => {
     const text = event.clipboardData.getData('text/plain');
-    if (withoutPrompt(text) === text) return;
+    if (pastedCommand(text) === text) return;
     event.preventDefault();
-    setLine((line + withoutPrompt(text)).slice(0, LIMITS.line));
+    setLine((line + pastedCommand(text)).slice(0, LIMITS.line));
   };
   return (
     <>

@@ -15,4 +15,4 @@ export { bytesText, cellLabel, clipped, leftOf, readAt, storeScene } from './sce
 export { escapeControls, factsOf, printable, warningsOf } from './store-files.ts';
 export { foldTable, outputRuns } from './table.ts';
 export type { CommandBlock, TerminalPart, TerminalView } from './terminal.ts';
-export { commandBlocks, terminalAt, withoutPrompt } from './terminal.ts';
+export { commandBlocks, pastedCommand, terminalAt, withoutPrompt } from './terminal.ts';

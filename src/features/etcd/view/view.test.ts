@@ -12,6 +12,7 @@ import {
   foldTable,
   leftOf,
   outputRuns,
+  pastedCommand,
   readAt,
   storeScene,
   terminalAt,
@@ -129,4 +130,18 @@ test('the table of endpoint status is kept apart from other output, and folds to
 
 test('cells show short values whole', () => {
   expect(['', 'maintenance', 'a-rather-long-value', 'x'.repeat(8_000)].map(cellLabel)).toEqual(['""', 'maintenance', 'a-rather-lo…', '…']);
+});
+
+test('the command list of a pasted manifest becomes a command line that starts the member', () => {
+  const list = '    - etcd\r\n    - --snapshot-count=10000 # default\n    # - --force-new-cluster\n    - "--cert-file=/my pki/a"\n';
+  const command = "etcd \\\n  --snapshot-count=10000 \\\n  '--cert-file=/my pki/a'";
+  const manifest = `kind: Pod\nspec:\n  containers:\n  - command:\n${list}    image: etcd:3.6\n    volumeMounts:\n    - mountPath: /a\n`;
+  expect([list, `command:\n${list}`, manifest].map(pastedCommand)).toEqual([command, command, command]);
+  const { node, head, history } = played(command);
+  expect(
+    terminalAt(history.told, node, head.number)
+      .parts.map(({ text }) => text)
+      .join(''),
+  ).toContain('etcd: started');
+  for (const other of ['cat <<EOF\n- etcd\nEOF', '- etcd\netcdctl get a']) expect(pastedCommand(other)).toBe(other);
 });
