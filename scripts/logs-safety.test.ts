@@ -27,6 +27,8 @@ function checkedReport(files, label) {
     .split('\n\n')
     .find((block) => block.startsWith('**'));
   expect(opening.replaceAll('\\', '')).toBe(`**${endText(LOGS_WORDS.en, report)}**`);
+  const { running, down, unknown } = report.end;
+  expect([...running, ...down, ...unknown].sort(), label).toEqual(report.members.map((member) => member.label).sort());
   return report;
 }
 
@@ -86,6 +88,47 @@ test('the timeline ends as the opening says, with two forced leaders and an unkn
   const { end, members } = checkedReport(ALL.find(({ name }) => name === 'two-forced').files, 'two-forced');
   expect(end).toMatchObject({ leaders: ['m1', 'm2'], unknown: ['m3'] });
   expect(members.map(({ spans }) => spans.at(-1).is)).toEqual(['leader', 'leader', 'unknown']);
+});
+
+function recorded(name, leftOut = '') {
+  const files = ALL.findLast((each) => each.name === name).files.filter((file) => file.name !== leftOut);
+  return checkedReport(files, name);
+}
+
+test('a forced member keeps leading when a second one is forced', () => {
+  const { leading, events } = recorded('two-forced');
+  expect(leading.map(({ leader }) => leader)).toEqual(['m3', undefined, 'm1', 'm2']);
+  expect(events.filter(({ type }) => type === 'no-leader').map(({ member }) => member)).toEqual(['m3']);
+});
+
+test('the length of an outage is given as time without a leader', () => {
+  const report = recorded('two-empty-volumes');
+  expect(findingText(LOGS_WORDS.en, report.findings[1], clockOf(report)).says).toBe(
+    'No leader and no writes from 12:15:16, for 2.1 s: all 3 members went down.',
+  );
+});
+
+test('a refused start has no role', () => {
+  expect(recorded('port-in-use').members[0].spans.map(({ is }) => is)).toEqual(['follower', 'leader', 'down']);
+});
+
+test.each([
+  ['hour-then-wal', 'm3'],
+  ['two-empty-volumes', 'm3'],
+  ['restored', 'm2'],
+  ['power-cut', 'm1'],
+  ['two-forced', 'm2'],
+])('%s gets no other cause without the log of %s', (name, member) => {
+  const codesOf = ({ findings }) => findings.map(({ code }) => code);
+  expect(codesOf(recorded(name, member))).toEqual(codesOf(recorded(name)));
+});
+
+test('members that exit as removed do not show that a member without a log is down', () => {
+  const removal =
+    '{"level":"warn","ts":"2026-12-26T09:31:50.000Z","caller":"etcdserver/server.go:1095","msg":"server error","error":"the member has been permanently removed from the cluster"}';
+  const { files } = ALL.findLast(({ name }) => name === 'leader-killed');
+  const others = files.flatMap(({ name, text }) => (name === 'm2' ? [] : { name, text: `${text}${removal}\n` }));
+  expect(checkedReport(others, 'removed').end).toMatchObject({ state: 'unknown', down: ['m1', 'm3'], unknown: ['m2'] });
 });
 
 const PLAIN = ALL.filter(({ name, truth }) => !name.startsWith('wrapped') && truth.clockAheadSeconds === undefined).map((incident) => {

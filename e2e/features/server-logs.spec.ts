@@ -33,6 +33,7 @@ test('three dropped logs tell the cause with its lines, the simulator plays the 
   await report.getByRole('button', { name: 'Share', exact: true }).click();
   const field = report.getByRole('textbox', { name: 'Link to this report' });
   await expect(field).toHaveValue(/server-logs=/);
+  await expect(field).toBeInViewport({ ratio: 1 });
   const link = await field.inputValue();
 
   await report.getByRole('button', { name: 'Replay in the simulator' }).click();

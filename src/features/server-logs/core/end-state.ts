@@ -20,11 +20,20 @@ export interface EndState {
 /** `doubtful`: others have lost contact since its last line. `unseen`: no line tells. */
 type Status = 'running' | 'down' | 'doubtful' | 'unseen';
 
+const lastFacts = (run: ObservedRun, member: Member): readonly Fact[] => livesOf(run, member).at(-1)?.facts ?? [];
+const hasLogged = (run: ObservedRun, member: Member, type: Fact['type']): boolean =>
+  lastFacts(run, member).some((fact) => fact.type === type);
+
+/** A voter exited as removed, but no log has its removal. So a member without a log was running, with other voters. */
+const hasUnseenRemoval = (run: ObservedRun, end: Micros): boolean =>
+  run.missing.length > 0 && votersAt(run, end).some((voter) => hasLogged(run, voter, 'removed-for-good'));
+
 function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
   const life = livesOf(run, member).at(-1);
   const peers = run.members.all.filter((peer) => peer !== member);
   const contacts = peers.flatMap(({ facts }) => lastContact(run, facts, member) ?? []);
   if (life?.to !== undefined) {
+    if (member.files.length === 0 && hasUnseenRemoval(run, end)) return 'doubtful';
     // Its log may end before its next start.
     if (contacts.some(({ type, at }) => type === 'link-made' && at > (life.to ?? 0) + 10 * SECOND)) return 'unseen';
     return member.files.length > 0 || isEndShown(run, member, life) ? 'down' : 'doubtful';
@@ -42,18 +51,10 @@ function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
     .flatMap((peer) => livesOf(run, peer).slice(-1));
   const isConnected = ({ from, facts }: Life): boolean =>
     (lastContact(run, facts, member)?.type ?? (Number.isFinite(from) ? undefined : 'link-made')) === 'link-made';
-  const isRecent = lastLine >= end - 2 * SECOND && (isForced(run, member) || witnesses.every(({ from }) => from <= lastLine));
+  // Former peers do not contact a forced member.
+  const isRecent = lastLine >= end - 2 * SECOND && (hasLogged(run, member, 'forced') || witnesses.every(({ from }) => from <= lastLine));
   // Peers name a member by its id, so they are no witnesses for an excerpt that lacks it.
   return member.files.length > 0 && (isRecent || (member.ids.length > 0 && witnesses.some(isConnected))) ? 'running' : 'unseen';
-}
-
-/** True if the member's last process began a cluster of its own, which former peers do not contact. */
-function isForced(run: ObservedRun, member: Member): boolean {
-  return (
-    livesOf(run, member)
-      .at(-1)
-      ?.facts.some(({ type }) => type === 'forced') === true
-  );
 }
 
 function lastContact(run: ObservedRun, facts: readonly Fact[], peer: Member): Fact | undefined {
@@ -64,9 +65,7 @@ function lastContact(run: ObservedRun, facts: readonly Fact[], peer: Member): Fa
 
 /** The leader that the member's last process follows; null if it follows none, and undefined if its log does not say. */
 function followedBy(run: ObservedRun, member: Member): Member | null | undefined {
-  const last = livesOf(run, member)
-    .at(-1)
-    ?.facts.findLast(({ type }) => ['follows', 'campaign', 'no-quorum', 'raft-start'].includes(type));
+  const last = lastFacts(run, member).findLast(({ type }) => ['follows', 'campaign', 'no-quorum', 'raft-start'].includes(type));
   return last && (last.type === 'follows' ? (run.members.of(last.leader ?? '') ?? null) : null);
 }
 
@@ -102,7 +101,7 @@ export function endStateOf(run: ObservedRun): EndState {
       : undefined;
   // A silent member that leads its own cluster may be a second leader.
   const hasUnseenLeader = having('unseen').some(
-    (member) => member !== leader && isForced(run, member) && followedBy(run, member) === member,
+    (member) => member !== leader && hasLogged(run, member, 'forced') && followedBy(run, member) === member,
   );
   const leaders = (hasUnseenLeader ? [] : members).filter(
     (member) =>
@@ -112,11 +111,7 @@ export function endStateOf(run: ObservedRun): EndState {
   const isLost = reign !== undefined && reign.leader === undefined && !reign.isUnknown;
   const isAllSeen = having('doubtful', 'unseen').length === 0;
   // If members belong to different clusters, the voters of one say nothing about the leader of the other.
-  const isSplit = running.some((member) =>
-    livesOf(run, member)
-      .at(-1)
-      ?.facts.some(({ type }) => type === 'other-cluster'),
-  );
+  const isSplit = hasUnseenRemoval(run, end) || running.some((member) => hasLogged(run, member, 'other-cluster'));
   const hasNone =
     leaders.length === 0 &&
     !hasUnseenLeader &&
@@ -128,6 +123,6 @@ export function endStateOf(run: ObservedRun): EndState {
     since: hasNone && isLost ? (rangeAt(run, reign.from)?.to ?? reign.from) : undefined,
     running: labels(running),
     down: labels(having('down')),
-    unknown: labels(having('doubtful', 'unseen')),
+    unknown: labels(shownMembers(run).filter((member) => !having('running', 'down').includes(member))),
   };
 }

@@ -103,6 +103,8 @@ export interface Reign {
   readonly leader: Member | undefined;
   /** No given log shows a leader, but the other members are a majority and may have had one. */
   readonly isUnknown?: boolean;
+  /** The previous leader was not replaced: it leads a separate cluster. */
+  readonly isSeparate?: boolean;
   readonly fact: Fact | undefined;
 }
 
@@ -121,7 +123,7 @@ export interface Leaderless {
 export function leaderlessOf(reigns: readonly Reign[]): readonly Leaderless[] {
   return reigns.flatMap((reign, i) => {
     const before = reigns[i - 1]?.leader;
-    if (before === undefined) return [];
+    if (before === undefined || reign.isSeparate) return [];
     // Leadership may pass on without a gap that the lines can show.
     const next = reign.leader === undefined ? reigns[i + 1] : reign;
     const proof = [reign.fact, next?.fact].filter((fact) => fact !== undefined);
@@ -140,6 +142,7 @@ export function reignsOf(members: Members, lives: readonly (readonly Life[])[], 
   for (const [i, change] of changes.entries()) {
     following.apply(change);
     if (change.at === Number.NEGATIVE_INFINITY && changes[i + 1]?.at === change.at) continue;
+    const separate = following.separateLeader();
     const state = following.inCharge();
     const leader = typeof state === 'string' ? undefined : state;
     const last = reigns.at(-1);
@@ -154,7 +157,14 @@ export function reignsOf(members: Members, lives: readonly (readonly Life[])[], 
       reigns.pop();
     } else {
       if (last?.isUnknown && change.at < last.from + ONE_ELECTION) last.isUnknown = false;
-      reigns.push({ from: change.at, leader, fact: change.fact, ...(state === 'unknown' ? { isUnknown: true } : {}) });
+      const isSeparate = separate !== undefined && separate === last?.leader;
+      reigns.push({
+        from: change.at,
+        leader,
+        fact: change.fact,
+        ...(state === 'unknown' && { isUnknown: true }),
+        ...(isSeparate && { isSeparate }),
+      });
     }
   }
   return reigns;
@@ -225,6 +235,8 @@ class Following {
   readonly #alive = new Set<Member>();
   readonly #silences = new Map<Member, Change['silence']>();
   #voters: ReadonlySet<Member> = new Set();
+  /** Clusters of one beside which another member was forced, until that member leads. */
+  #separate: readonly Member[] = [];
   #incumbent: Member | undefined;
   /** A later line shows that the incumbent is still the leader then. */
   #isConfirmed: boolean;
@@ -237,6 +249,7 @@ class Following {
   }
 
   apply({ member, leader, isAlive, silence, voters, fact }: Change): void {
+    if (fact?.type === 'forced' && this.#voters.size === 1) this.#separate = [...this.#separate, ...this.#voters];
     if (voters !== undefined) this.#voters = voters;
     if (fact?.type === 'voters' || fact?.type === 'forced') this.#mayHaveMoreVoters = false;
     if (fact?.type === 'follows') this.#isConfirmed = false;
@@ -245,6 +258,10 @@ class Following {
     this.#leaders.set(member, leader);
     if (isAlive === true) this.#alive.add(member);
     if (isAlive === false) this.#alive.delete(member);
+  }
+
+  separateLeader(): Member | undefined {
+    return this.#separate.find((member) => !this.#voters.has(member) && this.#leaders.get(member) === member);
   }
 
   inCharge(): Member | 'none' | 'unknown' {
@@ -266,10 +283,11 @@ class Following {
       const leads = this.#silences.get(leader) !== undefined || this.#leaders.get(leader) === leader;
       if (!leads || !this.#alive.has(leader) || 2 * (count + silent) <= size) continue;
       this.#incumbent = leader;
+      this.#separate = [];
       return leader;
     }
     this.#incumbent = undefined;
-    return 2 * silent > size ? 'unknown' : 'none';
+    return this.separateLeader() ?? (2 * silent > size ? 'unknown' : 'none');
   }
 }
 

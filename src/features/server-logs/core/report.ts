@@ -1,7 +1,7 @@
 /** What the page shows of an incident: plain data, without the facts, since these may be a million. */
 
 import { accountsOf, type FileAccount } from './accounts.ts';
-import { type Finding, rangeAt } from './diagnose/finding.ts';
+import { endOfLogs, type Finding, rangeAt } from './diagnose/finding.ts';
 import { diagnose } from './diagnose/index.ts';
 import { statusOf } from './diagnose/lasting.ts';
 import { type EndState, endStateOf } from './end-state.ts';
@@ -115,7 +115,7 @@ export function reportOf(
   const findings = diagnose(run);
   const { unexplained, explained, commonEnd } = sortLines(logs, run, findings);
   const written = members.all.filter(({ files }) => files.length > 0);
-  const to = written.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0);
+  const to = endOfLogs(run);
   const from = written.reduce((first, { moments }) => Math.min(first, moments[0] ?? first), to);
   const end = endStateOf(run);
   return {
@@ -202,7 +202,7 @@ function leadingOf(run: ObservedRun, begin: Micros, end: Micros): readonly Leadi
 function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[], begin: Micros, end: Micros): readonly Span[] {
   const changes: { at: Micros; is: Span['is'] }[] = [{ at: begin, is: 'unknown' }];
   for (const { from, to, range, how, facts } of lives) {
-    changes.push({ at: Math.max(begin, from), is: isStart(facts) ? 'follower' : 'unknown' });
+    changes.push({ at: Math.max(begin, from), is: how === 'refused' ? 'down' : isStart(facts) ? 'follower' : 'unknown' });
     for (const fact of facts) if (fact.type === 'role' && fact.at < (to ?? end)) changes.push({ at: fact.at, is: fact.role });
     if (to !== undefined) changes.push({ at: to, is: how === 'killed' && (range?.to ?? to) > to ? 'unknown' : 'down' });
   }
@@ -214,7 +214,7 @@ function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[
     reigns.filter(({ from }) => from < forcedAt),
   );
   // Before its first start there was none, as far as anybody can know.
-  if (changes[1]?.is === 'follower' && member.files.length > 0 && !hasEarlierProcess(lives)) changes[0] = { at: begin, is: 'down' };
+  if (isStart(lives[0]?.facts ?? []) && !hasEarlierProcess(lives)) changes[0] = { at: begin, is: 'down' };
   const spans: Span[] = [];
   for (const [i, { at, is }] of changes.entries()) {
     const to = Math.min(end, changes[i + 1]?.at ?? end);

@@ -60,13 +60,17 @@ function complaintOf(fact: Fact): Complaint | undefined {
   return ROUTINE.has(fact.type) ? undefined : fact.complaint;
 }
 
+function isNearStartOrEnd(run: ObservedRun, members: readonly Member[], at: Micros): boolean {
+  const isNear = (edge: Micros | undefined): boolean => edge !== undefined && at > edge - SECOND && at < edge + 5 * SECOND;
+  return members.some((member) => livesOf(run, member).some(({ from, to }) => isNear(from) || isNear(to)));
+}
+
 /** A connection is expected to fail while one of its ends starts, stops or is not a member. The events list all of these. */
 function isExpected(run: ObservedRun, member: Member, fact: FactOf<'link-lost' | 'link-failed'>, settled: Micros): boolean {
   const peer = run.members.of(fact.peer);
   if (peer === undefined || fact.why === 'tls') return false;
   if (Number.isFinite(settled) && fact.at <= settled) return true;
-  const isNear = (edge: Micros | undefined) => edge !== undefined && fact.at > edge - SECOND && fact.at < edge + 5 * SECOND;
-  if ([member, peer].some((each) => livesOf(run, each).some(({ from, to }) => isNear(from) || isNear(to)))) return true;
+  if (isNearStartOrEnd(run, [member, peer], fact.at)) return true;
   const isRemoved = run.voters.length > 1 && !votersAt(run, fact.at + SECOND).includes(peer) && run.voters[0]?.voters.has(peer) === true;
   return isRemoved || !isAlive(run, peer, fact.at) || (run.voters.length > 1 && pendingVoters(run, fact.at).has(peer));
 }
@@ -74,8 +78,7 @@ function isExpected(run: ObservedRun, member: Member, fact: FactOf<'link-lost' |
 /** Whether a warning at that time follows from the start or the end of a process, which the events list. */
 function followsFromEnd(run: ObservedRun, sideEffect: SideEffect | undefined, at: Micros): boolean {
   if (sideEffect === 'refused') return run.members.all.some((member) => livesOf(run, member).length > 0 && !isAlive(run, member, at));
-  const isNear = (edge: Micros | undefined): boolean => edge !== undefined && at > edge - SECOND && at < edge + 5 * SECOND;
-  return sideEffect === 'closing' && run.lives.some((lives) => lives.some(({ from, to }) => isNear(from) || isNear(to)));
+  return sideEffect === 'closing' && isNearStartOrEnd(run, run.members.all, at);
 }
 
 function findingAt(

@@ -1,6 +1,6 @@
 /** The link to a report: its facts, and the run in which the simulator plays them. */
 
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { currentUrl } from '#page/address.ts';
 import { linkForStudents, studentAddress } from '#page/student-address.ts';
 import { encodeLink, openingScenario, presetScenario } from '#scenario';
@@ -30,8 +30,11 @@ export function Share() {
       setLink(new URL(`${fragment}${fragment.includes('?') ? '&' : '?'}server-logs=${facts}`, new URL('.', currentUrl())).href);
     });
   }, [shared]);
+  const panel = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the note about a long link makes the panel taller.
+  useEffect(() => void panel.current?.scrollIntoView({ block: 'nearest' }), [link]);
   return (
-    <div className={styles.share}>
+    <div ref={panel} className={styles.share}>
       <p>{words.about}</p>
       <label>
         <input type="checkbox" checked={isNeutral} onChange={() => setNeutral(!isNeutral)} />

@@ -7,13 +7,12 @@ import {
   clockNotes,
   dateText,
   endText,
-  eventRows,
   missingText,
   noFindingText,
   skippedText,
   unexplainedRows,
 } from './report-text.ts';
-import { clockOf, findingText, numbered, withNames } from './sentences.ts';
+import { clockOf, eventText, findingText, numbered, withNames } from './sentences.ts';
 
 /** Names and messages come from the logs, so they must not turn into markup. */
 const plain = (text: string): string => text.replace(/[\\`*_[\]<>|&]/g, '\\$&').replace(/\s+/g, ' ');
@@ -30,8 +29,10 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 /** `recordAt` returns what a line says, or undefined where the text is not available, as in a report from a link. */
 export function markdownOf(text: IncidentText, report: Report, recordAt: (place: Place) => string | undefined, page?: string): string {
   const { serverLogs: words } = text;
+  const clock = clockOf(report);
+  const events = report.events.map((event) => [clock(event.at), eventText(text, event, clock)]);
   const findingBlocks = (finding: ReportedFinding): readonly string[] => {
-    const { says, steps, links, basis } = findingText(text, finding, clockOf(report), page);
+    const { says, steps, links, basis } = findingText(text, finding, clock, page);
     const lines = finding.proof.map((place) => {
       const where = words.place(report.files[place.file] || words.pasted, place.line);
       return `    ${where} ${withNames(recordAt(place) ?? '', report.members)}`.replace(/[\r\n]/g, ' ').trimEnd();
@@ -57,7 +58,7 @@ export function markdownOf(text: IncidentText, report: Report, recordAt: (place:
     ...(report.unexplained.length === 0
       ? []
       : [`## ${words.unexplained.title}`, table(words.unexplained.columns, unexplainedRows(text, report))]),
-    ...(report.events.length === 0 ? [] : [`## ${words.happened}`, table(words.markdown.columns, eventRows(text, report))]),
+    ...(report.events.length === 0 ? [] : [`## ${words.happened}`, table(words.markdown.columns, events)]),
     ...clockNotes(text, report).map(plain),
     ...(accounts.length === 0 ? [] : [`## ${words.input.title}`, table(words.input.columns, accounts)]),
     report.skipped.map((skipped) => `- ${plain(skippedText(text, skipped))}`).join('\n'),

@@ -2,7 +2,7 @@
 import { INPUT_WORDS } from '#input';
 import { type FileAccount, isoTime, type Micros, type Report, type Skipped } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
-import { clockOf, eventText, lengthText, withNames } from './sentences.ts';
+import { clockOf, lengthText, withNames } from './sentences.ts';
 
 /** Why there is no report. Undefined if there is one. */
 export function refusalText(text: IncidentText, report: Report): string | undefined {
@@ -128,9 +128,4 @@ export function clockNotes(text: IncidentText, { members }: Report): readonly st
   return members.flatMap(({ label, ahead }) =>
     ahead === 0 ? [] : text.serverLogs.clocks(label, lengthText(text, Math.abs(ahead)), ahead > 0),
   );
-}
-
-/** Each event with its time. */
-export function eventRows(text: IncidentText, report: Report, clock = clockOf(report)): readonly (readonly [time: string, what: string])[] {
-  return report.events.map((event) => [clock(event.at), eventText(text, event, clock)]);
 }

@@ -129,7 +129,7 @@ export function diedSaying(run: ObservedRun, words: RegExp): ReturnType<Diagnosi
   const [first] = found;
   if (first === undefined) return undefined;
   const reason = words.exec(first.fact.reason)?.[0];
-  return { from: first.fact.at, members: writersOf(found), count: found.length, reason, proof: found.map(({ fact }) => fact) };
+  return { from: first.fact.at, members: writersOf(found), reason, proof: found.map(({ fact }) => fact) };
 }
 
 export const writersOf = (lines: readonly AnyWritten[]): readonly Member[] => listed(...new Set(lines.map(({ member }) => member)));
@@ -254,6 +254,22 @@ export function settledAt(run: ObservedRun): Micros {
 export function losses(run: ObservedRun): readonly Leaderless[] {
   const settled = settledAt(run);
   return run.leaderless.filter(({ from }) => from > settled);
+}
+
+/** Whether a transfer or an earlier finding accounts for this loss of a leader, so that its missing log needs no guess. */
+export function isLossExplained(run: ObservedRun, found: readonly Finding[], { after, from, to }: Leaderless): boolean {
+  const isTransfer = written(run, 'timeout-now').some(
+    ({ fact }) => run.members.of(fact.from) === after && Math.abs(fact.at - from) < SECOND,
+  );
+  return isTransfer || found.some((finding) => finding.to === to && explains([finding], 'quorum-lost', 'leader-stalled'));
+}
+
+/** The first vote request of a former leader after `since`, unless the leadership was being transferred back to it. */
+export function nextVoteRequest(run: ObservedRun, leader: Member, since: Micros): Fact | undefined {
+  const asked = written(run, 'answered').find(({ fact }) => fact.at > since && run.members.of(fact.candidate) === leader)?.fact;
+  const isInvited =
+    asked && written(run, 'transfer').some(({ fact }) => run.members.of(fact.to) === leader && Math.abs(fact.at - asked.at) < SECOND);
+  return isInvited ? undefined : asked;
 }
 
 /** The end of the process that had led, if that is how its leadership ended. */

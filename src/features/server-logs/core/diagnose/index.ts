@@ -1,15 +1,24 @@
 /** Why it happened: every diagnosis that the lines support, the main one first. */
 import { UNTIMED } from '../facts.ts';
 import { largest } from '../lists.ts';
+import { DATABASE_DAMAGE, DISK_FAILURE, WAL_DAMAGE } from '../read/values.ts';
 import type { ObservedRun } from '../run.ts';
 import { SECOND } from '../time.ts';
 import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
 import { dataInconsistent } from './data-inconsistent.ts';
-import { databaseDamaged } from './database-damaged.ts';
-import { diskError } from './disk-error.ts';
 import { diskStalled } from './disk-stalled.ts';
-import { CODES, type Code, type Diagnosed, type Diagnoses, type Diagnosis, type Finding, rangeAt, unseenAt } from './finding.ts';
+import {
+  CODES,
+  type Code,
+  type Diagnosed,
+  type Diagnoses,
+  type Diagnosis,
+  diedSaying,
+  type Finding,
+  rangeAt,
+  unseenAt,
+} from './finding.ts';
 import { followerNeedsSnapshot } from './follower-needs-snapshot.ts';
 import { halfOpenLink } from './half-open-link.ts';
 import { healthyStart } from './healthy-start.ts';
@@ -37,7 +46,6 @@ import { clientTlsRefused, tlsRefused } from './tls-refused.ts';
 import { unstableLeadership } from './unstable-leadership.ts';
 import { votedTwice } from './voted-twice.ts';
 import { waitingForMembers } from './waiting-for-members.ts';
-import { walCorrupt } from './wal-corrupt.ts';
 
 const DIAGNOSES: Readonly<Record<Code, Diagnosis | Diagnoses>> = {
   'voted-twice': votedTwice,
@@ -48,9 +56,9 @@ const DIAGNOSES: Readonly<Record<Code, Diagnosis | Diagnoses>> = {
   'cluster-restored': clusterRestored,
   'client-tls-refused': clientTlsRefused,
   'slow-requests': slowRequests,
-  'wal-corrupt': walCorrupt,
-  'database-damaged': databaseDamaged,
-  'disk-error': diskError,
+  'wal-corrupt': (run) => diedSaying(run, WAL_DAMAGE),
+  'database-damaged': (run) => diedSaying(run, DATABASE_DAMAGE),
+  'disk-error': (run) => diedSaying(run, DISK_FAILURE),
   'member-data-lost': memberDataLost,
   'cluster-id-mismatch': clusterIdMismatch,
   'no-space': noSpace,
@@ -89,11 +97,8 @@ function isAtEnd({ members }: ObservedRun, { from, to }: Pick<Finding, 'from' | 
 }
 
 function completed(run: ObservedRun, code: Code, { isLikely, ...finding }: Diagnosed): Finding {
-  const {
-    from,
-    members: [first],
-    proof,
-  } = finding;
+  const { from, members, proof } = finding;
+  const [first] = members;
   // Why a process ended is in its own log.
   const isUnexplained = (code === 'leader-died' || code === 'member-died') && first !== undefined && run.missing.includes(first);
   const wouldTell = finding.wouldTell ?? (isUnexplained ? [first] : isLikely ? unseenAt(run, from) : []);

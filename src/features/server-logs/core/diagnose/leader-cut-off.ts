@@ -9,18 +9,21 @@ import {
   electionTimeout,
   endedPeers,
   endOfLeader,
+  type Finding,
   hasLogAt,
   isAlive,
+  isLossExplained,
   leaderAt,
   linkTroubles,
   listed,
   losses,
+  nextVoteRequest,
   settledAt,
   stoodStill,
   votersAt,
 } from './finding.ts';
 
-export const leaderCutOff: Diagnosis = (run) => {
+export const leaderCutOff: Diagnosis = (run, earlier) => {
   const settled = settledAt(run);
   const cuts = written(run, 'network').filter(({ fact }) => !fact.connected && run.reigns.some((reign) => reign.fact === fact));
   const found = [...written(run, 'no-quorum'), ...cuts].flatMap(({ member, fact }) => {
@@ -49,7 +52,7 @@ export const leaderCutOff: Diagnosis = (run) => {
       next && isReplaced && fact.type === 'no-quorum' ? { from: Math.min(fact.at, next.at) - timeout, to: next.at } : undefined;
     return [{ from: fact.at, to: next?.at, members: listed(member, next?.winner), others, span, outage, isLikely: !isReplaced, proof }];
   });
-  const [first] = [...found, ...knownByOthers(run)];
+  const [first] = [...found, ...knownByOthers(run, earlier)];
   return first && { ...first, count: Math.max(1, found.length) };
 };
 
@@ -60,12 +63,12 @@ function wasLeftBehind({ facts }: Member, at: Micros, timeout: Micros): boolean 
 }
 
 /** Its log is missing. It asks for votes when it is back: so it had run without a majority, where one that stood still hears the new leader at once. */
-function knownByOthers(run: ObservedRun): readonly Diagnosed[] {
+function knownByOthers(run: ObservedRun, earlier: readonly Finding[]): readonly Diagnosed[] {
   return losses(run).flatMap((span) => {
     const { after: old, from, to } = span;
     const next = to === undefined ? undefined : leaderAt(run, to);
     if (to === undefined || next === undefined || next === old || old.files.length > 0 || endOfLeader(run, span) !== undefined) return [];
-    const asked = written(run, 'answered').find(({ fact }) => fact.at > to && run.members.of(fact.candidate) === old)?.fact;
+    const asked = isLossExplained(run, earlier, span) ? undefined : nextVoteRequest(run, old, to);
     return asked === undefined || ![asked.at, asked.at - 3 * electionTimeout(run)].some((at) => leaderAt(run, at) === next)
       ? []
       : [{ from, to, members: [old, next], span: asked.at - from, isLikely: true, proof: [asked, ...span.proof] }];

@@ -8,6 +8,7 @@ import { MILLISECOND, MINUTE, type Micros, SECOND } from '../time.ts';
 import {
   campaignedFor,
   covers,
+  type Diagnosed,
   type Diagnosis,
   electionTimeout,
   endOfLeader,
@@ -15,19 +16,19 @@ import {
   factsOf,
   hasLogAt,
   isLongAway,
+  isLossExplained,
   lateHeartbeatNear,
   leaderAt,
   listed,
   livesOf,
   longCampaign,
   losses,
+  nextVoteRequest,
   settledAt,
 } from './finding.ts';
 
 /** What else takes a leadership away from a living process. */
 const ELSE = new Set<Fact['type']>(['no-quorum', 'transfer', 'network']);
-
-type Stall = NonNullable<ReturnType<Diagnosis>>;
 
 /** Shorter ones are not worth a number. */
 const NOTICED = 100 * MILLISECOND;
@@ -36,10 +37,10 @@ export const leaderStalled: Diagnosis = (run, found) => {
   const byTimers = slowHeartbeats(run);
   if (byTimers !== undefined || explains(found, 'disk-stalled')) return byTimers;
   const timeout = electionTimeout(run);
-  const stalls = losses(run).flatMap((span): readonly Stall[] => {
+  const stalls = losses(run).flatMap((span): readonly Diagnosed[] => {
     const { after: leader, to } = span;
     if (endOfLeader(run, span) !== undefined) return [];
-    if (!hasLogAt(run, leader, span.from)) return unheard(run, span);
+    if (!hasLogAt(run, leader, span.from)) return isLossExplained(run, found, span) ? [] : unheard(run, span);
     // The heir's log may be missing: others had followed it before the old leader woke up.
     const from = Math.min(span.from, successionOf(run, span)?.at ?? span.from);
     const near = between(leader.facts, from - 2 * timeout, (to ?? from) + 2 * timeout, ({ at }) => at);
@@ -79,10 +80,10 @@ export const leaderStalled: Diagnosis = (run, found) => {
 };
 
 /** The leader was silent because its heartbeat interval is longer than another member's election timeout. */
-function slowHeartbeats(run: ObservedRun): Stall | undefined {
+function slowHeartbeats(run: ObservedRun): Diagnosed | undefined {
   const setting = (member: Member, at: Micros, name: 'heartbeat' | 'electionTimeout'): FactOf<'settings'> | undefined =>
     written(run, 'settings').findLast((each) => each.member === member && each.fact.at < at && each.fact.settings[name])?.fact;
-  const stalls = losses(run).flatMap((span): readonly Stall[] => {
+  const stalls = losses(run).flatMap((span): readonly Diagnosed[] => {
     const own = setting(span.after, span.from, 'heartbeat');
     const interval = own?.settings.heartbeat ?? 0;
     const timeouts = run.members.all.flatMap((member) => setting(member, span.from, 'electionTimeout') ?? []);
@@ -122,13 +123,13 @@ function successionOf(run: ObservedRun, { after, from }: Leaderless): Election |
 }
 
 /** Its log is missing, its process went on, and it had not run without a majority: that would have made it ask for votes. */
-function unheard(run: ObservedRun, span: Leaderless): readonly Stall[] {
+function unheard(run: ObservedRun, span: Leaderless): readonly Diagnosed[] {
   const { after: leader, from, to } = span;
   const heir = to === undefined ? undefined : leaderAt(run, to);
   if (heir === undefined || heir === leader || to === undefined) return [];
   const timeout = electionTimeout(run);
   const isOn = (fact: Fact) => fact.at > from - 2 * timeout && fact.at < to + MINUTE;
-  const hasAsked = written(run, 'answered').some(({ fact }) => isOn(fact) && fact.at > to && run.members.of(fact.candidate) === leader);
+  const hasAsked = (nextVoteRequest(run, leader, to)?.at ?? Number.POSITIVE_INFINITY) < to + MINUTE;
   const isPlanned = written(run, 'timeout-now').some(({ fact }) => isOn(fact));
   const isRemoved = written(run, 'removed').some(({ fact }) => isOn(fact) && run.members.of(fact.id) === leader);
   // Somebody came back with a higher term, and the leader had no fault.

@@ -8,6 +8,10 @@ export const memberDataLost: Diagnosis = (run) => {
   const all = [...refused, ...written(run, 'out-of-range')].sort((a, b) => a.fact.at - b.fact.at);
   const first = all[0]?.fact;
   if (first === undefined) return undefined;
-  const found = { from: first.at, members: writersOf(all), proof: all.map(({ fact }) => fact) };
-  return first.type === 'out-of-range' ? { ...found, count: first.commit } : { ...found, count: refused.length, detail: 'empty' };
+  return {
+    from: first.at,
+    members: writersOf(all),
+    detail: first.type === 'fatal' ? 'empty' : undefined,
+    proof: all.map(({ fact }) => fact),
+  };
 };

@@ -70,13 +70,8 @@ export const memberDied: Diagnoses = (run, found) => {
         : [{ member, life, at: life.to }];
     }),
   );
-  if (ends.length > 0)
-    return [
-      ...groupsBy(
-        ends.sort((a, b) => a.at - b.at),
-        ({ member }) => member,
-      ).values(),
-    ].map((own) => deathsOf(run, own));
+  ends.sort((a, b) => a.at - b.at);
+  if (ends.length > 0) return [...groupsBy(ends, ({ member }) => member).values()].map((own) => deathsOf(run, own));
   return explains(found, ...EXPLAINED, 'half-open-link', 'planned-restart', 'waiting-for-members') ? [] : [refusing(run) ?? []].flat();
 };
 

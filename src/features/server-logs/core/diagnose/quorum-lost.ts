@@ -38,6 +38,9 @@ export const quorumLost: Diagnoses = (run, found) => {
   return outages.length > 0 ? outages.slice(-MAX_OUTAGES) : [unanswered(run, found) ?? []].flat();
 };
 
+const nextLeaderAt = ({ reigns }: ObservedRun, at: Micros): Micros | undefined =>
+  reigns.find(({ from, leader }) => from > at && leader !== undefined)?.from;
+
 /** A new voter raised the majority, and the leader stepped down because that voter had not joined. */
 function* addedInVain(run: ObservedRun): Generator<Diagnosed> {
   for (const { fact } of written(run, 'no-quorum')) {
@@ -46,8 +49,7 @@ function* addedInVain(run: ObservedRun): Generator<Diagnosed> {
     const running = voters.filter((voter) => !pending.has(voter) && isAlive(run, voter, fact.at)).length;
     if (2 * running > voters.length || 2 * running <= voters.length - pending.size) continue;
     const proof = [...pending.values(), fact];
-    const to = run.reigns.find(({ from, leader }) => from > fact.at && leader !== undefined)?.from;
-    yield { from: fact.at, to, members: [...pending.keys()], count: voters.length, how: 'added', proof };
+    yield { from: fact.at, to: nextLeaderAt(run, fact.at), members: [...pending.keys()], count: voters.length, how: 'added', proof };
   }
 }
 
@@ -58,8 +60,9 @@ function* aloneAfterStart(run: ObservedRun): Generator<Diagnosed> {
     const [waiting] = factsOf({ facts }, 'unpublished');
     if (waiting === undefined || to !== undefined || facts.some(({ type }) => type === 'follows')) continue;
     const voters = votersAt(run, from);
-    const silent = voters.filter(({ moments }) => (moments.at(-1) ?? from) < from);
-    if (2 * silent.length >= voters.length)
+    const reached = factsOf({ facts }, 'link-made').map(({ peer }) => run.members.of(peer));
+    const silent = voters.filter((voter) => (voter.moments.at(-1) ?? 0) < from && !reached.includes(voter));
+    if (2 * silent.length >= voters.length && silent.some(({ files }) => files.length > 0))
       yield { from, members: silent, others: [member], count: voters.length, isLikely: true, proof: [waiting] };
   }
 }
@@ -95,7 +98,7 @@ function* gone(run: ObservedRun): Generator<Diagnosed> {
       ends.findLast((end) => end >= at && end < firstBack && (end < at + TOGETHER || unseen.has(end) || unseen.has(at))) ?? at,
     );
     const ended = away.flatMap((member) => livesOf(run, member).findLast(({ to }) => to !== undefined && to <= at) ?? []);
-    const back = run.reigns.find(({ from, leader }) => from > at && leader !== undefined)?.from;
+    const back = nextLeaderAt(run, at);
     const isShown = (member: Member) => livesOf(run, member).some((life) => life.to !== undefined && isEndShown(run, member, life));
     const isLikely = cuts.length === 0 && !away.every(isShown);
     reported = back ?? Number.POSITIVE_INFINITY;
@@ -133,10 +136,9 @@ function* majorityStoodStill(run: ObservedRun): Generator<Diagnosed> {
     const away = voters.filter((voter) => still.includes(voter) || !isAlive(run, voter, fact.at));
     if (fact.at < settled || still.length === 0 || 2 * away.length < voters.length) continue;
     const woken = still.flatMap(({ moments }) => firstFrom(moments, fact.at, (moment) => moment) ?? []);
-    const to = run.reigns.find(({ from, leader: next }) => from > fact.at && next !== undefined)?.from;
     yield {
       from: fact.at,
-      to,
+      to: nextLeaderAt(run, fact.at),
       members: away,
       count: voters.length,
       span: Math.min(...woken) - fact.at,

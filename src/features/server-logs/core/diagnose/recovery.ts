@@ -18,11 +18,11 @@ function latestOf(run: ObservedRun, all: readonly Recovery[]): Diagnosed | undef
   return { from, members, others, proof: starts.map(({ fact }) => fact) };
 }
 
+const recoveriesBy = ({ recoveries }: ObservedRun, type: 'forced' | 'raft-start'): readonly Recovery[] =>
+  recoveries.filter(({ fact }) => fact.type === type);
+
 export const clusterForced: Diagnosis = (run) => {
-  const forced = latestOf(
-    run,
-    run.recoveries.filter(({ fact }) => fact.type === 'forced'),
-  );
+  const forced = latestOf(run, recoveriesBy(run, 'forced'));
   const [member] = forced?.members ?? [];
   if (forced === undefined || member === undefined) return undefined;
   const left = (livesOf(run, member).findLast(({ to }) => to !== undefined && to < forced.from)?.to ?? forced.from) + SECOND;
@@ -30,11 +30,7 @@ export const clusterForced: Diagnosis = (run) => {
   return { ...forced, detail: times.some((at) => forced.others?.some((other) => other === leaderAt(run, at))) ? 'behind' : undefined };
 };
 
-export const clusterRestored: Diagnosis = (run) =>
-  latestOf(
-    run,
-    run.recoveries.filter(({ fact }) => fact.type === 'raft-start'),
-  );
+export const clusterRestored: Diagnosis = (run) => latestOf(run, recoveriesBy(run, 'raft-start'));
 
 export const startedEmpty: Diagnosis = (run) =>
   latestOf(

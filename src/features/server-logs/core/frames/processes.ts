@@ -2,7 +2,7 @@
 import type { NodeId } from '#raft';
 import type { FrameEvent } from '#sim';
 import type { Place } from '../facts.ts';
-import type { Life } from '../lives.ts';
+import { isStart, type Life } from '../lives.ts';
 import type { Member } from '../members.ts';
 import type { ObservedRun } from '../run.ts';
 import type { Change, Said, Step } from './step.ts';
@@ -27,7 +27,7 @@ function leading(step: Step): Step {
   return { ...step, change: (view) => ({ ...step.change?.(view), state: 'StateLeader' }) };
 }
 
-function startOf({ label, files }: Member, node: NodeId, { from, facts }: Life, place: number): readonly Step[] {
+function startOf({ label, files }: Member, node: NodeId, { from, facts, how }: Life, place: number): readonly Step[] {
   const says = (what: Said['what']): Said => ({ what, who: label, other: '', term: 0 });
   // The others are connected to it again; what it does they do not say.
   if (files.length === 0) {
@@ -37,9 +37,8 @@ function startOf({ label, files }: Member, node: NodeId, { from, facts }: Life, 
   }
   const [first] = facts;
   const start = facts.find((fact) => fact.type === 'raft-start');
-  const isStart = start !== undefined || facts.some(({ type }) => type === 'boot');
   const change: Change = ({ incarnation, term }) => ({
-    health: 'up',
+    health: how === 'refused' ? 'down' : 'up',
     incarnation: incarnation + 1,
     state: 'StateFollower',
     term: start?.term ?? term,
@@ -48,7 +47,7 @@ function startOf({ label, files }: Member, node: NodeId, { from, facts }: Life, 
   });
   const event: FrameEvent =
     place === 0 ? { type: 'boot', node } : { type: 'command', node, command: { type: 'restart', node }, note: undefined };
-  return [{ at: from, node, line: first && placeOf(first), says: says(isStart ? 'started' : 'begin'), event, change }];
+  return [{ at: from, node, line: first && placeOf(first), says: says(isStart(facts) ? 'started' : 'begin'), event, change }];
 }
 
 function endOf({ label }: Member, node: NodeId, { to, how, facts, proof: [line] }: Life): readonly Step[] {

@@ -190,9 +190,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         ? `No leader and no writes from ${at}${after(', for ', lasted)}: adding ${who} raised the majority to ${Math.floor(count / 2) + 1} of ${count}, and ${who} had not joined.`
         : others !== ''
           ? `Too few members were running: ${others} saw no leader from ${at}${after(', for ', lasted)}, and ${who} did not respond. If the fault is in the network instead, the others may have a leader.`
-          : isAll
-            ? `${count === 1 ? `The only member, ${who}, was` : `All ${count} members were`} down from ${at}${after(', for ', lasted)}.`
-            : `No leader and no writes from ${at}${after(', for ', lasted)}: of ${count} members, ${who} did not respond.`,
+          : `No leader and no writes from ${at}${after(', for ', lasted)}: ${isAll ? `${count === 1 ? `the only member, ${who},` : `all ${count} members`} went down` : `of ${count} members, ${who} did not respond`}.`,
     // Processes that stood still have a length.
     advice: ({ span, who, how }) =>
       span === ''

@@ -119,9 +119,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         ? `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：添加 ${who} 后，多数派需要 ${count} 个成员中的 ${Math.floor(count / 2) + 1} 个，而 ${who} 尚未加入。`
         : others !== ''
           ? `运行中的成员太少：${others} 自 ${at} 起没有看到领导者${after('，持续 ', lasted)}，${who} 没有响应。如果故障出在网络，其他成员可能仍有领导者。`
-          : isAll
-            ? `${count === 1 ? `唯一的成员 ${who}` : `全部 ${count} 个成员`}自 ${at} 起没有运行${after('，持续 ', lasted)}。`
-            : `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：${count} 个成员中，${who} 没有响应。`,
+          : `自 ${at} 起没有领导者，也无法写入${after('，持续 ', lasted)}：${isAll ? `${count === 1 ? `唯一的成员 ${who} ` : `全部 ${count} 个成员`}停止了运行` : `${count} 个成员中，${who} 没有响应`}。`,
     advice: (told) =>
       told.span === ''
         ? `检查 etcd 是否在 ${told.who} 上运行，以及能否通过其 peer URL 访问。\n${COMPARE}未运行的成员可能有其他成员缺少的已确认写入。`
