@@ -108,6 +108,12 @@ test('the length of an outage is given as time without a leader', () => {
   );
 });
 
+test('a member without a log is not drawn as down while the opening says unknown', () => {
+  const { end, members } = recorded('two-forced', 'm2');
+  expect(end.unknown).toContain('m2');
+  expect(members[1].spans.at(-1).is).toBe('unknown');
+});
+
 test('a refused start has no role', () => {
   expect(recorded('port-in-use').members[0].spans.map(({ is }) => is)).toEqual(['follower', 'leader', 'down']);
 });

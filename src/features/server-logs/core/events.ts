@@ -1,6 +1,6 @@
 /** The sequence of events in a report. */
 import { type Finding, rangeAt } from './diagnose/finding.ts';
-import type { Fact, Place } from './facts.ts';
+import { type Fact, type Place, placeOf } from './facts.ts';
 import { type Ending, isStart, type TimeRange } from './lives.ts';
 import { type ObservedRun, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
@@ -30,7 +30,6 @@ export type Alarm = 'CORRUPT' | 'NOSPACE';
 /** A list longer than this is not read. */
 const MOST_EVENTS = 500;
 
-export const placeOf = ({ file, line }: Place): Place => ({ file, line });
 const lineOf = (fact: Fact | undefined): Place | undefined => fact && placeOf(fact);
 
 export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readonly ReportedEvent[] {

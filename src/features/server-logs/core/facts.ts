@@ -154,6 +154,8 @@ export interface Place {
   readonly line: number;
 }
 
+export const placeOf = ({ file, line }: Place): Place => ({ file, line });
+
 export type Fact = Statement &
   Place & {
     readonly at: Micros;

@@ -5,8 +5,8 @@ import { endOfLogs, type Finding, rangeAt } from './diagnose/finding.ts';
 import { diagnose } from './diagnose/index.ts';
 import { statusOf } from './diagnose/lasting.ts';
 import { type EndState, endStateOf } from './end-state.ts';
-import { eventsOf, placeOf, type ReportedEvent } from './events.ts';
-import type { Fact, Place, Role } from './facts.ts';
+import { eventsOf, type ReportedEvent } from './events.ts';
+import { type Fact, type Place, placeOf, type Role } from './facts.ts';
 import type { Reign } from './leaders.ts';
 import { between, latestAt } from './lists.ts';
 import { hasEarlierProcess, isStart, type Life } from './lives.ts';
@@ -137,7 +137,7 @@ export function reportOf(
         ids: member.ids,
         isMissing: member.files.length === 0,
         ahead: ahead - zone,
-        spans: end.unknown.includes(member.label) ? unknownAfter(spans, member.moments.at(-1) ?? to) : spans,
+        spans: end.unknown.includes(member.label) ? unknownAfter(spans, member.moments.at(-1) ?? from) : spans,
       };
     }),
     findings: findings.map((finding) => ({
@@ -226,10 +226,10 @@ function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[
   return thinned(spans);
 }
 
-/** Ends a member's last role at its last line, because nothing shows that it kept running. */
+/** Ends a member's last span at its last line, because nothing shows whether it ran after that. */
 function unknownAfter(spans: readonly Span[], lastLine: Micros): readonly Span[] {
   const last = spans.at(-1);
-  if (last === undefined || last.is === 'down' || last.is === 'unknown' || last.to <= lastLine) return spans;
+  if (last === undefined || last.is === 'unknown' || last.to <= lastLine) return spans;
   const from = Math.max(last.from, lastLine);
   return [...spans.slice(0, -1), ...(from > last.from ? [{ ...last, to: from }] : []), { from, to: last.to, is: 'unknown' }];
 }

@@ -12,5 +12,5 @@ export const healthyStart: Diagnosis = (run, found) => {
   const hasEnded = run.lives.some((lives) => lives.some(({ to }) => to !== undefined));
   const hasLost = written(run, 'link-lost').some(({ fact }) => fact.at > settled);
   if (hasEnded || hasLost || losses(run).length > 0) return undefined;
-  return { from: leader.at, members: [leader.winner], count: leader.term, proof: leader.proof };
+  return { from: leader.at, members: [leader.winner], proof: leader.proof };
 };

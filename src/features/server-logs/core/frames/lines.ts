@@ -1,10 +1,10 @@
 /** Steps from lines of logs: each tells a part, and where two meet a message went from one member to the other. */
 import type { NodeId, Term } from '#raft';
-import type { Fact } from '../facts.ts';
+import { type Fact, placeOf } from '../facts.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, shownMembers } from '../run.ts';
 import { SECOND } from '../time.ts';
-import { placeOf, processesOf } from './processes.ts';
+import { processesOf } from './processes.ts';
 import { type Request, requestsOf } from './requests.ts';
 import { type Change, inTrueOrder, type Said, STATES, type Step, type Way, wayOf } from './step.ts';
 

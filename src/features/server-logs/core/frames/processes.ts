@@ -1,13 +1,11 @@
 /** Starts and ends of a member's processes. */
 import type { NodeId } from '#raft';
 import type { FrameEvent } from '#sim';
-import type { Place } from '../facts.ts';
+import { placeOf } from '../facts.ts';
 import { isStart, type Life } from '../lives.ts';
 import type { Member } from '../members.ts';
 import type { ObservedRun } from '../run.ts';
 import type { Change, Said, Step } from './step.ts';
-
-export const placeOf = ({ file, line }: Place): Place => ({ file, line });
 
 /** Of a member without a log only its ends are known. */
 export function processesOf(run: ObservedRun, member: Member, node: NodeId): readonly Step[] {

@@ -4,12 +4,12 @@
  */
 import type { Message, NodeId } from '#raft';
 import type { FrameEvent, NodeView } from '#sim';
-import type { MemberId } from '../facts.ts';
+import { type MemberId, placeOf } from '../facts.ts';
 import type { TracedLine, TracedMessage } from '../read/trace.ts';
 import { type ObservedRun, shownMembers } from '../run.ts';
 import { MILLISECOND, SECOND } from '../time.ts';
 import { type Act, actsOf } from './acts.ts';
-import { placeOf, processesOf } from './processes.ts';
+import { processesOf } from './processes.ts';
 import { inTrueOrder, type Said, STATES, type Step, type Way, wayOf } from './step.ts';
 import { TracedLogs } from './traced-logs.ts';
 
