@@ -53,6 +53,7 @@ test('a correct program gets a line for each stage and exit code 0', () => {
       'Safe and live: passed.',
       'Follows Figure 2: passed.',
       'Three idle nodes send 40 requests per second.',
+      'Snapshots were not checked. If the program has them, add --snapshots.',
     ],
   ]);
 });
