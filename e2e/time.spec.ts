@@ -212,6 +212,9 @@ test('bookmarks and branches', { tag: '@default' }, async ({ page }) => {
     await cluster.settled();
     expect(await cluster.frame()).toBe(60);
     await cluster.button('Remove the bookmark of step 60').click();
+    await page.getByText('“the write”').getByRole('button').click();
+    await expect(cluster.button(/^Step 60 the write/)).toBeVisible();
+    await cluster.button('Remove the bookmark of step 60').click();
     await cluster.menu('time');
     await expect(cluster.button('Bookmark this step')).toBeVisible();
   });

@@ -92,6 +92,7 @@ test('a backup is dropped on the page or picked, replaces nothing, and is downlo
   await page.goto('./#teach');
   await page.getByText('Browsers may delete stored work.').click();
   await expect(page.getByText('Safari deletes them after seven days')).toBeVisible();
+  await expect(page.getByText('but not settings, course progress or the open run')).toBeVisible();
   await letAllFall(page, { 'cut.json': BACKUP.slice(0, -30) });
   await expect(page.getByText('it is not valid JSON. Nothing was restored.')).toBeVisible();
   expect(await page.evaluate(() => window.hasAsked)).toBeUndefined();
