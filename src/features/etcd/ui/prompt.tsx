@@ -77,9 +77,10 @@ export function Prompt({ node, told, until, onRun, onEdit }: PromptProps) {
   };
   const paste = (event: ClipboardEvent<HTMLTextAreaElement>) => {
     const text = event.clipboardData.getData('text/plain');
-    if (pastedCommand(text) === text) return;
+    const command = pastedCommand(text);
+    if (command === text) return;
     event.preventDefault();
-    setLine((line + pastedCommand(text)).slice(0, LIMITS.line));
+    setLine((line + command).slice(0, LIMITS.line));
   };
   return (
     <>

@@ -7,6 +7,7 @@ export type { EtcdHistory, Told } from './history.ts';
 export { extendEtcdHistory, storeHistoryOf } from './history.ts';
 export { extendMemberLogs, logFiles, type MemberLine, memberKey, timeOfDay } from './member-logs.ts';
 export { lastActiveMember, shownMembers } from './panes.ts';
+export { pastedCommand, withoutPrompt } from './paste.ts';
 export { askedText, idText, listedAround, problemText, storeAfter } from './real-log.ts';
 export type { NamedLog, RealMember } from './recording.ts';
 export { recordingOf, termsOf, toldOf, votedOf } from './recording.ts';
@@ -15,4 +16,4 @@ export { bytesText, cellLabel, clipped, leftOf, readAt, storeScene } from './sce
 export { escapeControls, factsOf, printable, warningsOf } from './store-files.ts';
 export { foldTable, outputRuns } from './table.ts';
 export type { CommandBlock, TerminalPart, TerminalView } from './terminal.ts';
-export { commandBlocks, pastedCommand, terminalAt, withoutPrompt } from './terminal.ts';
+export { commandBlocks, terminalAt } from './terminal.ts';
