@@ -83,7 +83,6 @@ function Diagram({ run, measure }: { readonly run: FileRun; readonly measure: st
   const fullWidth = diagram === undefined ? 0 : Math.floor(diagram.end - diagram.start + NAMES);
   return (
     <>
-      {' '}
       <div
         ref={box}
         className={styles.diagram}

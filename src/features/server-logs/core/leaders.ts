@@ -235,7 +235,7 @@ class Following {
   readonly #alive = new Set<Member>();
   readonly #silences = new Map<Member, Change['silence']>();
   #voters: ReadonlySet<Member> = new Set();
-  /** Clusters of one beside which another member was forced, until that member leads. */
+  /** Members that were the only voter when a start with --force-new-cluster occurred. Cleared when the new cluster has a leader. */
   #separate: readonly Member[] = [];
   #incumbent: Member | undefined;
   /** A later line shows that the incumbent is still the leader then. */
