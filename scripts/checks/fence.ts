@@ -68,6 +68,8 @@ const RIGHTS: readonly Rights[] = [
   { of: /^features\/homework\/core\/(?:format|documents)\.ts$/, may: ['#scenario', '#sim', 'valibot'] },
   { of: /^features\/homework\/core\/(?:mail|markup)\.ts$/, may: ['#input', 'entities/decode', 'postal-mime'] },
   { of: /^features\/homework\/core\/table\.ts$/, may: ['#input', 'papaparse'] },
+  { of: /^features\/server-logs\/core\/logs-worker\.ts$/, may: ['comlink'] },
+  { of: /^features\/server-logs\/ui\/incident\.ts$/, may: ['#input', '#page/', 'zustand', 'comlink'] },
   { of: /^features\/[^/]+\/core\//, may: ['#input', '#raft', '#wal', '#node', '#sim', '#scenario', '#proof'] },
   { of: /^features\/[^/]+\/view\//, may: ['#input', '#raft', '#sim', '#view/', 'd3'] },
   { of: /^features\/own-raft\/ui\/editor\.tsx$/, may: [...UI, ...KIT_IMPORTS, '@codemirror/'] },

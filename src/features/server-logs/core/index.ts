@@ -1,5 +1,6 @@
 /** Logs of real clusters: text in, facts out, and what they say together. */
 export type { FileAccount } from './accounts.ts';
+export type { Analysis, Problem } from './analysis.ts';
 export { type Certainty, type Change, CODES, type Code, type Detail, type Finding } from './diagnose/finding.ts';
 export { diagnose } from './diagnose/index.ts';
 export type { EndState } from './end-state.ts';
@@ -12,7 +13,6 @@ export type { Ending, Life, TimeRange } from './lives.ts';
 export { readInput, type Skipped } from './log-input.ts';
 export type { Member } from './members.ts';
 export { neutral } from './neutral.ts';
-export type { LogsReply, LogsRequest } from './protocol.ts';
 export { type Quote, quotesOf } from './quotes.ts';
 export { lineForm } from './read/line-form.ts';
 export { LogReader, type ReadLogs } from './reader.ts';

@@ -32,14 +32,12 @@ export function Evidence({ places, files }: EvidenceProps) {
   );
 }
 
-const AROUND = 6;
-
 function Line({ place, file }: { readonly place: Place; readonly file: string }) {
   const { serverLogs: words } = useWords(LOGS_WORDS);
   const members = useIncident(({ report }) => report?.members);
   const [isOpen, setOpen] = useState(false);
   const [found, setFound] = useState<Quote>();
-  useEffect(() => void quote(place, AROUND).then(setFound), [place]);
+  useEffect(() => void quote(place).then(setFound), [place]);
   return (
     <li>
       <button type="button" className={styles.line} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

@@ -3,8 +3,7 @@ import { useId, useState } from 'react';
 import { useWords } from '#ui/feature-text.ts';
 import { lineForm } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { useIncident } from './incident.ts';
-import { lineFormat, setLineFormat } from './line-format.ts';
+import { lineFormat, useIncident } from './incident.ts';
 import styles from './server-logs.module.css';
 
 const LINE = '10:12:07.368 [server 0, term 1, follower] votes for server 2';
@@ -13,15 +12,11 @@ const FORMAT = '{time} [server {member}, term {term}, {role}] {text}';
 export function FormatField() {
   const { format: words } = useWords(LOGS_WORDS).serverLogs;
   const problem = useIncident((state) => state.problem?.code);
-  const [format, setFormat] = useState(lineFormat);
+  const format = lineFormat.use();
   // Not as it is typed: it would close under the hand that empties the field.
   const [isKnown] = useState(format !== '');
   const help = useId();
   const isBad = format.trim() !== '' && lineForm(format) === undefined;
-  const change = (written: string) => {
-    setFormat(written);
-    setLineFormat(written);
-  };
   return (
     <details className={styles.format} open={isKnown || problem === 'refused' || problem === 'no-fit'}>
       <summary>{words.title}</summary>
@@ -35,7 +30,7 @@ export function FormatField() {
           placeholder={FORMAT}
           aria-invalid={isBad}
           aria-describedby={help}
-          onChange={({ target }) => change(target.value)}
+          onChange={({ target }) => lineFormat.set(target.value)}
         />
       </label>
       <p role="status">{isBad && words.bad}</p>

@@ -1,102 +1,102 @@
 /** The logs that are open: read by a worker, of which the page gets the report and the lines that it quotes. */
 
+import { proxy, type Remote, wrap } from 'comlink';
 import { create } from 'zustand';
-import type { Input, InputFile, InputProblem, Source } from '#input';
+import type { Input, InputFile, Source } from '#input';
 import { FILES_PARAMETER, keepFiles, keptFiles, newFilesId } from '#page/kept-files.ts';
 import { currentRoute, navigate, type RouteParameters } from '#page/route.ts';
-import { Beside } from '#session';
+import { PLAIN_TEXT, preference, type StoredValue } from '#page/storage.ts';
 import {
+  type Analysis,
   LogReader,
-  type LogsReply,
-  type LogsRequest,
   type Micros,
   type ObservedFrames,
   type Place,
+  type Problem,
   type Quote,
   type Report,
 } from '../core/index.ts';
-import { lineFormat } from './line-format.ts';
-
-export type Problem =
-  | { readonly code: 'no-fit' | 'bad-link' | 'later-version' | 'stopped' }
-  | { readonly code: 'unreadable'; readonly cause: InputProblem }
-  /** The files were read, but give no report. */
-  | { readonly code: 'refused'; readonly report: Report };
-
-type Shared = Extract<LogsReply, { readonly type: 'link' }>;
 
 interface Incident {
-  /** 0 to 1; undefined: nothing is being read. */
-  readonly progress: number | undefined;
-  readonly problem: Problem | undefined;
-  readonly report: Report | undefined;
-  /** It came by a link, without the lines. */
-  readonly isLinked: boolean;
-  readonly shared: Shared | undefined;
-  /** The report's facts for the address: the link that it came by, or else one with neutral names. Undefined if they do not fit. */
-  readonly link: string | undefined;
-  readonly observed: ObservedFrames | undefined;
+  /** In percent, while files are being read. */
+  readonly progress?: number | undefined;
+  readonly problem?: Problem;
+  readonly report?: Report;
+  /** The report came from a link, which does not hold the lines. */
+  readonly isLinked?: boolean;
+  /** The report's facts for the address: the link that it came from, or else one with neutral names. Undefined if they do not fit. */
+  readonly link?: string | undefined;
+  readonly observed?: ObservedFrames | undefined;
   /** Names the browser's copy of the files in the address. */
-  readonly filesId: string | undefined;
-  /** False if there is no such copy. */
-  readonly isKept: boolean;
+  readonly filesId?: string | undefined;
+  /** False if the browser could not keep that copy. */
+  readonly isKept?: boolean;
 }
 
-const NOTHING: Incident = {
-  progress: undefined,
-  problem: undefined,
-  report: undefined,
-  isLinked: false,
-  shared: undefined,
-  link: undefined,
-  observed: undefined,
-  filesId: undefined,
-  isKept: true,
-};
-const store = create<Incident>(() => NOTHING);
+const store = create<Incident>(() => ({}));
 
 export const useIncident = store;
-
-let worker: Beside<LogsRequest, LogsReply> | undefined;
-const quotes = new Map<number, (quote: Quote) => void>();
-let asked = 0;
-/** The worker's next link is the one for the address. */
-let isAddressPending = false;
-/** The files that are being read. The browser keeps a copy only if they give a report. */
-let unkept: readonly Source[] | undefined;
-
 export const LINK_PARAMETER = 'server-logs';
+/** The user's format of lab log lines. */
+export const lineFormat: StoredValue<string> = preference('flotilla/line-format', PLAIN_TEXT, '');
+
+/** The number of lines shown before and after a quoted one. */
+const CONTEXT_LINES = 6;
+
+let worker: Worker | undefined;
+let analysis: Remote<Analysis> | undefined;
+/** The places for the next pass over the files, and the result of the latest pass that was scheduled. */
+let pending: { readonly places: Place[]; quotes?: Promise<readonly Quote[] | undefined> } = { places: [] };
+
+/** Calls the worker. If the call fails, the report closes with an error. Once the report is closed, pending calls never settle. */
+export async function ask<T>(call: (analysis: Remote<Analysis>) => Promise<T>): Promise<T | undefined> {
+  return analysis && call(analysis).catch(() => void fail({ code: 'stopped' }));
+}
+
+/** Starts a new worker with files or a link. Returns whether they gave a report. */
+async function load(source: readonly Source[] | string, address: Pick<Incident, 'filesId' | 'link'>): Promise<boolean> {
+  const isLinked = typeof source === 'string';
+  reset({ ...address, progress: 0, isLinked });
+  try {
+    const own = new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'logs' });
+    for (const type of ['error', 'messageerror']) own.addEventListener(type, () => worker === own && fail({ code: 'stopped' }));
+    [worker, analysis] = [own, wrap<Analysis>(own)];
+    // Progress has its own channel, so it can arrive after the result.
+    const onPercent = (progress: number): void => store.setState(({ report }) => (worker === own && !report ? { progress } : {}));
+    const result = await (isLinked ? analysis.open(source) : analysis.read(source, lineFormat.get(), Date.now() * 1_000, proxy(onPercent)));
+    if ('code' in result) fail(result);
+    else store.setState({ progress: undefined, report: result });
+  } catch {
+    fail({ code: 'stopped' });
+  }
+  // Addresses get copied and stay in the browser's history, so this link has neutral names.
+  if (!isLinked) void ask(async (remote) => store.setState({ link: (await remote.share(true))?.link }));
+  return store.getState().report !== undefined;
+}
 
 export function readSources(sources: readonly Source[]): void {
   if (sources.length === 0) return;
   const filesId = newFilesId();
   const replace = currentRoute().screen === 'log-analysis' && store.getState().report === undefined;
-  begin({ type: 'read', sources, format: lineFormat() });
-  store.setState({ filesId });
-  unkept = sources;
+  void load(sources, { filesId }).then(async (hasReport) => {
+    const isKept = hasReport && (await keepFiles(filesId, sources));
+    if (store.getState().filesId === filesId) store.setState({ isKept });
+  });
   navigate({ screen: 'log-analysis', parameters: { [FILES_PARAMETER]: filesId } }, { replace });
 }
 
 /** Reads the browser's copy of files that were open earlier. Without a copy, it opens the facts that the address holds. */
-export async function reopenFiles(filesId: string, link: string | undefined): Promise<void> {
-  close();
-  store.setState({ filesId, progress: 0 });
-  const sources = await keptFiles<Source>(filesId);
+export async function reopen(filesId: string | undefined, link: string | undefined): Promise<void> {
+  reset({ filesId, link, progress: 0 });
+  const source = (filesId === undefined ? undefined : await keptFiles<Source>(filesId)) ?? link;
   if (store.getState().filesId !== filesId) return;
-  if (sources !== undefined) begin({ type: 'read', sources, format: lineFormat() });
-  else if (link !== undefined) begin({ type: 'open', link });
-  else close();
-  store.setState({ filesId, link });
-}
-
-export function openLink(link: string): void {
-  begin({ type: 'open', link });
-  store.setState({ link });
+  if (source === undefined) reset({ filesId });
+  else await load(source, { filesId, link });
 }
 
 /** Closes the report, and shows the way to open other logs. */
 export function openOtherLogs(): void {
-  close();
+  reset({});
   navigate({ screen: 'log-analysis' });
 }
 
@@ -108,31 +108,11 @@ export function showScreen(screen: string, parameters: RouteParameters = {}): vo
   navigate(destination, { replace: currentRoute().screen === screen });
 }
 
-function begin(request: LogsRequest): void {
-  close();
-  store.setState({ progress: 0, isLinked: request.type === 'open' });
-  worker = new Beside(() => new Worker(new URL('../../../task-worker.ts', import.meta.url), { type: 'module', name: 'logs' }), {
-    // Of a large file; whoever waits can cancel.
-    patience: undefined,
-    heard,
-    failed: () => fail({ code: 'stopped' }),
-  });
-  worker.ask(request);
-}
-
-/** Asks for the link; it comes as `shared`. */
-export function share(isNeutral: boolean): void {
-  store.setState({ shared: undefined });
-  worker?.ask({ type: 'share', isNeutral });
-}
-
-/** Also ends what is being read. */
-function close(): void {
-  worker?.end();
-  worker = undefined;
-  quotes.clear();
-  unkept = undefined;
-  store.setState(NOTHING);
+/** Ends the worker, and replaces the whole state. */
+function reset(state: Incident): void {
+  worker?.terminate();
+  [worker, analysis, pending] = [undefined, undefined, { places: [] }];
+  store.setState(state, true);
 }
 
 /** Shows the real cluster at that moment. `line` chooses among several events at the same time. */
@@ -151,64 +131,19 @@ export function loadFrames(at: Micros): void {
   const [first, last] = [observed?.frames[0], observed?.frames.at(-1)];
   const time = at - (observed?.begin ?? 0);
   const isHere = first !== undefined && last !== undefined && time >= first.time && time <= last.time;
-  if (observed?.isWhole !== true && !isHere) worker?.ask({ type: 'frames', around: at });
+  if (observed?.isWhole !== true && !isHere) void ask(async (remote) => store.setState({ observed: await remote.frames(at) }));
 }
 
-/** The line, and so many around it. */
-export function quote(place: Place, around: number): Promise<Quote> {
-  asked += 1;
-  const id = asked;
-  return new Promise((resolve) => {
-    quotes.set(id, resolve);
-    worker?.ask({ type: 'quote', id, place, around });
-  });
-}
-
-function heard(reply: LogsReply): boolean {
-  switch (reply.type) {
-    case 'progress':
-      store.setState({ progress: reply.part });
-      return true;
-    case 'quote':
-      quotes.get(reply.id)?.(reply.quote);
-      quotes.delete(reply.id);
-      return false;
-    case 'frames':
-      store.setState({ observed: reply.observed });
-      return false;
-    case 'link':
-      store.setState(isAddressPending ? { link: reply.link } : { shared: reply });
-      isAddressPending = false;
-      return false;
-    case 'problem':
-      fail({ code: reply.problem });
-      return false;
-    case 'unreadable':
-      fail({ code: 'unreadable', cause: reply.problem });
-      return false;
-    case 'report': {
-      const { report } = reply;
-      if (report.members.length === 0) fail({ code: 'refused', report });
-      else showReport(report);
-      return false;
-    }
-  }
-}
-
-function showReport(report: Report): void {
-  isAddressPending = !store.getState().isLinked;
-  // Addresses get copied and stay in the browser's history, so this link has neutral names.
-  if (isAddressPending) worker?.ask({ type: 'share', isNeutral: true });
-  store.setState({ progress: undefined, report });
-  const { filesId } = store.getState();
-  if (unkept === undefined || filesId === undefined) return;
-  void keepFiles(filesId, unkept).then((isKept) => store.getState().filesId === filesId && store.setState({ isKept }));
+/** Quotes a line with its context. Requests that are made together, or during a pass over the files, share the next pass. */
+export async function quote(place: Place): Promise<Quote | undefined> {
+  const { places, quotes } = pending;
+  const index = places.push(place) - 1;
+  if (index === 0) pending.quotes = Promise.resolve(quotes).then(() => ask((remote) => remote.quotes(places.splice(0), CONTEXT_LINES)));
+  return (await pending.quotes)?.[index];
 }
 
 export function fail(problem: Problem): void {
-  const { filesId } = store.getState();
-  close();
-  store.setState({ problem, filesId });
+  reset({ problem, filesId: store.getState().filesId });
 }
 
 /** Opens files that were dropped on the page, if some begin as logs do. */

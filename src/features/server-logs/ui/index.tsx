@@ -8,7 +8,7 @@ import { ScreenAside, ScreenPage } from '#ui/kit/screens.ts';
 import type { Report } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
 import { clockOf, findingText, noFindingText } from '../view/index.ts';
-import { LINK_PARAMETER, openLink, reopenFiles, useIncident } from './incident.ts';
+import { LINK_PARAMETER, reopen, useIncident } from './incident.ts';
 import { Intake } from './intake.tsx';
 import { Observed } from './observed.tsx';
 import { Replayed, useEarlierRun } from './replay.tsx';
@@ -22,13 +22,11 @@ function useReport(): Report | undefined {
   const route = useRoute();
   const { [LINK_PARAMETER]: linked, [FILES_PARAMETER]: wantedId } = route.parameters;
   const { report, link, filesId } = useIncident();
-  const names = (open: { readonly link: string | undefined; readonly filesId: string | undefined }): boolean =>
+  const names = (open: { readonly link?: string | undefined; readonly filesId?: string | undefined }): boolean =>
     wantedId === undefined ? (linked ?? open.link) === open.link : wantedId === open.filesId;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another address opens another report.
   useEffect(() => {
-    if (names(useIncident.getState())) return;
-    if (wantedId !== undefined) void reopenFiles(wantedId, linked);
-    else if (linked !== undefined) openLink(linked);
+    if (!names(useIncident.getState())) void reopen(wantedId, linked);
   }, [linked, wantedId]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new route needs the parameters.
   useEffect(() => {

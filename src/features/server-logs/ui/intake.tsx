@@ -9,11 +9,12 @@ import { openFile, useWork } from '#ui/kit/files.ts';
 import { KeptFilesNote } from '#ui/kit/recording.ts';
 import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession } from '#ui/session-context.tsx';
+import type { Problem } from '../core/index.ts';
 import { type IncidentText, LOGS_WORDS } from '../text/index.ts';
 import { refusalText, skippedText } from '../view/index.ts';
 import { Accounts } from './accounts.tsx';
 import { FormatField } from './format-field.tsx';
-import { fail, openOtherLogs, type Problem, readSources, useIncident } from './incident.ts';
+import { fail, openOtherLogs, readSources, useIncident } from './incident.ts';
 import styles from './server-logs.module.css';
 
 /** Characters. */
@@ -38,11 +39,10 @@ export function Intake() {
   const folder = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
   if (progress !== undefined) {
-    const percent = Math.floor(100 * progress);
     return (
       <div className={styles.reading}>
-        <progress value={progress} aria-label={words.title} />
-        <span role="status">{words.reading(percent)}</span>
+        <progress max={100} value={progress} aria-label={words.title} />
+        <span role="status">{words.reading(progress)}</span>
         <Button onClick={openOtherLogs}>{words.cancel}</Button>
       </div>
     );

@@ -83,7 +83,7 @@ export function ReportView({ report }: { readonly report: Report }) {
       {report.unexplained.length > 0 && <UnexplainedTable report={report} />}
       {report.events.length > 0 && <Happened report={report} />}
       <Accounts report={report} />
-      {!isKept && <NotKeptNote className={styles.hint} />}
+      {isKept === false && <NotKeptNote className={styles.hint} />}
       <p className={styles.hint}>
         {words.scope(words.and(members.map(({ label }) => label)), lines)} · {words.privacy}
       </p>
@@ -118,11 +118,11 @@ function CopyButton({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);
   const { markdown: words } = text.serverLogs;
   const isLinked = useIncident((state) => state.isLinked);
-  const [records, setRecords] = useState<ReadonlyMap<Place, string>>();
+  const [records, setRecords] = useState<ReadonlyMap<Place, string | undefined>>();
   const [isCopied, setCopied] = useState<boolean>();
   useEffect(() => {
     const places = isLinked ? [] : report.findings.flatMap(({ proof }) => proof);
-    void Promise.all(places.map(async (place) => [place, (await quote(place, 0)).record] as const)).then((all) => setRecords(new Map(all)));
+    void Promise.all(places.map(async (place) => [place, (await quote(place))?.record] as const)).then((all) => setRecords(new Map(all)));
   }, [report, isLinked]);
   const markdown = () => markdownOf(text, report, (place) => records?.get(place), pageAddress());
   return (

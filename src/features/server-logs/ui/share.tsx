@@ -8,28 +8,32 @@ import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { copyText, LONG_LINK, LocalAddress } from '#ui/kit/links.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import { share, useIncident } from './incident.ts';
+import { ask } from './incident.ts';
 import styles from './server-logs.module.css';
+
+/** Returns undefined if the report has too many facts for a link. */
+async function reportLink(isNeutral: boolean): Promise<string | undefined> {
+  const { link, replay } = (await ask((remote) => remote.share(isNeutral))) ?? {};
+  const fragment = await encodeLink({ scenario: replay?.scenario ?? openingScenario(), step: replay?.frame }, presetScenario);
+  return link && new URL(`${fragment}${fragment.includes('?') ? '&' : '?'}server-logs=${link}`, new URL('.', currentUrl())).href;
+}
 
 export function Share() {
   const text = useWords(LOGS_WORDS);
   const { share: words } = text.serverLogs;
   const [isNeutral, setNeutral] = useState(true);
   const [isCopied, setCopied] = useState<boolean>();
-  const shared = useIncident((state) => state.shared);
-  const [ownLink, setLink] = useState('');
-  const link = linkForStudents(ownLink, studentAddress.use());
-  useEffect(() => share(isNeutral), [isNeutral]);
+  const [ownLink, setLink] = useState<string | undefined>('');
+  const link = linkForStudents(ownLink ?? '', studentAddress.use());
   useEffect(() => {
+    let isCurrent = true;
     setCopied(undefined);
     setLink('');
-    if (shared?.link === undefined) return;
-    const { replay, link: facts } = shared;
-    const run = { scenario: replay?.scenario ?? openingScenario(), step: replay?.frame };
-    void encodeLink(run, presetScenario).then((fragment) => {
-      setLink(new URL(`${fragment}${fragment.includes('?') ? '&' : '?'}server-logs=${facts}`, new URL('.', currentUrl())).href);
-    });
-  }, [shared]);
+    void reportLink(isNeutral).then((made) => isCurrent && setLink(made));
+    return () => {
+      isCurrent = false;
+    };
+  }, [isNeutral]);
   const panel = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the note about a long link makes the panel taller.
   useEffect(() => void panel.current?.scrollIntoView({ block: 'nearest' }), [link]);
@@ -40,7 +44,7 @@ export function Share() {
         <input type="checkbox" checked={isNeutral} onChange={() => setNeutral(!isNeutral)} />
         {words.neutral}
       </label>
-      {shared !== undefined && shared.link === undefined ? (
+      {ownLink === undefined ? (
         <p role="status">{words.tooLong}</p>
       ) : (
         <div className={styles.copy}>

@@ -1,0 +1,61 @@
+/** The page's calls to the log worker, over a real message channel. */
+import { expose } from 'comlink';
+import { afterEach, expect, test, vi } from 'vitest';
+import { Analysis } from '../core/analysis.ts';
+import { LEADER_KILLED } from '../core/incident.testkit.ts';
+import { loadFrames, openOtherLogs, quote, readSources, useIncident } from './incident.ts';
+
+vi.mock('#page/route.ts', () => ({ currentRoute: () => ({}), navigate: () => undefined }));
+vi.mock('#page/kept-files.ts', () => ({ FILES_PARAMETER: 'files', newFilesId: () => 'id', keepFiles: async () => false }));
+
+const SOURCES = Object.entries(LEADER_KILLED).map(([path, lines]) => ({ path, blob: new Blob([lines.join('\n')]) }));
+const reached = (state) => vi.waitFor(() => expect(useIncident.getState()).toMatchObject(state), 10_000);
+const failing = () => Promise.reject(new RangeError('out of memory'));
+
+function read(analysis) {
+  const { port1, port2 } = new MessageChannel();
+  expose(analysis, port2);
+  vi.stubGlobal('Worker', function fakeWorker() {
+    return Object.assign(port1, { terminate: () => port1.close() });
+  });
+  readSources(SOURCES);
+  return port1;
+}
+
+afterEach(() => {
+  openOtherLogs();
+  vi.unstubAllGlobals();
+});
+
+test('lines that are requested together are quoted in one pass', async () => {
+  const analysis = new Analysis();
+  const passes = vi.spyOn(analysis, 'quotes');
+  read(analysis);
+  await reached({ link: expect.any(String), isKept: false, progress: undefined });
+  const firstLine = async (file) => (await quote({ file, line: 1 })).lines[0];
+  const expected = Object.values(LEADER_KILLED).map(([first]) => first);
+  expect(await Promise.all([0, 1, 2].map(firstLine))).toEqual(expected);
+  expect(passes).toHaveBeenCalledTimes(1);
+  expect(await firstLine(1)).toBe(expected[1]);
+});
+
+test('an error while reading ends the wait', async () => {
+  read({ read: failing });
+  await reached({ problem: { code: 'stopped' } });
+  expect(useIncident.getState().progress).toBeUndefined();
+});
+
+test('an error in a later call is reported', async () => {
+  read(Object.assign(new Analysis(), { frames: failing }));
+  await reached({ link: expect.any(String) });
+  loadFrames(0);
+  await reached({ problem: { code: 'stopped' } });
+});
+
+test('a worker that cannot load is reported, unless it has been replaced', () => {
+  const [replaced, current] = [read(new Analysis()), read(new Analysis())];
+  replaced.dispatchEvent(new Event('error'));
+  expect(useIncident.getState().problem).toBeUndefined();
+  current.dispatchEvent(new Event('error'));
+  expect(useIncident.getState().problem).toEqual({ code: 'stopped' });
+});
