@@ -1,29 +1,34 @@
-/** A button that asks for one file. */
-import { useRef } from 'react';
+/** A button that asks for files. */
+import { type ReactNode, useRef } from 'react';
 import { Button } from '../controls/button.tsx';
 
 interface PickerProps {
   readonly label: string;
   readonly disabled?: boolean;
-  readonly onPick: (file: File) => Promise<void>;
+  readonly kind?: 'quiet' | 'strong';
+  readonly takes?: 'file' | 'files' | 'folder';
+  readonly onPick: (files: readonly [File, ...File[]]) => unknown;
 }
 
-export function Picker({ label, disabled = false, onPick }: PickerProps) {
+export function Picker({ label, disabled = false, kind = 'quiet', takes = 'file', onPick }: PickerProps): ReactNode {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <Button disabled={disabled} onClick={() => input.current?.click()}>
+      <Button kind={kind} disabled={disabled} onClick={() => input.current?.click()}>
         {label}
       </Button>
       <input
         ref={input}
         type="file"
         hidden
+        aria-label={label}
+        multiple={takes === 'files'}
+        {...(takes === 'folder' && { webkitdirectory: '' })}
         onChange={({ currentTarget }) => {
-          const file = currentTarget.files?.[0];
+          const [file, ...others] = currentTarget.files ?? [];
           // The same file may be picked again.
           currentTarget.value = '';
-          if (file !== undefined) void onPick(file);
+          if (file !== undefined) onPick([file, ...others]);
         }}
       />
     </>

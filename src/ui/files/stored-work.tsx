@@ -46,7 +46,7 @@ export function StoredWork(): ReactNode {
         <p>{text.screen.sentences([words.about, words.lacks])}</p>
         <div className={styles.row}>
           <Button onClick={() => void run(download)}>{words.download}</Button>
-          <Picker label={words.restore} onPick={restore} />
+          <Picker label={words.restore} onPick={([file]) => restore(file)} />
         </div>
         <p aria-live="polite" data-bad={outcome?.bad}>
           {outcome?.text}

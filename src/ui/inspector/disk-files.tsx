@@ -1,11 +1,12 @@
 /** A node's directory as files: downloaded as one archive, and loaded in the place of the disk of a node that is down. */
-import { type ChangeEvent, type DragEvent, useRef, useState } from 'react';
+import { type DragEvent, useState } from 'react';
 import { INPUT_WORDS, type Source, sourcesOfDrop, sourcesOfFiles } from '#input';
 import { type DiskProblem, diskArchive, readDisk } from '#session';
 import { LIMITS, nodeOf } from '#sim';
 import type { Catalogue } from '#view/text';
 import { Button } from '../controls/button.tsx';
 import { DownloadHint } from '../files/download-hint.tsx';
+import { Picker } from '../files/picker.tsx';
 import { save } from '../picture/save.ts';
 import { useFrame, useSession, useText } from '../session-context.tsx';
 import styles from './disk-files.module.css';
@@ -62,8 +63,8 @@ export function DiskFiles({ node }: { readonly node: number }) {
     >
       <div className={styles.row}>
         <Button onClick={() => void download()}>{words.download}</Button>
-        <Picker directory label={words.loadDirectory} disabled={!down || lost} onPick={load} />
-        <Picker label={words.loadFiles} disabled={!down || lost} onPick={load} />
+        <Picker takes="folder" label={words.loadDirectory} disabled={!down || lost} onPick={(files) => load(sourcesOfFiles(files))} />
+        <Picker takes="files" label={words.loadFiles} disabled={!down || lost} onPick={(files) => load(sourcesOfFiles(files))} />
       </div>
       <p className={styles.hint}>{lost ? words.isLost(node) : down ? words.drop(node) : words.mustBeDown(node)}</p>
       <DownloadHint />
@@ -71,33 +72,6 @@ export function DiskFiles({ node }: { readonly node: number }) {
         {said?.node === node ? said.text : ''}
       </p>
     </section>
-  );
-}
-
-interface PickerProps {
-  readonly label: string;
-  readonly disabled: boolean;
-  /** A whole folder; otherwise single files. */
-  readonly directory?: boolean;
-  readonly onPick: (sources: readonly Source[]) => Promise<void>;
-}
-
-function Picker({ label, disabled, directory = false, onPick }: PickerProps) {
-  const input = useRef<HTMLInputElement>(null);
-  const change = (event: ChangeEvent<HTMLInputElement>) => {
-    const { currentTarget } = event;
-    const picked = sourcesOfFiles(currentTarget.files ?? []);
-    // The same files may be picked again.
-    currentTarget.value = '';
-    if (picked.length > 0) void onPick(picked);
-  };
-  return (
-    <>
-      <Button disabled={disabled} onClick={() => input.current?.click()}>
-        {label}
-      </Button>
-      <input ref={input} type="file" hidden multiple {...(directory && { webkitdirectory: '' })} onChange={change} />
-    </>
   );
 }
 

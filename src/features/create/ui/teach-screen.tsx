@@ -58,7 +58,7 @@ export function TeachScreen() {
           <StartOption {...words.start.grade} onClick={() => navigate({ screen: 'grade' })} />
         </ul>
         <div className={styles.row}>
-          <Picker label={words.start.file} onPick={openFile} />
+          <Picker label={words.start.file} onPick={([file]) => openFile(file)} />
           <span className={styles.error} role="status">
             {problem}
           </span>

@@ -1,9 +1,10 @@
 /** The log of a real etcd: the way in, its entries, and the store with one of them in it. */
 
-import { type ChangeEvent, useMemo, useRef } from 'react';
+import { useMemo } from 'react';
 import { sourcesOfFiles } from '#input';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { Picker } from '#ui/kit/files.ts';
 import { KeptFilesNote } from '#ui/kit/recording.ts';
 import { type RealRun, type Step, textOfBytes } from '../core/index.ts';
 import { ETCD_WORDS } from '../text/index.ts';
@@ -17,14 +18,6 @@ export function OpenLog() {
   const { realLog: words, storeFiles } = useWords(ETCD_WORDS);
   const { done, problem } = useOpenedLog();
   const problemText = useProblemText();
-  const fileInput = useRef<HTMLInputElement>(null);
-  const folderInput = useRef<HTMLInputElement>(null);
-  const change = ({ currentTarget }: ChangeEvent<HTMLInputElement>) => {
-    const files = sourcesOfFiles(currentTarget.files ?? []);
-    // The same files may be chosen again.
-    currentTarget.value = '';
-    void openLog(files);
-  };
   return (
     <section className={styles.store} aria-label={words.open}>
       <h2>{words.open}</h2>
@@ -37,8 +30,8 @@ export function OpenLog() {
       <div className={styles.steps}>
         {done === undefined ? (
           <>
-            <Button onClick={() => fileInput.current?.click()}>{words.choose}</Button>
-            <Button onClick={() => folderInput.current?.click()}>{words.chooseFolder}</Button>
+            <Picker takes="files" label={words.choose} onPick={(files) => openLog(sourcesOfFiles(files))} />
+            <Picker takes="folder" label={words.chooseFolder} onPick={(files) => openLog(sourcesOfFiles(files))} />
           </>
         ) : (
           <>
@@ -49,8 +42,6 @@ export function OpenLog() {
         <span role="status">{done && storeFiles.stage[done.stage]}</span>
       </div>
       <KeptFilesNote className={styles.hint} />
-      <input ref={fileInput} type="file" multiple hidden aria-label={words.choose} onChange={change} />
-      <input ref={folderInput} type="file" hidden aria-label={words.chooseFolder} onChange={change} {...{ webkitdirectory: '' }} />
     </section>
   );
 }

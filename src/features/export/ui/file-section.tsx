@@ -99,7 +99,7 @@ export function FileSection() {
           {words.play}
         </Button>
         {busy && <Button onClick={stop}>{words.stop}</Button>}
-        <Picker label={words.open} onPick={pick} />
+        <Picker label={words.open} onPick={([file]) => pick(file)} />
         <Button
           disabled={content === ''}
           onClick={() => {

@@ -28,7 +28,7 @@ export function TraceSection() {
       <p className={styles.about}>{words.about}</p>
       <div className={styles.row}>
         <Button onClick={() => void download()}>{words.download}</Button>
-        <Picker label={words.open} disabled={busy} onPick={open} />
+        <Picker label={words.open} disabled={busy} onPick={([file]) => open(file)} />
       </div>
       <p className={styles.said} role="status" data-bad={said?.bad}>
         {said?.text}
