@@ -1,21 +1,21 @@
 /** The way in: files that are dropped or chosen, or pasted text; then how far the reading is. */
 
-import { type ClipboardEvent, type DragEvent, useRef, useState } from 'react';
+import { type ClipboardEvent, type DragEvent, useState } from 'react';
 import { InputError, type Source, sourcesOfDrop, sourcesOfFiles } from '#input';
 import { TRACE_FORMAT } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { openFile, useWork } from '#ui/kit/files.ts';
+import { openFile, Picker, useWork } from '#ui/kit/files.ts';
 import { KeptFilesNote } from '#ui/kit/recording.ts';
 import { UpdateOffer } from '#ui/kit/screens.ts';
 import { useSession } from '#ui/session-context.tsx';
 import type { Problem } from '../core/index.ts';
 import { type IncidentText, LOGS_WORDS } from '../text/index.ts';
 import { refusalText, skippedText } from '../view/index.ts';
-import { Accounts } from './accounts.tsx';
 import { FormatField } from './format-field.tsx';
 import { fail, openOtherLogs, readSources, useIncident } from './incident.ts';
 import styles from './server-logs.module.css';
+import { Accounts } from './tables.tsx';
 
 /** Characters. */
 const HEAD = 60;
@@ -35,8 +35,6 @@ export function Intake() {
   const session = useSession();
   const { said, say, run } = useWork();
   const { progress, problem } = useIncident();
-  const input = useRef<HTMLInputElement>(null);
-  const folder = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
   if (progress !== undefined) {
     return (
@@ -90,26 +88,8 @@ export function Intake() {
       {/* biome-ignore lint/a11y/noStaticElementInteractions: files can be chosen by the button inside, too. */}
       <div className={styles.drop} data-over={isOver} onDragOver={over} onDragLeave={() => setOver(false)} onDrop={drop}>
         <strong>{words.drop}</strong>
-        <Button kind="strong" onClick={() => input.current?.click()}>
-          {words.choose}
-        </Button>
-        <input
-          ref={input}
-          type="file"
-          multiple
-          hidden
-          aria-label={words.choose}
-          onChange={({ target }) => void open(sourcesOfFiles(target.files ?? []))}
-        />
-        <Button onClick={() => folder.current?.click()}>{words.chooseFolder}</Button>
-        <input
-          ref={folder}
-          type="file"
-          hidden
-          {...{ webkitdirectory: '' }}
-          aria-label={words.chooseFolder}
-          onChange={({ target }) => void open(sourcesOfFiles(target.files ?? []))}
-        />
+        <Picker kind="strong" takes="files" label={words.choose} onPick={(files) => open(sourcesOfFiles(files))} />
+        <Picker takes="folder" label={words.chooseFolder} onPick={(files) => open(sourcesOfFiles(files))} />
         <textarea rows={1} aria-label={words.paste} placeholder={words.paste} value="" onChange={() => undefined} onPaste={paste} />
       </div>
       {said !== undefined && (

@@ -21,7 +21,6 @@ import {
   missingText,
   noFindingText,
 } from '../view/index.ts';
-import { Accounts } from './accounts.tsx';
 import { Evidence } from './evidence.tsx';
 import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
 import { MomentButton, WithMoments, withWholeFlags } from './moment.tsx';
@@ -29,8 +28,8 @@ import { PlayButton } from './replay.tsx';
 import own from './report.module.css';
 import styles from './server-logs.module.css';
 import { Share } from './share.tsx';
+import { Accounts, UnexplainedTable } from './tables.tsx';
 import { Timeline } from './timeline.tsx';
-import { UnexplainedTable } from './unexplained.tsx';
 
 export function ReportView({ report }: { readonly report: Report }) {
   const text = useWords(LOGS_WORDS);

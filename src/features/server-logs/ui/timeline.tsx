@@ -164,32 +164,21 @@ function Legend({ drawing: { leading, lanes, cuts, breaks }, hasZone }: { readon
   // The legend names a gap that is too narrow for its own label.
   const gapLegend =
     gaps.length === 1 && gaps[0] !== undefined ? `${words.none} ${lengthText(text, gaps[0].to - gaps[0].from)}` : words.none;
+  const labels = { ...words.is, none: gapLegend, cut: words.cutOff };
+  const isAbsent: Partial<Record<keyof typeof labels, boolean>> = {
+    deposed: !lanes.some(({ bars }) => bars.some(({ is }) => is === 'deposed')),
+    none: gaps.length === 0,
+    cut: cuts.length === 0,
+  };
+  const marks = (['leader', 'candidate', 'follower', 'down', 'deposed', 'none', 'cut'] as const).filter((is) => !isAbsent[is]);
   return (
     <p className={styles.legend}>
-      {(['leader', 'candidate', 'follower', 'down'] as const).map((is) => (
+      {marks.map((is) => (
         <span key={is}>
           <i data-is={is} />
-          {words.is[is]}
+          {labels[is]}
         </span>
       ))}
-      {lanes.some(({ bars }) => bars.some(({ is }) => is === 'deposed')) && (
-        <span>
-          <i data-is="deposed" />
-          {words.is.deposed}
-        </span>
-      )}
-      {gaps.length > 0 && (
-        <span>
-          <i data-is="none" />
-          {gapLegend}
-        </span>
-      )}
-      {cuts.length > 0 && (
-        <span>
-          <i data-is="cut" />
-          {words.cutOff}
-        </span>
-      )}
       {breaks.length > 0 && <span>{words.shortened}</span>}
       {hasZone && <span>{text.serverLogs.utc}</span>}
     </p>

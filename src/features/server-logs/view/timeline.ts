@@ -1,5 +1,5 @@
 /** The timeline of an incident: who led, and what each member was, by the clock; where nothing changes for long, time is shortened. */
-import { bisector } from 'd3';
+import { cumsum, pairs, type ScaleLinear, scaleLinear, sum } from 'd3';
 import type { Alarm, Micros, Report, Span } from '../core/index.ts';
 import { clockOf } from './sentences.ts';
 
@@ -47,14 +47,12 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
   const alarms = report.events.flatMap((event) => (event.type === 'alarm' ? [event] : []));
   const turns = [...about, ...alarms.map(({ at }) => at), ...[...leading, ...partitions].flatMap(({ from, to }) => [from, to])];
   const axis = axisOf(report, turns, width);
-  const bar = ({ from, to }: { readonly from: Micros; readonly to: Micros }) => {
-    const [x, end] = [xAt(axis, from), xAt(axis, to)];
-    return { x, width: end - x, from, to };
-  };
+  const bar = ({ from, to }: Pick<Span, 'from' | 'to'>): Omit<Bar, 'is'> => ({ x: axis(from), width: axis(to) - axis(from), from, to });
+  const laneOf = (member: string): number => members.findIndex(({ label }) => label === member);
   const leadingBars = leading.map(
     (each): Bar => ({ ...bar(each), is: each.isUnknown ? 'unknown' : each.leader === undefined ? 'none' : 'leader', leader: each.leader }),
   );
-  const [begin = 0, end = begin] = about.map((at) => xAt(axis, at));
+  const [begin = 0, end = begin] = about.map(axis);
   return {
     // Of everything there is nothing to point at.
     about: { x: begin, width: end - begin > 0.9 * width ? 0 : Math.max(0, end - begin) },
@@ -66,38 +64,26 @@ export function timelineDrawing(report: Report, width: number): TimelineDrawing 
     }),
     cuts: partitions.flatMap(({ members: side, from, to, peer }) => {
       const span = bar({ from: Math.max(from, report.from), to: Math.min(to, report.to) });
-      return side
-        .map((label) => ({ ...span, peer, lane: members.findIndex((member) => member.label === label) }))
-        .filter(({ lane }) => lane >= 0);
+      return side.map((label) => ({ ...span, peer, lane: laneOf(label) })).filter(({ lane }) => lane >= 0);
     }),
-    alarms: alarms.map(({ at, alarm, member }) => ({
-      x: xAt(axis, at),
-      lane: Math.max(
-        0,
-        members.findIndex(({ label }) => label === member),
-      ),
-      at,
-      alarm,
-    })),
+    alarms: alarms.map(({ at, alarm, member }) => ({ x: axis(at), lane: Math.max(0, laneOf(member)), at, alarm })),
     ticks: ticksOf(report, axis, turns, width),
     breaks: breaksOf(axis),
-    xOf: (at) => xAt(axis, Math.min(Math.max(at, report.from), report.to)),
-    momentAt: (x) => momentAt(axis, x),
+    xOf: axis,
+    momentAt: axis.invert,
   };
 }
 
-interface Moment {
-  readonly at: Micros;
-  readonly x: number;
-}
+type Axis = ScaleLinear<number, number>;
 
-/** The moments at which something changes, the beginning and the end. */
-function axisOf({ from, to, members }: Report, turns: readonly Micros[], width: number): readonly Moment[] {
+/** Maps time to pixels, linearly between each two moments at which something changes. */
+function axisOf({ from, to, members }: Report, turns: readonly Micros[], width: number): Axis {
+  if (to <= from) return scaleLinear([from, from], [0, 0]);
   const changes = members.flatMap(({ spans }) => spans.map((span) => span.from));
   const all = [...new Set([from, to, ...turns, ...changes])].filter((at) => at >= from && at <= to).sort((a, b) => a - b);
   const every = Math.ceil(all.length / MOST_MOMENTS);
   const moments = all.filter((_, i) => i % every === 0 || i === all.length - 1);
-  const gaps = moments.slice(1).map((at, i) => at - (moments[i] ?? at));
+  const gaps = pairs(moments, (a, b) => b - a);
   let weights = gaps;
   for (let i = 0; i < 6; i++) {
     const most = MOST_QUIET * sum(weights);
@@ -105,51 +91,26 @@ function axisOf({ from, to, members }: Report, turns: readonly Micros[], width: 
   }
   const least = Math.min(LEAST, width / 3 / Math.max(1, gaps.length));
   const scale = (width - least * gaps.length) / Math.max(1, sum(weights));
-  let x = 0;
-  return moments.map((at, i) => {
-    if (i > 0) x += least + (weights[i - 1] ?? 0) * scale;
-    return { at, x };
-  });
-}
-
-const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0);
-
-const placeOf = bisector((moment: Moment) => moment.at).left;
-
-function xAt(axis: readonly Moment[], at: Micros): number {
-  const next = placeOf(axis, at);
-  const [before, after] = [axis[next - 1], axis[next] ?? axis.at(-1)];
-  if (before === undefined || after === undefined) return after?.x ?? 0;
-  return before.x + ((after.x - before.x) * (at - before.at)) / (after.at - before.at);
-}
-
-const placeAcross = bisector((moment: Moment) => moment.x).left;
-
-function momentAt(axis: readonly Moment[], x: number): Micros {
-  const next = Math.min(Math.max(1, placeAcross(axis, x)), axis.length - 1);
-  const [before, after] = [axis[next - 1], axis[next]];
-  if (before === undefined || after === undefined) return before?.at ?? 0;
-  const part = (x - before.x) / (after.x - before.x);
-  return before.at + (after.at - before.at) * Math.min(1, Math.max(0, part));
+  return scaleLinear(moments, [0, ...cumsum(weights, (weight) => least + weight * scale)]).clamp(true);
 }
 
 /** Changes of the leader are written first, then the beginning and the end. */
-function ticksOf(report: Report, axis: readonly Moment[], turns: readonly Micros[], width: number): TimelineDrawing['ticks'] {
+function ticksOf(report: Report, axis: Axis, turns: readonly Micros[], width: number): TimelineDrawing['ticks'] {
   const clock = clockOf(report);
   const ticks: { readonly x: number; readonly text: string }[] = [];
   for (const at of [...turns, report.from, report.to]) {
     const text = clock(at);
     const room = text.length > 8 ? TICK_WITH_DAY : TICK;
-    const x = Math.min(Math.max(xAt(axis, at), room / 2), width - room / 2);
+    const x = Math.min(Math.max(axis(at), room / 2), width - room / 2);
     if (ticks.every((tick) => Math.abs(tick.x - x) >= room && tick.text !== text)) ticks.push({ x, text });
   }
   return ticks.sort((a, b) => a.x - b.x);
 }
 
-function breaksOf(axis: readonly Moment[]): readonly number[] {
-  const gaps = axis.slice(1).map((to, i) => {
-    const from = axis[i] ?? to;
-    return { middle: (from.x + to.x) / 2, pace: (to.at - from.at) / (to.x - from.x), width: to.x - from.x };
+function breaksOf(axis: Axis): readonly number[] {
+  const gaps = pairs(axis.domain(), (from, to) => {
+    const width = axis(to) - axis(from);
+    return { middle: axis(from) + width / 2, pace: (to - from) / width, width };
   });
   const usual = gaps.map(({ pace }) => pace).sort((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0;
   return gaps.filter(({ pace, width }) => pace > 4 * usual && width > 2 * LEAST).map(({ middle }) => middle);
