@@ -51,27 +51,13 @@ function atItsLatest(fact: Fact): Fact {
   return fact.precision < SECOND ? fact : { ...fact, at: fact.at + fact.precision - 1, precision: 1 };
 }
 
-const ROLES = { candidate: 2, leader: 5, follower: 6, 'pre-candidate': 7 } as const;
+/** The order of simultaneous lines within a term, where no file gives it. Other lines come last. */
+const RANKS = ['boot', 'raft-start', 'candidate', 'asked', 'heard', 'leader', 'follower', 'pre-candidate', 'lost-leader', 'follows'];
 
-/** Where lines of one moment belong when no file tells: terms rise, and in a term a member asks, hears, leads and then follows. */
 function rankOf(fact: Fact): number {
-  switch (fact.type) {
-    case 'boot':
-      return 0;
-    case 'raft-start':
-      return 1;
-    case 'role':
-      return ROLES[fact.role];
-    case 'asked':
-    case 'answered':
-      return 3;
-    case 'heard':
-      return 4;
-    case 'follows':
-      return fact.leader === undefined ? 8 : 9;
-    default:
-      return 10;
-  }
+  const type = fact.type === 'answered' ? 'asked' : fact.type === 'follows' && fact.leader === undefined ? 'lost-leader' : fact.type;
+  const rank = RANKS.indexOf(fact.type === 'role' ? fact.role : type);
+  return rank < 0 ? RANKS.length : rank;
 }
 
 function byMeaning(a: Fact, b: Fact): number {

@@ -139,11 +139,6 @@ export class LogReader {
     this.#file?.splitter.feed(piece);
   }
 
-  /** The lines of the open file that have been read. */
-  get linesInFile(): number {
-    return this.#file?.splitter.lines ?? 0;
-  }
-
   end(): ReadLogs {
     this.#close();
     const lines = this.#counts.reduce((sum, counts) => sum + counts.lines, 0);

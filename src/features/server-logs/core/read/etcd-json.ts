@@ -72,11 +72,14 @@ const started: Rule = (fields) => {
 const rejected: (endpoint?: 'peer' | 'client') => Rule = (endpoint) => (fields) =>
   tlsRefused(fields.text('remote-addr') ?? '', fields.text('error') ?? '', endpoint);
 
-/** A line that gives the address of a member. */
-const located: (idField: string, urlsField: string) => Rule = (idField, urlsField) => (fields) => {
-  const [id, address] = [fields.text(idField), addressOf(fields.list(urlsField)[0] ?? '')];
-  return id === undefined || address === '' ? undefined : { type: 'known', id, address };
-};
+/** A line that gives a member's address, unless it was cut. It may also report a `change` of the membership. */
+function located(idField: string, urlsField: string, change?: 'added' | 'removed'): Rule {
+  return (fields) => {
+    const [id, address] = [fields.text(idField), addressOf(fields.list(urlsField)[0] ?? '')];
+    if (id === undefined) return undefined;
+    return [...(address === '' ? [] : [{ type: 'known', id, address } as const]), ...(change ? [{ type: change, id }] : [])];
+  };
+}
 
 const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['Running: ', boot('running')],
@@ -90,34 +93,8 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['server error', exits],
   ['failed to verify flags', exits],
   ['published local member to cluster through raft', (fields) => published(fields.text('local-member-attributes'))],
-  [
-    'added member',
-    (fields) => {
-      const id = fields.text('added-peer-id');
-      const address = addressOf(fields.list('added-peer-peer-urls')[0] ?? '');
-      return id === undefined
-        ? undefined
-        : [
-            // A line that was cut has none.
-            { type: 'known', id, ...(address === '' ? {} : { address }) },
-            { type: 'added', id },
-          ];
-    },
-  ],
-  [
-    'removed member',
-    (fields) => {
-      const id = fields.text('removed-remote-peer-id');
-      const address = addressOf(fields.list('removed-remote-peer-urls')[0] ?? '');
-      if (id === undefined) return undefined;
-      return address === ''
-        ? { type: 'removed', id }
-        : [
-            { type: 'known', id, address },
-            { type: 'removed', id },
-          ];
-    },
-  ],
+  ['added member', located('added-peer-id', 'added-peer-peer-urls', 'added')],
+  ['removed member', located('removed-remote-peer-id', 'removed-remote-peer-urls', 'removed')],
   [
     'lost TCP streaming connection with remote peer',
     (fields) => ({ type: 'link-lost', peer: fields.text('remote-peer-id') ?? '', why: troubleOf(fields.text('error') ?? '') }),

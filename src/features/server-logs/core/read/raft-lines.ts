@@ -6,121 +6,67 @@ export interface Spoken {
   readonly says: Statement;
 }
 
-/** What the words behind the id mean; `of` reads the parts that were found. */
-interface Rule {
-  readonly form: RegExp;
-  readonly of: (parts: Parts) => Statement;
-}
+/** A pattern, and the statement that its groups give. */
+type Rule = readonly [pattern: RegExp, read: (groups: RegExpExecArray) => Statement];
 
-class Parts {
-  readonly #found: RegExpExecArray;
-
-  constructor(found: RegExpExecArray) {
-    this.#found = found;
-  }
-
-  text(at: number): string {
-    return this.#found[at] ?? '';
-  }
-
-  number(at: number): number {
-    return Number(this.#found[at] ?? 0);
-  }
-
-  /** Two numbers: term, then index. */
-  entry(at: number): LastEntry {
-    return { term: this.number(at), index: this.number(at + 1) };
-  }
-}
+const rule = (source: string, read: Rule[1]): Rule => [new RegExp(`^${source}`), read];
+const entryOf = (term?: string, index?: string): LastEntry => ({ term: Number(term), index: Number(index) });
 
 const TERM = String.raw`at term (\d{1,15})`;
 const ID = '([0-9a-f]{1,16})';
 const ENTRY = String.raw`\[logterm: (\d{1,15}), index: (\d{1,15})`;
 
-/** By the first word behind the writer's id. Every form is read from its beginning and never goes back further than a number. */
-const BY_WORD: Readonly<Record<string, readonly Rule[]>> = {
-  became: [
-    {
-      form: new RegExp(`^became (follower|pre-candidate|candidate|leader) ${TERM}`),
-      of: (parts) => ({ type: 'role', role: parts.text(1) as Role, term: parts.number(2) }),
+/** The rules for the text after the writer's id. No pattern backtracks further than a number. */
+const RULES: readonly Rule[] = [
+  rule(`became (follower|pre-candidate|candidate|leader) ${TERM}`, ([, role, term]) => ({
+    type: 'role',
+    role: role as Role,
+    term: Number(term),
+  })),
+  rule(`is starting a new election ${TERM}`, ([, term]) => ({ type: 'campaign', term: Number(term) })),
+  rule(`${ENTRY}\\] sent (?:Msg(Pre)?Vote|vote) request to ${ID} ${TERM}`, ([, lastTerm, lastIndex, pre, to = '', term]) => ({
+    type: 'asked',
+    pre: pre !== undefined,
+    to,
+    term: Number(term),
+    last: entryOf(lastTerm, lastIndex),
+  })),
+  rule(
+    `${ENTRY}, vote: ${ID}\\] (cast|rejected|ignored|voted) (?:Msg(Pre)?Vote |vote )?(?:for|from) ${ID} ${ENTRY}\\] ${TERM}`,
+    ([, lastTerm, lastIndex, vote = '', verb, pre, candidate = '', , , term]) => {
+      const answer = verb === 'rejected' || verb === 'ignored' ? verb : 'cast';
+      // An ignored request keeps no entry, to save memory: a member that is cut off may send a million.
+      const last = answer !== 'ignored' && { last: entryOf(lastTerm, lastIndex) };
+      return { type: 'answered', pre: pre !== undefined, answer, candidate, term: Number(term), ...last, vote };
     },
+  ),
+  rule(`received (?:Msg(Pre)?VoteResp|vote) (rejection )?from ${ID} ${TERM}`, ([, pre, rejection, from = '', term]) => ({
+    type: 'heard',
+    pre: pre !== undefined,
+    granted: rejection === undefined,
+    from,
+    term: Number(term),
+  })),
+  rule(
+    `\\[term: (\\d{1,15})\\] (received|ignored) a (\\w{1,40}) message with (?:higher|lower) term from ${ID} \\[term: (\\d{1,15})\\]`,
+    ([, ownTerm, verb, message = '', from = '', term]) => {
+      const sent = { message, from, term: Number(term) };
+      return verb === 'received' ? { type: 'higher-term', ...sent, ownTerm: Number(ownTerm) } : { type: 'lower-term', ...sent };
+    },
+  ),
+  rule(`\\[term \\d{1,15}\\] starts to transfer leadership to ${ID}`, ([, to = '']) => ({ type: 'transfer', to })),
+  rule(`\\[term \\d{1,15}\\] received MsgTimeoutNow from ${ID}`, ([, from = '']) => ({ type: 'timeout-now', from })),
+  rule(`no leader ${TERM}`, ([, term]) => ({ type: 'no-leader', term: Number(term) })),
+  rule('stepped down to follower since quorum is not active', () => ({ type: 'no-quorum' })),
+  [
+    /^switched to configuration voters=\(([\d ]{0,1000}\)(?:&&\([\d ]{0,1000}\))?)(?!&)/,
+    ([, list = '']) => ({ type: 'voters', voters: votersOf(list) }),
   ],
-  is: [{ form: new RegExp(`^is starting a new election ${TERM}`), of: (parts) => ({ type: 'campaign', term: parts.number(1) }) }],
-  '[logterm:': [
-    {
-      form: new RegExp(`^${ENTRY}\\] sent (?:Msg(Pre)?Vote|vote) request to ${ID} ${TERM}`),
-      of: (parts) => ({
-        type: 'asked',
-        pre: parts.text(3) !== '',
-        to: parts.text(4),
-        term: parts.number(5),
-        last: parts.entry(1),
-      }),
-    },
-    {
-      form: new RegExp(
-        `^${ENTRY}, vote: ${ID}\\] (cast|rejected|ignored|voted) (?:Msg(Pre)?Vote |vote )?(?:for|from) ${ID} ${ENTRY}\\] ${TERM}`,
-      ),
-      of: (parts) => ({
-        type: 'answered',
-        pre: parts.text(5) !== '',
-        answer: parts.text(4) === 'voted' ? 'cast' : (parts.text(4) as 'cast' | 'rejected' | 'ignored'),
-        candidate: parts.text(6),
-        term: parts.number(9),
-        // A member that is cut off is refused a million times.
-        ...(parts.text(4) === 'ignored' ? {} : { last: parts.entry(1) }),
-        vote: parts.text(3),
-      }),
-    },
+  [
+    /^\[commit: (\d{1,15})(?:, lastindex: \d{1,15}, lastterm: \d{1,15})?\] restored snapshot \[index: (\d{1,15})/,
+    ([, commit, index]) => ({ type: 'restored', commit: Number(commit), index: Number(index) }),
   ],
-  received: [
-    {
-      form: new RegExp(`^received (?:Msg(Pre)?VoteResp|vote) (rejection )?from ${ID} ${TERM}`),
-      of: (parts) => ({
-        type: 'heard',
-        pre: parts.text(1) !== '',
-        granted: parts.text(2) === '',
-        from: parts.text(3),
-        term: parts.number(4),
-      }),
-    },
-  ],
-  '[term:': [
-    {
-      form: new RegExp(
-        `^\\[term: (\\d{1,15})\\] (received|ignored) a (\\w{1,40}) message with (?:higher|lower) term from ${ID} \\[term: (\\d{1,15})\\]`,
-      ),
-      of: (parts) => {
-        const sent = { message: parts.text(3), from: parts.text(4), term: parts.number(5) };
-        return parts.text(2) === 'received' ? { type: 'higher-term', ...sent, ownTerm: parts.number(1) } : { type: 'lower-term', ...sent };
-      },
-    },
-  ],
-  '[term': [
-    {
-      form: new RegExp(`^\\[term \\d{1,15}\\] starts to transfer leadership to ${ID}`),
-      of: (parts) => ({ type: 'transfer', to: parts.text(1) }),
-    },
-    {
-      form: new RegExp(`^\\[term \\d{1,15}\\] received MsgTimeoutNow from ${ID}`),
-      of: (parts) => ({ type: 'timeout-now', from: parts.text(1) }),
-    },
-  ],
-  no: [{ form: new RegExp(`^no leader ${TERM}`), of: (parts) => ({ type: 'no-leader', term: parts.number(1) }) }],
-  stepped: [{ form: /^stepped down to follower since quorum is not active/, of: () => ({ type: 'no-quorum' }) }],
-  switched: [
-    {
-      form: /^switched to configuration voters=\(([\d ]{0,1000}\)(?:&&\([\d ]{0,1000}\))?)(?!&)/,
-      of: (parts) => ({ type: 'voters', voters: votersOf(parts.text(1)) }),
-    },
-  ],
-  '[commit:': [
-    {
-      form: /^\[commit: (\d{1,15})(?:, lastindex: \d{1,15}, lastterm: \d{1,15})?\] restored snapshot \[index: (\d{1,15})/,
-      of: (parts) => ({ type: 'restored', commit: parts.number(1), index: parts.number(2) }),
-    },
-  ],
-};
+];
 
 const STARTED = new RegExp(
   String.raw`^newRaft ${ID} \[peers: \[([^\]]*)\], term: (\d{1,15}), commit: (\d{1,15}), applied: (\d{1,15}), lastindex: (\d{1,15}), lastterm: (\d{1,15})`,
@@ -145,37 +91,28 @@ export function raftStatement(message: string): Spoken | undefined {
   const id = message.slice(0, space);
   if (id === 'newRaft') return started(message);
   if (id === 'raft.node:') return followed(message);
-  const next = message.indexOf(' ', space + 1);
-  const word = message.slice(space + 1, next < 0 ? message.length : next);
-  const rules = Object.hasOwn(BY_WORD, word) ? BY_WORD[word] : undefined;
-  if (rules === undefined || !/^[0-9a-f]{1,16}$/.test(id)) return undefined;
+  if (!/^[0-9a-f]{1,16}$/.test(id)) return undefined;
   const rest = message.slice(space + 1);
-  for (const { form, of } of rules) {
-    const found = form.exec(rest);
-    if (found !== null) return { by: id, says: of(new Parts(found)) };
+  for (const [pattern, read] of RULES) {
+    const found = pattern.exec(rest);
+    if (found !== null) return { by: id, says: read(found) };
   }
   return undefined;
 }
 
 function started(message: string): Spoken | undefined {
-  const found = STARTED.exec(message);
-  if (found === null) return undefined;
-  const parts = new Parts(found);
-  const [term, commit, applied] = [parts.number(3), parts.number(4), parts.number(5)];
-  const last = { term: parts.number(7), index: parts.number(6) };
+  const [, by, peers = '', term, commit, applied, lastIndex, lastTerm] = STARTED.exec(message) ?? [];
+  if (by === undefined) return undefined;
+  const says = { type: 'raft-start', term: Number(term), commit: Number(commit), last: entryOf(lastTerm, lastIndex) } as const;
   // A restore writes one entry of term 1 for each member, and a Raft snapshot of them. A new cluster has no snapshot that early.
-  const isRestored = term === 1 && last.term === 1 && applied === last.index && applied === parts.text(2).split(',').length;
-  return { by: parts.text(1), says: { type: 'raft-start', term, commit, last, ...(isRestored && { isRestored }) } };
+  const isRestored = term === '1' && lastTerm === '1' && applied === lastIndex && Number(applied) === peers.split(',').length;
+  return { by, says: isRestored ? { ...says, isRestored } : says };
 }
 
 function followed(message: string): Spoken | undefined {
-  const found = FOLLOWS.exec(message);
-  if (found === null) return undefined;
-  const parts = new Parts(found);
-  const isLost = parts.text(2) === 'lost leader';
-  const was = isLost ? parts.text(4) : parts.text(3);
-  const says = { type: 'follows', leader: isLost ? undefined : parts.text(4), term: parts.number(5) } as const;
-  return { by: parts.text(1), says: was === '' ? says : { ...says, was } };
+  const [, by, verb, previous, named, term] = FOLLOWS.exec(message) ?? [];
+  const [was, leader] = verb === 'lost leader' ? [named, undefined] : [previous, named];
+  return by === undefined ? undefined : { by, says: { type: 'follows', leader, term: Number(term), ...(was && { was }) } };
 }
 
 function beyondItsLog(message: string): Spoken | undefined {
