@@ -1,5 +1,5 @@
 /** The state of the cluster when the logs end. What the lines leave open is reported as unknown. */
-import { endOfLogs, hasLogAt, isAlive, isEndShown, livesOf, rangeAt, votersAt } from './diagnose/finding.ts';
+import { hasLogAt, isAlive, isEndShown, livesOf, rangeAt, votersAt } from './diagnose/finding.ts';
 import type { Fact } from './facts.ts';
 import type { Life } from './lives.ts';
 import type { Member } from './members.ts';
@@ -76,7 +76,7 @@ function termOf({ facts }: Member): number {
 }
 
 export function endStateOf(run: ObservedRun): EndState {
-  const end = endOfLogs(run);
+  const end = run.end;
   const voters = votersAt(run, end);
   const members = shownMembers(run).filter((member) => member.files.length > 0 || voters.includes(member));
   const statuses = new Map(members.map((member) => [member, statusOf(run, member, end)]));

@@ -1,8 +1,8 @@
 /** Logs of real clusters: text in, facts out, and what they say together. */
 export type { FileAccount } from './accounts.ts';
 export type { Analysis, Problem } from './analysis.ts';
-export { type Certainty, type Change, CODES, type Code, type Detail, type Finding } from './diagnose/finding.ts';
-export { diagnose } from './diagnose/index.ts';
+export type { Certainty, Change, Code, Detail, Finding } from './diagnose/finding.ts';
+export { CODES, diagnose } from './diagnose/index.ts';
 export type { EndState } from './end-state.ts';
 export type { Alarm, ReportedEvent } from './events.ts';
 export type { Fact, FactOf, Level, MemberId, Place, Role, Statement, TlsProblem } from './facts.ts';

@@ -1,7 +1,7 @@
 /** What the page shows of an incident: plain data, without the facts, since these may be a million. */
 
 import { accountsOf, type FileAccount } from './accounts.ts';
-import { endOfLogs, type Finding, rangeAt } from './diagnose/finding.ts';
+import { type Finding, rangeAt } from './diagnose/finding.ts';
 import { diagnose } from './diagnose/index.ts';
 import { statusOf } from './diagnose/lasting.ts';
 import { type EndState, endStateOf } from './end-state.ts';
@@ -115,7 +115,7 @@ export function reportOf(
   const findings = diagnose(run);
   const { unexplained, explained, commonEnd } = sortLines(logs, run, findings);
   const written = members.all.filter(({ files }) => files.length > 0);
-  const to = endOfLogs(run);
+  const to = run.end;
   const from = written.reduce((first, { moments }) => Math.min(first, moments[0] ?? first), to);
   const end = endStateOf(run);
   return {

@@ -18,6 +18,7 @@ import { type Member, type Members, renewed, whoIsWho } from './members.ts';
 import type { TracedLine } from './read/trace.ts';
 import type { ReadLogs } from './reader.ts';
 import { type Recovery, recoveriesOf } from './recoveries.ts';
+import { type Micros, SECOND } from './time.ts';
 import { type Voters, votersOf } from './voters.ts';
 
 /** A fact and its writer; undefined: several write this file, and the line does not say. */
@@ -41,6 +42,14 @@ export interface ObservedRun {
   readonly elections: readonly Election[];
   readonly reigns: readonly Reign[];
   readonly leaderless: readonly Leaderless[];
+  /** Until this time a new cluster is starting, and a change of leader is no fault. */
+  readonly settledAt: Micros;
+  /** The times without a leader that begin after `settledAt`. */
+  readonly losses: readonly Leaderless[];
+  /** As the members logged it, or else etcd's default. */
+  readonly electionTimeout: Micros;
+  /** The time of the last line of any member. */
+  readonly end: Micros;
   readonly withoutLeader: readonly WithoutLeader[];
   /** If the logs are of several Raft groups, their names. Then nothing else is analyzed. */
   readonly groups: readonly string[];
@@ -62,6 +71,11 @@ export function observedRun(logs: ReadLogs): ObservedRun {
   const voters = votersOf(members);
   const reigns = reignsOf(members, lives, voters);
   const present = new Set(voters.flatMap((each) => [...each.voters]));
+  const leaderless = leaderlessOf(reigns);
+  const settledAt = majorityServesAt(
+    members.all.flatMap((member, i) => (member.files.length > 0 && voters[0]?.voters.has(member) ? [lives[i]?.[0]?.facts ?? []] : [])),
+  );
+  const timeouts = writtenBy(members, 'settings').map(({ fact }) => fact.type === 'settings' && fact.settings.electionTimeout);
   return {
     members,
     written: new Map(),
@@ -71,12 +85,25 @@ export function observedRun(logs: ReadLogs): ObservedRun {
     recoveries: recoveriesOf(members),
     elections: electionsOf(members),
     reigns,
-    leaderless: leaderlessOf(reigns),
+    leaderless,
+    settledAt,
+    losses: leaderless.filter(({ from }) => from > settledAt),
+    electionTimeout: timeouts.find(Boolean) || SECOND,
+    end: members.all.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0),
     withoutLeader: withoutLeaderOf(members, reigns),
     groups,
     missing: members.all.filter((member) => member.files.length === 0 && present.has(member)),
     traced: logs.traced,
   };
+}
+
+/** `founders` has the facts of each initial voter's first process. */
+function majorityServesAt(founders: readonly (readonly Fact[])[]): Micros {
+  const times = founders.map((facts) => {
+    const isFirstStart = facts.find((fact) => fact.type === 'raft-start')?.term === 0;
+    return isFirstStart ? (facts.find(({ type }) => type === 'published')?.at ?? Number.POSITIVE_INFINITY) : Number.NEGATIVE_INFINITY;
+  });
+  return times.sort((a, b) => a - b)[Math.floor(times.length / 2)] ?? Number.NEGATIVE_INFINITY;
 }
 
 /** Those with a log, and those whose log is missing; not who is only spoken of. */

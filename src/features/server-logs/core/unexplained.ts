@@ -1,6 +1,6 @@
 /** Counts warnings and errors under the finding that explains them, and groups the rest by member and message. */
 import { groupKey } from './complaints.ts';
-import { type Code, commonEnd, type Finding, isAlive, livesOf, pendingVoters, settledAt, votersAt } from './diagnose/finding.ts';
+import { type Code, commonEnd, type Finding, isAlive, livesOf, pendingVoters, votersAt } from './diagnose/finding.ts';
 import { type Complaint, countOf, type Fact, type FactOf, type Level, type Place, type SideEffect, untilOf } from './facts.ts';
 import type { Member } from './members.ts';
 import type { ReadLogs } from './reader.ts';
@@ -66,10 +66,10 @@ function isNearStartOrEnd(run: ObservedRun, members: readonly Member[], at: Micr
 }
 
 /** A connection is expected to fail while one of its ends starts, stops or is not a member. The events list all of these. */
-function isExpected(run: ObservedRun, member: Member, fact: FactOf<'link-lost' | 'link-failed'>, settled: Micros): boolean {
+function isExpected(run: ObservedRun, member: Member, fact: FactOf<'link-lost' | 'link-failed'>): boolean {
   const peer = run.members.of(fact.peer);
   if (peer === undefined || fact.why === 'tls') return false;
-  if (Number.isFinite(settled) && fact.at <= settled) return true;
+  if (Number.isFinite(run.settledAt) && fact.at <= run.settledAt) return true;
   if (isNearStartOrEnd(run, [member, peer], fact.at)) return true;
   const isRemoved = run.voters.length > 1 && !votersAt(run, fact.at + SECOND).includes(peer) && run.voters[0]?.voters.has(peer) === true;
   return isRemoved || !isAlive(run, peer, fact.at) || (run.voters.length > 1 && pendingVoters(run, fact.at).has(peer));
@@ -113,7 +113,6 @@ export interface SortedLines {
 }
 
 export function sortLines(logs: ReadLogs, run: ObservedRun, findings: readonly Finding[]): SortedLines {
-  const settled = settledAt(run);
   const evidence = new Map<Fact, Finding>();
   for (const finding of findings.toReversed()) {
     for (const fact of finding.proof)
@@ -125,10 +124,7 @@ export function sortLines(logs: ReadLogs, run: ObservedRun, findings: readonly F
   const causeAt = (member: Member | undefined, fact: Fact, at: Micros): Finding | boolean => {
     const finding = evidence.get(fact) ?? (fact.type === 'fatal' ? panics.get(placeOf(fact)) : findingAt(run, findings, member, fact, at));
     if (fact.type === 'warning') return finding ?? followsFromEnd(run, fact.sideEffect, at);
-    return (
-      finding ??
-      ((fact.type === 'link-lost' || fact.type === 'link-failed') && member !== undefined && isExpected(run, member, fact, settled))
-    );
+    return finding ?? ((fact.type === 'link-lost' || fact.type === 'link-failed') && member !== undefined && isExpected(run, member, fact));
   };
   const table = new Table();
   const explained = new Map<Finding, number>();

@@ -16,7 +16,6 @@ import {
   leaderAt,
   linkTroubles,
   listed,
-  settledAt,
   votersAt,
 } from './finding.ts';
 
@@ -29,7 +28,7 @@ const ROW = 3;
 const MOST_PROOF = 10;
 
 /** Campaigns between two leaders that the member heard. */
-function rowsOf(run: ObservedRun, member: Member, settled: Micros): readonly (readonly Campaign[])[] {
+function rowsOf(run: ObservedRun, member: Member): readonly (readonly Campaign[])[] {
   const rows: Campaign[][] = [[]];
   let followed: Member | undefined;
   for (const fact of member.facts) {
@@ -38,7 +37,7 @@ function rowsOf(run: ObservedRun, member: Member, settled: Micros): readonly (re
       if (rows.at(-1)?.length !== 0) rows.push([]);
     }
     if (fact.type === 'follows' && fact.leader === undefined) followed ??= run.members.of(fact.was ?? '');
-    if (fact.type !== 'campaign' || fact.at < settled) continue;
+    if (fact.type !== 'campaign' || fact.at < run.settledAt) continue;
     const leader = leaderAt(run, fact.at);
     // Who was cut off together with an old leader has a trouble of another name.
     const isElsewhere =
@@ -69,12 +68,11 @@ interface InVain {
 export function campaignsInVain(run: ObservedRun, found: readonly Finding[], isHeard: boolean): ReturnType<Diagnosis> {
   // To those of another cluster it cannot speak.
   if (explains(found, 'cluster-id-mismatch', 'tls-refused')) return undefined;
-  const settled = settledAt(run);
   // Who asks those that stand still is not cut off.
   const stall = found.find(({ code }) => code === 'leader-stalled');
   const rows = run.members.all.flatMap((member) => {
     const refusals = refusalsOf(run, member);
-    return rowsOf(run, member, settled).flatMap((row): readonly InVain[] => {
+    return rowsOf(run, member).flatMap((row): readonly InVain[] => {
       const [first, last] = [row[0], row.at(-1)];
       if (first === undefined || last === undefined) return [];
       if (stall?.to !== undefined && first.at > stall.from && first.at < stall.to) return [];

@@ -2,21 +2,19 @@
 import { groupsBy } from '../lists.ts';
 import { INCONSISTENCY } from '../read/values.ts';
 import { written } from '../run.ts';
-import { type Diagnosis, listed, votersAt, writersOf } from './finding.ts';
+import { type Diagnosis, fatalErrors, fromLines, listed, votersAt, writersOf } from './finding.ts';
 
 export const dataInconsistent: Diagnosis = (run) => {
   const reports = written(run, 'inconsistent');
-  const refusals = written(run, 'fatal').filter(({ fact }) => INCONSISTENCY.test(fact.reason));
-  const all = [...reports, ...refusals].sort((a, b) => a.fact.at - b.fact.at);
-  const [first] = all;
-  if (first === undefined) return undefined;
-  const size = votersAt(run, first.fact.at).length;
+  const refusals = fatalErrors(run, INCONSISTENCY);
+  const finding = fromLines([...reports, ...refusals]);
+  if (finding === undefined) return undefined;
+  const size = votersAt(run, finding.from).length;
   const odd = [...groupsBy(reports, ({ member }) => member)].flatMap(([writer, own]) => {
     const peers = listed(...new Set(own.map(({ fact }) => run.members.of(fact.peer ?? ''))));
     // Between two members, neither is known to be right. A writer that differs from a majority is itself the odd one.
     if (size < 3) return [];
     return 2 * peers.length > size ? listed(writer) : peers;
   });
-  const members = refusals.length > 0 ? writersOf(refusals) : [...new Set(odd)];
-  return { from: first.fact.at, members, proof: all.map(({ fact }) => fact) };
+  return { ...finding, members: refusals.length > 0 ? writersOf(refusals) : [...new Set(odd)] };
 };

@@ -4,7 +4,7 @@ import { firstFrom, groupsBy, largest } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
 import type { Micros } from '../time.ts';
-import { type Diagnosis, electionTimeout, endOfLeader, linesOf, listed, losses, settledAt } from './finding.ts';
+import { type Diagnosis, endOfLeader, linesOf, listed } from './finding.ts';
 
 const REPEATED = 3;
 
@@ -12,8 +12,7 @@ type SlowSync = FactOf<'slow-sync'>;
 
 export const diskStalled: Diagnosis = (run) => {
   // While a cluster starts, all its disks are busy.
-  const settled = settledAt(run);
-  const slow = written(run, 'slow-sync').filter(({ fact }) => untilOf(fact) > settled);
+  const slow = written(run, 'slow-sync').filter(({ fact }) => untilOf(fact) > run.settledAt);
   const found = [...groupsBy(slow, ({ member }) => member)].map(([member, own]) => {
     const facts = own.map(({ fact }) => fact);
     return { member, facts, count: linesOf(facts).count, culprit: writeAcrossElection(run, member, facts) };
@@ -38,12 +37,12 @@ export const diskStalled: Diagnosis = (run) => {
 
 /** The write during which, or just after which, the member lost its leadership while its process went on. */
 function writeAcrossElection(run: ObservedRun, member: Member | undefined, facts: readonly SlowSync[]): SlowSync | undefined {
-  const near = 2 * electionTimeout(run);
+  const near = 2 * run.electionTimeout;
   const across = (at: Micros) => {
     const [just, next] = [at - near, at].map((from) => firstFrom(facts, from, untilOf));
     return [next, just].find((fact) => fact !== undefined && fact.at - fact.took <= at);
   };
-  const lost = losses(run).filter((span) => (member === undefined || span.after === member) && endOfLeader(run, span) === undefined);
+  const lost = run.losses.filter((span) => (member === undefined || span.after === member) && endOfLeader(run, span) === undefined);
   // Where no leader is known, the member's own elections are all there is.
   const moments = run.reigns.length > 0 ? lost.map(({ from }) => from) : written(run, 'campaign').map(({ fact }) => fact.at);
   return moments.map(across).find(Boolean);

@@ -7,48 +7,9 @@ import type { Member } from '../members.ts';
 import type { START_FAILURES } from '../read/values.ts';
 import { type AnyWritten, type ObservedRun, type Written, written } from '../run.ts';
 import { MINUTE, type Micros, SECOND } from '../time.ts';
+import type { DIAGNOSES } from './index.ts';
 
-/** In the order in which one is the main one. */
-export const CODES = [
-  'voted-twice',
-  'data-inconsistent',
-  'wal-corrupt',
-  'database-damaged',
-  'disk-error',
-  'member-data-lost',
-  'started-empty',
-  'start-failed',
-  'cluster-forced',
-  'cluster-restored',
-  'cluster-id-mismatch',
-  'tls-refused',
-  'no-space',
-  'quorum-lost',
-  'disk-stalled',
-  'leader-stalled',
-  'leader-cut-off',
-  'leader-died',
-  'link-cut',
-  'member-cut-off',
-  'half-open-link',
-  'term-inflation',
-  'state-went-back',
-  'planned-restart',
-  'leadership-transferred',
-  'member-removed',
-  'membership-changed',
-  'follower-needs-snapshot',
-  'waiting-for-members',
-  'member-died',
-  'client-tls-refused',
-  'overloaded',
-  'unstable-leadership',
-  'slow-requests',
-  'clock-difference',
-  'healthy-start',
-] as const;
-
-export type Code = (typeof CODES)[number];
+export type Code = keyof typeof DIAGNOSES;
 
 /** What was done to the members. `readded`: removed, and added again with a new id. */
 export type Change = 'removed' | 'added' | 'replaced' | 'readded' | 'several';
@@ -113,6 +74,9 @@ export type Diagnoses = (run: ObservedRun, found: readonly Finding[]) => readonl
 export const explains = (found: readonly Finding[], ...codes: readonly Code[]) =>
   found.some(({ code, isHarmless }) => isHarmless !== true && codes.includes(code));
 
+/** Whether a moment is within a minute of a finding's time. */
+export const isDuring = ({ from, to = from }: Pick<Finding, 'from' | 'to'>, at: Micros): boolean => at > from - MINUTE && at < to + MINUTE;
+
 export function factsOf<T extends Statement['type']>({ facts }: { readonly facts: readonly Fact[] }, type: T): readonly FactOf<T>[] {
   return facts.filter((fact): fact is FactOf<T> => fact.type === type);
 }
@@ -123,14 +87,14 @@ export function linesOf(facts: readonly Fact[]): { readonly count: number; reado
   return { count: facts.reduce((sum, fact) => sum + countOf(fact), 0), until: last && untilOf(last) };
 }
 
-/** The members that ended with such words, from the first such line on. */
-export function diedSaying(run: ObservedRun, words: RegExp): ReturnType<Diagnosis> {
-  const found = written(run, 'fatal').filter(({ fact }) => words.test(fact.reason));
-  const [first] = found;
-  if (first === undefined) return undefined;
-  const reason = words.exec(first.fact.reason)?.[0];
-  return { from: first.fact.at, members: writersOf(found), reason, proof: found.map(({ fact }) => fact) };
+/** Returns a finding about the writers of these lines, from the earliest line on. Undefined if there are none. */
+export function fromLines(lines: readonly AnyWritten[], details?: Partial<Diagnosed>): Diagnosed | undefined {
+  const sorted = lines.toSorted((a, b) => a.fact.at - b.fact.at);
+  return sorted[0] && { from: sorted[0].fact.at, members: writersOf(sorted), proof: sorted.map(({ fact }) => fact), ...details };
 }
+
+export const fatalErrors = (run: ObservedRun, words: RegExp): readonly Written<'fatal'>[] =>
+  written(run, 'fatal').filter(({ fact }) => words.test(fact.reason));
 
 export const writersOf = (lines: readonly AnyWritten[]): readonly Member[] => listed(...new Set(lines.map(({ member }) => member)));
 
@@ -177,7 +141,7 @@ export function isAlive(run: ObservedRun, member: Member, at: Micros): boolean {
  * asks for votes after two election timeouts at the latest.
  */
 export function stoodStill(run: ObservedRun, member: Member, at: Micros): boolean {
-  const timeout = electionTimeout(run);
+  const timeout = run.electionTimeout;
   const next = firstFrom(member.moments, at - timeout, (moment) => moment);
   // In a log of warnings all are silent.
   const tellsRoles = member.facts.some(({ type }) => type === 'role');
@@ -214,11 +178,6 @@ export function linkTroubles(run: ObservedRun, member: Member, from: Micros, to:
   });
 }
 
-/** The time of the last line of any member. */
-export function endOfLogs({ members }: ObservedRun): Micros {
-  return members.all.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0);
-}
-
 /** Whether a member that was added at `added` had neither started nor connected to another member by `at`. */
 function hasNotJoined(run: ObservedRun, member: Member, added: Micros, at: Micros): boolean {
   const isBetween = ({ fact }: AnyWritten) => fact.at >= added && fact.at <= at;
@@ -235,25 +194,6 @@ export function pendingVoters(run: ObservedRun, at: Micros): ReadonlyMap<Member,
   }
   const present = votersAt(run, at);
   return new Map([...pending].filter(([member, fact]) => present.includes(member) && hasNotJoined(run, member, fact.at, at)));
-}
-
-/** Until then a new cluster is starting: leaders come and go, and nobody is harmed. */
-export function settledAt(run: ObservedRun): Micros {
-  const first = [...(run.voters[0]?.voters ?? [])].filter(({ files }) => files.length > 0);
-  const served = first.map((member) => {
-    const facts = livesOf(run, member)[0]?.facts ?? [];
-    const [start] = factsOf({ facts }, 'raft-start');
-    // Its log begins later than its first start.
-    if (start === undefined || start.term > 0) return Number.NEGATIVE_INFINITY;
-    return factsOf({ facts }, 'published')[0]?.at ?? Number.POSITIVE_INFINITY;
-  });
-  return served.sort((a, b) => a - b)[Math.floor(served.length / 2)] ?? Number.NEGATIVE_INFINITY;
-}
-
-/** Times without a leader in a cluster that had begun to serve. */
-export function losses(run: ObservedRun): readonly Leaderless[] {
-  const settled = settledAt(run);
-  return run.leaderless.filter(({ from }) => from > settled);
 }
 
 /** Whether a transfer or an earlier finding accounts for this loss of a leader, so that its missing log needs no guess. */
@@ -290,14 +230,9 @@ export function isEndShown(run: ObservedRun, member: Member, life: Life): boolea
   return failures.some(isRefused) || (member.files.length > 0 && life.proof.length > 1);
 }
 
-/** As the members wrote it at their start; else etcd's own. */
-export function electionTimeout(run: ObservedRun): Micros {
-  return written(run, 'settings').find(({ fact }) => fact.settings.electionTimeout)?.fact.settings.electionTimeout ?? SECOND;
-}
-
 /** The line in which a leader reports, at about that moment, that it missed its heartbeats for most of an election timeout. */
 export function lateHeartbeatNear(run: ObservedRun, leader: Member, at: Micros): FactOf<'late-heartbeat'> | undefined {
-  const timeout = electionTimeout(run);
+  const timeout = run.electionTimeout;
   const near = between(written(run, 'late-heartbeat'), at - 2 * timeout, at + MINUTE, ({ fact }) => fact.at);
   return near.find(({ member, fact }) => member === leader && 2 * fact.late > timeout && fact.at - fact.late < at + timeout)?.fact;
 }
@@ -317,7 +252,7 @@ export function endedPeers(run: ObservedRun, member: Member, from: Micros, to: M
 }
 
 /** Longer than an election takes when the others only had to notice. */
-export const longCampaign = (run: ObservedRun): Micros => 2.5 * electionTimeout(run);
+export const longCampaign = (run: ObservedRun): Micros => 2.5 * run.electionTimeout;
 
 /** How long a member had been asking for votes without hearing a leader; 0: it had not, infinite: since before its log begins. */
 export function campaignedFor(member: Member, at: Micros): Micros {
@@ -351,7 +286,7 @@ export function isLongAway(run: ObservedRun, answer: FactOf<'higher-term'>): boo
     (each) => near(each) && each.fact.answer === 'ignored' && run.members.of(each.fact.candidate) === by,
   );
   const isLate = written(run, 'late-heartbeat').some(
-    (each) => near(each) && each.member === leader && 2 * each.fact.late > electionTimeout(run),
+    (each) => near(each) && each.member === leader && 2 * each.fact.late > run.electionTimeout,
   );
   return isRefused && !isLate;
 }

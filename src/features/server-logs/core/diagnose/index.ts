@@ -8,32 +8,17 @@ import { clockDifference } from './clock-difference.ts';
 import { clusterIdMismatch } from './cluster-id-mismatch.ts';
 import { dataInconsistent } from './data-inconsistent.ts';
 import { diskStalled } from './disk-stalled.ts';
-import {
-  CODES,
-  type Code,
-  type Diagnosed,
-  type Diagnoses,
-  type Diagnosis,
-  diedSaying,
-  type Finding,
-  rangeAt,
-  unseenAt,
-} from './finding.ts';
-import { followerNeedsSnapshot } from './follower-needs-snapshot.ts';
+import { type Code, type Diagnosed, type Finding, rangeAt, unseenAt } from './finding.ts';
 import { halfOpenLink } from './half-open-link.ts';
 import { healthyStart } from './healthy-start.ts';
 import { statusOf } from './lasting.ts';
 import { leaderCutOff } from './leader-cut-off.ts';
 import { leaderDied } from './leader-died.ts';
 import { leaderStalled } from './leader-stalled.ts';
-import { leadershipTransferred } from './leadership-transferred.ts';
-import { linkCut } from './link-cut.ts';
-import { memberCutOff } from './member-cut-off.ts';
-import { memberDataLost } from './member-data-lost.ts';
+import { linkCut, memberCutOff } from './member-cut-off.ts';
 import { memberDied } from './member-died.ts';
 import { memberRemoved } from './member-removed.ts';
 import { membershipChanged } from './membership-changed.ts';
-import { noSpace } from './no-space.ts';
 import { overloaded } from './overloaded.ts';
 import { plannedRestart } from './planned-restart.ts';
 import { quorumLost } from './quorum-lost.ts';
@@ -41,26 +26,27 @@ import { clusterForced, clusterRestored, startedEmpty } from './recovery.ts';
 import { slowRequests } from './slow-requests.ts';
 import { startFailed } from './start-failed.ts';
 import { stateWentBack } from './state-went-back.ts';
+import { endedWith, followerNeedsSnapshot, leadershipTransferred, memberDataLost, noSpace } from './stated.ts';
 import { termInflation } from './term-inflation.ts';
 import { clientTlsRefused, tlsRefused } from './tls-refused.ts';
 import { unstableLeadership } from './unstable-leadership.ts';
 import { votedTwice } from './voted-twice.ts';
 import { waitingForMembers } from './waiting-for-members.ts';
 
-const DIAGNOSES: Readonly<Record<Code, Diagnosis | Diagnoses>> = {
+/** In order of precedence. Each diagnosis sees the findings of those before it. */
+export const DIAGNOSES = {
   'voted-twice': votedTwice,
   'data-inconsistent': dataInconsistent,
-  'start-failed': startFailed,
+  'wal-corrupt': endedWith(WAL_DAMAGE),
+  'database-damaged': endedWith(DATABASE_DAMAGE),
+  'disk-error': endedWith(DISK_FAILURE),
+  'member-data-lost': memberDataLost,
   'started-empty': startedEmpty,
+  'start-failed': startFailed,
   'cluster-forced': clusterForced,
   'cluster-restored': clusterRestored,
-  'client-tls-refused': clientTlsRefused,
-  'slow-requests': slowRequests,
-  'wal-corrupt': (run) => diedSaying(run, WAL_DAMAGE),
-  'database-damaged': (run) => diedSaying(run, DATABASE_DAMAGE),
-  'disk-error': (run) => diedSaying(run, DISK_FAILURE),
-  'member-data-lost': memberDataLost,
   'cluster-id-mismatch': clusterIdMismatch,
+  'tls-refused': tlsRefused,
   'no-space': noSpace,
   'quorum-lost': quorumLost,
   'disk-stalled': diskStalled,
@@ -70,21 +56,24 @@ const DIAGNOSES: Readonly<Record<Code, Diagnosis | Diagnoses>> = {
   'link-cut': linkCut,
   'member-cut-off': memberCutOff,
   'half-open-link': halfOpenLink,
-  'tls-refused': tlsRefused,
   'term-inflation': termInflation,
   'state-went-back': stateWentBack,
   'planned-restart': plannedRestart,
   'leadership-transferred': leadershipTransferred,
-  'membership-changed': membershipChanged,
   'member-removed': memberRemoved,
+  'membership-changed': membershipChanged,
   'follower-needs-snapshot': followerNeedsSnapshot,
   'waiting-for-members': waitingForMembers,
   'member-died': memberDied,
+  'client-tls-refused': clientTlsRefused,
   overloaded: overloaded,
   'unstable-leadership': unstableLeadership,
+  'slow-requests': slowRequests,
   'clock-difference': clockDifference,
   'healthy-start': healthyStart,
 };
+
+export const CODES = Object.keys(DIAGNOSES) as readonly Code[];
 
 /** What is seen when somebody ends the whole cluster, and with it the logs. */
 const ENDS = new Set<Code>(['quorum-lost', 'leader-stalled', 'leader-cut-off', 'leader-died', 'member-died']);

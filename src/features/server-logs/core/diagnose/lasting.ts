@@ -4,7 +4,7 @@ import { largest } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { type Micros, SECOND } from '../time.ts';
-import { type Code, endOfLogs, type Finding, factsOf, livesOf, votersAt } from './finding.ts';
+import { type Code, type Finding, factsOf, livesOf, votersAt } from './finding.ts';
 
 /** The member may run and serve although the fault remains. */
 const LATENT = new Set<Code>(['data-inconsistent', 'state-went-back', 'started-empty']);
@@ -44,9 +44,7 @@ function isRepaired(run: ObservedRun, finding: Finding, member: Member): boolean
     factsOf(life, 'raft-start').some(({ at, by, isRestored }) => at > since && (isRestored || !oldIds.has(by))),
   );
   if (isLatent ? isRenewed : later.some(({ to, how }) => to === undefined || how === 'stopped' || how === 'killed')) return true;
-  return (
-    finding.code !== 'member-removed' && votersAt(run, finding.from).includes(member) && !votersAt(run, endOfLogs(run)).includes(member)
-  );
+  return finding.code !== 'member-removed' && votersAt(run, finding.from).includes(member) && !votersAt(run, run.end).includes(member);
 }
 
 /** `over`: the logs show a repair, so that the advice no longer applies. `past`: an event whose cause is still worth looking for. */
@@ -61,8 +59,8 @@ export function statusOf(run: ObservedRun, finding: Finding): 'lasting' | 'over'
   const lasts: Partial<Record<Code, boolean>> = {
     'cluster-forced': others.length > 0 || members.length > 1,
     'leader-cut-off': span === undefined,
-    'tls-refused': lastLineOf(finding) > endOfLogs(run) - REPEAT,
-    'disk-stalled': lastLineOf(finding) > endOfLogs(run) - REPEAT,
+    'tls-refused': lastLineOf(finding) > run.end - REPEAT,
+    'disk-stalled': lastLineOf(finding) > run.end - REPEAT,
   };
   return (lasts[code] ?? (OPEN_ENDED.has(code) && to === undefined)) ? 'lasting' : 'past';
 }

@@ -6,7 +6,6 @@ import { MINUTE, type Micros } from '../time.ts';
 import {
   type Diagnosed,
   type Diagnosis,
-  electionTimeout,
   endedPeers,
   endOfLeader,
   type Finding,
@@ -16,25 +15,22 @@ import {
   leaderAt,
   linkTroubles,
   listed,
-  losses,
   nextVoteRequest,
-  settledAt,
   stoodStill,
   votersAt,
 } from './finding.ts';
 
 export const leaderCutOff: Diagnosis = (run, earlier) => {
-  const settled = settledAt(run);
   const cuts = written(run, 'network').filter(({ fact }) => !fact.connected && run.reigns.some((reign) => reign.fact === fact));
   const found = [...written(run, 'no-quorum'), ...cuts].flatMap(({ member, fact }) => {
-    if (member === undefined || fact.at < settled) return [];
+    if (member === undefined || fact.at < run.settledAt) return [];
     const voters = votersAt(run, fact.at);
     const answering = voters.filter((voter) => isAlive(run, voter, fact.at) && !stoodStill(run, voter, fact.at));
     if (2 * answering.length <= voters.length) return [];
     // The others may have elected a new one before it noticed.
     const own = run.elections.findLast(({ at, winner }) => winner === member && at <= fact.at);
     const next = run.elections.find(({ at, winner }) => winner !== member && at > (own?.at ?? fact.at));
-    const timeout = electionTimeout(run);
+    const timeout = run.electionTimeout;
     const troubles = linkTroubles(run, member, fact.at - 3 * timeout, next?.at ?? fact.at + MINUTE);
     const refusing = endedPeers(run, member, fact.at, next?.at ?? fact.at + MINUTE);
     // A host that refuses a connection is reachable, and its process is not running.
@@ -64,12 +60,12 @@ function wasLeftBehind({ facts }: Member, at: Micros, timeout: Micros): boolean 
 
 /** Its log is missing. It asks for votes when it is back: so it had run without a majority, where one that stood still hears the new leader at once. */
 function knownByOthers(run: ObservedRun, earlier: readonly Finding[]): readonly Diagnosed[] {
-  return losses(run).flatMap((span) => {
+  return run.losses.flatMap((span) => {
     const { after: old, from, to } = span;
     const next = to === undefined ? undefined : leaderAt(run, to);
     if (to === undefined || next === undefined || next === old || old.files.length > 0 || endOfLeader(run, span) !== undefined) return [];
     const asked = isLossExplained(run, earlier, span) ? undefined : nextVoteRequest(run, old, to);
-    return asked === undefined || ![asked.at, asked.at - 3 * electionTimeout(run)].some((at) => leaderAt(run, at) === next)
+    return asked === undefined || ![asked.at, asked.at - 3 * run.electionTimeout].some((at) => leaderAt(run, at) === next)
       ? []
       : [{ from, to, members: [old, next], span: asked.at - from, isLikely: true, proof: [asked, ...span.proof] }];
   });

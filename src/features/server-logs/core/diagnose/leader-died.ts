@@ -3,10 +3,10 @@
 import type { Life } from '../lives.ts';
 import type { Member } from '../members.ts';
 import { written } from '../run.ts';
-import { type Diagnosis, endOfLeader, isEndShown, leaderAt, listed, livesOf, losses } from './finding.ts';
+import { type Diagnosis, endOfLeader, isEndShown, leaderAt, listed, livesOf } from './finding.ts';
 
 export const leaderDied: Diagnosis = (run, found) => {
-  const deaths = losses(run).flatMap((span) => {
+  const deaths = run.losses.flatMap((span) => {
     const life = endOfLeader(run, span);
     if (life?.how !== 'killed' && life?.how !== 'crashed') return [];
     const next = span.to === undefined ? undefined : leaderAt(run, span.to);

@@ -10,7 +10,6 @@ import {
   covers,
   type Diagnosed,
   type Diagnosis,
-  electionTimeout,
   endOfLeader,
   explains,
   factsOf,
@@ -22,9 +21,7 @@ import {
   listed,
   livesOf,
   longCampaign,
-  losses,
   nextVoteRequest,
-  settledAt,
 } from './finding.ts';
 
 /** What else takes a leadership away from a living process. */
@@ -36,8 +33,8 @@ const NOTICED = 100 * MILLISECOND;
 export const leaderStalled: Diagnosis = (run, found) => {
   const byTimers = slowHeartbeats(run);
   if (byTimers !== undefined || explains(found, 'disk-stalled')) return byTimers;
-  const timeout = electionTimeout(run);
-  const stalls = losses(run).flatMap((span): readonly Diagnosed[] => {
+  const timeout = run.electionTimeout;
+  const stalls = run.losses.flatMap((span): readonly Diagnosed[] => {
     const { after: leader, to } = span;
     if (endOfLeader(run, span) !== undefined) return [];
     if (!hasLogAt(run, leader, span.from)) return isLossExplained(run, found, span) ? [] : unheard(run, span);
@@ -83,7 +80,7 @@ export const leaderStalled: Diagnosis = (run, found) => {
 function slowHeartbeats(run: ObservedRun): Diagnosed | undefined {
   const setting = (member: Member, at: Micros, name: 'heartbeat' | 'electionTimeout'): FactOf<'settings'> | undefined =>
     written(run, 'settings').findLast((each) => each.member === member && each.fact.at < at && each.fact.settings[name])?.fact;
-  const stalls = losses(run).flatMap((span): readonly Diagnosed[] => {
+  const stalls = run.losses.flatMap((span): readonly Diagnosed[] => {
     const own = setting(span.after, span.from, 'heartbeat');
     const interval = own?.settings.heartbeat ?? 0;
     const timeouts = run.members.all.flatMap((member) => setting(member, span.from, 'electionTimeout') ?? []);
@@ -110,7 +107,7 @@ const AFTERMATH = 3 * SECOND;
 /** The leader itself logs that it was late, and no slow write that would explain it. */
 function isPauseShown(run: ObservedRun, leader: Member, at: Micros): boolean {
   const near = between(leader.facts, at - MINUTE, at + MINUTE, (fact) => fact.at);
-  const late = factsOf({ facts: near }, 'late-heartbeat').find((fact) => fact.at >= at - SECOND && 2 * fact.late > electionTimeout(run));
+  const late = factsOf({ facts: near }, 'late-heartbeat').find((fact) => fact.at >= at - SECOND && 2 * fact.late > run.electionTimeout);
   return (
     late !== undefined && covers(leader, at, late.at + AFTERMATH) && !leader.isInterleaved && !near.some(({ type }) => type === 'slow-sync')
   );
@@ -127,7 +124,7 @@ function unheard(run: ObservedRun, span: Leaderless): readonly Diagnosed[] {
   const { after: leader, from, to } = span;
   const heir = to === undefined ? undefined : leaderAt(run, to);
   if (heir === undefined || heir === leader || to === undefined) return [];
-  const timeout = electionTimeout(run);
+  const timeout = run.electionTimeout;
   const isOn = (fact: Fact) => fact.at > from - 2 * timeout && fact.at < to + MINUTE;
   const hasAsked = (nextVoteRequest(run, leader, to)?.at ?? Number.POSITIVE_INFINITY) < to + MINUTE;
   const isPlanned = written(run, 'timeout-now').some(({ fact }) => isOn(fact));
@@ -154,8 +151,7 @@ function unheard(run: ObservedRun, span: Leaderless): readonly Diagnosed[] {
 
 /** A majority stood still with it, so nobody could take its place: the others asked in vain until it sent its heartbeats, much too late. */
 const stoodStill: Diagnosis = (run) => {
-  const settled = settledAt(run);
-  const campaigns = written(run, 'campaign').filter(({ fact }) => fact.at > settled);
+  const campaigns = written(run, 'campaign').filter(({ fact }) => fact.at > run.settledAt);
   for (const { member, fact } of written(run, 'late-heartbeat')) {
     const from = fact.at - fact.late;
     if (member === undefined || fact.late < longCampaign(run) || leaderAt(run, from) !== member) continue;

@@ -1,4 +1,4 @@
-/** A member reached nobody, and the cluster did not notice. */
+/** A member was cut off from all others, or only from the leader, while the cluster kept its leader. */
 import { written } from '../run.ts';
 import { campaignsInVain } from './campaigns.ts';
 import type { Diagnosis } from './finding.ts';
@@ -11,6 +11,8 @@ const withoutNetwork: Diagnosis = (run) => {
   const proof = all.flatMap((each) => (each.member === member ? each.fact : []));
   return member && { from: proof[0]?.at ?? 0, to: proof.at(-1)?.at, members: [member], count: 1, isLikely: true, proof };
 };
+
+export const linkCut: Diagnosis = (run, found) => campaignsInVain(run, found, true) ?? unheardMember(true)(run, found);
 
 export const memberCutOff: Diagnosis = (run, found) =>
   campaignsInVain(run, found, false) ?? withoutNetwork(run, found) ?? unheardMember(false)(run, found);

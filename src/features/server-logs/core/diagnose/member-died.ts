@@ -12,10 +12,9 @@ import {
   explains,
   hasLogAt,
   isAlive,
+  isDuring,
   isEndShown,
   livesOf,
-  losses,
-  settledAt,
   votersAt,
 } from './finding.ts';
 import { lastLineOf } from './lasting.ts';
@@ -41,7 +40,7 @@ const EXPLAINED: readonly Code[] = [
 /** A member without a log closes or refuses the connections of another, and does not come back. The count is 0 if its end itself was not seen. */
 function refusing(run: ObservedRun): Diagnosed | undefined {
   // The members of a new cluster start one after another.
-  const settled = settledAt(run) + MINUTE;
+  const settled = run.settledAt + MINUTE;
   const reconnected = new Map(written(run, 'link-made').map(({ fact }) => [fact.peer, fact.at]));
   for (const { fact } of [...written(run, 'link-failed'), ...written(run, 'link-lost')]) {
     const peer = run.members.of(fact.peer);
@@ -57,8 +56,8 @@ export const memberDied: Diagnoses = (run, found) => {
   const causes = found
     .filter((finding) => explains([finding], ...EXPLAINED))
     .map((finding) => ({ from: finding.from, to: finding.to ?? lastLineOf(finding) }));
-  const isExplained = (at: Micros): boolean => causes.some(({ from, to }) => at > from - MINUTE && at < to + MINUTE);
-  const ofLeaders = losses(run).map((span) => endOfLeader(run, span));
+  const isExplained = (at: Micros): boolean => causes.some((cause) => isDuring(cause, at));
+  const ofLeaders = run.losses.map((span) => endOfLeader(run, span));
   const ends = run.members.all.flatMap((member) =>
     livesOf(run, member).flatMap((life, i, all) => {
       // Who was stopped and started again was so on purpose.

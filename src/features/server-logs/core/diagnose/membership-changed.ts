@@ -7,7 +7,7 @@ import { isRecovery } from '../recoveries.ts';
 import { type ObservedRun, written } from '../run.ts';
 import { SECOND } from '../time.ts';
 import { membershipNews } from '../voters.ts';
-import { type Change, type Diagnosed, type Diagnosis, explains, listed, settledAt } from './finding.ts';
+import { type Change, type Diagnosed, type Diagnosis, explains, listed } from './finding.ts';
 
 export const membershipChanged: Diagnosis = (run, found) => {
   const change = ofVoters(run) ?? withoutVoters(run);
@@ -27,12 +27,11 @@ function mayBeReplayed({ members }: ObservedRun, fact: Fact): boolean {
 }
 
 function ofVoters(run: ObservedRun): Diagnosed | undefined {
-  const settled = settledAt(run);
   const changes = run.voters.flatMap(({ at, voters, fact }, i) => {
     if (fact !== undefined && isRecovery(fact)) return [];
     const before = run.voters[i - 1]?.voters ?? voters;
     const [removed, added] = [without(before, voters), without(voters, before)];
-    return removed.length + added.length > 0 && at > settled ? [{ at, removed, added, fact }] : [];
+    return removed.length + added.length > 0 && at > run.settledAt ? [{ at, removed, added, fact }] : [];
   });
   const [first] = changes;
   if (first === undefined) return undefined;
@@ -43,8 +42,7 @@ function ofVoters(run: ObservedRun): Diagnosed | undefined {
 
 /** A learner is added without a change of the voters, and the log of a removed member may say only that it was removed. */
 function withoutVoters(run: ObservedRun): Diagnosed | undefined {
-  const settled = settledAt(run);
-  const news = membershipNews(run.members).flatMap((fact) => (fact.type !== 'voters' && fact.at > settled ? [fact] : []));
+  const news = membershipNews(run.members).flatMap((fact) => (fact.type !== 'voters' && fact.at > run.settledAt ? [fact] : []));
   const about = (type: 'added' | 'removed') => [
     ...new Set(news.flatMap((fact) => (fact.type === type ? (run.members.of(fact.id) ?? []) : []))),
   ];

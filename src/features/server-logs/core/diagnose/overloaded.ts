@@ -3,26 +3,14 @@
 import { untilOf } from '../facts.ts';
 import { groupsBy, largest } from '../lists.ts';
 import { written } from '../run.ts';
-import {
-  type Diagnosis,
-  electionTimeout,
-  explains,
-  lateHeartbeatNear,
-  leaderAt,
-  linesOf,
-  listed,
-  losses,
-  settledAt,
-  votersAt,
-} from './finding.ts';
+import { type Diagnosis, explains, lateHeartbeatNear, leaderAt, linesOf, listed, votersAt } from './finding.ts';
 
 const DELAYS = 5;
 /** Election timeouts. */
 const STOOD_STILL = 3;
 
 export const overloaded: Diagnosis = (run, found) => {
-  const settled = settledAt(run);
-  const late = written(run, 'late-heartbeat').filter(({ fact }) => untilOf(fact) > settled);
+  const late = written(run, 'late-heartbeat').filter(({ fact }) => untilOf(fact) > run.settledAt);
   // Only a leader writes such a line.
   const byLeader = groupsBy(late, ({ member, fact }) => member ?? leaderAt(run, fact.at));
   // Who was replaced for it has a finding of its own.
@@ -36,9 +24,9 @@ export const overloaded: Diagnosis = (run, found) => {
     // One delay is a line for each of the others.
     const isOften = count >= DELAYS * Math.max(2, votersAt(run, first.at).length - 1);
     // Nobody noticed: all stood still together.
-    if (!isOften && span < STOOD_STILL * electionTimeout(run)) continue;
+    if (!isOften && span < STOOD_STILL * run.electionTimeout) continue;
     // It is not known to have kept its leadership.
-    if (losses(run).some((loss) => loss.after === leader && lateHeartbeatNear(run, loss.after, loss.from) !== undefined)) continue;
+    if (run.losses.some((loss) => loss.after === leader && lateHeartbeatNear(run, loss.after, loss.from) !== undefined)) continue;
     return { from: first.at, to: until, members: listed(leader), count, span, isLikely: !isOften, proof: facts };
   }
   return undefined;

@@ -17,9 +17,7 @@ import {
   isEndShown,
   leaderAt,
   livesOf,
-  losses,
   pendingVoters,
-  settledAt,
   stoodStill,
   votersAt,
 } from './finding.ts';
@@ -74,10 +72,11 @@ const TOGETHER = 3 * SECOND;
 function* gone(run: ObservedRun): Generator<Diagnosed> {
   const cuts = written(run, 'network').flatMap(({ fact }) => (fact.connected ? [] : [fact.at]));
   if (run.voters[0]?.fact === undefined && cuts.length === 0 && written(run, 'asked').length === 0) return;
-  const settled = settledAt(run);
   const ends = [
     ...cuts,
-    ...run.lives.flatMap((lives) => lives.flatMap(({ to, how }) => (to === undefined || to < settled || how === 'removed' ? [] : [to]))),
+    ...run.lives.flatMap((lives) =>
+      lives.flatMap(({ to, how }) => (to === undefined || to < run.settledAt || how === 'removed' ? [] : [to])),
+    ),
   ];
   // The end of a process that nobody saw is only known to follow its last line.
   const unseen = new Set([
@@ -108,7 +107,7 @@ function* gone(run: ObservedRun): Generator<Diagnosed> {
 
 /** Some were gone when the leader stood still, and too few were left to elect another one. */
 function* leaderStoodStill(run: ObservedRun): Generator<Diagnosed> {
-  for (const { after: leader, from, to, proof } of losses(run)) {
+  for (const { after: leader, from, to, proof } of run.losses) {
     const voters = votersAt(run, from);
     const gone = voters.filter((voter) => voter !== leader && !isAlive(run, voter, from));
     const isStill = isAlive(run, leader, from) && stoodStill(run, leader, from);
@@ -129,12 +128,11 @@ function* leaderStoodStill(run: ObservedRun): Generator<Diagnosed> {
 
 /** The processes of a majority were there and did nothing, so the leader had no answers. */
 function* majorityStoodStill(run: ObservedRun): Generator<Diagnosed> {
-  const settled = settledAt(run);
   for (const { member: leader, fact } of written(run, 'no-quorum')) {
     const voters = votersAt(run, fact.at);
     const still = voters.filter((voter) => voter !== leader && stoodStill(run, voter, fact.at));
     const away = voters.filter((voter) => still.includes(voter) || !isAlive(run, voter, fact.at));
-    if (fact.at < settled || still.length === 0 || 2 * away.length < voters.length) continue;
+    if (fact.at < run.settledAt || still.length === 0 || 2 * away.length < voters.length) continue;
     const woken = still.flatMap(({ moments }) => firstFrom(moments, fact.at, (moment) => moment) ?? []);
     yield {
       from: fact.at,
@@ -153,7 +151,7 @@ function* majorityStoodStill(run: ObservedRun): Generator<Diagnosed> {
  * refuse its connections, or it has not reached anybody since it started.
  */
 const unanswered: Diagnosis = (run, found) => {
-  if (explains(found, 'tls-refused', 'cluster-id-mismatch') || settledAt(run) === Number.POSITIVE_INFINITY) return undefined;
+  if (explains(found, 'tls-refused', 'cluster-id-mismatch') || run.settledAt === Number.POSITIVE_INFINITY) return undefined;
   for (const { member, from, to, fact } of run.withoutLeader) {
     if (leaderAt(run, from) !== undefined && fact.type !== 'no-quorum') continue;
     const until = to ?? Number.POSITIVE_INFINITY;

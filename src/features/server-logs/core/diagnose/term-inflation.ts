@@ -5,13 +5,12 @@ import { between } from '../lists.ts';
 import type { Member } from '../members.ts';
 import { written } from '../run.ts';
 import { MINUTE, SECOND } from '../time.ts';
-import { type Diagnosis, isLongAway, settledAt } from './finding.ts';
+import { type Diagnosis, isLongAway } from './finding.ts';
 
 export const termInflation: Diagnosis = (run, found) => {
-  const settled = settledAt(run);
   for (const { member, fact } of written(run, 'higher-term')) {
     const by = run.members.of(fact.from);
-    if (member === undefined || by === undefined || fact.at < settled || !fact.message.endsWith('Resp')) continue;
+    if (member === undefined || by === undefined || fact.at < run.settledAt || !fact.message.endsWith('Resp')) continue;
     const answers = between(written(run, 'answered'), fact.at - MINUTE, fact.at, (answer) => answer.fact.at);
     const refused = answers.filter((answer) => answer.fact.answer === 'ignored' && run.members.of(answer.fact.candidate) === by);
     // The others ask for votes while it stands still.

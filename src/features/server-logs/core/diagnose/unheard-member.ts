@@ -6,19 +6,15 @@ import { type ObservedRun, written } from '../run.ts';
 import { MINUTE, type Micros } from '../time.ts';
 import {
   type Code,
-  type Diagnosed,
   type Diagnosis,
-  electionTimeout,
   explains,
-  type Finding,
   hasLogAt,
   isAlive,
+  isDuring,
   isLeaderUnknown,
   lateHeartbeatNear,
   leaderAt,
   listed,
-  losses,
-  settledAt,
   votersAt,
 } from './finding.ts';
 
@@ -39,10 +35,8 @@ export const unheardMember =
     if (clue === undefined || clue.isOneLink !== isHeard) return undefined;
     const { member, from, to, proof, witnesses } = clue;
     const members = isHeard ? listed(member, leaderAt(run, from)) : [member];
-    return { from, to, members, others: witnesses, count: 1, isLikely: true, wouldTell: [member], proof } satisfies Diagnosed;
+    return { from, to, members, others: witnesses, count: 1, isLikely: true, wouldTell: [member], proof };
   };
-
-const isDuring = ({ from, to = from }: Finding, at: Micros): boolean => at > from - MINUTE && at < to + MINUTE;
 
 interface Clue {
   readonly member: Member;
@@ -55,9 +49,8 @@ interface Clue {
 }
 
 function timedOut(run: ObservedRun): readonly Clue[] {
-  const settled = settledAt(run);
   const troubles = [...written(run, 'link-lost'), ...written(run, 'link-failed')]
-    .filter(({ fact }) => (fact.why === 'silence' || fact.why === 'unreachable') && fact.at > settled)
+    .filter(({ fact }) => (fact.why === 'silence' || fact.why === 'unreachable') && fact.at > run.settledAt)
     .sort((a, b) => a.fact.at - b.fact.at);
   const byPeer = groupsBy(troubles, ({ fact }) => run.members.of(fact.peer));
   return [...byPeer].flatMap(([member, own]): readonly Clue[] => {
@@ -69,7 +62,7 @@ function timedOut(run: ObservedRun): readonly Clue[] {
     const isWitnessLost = run.withoutLeader.some(
       (span) => witnesses.includes(span.member) && span.from <= from && (span.to ?? from) >= from,
     );
-    const hadLed = losses(run).some((span) => span.after === member && Math.abs(span.from - from) < MINUTE);
+    const hadLed = run.losses.some((span) => span.after === member && Math.abs(span.from - from) < MINUTE);
     const wasPaused = witnesses.some((witness) => lateHeartbeatNear(run, witness, from) !== undefined);
     if (isWitnessLost || hadLed || wasPaused || (leader === undefined && !isLeaderUnknown(run, from))) return [];
     const others = votersAt(run, from).filter((voter) => voter !== member && hasLogAt(run, voter, from) && isAlive(run, voter, from));
@@ -81,8 +74,8 @@ function timedOut(run: ObservedRun): readonly Clue[] {
 
 /** Requests that arrive one per election timeout come from a member that reaches the writer. A burst was held up in the network. */
 function ignoredRequests(run: ObservedRun): readonly Clue[] {
-  const [settled, timeout] = [settledAt(run), electionTimeout(run)];
-  const ignored = written(run, 'answered').filter(({ fact }) => fact.answer === 'ignored' && fact.at > settled);
+  const timeout = run.electionTimeout;
+  const ignored = written(run, 'answered').filter(({ fact }) => fact.answer === 'ignored' && fact.at > run.settledAt);
   return [...groupsBy(ignored, ({ fact }) => run.members.of(fact.candidate))].flatMap(([member, all]): readonly Clue[] => {
     const from = all[0]?.fact.at ?? 0;
     if (member === undefined || hasLogAt(run, member, from)) return [];

@@ -1,12 +1,12 @@
 /** A member of a new cluster was alone and asked for votes; nothing was lost, since there had never been a leader. */
 import { written } from '../run.ts';
-import { type Diagnosis, isAlive, settledAt, votersAt } from './finding.ts';
+import { type Diagnosis, isAlive, votersAt } from './finding.ts';
 
 const ROW = 5;
 
 export const waitingForMembers: Diagnosis = (run) => {
   const [leader] = run.elections;
-  if (settledAt(run) === Number.NEGATIVE_INFINITY) return undefined;
+  if (run.settledAt === Number.NEGATIVE_INFINITY) return undefined;
   const early = written(run, 'campaign').filter(({ fact }) => {
     const voters = votersAt(run, fact.at);
     const up = voters.filter((voter) => voter.files.length > 0 && isAlive(run, voter, fact.at));

@@ -46,8 +46,7 @@ function processFaults({ run, numbers }: Cast): readonly Fault[] {
       if (to === undefined) return [];
       const back = lives[place + 1]?.from;
       const at = how === 'stopped' ? Math.min(to + LAST_ACTS, back ?? to + LAST_ACTS) : to;
-      const crash: Fault = { at, type: 'crash', members: [member], commands: [`crash ${node}`] };
-      return back === undefined ? [crash] : [crash, { at: back, type: 'restart', members: [member], commands: [`restart ${node}`] }];
+      return period('crash', [member], at, back, (verb) => [`${verb} ${node}`]);
     });
   });
 }
@@ -100,33 +99,16 @@ function faultsBehind(cast: Cast, { code, from, to, members, span, isHarmless }:
     case 'link-cut': {
       const other = second && numbers.get(second);
       if (second === undefined || other === undefined) return [];
-      return pair(
-        'cut',
-        'heal',
-        members,
-        begin,
-        contact([first], [second], end),
-        [`cut ${node} <-> ${other}`],
-        [`heal ${node} <-> ${other}`],
-      );
+      return period('cut', members, begin, contact([first], [second], end), (verb) => [`${verb} ${node} <-> ${other}`]);
     }
-    case 'half-open-link': {
-      const ways = others.map((member) => `${node} -> ${numbers.get(member)}`);
-      return pair(
-        'cut',
-        'heal',
-        members,
-        from,
-        to,
-        ways.map((way) => `cut ${way}`),
-        ways.map((way) => `heal ${way}`),
-      );
-    }
+    case 'half-open-link':
+      return period('cut', members, from, to, (verb) => others.map((member) => `${verb} ${node} -> ${numbers.get(member)}`));
     case 'leader-stalled':
-      return pair('pause', 'resume', [first], begin, Math.max(end, from + (span ?? 0)), [`pause ${node}`], [`resume ${node}`]);
+      return period('pause', [first], begin, Math.max(end, from + (span ?? 0)), (verb) => [`${verb} ${node}`]);
     case 'disk-stalled': {
       const slow = [`flush-latency ${node} ${Math.round((span ?? SECOND) / MILLISECOND)}ms`, `put load = 1 at ${node}`];
-      return pair('slow-disk', 'fast-disk', [first], from - (span ?? SECOND), end, slow, [`flush-latency ${node} 2ms`]);
+      const fast = [`flush-latency ${node} 2ms`];
+      return period('slow-disk', [first], from - (span ?? SECOND), end, (type) => (type === 'slow-disk' ? slow : fast));
     }
     default:
       return [];
@@ -135,20 +117,21 @@ function faultsBehind(cast: Cast, { code, from, to, members, span, isHarmless }:
 
 function partition({ numbers }: Cast, side: readonly Member[], from: Micros, to: Micros | undefined): readonly Fault[] {
   const nodes = side.map((member) => numbers.get(member)).join(' ');
-  return pair('cut', 'heal', side, from, to, [`partition ${nodes} | rest`], ['heal-all']);
+  return period('cut', side, from, to, (type) => [type === 'cut' ? `partition ${nodes} | rest` : 'heal-all']);
 }
 
-function pair(
-  begins: FaultType,
-  ends: FaultType,
+const REPAIRS = { crash: 'restart', pause: 'resume', cut: 'heal', 'slow-disk': 'fast-disk' } as const;
+
+/** Returns a fault, and its repair if it has an end. */
+function period(
+  type: keyof typeof REPAIRS,
   members: readonly Member[],
   from: Micros,
   to: Micros | undefined,
-  commands: readonly string[],
-  undo: readonly string[],
+  commandsOf: (type: FaultType) => readonly string[],
 ): readonly Fault[] {
-  const begin: Fault = { at: from, type: begins, members, commands };
-  return to === undefined ? [begin] : [begin, { at: Math.max(to, from), type: ends, members, commands: undo }];
+  const fault = (at: Micros, step: FaultType): Fault => ({ at, type: step, members, commands: commandsOf(step) });
+  return to === undefined ? [fault(from, type)] : [fault(from, type), fault(Math.max(to, from), REPAIRS[type])];
 }
 
 /** When one of them first wrote of a message from the other side. */

@@ -1,7 +1,7 @@
 /** The same incident in the simulator: as many members, the same settings, and the same faults at the same moments. */
 import { type Beat, readScenarioFile, runScenarioFile, type Scenario } from '#scenario';
 import { type Frame, type FrameNumber, LIMITS, leaderOf } from '#sim';
-import { electionTimeout, type Finding, settledAt } from '../diagnose/finding.ts';
+import type { Finding } from '../diagnose/finding.ts';
 import type { Reign } from '../leaders.ts';
 import type { Member } from '../members.ts';
 import { type ObservedRun, written } from '../run.ts';
@@ -39,9 +39,8 @@ const SEEDS = 12;
 
 /** Undefined: these logs show nothing that the simulator could do. */
 export function replayOf(run: ObservedRun, findings: readonly Finding[]): Replay | undefined {
-  const settled = settledAt(run);
   const led = run.reigns.filter(({ leader }) => leader !== undefined);
-  const first = led.findLast(({ from }) => from <= settled) ?? led[0];
+  const first = led.findLast(({ from }) => from <= run.settledAt) ?? led[0];
   if (first?.leader === undefined) return undefined;
   const voters = run.voters.findLast(({ at }) => at <= first.from)?.voters ?? new Set<Member>();
   const cast = run.members.all.filter((member) => voters.has(member));
@@ -128,7 +127,7 @@ function settingsOf(run: ObservedRun) {
   const all = written(run, 'settings').map(({ fact }) => fact.settings);
   // A line that was cut says 0.
   const heartbeat = all.find((each) => each.heartbeat)?.heartbeat || 100 * MILLISECOND;
-  const timeout = electionTimeout(run);
+  const timeout = run.electionTimeout;
   const asked = written(run, 'asked').some(({ fact }) => fact.pre);
   const preVote = all.find((each) => each.preVote !== undefined)?.preVote ?? asked;
   const ticks = Math.max(2, Math.round(timeout / heartbeat));

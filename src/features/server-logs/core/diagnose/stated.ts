@@ -1,0 +1,34 @@
+/** Findings that a log line states directly, so that they need no inference. */
+import { ALREADY_BOOTSTRAPPED } from '../read/values.ts';
+import { written } from '../run.ts';
+import { type Diagnosis, fatalErrors, fromLines, listed } from './finding.ts';
+
+export function endedWith(words: RegExp): Diagnosis {
+  return (run) => {
+    const lines = fatalErrors(run, words);
+    return fromLines(lines, { reason: words.exec(lines[0]?.fact.reason ?? '')?.[0] });
+  };
+}
+
+/** A member starts without entries that it has acknowledged: its directory is empty, or older than it was. */
+export const memberDataLost: Diagnosis = (run) => {
+  const finding = fromLines([...fatalErrors(run, ALREADY_BOOTSTRAPPED), ...written(run, 'out-of-range')]);
+  return finding?.proof[0]?.type === 'fatal' ? { ...finding, detail: 'empty' } : finding;
+};
+
+export const noSpace: Diagnosis = (run) => fromLines(written(run, 'no-space'), { members: [] });
+
+export const leadershipTransferred: Diagnosis = (run) => {
+  const [sent] = written(run, 'transfer');
+  if (sent !== undefined) return fromLines([sent], { members: listed(sent.member, run.members.of(sent.fact.to)) });
+  // The log of the old leader is missing.
+  const [received] = written(run, 'timeout-now');
+  return received && fromLines([received], { members: listed(run.members.of(received.fact.from), received.member) });
+};
+
+export const followerNeedsSnapshot: Diagnosis = (run) => {
+  const [restored] = written(run, 'restored');
+  if (restored !== undefined) return fromLines([restored], { count: restored.fact.index - restored.fact.commit });
+  const [transfer] = written(run, 'snapshot');
+  return transfer && fromLines([transfer], transfer.fact.way === 'sent' ? { members: [] } : {});
+};
