@@ -9,7 +9,6 @@ import {
   endText,
   eventText,
   findingText,
-  missingText,
   NO_TIME,
   noFindingText,
   numbered,
@@ -53,7 +52,7 @@ export function reportLines(report: Report, summary: Summary, quoteAt: QuoteAt):
   lines.push(...caveats(TEXT, report));
   for (const [level, member, count, times, message] of unexplainedRows(TEXT, report, clock))
     lines.push(`  ${level}, ${member}, ${count}×, ${times}: ${message}`);
-  lines.push(missingText(TEXT, report) ?? '', ...clockNotes(TEXT, report), dateText(TEXT, report));
+  lines.push(...clockNotes(TEXT, report), dateText(TEXT, report));
   const at = (time: string) => clock(1_000 * Date.parse(time));
   const when = (time: string, range: Summary['restarts'][number]['range']): string =>
     range?.[0] ? `${at(range[0])} ${range[1] ? `to ${at(range[1])}` : 'or later'}:` : at(time);

@@ -159,13 +159,8 @@ function linesOfVotes({ all }: Members): { readonly asked: Lines; readonly answe
 }
 
 function questionOf(fact: FactOf<'asked' | 'answered' | 'heard'>, by: MemberId, history: number): string {
-  const [candidate, voter] = pairOf(fact, by);
+  const [candidate, voter] = fact.type === 'answered' ? [fact.candidate, by] : [by, fact.type === 'asked' ? fact.to : fact.from];
   return `${candidate} ${voter} ${fact.term} ${fact.pre} ${history}`;
-}
-
-function pairOf(fact: Fact, by: MemberId): readonly [candidate: MemberId, voter: MemberId] {
-  if (fact.type === 'asked') return [by, fact.to];
-  return fact.type === 'answered' ? [fact.candidate, by] : [by, fact.type === 'heard' ? fact.from : by];
 }
 
 /** The member's lines by true time. */

@@ -1,7 +1,8 @@
 /** The sequence of events in a report. */
-import { type Finding, rangeAt } from './diagnose/finding.ts';
+import { type Finding, livesOf, rangeAt } from './diagnose/finding.ts';
 import { type Fact, type Place, placeOf } from './facts.ts';
 import { type Ending, isStart, type TimeRange } from './lives.ts';
+import type { Member } from './members.ts';
 import { type ObservedRun, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
 
@@ -30,45 +31,27 @@ export type Alarm = 'CORRUPT' | 'NOSPACE';
 /** A list longer than this is not read. */
 const MOST_EVENTS = 500;
 
-const lineOf = (fact: Fact | undefined): Place | undefined => fact && placeOf(fact);
+const happened = (at: Micros, { label }: Member, fact?: Fact): Happened => ({ at, member: label, line: fact && placeOf(fact) });
 
 export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readonly ReportedEvent[] {
-  const elected = run.elections.slice(0, MOST_EVENTS).map(
-    ({ at, term, winner, votes, proof }): ReportedEvent => ({
-      type: 'elected',
-      at,
-      member: winner.label,
-      line: lineOf(proof[0]),
-      term,
-      votes: votes.map(({ label }) => label),
-    }),
-  );
-  const alone = run.withoutLeader.slice(0, MOST_EVENTS).map(({ member, from, to, fact }): ReportedEvent => {
-    return { type: 'saw-no-leader', at: from, member: member.label, line: placeOf(fact), lasted: to === undefined ? undefined : to - from };
+  const elected = run.elections.slice(0, MOST_EVENTS).map(({ at, term, winner, votes, proof }): ReportedEvent => {
+    return { type: 'elected', ...happened(at, winner, proof[0]), term, votes: votes.map(({ label }) => label) };
   });
-  const lost = run.leaderless
-    .filter(({ isUnknown }) => !isUnknown)
-    .slice(0, MOST_EVENTS)
-    .map(({ from, to, after, proof }): ReportedEvent => {
-      return {
-        type: 'no-leader',
-        at: from,
-        range: rangeAt(run, from),
-        member: after.label,
-        line: lineOf(proof[0]),
-        lasted: to === undefined ? undefined : to - from,
-      };
-    });
-  const processes = run.members.all.flatMap(({ label }, i) =>
-    (run.lives[i] ?? []).flatMap(({ from, to, range, how, facts, proof }): readonly ReportedEvent[] => [
-      ...(Number.isFinite(from) && isStart(facts) ? [{ type: 'started', at: from, member: label, line: lineOf(facts[0]) } as const] : []),
-      ...(to === undefined || how === undefined
-        ? []
-        : [{ type: 'ended', at: to, range, member: label, line: lineOf(proof[0]), how } as const]),
+  const alone = run.withoutLeader.slice(0, MOST_EVENTS).map(({ member, from, to, fact }): ReportedEvent => {
+    return { type: 'saw-no-leader', ...happened(from, member, fact), lasted: to && to - from };
+  });
+  const known = run.leaderless.filter(({ isUnknown }) => !isUnknown);
+  const lost = known.slice(0, MOST_EVENTS).map(({ from, to, after, proof }): ReportedEvent => {
+    return { type: 'no-leader', ...happened(from, after, proof[0]), range: rangeAt(run, from), lasted: to && to - from };
+  });
+  const processes = run.members.all.flatMap((member) =>
+    livesOf(run, member).flatMap(({ from, to, range, how, facts, proof }): readonly ReportedEvent[] => [
+      ...(Number.isFinite(from) && isStart(facts) ? [{ type: 'started', ...happened(from, member, facts[0]) } as const] : []),
+      ...(to === undefined || how === undefined ? [] : [{ type: 'ended', ...happened(to, member, proof[0]), range, how } as const]),
     ]),
   );
   const outages = findings.flatMap(({ outage, members: [leader] }): readonly ReportedEvent[] =>
-    outage && leader ? [{ type: 'outage', at: outage.from, member: leader.label, line: undefined, lasted: outage.to - outage.from }] : [],
+    outage && leader ? [{ type: 'outage', ...happened(outage.from, leader), lasted: outage.to - outage.from }] : [],
   );
   const all = [...processes, ...outages, ...transfersOf(run), ...stepDownsOf(run), ...lost, ...alone, ...elected, ...alarmsOf(run)];
   return all.sort((a, b) => a.at - b.at).slice(0, MOST_EVENTS);
@@ -77,15 +60,14 @@ export function eventsOf(run: ObservedRun, findings: readonly Finding[]): readon
 /** A leader's change to follower while its process runs. */
 function stepDownsOf({ members, lives }: ObservedRun): readonly ReportedEvent[] {
   const events: ReportedEvent[] = [];
-  for (const [i, { label }] of members.all.entries()) {
+  for (const [i, member] of members.all.entries()) {
     for (const { facts } of lives[i] ?? []) {
       let [isLeader, isCutOff] = [false, false];
       for (const fact of facts) {
         // Only a leader checks the quorum, also one that was elected before its log begins.
         if (fact.type === 'no-quorum') [isLeader, isCutOff] = [true, true];
         if (fact.type !== 'role') continue;
-        if (isLeader && fact.role === 'follower')
-          events.push({ type: 'stepped-down', at: fact.at, member: label, line: placeOf(fact), isCutOff });
+        if (isLeader && fact.role === 'follower') events.push({ type: 'stepped-down', ...happened(fact.at, member, fact), isCutOff });
         [isLeader, isCutOff] = [fact.role === 'leader', false];
       }
     }
@@ -103,7 +85,7 @@ function transfersOf(run: ObservedRun): readonly ReportedEvent[] {
     const previous = all[i - 1];
     const isRepeated = previous !== undefined && previous.from === from && previous.to === to && fact.at - previous.fact.at <= 2 * SECOND;
     if (isRepeated || from === undefined || to === undefined) return [];
-    return [{ type: 'transfer', at: fact.at, member: from.label, line: placeOf(fact), to: to.label }];
+    return [{ type: 'transfer', ...happened(fact.at, from, fact), to: to.label }];
   });
 }
 
@@ -122,7 +104,7 @@ function alarmsOf(run: ObservedRun): readonly ReportedEvent[] {
     // All members apply an alarm at nearly the same time. Their clocks cannot tell which was first, so their names decide.
     const [first] = lines
       .filter((each) => each.fact.type === fact.type && each.alarm === alarm && Math.abs(each.fact.at - fact.at) <= SECOND / 20)
-      .flatMap((each) => (each.member === undefined ? [] : [{ at: each.fact.at, member: each.member.label, line: placeOf(each.fact) }]))
+      .flatMap((each) => (each.member === undefined ? [] : happened(each.fact.at, each.member, each.fact)))
       .sort((a, b) => Number(a.member > b.member) - Number(a.member < b.member));
     return first === undefined ? [] : [{ type, ...first, alarm }];
   });

@@ -1,5 +1,5 @@
 /** Detects input from several Raft groups. Their terms and votes are unrelated, so they are never analyzed together. */
-import type { Fact, MemberId } from './facts.ts';
+import type { Fact, FactOf, MemberId } from './facts.ts';
 import { groupsBy } from './lists.ts';
 import type { ReadLogs } from './reader.ts';
 import type { Micros } from './time.ts';
@@ -14,17 +14,26 @@ export function mixedGroups(logs: ReadLogs): readonly string[] {
 
 /** The Raft library never does this. Where members have small numbers as ids, it means that each of them is in several groups. */
 function votesTwiceWhileRunning(facts: readonly Fact[]): boolean {
-  const votes = new Map<string, MemberId>();
+  let starts = 0;
+  const processes = groupsBy(facts, ({ type }) => (type === 'raft-start' || type === 'boot' ? ++starts : starts));
+  return [...processes.values()].some((own) =>
+    doubleVote(own.filter(({ by }) => by !== undefined && by.length <= 4 && !by.startsWith('S'))),
+  );
+}
+
+/** Finds the first two votes of one member in one term for different candidates. A candidate votes for itself. */
+export function doubleVote(facts: readonly Fact[]): readonly [Fact, FactOf<'role' | 'answered'>] | undefined {
+  const candidateOf = (vote: Fact): MemberId | undefined => (vote.type === 'answered' ? vote.candidate : vote.by);
+  const votes = new Map<string, Fact>();
   for (const fact of facts) {
-    if (fact.type === 'raft-start' || fact.type === 'boot') votes.clear();
-    if (fact.by === undefined || fact.by.length > 4 || fact.by.startsWith('S')) continue;
-    const isCandidate = fact.type === 'role' && fact.role === 'candidate';
-    if (!isCandidate && !(fact.type === 'answered' && !fact.pre && fact.answer === 'cast')) continue;
-    const [key, candidate] = [`${fact.by} ${fact.term}`, fact.type === 'answered' ? fact.candidate : fact.by];
-    if ((votes.get(key) ?? candidate) !== candidate) return true;
-    votes.set(key, candidate);
+    if (!(fact.type === 'role' && fact.role === 'candidate') && !(fact.type === 'answered' && !fact.pre && fact.answer === 'cast'))
+      continue;
+    const key = `${fact.by} ${fact.term}`;
+    const first = votes.get(key) ?? fact;
+    if (candidateOf(first) !== candidateOf(fact)) return [first, fact];
+    votes.set(key, first);
   }
-  return false;
+  return undefined;
 }
 
 interface Writer {

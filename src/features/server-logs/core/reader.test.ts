@@ -169,7 +169,9 @@ test('no form is looked for at every place of a line with an open end: that woul
   expect(open.map(([text]) => text)).toEqual([]);
   // Those that are put together from parts begin at the line's beginning, too.
   const built = sources.flatMap((source) => [...source.matchAll(/new RegExp\(\s*(?:String\.raw)?`(.)/g)]);
-  expect(built.length).toBeGreaterThan(7);
+  // The rules for Raft's lines share one of these calls.
+  const rules = sources.flatMap((source) => source.match(/^ {2}rule\(/gm) ?? []);
+  expect(built.length + rules.length).toBeGreaterThan(7);
   expect(built.filter(([, first]) => first !== '^').map(([text]) => text)).toEqual([]);
   // Nothing that repeats stands within something that repeats without an end.
   expect(forms.filter(([, form = '']) => /[+*]\)(?:[+*]|\{\d+,\})/.test(form)).map(([text]) => text)).toEqual([]);

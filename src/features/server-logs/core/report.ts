@@ -198,9 +198,11 @@ function leadingOf(run: ObservedRun, begin: Micros, end: Micros): readonly Leadi
   return thinned(leading);
 }
 
+type RoleChange = { readonly at: Micros; readonly is: Span['is'] };
+
 /** What a member was from the beginning of the logs to their end, without gaps. */
 function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[], begin: Micros, end: Micros): readonly Span[] {
-  const changes: { at: Micros; is: Span['is'] }[] = [{ at: begin, is: 'unknown' }];
+  const changes: RoleChange[] = [{ at: begin, is: 'unknown' }];
   for (const { from, to, range, how, facts } of lives) {
     changes.push({ at: Math.max(begin, from), is: how === 'refused' ? 'down' : isStart(facts) ? 'follower' : 'unknown' });
     for (const fact of facts) if (fact.type === 'role' && fact.at < (to ?? end)) changes.push({ at: fact.at, is: fact.role });
@@ -208,16 +210,13 @@ function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[
   }
   // A forced member is its own majority, whatever the other cluster does.
   const forcedAt = member.facts.findLast(({ type }) => type === 'forced')?.at ?? Number.POSITIVE_INFINITY;
-  markDeposed(
-    changes,
-    member,
-    reigns.filter(({ from }) => from < forcedAt),
-  );
+  const shared = reigns.filter(({ from }) => from < forcedAt);
   // Before its first start there was none, as far as anybody can know.
   if (isStart(lives[0]?.facts ?? []) && !hasEarlierProcess(lives)) changes[0] = { at: begin, is: 'down' };
+  const marked = withDeposed(changes, member, shared);
   const spans: Span[] = [];
-  for (const [i, { at, is }] of changes.entries()) {
-    const to = Math.min(end, changes[i + 1]?.at ?? end);
+  for (const [i, { at, is }] of marked.entries()) {
+    const to = Math.min(end, marked[i + 1]?.at ?? end);
     if (to <= at) continue;
     const last = spans.at(-1);
     if (last?.is === is) spans[spans.length - 1] = { ...last, to };
@@ -235,17 +234,14 @@ function unknownAfter(spans: readonly Span[], lastLine: Micros): readonly Span[]
 }
 
 /** Splits each time as leader at the moment when the member lost its majority. */
-function markDeposed(changes: { at: Micros; is: Span['is'] }[], member: Member, reigns: readonly Reign[]): void {
+function withDeposed(changes: readonly RoleChange[], member: Member, reigns: readonly Reign[]): readonly RoleChange[] {
   const losses = reigns.filter((reign, i) => reigns[i - 1]?.leader === member && !reign.isUnknown);
-  const marked = changes.flatMap((change, i) => {
-    if (change.is !== 'leader') return [change];
-    const [loss] = between(losses, change.at, changes[i + 1]?.at ?? Number.POSITIVE_INFINITY, ({ from }) => from);
-    const isRegained =
-      loss !== undefined && latestAt(reigns, (changes[i + 1]?.at ?? Number.POSITIVE_INFINITY) - 1, ({ from }) => from)?.leader === member;
-    return loss === undefined || isRegained ? [change] : [change, { at: loss.from, is: 'deposed' as const }];
+  return changes.flatMap((change, i) => {
+    const until = changes[i + 1]?.at ?? Number.POSITIVE_INFINITY;
+    const [loss] = change.is === 'leader' ? between(losses, change.at, until, ({ from }) => from) : [];
+    const isDeposed = loss !== undefined && latestAt(reigns, until - 1, ({ from }) => from)?.leader !== member;
+    return isDeposed ? [change, { at: loss.from, is: 'deposed' }] : [change];
   });
-  changes.length = 0;
-  for (const change of marked) changes.push(change);
 }
 
 /** More than a screen has room for: of each few in a row, the longest stands for them. */

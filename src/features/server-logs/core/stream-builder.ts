@@ -164,7 +164,8 @@ export class StreamBuilder {
     const moments: Micros[] = [];
     for (const at of Float64Array.from(times).sort()) addMoment(moments, at);
     const trusted = this.hasCutMembers ? this.#facts.filter(({ type }) => type !== 'voters' && type !== 'added') : this.#facts;
-    const facts = isNewestFirst ? reversedByLine(trusted) : trusted;
+    // The sort is stable, so the facts of one line keep their order.
+    const facts = isNewestFirst ? trusted.toSorted((a, b) => b.line - a.line) : trusted;
     // Exports sort by a coarser time than etcd's own, and leave ties in any order.
     if (isNewestFirst && this.#hasOwnMicroseconds) facts.sort((a, b) => a.at - b.at);
     const warnings = this.complaints.finish(this.file, this.#wrapperOffset);
@@ -185,18 +186,6 @@ export class StreamBuilder {
       if (fact.at > 0) addMoment(this.#moments, fact.at);
     }
   }
-}
-
-/** Reverses the lines, but keeps the order of the facts within each. */
-function reversedByLine(facts: readonly Fact[]): Fact[] {
-  const reversed: Fact[] = [];
-  for (let end = facts.length; end > 0; ) {
-    let start = end - 1;
-    while (start > 0 && facts[start - 1]?.line === facts[start]?.line) start -= 1;
-    for (let i = start; i < end; i++) reversed.push(facts[i] as Fact);
-    end = start;
-  }
-  return reversed;
 }
 
 /** Whether most steps in these streams of one file go back in time. */

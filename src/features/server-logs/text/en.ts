@@ -238,7 +238,6 @@ export const SERVER_LOGS_EN = {
     open: 'Show step by step',
     name: 'The real cluster, reconstructed from its logs',
     moment: 'Show this event',
-    timeline: 'Time',
     recorded:
       'This is a recording: it cannot be changed, and logs lack the data for “Why” and branches. Replay it in the simulator to try alternatives.',
     unknown: 'Server logs record roles, terms and votes. Log entries, timers, heartbeats and writes are unknown.',

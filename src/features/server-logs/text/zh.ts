@@ -213,7 +213,6 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     open: '逐步查看',
     name: '根据日志重建的真实集群',
     moment: '显示该事件',
-    timeline: '时间',
     recorded: '这是已发生的记录，无法更改；日志中也没有“为什么”和分支所需的数据。如需尝试其他情况，请在模拟器中重放。',
     unknown: '日志只记录角色、任期和投票。各成员的日志条目、计时器、心跳和写入都是未知的。',
     unknownInTrace: '跟踪记录了角色、任期、投票、日志、提交索引和消息。计时器、预投票和条目的内容是未知的。',

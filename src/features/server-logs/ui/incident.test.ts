@@ -1,12 +1,11 @@
 /** The page's calls to the log worker, over a real message channel. */
 import { expose } from 'comlink';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import * as keptFiles from '#page/kept-files.ts';
+import * as route from '#page/route.ts';
 import { Analysis } from '../core/analysis.ts';
 import { LEADER_KILLED } from '../core/incident.testkit.ts';
 import { loadFrames, openOtherLogs, quote, readSources, useIncident } from './incident.ts';
-
-vi.mock('#page/route.ts', () => ({ currentRoute: () => ({}), navigate: () => undefined }));
-vi.mock('#page/kept-files.ts', () => ({ FILES_PARAMETER: 'files', newFilesId: () => 'id', keepFiles: async () => false }));
 
 const SOURCES = Object.entries(LEADER_KILLED).map(([path, lines]) => ({ path, blob: new Blob([lines.join('\n')]) }));
 const reached = (state) => vi.waitFor(() => expect(useIncident.getState()).toMatchObject(state), 10_000);
@@ -22,9 +21,16 @@ function read(analysis) {
   return port1;
 }
 
+beforeEach(() => {
+  vi.spyOn(route, 'currentRoute').mockReturnValue({});
+  vi.spyOn(route, 'navigate').mockReturnValue();
+  vi.spyOn(keptFiles, 'keepFiles').mockResolvedValue(false);
+});
+
 afterEach(() => {
   openOtherLogs();
   vi.unstubAllGlobals();
+  vi.restoreAllMocks();
 });
 
 test('lines that are requested together are quoted in one pass', async () => {

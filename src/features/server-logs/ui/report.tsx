@@ -9,18 +9,7 @@ import { copyText } from '#ui/kit/links.ts';
 import { NotKeptNote } from '#ui/kit/recording.ts';
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import { LOGS_WORDS } from '../text/index.ts';
-import {
-  caveats,
-  clockNotes,
-  clockOf,
-  dateText,
-  endText,
-  eventText,
-  findingText,
-  markdownOf,
-  missingText,
-  noFindingText,
-} from '../view/index.ts';
+import { caveats, clockNotes, clockOf, dateText, endText, eventText, findingText, markdownOf, noFindingText } from '../view/index.ts';
 import { Evidence } from './evidence.tsx';
 import { openOtherLogs, quote, showMoment, useIncident } from './incident.ts';
 import { MomentButton, WithMoments, withWholeFlags } from './moment.tsx';
@@ -37,11 +26,10 @@ export function ReportView({ report }: { readonly report: Report }) {
   const { members, findings, lines } = report;
   const [main, ...others] = findings;
   const isKept = useIncident((state) => state.isKept);
-  const missing = missingText(text, report);
   const unread =
     report.accounts.filter(({ recognized }) => recognized === 0).length +
     report.skipped.filter(({ code }) => code !== 'system' && code !== 'document').length;
-  const notes = [missing ?? '', ...caveats(text, report), unread === 0 ? '' : words.input.unread(unread)].filter(Boolean);
+  const notes = [...caveats(text, report), unread === 0 ? '' : words.input.unread(unread)].filter(Boolean);
   return (
     <div className={styles.report}>
       <p className={styles.hint}>{dateText(text, report)}</p>

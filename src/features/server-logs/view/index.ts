@@ -8,7 +8,6 @@ export {
   clockNotes,
   dateText,
   endText,
-  missingText,
   noFindingText,
   refusalText,
   skippedText,

@@ -1,17 +1,7 @@
 /** A report as Markdown, for a post-mortem. */
 import type { Place, Report, ReportedFinding } from '../core/index.ts';
 import type { IncidentText } from '../text/index.ts';
-import {
-  accountCells,
-  caveats,
-  clockNotes,
-  dateText,
-  endText,
-  missingText,
-  noFindingText,
-  skippedText,
-  unexplainedRows,
-} from './report-text.ts';
+import { accountCells, caveats, clockNotes, dateText, endText, noFindingText, skippedText, unexplainedRows } from './report-text.ts';
 import { clockOf, eventText, findingText, numbered, withNames } from './sentences.ts';
 
 /** Names and messages come from the logs, so they must not turn into markup. */
@@ -52,7 +42,6 @@ export function markdownOf(text: IncidentText, report: Report, recordAt: (place:
     dateText(text, report),
     `**${plain(endText(text, report))}**`,
     ...(main === undefined ? [`**${plain(noFindingText(text, report))}**`] : findingBlocks(main)),
-    plain(missingText(text, report) ?? ''),
     ...caveats(text, report).map(plain),
     ...(others.length === 0 ? [] : [`## ${words.also}`, ...others.flatMap(findingBlocks)]),
     ...(report.unexplained.length === 0

@@ -53,12 +53,14 @@ function repeatedFiles({ accounts }: Report): readonly (readonly [path: string, 
 
 const MAX_REPEATED = 5;
 
-/** Says how many lines no finding explains, how many are cut, and which files were given twice. */
-export function caveats({ serverLogs: { unexplained: words, input } }: IncidentText, report: Report): readonly string[] {
+/** Says whose logs are missing, how many lines no finding explains, how many are cut, and which files were given twice. */
+export function caveats({ serverLogs: { unexplained: words, input, missing, and } }: IncidentText, report: Report): readonly string[] {
+  const absent = report.members.filter(({ isMissing }) => isMissing).map(({ label }) => label);
   const linesOf = (rows: Report['unexplained']) => rows.reduce((sum, { count }) => sum + count, 0);
   const [lines, errors] = [linesOf(report.unexplained), linesOf(report.unexplained.filter(({ level }) => level !== 'warning'))];
   const withoutLevel = report.accounts.reduce((sum, account) => sum + account.withoutLevel, 0);
   return [
+    ...(absent.length > 0 ? [missing(and(absent), absent.length)] : []),
     ...(lines > 0 ? [words.count(lines - errors, errors)] : []),
     ...(report.commonEnd === undefined ? [] : [words.commonEnd(report.commonEnd)]),
     ...(withoutLevel > 0 ? [words.withoutLevel(withoutLevel)] : []),
@@ -77,12 +79,6 @@ export function unexplainedRows(text: IncidentText, report: Report, clock = cloc
     [...new Set([clock(from), clock(to)])].join(' – '),
     withNames(message, report.members) || words.unlisted,
   ]);
-}
-
-/** Names the members whose logs were not given. */
-export function missingText({ serverLogs: words }: IncidentText, { members }: Report): string | undefined {
-  const missing = members.filter(({ isMissing }) => isMissing).map(({ label }) => label);
-  return missing.length === 0 ? undefined : words.missing(words.and(missing), missing.length);
 }
 
 /** `2026-05-12 03:10:00 – 03:11:00`; the second date only if it differs. */

@@ -103,9 +103,9 @@ export interface FindingText {
 export function findingText(text: IncidentText, finding: Omit<ReportedFinding, 'proof'>, clock: Clock, page = LOCAL_PAGE): FindingText {
   const { code, from, range, to, members, count = 0, outage, wouldTell, explained = 0 } = finding;
   const { certainty: words, repair, and, sentences } = text.serverLogs;
-  const isLikely = finding.certainty === 'likely';
   const wording = text.serverLogs.findings[code];
   const values = {
+    ...finding,
     who: and(members),
     first: members[0] ?? '',
     second: members[1] ?? '',
@@ -116,13 +116,7 @@ export function findingText(text: IncidentText, finding: Omit<ReportedFinding, '
     timeout: lengthText(text, finding.timeout),
     outage: lengthText(text, outage && outage.to - outage.from),
     count,
-    how: finding.how ?? 'several',
-    isHarmless: finding.isHarmless === true,
-    isLikely,
-    reason: finding.reason,
-    problem: finding.problem,
-    detail: finding.detail,
-    hasUnexplained: finding.hasUnexplained === true,
+    isLikely: finding.certainty === 'likely',
     others: and(finding.others),
     wouldTell: and(wouldTell),
   };

@@ -24,7 +24,7 @@ export class TracedLogs {
 
   /** It has come to `last`. What a leader adds is of its own term. */
   led(node: NodeId, term: Term, last: Index): void {
-    this.#comesTo(node, last, term);
+    this.comesTo(node, last, term);
     this.#ofTerm.set(term, this.of(node));
   }
 
@@ -57,11 +57,6 @@ export class TracedLogs {
     this.#fold(node, from, [...known, ...log.buffer.slice(index - log.snapshot.index, log.length)]);
   }
 
-  /** Entries of which nobody knows where they come from have the term 0. */
-  comesTo(node: NodeId, last: Index): void {
-    this.#comesTo(node, last, 0);
-  }
-
   /** So many of a node's log from `from` on, for a message. Those that the log does not have are of an unknown term. */
   carried(node: NodeId, from: Index, count: number): readonly Entry[] {
     const entries = this.#left > 0 ? entriesOf(this.of(node), from, count) : [];
@@ -69,7 +64,8 @@ export class TracedLogs {
     return entries;
   }
 
-  #comesTo(node: NodeId, last: Index, term: Term): void {
+  /** Extends or truncates the log to `last`. Entries of unknown origin have the term 0. */
+  comesTo(node: NodeId, last: Index, term: Term = 0): void {
     const log = this.of(node);
     const before = lastIndexOf(log);
     if (last === before) return;

@@ -1,39 +1,24 @@
 /** English: what happened to a real cluster, by the code of the diagnosis. */
 
-import type { Change, Detail, TlsProblem } from '../../core/index.ts';
+import type { Detail, ReportedFinding, TlsProblem } from '../../core/index.ts';
 
-/** The values that a sentence may name. Texts are empty and numbers 0 where the lines do not tell. */
-export interface Told {
-  /** Whom it is about: `m1`, or `m1 and m2`. */
+/** The fields of a `Finding`, formatted for a sentence. Texts are empty and numbers 0 where the lines do not tell. */
+export interface Told extends Pick<ReportedFinding, 'how' | 'isHarmless' | 'problem' | 'detail' | 'reason' | 'hasUnexplained'> {
+  /** The members that it is about: `m1`, or `m1 and m2`. */
   readonly who: string;
   /** The first of them, and the second. */
   readonly first: string;
   readonly second: string;
-  readonly at: string;
   /** `count` is that of all members, and it is about each of them. */
   readonly isAll: boolean;
-  /** From then to the end of it. */
+  readonly isLikely: boolean;
+  readonly at: string;
   readonly lasted: string;
   readonly span: string;
-  /** See `Outage`. */
   readonly outage: string;
-  readonly count: number;
-  /** The change that was made to the members. */
-  readonly how: Change;
-  /** No leader was lost for it. */
-  readonly isHarmless: boolean;
-  /** The lines fit it best, but do not show it. */
-  readonly isLikely: boolean;
-  readonly problem: TlsProblem | undefined;
-  readonly detail: Detail | undefined;
   readonly timeout: string;
-  /** Some warnings or errors have no explanation. */
-  readonly hasUnexplained: boolean;
-  /** See `Finding.others`. */
+  readonly count: number;
   readonly others: string;
-  /** The reason that the process logged for its exit, if any. */
-  readonly reason: string | undefined;
-  /** Whose missing log would tell more. */
   readonly wouldTell: string;
 }
 
@@ -272,7 +257,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         replaced: `${first} was replaced by ${second}, from ${at}.`,
         readded: `${who} was removed from the cluster at ${at} and added again as a new member.`,
         several: `Membership changed from ${at}${after(': ', who)}.`,
-      })[how],
+      })[how ?? 'several'],
   },
   'member-removed': {
     says: ({ who, at }) => `${who} had been removed from the cluster, was started with its old data, and stopped at ${at}.`,

@@ -194,7 +194,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
         replaced: `自 ${at} 起，${first} 被 ${second} 替换。`,
         readded: `${who} 在 ${at} 被移出集群，又作为新成员重新加入。`,
         several: `自 ${at} 起成员发生变更${after('：', who)}。`,
-      })[how],
+      })[how ?? 'several'],
   },
   'member-removed': {
     says: ({ who, at }) => `${who} 已被移出集群，又用旧数据启动，在 ${at} 停止。`,
