@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { EXTERNAL_VARIABLE, externalFolders } from '#recordings';
-import type { LogsReply, LogsRequest } from '../src/features/server-logs/core/index.ts';
+import { Analysis } from '../src/features/server-logs/core/analysis.ts';
 import { LOGS_WORDS } from '../src/features/server-logs/text/index.ts';
 import { markdownOf } from '../src/features/server-logs/view/index.ts';
 import { FOLDER, logs } from './logs-recordings.testkit.ts';
@@ -16,7 +16,6 @@ const ROOT = mkdtempSync(join(tmpdir(), 'flotilla-logs-'));
 afterAll(() => rmSync(ROOT, { recursive: true }));
 afterEach(() => {
   vi.restoreAllMocks();
-  vi.unstubAllGlobals();
 });
 
 function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
@@ -112,24 +111,14 @@ test.each([
 
 test('the page and the command give the same report', async () => {
   const folder = join(FOLDER, 'v35-leader-in-minority');
-  const replies: LogsReply[] = [];
-  let hear = async (_: { readonly data: LogsRequest }) => {};
-  vi.stubGlobal('addEventListener', (_: string, listener: typeof hear) => {
-    hear = listener;
-  });
-  vi.stubGlobal('postMessage', (reply: LogsReply) => replies.push(reply));
-  // The query makes a new instance of the worker, which registers its listener again.
-  const worker = '../src/features/server-logs/core/logs-worker.ts?page';
-  await import(/* @vite-ignore */ worker);
+  const analysis = new Analysis();
   const sources = readdirSync(folder).map((name) => ({
     path: `dropped/${name}`,
     blob: new File([readFileSync(join(folder, name))], name),
   }));
-  await hear({ data: { type: 'read', sources, format: '' } });
-  const { report } = replies.at(-1) as Extract<LogsReply, { type: 'report' }>;
+  const report = await analysis.read(sources, '', Date.now() * 1_000, () => undefined);
   const places = report.findings.flatMap(({ proof }) => proof);
-  await Promise.all(places.map((place, id) => hear({ data: { type: 'quote', id, place, around: 2 } })));
-  const records = replies.flatMap((reply) => (reply.type === 'quote' ? [reply.quote.record] : []));
+  const records = (await analysis.quotes(places, 2)).map(({ record }) => record);
   const markdown = markdownOf(LOGS_WORDS.en, report, (place) => records[places.indexOf(place)]);
   expect(`${(await logs('--markdown', folder)).out}\n`).toBe(markdown);
   expect(markdown).toContain('The partition cut off m2 with it.');

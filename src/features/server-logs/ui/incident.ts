@@ -37,8 +37,9 @@ const store = create<Incident>(() => ({}));
 
 export const useIncident = store;
 export const LINK_PARAMETER = 'server-logs';
+const FORMAT_KEY = 'flotilla/line-format';
 /** The user's format of lab log lines. */
-export const lineFormat: StoredValue<string> = preference('flotilla/line-format', PLAIN_TEXT, '');
+export const lineFormat: StoredValue<string> = preference(FORMAT_KEY, PLAIN_TEXT, '');
 
 /** The number of lines shown before and after a quoted one. */
 const CONTEXT_LINES = 6;
