@@ -6,7 +6,7 @@ import { Random } from '#raft';
 import { recordingFolder } from '#recordings';
 import { CODES, reportOf } from '../src/features/server-logs/core/index.ts';
 import { LOGS_WORDS } from '../src/features/server-logs/text/index.ts';
-import { clockOf, endText, findingText, markdownOf } from '../src/features/server-logs/view/index.ts';
+import { caveats, clockOf, endText, findingText, markdownOf } from '../src/features/server-logs/view/index.ts';
 import { timed } from './logs-forms.testkit.ts';
 import { RECORDED, readFiles, readIncident } from './logs-recordings.testkit.ts';
 
@@ -97,7 +97,7 @@ function recorded(name, leftOut = '') {
 
 test('a forced member keeps leading when a second one is forced', () => {
   const { leading, events } = recorded('two-forced');
-  expect(leading.map(({ leader }) => leader)).toEqual(['m3', undefined, 'm1', 'm2']);
+  expect(leading.map(({ leader }) => leader)).toEqual(['m3', undefined, 'm1', 'm1, m2']);
   expect(events.filter(({ type }) => type === 'no-leader').map(({ member }) => member)).toEqual(['m3']);
 });
 
@@ -112,6 +112,10 @@ test('a member without a log is not drawn as down while the opening says unknown
   const { end, members } = recorded('two-forced', 'm2');
   expect(end.unknown).toContain('m2');
   expect(members[1].spans.at(-1).is).toBe('unknown');
+});
+
+test('a voter that never joined explains the outage without the log of the leader', () => {
+  expect(recorded('fourth-while-one-down', 'm2').findings[0]).toMatchObject({ code: 'quorum-lost', how: 'added', certainty: 'likely' });
 });
 
 test('a refused start has no role', () => {
@@ -187,6 +191,62 @@ test('random windows of some members', () => {
   }
   expect(wrong).toEqual([]);
   expect(Math.min(...Object.values(states))).toBeGreaterThan(30);
+});
+
+test('exports that overlap give the causes and the opening of the whole log', () => {
+  const random = new Random(71);
+  // Slow requests are only counted, so the report says that it may count them twice.
+  const essence = ({ findings, end }) => [
+    findings.map(({ code }) => code).filter((code) => code !== 'slow-requests'),
+    { ...end, since: 0 },
+  ];
+  for (const { name, files } of PLAIN) {
+    const exports = files.flatMap((file) => {
+      const lines = file.text.split('\n');
+      const [from, to] = [0, 1].map(() => random.below(lines.length)).sort((a, b) => a - b);
+      const parts = [lines.slice(0, to), lines.slice(from), lines.slice(from >> 1, (to + lines.length) >> 1)];
+      return parts.map((part, i) => ({ name: `export-${i}/${file.name}`, text: part.join('\n') }));
+    });
+    expect.soft(essence(checkedReport(exports, name)), name).toEqual(essence(checkedReport(files, name)));
+  }
+});
+
+test('a name that does not resolve is not taken for the writer of the log', () => {
+  const { files } = ALL.find(({ name }) => name === 'text-name-not-resolved');
+  expect(readFiles(files).streams.map(({ writer }) => writer)).toEqual(['']);
+});
+
+test('a copy of a log counts once, and a partial copy gets a note', () => {
+  const [file] = ALL.find(({ name }) => name === 'slow-requests').files;
+  const withCopy = (text) => checkedReport([file, { name: 'copy', text }], 'copy');
+  const slow = ({ findings }) => findings.find(({ code }) => code === 'slow-requests').count;
+  expect(slow(withCopy(file.text))).toBe(slow(withCopy('')));
+  expect(caveats(LOGS_WORDS.en, withCopy(file.text.split('\n').slice(9).join('\n')))).toContain(
+    'copy.log overlaps m1.log in time, so some warnings may be counted twice.',
+  );
+});
+
+test('the logs of unrelated incidents never show a double vote', () => {
+  const together = (incidents) =>
+    reportOf(
+      readFiles(incidents.flatMap(({ name, files }) => files.map((file) => ({ ...file, name: `${name}/${file.name}` })))),
+      undefined,
+      { hasReplay: false },
+    );
+  const concurrent = PLAIN.filter(({ name }) => name === 'leader-killed' || name === 'slow-disk-leader');
+  expect(
+    together(concurrent)
+      .groups.map((path) => path.split('/')[0])
+      .sort(),
+  ).toEqual(['leader-killed', 'slow-disk-leader']);
+  const inOrder = PLAIN.filter(({ truth }) => !truth.diagnosis.includes('voted-twice')).sort((a, b) => a.from - b.from);
+  for (const incidents of [inOrder.slice(-60), ...inOrder.map((_, i) => inOrder.slice(i, i + 2))])
+    expect
+      .soft(
+        together(incidents).findings.map(({ code }) => code),
+        incidents[0].name,
+      )
+      .not.toContain('voted-twice');
 });
 
 test('random concatenations', () => {

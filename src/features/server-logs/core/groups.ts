@@ -2,12 +2,12 @@
 import type { Fact, FactOf, MemberId } from './facts.ts';
 import { groupsBy } from './lists.ts';
 import type { ReadLogs } from './reader.ts';
-import type { Micros } from './time.ts';
+import { MILLISECOND, type Micros } from './time.ts';
 
 /** The groups by the names that lines give them, or by the files that hold them. One entry stands for groups that cannot be told apart. */
 export function mixedGroups(logs: ReadLogs): readonly string[] {
   if (logs.groups.length > 1) return logs.groups;
-  const clusters = separateClusters(logs);
+  const clusters = twinClusters(logs) ?? separateClusters(logs);
   if (clusters.length > 1) return clusters;
   return logs.traced.length === 0 && logs.streams.some(({ facts }) => votesTwiceWhileRunning(facts)) ? [''] : [];
 }
@@ -32,6 +32,27 @@ export function doubleVote(facts: readonly Fact[]): readonly [Fact, FactOf<'role
     const first = votes.get(key) ?? fact;
     if (candidateOf(first) !== candidateOf(fact)) return [first, fact];
     votes.set(key, first);
+  }
+  return undefined;
+}
+
+/** Two exports of one line differ by less than this in its time. */
+const SAME_LINE = 20 * MILLISECOND;
+
+/** Clusters that are founded with the same flags have the same ids. Returns two files in which one id starts without data while it runs. */
+function twinClusters({ streams, files }: ReadLogs): readonly string[] | undefined {
+  const processes = streams.flatMap(({ facts }) => {
+    const starts = facts.flatMap((fact, index) => (fact.type === 'raft-start' ? { start: fact, index } : []));
+    return starts.map(({ start, index }, i) => {
+      const last = facts
+        .slice(index, starts[i + 1]?.index)
+        .findLast(({ type, by }) => by === start.by && (type === 'follows' || type === 'campaign' || type === 'link-lost'));
+      return { start, from: start.at + Math.max(start.precision, SAME_LINE), to: last?.at ?? start.at };
+    });
+  });
+  for (const { at, by, file } of processes.flatMap(({ start }) => (start.term === 0 ? start : []))) {
+    const twin = processes.find((each) => each.start.by === by && each.start.file !== file && each.from <= at && at < each.to);
+    if (twin !== undefined) return [files[twin.start.file] ?? '', files[file] ?? ''];
   }
   return undefined;
 }

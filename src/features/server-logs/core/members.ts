@@ -4,7 +4,7 @@ import { peersIn } from './groups.ts';
 import { labelsOf } from './labels.ts';
 import { groupsBy } from './lists.ts';
 import { inOrder } from './order.ts';
-import { pathWords } from './paths.ts';
+import { fileLabel, pathWords } from './paths.ts';
 import { hostOf } from './read/values.ts';
 import type { ReadLogs, Stream } from './reader.ts';
 import { type Micros, SECOND } from './time.ts';
@@ -43,6 +43,11 @@ export interface Members {
 export function renewed(members: Members, all: readonly Member[]): Members {
   const byId = new Map(all.flatMap((member) => member.ids.map((id) => [id, member] as const)));
   return { ...members, all, of: (id) => byId.get(id) };
+}
+
+/** A member's warnings, without those of a file that was given twice. */
+export function distinctWarnings({ warnings }: Member): readonly Fact[] {
+  return [...new Map(warnings.map((fact) => [`${fact.at} ${fact.until} ${fact.line} ${fact.complaint?.message}`, fact])).values()];
 }
 
 /** What one member is called; the strongest name that is known stands for it. */
@@ -155,17 +160,12 @@ export function whoIsWho({ files, streams }: ReadLogs): Members {
   const divided = streams.map((stream) => sharesOf(stream, names));
   const unclaimed = divided.flatMap(([, nobodys]) => nobodys);
   const ids = groupsBy(idsIn(streams, names), (id) => names.keyOf(id) ?? id);
-  const shares = groupsBy(
-    withLastOne(
-      withRotated(
-        divided.flatMap(([own]) => own),
-        files,
-      ),
-      [...ids.keys()],
-      names,
-    ),
-    ({ writer }) => writer,
+  const attributed = withRotated(
+    divided.flatMap(([own]) => own),
+    files,
+    names,
   );
+  const shares = groupsBy(withLastOne(attributed, [...ids.keys()], names), ({ writer }) => writer);
   const owners = groupsBy([...shares.values()].flat(), ({ file }) => file);
   const keys = [...new Set([...shares.keys(), ...ids.keys()])];
   const clues = keys.map((key) => {
@@ -237,14 +237,16 @@ interface Share extends Pick<Stream, 'file' | 'facts' | 'warnings' | 'moments' |
   readonly isInterleaved?: boolean;
 }
 
-/** A rotated file that does not name its writer has the writer of the files that it was rotated with. */
-function withRotated(shares: readonly Share[], files: readonly string[]): readonly Share[] {
+/** A file that does not name its writer has the writer of the files that it was rotated with, or the member that it is named after. */
+function withRotated(shares: readonly Share[], files: readonly string[], names: Names): readonly Share[] {
   const sourceOf = ({ file, wrapper }: Share) => `${pathWords(files[file] ?? '').join('/')} ${wrapper}`;
   const bySource = groupsBy(shares, sourceOf);
   return shares.map((share) => {
     if (share.isNameless !== true) return share;
     const rotated = bySource.get(sourceOf(share)) ?? [];
-    const [named, ...others] = new Set(rotated.flatMap(({ writer, isNameless }) => (isNameless ? [] : [writer])));
+    const label = fileLabel(files[share.file] ?? '') ?? '';
+    const namesake = share.wrapper === '' && names.isName(label) ? names.keyOf(label) : undefined;
+    const [named = namesake, ...others] = new Set(rotated.flatMap(({ writer, isNameless }) => (isNameless ? [] : [writer])));
     if (named === undefined) return { ...share, writer: rotated[0]?.writer ?? share.writer };
     return others.length === 0 ? { ...share, writer: named, isNameless: false } : share;
   });

@@ -4,8 +4,7 @@ import { MILLISECOND, SECOND } from './time.ts';
 
 /** Lists of one member's facts, each as it stood in a file. */
 export function inOrder(lists: readonly (readonly Fact[])[]): readonly Fact[] {
-  const parts = withoutCopies(lists.filter(({ length }) => length > 0));
-  parts.sort((a, b) => startOf(a) - startOf(b));
+  const parts = withoutCopies(lists.filter(({ length }) => length > 0).sort(byStart));
   const overlap = parts.some((part, i) => i > 0 && endOf(parts[i - 1] ?? []) > startOf(part));
   if (overlap) return parts.flat().map(atItsLatest).sort(byMeaning);
   return narrowed(parts.flat()).sort((a, b) => a.at - b.at);
@@ -14,23 +13,31 @@ export function inOrder(lists: readonly (readonly Fact[])[]): readonly Fact[] {
 const startOf = (facts: readonly Fact[]) => facts[0]?.at ?? 0;
 const endOf = (facts: readonly Fact[]) => facts.at(-1)?.at ?? 0;
 
-/** A file may be given twice, or be a part of another one. Equal lines within one file were written more than once. */
-function withoutCopies(lists: readonly (readonly Fact[])[]): (readonly Fact[])[] {
-  if (lists.length < 2) return [...lists];
+/** Whole seconds cannot order two lists, so their first exact times decide, and then the number of lines before those. */
+function byStart(a: readonly Fact[], b: readonly Fact[]): number {
+  const [i = 0, k = 0] = [a, b].map((facts) => facts.findIndex(({ precision }) => precision <= MILLISECOND));
+  return (a[i]?.at ?? startOf(a)) - (b[k]?.at ?? startOf(b)) || k - i || b.length - a.length;
+}
+
+/** A list that begins with lines of earlier ones continues them. Equal lines within one file were written more than once. */
+function withoutCopies(lists: readonly (readonly Fact[])[]): readonly (readonly Fact[])[] {
+  if (lists.length < 2) return lists;
   const seen = new Set<string>();
   const parts: (readonly Fact[])[] = [];
-  for (const list of [...lists].sort((a, b) => b.length - a.length)) {
+  for (const list of lists) {
     const texts = list.map(textOf);
     const fresh = list.filter((_, i) => !seen.has(texts[i] ?? ''));
+    // Lists that are not copies can share a few lines by coincidence.
+    const isContinuation = 2 * (list.length - fresh.length) > texts.findLastIndex((text) => seen.has(text)) + 1;
     for (const text of texts) seen.add(text);
-    if (fresh.length > 0) parts.push(fresh);
+    parts.push(isContinuation ? [...(parts.pop() ?? []), ...fresh] : fresh);
   }
   return parts;
 }
 
-/** All that the line says, and when. */
-function textOf({ file, line, complaint, ...rest }: Fact): string {
-  return JSON.stringify(rest);
+/** The line's content and its latest possible time. The earliest one depends on the lines before it, which a copy may lack. */
+function textOf({ file, line, complaint, at, precision, ...rest }: Fact): string {
+  return JSON.stringify([at + precision, rest]);
 }
 
 /** Several threads write, and a line may overtake another one by so much. */

@@ -20,7 +20,10 @@ const SIGNS_OF_DATA = new Set<Fact['type']>(['raft-start', 'follows', 'published
 export function isEmptyStart(facts: readonly Fact[], index: number): boolean {
   const start = facts[index];
   if (start?.type !== 'raft-start' || start.term > 0) return false;
-  const role = facts.slice(index, index + 5).find((fact) => fact.type === 'role');
+  const role = facts
+    .slice(index, index + 5)
+    .filter((fact) => fact.type === 'role')
+    .find(({ term }) => term > 0);
   return (
     role?.role === 'follower' &&
     role.term === 1 &&

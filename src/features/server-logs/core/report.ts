@@ -153,7 +153,7 @@ export function reportOf(
     end,
     unexplained,
     commonEnd,
-    leading: leadingOf(run, from, to),
+    leading: withSeparateLeaders(leadingOf(run, from, to), run, end.leaders),
     partitions: findings.flatMap((finding) => partitionOf(finding, to)),
     events: eventsOf(run, findings),
     replay: hasReplay ? replayOf(run, findings) : undefined,
@@ -196,6 +196,15 @@ function leadingOf(run: ObservedRun, begin: Micros, end: Micros): readonly Leadi
     return to > from ? { from: Math.max(begin, from), to, leader: leader?.label, isUnknown } : [];
   });
   return thinned(leading);
+}
+
+/** Names the leaders of all separate clusters in the last bar, from the time when each of them was leading. */
+function withSeparateLeaders(leading: readonly Leading[], run: ObservedRun, leaders: readonly string[]): readonly Leading[] {
+  const last = leading.at(-1);
+  if (last === undefined || leaders.length < 2) return leading;
+  const from = Math.max(last.from, run.elections.findLast(({ winner }) => leaders.includes(winner.label))?.at ?? 0);
+  const before = from > last.from ? [{ ...last, to: from }] : [];
+  return [...leading.slice(0, -1), ...before, { from, to: last.to, leader: leaders.join(', ') }];
 }
 
 type RoleChange = { readonly at: Micros; readonly is: Span['is'] };

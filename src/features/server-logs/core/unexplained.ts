@@ -2,7 +2,7 @@
 import { groupKey } from './complaints.ts';
 import { type Code, commonEnd, type Finding, isAlive, livesOf, pendingVoters, votersAt } from './diagnose/finding.ts';
 import { type Complaint, countOf, type Fact, type FactOf, type Level, type Place, type SideEffect, untilOf } from './facts.ts';
-import type { Member } from './members.ts';
+import { distinctWarnings, type Member } from './members.ts';
 import type { ReadLogs } from './reader.ts';
 import { type ObservedRun, type Written, written } from './run.ts';
 import { type Micros, SECOND } from './time.ts';
@@ -143,9 +143,7 @@ export function sortLines(logs: ReadLogs, run: ObservedRun, findings: readonly F
   const claimed = new Set(run.members.all.flatMap(({ warnings }) => warnings.map(placeOf)));
   for (const member of run.members.all) {
     add(member, member.facts);
-    // A file may be given twice.
-    const distinct = new Map(member.warnings.map((fact) => [`${fact.at} ${fact.until} ${fact.line} ${fact.complaint?.message}`, fact]));
-    add(member, [...distinct.values()]);
+    add(member, distinctWarnings(member));
   }
   // The last words of a process are in both lists once its member is known.
   const loose = new Set(run.members.unclaimed);

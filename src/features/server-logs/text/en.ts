@@ -80,6 +80,7 @@ export const SERVER_LOGS_EN = {
     empty: 'empty',
     repeated: (path: string, earlier: string) =>
       `${path} appears to be a copy of ${earlier}: it has the same member, number of lines and time span.`,
+    overlaps: (path: string, earlier: string) => `${path} overlaps ${earlier} in time, so some warnings may be counted twice.`,
     document: (path: string) => `${path} is skipped: it is a document, not a log.`,
     unread: (files: number) => `${count(files, 'file was', 'files were')} skipped, incomplete or not understood; see “Files” below.`,
     more: (files: number) => `${count(files, 'more file is', 'more files are')} not listed.`,

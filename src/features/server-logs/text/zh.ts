@@ -72,6 +72,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     unknownMember: '成员未知',
     empty: '空文件',
     repeated: (path, earlier) => `${path} 似乎是 ${earlier} 的副本：成员、行数和时间范围都相同。`,
+    overlaps: (path, earlier) => `${path} 与 ${earlier} 的时间有重叠，部分警告可能被重复计数。`,
     document: (path) => `已跳过 ${path}：它是文档，不是日志。`,
     unread: (files) => `有 ${files} 个文件被跳过、不完整或无法识别，见下方“文件”。`,
     more: (files) => `另有 ${files} 个文件未列出。`,

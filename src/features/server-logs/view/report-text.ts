@@ -39,18 +39,22 @@ export function noFindingText(text: IncidentText, report: Report): string {
 
 const cutLines = ({ accounts }: Report): number => accounts.reduce((sum, { cut }) => sum + cut, 0);
 
-/** The first few files that repeat an earlier one, each with that one. */
-function repeatedFiles({ accounts }: Report): readonly (readonly [path: string, earlier: string])[] {
-  const seen = new Map<string, string>();
-  const repeated = accounts.flatMap(({ path, lines, recognized, members, from, to }) => {
-    const key = JSON.stringify([lines, recognized, members, from, to]);
-    const earlier = seen.get(key);
-    if (earlier === undefined && members.length > 0 && from !== undefined) seen.set(key, path);
-    return earlier === undefined ? [] : [[path, earlier] as const];
+/** Notes on the first few files that repeat or overlap an earlier file of the same members. */
+function repeatedFiles(words: IncidentText['serverLogs']['input'], { accounts }: Report): readonly string[] {
+  const files = accounts.flatMap(({ path, lines, members, from, to }) =>
+    members.length > 0 && from && to ? { path, lines, key: members.join(), from, to } : [],
+  );
+  const notes = files.flatMap(({ path, lines, key, from, to }, i) => {
+    const earlier = files.slice(0, i).filter((other) => other.key === key);
+    const original = earlier.find((other) => other.lines === lines && other.from === from && other.to === to);
+    const overlapped = earlier.find((other) => Math.min(to, other.to) - Math.max(from, other.from) > MIN_OVERLAP);
+    return original ? words.repeated(path, original.path) : overlapped ? words.overlaps(path, overlapped.path) : [];
   });
-  return repeated.slice(0, MAX_REPEATED);
+  return notes.slice(0, MAX_REPEATED);
 }
 
+/** Rotated files with whole seconds can seem to overlap by this much. */
+const MIN_OVERLAP: Micros = 1_000_000;
 const MAX_REPEATED = 5;
 
 /** Says whose logs are missing, how many lines no finding explains, how many are cut, and which files were given twice. */
@@ -65,7 +69,7 @@ export function caveats({ serverLogs: { unexplained: words, input, missing, and 
     ...(report.commonEnd === undefined ? [] : [words.commonEnd(report.commonEnd)]),
     ...(withoutLevel > 0 ? [words.withoutLevel(withoutLevel)] : []),
     ...(cutLines(report) > 0 ? [words.cut(cutLines(report))] : []),
-    ...repeatedFiles(report).map(([path, earlier]) => input.repeated(path, earlier)),
+    ...repeatedFiles(input, report),
   ];
 }
 

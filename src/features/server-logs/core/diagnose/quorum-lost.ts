@@ -41,13 +41,16 @@ const nextLeaderAt = ({ reigns }: ObservedRun, at: Micros): Micros | undefined =
 
 /** A new voter raised the majority, and the leader stepped down because that voter had not joined. */
 function* addedInVain(run: ObservedRun): Generator<Diagnosed> {
-  for (const { fact } of written(run, 'no-quorum')) {
+  // Without the leader's log, only its followers show the loss.
+  const unlogged = run.losses.flatMap(({ after, proof }) => (after.files.length === 0 ? proof.slice(0, 1) : []));
+  for (const fact of [...written(run, 'no-quorum').map((each) => each.fact), ...unlogged]) {
     const pending = pendingVoters(run, fact.at);
     const voters = votersAt(run, fact.at);
     const running = voters.filter((voter) => !pending.has(voter) && isAlive(run, voter, fact.at)).length;
     if (2 * running > voters.length || 2 * running <= voters.length - pending.size) continue;
     const proof = [...pending.values(), fact];
-    yield { from: fact.at, to: nextLeaderAt(run, fact.at), members: [...pending.keys()], count: voters.length, how: 'added', proof };
+    const [members, isLikely] = [[...pending.keys()], fact.type !== 'no-quorum'];
+    yield { from: fact.at, to: nextLeaderAt(run, fact.at), members, count: voters.length, how: 'added', isLikely, proof };
   }
 }
 

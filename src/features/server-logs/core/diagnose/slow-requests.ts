@@ -1,14 +1,14 @@
 /** Requests took long to apply. etcd logs those above 100 ms, of which a busy cluster always has a few. */
 import { countOf, untilOf } from '../facts.ts';
 import { largest } from '../lists.ts';
+import { distinctWarnings, type Member } from '../members.ts';
 import { SECOND } from '../time.ts';
 import { type Diagnosis, factsOf } from './finding.ts';
 
 const MANY = 5;
 
 export const slowRequests: Diagnosis = (run) => {
-  const slowOf = ({ warnings }: (typeof run.members.all)[number]) =>
-    factsOf({ facts: warnings }, 'warning').filter(({ took }) => took !== undefined);
+  const slowOf = (member: Member) => factsOf({ facts: distinctWarnings(member) }, 'warning').filter(({ took }) => took !== undefined);
   const members = run.members.all.filter((member) => slowOf(member).length > 0);
   const facts = members.flatMap(slowOf).sort((a, b) => (b.took ?? 0) - (a.took ?? 0));
   const span = facts[0]?.took ?? 0;

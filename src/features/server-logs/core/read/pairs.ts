@@ -75,7 +75,9 @@ export function openEnvelope(line: OpenLine, pairs: readonly Pair[]): Envelope |
   const { ownTime, time, level, caller, pod, container, host, program } = best;
   if (time !== undefined) takeTime(line, time[1], true);
   else if (ownTime === undefined) pairs.some(([, value]) => value.length < 40 && takeTime(line, value, true));
-  line.addWriter([pod?.[1], container?.[1], host?.[1]].filter((word) => word !== undefined).join(' '));
+  // In etcd's warning about a name that does not resolve, `host` is that name and not the writer.
+  const isOwnField = host?.[0] === 'host' && pairs.some(([key, value]) => key === 'url' && value.endsWith(`//${host[1]}`));
+  line.addWriter([pod?.[1], container?.[1], isOwnField ? undefined : host?.[1]].filter((word) => word !== undefined).join(' '));
   if (program !== undefined) line.program = program[1];
   if (ownTime !== undefined) takeTime(line, ownTime[1], false);
   if (level !== undefined && /^(?:fatal|d?panic|emergency|critical|alert)$/i.test(level[1])) line.isFatal = true;
