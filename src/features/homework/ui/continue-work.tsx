@@ -1,8 +1,9 @@
 /** The two ways in which a student's own result continues the work on another device. */
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { sourcesOfFiles } from '#input';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
+import { Picker } from '#ui/kit/files.ts';
 import { type Assignment, fingerprintOf, type Result } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import styles from './homework.module.css';
@@ -60,21 +61,10 @@ export function OwnResult({ result }: { readonly result: Result }): ReactNode {
 
 export function ChooseResult(): ReactNode {
   const { solve: words } = useWords(HOMEWORK_WORDS).homework;
-  const picker = useRef<HTMLInputElement>(null);
   return (
     <div className={styles.row}>
       <p className={styles.grow}>{words.elsewhere}</p>
-      <Button onClick={() => picker.current?.click()}>{words.chooseResult}</Button>
-      <input
-        ref={picker}
-        type="file"
-        hidden
-        onChange={({ currentTarget }) => {
-          const sources = sourcesOfFiles([...(currentTarget.files ?? [])]);
-          currentTarget.value = '';
-          if (sources.length > 0) openSources(sources).catch(reportInputError);
-        }}
-      />
+      <Picker label={words.chooseResult} onPick={(files) => openSources(sourcesOfFiles(files)).catch(reportInputError)} />
     </div>
   );
 }

@@ -1,11 +1,11 @@
 /** The lecturer's grading view: takes results, replays them with progress, and shows the outcome. */
 
-import { type ReactNode, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { sourcesOfFiles } from '#input';
 import { pageAddress } from '#page/address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { useWords } from '#ui/feature-text.ts';
-import { save } from '#ui/kit/files.ts';
+import { Picker, save } from '#ui/kit/files.ts';
 import { fingerprintOf, HOMEWORK_LIMITS, isResult, pointsOf } from '../core/index.ts';
 import { HOMEWORK_WORDS } from '../text/index.ts';
 import { gradesCsv } from '../view/index.ts';
@@ -138,7 +138,6 @@ export function Reading(): ReactNode {
 
 function Intake(): ReactNode {
   const { grade: words, pasted } = useWords(HOMEWORK_WORDS).homework;
-  const picker = useRef<HTMLInputElement>(null);
   const [links, setLinks] = useState('');
   const addLinks = (): void => {
     void openSources(sourcesOfFiles([new File([links], pasted)]));
@@ -146,19 +145,7 @@ function Intake(): ReactNode {
   };
   return (
     <div className={styles.row}>
-      <Button onClick={() => picker.current?.click()}>{words.choose}</Button>
-      <input
-        ref={picker}
-        type="file"
-        multiple
-        hidden
-        onChange={({ currentTarget }) => {
-          const sources = sourcesOfFiles([...(currentTarget.files ?? [])]);
-          // The same files may be picked again.
-          currentTarget.value = '';
-          openSources(sources).catch(reportInputError);
-        }}
-      />
+      <Picker takes="files" label={words.choose} onPick={(files) => openSources(sourcesOfFiles(files)).catch(reportInputError)} />
       <textarea
         className={styles.grow}
         rows={1}
