@@ -1,6 +1,7 @@
 /** The state of the cluster when the logs end. What the lines leave open is reported as unknown. */
 import { hasLogAt, isAlive, isEndShown, livesOf, rangeAt, votersAt } from './diagnose/finding.ts';
 import type { Fact } from './facts.ts';
+import { gapsOf } from './leaders.ts';
 import type { Life } from './lives.ts';
 import type { Member } from './members.ts';
 import { type ObservedRun, shownMembers } from './run.ts';
@@ -45,6 +46,8 @@ function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
     (losses.length > 0 && (lastLine < end - 2 * SECOND || losses.some((fact) => 'why' in fact && fact.why === 'ended')))
   )
     return 'doubtful';
+  // In an extract, silence shows nothing.
+  if (!hasLogAt(run, member, end) && gapsOf(run.members).length > 0) return 'unseen';
   // A quiet member runs if a connected peer would have logged its end. A peer that has started without reaching it speaks against that.
   const witnesses = peers
     .filter((peer) => hasLogAt(run, peer, end) && isAlive(run, peer, end - SECOND))

@@ -172,7 +172,7 @@ export type Fact = Statement &
 
 export type FactOf<T extends Statement['type']> = Extract<Fact, { readonly type: T }>;
 
-/** The precision of a fatal error without a time. Its `at` is that of the line before it, or 0. */
+/** The precision of a fatal error or a lab's network change without a time. Its `at` is that of the line before it, or 0. */
 export const UNTIMED = DAY;
 
 /** Lines that the fact stands for. */

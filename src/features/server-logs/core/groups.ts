@@ -14,11 +14,10 @@ export function mixedGroups(logs: ReadLogs): readonly string[] {
 
 /** The Raft library never does this. Where members have small numbers as ids, it means that each of them is in several groups. */
 function votesTwiceWhileRunning(facts: readonly Fact[]): boolean {
+  const isStart = ({ type }: Fact): boolean => type === 'raft-start' || type === 'boot';
+  const relevant = facts.filter((fact) => isStart(fact) || (fact.by !== undefined && fact.by.length <= 4 && !fact.by.startsWith('S')));
   let starts = 0;
-  const processes = groupsBy(facts, ({ type }) => (type === 'raft-start' || type === 'boot' ? ++starts : starts));
-  return [...processes.values()].some((own) =>
-    doubleVote(own.filter(({ by }) => by !== undefined && by.length <= 4 && !by.startsWith('S'))),
-  );
+  return [...groupsBy(relevant, (fact) => (isStart(fact) ? ++starts : starts)).values()].some(doubleVote);
 }
 
 /** Finds the first two votes of one member in one term for different candidates. A candidate votes for itself. */
@@ -41,15 +40,14 @@ const SAME_LINE = 20 * MILLISECOND;
 
 /** Clusters that are founded with the same flags have the same ids. Returns two files in which one id starts without data while it runs. */
 function twinClusters({ streams, files }: ReadLogs): readonly string[] | undefined {
-  const processes = streams.flatMap(({ facts }) => {
-    const starts = facts.flatMap((fact, index) => (fact.type === 'raft-start' ? { start: fact, index } : []));
-    return starts.map(({ start, index }, i) => {
-      const last = facts
-        .slice(index, starts[i + 1]?.index)
-        .findLast(({ type, by }) => by === start.by && (type === 'follows' || type === 'campaign' || type === 'link-lost'));
-      return { start, from: start.at + Math.max(start.precision, SAME_LINE), to: last?.at ?? start.at };
-    });
-  });
+  const processes: { readonly start: FactOf<'raft-start'>; readonly from: Micros; to: Micros }[] = [];
+  for (const { facts } of streams) {
+    for (const fact of facts) {
+      if (fact.type === 'raft-start') processes.push({ start: fact, from: fact.at + Math.max(fact.precision, SAME_LINE), to: fact.at });
+      const last = fact.type === 'follows' || fact.type === 'campaign' || fact.type === 'link-lost' ? processes.at(-1) : undefined;
+      if (last?.start.file === fact.file && last.start.by === fact.by) last.to = fact.at;
+    }
+  }
   for (const { at, by, file } of processes.flatMap(({ start }) => (start.term === 0 ? start : []))) {
     const twin = processes.find((each) => each.start.by === by && each.start.file !== file && each.from <= at && at < each.to);
     if (twin !== undefined) return [files[twin.start.file] ?? '', files[file] ?? ''];

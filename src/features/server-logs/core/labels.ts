@@ -24,8 +24,9 @@ function candidatesOf({ key, name, address, paths, writers }: Clues): readonly s
   const files = paths.flatMap((path) => fileLabel(path) ?? []);
   const hosts = wordsOf(writers).filter((word) => word !== 'etcd' && word !== 'kube-system');
   const names = name === undefined || name === 'default' ? [] : [name];
-  // Without a host in the lines, the file's name is what the user knows the member by.
-  const fitting = files.filter((file) => (hosts.length === 0 ? !files.includes(name ?? '') : hosts.some((host) => isPartOf(file, host))));
+  // Without a host in the lines, the file's name is what the user knows the member by, unless its files have several.
+  const isKnownByFile = !files.includes(name ?? '') && (names.length === 0 || new Set(files).size === 1);
+  const fitting = files.filter((file) => (hosts.length === 0 ? isKnownByFile : hosts.some((host) => isPartOf(file, host))));
   const folders = paths.flatMap((path) => pathWords(path).toReversed()).filter((word) => !/^(?:\.{0,2}|etcd|logs?|var|tmp)$/.test(word));
   const addresses = address === undefined ? [] : [hostOf(address), address];
   // Without an id, the key is only a number.

@@ -167,7 +167,27 @@ export function reignsOf(members: Members, lives: readonly (readonly Life[])[], 
       });
     }
   }
-  return reigns;
+  const gaps = gapsOf(members);
+  return reigns.map((reign, i) => {
+    const hasGap =
+      reign.leader === undefined &&
+      (latestAt(gaps, reigns[i + 1]?.from ?? Number.POSITIVE_INFINITY, (at) => at) ?? reign.from) > reign.from;
+    return hasGap ? { ...reign, isUnknown: true } : reign;
+  });
+}
+
+/** The times before which lines are missing: a candidate raises its term by one, and logs that before it asks. Labs may omit this. */
+export function gapsOf({ all }: Members): readonly Micros[] {
+  const gaps: Micros[] = [];
+  for (const { facts } of all.filter(({ ids }) => !ids[0]?.startsWith('S'))) {
+    let term: number | undefined;
+    for (const fact of facts) {
+      const isUnannounced = fact.type === 'asked' && !fact.pre && fact.term > (term ?? 0) && fact.at > (facts[0]?.at ?? 0) + ONE_ELECTION;
+      if (isUnannounced || (fact.type === 'role' && fact.role === 'candidate' && fact.term > (term ?? fact.term) + 1)) gaps.push(fact.at);
+      if (fact.type === 'role') term = fact.term;
+    }
+  }
+  return gaps.sort((a, b) => a - b);
 }
 
 const termOf = (fact: Fact | undefined): number => (fact?.type === 'follows' ? fact.term : Number.NaN);

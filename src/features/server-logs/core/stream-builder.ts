@@ -181,7 +181,7 @@ export class StreamBuilder {
       if (this.#untimed.has(fact) && (isNewestFirst || fact.at === 0)) open.at = earlier || fact.at || later || 0;
       else if (earlier > fact.at && earlier < fact.at + fact.precision)
         [open.at, open.precision] = [earlier, fact.precision - (earlier - fact.at)];
-      if (this.#untimed.has(fact) && fact.type === 'fatal') open.precision = UNTIMED;
+      if (this.#untimed.has(fact) && (fact.type === 'fatal' || fact.type === 'network')) open.precision = UNTIMED;
       if (fact.until !== undefined) open.until = Math.max(fact.until, fact.at);
       if (fact.at > 0) addMoment(this.#moments, fact.at);
     }

@@ -42,7 +42,7 @@ export const SERVER_LOGS_EN = {
     likely: (who: string, logs: number) =>
       `Likely, but not shown. ${logs === 0 ? 'A longer part of all members’ logs, or the system log of the host,' : `${logOf(who, logs)} for that time`} would decide it.`,
     unknown: (who: string, logs: number) =>
-      `The cause is not shown. ${logs === 0 ? 'The system logs of the hosts' : logOf(who, logs)} may show it.`,
+      `The cause is not shown. ${logs === 0 ? 'The system logs of the hosts' : `${logOf(who, logs)} for that time`} may show it.`,
     over: 'This fault had ended by the end of the logs. Confirm with `etcdctl endpoint health --cluster` that every member you expect is listed and healthy.',
     explains: (lines: number) => `It explains ${count(lines, 'warning or error', 'warnings and errors')}.`,
   },
@@ -108,7 +108,7 @@ export const SERVER_LOGS_EN = {
   },
 
   format: {
-    hint: 'For a lab, describe its log format below.',
+    hint: 'For a lab, describe its log format below, then open the log again.',
     title: '6.5840: custom log format',
     label: 'Line format',
     how: 'Copy one line of your log and replace the variable parts with placeholders: {member} for the server number and {text} for the message; {time} and {term} if the line has them. Any other name matches one word.',
@@ -191,6 +191,7 @@ export const SERVER_LOGS_EN = {
     'pre-candidate': (who: string, _other: string, term: number) => `${who} is a pre-candidate in term ${term}.`,
     candidate: (who: string, _other: string, term: number) => `${who} is a candidate in term ${term}.`,
     leader: (who: string, _other: string, term: number) => `${who} becomes leader in term ${term}.`,
+    'pre-vote': () => 'This is only a pre-vote.',
     campaign: (who: string) => `${who} has not heard from a leader and starts an election.`,
     asked: (who: string, other: string, term: number) => `${who} requests a vote from ${other} for term ${term}.`,
     unheard: (who: string, other: string, term: number) =>
@@ -250,7 +251,7 @@ export const SERVER_LOGS_EN = {
 
   share: {
     open: 'Share',
-    about: 'The link contains the events and their times, not the text of your logs.',
+    about: 'The link contains the events, their times and the text of fatal errors, but no other log lines.',
     neutral: 'Anonymize names and addresses',
     link: 'Link to this report',
     long: (length: number) => `${length.toLocaleString('en')} characters: some email and chat apps truncate links this long.`,

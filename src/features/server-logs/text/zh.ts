@@ -37,7 +37,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     prefixed: (sentence) => `很可能：${sentence}`,
     shown: (who) => `日志已证实。${after('', who, ' 的日志可以说明原因。')}`,
     likely: (who) => `很可能如此，但尚未证实。${who === '' ? '所有成员更长时间的日志或主机的系统日志' : `${who} 当时的日志`}可以确定。`,
-    unknown: (who) => `日志没有显示原因。${who === '' ? '各主机的系统日志' : `${who} 的日志`}或许可以说明。`,
+    unknown: (who) => `日志没有显示原因。${who === '' ? '各主机的系统日志' : `${who} 在那段时间的日志`}或许可以说明。`,
     over: '日志结束时该故障已经结束。请用 `etcdctl endpoint health --cluster` 确认应有的成员都在列表中且状态正常。',
     explains: (lines) => `它解释了 ${lines} 条警告和错误。`,
   },
@@ -93,7 +93,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
   markdown: { copy: '复制为 Markdown', copied: '已复制为 Markdown', title: '故障报告', columns: ['时间', '事件'] },
 
   format: {
-    hint: '如果是实验的日志，请在下方描述其格式。',
+    hint: '如果是实验的日志，请在下方描述其格式，然后重新打开日志。',
     title: '6.5840：自定义的日志格式',
     label: '行格式',
     how: '复制日志中的一行，把会变化的部分换成花括号中的名称：{member} 是服务器的编号，{text} 是发生的事情；如果行中有时间和任期，则用 {time} 和 {term}；其他名称代表任意一个词。',
@@ -170,6 +170,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
     'pre-candidate': (who, _other, term) => `${who} 在任期 ${term} 中是预候选人。`,
     candidate: (who, _other, term) => `${who} 在任期 ${term} 中是候选人。`,
     leader: (who, _other, term) => `${who} 在任期 ${term} 中成为领导者。`,
+    'pre-vote': () => '这只是预投票。',
     campaign: (who) => `${who} 没有收到领导者的消息，发起选举。`,
     asked: (who, other, term) => `${who} 请求 ${other} 在任期 ${term} 中投票。`,
     unheard: (who, other, term) => `${who} 请求 ${other} 在任期 ${term} 中投票，但请求没有到达。`,
@@ -223,7 +224,7 @@ export const SERVER_LOGS_ZH: Words<typeof SERVER_LOGS_EN> = {
 
   share: {
     open: '分享',
-    about: '链接包含发生的事件和时间，不包含日志原文。',
+    about: '链接包含发生的事件、时间和致命错误的文字，不包含其他日志原文。',
     neutral: '将名称和地址匿名化',
     link: '此报告的链接',
     long: (length) => `${length} 个字符：有些邮件和聊天程序会截断这么长的链接。`,

@@ -49,7 +49,7 @@ export const leaderCutOff: Diagnosis = (run, earlier) => {
     return [{ from: fact.at, to: next?.at, members: listed(member, next?.winner), others, span, outage, isLikely: !isReplaced, proof }];
   });
   const [first] = [...found, ...knownByOthers(run, earlier)];
-  return first && { ...first, count: Math.max(1, found.length) };
+  return first && { ...first, count: Math.max(1, found.length), detail: first.proof[0]?.type === 'network' ? 'test' : undefined };
 };
 
 /** Whether a member kept campaigning after the others had elected a new leader: it was on the old leader's side of the partition. */

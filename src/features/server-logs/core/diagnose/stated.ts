@@ -28,7 +28,8 @@ export const leadershipTransferred: Diagnosis = (run) => {
 
 export const followerNeedsSnapshot: Diagnosis = (run) => {
   const [restored] = written(run, 'restored');
-  if (restored !== undefined) return fromLines([restored], { count: restored.fact.index - restored.fact.commit });
+  // Raft may log its commit index after advancing it, which hides the distance. Any positive count stands for a success.
+  if (restored !== undefined) return fromLines([restored], { count: Math.max(1, restored.fact.index - restored.fact.commit) });
   const [transfer] = written(run, 'snapshot');
   return transfer && fromLines([transfer], transfer.fact.way === 'sent' ? { members: [] } : {});
 };

@@ -38,7 +38,8 @@ class Cast {
     const step = (what: Said['what'], change?: Change, other?: Member, more?: Partial<Step>): Step => {
       const term = 'term' in fact ? fact.term : 0;
       const says = { what, who: member.label, other: other?.label ?? '', term };
-      return { at: fact.at, node, line: placeOf(fact), says, change, ...ways, ...more };
+      const then = 'pre' in fact && fact.pre ? [{ ...says, what: 'pre-vote' as const }] : [];
+      return { at: fact.at, node, line: placeOf(fact), says, then, change, ...ways, ...more };
     };
     const of = (id: string) => this.#run.members.of(id);
     switch (fact.type) {

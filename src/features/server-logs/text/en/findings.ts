@@ -105,7 +105,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'started-empty': {
     says: ({ who, at }) => `${who} started without data at ${at}, as a new cluster, after having run before.`,
-    advice: (told) => checkMount(told, KEEP_APART),
+    advice: (told) => `${checkMount(told, KEEP_APART)}\nCheck that these logs are not of two clusters with the same names.`,
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
@@ -205,8 +205,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
           : `Check the load, the disk and the network of ${first}.`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count, others, wouldTell, outage }) =>
-      `The leader ${first} could not reach a majority and stepped down at ${at}${after('; the new leader is ', second)}.${outage === '' ? '' : ` No write could commit for about ${outage} or longer.`}${others === '' ? '' : ` The partition cut off ${others} with it.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
+    says: ({ first, second, at, count, others, wouldTell, outage, detail }) =>
+      `The leader ${first} ${detail === 'test' ? 'was disconnected by the test' : 'could not reach a majority and stepped down'} at ${at}${after('; the new leader is ', second)}.${outage === '' ? '' : ` No write could commit for about ${outage} or longer.`}${others === '' ? '' : ` The partition cut off ${others} with it.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
     advice: ({ first, others }) =>
       `Check the network between ${others === '' ? first : `this side (${first}, ${others})`} and the other members.`,
   },

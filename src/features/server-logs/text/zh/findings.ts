@@ -54,7 +54,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   },
   'started-empty': {
     says: ({ who, at }) => `${who} 此前运行过，却在 ${at} 不带数据地启动，成为一个新集群。`,
-    advice: (told) => checkMount(told, KEEP_APART),
+    advice: (told) => `${checkMount(told, KEEP_APART)}\n确认这些日志不是来自两个同名的集群。`,
   },
   'cluster-forced': {
     says: ({ who, second, at, others, detail }) =>
@@ -145,8 +145,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
           : `检查 ${first} 的负载、磁盘和网络。`,
   },
   'leader-cut-off': {
-    says: ({ first, second, at, count, others, wouldTell, outage }) =>
-      `领导者 ${first} 无法联系多数派，在 ${at} 退位${after('；新的领导者是 ', second)}。${after('约有 ', outage, ' 或更长时间无法提交写入。')}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${wouldTell !== '' && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
+    says: ({ first, second, at, count, others, wouldTell, outage, detail }) =>
+      `领导者 ${first} ${detail === 'test' ? `在 ${at} 被测试断开` : `无法联系多数派，在 ${at} 退位`}${after('；新的领导者是 ', second)}。${after('约有 ', outage, ' 或更长时间无法提交写入。')}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${wouldTell !== '' && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
     advice: ({ first, others }) => `检查 ${first}${after('、', others)} 与其他成员之间的网络。`,
   },
   'leader-died': {
