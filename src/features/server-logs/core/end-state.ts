@@ -1,7 +1,6 @@
 /** The state of the cluster when the logs end. What the lines leave open is reported as unknown. */
 import { hasLogAt, isAlive, isEndShown, livesOf, rangeAt, votersAt } from './diagnose/finding.ts';
 import type { Fact } from './facts.ts';
-import { gapsOf } from './leaders.ts';
 import type { Life } from './lives.ts';
 import type { Member } from './members.ts';
 import { type ObservedRun, shownMembers } from './run.ts';
@@ -47,7 +46,7 @@ function statusOf(run: ObservedRun, member: Member, end: Micros): Status {
   )
     return 'doubtful';
   // In an extract, silence shows nothing.
-  if (!hasLogAt(run, member, end) && gapsOf(run.members).length > 0) return 'unseen';
+  if (!hasLogAt(run, member, end) && run.isExtract) return 'unseen';
   // A quiet member runs if a connected peer would have logged its end. A peer that has started without reaching it speaks against that.
   const witnesses = peers
     .filter((peer) => hasLogAt(run, peer, end) && isAlive(run, peer, end - SECOND))

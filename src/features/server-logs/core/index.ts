@@ -16,7 +16,7 @@ export { neutral } from './neutral.ts';
 export { type Quote, quotesOf } from './quotes.ts';
 export { lineForm } from './read/line-form.ts';
 export { LogReader, type ReadLogs } from './reader.ts';
-export { isLaterReport, logsFrom, reducedText } from './reduced.ts';
+export { logsFrom, reducedText } from './reduced.ts';
 export type { FaultType } from './replay/faults.ts';
 export type { Replay, ReplayedFault } from './replay/replay.ts';
 export { type Report, type ReportedFinding, type ReportedMember, reportOf, type Span } from './report.ts';

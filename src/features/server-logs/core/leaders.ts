@@ -1,6 +1,6 @@
 /** Who was elected, and when a leader was in charge: it says so itself, and a majority of the voters follows it. */
 import type { Fact, FactOf } from './facts.ts';
-import { groupsBy, latestAt } from './lists.ts';
+import { between, groupsBy, latestAt } from './lists.ts';
 import { hasEarlierProcess, type Life, LONGEST_SILENCE } from './lives.ts';
 import type { Member, Members } from './members.ts';
 import { historiesOf } from './recoveries.ts';
@@ -135,7 +135,12 @@ export function leaderlessOf(reigns: readonly Reign[]): readonly Leaderless[] {
 const ONE_ELECTION = 4 * SECOND;
 
 /** Who was in charge when; the first leader begins the list. */
-export function reignsOf(members: Members, lives: readonly (readonly Life[])[], voters: readonly Voters[]): readonly Reign[] {
+export function reignsOf(
+  members: Members,
+  lives: readonly (readonly Life[])[],
+  voters: readonly Voters[],
+  gaps: readonly Micros[],
+): readonly Reign[] {
   const following = new Following(incumbentOf(members), voters[0]?.fact === undefined && !knowsAllVoters(members));
   const reigns: { -readonly [Key in keyof Reign]: Reign[Key] }[] = [];
   const changes = changesOf(members, lives, voters);
@@ -167,27 +172,10 @@ export function reignsOf(members: Members, lives: readonly (readonly Life[])[], 
       });
     }
   }
-  const gaps = gapsOf(members);
   return reigns.map((reign, i) => {
-    const hasGap =
-      reign.leader === undefined &&
-      (latestAt(gaps, reigns[i + 1]?.from ?? Number.POSITIVE_INFINITY, (at) => at) ?? reign.from) > reign.from;
-    return hasGap ? { ...reign, isUnknown: true } : reign;
+    const hasGap = between(gaps, reign.from, reigns[i + 1]?.from ?? Number.POSITIVE_INFINITY, (at) => at).length > 0;
+    return hasGap && reign.leader === undefined ? { ...reign, isUnknown: true } : reign;
   });
-}
-
-/** The times before which lines are missing: a candidate raises its term by one, and logs that before it asks. Labs may omit this. */
-export function gapsOf({ all }: Members): readonly Micros[] {
-  const gaps: Micros[] = [];
-  for (const { facts } of all.filter(({ ids }) => !ids[0]?.startsWith('S'))) {
-    let term: number | undefined;
-    for (const fact of facts) {
-      const isUnannounced = fact.type === 'asked' && !fact.pre && fact.term > (term ?? 0) && fact.at > (facts[0]?.at ?? 0) + ONE_ELECTION;
-      if (isUnannounced || (fact.type === 'role' && fact.role === 'candidate' && fact.term > (term ?? fact.term) + 1)) gaps.push(fact.at);
-      if (fact.type === 'role') term = fact.term;
-    }
-  }
-  return gaps.sort((a, b) => a - b);
 }
 
 const termOf = (fact: Fact | undefined): number => (fact?.type === 'follows' ? fact.term : Number.NaN);

@@ -183,6 +183,8 @@ function placesOf(facts: readonly Fact[]): readonly Place[] {
 
 function leadingOf(run: ObservedRun, begin: Micros, end: Micros): readonly Leading[] {
   const reigns = run.reigns.flatMap((reign, i): readonly Reign[] => {
+    // A leader from before the first change is inferred backwards, which needs all the lines in between.
+    if (run.isExtract && reign.leader !== undefined && reign.fact === undefined) return [{ ...reign, leader: undefined, isUnknown: true }];
     const latest = reign.leader === undefined ? rangeAt(run, reign.from)?.to : undefined;
     return latest === undefined
       ? [reign]
@@ -219,10 +221,10 @@ function spansOf(member: Member, lives: readonly Life[], reigns: readonly Reign[
   }
   // A forced member is its own majority, whatever the other cluster does.
   const forcedAt = member.facts.findLast(({ type }) => type === 'forced')?.at ?? Number.POSITIVE_INFINITY;
-  const shared = reigns.filter(({ from }) => from < forcedAt);
+  const beforeForced = reigns.filter(({ from }) => from < forcedAt);
   // Before its first start there was none, as far as anybody can know.
   if (isStart(lives[0]?.facts ?? []) && !hasEarlierProcess(lives)) changes[0] = { at: begin, is: 'down' };
-  const marked = withDeposed(changes, member, shared);
+  const marked = withDeposed(changes, member, beforeForced);
   const spans: Span[] = [];
   for (const [i, { at, is }] of marked.entries()) {
     const to = Math.min(end, marked[i + 1]?.at ?? end);

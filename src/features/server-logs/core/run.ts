@@ -2,6 +2,7 @@
 import { inCausalOrder } from './causality.ts';
 import { type Clock, clocksOf, corrected } from './clocks.ts';
 import type { Fact, FactOf, Statement } from './facts.ts';
+import { gapsOf } from './gaps.ts';
 import { mixedGroups } from './groups.ts';
 import {
   type Election,
@@ -50,6 +51,8 @@ export interface ObservedRun {
   readonly electionTimeout: Micros;
   /** The time of the last line of any member. */
   readonly end: Micros;
+  /** Lines are missing within a log. */
+  readonly isExtract: boolean;
   readonly withoutLeader: readonly WithoutLeader[];
   /** If the logs are of several Raft groups, their names. Then nothing else is analyzed. */
   readonly groups: readonly string[];
@@ -69,7 +72,8 @@ export function observedRun(logs: ReadLogs): ObservedRun {
   const members = withLooseLines(inCausalOrder(renewed(asWritten, all)));
   const lives = livesOf(members);
   const voters = votersOf(members);
-  const reigns = reignsOf(members, lives, voters);
+  const gaps = gapsOf(members);
+  const reigns = reignsOf(members, lives, voters, gaps);
   const present = new Set(voters.flatMap((each) => [...each.voters]));
   const leaderless = leaderlessOf(reigns);
   const settledAt = majorityServesAt(
@@ -87,6 +91,7 @@ export function observedRun(logs: ReadLogs): ObservedRun {
     reigns,
     leaderless,
     settledAt,
+    isExtract: gaps.length > 0,
     losses: leaderless.filter(({ from }) => from > settledAt),
     electionTimeout: timeouts.find(Boolean) || SECOND,
     end: members.all.reduce((last, { moments, facts }) => Math.max(last, moments.at(-1) ?? last, facts.at(-1)?.at ?? last), 0),

@@ -51,3 +51,20 @@ test('a member whose files have different names is called by its own name', () =
   const start = (at) => [zap(at, 'starting an etcd server', { name: 'm3' })];
   expect(reportOf(logsOf({ 'monday.log': start(1), 'tuesday.log': start(50) })).members).toMatchObject([{ label: 'm3' }]);
 });
+
+test.each([
+  [4, true],
+  [20, false],
+])('an earlier leader is drawn only if no lines are missing before term %i', (term, isDrawn) => {
+  const lines = [
+    zap(1, `${A} became follower at term 3`),
+    zap(60, `${A} became candidate at term ${term}`),
+    zap(60, `raft.node: ${A} lost leader ${B} at term ${term}`),
+  ];
+  expect(reportOf(logsOf({ 'm1.log': lines })).leading.some(({ leader }) => leader === B)).toBe(isDrawn);
+});
+
+test('the number of elections is given as a lower bound', () => {
+  const lines = [10, 20, 30, 40].map((term) => zap(term, `raft.node: ${A} elected leader ${B} at term ${term}`));
+  expect(headline({ 'm1.log': lines })).toMatch(/^There were at least 3 elections from /);
+});

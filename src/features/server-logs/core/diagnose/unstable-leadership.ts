@@ -21,5 +21,5 @@ export const unstableLeadership: Diagnosis = (run, found) => {
   const hasLeaders = run.members.all.some(({ facts }) => facts.some((fact) => fact.type === 'follows' && fact.leader !== undefined));
   const changes = Math.max(lost.length, terms.length < TERMS || !hasLeaders ? 0 : terms.length - 1);
   if (changes === 0 || terms.length === 0) return undefined;
-  return { from, to, members: [], wouldTell: unseenAt(run, from), count: changes, span: (to - from) / changes, proof: terms };
+  return { from, to, members: [], wouldTell: unseenAt(run, from), count: changes, proof: terms };
 };

@@ -207,8 +207,10 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'leader-cut-off': {
     says: ({ first, second, at, count, others, wouldTell, outage, detail }) =>
       `The leader ${first} ${detail === 'test' ? 'was disconnected by the test' : 'could not reach a majority and stepped down'} at ${at}${after('; the new leader is ', second)}.${outage === '' ? '' : ` No write could commit for about ${outage} or longer.`}${others === '' ? '' : ` The partition cut off ${others} with it.`}${wouldTell !== '' && second === '' ? ' The other members may have a leader.' : ''}${times(count)}`,
-    advice: ({ first, others }) =>
-      `Check the network between ${others === '' ? first : `this side (${first}, ${others})`} and the other members.`,
+    advice: ({ first, others, detail }) =>
+      detail === 'test'
+        ? 'The test does this on purpose.'
+        : `Check the network between ${others === '' ? first : `this side (${first}, ${others})`} and the other members.`,
   },
   'leader-died': {
     says: ({ first, second, at, lasted, count }) =>
@@ -285,8 +287,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'Check its disk and CPU.',
   },
   'unstable-leadership': {
-    says: ({ count, span, at }) =>
-      `${count === 1 ? `The leader changed after ${at}` : `The leader changed ${count} times, every ${span}`}. These lines do not show why.`,
+    says: ({ count, at }) =>
+      `${count === 1 ? `The leader changed after ${at}` : `There were at least ${count} elections from ${at}`}. These lines do not show why.`,
     advice: 'Check the network, the disks and the load.',
   },
   'clock-difference': {

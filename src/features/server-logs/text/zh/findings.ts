@@ -147,7 +147,8 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
   'leader-cut-off': {
     says: ({ first, second, at, count, others, wouldTell, outage, detail }) =>
       `领导者 ${first} ${detail === 'test' ? `在 ${at} 被测试断开` : `无法联系多数派，在 ${at} 退位`}${after('；新的领导者是 ', second)}。${after('约有 ', outage, ' 或更长时间无法提交写入。')}${after('网络分区把 ', others, ' 和它隔在同一侧。')}${wouldTell !== '' && second === '' ? '其他成员可能仍有领导者。' : ''}${times(count)}`,
-    advice: ({ first, others }) => `检查 ${first}${after('、', others)} 与其他成员之间的网络。`,
+    advice: ({ first, others, detail }) =>
+      detail === 'test' ? '这是测试有意为之。' : `检查 ${first}${after('、', others)} 与其他成员之间的网络。`,
   },
   'leader-died': {
     says: ({ first, second, at, lasted, count }) =>
@@ -220,8 +221,7 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '检查它的磁盘和 CPU。',
   },
   'unstable-leadership': {
-    says: ({ count, span, at }) =>
-      `${count === 1 ? `${at} 之后领导者变更` : `领导者变更了 ${count} 次，每 ${span} 一次`}。从这些日志看不出原因。`,
+    says: ({ count, at }) => `${count === 1 ? `领导者在 ${at} 之后更换` : `从 ${at} 起至少发生了 ${count} 次选举`}。这些日志没有显示原因。`,
     advice: '检查网络、磁盘和负载。',
   },
   'clock-difference': {
