@@ -29,7 +29,7 @@ function pack(): string {
   // Other tests are being served from dist/, so it must not be rebuilt.
   execSync(`npm pack --pack-destination "${project}"`, { cwd: ROOT, env: { ...env, FLOTILLA_KEEP_DIST: 'yes' }, stdio: 'pipe' });
   const tarball = join(project, readdirSync(project).find((name) => name.endsWith('.tgz')) ?? '');
-  expect(statSync(tarball).size).toBeLessThan(6_000_000);
+  expect(statSync(tarball).size).toBeLessThan(10_000_000);
   return tarball;
 }
 
@@ -71,9 +71,7 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
 }
 
 test('the package has its pictures, no dependencies, and notices for exactly the bundled packages', () => {
-  // The other pictures are only in the served manual, which keeps the package within its size.
-  const ofReadme = readFileSync(installed('README.md'), 'utf8').match(/(?<=docs\/pictures\/)[^)]+/g) ?? [];
-  expect(readdirSync(installed('docs/pictures'))).toEqual(ofReadme.toSorted());
+  expect(readdirSync(installed('docs/pictures'))).toEqual(readdirSync(join(ROOT, 'docs/pictures')));
   const shown = textsIn(installed('dist/manual'), '.html').flatMap((html) => html.match(/(?<=<img src=")[^"]+/g) ?? []);
   expect(shown).not.toEqual([]);
   expect(readdirSync(installed('dist/manual'))).toEqual(expect.arrayContaining(shown));

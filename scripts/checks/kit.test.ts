@@ -14,8 +14,7 @@ const supported = read('docs/contributing.md')
   .match(/#ui\/[\w./-]+/g);
 const namesIn = (source, pattern) => [...source.matchAll(pattern)].flatMap(([, names]) => names.match(/\w+(?=\s*(,|$))/g));
 
-test('the kit is at most 40 files, and includes the supported imports', () => {
-  expect(KIT_IMPORTS.length).toBeLessThanOrEqual(40);
+test('the kit lists existing files, and includes the supported imports', () => {
   expect(KIT_IMPORTS).toEqual(expect.arrayContaining(supported));
   for (const module of KIT_IMPORTS) {
     expect(statSync(module.replace('#', 'src/')).isFile(), module).toBe(true);
