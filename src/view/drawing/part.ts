@@ -1,5 +1,6 @@
-/** The part (0..1) of the way from `from` to `to` at which `value` stands. (d3's linear scale would be 10 kB of the first page for this line.) */
+import { scaleLinear } from 'd3';
+
+/** The position of `value` between `from` and `to`, clamped to 0..1. An empty interval gives 0. */
 export function partOf(value: number, from: number, to: number): number {
-  if (to <= from) return 0;
-  return Math.max(0, Math.min(1, (value - from) / (to - from)));
+  return to <= from ? 0 : scaleLinear([from, to], [0, 1]).clamp(true)(value);
 }

@@ -3,6 +3,7 @@
  * rows as they need. Nodes are as large as they can be without touching.
  */
 
+import { pointRadial } from 'd3';
 import type { NodeId } from '#raft';
 import { perimeterOf } from './ellipse.ts';
 import type { PlacedSector, Point, StageLayout } from './layout.ts';
@@ -10,7 +11,6 @@ import { plainLayout, smallestGap } from './layout.ts';
 import type { Sector } from './level.ts';
 import type { Detail } from './node-size.ts';
 import { NODE_SIZE } from './node-size.ts';
-import { ringPoint } from './ring-point.ts';
 
 export interface ArcOrder {
   readonly sectors: readonly Sector[];
@@ -70,7 +70,7 @@ function ellipses(width: number, height: number, margin: number) {
   const known = new Map<number, ReturnType<typeof perimeterOf>>();
   const perimeter = (depth: number) => known.get(depth) ?? known.set(depth, perimeterOf(...radii(depth))).get(depth)!;
   const at = (fraction: number, depth: number): Point => {
-    const [x, y] = ringPoint(perimeter(depth).angleAt(fraction) - Math.PI, 1);
+    const [x, y] = pointRadial(perimeter(depth).angleAt(fraction) - Math.PI, 1);
     const [a, b] = radii(depth);
     return { x: Math.round((centre.x + x * a) * 2) / 2, y: Math.round((centre.y + y * b) * 2) / 2 };
   };

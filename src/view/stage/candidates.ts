@@ -1,10 +1,11 @@
 /** Candidate places for a label, best first: around a node, along a line, or near a point. */
+
+import { pointRadial } from 'd3';
 import type { Box, Point } from './layout.ts';
-import { ringPoint } from './ring-point.ts';
 import type { Area, Size } from './space.ts';
 
 const DIRECTIONS: readonly Point[] = Array.from({ length: 12 }, (_, i) => {
-  const [x, y] = ringPoint((i * Math.PI) / 6, 1).map((value) => Math.round(value * 1000) / 1000) as [number, number];
+  const [x, y] = pointRadial((i * Math.PI) / 6, 1).map((value) => Math.round(value * 1000) / 1000) as [number, number];
   return { x, y };
 });
 
@@ -60,7 +61,7 @@ export function* near(bounds: Box, target: Point, radius: number, size: Size): G
   for (let distance = NEAR_STEP; distance <= radius; distance += NEAR_STEP) {
     const count = 4 * Math.ceil((Math.PI * distance) / 2 / NEAR_STEP);
     for (let i = 0; i < count; i++) {
-      const [x, y] = ringPoint((i / count) * 2 * Math.PI, distance);
+      const [x, y] = pointRadial((i / count) * 2 * Math.PI, distance);
       yield inside(bounds, { x: Math.round(start.x + x), y: Math.round(start.y + y) }, size);
     }
   }

@@ -1,6 +1,5 @@
 /** Measures an ellipse along its outline, so that nodes on it can be spaced evenly. */
-import { lastAtMost } from '#sim';
-import { ringPoint } from './ring-point.ts';
+import { bisectRight, pointRadial } from 'd3';
 
 const SEGMENTS = 96;
 
@@ -17,18 +16,12 @@ export function perimeterOf(rx: number, ry: number): Perimeter {
   const lengths = [0];
   let length = 0;
   for (let i = 0; i < SEGMENTS; i++) {
-    const [x, y] = ringPoint((i + 0.5) * step, 1);
+    const [x, y] = pointRadial((i + 0.5) * step, 1);
     length += Math.hypot(rx * y, ry * x) * step;
     lengths.push(length);
   }
   const angleAt = (fraction: number) => {
-    const i = Math.max(
-      0,
-      Math.min(
-        SEGMENTS - 1,
-        lastAtMost(lengths.length, (at) => lengths[at] ?? 0, fraction * length),
-      ),
-    );
+    const i = Math.max(0, Math.min(SEGMENTS - 1, bisectRight(lengths, fraction * length) - 1));
     const [from = 0, to = length] = lengths.slice(i, i + 2);
     return (i + (fraction * length - from) / (to - from)) * step;
   };

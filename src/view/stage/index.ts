@@ -44,7 +44,6 @@ export { DIAMOND, NODE_SIZE } from './node-size.ts';
 export type { VoterSet } from './outline.ts';
 export { jointVoters, loopPath, OUTLINE_PADDING, outlineOf } from './outline.ts';
 export { insetLayout, ringLayout } from './ring.ts';
-export { ringPoint } from './ring-point.ts';
 export type { Area, Size, Space } from './space.ts';
 export { stepPose } from './step-motion.ts';
 export { STRIP, stripCells, stripLength } from './strip.ts';

@@ -1,12 +1,10 @@
 /** Places messages so that none covers a label: a message slides along its link, and shrinks to its sign where its label has no room. */
+import { sum } from 'd3';
 import { fractions } from './candidates.ts';
 import type { LinkCurve, Point } from './layout.ts';
 import { curvePoint } from './layout.ts';
 import type { Area, Size, Space } from './space.ts';
 import { overlaps } from './space.ts';
-
-/** d3-array is one module: importing its `sum` would put all that plots use of it into the first page. */
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + (value || 0), 0);
 
 export const SIGN: Size = { width: 12, height: 12 };
 

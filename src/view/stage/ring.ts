@@ -1,10 +1,11 @@
 /** Places the nodes of a cluster on a ring: node 1 at the top, then clockwise, at the largest size at which they stay apart. */
+
+import { pointRadial } from 'd3';
 import { perimeterOf } from './ellipse.ts';
 import type { Point, StageLayout } from './layout.ts';
 import { plainLayout, smallestGap, WORDS } from './layout.ts';
 import type { Detail } from './node-size.ts';
 import { NODE_SIZE } from './node-size.ts';
-import { ringPoint } from './ring-point.ts';
 
 /** The shorter side of the stage that a node size needs, and the largest cluster that it is used for. */
 const LIMITS = { full: { side: 362, nodes: 7 }, medium: { side: 200, nodes: 15 } };
@@ -38,7 +39,7 @@ function fitRing(count: number, width: number, height: number, { top, side, bott
   // On a low stage, an even ring is turned so that no node lies straight under node 1.
   const turn = isLow && count % 2 === 0 ? 0.5 : 0;
   const fit = (angleAt: (fraction: number) => number) => {
-    const points = Array.from({ length: count }, (_, i) => ringPoint(angleAt(((i + count - turn) / count) % 1), 1));
+    const points = Array.from({ length: count }, (_, i) => pointRadial(angleAt(((i + count - turn) / count) % 1), 1));
     const heights = points.map(([, y]) => y);
     const [highest, lowest] = [Math.min(...heights), Math.max(...heights)];
     const widest = Math.max(0.01, ...points.map(([x]) => x));

@@ -1,10 +1,11 @@
 /** The timer ring of a node. All election timers share one scale, so that a shorter arc means less time. */
+
+import { pointRadial } from 'd3';
 import type { NodeView, VirtualTime } from '#sim';
 import type { Timing } from '../frame/election.ts';
 import { timerLeft } from '../frame/election.ts';
 import type { Role } from '../frame/looks.ts';
 import { DIAMOND } from './node-size.ts';
-import { ringPoint } from './ring-point.ts';
 
 /** The fraction of the circle that the node's whole timeout takes. The full circle is the longest timeout that can be drawn. */
 function shareOf({ state, electionTimeout }: NodeView, { electionTick, electionSpread = electionTick }: Timing): number {
@@ -22,7 +23,7 @@ export function timerPath(role: Role, radius: number, fraction: number): string 
   if (role === 'leader') return `M${-radius / 2} ${(radius * 0.78).toFixed(1)}h${(radius * fraction).toFixed(1)}`;
   if (role !== 'candidate' && role !== 'pre-candidate') return arcPath(radius, fraction);
   const point = (left: number): string => {
-    const [x, y] = ringPoint((1 - left) * 2 * Math.PI, 1);
+    const [x, y] = pointRadial((1 - left) * 2 * Math.PI, 1);
     const scale = (radius * DIAMOND) / (Math.abs(x) + Math.abs(y));
     return `${Math.round(x * scale * 10) / 10} ${Math.round(y * scale * 10) / 10}`;
   };
@@ -33,7 +34,7 @@ export function timerPath(role: Role, radius: number, fraction: number): string 
 export function arcPath(radius: number, fraction: number): string {
   if (fraction <= 0) return '';
   const point = (left: number) =>
-    ringPoint((1 - left) * 2 * Math.PI, radius)
+    pointRadial((1 - left) * 2 * Math.PI, radius)
       .map((value) => Math.round(value * 100) / 100)
       .join(' ');
   // Two halves, because one arc command cannot draw a full circle.
