@@ -1,85 +1,97 @@
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('what stands at nodes, messages, logs and the leader’s table', async ({ page }) => {
+test('a candidate says how many votes it has; a node says that it has just learned a term and what it drew, for that step only', async ({
+  page,
+}) => {
   const cluster = new ClusterPage(page);
-  await test.step('a candidate says how many votes it has; a node says that it has just learned a term and what it drew, for that step only', async () => {
-    await cluster.open('#split-vote?step=10');
-    await expect(cluster.node(1)).toHaveAccessibleName(/votes: 1 of 3 needed/);
-    await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term/);
+  await cluster.open('#split-vote?step=10');
+  await expect(cluster.node(1)).toHaveAccessibleName(/votes: 1 of 3 needed/);
+  await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term/);
 
-    await page.keyboard.press('ArrowRight');
-    await expect(cluster.node(4)).toHaveAccessibleName(/voted for 2, just updated its term from 0 to 1, timer \d+ ms$/);
-    await expect(cluster.node(4)).toContainText('t0→1');
-    await expect(page.getByRole('img', { name: 'Node 4’s vote for node 2, in memory only' })).toBeVisible();
-    await page.keyboard.press('ArrowRight');
-    await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term|timer/);
+  await page.keyboard.press('ArrowRight');
+  await expect(cluster.node(4)).toHaveAccessibleName(/voted for 2, just updated its term from 0 to 1, timer \d+ ms$/);
+  await expect(cluster.node(4)).toContainText('t0→1');
+  await expect(page.getByRole('img', { name: 'Node 4’s vote for node 2, in memory only' })).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  await expect(cluster.node(4)).not.toHaveAccessibleName(/updated its term|timer/);
 
-    await page.keyboard.press('4');
-    await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('ArrowRight');
-    await expect(page.getByRole('img', { name: 'Node 4’s vote for node 2, on disk' })).toBeVisible();
-  });
-  await test.step('messages tell their type and a reply’s answer, and their place where they queue', async () => {
-    await cluster.open('#split-vote?step=10');
-    await expect(cluster.button('RequestVote from node 1 to node 2')).toHaveCount(1);
-    await cluster.open('#follower-far-behind?step=230');
-    await expect(cluster.button(/^AppendEntries reply from node 5 to node 2, success, 2nd of \d in flight on this link$/)).toHaveCount(1);
-    await expect(cluster.button(/^AppendEntries from node 2 to node \d/)).not.toHaveCount(0);
-  });
-  await test.step('the log is a grid: rows in node order, every cell with its state in words, gaps and overwritten entries too', async () => {
-    await cluster.open('#minority-partition?step=132');
-    const grid = page.getByRole('grid', { name: 'Logs of all nodes by index' });
-    const rows = grid.getByRole('row');
-    await expect(rows.nth(5).getByRole('rowheader')).toHaveAccessibleName(
-      /^Node 5, leader: on disk up to 3, committed up to 3, applied up to 3/,
-    );
-    const two = rows.filter({ has: page.getByRole('rowheader', { name: /^Node 2,/ }) });
-    await expect(two.getByRole('gridcell', { name: /^Entry 2, term 2, .*just replaced an entry of term 1$/ })).toBeVisible();
-    await expect(two.getByRole('gridcell', { name: /^Entry 1, term 1, applied/ })).toBeVisible();
-    await expect(
-      rows.filter({ has: page.getByRole('rowheader', { name: /^Node 3,/ }) }).getByRole('gridcell', { name: 'Entry 3, missing' }),
-    ).toBeVisible();
+  await page.keyboard.press('4');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('img', { name: 'Node 4’s vote for node 2, on disk' })).toBeVisible();
+});
 
-    await two.getByRole('gridcell', { name: /^Entry 2,/ }).click();
-    await expect(two.getByRole('gridcell', { name: /^Entry 2,/, selected: true })).toHaveCount(1);
-    await grid.focus();
-    await page.keyboard.press('ArrowLeft');
-    await expect(two.getByRole('gridcell', { name: /^Entry 1,/, selected: true })).toHaveCount(1);
-  });
-  await test.step('what is compacted is told once a row, and the gap between disks and commit asks why', async () => {
-    await cluster.open('#follower-far-behind?step=230');
-    await expect(page.getByRole('gridcell', { name: 'Entries 1 to 4 are compacted, the last of term 1' })).toHaveCount(4);
-    await cluster.button('Why not committed?').click();
-    await expect(page.getByRole('tabpanel', { name: /^Why/ })).toContainText(/entry 10/i);
-  });
-  await test.step('the leader’s table shows a snapshot on its way, and lights the edge that an event took', async () => {
-    await cluster.open('#follower-far-behind?step=374');
-    await cluster.show('leader');
-    const belief = page.getByRole('region', { name: 'Follower progress at node 2' });
-    const row = belief.getByRole('row').filter({ hasText: 'snapshot 12' });
-    await expect(row).toContainText(/sending, \d+ %/);
-    await expect(belief.getByRole('img', { name: /^matchIndex \d+, sent up to \d+, last entry \d+$/ })).toHaveCount(4);
-    await cluster.button('Previous event').click();
-    await expect(belief.getByRole('img', { name: 'Node 3 from Replicate to Snapshot: compacted.' })).toBeVisible();
-  });
-  await test.step('a term is selected where it stands, and what belongs to it lights up on the stage and in the log', async () => {
-    await cluster.open('#minority-partition?step=150');
-    await cluster.show('cluster');
-    await cluster.button('term 2').first().click();
-    await expect(page.getByRole('heading', { name: 'term 2' })).toBeVisible();
-    await expect(page.getByText('4 → 5')).toBeVisible();
-    for (const id of [1, 2, 3, 4, 5]) await expect(cluster.node(id)).toHaveAttribute('data-lit', 'true');
-    const cells = page.getByRole('gridcell', { name: /^Entry \d, term \d/ });
-    await expect(cells.and(page.locator('[data-lit="true"]'))).toHaveCount(10);
-  });
-  await test.step('who wants no motion sees numbers in place of timers', async () => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await cluster.open('#calm-election?step=60');
-    // Where words stand under the nodes there is no room for the unit.
-    await expect(cluster.node(1).locator('text[data-mark="timer"]')).toHaveText(/^\d+( ms)?$/);
-  });
+test('messages tell their type and a reply’s answer, and their place where they queue', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#split-vote?step=10');
+  await expect(cluster.button('RequestVote from node 1 to node 2')).toHaveCount(1);
+  await cluster.open('#follower-far-behind?step=230');
+  await expect(cluster.button(/^AppendEntries reply from node 5 to node 2, success, 2nd of \d in flight on this link$/)).toHaveCount(1);
+  await expect(cluster.button(/^AppendEntries from node 2 to node \d/)).not.toHaveCount(0);
+});
+
+test('the log is a grid: rows in node order, every cell with its state in words, gaps and overwritten entries too', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#minority-partition?step=132');
+  const grid = page.getByRole('grid', { name: 'Logs of all nodes by index' });
+  const rows = grid.getByRole('row');
+  await expect(rows.nth(5).getByRole('rowheader')).toHaveAccessibleName(
+    /^Node 5, leader: on disk up to 3, committed up to 3, applied up to 3/,
+  );
+  const two = rows.filter({ has: page.getByRole('rowheader', { name: /^Node 2,/ }) });
+  await expect(two.getByRole('gridcell', { name: /^Entry 2, term 2, .*just replaced an entry of term 1$/ })).toBeVisible();
+  await expect(two.getByRole('gridcell', { name: /^Entry 1, term 1, applied/ })).toBeVisible();
+  await expect(
+    rows.filter({ has: page.getByRole('rowheader', { name: /^Node 3,/ }) }).getByRole('gridcell', { name: 'Entry 3, missing' }),
+  ).toBeVisible();
+
+  await two.getByRole('gridcell', { name: /^Entry 2,/ }).click();
+  await expect(two.getByRole('gridcell', { name: /^Entry 2,/, selected: true })).toHaveCount(1);
+  await grid.focus();
+  await page.keyboard.press('ArrowLeft');
+  await expect(two.getByRole('gridcell', { name: /^Entry 1,/, selected: true })).toHaveCount(1);
+});
+
+test('what is compacted is told once a row, and the gap between disks and commit asks why', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#follower-far-behind?step=230');
+  await expect(page.getByRole('gridcell', { name: 'Entries 1 to 4 are compacted, the last of term 1' })).toHaveCount(4);
+  await cluster.button('Why not committed?').click();
+  await expect(page.getByRole('tabpanel', { name: /^Why/ })).toContainText(/entry 10/i);
+});
+
+test('the leader’s table shows a snapshot on its way, and lights the edge that an event took', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#follower-far-behind?step=374');
+  await cluster.show('leader');
+  const belief = page.getByRole('region', { name: 'Follower progress at node 2' });
+  const row = belief.getByRole('row').filter({ hasText: 'snapshot 12' });
+  await expect(row).toContainText(/sending, \d+ %/);
+  await expect(belief.getByRole('img', { name: /^matchIndex \d+, sent up to \d+, last entry \d+$/ })).toHaveCount(4);
+  await cluster.button('Previous event').click();
+  await expect(belief.getByRole('img', { name: 'Node 3 from Replicate to Snapshot: compacted.' })).toBeVisible();
+});
+
+test('a term is selected where it stands, and what belongs to it lights up on the stage and in the log', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#minority-partition?step=150');
+  await cluster.show('cluster');
+  await cluster.button('term 2').first().click();
+  await expect(page.getByRole('heading', { name: 'term 2' })).toBeVisible();
+  await expect(page.getByText('4 → 5')).toBeVisible();
+  for (const id of [1, 2, 3, 4, 5]) await expect(cluster.node(id)).toHaveAttribute('data-lit', 'true');
+  const cells = page.getByRole('gridcell', { name: /^Entry \d, term \d/ });
+  await expect(cells.and(page.locator('[data-lit="true"]'))).toHaveCount(10);
+});
+
+test('who wants no motion sees numbers in place of timers', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await cluster.open('#calm-election?step=60');
+  // Where words stand under the nodes there is no room for the unit.
+  await expect(cluster.node(1).locator('text[data-mark="timer"]')).toHaveText(/^\d+( ms)?$/);
 });
 
 test('many nodes', async ({ page }) => {

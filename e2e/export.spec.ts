@@ -42,20 +42,8 @@ async function openTrace(cluster: ClusterPage, path: string): Promise<void> {
 
 const said = (page: Page) => page.getByRole('region', { name: 'Trace' }).getByRole('status');
 
-test('texts, tables and a trace are exported; the trace is verified and opened, unless it was changed', { tag: '@default' }, async ({
-  page,
-}) => {
+test('a trace is verified and opened, unless it was changed', { tag: '@default' }, async ({ page }) => {
   const cluster = await openExport(page, '#leader-crash?step=60');
-  const region = page.getByRole('region', { name: 'Text and tables' });
-  await region.getByRole('spinbutton', { name: 'From step' }).fill('10');
-  await region.getByRole('spinbutton', { name: 'To step' }).fill('30');
-  const mermaid = await take(cluster, 'Mermaid sequence diagram');
-  expect(mermaid.name).toBe('leader-crash-10-30.mmd');
-  expect(mermaid.bytes.toString()).toMatch(/^sequenceDiagram\n/);
-  expect((await take(cluster, 'ShiViz log')).bytes.toString().split('\n')).toHaveLength(2 + 2 * 21 + 1);
-  expect((await take(cluster, 'Table of steps (CSV)')).bytes.toString().trimEnd().split('\n')).toHaveLength(22);
-  expect((await take(cluster, 'Table of calls (CSV)')).bytes.toString()).toMatch(/^\ufeffcall,node,op,/);
-
   const head = await cluster.head();
   const { path, name, bytes } = await take(cluster, 'Download the trace');
   expect(name).toBe('leader-crash.trace.json');
@@ -78,6 +66,19 @@ test('texts, tables and a trace are exported; the trace is verified and opened, 
   await openTrace(cluster, join(import.meta.dirname, 'export.spec.ts'));
   await expect(said(page)).toHaveText('This is not a Flotilla trace.');
   await expect(cluster.button(/^Scenario: Leader election/)).toHaveCount(1);
+});
+
+test('texts and tables of some steps', async ({ page }) => {
+  const cluster = await openExport(page, '#leader-crash?step=60');
+  const region = page.getByRole('region', { name: 'Text and tables' });
+  await region.getByRole('spinbutton', { name: 'From step' }).fill('10');
+  await region.getByRole('spinbutton', { name: 'To step' }).fill('30');
+  const mermaid = await take(cluster, 'Mermaid sequence diagram');
+  expect(mermaid.name).toBe('leader-crash-10-30.mmd');
+  expect(mermaid.bytes.toString()).toMatch(/^sequenceDiagram\n/);
+  expect((await take(cluster, 'ShiViz log')).bytes.toString().split('\n')).toHaveLength(2 + 2 * 21 + 1);
+  expect((await take(cluster, 'Table of steps (CSV)')).bytes.toString().trimEnd().split('\n')).toHaveLength(22);
+  expect((await take(cluster, 'Table of calls (CSV)')).bytes.toString()).toMatch(/^\ufeffcall,node,op,/);
 });
 
 /** A view, and what its picture says. */

@@ -183,9 +183,7 @@ test('a node whose log is damaged says on the stage and in its panel which recor
   await expect(cluster.node(2)).toHaveAccessibleName(/stopped/);
 });
 
-test('a violation after a fake fsync is labelled as expected, and a repeated request as answered from the session table', async ({
-  page,
-}) => {
+test('a violation after a disk has lied is labelled as expected, with whose disk it was', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#lying-disk');
   await page.keyboard.press('End');
@@ -201,7 +199,10 @@ test('a violation after a fake fsync is labelled as expected, and a repeated req
   const safety = page.getByRole('dialog', { name: 'Safety properties' });
   await expect(safety.getByText('Expected: node 1’s disk lost synced writes. This is outside Raft’s fault model.')).toBeVisible();
   await expect(safety.getByText(/^violated at step \d+ \(expected\)$/)).toBeVisible();
+});
 
+test('a request that was asked twice is shown as answered from the table of sessions', async ({ page }) => {
+  const cluster = new ClusterPage(page);
   await cluster.open('#exactly-once?step=70');
   await cluster.show('client');
   await expect(page.getByText('no response yet; attempt 2 of 6, at node 2')).toBeVisible();

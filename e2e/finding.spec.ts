@@ -37,7 +37,7 @@ test('scenarios stand in chapters, are found by everyday words, and one opens wi
   await expect(cluster.leader().first()).toBeVisible();
 });
 
-test('in the gallery, arrow keys choose a scenario, and one press gives a new cluster etcd’s defaults', async ({ page }) => {
+test('arrow keys walk from scenario to scenario', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('a');
@@ -52,24 +52,6 @@ test('in the gallery, arrow keys choose a scenario, and one press gives a new cl
   await expect(card(/^Split vote/)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: 'Scenario: Split vote' })).toBeVisible();
-
-  await cluster.settled();
-  await page.keyboard.press('a');
-  await gallery(page)
-    .getByRole('button', { name: /^New cluster/ })
-    .click();
-  const form = page.locator('form');
-  await form.getByRole('button', { name: 'Use etcd’s defaults' }).click();
-  await expect(form.getByRole('spinbutton', { name: 'Election timeout, ms' })).toHaveValue('1000');
-  await expect(form.getByRole('spinbutton', { name: 'Heartbeat interval, ms' })).toHaveValue('100');
-  for (const option of ['PreVote', 'CheckQuorum']) await expect(form.getByRole('checkbox', { name: option })).toBeChecked();
-  await form.getByRole('spinbutton', { name: 'Voters' }).fill('3');
-  await form.locator('[type="submit"]').click();
-  await expect(page.getByRole('button', { name: 'Scenario: 3 voters' })).toBeVisible();
-  await cluster.settled();
-  const link = await decodeLink(await cluster.share(), presetScenario);
-  expect(link).toMatchObject({ value: { scenario: { cluster: { voters: 3, tick: 100_000, electionTick: 10, heartbeatTick: 1 } } } });
-  await cluster.elect();
 });
 
 /** Words that people type into the palette, and a command that must be among the first five then. */
@@ -109,7 +91,7 @@ const EVERYDAY: readonly (readonly [typed: string, command: RegExp])[] = [
   ['snapshot', /snapshot/i],
 ];
 
-test('the palette knows everyday words, the QR code fits a projector, and Present is a button', async ({ page }) => {
+test('the palette knows everyday words', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#leader-crash?step=60');
   await page.keyboard.press('Control+k');
@@ -123,12 +105,40 @@ test('the palette knows everyday words, the QR code fits a projector, and Presen
     if (!first.some((name) => command.test(name))) missing.push(`${typed}: ${first.join(' | ')}`);
   }
   expect(missing).toEqual([]);
+});
 
-  await page.keyboard.press('Escape');
+test('a new cluster runs as etcd does at one press', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await page.keyboard.press('a');
+  await gallery(page)
+    .getByRole('button', { name: /^New cluster/ })
+    .click();
+  const form = page.locator('form');
+  await form.getByRole('button', { name: 'Use etcd’s defaults' }).click();
+  await expect(form.getByRole('spinbutton', { name: 'Election timeout, ms' })).toHaveValue('1000');
+  await expect(form.getByRole('spinbutton', { name: 'Heartbeat interval, ms' })).toHaveValue('100');
+  for (const option of ['PreVote', 'CheckQuorum']) await expect(form.getByRole('checkbox', { name: option })).toBeChecked();
+  await form.getByRole('spinbutton', { name: 'Voters' }).fill('3');
+  await form.locator('[type="submit"]').click();
+  await expect(page.getByRole('button', { name: 'Scenario: 3 voters' })).toBeVisible();
+  await cluster.settled();
+  const link = await decodeLink(await cluster.share(), presetScenario);
+  expect(link).toMatchObject({ value: { scenario: { cluster: { voters: 3, tick: 100_000, electionTick: 10, heartbeatTick: 1 } } } });
+  await cluster.elect();
+});
+
+test('the QR code fits a projector', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=60');
   await cluster.button('Share').click();
   await expect(page.getByRole('img', { name: /^QR code/ })).toBeInViewport({ ratio: 1 });
-  await page.keyboard.press('Escape');
+});
+
+test('Present opens from its button, and stays open for another scenario', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=60');
   await cluster.button('Present').click();
   await expect(page.getByRole('region', { name: 'Presentation' })).toBeVisible();
   // The next scenario of a lecture, without leaving.

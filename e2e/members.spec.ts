@@ -1,17 +1,10 @@
 import { ClusterPage } from './support/cluster-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('a disk shows its records and their bytes; a node is added, becomes a voter, takes the lead and takes a snapshot', async ({
-  page,
-}) => {
+test('a machine is added, becomes a voter, takes over the lead and takes a snapshot', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await cluster.elect();
-  await cluster.show('disk');
-  const disk = page.getByRole('region', { name: /^Disk of node \d$/ });
-  await expect(disk.getByText('wal/0000000000000000-0000000000000000.wal')).toBeVisible();
-  await disk.getByRole('button', { name: 'state' }).first().click();
-  await expect(disk.getByText('running crc')).toBeVisible();
 
   await cluster.show('cluster');
   await cluster.button('Add a node').click();
@@ -37,6 +30,17 @@ test('a disk shows its records and their bytes; a node is added, becomes a voter
   await cluster.button('Play').click();
   await expect(page.locator('dt', { hasText: /^Snapshot$/ }).locator('xpath=following-sibling::dd[1]')).toHaveText(/^\d+ of term \d+$/);
   await cluster.pause();
+});
+
+test('the disk of a node shows its records, and the bytes of one with their meaning', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await cluster.elect();
+  await cluster.show('disk');
+  const disk = page.getByRole('region', { name: /^Disk of node \d$/ });
+  await expect(disk.getByText('wal/0000000000000000-0000000000000000.wal')).toBeVisible();
+  await disk.getByRole('button', { name: 'state' }).first().click();
+  await expect(disk.getByText('running crc')).toBeVisible();
 });
 
 test('ticked nodes and the zoom end with their run, also when undo returns to an earlier run', async ({ page }) => {

@@ -64,16 +64,16 @@ test('Option types its character in a text field, and keys of an input method ru
   await expect(palette).toBeHidden();
 });
 
-test('without a clipboard the link is selected; exports mark CSV as UTF-8, report a lost video library, and offer a new tab in a frame', async ({
-  page,
-}) => {
+test('without a clipboard the link is selected', async ({ page }) => {
   await new ClusterPage(page).open('#leader-crash?step=60');
   await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
   await page.getByRole('button', { name: 'Share' }).click();
   const selected = (input: HTMLInputElement) => input.value.slice(input.selectionStart ?? 0, input.selectionEnd ?? 0);
   await expect.poll(() => page.getByRole('dialog').locator('input[readonly]').evaluate(selected)).toContain('#leader-crash');
+});
 
-  await page.keyboard.press('Escape');
+test('exports mark CSV as UTF-8, report a lost video library, and offer a tab of their own in a frame', async ({ page }) => {
+  await new ClusterPage(page).open('#leader-crash?step=60');
   await page.evaluate(() => Object.defineProperty(window, 'parent', { value: {} }));
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByText('More options').click();

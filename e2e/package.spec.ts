@@ -70,25 +70,11 @@ for (const host of [undefined, process.platform === 'darwin' ? '127.0.0.1' : '12
   });
 }
 
-test('the package has its pictures, no dependencies, and notices for exactly the bundled packages', () => {
+test('the package has every picture of the manual', () => {
   expect(readdirSync(installed('docs/pictures'))).toEqual(readdirSync(join(ROOT, 'docs/pictures')));
   const shown = textsIn(installed('dist/manual'), '.html').flatMap((html) => html.match(/(?<=<img src=")[^"]+/g) ?? []);
   expect(shown).not.toEqual([]);
   expect(readdirSync(installed('dist/manual'))).toEqual(expect.arrayContaining(shown));
-
-  expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['flotilla']);
-  const unique = (names: Iterable<RegExpMatchArray>) => [...new Set([...names].map(([, name]) => name))].sort();
-  const noticed = (folder: string) =>
-    unique(readFileSync(installed(folder, 'THIRD-PARTY.txt'), 'utf8').matchAll(/^(\S+) \d+\.\d+\.\S+ \(/gm));
-  const packages = (text: string) => unique(text.matchAll(/node_modules\/((?:@[^/]+\/)?[^/]+)\//g));
-  // Source maps, which stay in the checkout, record independently where the bundled code came from. Workers have theirs too.
-  for (const folder of ['dist', 'lib']) {
-    const sources = textsIn(join(ROOT, folder), '.map').flatMap((map) => JSON.parse(map).sources);
-    // Fonts have no source maps.
-    const fonts = folder === 'dist' ? ['inter', 'jetbrains-mono'].map((name) => `node_modules/@fontsource-variable/${name}/`) : [];
-    expect(noticed(folder)).toEqual(packages([...sources, ...fonts].join('\n')));
-  }
-  expect(noticed('lib')).toContain('sirv');
 });
 
 test('own checks a program in the sandbox of the installed package', () => {
@@ -134,4 +120,20 @@ test('the examples of docs/library.md print what they say, type-check, and bundl
   await build({ configFile: false, root: project, publicDir: false, logLevel: 'error', build: { outDir: 'out', target: 'es2023', lib } });
   expect(textsIn(join(project, 'out'), '.js').join()).not.toMatch(/["']node:|browser-external/);
   expect(run('node out/bundle.js')).toBe(expected(examples[1] ?? ''));
+});
+
+test('the package has no dependencies, and its notices name exactly the bundled packages', () => {
+  expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['flotilla']);
+  const unique = (names: Iterable<RegExpMatchArray>) => [...new Set([...names].map(([, name]) => name))].sort();
+  const noticed = (folder: string) =>
+    unique(readFileSync(installed(folder, 'THIRD-PARTY.txt'), 'utf8').matchAll(/^(\S+) \d+\.\d+\.\S+ \(/gm));
+  const packages = (text: string) => unique(text.matchAll(/node_modules\/((?:@[^/]+\/)?[^/]+)\//g));
+  // Source maps, which stay in the checkout, record independently where the bundled code came from. Workers have theirs too.
+  for (const folder of ['dist', 'lib']) {
+    const sources = textsIn(join(ROOT, folder), '.map').flatMap((map) => JSON.parse(map).sources);
+    // Fonts have no source maps.
+    const fonts = folder === 'dist' ? ['inter', 'jetbrains-mono'].map((name) => `node_modules/@fontsource-variable/${name}/`) : [];
+    expect(noticed(folder)).toEqual(packages([...sources, ...fonts].join('\n')));
+  }
+  expect(noticed('lib')).toContain('sirv');
 });

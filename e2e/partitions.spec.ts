@@ -59,6 +59,25 @@ function link(page: Page, a: number, b: number) {
   return page.getByRole('button', { name: new RegExp(`^Link between nodes ${a} and ${b}(,|$)`) });
 }
 
+test('three lassos make three groups, each with its name and what it can do', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open();
+  await lasso(cluster, 2);
+  await expect(told(page)).toContainText('Network partition: {1, 3, 4, 5} and {2}.');
+  await lasso(cluster, 5);
+  await expect(told(page)).toContainText('Network partition: {1, 3, 4}, {2} and {5}.');
+  await expect(page.getByText('3 of 5: can elect and commit')).toBeVisible();
+  await expect(page.getByText(/^1 of 5(: cannot commit| ✗)$/)).toHaveCount(2);
+  await lasso(cluster, 4);
+  await expect(page.getByText('3 of 5: can elect and commit')).toHaveCount(0);
+  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
+
+  await page.keyboard.press('Shift+X');
+  await expect(page.getByText(/of 5: cannot commit/)).toHaveCount(0);
+  await page.keyboard.press('Control+z');
+  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
+});
+
 test('a line across the stage cuts what it crosses, in one act that undo takes back and a link brings along', async ({ page, browser }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
@@ -81,9 +100,7 @@ test('a line across the stage cuts what it crosses, in one act that undo takes b
   await context.close();
 });
 
-test('a one-way line cuts only from its left, Escape ends drawing, and three lassos make three labelled groups', {
-  tag: '@default',
-}, async ({ page }) => {
+test('a one-way line cuts only from its left, and Escape ends drawing', { tag: '@default' }, async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open();
   await page.keyboard.press('x');
@@ -94,23 +111,6 @@ test('a one-way line cuts only from its left, Escape ends drawing, and three las
   await expect(cluster.button('Partition')).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Escape');
   await expect(cluster.button('Partition')).toHaveAttribute('aria-expanded', 'false');
-
-  await page.keyboard.press('Control+z');
-  await cluster.settled();
-  await lasso(cluster, 2);
-  await expect(told(page)).toContainText('Network partition: {1, 3, 4, 5} and {2}.');
-  await lasso(cluster, 5);
-  await expect(told(page)).toContainText('Network partition: {1, 3, 4}, {2} and {5}.');
-  await expect(page.getByText('3 of 5: can elect and commit')).toBeVisible();
-  await expect(page.getByText(/^1 of 5(: cannot commit| ✗)$/)).toHaveCount(2);
-  await lasso(cluster, 4);
-  await expect(page.getByText('3 of 5: can elect and commit')).toHaveCount(0);
-  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
-
-  await page.keyboard.press('Shift+X');
-  await expect(page.getByText(/of 5: cannot commit/)).toHaveCount(0);
-  await page.keyboard.press('Control+z');
-  await expect(page.getByText('2 of 5: cannot commit')).toBeVisible();
 });
 
 test('the table of groups parts the nodes by keyboard alone, in one act', async ({ page }) => {

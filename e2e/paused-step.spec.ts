@@ -115,7 +115,7 @@ test('an embed: every pause equals its link in a fresh page', async ({ page, bro
   }
 });
 
-test('pointing at a node in the headline highlights it; the arrows go by key events, and . and , by every event', async ({ page }) => {
+test('pointing at a node in the headline highlights it', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=8', 'learn');
   const headline = page.getByRole('region', { name: 'What just happened' }).getByRole('heading');
@@ -124,7 +124,12 @@ test('pointing at a node in the headline highlights it; the arrows go by key eve
   await expect(page.locator('[data-mark="node"][data-lit="true"]')).toHaveAccessibleName(/^Node 3, /);
   await page.mouse.move(0, 0);
   await expect(page.locator('[data-mark="node"][data-lit="true"]')).toHaveCount(0);
+});
 
+test('the arrows go by key events, and . and , by every event', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#calm-election?step=8', 'learn');
+  const headline = page.getByRole('region', { name: 'What just happened' }).getByRole('heading');
   for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowRight');
   await expect(headline).toHaveText('Node 3 wins the election and becomes leader of term 1.');
   for (let presses = 0; presses < 6; presses += 1) await page.keyboard.press('ArrowLeft');

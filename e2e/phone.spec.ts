@@ -85,7 +85,7 @@ test('elect, propose, partition, heal, crash and recover, go back, share: by tou
   for (const node of await page.getByRole('button', { name: /^Node \d, / }).all()) await expect(node).toBeInViewport({ ratio: 1 - 1e-6 });
 });
 
-test('the longest narration is whole, and a sheet does not outlast its subject', async ({ page }) => {
+test('a sheet does not outlast its subject', async ({ page }) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=5', 'learn');
   await cluster.follow('#leader-crash?step=116');
@@ -101,6 +101,18 @@ test('the longest narration is whole, and a sheet does not outlast its subject',
 
   await caption.getByText('Why?').tap();
   await expect(sheet).toBeVisible();
+  await cluster.button('Learn').tap();
+  await page.locator('a[href*="04-log"]').tap();
+  await expect(page.getByText(/^The leader records every write/)).toBeVisible();
+  await expect(sheet).toHaveCount(0);
+});
+
+test('the longest narration is whole beside an open sheet', async ({ page }) => {
+  const cluster = new ClusterPage(page);
+  await cluster.open('#leader-crash?step=116', 'learn');
+  const caption = page.locator('[data-part="sentence"]');
+  await caption.getByText('Why?').tap();
+  await expect(page.getByRole('tabpanel')).toBeVisible();
   const hidden = await caption.evaluate((element) => {
     const words = 'The leader sends AppendEntries. '.repeat(7);
     const pad = (part, length) => part.append(words.slice(0, Math.max(0, length - part.textContent.length)));
@@ -109,8 +121,4 @@ test('the longest narration is whole, and a sheet does not outlast its subject',
     return element.scrollHeight - element.clientHeight;
   });
   expect(hidden).toBe(0);
-  await cluster.button('Learn').tap();
-  await page.locator('a[href*="04-log"]').tap();
-  await expect(page.getByText(/^The leader records every write/)).toBeVisible();
-  await expect(sheet).toHaveCount(0);
 });

@@ -20,33 +20,8 @@ async function listening(page: Page, fragment = '#calm-election?step=5'): Promis
   return cluster;
 }
 
-test('it says as much as the picture: each node and each message stands in it', async ({ page }) => {
-  const cluster = await listening(page, '#minority-partition');
-  await page.getByRole('button', { name: /^Partition: .+, Step/ }).click();
-  await cluster.settled();
-  const names = await page.locator('[data-node]').evaluateAll((nodes) => nodes.map((node) => node.getAttribute('aria-label') ?? ''));
-  expect(names.length).toBeGreaterThan(2);
-  for (const name of names) {
-    const [, id, role] = /^Node (\d+), ([^,]+),/.exec(name) ?? [];
-    await expect(
-      section(page, 'Nodes')
-        .getByText(new RegExp(`^Node ${id}, ${role}`))
-        .first(),
-    ).toBeAttached();
-  }
-  await expect(section(page, 'Network')).toContainText(/Nodes? [\d, ]+: (can elect and commit|cannot commit)/);
-  await expect(section(page, 'Safety')).toContainText('All safety properties hold.');
-  await page.keyboard.press('Home');
-  await cluster.settled();
-  await expect(view(page)).toContainText('Step 0 of');
-});
-
-test('an election can be followed by speech and by the text view, which has ordered headings and lists', async ({ page }) => {
+test('an election can be followed by what is spoken and what is written', async ({ page }) => {
   const cluster = await listening(page);
-  const all = ['What just happened', 'About to happen', 'Nodes', 'Messages in flight', 'Network', 'Clients', 'Safety', /^Inside node \d$/];
-  await expect(view(page).getByRole('heading', { level: 3 })).toHaveText(all);
-  expect(await section(page, 'Nodes').getByRole('list').count()).toBeGreaterThan(5);
-
   await expect(section(page, 'Nodes')).toContainText('No leader.');
   await expect(section(page, 'About to happen')).toContainText(/node \d’s timer fires, in [\d.]+ ms/);
   const next = (await section(page, 'About to happen').textContent()) ?? '';
@@ -78,4 +53,32 @@ test('an election can be followed by speech and by the text view, which has orde
   await expect(section(page, 'Nodes')).toContainText(`Node ${candidate} is the leader of term`);
   await expect(section(page, 'Nodes')).toContainText('Follower progress');
   await expect(section(page, 'Messages in flight')).toContainText(/AppendEntries: .*Arrives in/);
+});
+
+test('it says as much as the picture: each node and each message stands in it', async ({ page }) => {
+  const cluster = await listening(page, '#minority-partition');
+  await page.getByRole('button', { name: /^Partition: .+, Step/ }).click();
+  await cluster.settled();
+  const names = await page.locator('[data-node]').evaluateAll((nodes) => nodes.map((node) => node.getAttribute('aria-label') ?? ''));
+  expect(names.length).toBeGreaterThan(2);
+  for (const name of names) {
+    const [, id, role] = /^Node (\d+), ([^,]+),/.exec(name) ?? [];
+    await expect(
+      section(page, 'Nodes')
+        .getByText(new RegExp(`^Node ${id}, ${role}`))
+        .first(),
+    ).toBeAttached();
+  }
+  await expect(section(page, 'Network')).toContainText(/Nodes? [\d, ]+: (can elect and commit|cannot commit)/);
+  await expect(section(page, 'Safety')).toContainText('All safety properties hold.');
+  await page.keyboard.press('Home');
+  await cluster.settled();
+  await expect(view(page)).toContainText('Step 0 of');
+});
+
+test('it has headings in order, and lists', async ({ page }) => {
+  await listening(page);
+  const all = ['What just happened', 'About to happen', 'Nodes', 'Messages in flight', 'Network', 'Clients', 'Safety', /^Inside node \d$/];
+  await expect(view(page).getByRole('heading', { level: 3 })).toHaveText(all);
+  expect(await section(page, 'Nodes').getByRole('list').count()).toBeGreaterThan(5);
 });

@@ -159,65 +159,65 @@ test('a breakpoint for what is selected, by one key', async ({ page }) => {
   await expect(page.getByLabel('Stop when')).toBeFocused();
 });
 
-test('bookmarks and branches', { tag: '@default' }, async ({ page }) => {
-  await test.step('acting in the past keeps the old future as a branch, to compare with and to switch to', async () => {
-    const cluster = await open(page, '#leader-crash?step=40');
-    const old = await cluster.head();
-    await page.keyboard.press('1');
-    await page.keyboard.press('k');
-    await expect(cluster.root).toHaveAttribute('data-head', '41');
-    await cluster.settled();
-    await showTime(page);
-    await expect(page.getByRole('list', { name: 'Branches' }).getByRole('listitem')).toHaveCount(1);
+test('acting in the past keeps the old future as a branch, to compare with and to switch to', { tag: '@default' }, async ({ page }) => {
+  const cluster = await open(page, '#leader-crash?step=40');
+  const old = await cluster.head();
+  await page.keyboard.press('1');
+  await page.keyboard.press('k');
+  await expect(cluster.root).toHaveAttribute('data-head', '41');
+  await cluster.settled();
+  await showTime(page);
+  await expect(page.getByRole('list', { name: 'Branches' }).getByRole('listitem')).toHaveCount(1);
 
-    await cluster.button(/^Compare with the branch/).click();
-    const dialog = page.getByRole('dialog', { name: 'Branch comparison' });
-    await expect(dialog).toContainText('Both are identical up to step 40.');
-    await expect(dialog.getByRole('row', { name: /^differs Highest term/ })).toContainText('12');
-    const moment = dialog.getByRole('slider', { name: 'Time' });
-    await moment.focus();
-    await page.keyboard.press('Home');
-    await expect(dialog.getByRole('row', { name: /^same Highest term/ })).toBeVisible();
-    await page.keyboard.press('Escape');
+  await cluster.button(/^Compare with the branch/).click();
+  const dialog = page.getByRole('dialog', { name: 'Branch comparison' });
+  await expect(dialog).toContainText('Both are identical up to step 40.');
+  await expect(dialog.getByRole('row', { name: /^differs Highest term/ })).toContainText('12');
+  const moment = dialog.getByRole('slider', { name: 'Time' });
+  await moment.focus();
+  await page.keyboard.press('Home');
+  await expect(dialog.getByRole('row', { name: /^same Highest term/ })).toBeVisible();
+  await page.keyboard.press('Escape');
 
-    await cluster.button(/^Switch to the branch/).click();
-    await expect(cluster.root).toHaveAttribute('data-head', String(old));
-    await cluster.settled();
-    await expect(page.getByRole('list', { name: 'Branches' })).toContainText('crash');
-    await cluster.inTimeMenu('Undo');
-    await expect(cluster.root).toHaveAttribute('data-head', '41');
-  });
-  await test.step('going to a bookmark that the run has not come to yet makes the run', async () => {
-    const cluster = await open(page, '#calm-election?step=10&mark=90:the calm');
-    await showTime(page);
-    await cluster.button(/^Step 90 the calm/).click();
-    await cluster.settled();
-    expect([await cluster.frame(), await cluster.head()]).toEqual([90, 90]);
-  });
-  await test.step('a bookmark is set, named, found again after a reload, and taken away', async () => {
-    const cluster = await open(page, '#leader-crash?step=60');
-    await page.keyboard.press('F2');
-    await cluster.menu('time');
-    await expect(cluster.button('Remove this bookmark')).toBeVisible();
-    await showTime(page);
-    await page.getByLabel('Name', { exact: true }).fill('the write');
-    await cluster.button('Bookmark step 60').click();
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('Home');
-    await cluster.settled();
-    await page.reload();
-    await cluster.settled();
-    await showTime(page);
-    await cluster.button(/^Step 60 the write/).click();
-    await cluster.settled();
-    expect(await cluster.frame()).toBe(60);
-    await cluster.button('Remove the bookmark of step 60').click();
-    await page.getByText('“the write”').getByRole('button').click();
-    await expect(cluster.button(/^Step 60 the write/)).toBeVisible();
-    await cluster.button('Remove the bookmark of step 60').click();
-    await cluster.menu('time');
-    await expect(cluster.button('Bookmark this step')).toBeVisible();
-  });
+  await cluster.button(/^Switch to the branch/).click();
+  await expect(cluster.root).toHaveAttribute('data-head', String(old));
+  await cluster.settled();
+  await expect(page.getByRole('list', { name: 'Branches' })).toContainText('crash');
+  await cluster.inTimeMenu('Undo');
+  await expect(cluster.root).toHaveAttribute('data-head', '41');
+});
+
+test('going to a bookmark that the run has not come to yet makes the run', { tag: '@default' }, async ({ page }) => {
+  const cluster = await open(page, '#calm-election?step=10&mark=90:the calm');
+  await showTime(page);
+  await cluster.button(/^Step 90 the calm/).click();
+  await cluster.settled();
+  expect([await cluster.frame(), await cluster.head()]).toEqual([90, 90]);
+});
+
+test('a bookmark is set, named, found again after a reload, and taken away', { tag: '@default' }, async ({ page }) => {
+  const cluster = await open(page, '#leader-crash?step=60');
+  await page.keyboard.press('F2');
+  await cluster.menu('time');
+  await expect(cluster.button('Remove this bookmark')).toBeVisible();
+  await showTime(page);
+  await page.getByLabel('Name', { exact: true }).fill('the write');
+  await cluster.button('Bookmark step 60').click();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Home');
+  await cluster.settled();
+  await page.reload();
+  await cluster.settled();
+  await showTime(page);
+  await cluster.button(/^Step 60 the write/).click();
+  await cluster.settled();
+  expect(await cluster.frame()).toBe(60);
+  await cluster.button('Remove the bookmark of step 60').click();
+  await page.getByText('“the write”').getByRole('button').click();
+  await expect(cluster.button(/^Step 60 the write/)).toBeVisible();
+  await cluster.button('Remove the bookmark of step 60').click();
+  await cluster.menu('time');
+  await expect(cluster.button('Bookmark this step')).toBeVisible();
 });
 
 test('speed says what one second shows, from a thousandth to ten times real time', async ({ page }) => {

@@ -18,59 +18,59 @@ async function openAt(page: Page, fragment: string): Promise<ClusterPage> {
   return cluster;
 }
 
-test('why: a refused vote by its rule, a long chain of causes, and each step in a sentence that is spoken', { tag: '@default' }, async ({
+test('a refused vote is explained with both log ends and its rule; the chain jumps back to the timeout', { tag: '@default' }, async ({
   page,
 }) => {
-  await test.step('a refused vote is explained with both log ends and its rule; the chain jumps back to the timeout', async () => {
-    const cluster = await openAt(
-      page,
-      await momentOfPreset('disruptive-returner', ({ facts }) =>
-        facts.some((fact) => fact.type === 'VoteRejected' && fact.reason === 'log-behind'),
-      ),
-    );
-    await expect(narration(page)).toContainText(
-      /Node 2’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1 and is more up-to-date: it is longer\./,
-    );
-    await expect(narration(page)).toContainText('So node 2 still has 1 of the 3 votes it needs.');
+  const cluster = await openAt(
+    page,
+    await momentOfPreset('disruptive-returner', ({ facts }) =>
+      facts.some((fact) => fact.type === 'VoteRejected' && fact.reason === 'log-behind'),
+    ),
+  );
+  await expect(narration(page)).toContainText(
+    /Node 2’s log ends at entry 1 of term 1; its own ends at entry 2 of term 1 and is more up-to-date: it is longer\./,
+  );
+  await expect(narration(page)).toContainText('So node 2 still has 1 of the 3 votes it needs.');
 
-    const before = await cluster.frame();
-    await page.keyboard.press('w');
-    const why = page.getByRole('region', { name: /^Why\?/ });
-    await expect(why.getByRole('heading', { name: /^Why\?/ })).toBeFocused();
-    await expect(why).toContainText('isUpToDate');
-    await expect(why).toContainText('paper §5.4.1');
-    await expect(why).toContainText('thesis §3.6.1');
-    await expect(why).toContainText('isUpToDate() in src/raft/log/log.ts');
+  const before = await cluster.frame();
+  await page.keyboard.press('w');
+  const why = page.getByRole('region', { name: /^Why\?/ });
+  await expect(why.getByRole('heading', { name: /^Why\?/ })).toBeFocused();
+  await expect(why).toContainText('isUpToDate');
+  await expect(why).toContainText('paper §5.4.1');
+  await expect(why).toContainText('thesis §3.6.1');
+  await expect(why).toContainText('isUpToDate() in src/raft/log/log.ts');
 
-    const jumps = causes(page).getByRole('button');
-    expect(await jumps.count()).toBeLessThanOrEqual(5);
-    await expect(causes(page)).toContainText('Root cause: a timer');
-    await jumps.last().click();
+  const jumps = causes(page).getByRole('button');
+  expect(await jumps.count()).toBeLessThanOrEqual(5);
+  await expect(causes(page)).toContainText('Root cause: a timer');
+  await jumps.last().click();
+  await cluster.settled();
+  expect(await cluster.frame()).toBeLessThan(before);
+  await expect(narration(page)).toContainText('Node 2 becomes a candidate and starts term');
+  await expect(why).toContainText('A timer fired; no earlier event caused this.');
+});
+
+test('the button at the sentence opens the chain; a long one is folded to five, and opened', { tag: '@default' }, async ({ page }) => {
+  const { step, causes: count } = longestChain('follower-far-behind');
+  const cluster = await openAt(page, `#follower-far-behind?step=${step}`);
+  await cluster.button('Why did this happen? (W)').click();
+  const rows = causes(page).getByRole('listitem');
+  await expect(rows).toHaveCount(5);
+  await cluster.button(`${count - 4} intermediate causes`).click();
+  await expect(rows).toHaveCount(count);
+  await expect(rows.last()).toContainText(/Root cause:/);
+});
+
+test('the live region says each step’s sentence, also when two are the same', { tag: '@default' }, async ({ page }) => {
+  const cluster = await openAt(page, '#calm-election?step=20');
+  const spoken = page.getByRole('status').first();
+  for (let i = 0; i < 4; i++) {
+    const before = await spoken.textContent();
+    await page.keyboard.press('ArrowRight');
     await cluster.settled();
-    expect(await cluster.frame()).toBeLessThan(before);
-    await expect(narration(page)).toContainText('Node 2 becomes a candidate and starts term');
-    await expect(why).toContainText('A timer fired; no earlier event caused this.');
-  });
-  await test.step('the button at the sentence opens the chain; a long one is folded to five, and opened', async () => {
-    const { step, causes: count } = longestChain('follower-far-behind');
-    const cluster = await openAt(page, `#follower-far-behind?step=${step}`);
-    await cluster.button('Why did this happen? (W)').click();
-    const rows = causes(page).getByRole('listitem');
-    await expect(rows).toHaveCount(5);
-    await cluster.button(`${count - 4} intermediate causes`).click();
-    await expect(rows).toHaveCount(count);
-    await expect(rows.last()).toContainText(/Root cause:/);
-  });
-  await test.step('the live region says each step’s sentence, also when two are the same', async () => {
-    const cluster = await openAt(page, '#calm-election?step=20');
-    const spoken = page.getByRole('status').first();
-    for (let i = 0; i < 4; i++) {
-      const before = await spoken.textContent();
-      await page.keyboard.press('ArrowRight');
-      await cluster.settled();
-      await expect(spoken).not.toHaveText(before ?? '', { useInnerText: false });
-    }
-  });
+    await expect(spoken).not.toHaveText(before ?? '', { useInnerText: false });
+  }
 });
 
 test('etcd vs. paper: a paused step names the difference beside the next event; ordinary steps and playback do not', async ({ page }) => {

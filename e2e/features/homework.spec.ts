@@ -129,21 +129,11 @@ test('an assignment file opens for answering, and its results are graded in anot
   await expect(page.getByRole('textbox', { name: 'Student id' })).toBeVisible();
 });
 
-test('a cut link is reported; a lone Word file and a class archive with an oversized project are read', async ({ page }) => {
+test('a cut link says so', async ({ page }) => {
   await page.goto(`./${new URL(golden('links-v1.txt').split('\n')[0]).hash.slice(0, -40)}`);
   await expect(page.getByRole('alert')).toHaveText(
     'The link cannot be opened. The link is incomplete or damaged. Ask for the whole link, or for the file.',
   );
-
-  await new ClusterPage(page).open('', 'remembered');
-  await letAllFall(page, { 'result.docx': CONTAINERS.docx(golden('links-v1.txt').split('\n')[2], '')[1] });
-  await expect(button(page, 'Continue this work')).toBeVisible();
-  await button(page, 'Learn').click();
-  const project = zipSync(Object.fromEntries(Array.from({ length: 10_001 }, (_, at) => [`${at}.py`, new Uint8Array()])), { level: 0 });
-  const archive = zipSync({ 'ada/result.json': strToU8(golden('result-v1.json')), 'bob/project.zip': project });
-  await letAllFall(page, { 'class.zip': archive, 'a.json': golden('assignment-v1.json') });
-  await expect(page.getByText('1 result graded, 1 not counted.')).toBeVisible({ timeout: 60_000 });
-  await expect(region(page, 'Not counted')).toContainText('class.zip/bob/project.zip');
 });
 
 test('variants are printed in black and white, with the key on its own page', { tag: '@default' }, async ({ page }) => {
@@ -253,4 +243,16 @@ test('a local address is named, and the address for students replaces it in ever
   await page.goto('./?layout=lab#calm-election');
   await page.getByRole('button', { name: /^Share/ }).click();
   await expect(page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(/^https:\/\/example\.org\/lab\/#/);
+});
+
+test('the page takes a class archive with an oversized project, and a lone Word file', async ({ page }) => {
+  await new ClusterPage(page).open('', 'remembered');
+  await letAllFall(page, { 'result.docx': CONTAINERS.docx(golden('links-v1.txt').split('\n')[2], '')[1] });
+  await expect(button(page, 'Continue this work')).toBeVisible();
+  await button(page, 'Learn').click();
+  const project = zipSync(Object.fromEntries(Array.from({ length: 10_001 }, (_, at) => [`${at}.py`, new Uint8Array()])), { level: 0 });
+  const archive = zipSync({ 'ada/result.json': strToU8(golden('result-v1.json')), 'bob/project.zip': project });
+  await letAllFall(page, { 'class.zip': archive, 'a.json': golden('assignment-v1.json') });
+  await expect(page.getByText('1 result graded, 1 not counted.')).toBeVisible({ timeout: 60_000 });
+  await expect(region(page, 'Not counted')).toContainText('class.zip/bob/project.zip');
 });

@@ -124,7 +124,7 @@ test('a newer build is told of, changes nothing by itself, and is loaded by its 
   await expect(other.getByRole('dialog')).toBeVisible();
 });
 
-test('an embed registers no worker; the page’s worker yields to another site, and stored work stays', async ({ page, context }) => {
+test('an embed registers no worker', async ({ page, context }) => {
   const asked: string[] = [];
   site.edit = (file, text) => {
     asked.push(file);
@@ -136,7 +136,9 @@ test('an embed registers no worker; the page’s worker yields to another site, 
   expect(asked).toContain('index.html');
   expect(asked).not.toContain('service-worker.js');
   expect(context.serviceWorkers()).toEqual([]);
+});
 
+test('the worker yields to another site, and stored work stays', async ({ page }) => {
   await visit(page);
   await page.evaluate(() => localStorage.setItem('flotilla/draft/a', 'work'));
   site.edit = (file) => {

@@ -35,7 +35,7 @@ test('a scenario opens with the same hash from UTF-8, UTF-16 and a zip', async (
   expect(hashes.size).toBe(1);
 });
 
-test('an unreadable file is refused with its cause; a scenario whose expectation fails opens and names it', async ({ page }, info) => {
+test('a file that cannot be read is refused with its cause', async ({ page }, info) => {
   const cluster = new ClusterPage(page);
   await cluster.open('#calm-election?step=5');
   const status = page.getByRole('dialog').getByRole('status');
@@ -51,7 +51,10 @@ test('an unreadable file is refused with its cause; a scenario whose expectation
   await expect(status).toHaveText('large.raft is too large (3 GiB). The limit is 1 MiB.');
   truncateSync(large);
   expect(await cluster.frame()).toBe(5);
+});
 
+test('a scenario whose expectation fails opens, and says which', async ({ page }) => {
+  await new ClusterPage(page).open('#calm-election?step=5');
   await pick(page, ['a.raft', Buffer.from(SCENARIO.replace('北京 on', '广州 on'))]);
   await expect(page.getByRole('dialog').getByRole('status')).toContainText(
     /0 of 1 expectations are met\. Line 4: Failed at step \d+: expect value/,
