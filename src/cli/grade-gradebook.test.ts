@@ -48,6 +48,19 @@ test('--column fills an existing Canvas column, scaled to its points, and leaves
   expect(written).toBe(CANVAS.join('\r\n').replace('ada,A,', 'ada,A,10').replace('4.00', '3.33').replace('di,A,', 'di,A,6.67'));
 });
 
+test.each(['0', '0.00'])('an existing grade of %s is kept and listed', async (zero) => {
+  const list = `id,Quiz\n007,${zero}\n`;
+  const { written, out } = await fill(list, { 'r.json': ['007', 2] }, '--column', 'Quiz');
+  expect(written).toBe(list);
+  expect(out).toContain(`The class list has “${zero}”, and the result gives 2.`);
+});
+
+test('a file name and a typed id of different students list both, and fill neither cell', async () => {
+  const { written, out } = await fill('id,name\n007,Ada\n008,Bob\n009,Cy\n', { '008.json': ['007', 2], 'r.json': ['009', 1] });
+  expect(written).toBe('id,name,Week 3\n007,Ada,\n008,Bob,\n009,Cy,1\n');
+  expect(out).toMatch(/To check.*suggests Bob \(008\), but the typed id belongs to Ada \(007\)/s);
+});
+
 const moodle = (grades, text = '') =>
   [
     'ID,"Vollst\xc3\xa4ndiger Name",E-Mail-Adresse,Status,Bewertung,Bestwertung,"Bewertung kann ge\xc3\xa4ndert werden","Zuletzt (Abgabe)",Texteingabe,"Zuletzt (Bewertung)"',

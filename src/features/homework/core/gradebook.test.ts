@@ -6,9 +6,10 @@ import { readClassList } from './class-list.ts';
 import { CONTAINERS } from './containers.testkit.ts';
 import { documentFragment, writeDocument } from './documents.ts';
 import { entryOf } from './entry.ts';
-import { Gradebook, resultKey } from './gradebook.ts';
+import { Gradebook } from './gradebook.ts';
 import { SAMPLE, sheetOf } from './homework.testkit.ts';
 import { receivedIn } from './intake.ts';
+import { resultKey } from './roster.ts';
 import { emptyResult } from './worksheet.ts';
 
 const change = { type: 'change', text: 'A vote is forgotten.', outcome: 'unsafe', link: '?tab=own-raft' };

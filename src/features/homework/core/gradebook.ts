@@ -5,23 +5,19 @@ import type { Entry, Rejection, Submission } from './entry.ts';
 import { HOMEWORK_LIMITS } from './format.ts';
 import { choiceLabel, type Mark, OVER_BUDGET, pointsOf } from './marks.ts';
 import { compareText, type Merged, type MergeRules, mergeResults } from './merge.ts';
-import { groupBy, Roster } from './roster.ts';
+import { groupBy, type Rival, Roster, resultKey } from './roster.ts';
 import { isLate, type Submitter } from './submitter.ts';
 import type { ChangedQuestion } from './versions.ts';
 import type { Task, Worksheet } from './worksheet.ts';
 
 export interface GradedResult extends Merged {
   readonly submitter?: Submitter;
+  readonly rival?: Rival;
 }
 
 export interface Decisions extends Partial<Omit<MergeRules, 'tasks'>> {
   /** The id in the class list that the lecturer chose for a result that fits no single row, by `resultKey`. */
   readonly assigned?: Readonly<Record<string, string>>;
-}
-
-/** Identifies a result, whichever of the student's files counts. */
-export function resultKey({ student, submitter }: GradedResult): string {
-  return submitter === undefined ? `typed ${studentKey(student)}` : `${submitter.system} ${submitter.id}`;
 }
 
 /** Something about a graded result that the lecturer should check. */
@@ -38,6 +34,8 @@ export type Note = { readonly result: GradedResult } & (
     }
   /** The typed id is not the submitter's. `owner`: the student of the list who has it. */
   | { readonly kind: 'other-id'; readonly owner: string | undefined }
+  /** The file's name suggests `rival`, and the typed id is that of `owner`. Neither gets the score until the lecturer chooses. */
+  | { readonly kind: 'other-name'; readonly rival: Rival; readonly owner: ListedStudent }
   | { readonly kind: 'assigned'; readonly row: ListedStudent }
   | { readonly kind: 'over-budget'; readonly key: string }
 );
@@ -57,9 +55,9 @@ export interface AnswerCount {
 }
 
 /** Sorts by student id, with numbers in numeric order. */
-function orderOf({ student, submitter }: GradedResult): string {
+function orderOf({ student, submitter, rival }: GradedResult): string {
   const key = studentKey(student);
-  return `${key.replace(/\d+/g, (digits) => digits.padStart(HOMEWORK_LIMITS.text, '0'))} ${key} ${submitter?.id ?? ''}`;
+  return `${key.replace(/\d+/g, (digits) => digits.padStart(HOMEWORK_LIMITS.text, '0'))} ${key} ${submitter?.id ?? rival?.id ?? ''}`;
 }
 
 export class Gradebook {
@@ -88,12 +86,16 @@ export class Gradebook {
     const { tasks } = sheet;
     // A correction may have removed the only questions that counted.
     const dropped = tasks.every(({ key }) => chosen.includes(key)) ? [] : chosen;
-    const roster = new Roster(list);
+    const roster = new Roster(
+      list,
+      entries.filter((entry) => entry.kind === 'marked'),
+    );
     const students = roster
-      .groupsOf(entries.filter((entry) => entry.kind === 'marked'))
+      .groups()
       .map(({ submitter, submissions }) => {
         const { result: merged, unused } = mergeResults(submissions, { tasks, dropped, preferred });
-        const result: GradedResult = { ...merged, ...(submitter && { submitter }) };
+        const rival = roster.rivalOf({ ...merged, submitter });
+        const result: GradedResult = { ...merged, ...(submitter && { submitter }), ...(rival && { rival }) };
         return { result, unused, submissions, order: orderOf(result) };
       })
       .sort((a, b) => compareText(a.order, b.order));
@@ -139,11 +141,14 @@ export class Gradebook {
     const rejectedRows = this.rejected.flatMap((each) =>
       roster.rowsOf(roster.submitterOf(each.source), 'student' in each ? each.student : ''),
     );
+    const unassigned = this.results.filter((result) => !this.#rows.has(result));
     const [withFiles, claimed] = [
       new Set(rejectedRows),
-      new Set(this.results.flatMap((each) => roster.rowsOf(each.submitter, each.student))),
+      new Set(unassigned.flatMap((each) => roster.rowsOf(each.submitter, each.student))),
     ];
-    const reasonOf = (student: ListedStudent) => (claimed.has(student) ? 'unassigned' : withFiles.has(student) ? 'noResult' : 'nothing');
+    const rivals = new Set(unassigned.map(({ rival }) => rival?.id));
+    const reasonOf = (student: ListedStudent) =>
+      claimed.has(student) || rivals.has(student.id) ? 'unassigned' : withFiles.has(student) ? 'noResult' : 'nothing';
     return students.filter((each) => !this.listed.has(each)).map((each) => ({ id: each.id, name: each.name, reason: reasonOf(each) }));
   }
 
@@ -164,24 +169,32 @@ export class Gradebook {
   /** Fills `listed`, and returns the notes about results that do not fit the list. */
   #assignRows(roster: Roster): readonly Note[] {
     const rowsOf = ({ submitter, student }: GradedResult) => roster.rowsOf(submitter, student);
-    const claims = groupBy(this.results, (result) => (rowsOf(result).length === 1 ? rowsOf(result)[0] : undefined));
+    const claims = groupBy(this.results, (result) =>
+      rowsOf(result).length === 1 && result.rival === undefined ? rowsOf(result)[0] : undefined,
+    );
     // A worksheet may have no column with the ids that students type. Then an unknown id is no disagreement.
     const hasTypedIds = 2 * this.results.filter(({ student }) => roster.withTypedId(student).length > 0).length >= this.results.length;
     return this.results.flatMap((result): readonly Note[] => {
       const [row, ...others] = rowsOf(result);
       if (row === undefined) return [{ result, kind: 'not-listed' }];
+      if (result.rival !== undefined) return [{ result, kind: 'other-name', rival: result.rival, owner: row }];
       if (others.length > 0 || roster.rightfulOf(row, claims.get(row) ?? []) !== result) return [{ result, kind: 'ambiguous-row' }];
       this.listed.set(row, result);
       const owners = roster.withTypedId(result.student);
-      return owners.includes(row) || (owners.length === 0 && !hasTypedIds) ? [] : [{ result, kind: 'other-id', owner: owners[0]?.name }];
+      return owners.includes(row) || (owners.length === 0 && !hasTypedIds)
+        ? []
+        : [{ result, kind: 'other-id', owner: owners[0]?.name || owners[0]?.id }];
     });
   }
 
   /** Gives a result without a row the one that the lecturer chose, unless another result has it. */
   #applyChoice(note: Note, assigned: Readonly<Record<string, string>>, { students }: ClassList): Note {
     const { kind, result } = note;
-    if (kind !== 'not-listed' && kind !== 'ambiguous-row') return note;
-    const chosen = assigned[resultKey(result)];
+    if (kind !== 'not-listed' && kind !== 'ambiguous-row' && kind !== 'other-name') return note;
+    // Release 1.0.0 read fewer file names, and stored those choices under the typed id.
+    const typedKey = resultKey({ student: result.student });
+    const isSole = (): boolean => this.results.every((each) => each === result || resultKey({ student: each.student }) !== typedKey);
+    const chosen = assigned[resultKey(result)] ?? (typedKey in assigned && isSole() ? assigned[typedKey] : undefined);
     const row = students.find((each) => each.id === chosen && !this.listed.has(each));
     if (row === undefined) return note;
     this.listed.set(row, result);

@@ -11,7 +11,7 @@ export { fillList, hasAssignments, scoreColumns, titledColumn } from './fill-lis
 export type { Assignment, ChangeItem, Item, LogsItem, QuestionKind, Result } from './format.ts';
 export { ASSIGNMENT_VERSION, HOMEWORK_LIMITS, QUESTION_KINDS, QUESTION_SIZES, RESULT_VERSION, withVersion } from './format.ts';
 export type { AnswerCount, Decisions, GradedResult, MissingStudent, Note } from './gradebook.ts';
-export { Gradebook, resultKey } from './gradebook.ts';
+export { Gradebook } from './gradebook.ts';
 export { earlierVersion } from './lesson-versions.ts';
 export type { LogQuestion, QuestionSpec } from './log-question.ts';
 export { FATES, generateQuestion, NEW_SERIES, nodesAnswer, POSSIBILITIES, seriesOf } from './log-question.ts';
@@ -20,7 +20,7 @@ export { markOf, marksOf, pointsOf, scoreOf } from './marks.ts';
 export { pairQuestions } from './question-identity.ts';
 export { reasonsOf } from './reasons.ts';
 export { repairSteps } from './repair.ts';
-export { groupBy } from './roster.ts';
+export { groupBy, resultKey } from './roster.ts';
 export { readOutOf } from './score-column.ts';
 export type { Versions } from './versions.ts';
 export { carryResult, keepVariants, versionsOf, withEarlier } from './versions.ts';

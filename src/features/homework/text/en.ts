@@ -242,8 +242,10 @@ export const HOMEWORK_EN = {
     replace: 'Replace this grade',
     replaceAll: (count: number) => `Replace all ${count} different grades`,
     sharedId: 'Another submitter typed the same id. Each has their own score.',
-    otherId: (student: string, owner: string) =>
-      `The typed id ${student} ${owner === '' ? 'is not the submitter’s in the class list' : `belongs to ${owner}`}. The score goes to the submitter.`,
+    otherId: (student: string, owner: string, username: string) =>
+      `The typed id ${student} ${owner === '' ? 'is not the submitter’s in the class list' : `belongs to ${owner}`}. The score goes to the submitter${username && `, ${username}`}.`,
+    otherName: (file: string, named: string, owner: string) =>
+      `The file name “${file}” suggests ${named}, but the typed id belongs to ${owner}. The score is not filled in.`,
     assignTo: 'Give the score to',
     nobody: 'No student',
     assigned: (student: string) => `You gave this score to ${student}.`,

@@ -217,7 +217,9 @@ export const HOMEWORK_ZH: HomeworkWords = {
     replace: '替换这个成绩',
     replaceAll: (count) => `替换全部 ${count} 个不同的成绩`,
     sharedId: '另一位提交者输入了相同的学号，两人分别计分。',
-    otherId: (student, owner) => `输入的学号 ${student} ${owner === '' ? '与名单中提交者的学号不符' : `属于 ${owner}`}。分数记给提交者。`,
+    otherId: (student, owner, username) =>
+      `输入的学号 ${student} ${owner === '' ? '与名单中提交者的学号不符' : `属于 ${owner}`}。分数记给提交者${username && ` ${username}`}。`,
+    otherName: (file, named, owner) => `文件名“${file}”指向 ${named}，但输入的学号属于 ${owner}，因此未填入分数。`,
     assignTo: '把分数记给',
     nobody: '不记给任何人',
     assigned: (student) => `你已把这个分数记给 ${student}。`,

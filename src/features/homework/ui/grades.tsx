@@ -206,17 +206,14 @@ function Differences({ book, differences, onChoose }: DifferencesProps): ReactNo
   );
 }
 
-const needsRow = ({ kind }: Note): boolean => kind === 'not-listed' || kind === 'ambiguous-row' || kind === 'assigned';
+const needsRow = ({ kind }: Note): boolean => ['not-listed', 'ambiguous-row', 'other-name', 'assigned'].includes(kind);
 
 /** Gives a result with a mistyped id to a student of the class list who has none. */
 function RowChoice({ note, book, decisions: { assigned }, onChoose }: NotesProps & { readonly note: Note }): ReactNode {
   const { notes: words } = useWords(HOMEWORK_WORDS).homework;
   const chosen = note.kind === 'assigned' ? [note.row] : [];
   const rows = new Map([...chosen, ...book.missing].flatMap(({ id, name }) => (id === '' ? [] : [[id, name]])));
-  const choose = (id: string): void => {
-    const { [resultKey(note.result)]: _former, ...others } = assigned ?? {};
-    onChoose({ assigned: id === '' ? others : { ...others, [resultKey(note.result)]: id } });
-  };
+  const choose = (id: string): void => onChoose({ assigned: { ...assigned, [resultKey(note.result)]: id } });
   if (rows.size === 0) return null;
   return (
     <div className={shared.row}>

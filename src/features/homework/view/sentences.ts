@@ -85,7 +85,7 @@ export function filledLines(
 }
 
 export function noteText({ notes: words }: HomeworkWords, note: Note): string {
-  const { source, student, merged = [], conflict = [] } = note.result;
+  const { source, student, submitter, merged = [], conflict = [] } = note.result;
   switch (note.kind) {
     case 'conflict':
       return words.conflict(conflict.length, source);
@@ -94,7 +94,9 @@ export function noteText({ notes: words }: HomeworkWords, note: Note): string {
     case 'shared-id':
       return words.sharedId;
     case 'other-id':
-      return words.otherId(student, note.owner ?? '');
+      return words.otherId(student, note.owner ?? '', submitter?.system === 'blackboard' ? submitter.id : '');
+    case 'other-name':
+      return words.otherName(source, words.who(note.rival.name, note.rival.id), words.who(note.owner.name, note.owner.id));
     case 'not-listed':
       return words.notListed;
     case 'ambiguous-row':
