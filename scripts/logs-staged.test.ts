@@ -113,6 +113,34 @@ test.each(['removed', 'text-removed', 'removed-and-started'])(
   },
 );
 
+describe.each(['only-restarted-then-wiped', 'text-only-restarted-then-wiped'])('%s', (name) => {
+  test.each([
+    ['the whole log', (text) => text],
+    ['whole seconds', (text) => text.replace(/(?<=:\d\d\.)\d+/g, (digits) => '0'.repeat(digits.length))],
+    ['no line after the election', (text) => text.replace(/(elected leader \w+ at term 3.*\n)[\s\S]*?\n(?=.*ETCD_UNSUPPORTED_ARCH)/, '$1')],
+    ['only Raft’s lines and the signal', (text) => text.match(/^(?:raft|.*"raft\/|.*signal).*\n/gm).join('')],
+  ])('the election ends the first outage, and the second begins within a range: %s', (form, edit) => {
+    const { events, findings } = report(staged(name).files.map((file) => ({ ...file, text: edit(file.text) })));
+    const [first, second, ...others] = events.filter(({ type }) => type === 'no-leader');
+    const election = events.find(({ type, term }) => type === 'elected' && term === 3);
+    expect([first.range, others]).toEqual([undefined, []]);
+    expect(Math.abs(first.at + first.lasted - election.at)).toBeLessThan(10_000);
+    expect(second.range.from).toBeGreaterThanOrEqual(election.at);
+    expect(second.range.to - second.range.from).toBeGreaterThan(40_000_000);
+    // Raft's lines do not show that the new cluster ever served clients.
+    const ranges = findings.filter(({ code }) => code === 'quorum-lost').map(({ range }) => range);
+    expect(new Set(ranges)).toEqual(new Set(form.startsWith('only') ? [] : [undefined, second.range]));
+  });
+});
+
+test('probes of a clock name both members, and claim no correction', () => {
+  const probe = (second) =>
+    `2026-03-02 09:00:${second}.120000 W | rafthttp: the clock difference against peer b2b2b2b2b2b2b2b2 is too high [7.2003s > 1s]\n`;
+  const text = markdown(report([{ name: 'alpha', text: probe(10) + probe(40) }]));
+  expect(text).toContain('The clocks of alpha and b2b2b2b2b2b2b2b2 differ by 7.2 s.');
+  expect(text).not.toContain('corrected');
+});
+
 test('a member that was restored alone is told from a restored cluster, and its panic is explained', () => {
   const incident = staged('one-restored');
   const restore = ({ findings }: Report) => findings.find(({ code }) => code === 'cluster-restored');

@@ -50,6 +50,21 @@ export const SEQUENCES: Readonly<Record<string, Kind>> = {
       return { about: [third] };
     },
   },
+  'only-restarted-then-wiped': {
+    story: 'The only member is stopped and restarted. It serves for 30 s, is killed, and starts 10 s later without its data.',
+    cause: 'started-empty',
+    async stage(cluster) {
+      const [only] = await cluster.start(1);
+      await restart(cluster, [only], 10, 'SIGTERM');
+      await serve(cluster, 0.5);
+      await only.stop();
+      only.wipe();
+      await sleep(10_000);
+      only.start(cluster.members);
+      await cluster.write(only);
+      return { about: [only] };
+    },
+  },
   'hour-then-outage': {
     story:
       'Within an hour, the leader is killed and restarted, all are restarted in turn, one is replaced, and two are down for 20 s. Then two die, minutes apart.',

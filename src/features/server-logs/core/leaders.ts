@@ -210,16 +210,19 @@ interface Change {
 
 function changesOf(members: Members, lives: readonly (readonly Life[])[], voters: readonly Voters[]): readonly Change[] {
   const begin = Math.min(...members.all.flatMap(({ moments }) => moments.slice(0, 1)));
-  const changes = members.all.flatMap((member, i): readonly Change[] => [
-    ...(hasEarlierProcess(lives[i] ?? []) ? [{ at: Number.NEGATIVE_INFINITY, member, isAlive: true, silence: 'absent' } as const] : []),
-    ...(lives[i] ?? []).flatMap(({ from, to, facts }) => [
-      ...(from === Number.NEGATIVE_INFINITY ? alreadyAlive(member, facts, members, begin) : [{ at: from, member, isAlive: true }]),
-      ...(to === undefined ? [] : [{ at: to, member, isAlive: false, leader: undefined }]),
-    ]),
-    ...member.facts.flatMap((fact): readonly Change[] => {
+  const loggedBy = (member: Member, facts: readonly Fact[]): readonly Change[] =>
+    facts.flatMap((fact): readonly Change[] => {
       if (fact.type === 'network') return [{ at: fact.at, member, fact, isAlive: fact.connected, leader: undefined }];
       return fact.type === 'follows' ? [{ at: fact.at, member, fact, leader: members.of(fact.leader ?? '') }] : [];
-    }),
+    });
+  const changes = members.all.flatMap((member, i): readonly Change[] => [
+    ...(hasEarlierProcess(lives[i] ?? []) ? [{ at: Number.NEGATIVE_INFINITY, member, isAlive: true, silence: 'absent' } as const] : []),
+    // Changes with equal times keep this order. An unlogged end has the time of the process's last line, which may be its election.
+    ...(lives[i] ?? []).flatMap(({ from, to, facts }) => [
+      ...(from === Number.NEGATIVE_INFINITY ? alreadyAlive(member, facts, members, begin) : [{ at: from, member, isAlive: true }]),
+      ...loggedBy(member, facts),
+      ...(to === undefined ? [] : [{ at: to, member, isAlive: false, leader: undefined }]),
+    ]),
   ]);
   return [...voters, ...changes].sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
 }

@@ -63,9 +63,9 @@ function withMissedLeader(life: Life, next: Life | undefined, member: Member, me
   if (to === undefined || next === undefined || how !== 'killed' || proof.length > 0) return life;
   const last = facts.findLast((fact) => fact.type === 'follows');
   if (members.of(last?.leader ?? '') !== member) return life;
-  const campaigns = members.all.flatMap(
-    (other) => between(other.facts, to, next.from, ({ at }) => at).find(({ type }) => type === 'campaign') ?? [],
-  );
+  const campaigns = members.all
+    .filter((other) => other !== member)
+    .flatMap((other) => between(other.facts, to, next.from, ({ at }) => at).find(({ type }) => type === 'campaign') ?? []);
   const [first] = campaigns.sort((a, b) => a.at - b.at);
   return first === undefined
     ? life

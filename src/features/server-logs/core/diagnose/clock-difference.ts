@@ -31,9 +31,16 @@ export const clockDifference: Diagnosis = (run) => {
   const unknown = probes.filter(({ member, fact }) =>
     listed(member, of(fact.peer)).some((each) => (run.clocks[all.indexOf(each)]?.error ?? fact.ahead) >= fact.ahead),
   );
-  if (wrong.length === 0 && unknown.length === 0) return undefined;
-  const members = wrong.length > 0 ? wrong.map(({ member }) => member) : listed(unknown[0]?.member);
-  const span = largest([...wrong.map(({ ahead }) => ahead), ...unknown.map(({ fact }) => fact.ahead)]);
-  const proof = probes.map(({ fact }) => fact);
-  return { from: proof[0]?.at ?? run.elections[0]?.at ?? 0, members, span, proof };
+  if (wrong.length > 0) {
+    const proof = probes.map(({ fact }) => fact);
+    const [members, span] = [wrong.map(({ member }) => member), largest(wrong.map(({ ahead }) => ahead))];
+    if (unknown.every(({ fact }) => fact.ahead < span + MUCH))
+      return { from: proof[0]?.at ?? run.elections[0]?.at ?? 0, members, span, proof };
+  }
+  // A probe does not show which of its two clocks is wrong, so it corrects no time.
+  const [worst] = unknown.toSorted((a, b) => b.fact.ahead - a.fact.ahead);
+  if (worst === undefined) return undefined;
+  const { peer, ahead, at } = worst.fact;
+  const proof = unknown.filter(({ member, fact }) => member === worst.member && fact.peer === peer).map(({ fact }) => fact);
+  return { from: proof[0]?.at ?? at, members: listed(worst.member, of(peer)), span: ahead, detail: 'probed', proof };
 };

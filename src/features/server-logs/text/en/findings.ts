@@ -292,8 +292,10 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: 'Check the network, the disks and the load.',
   },
   'clock-difference': {
-    says: ({ who, span }) =>
-      `Clocks differ by up to ${span}${after(': ', who)}. This does not cause elections; the times are corrected here.`,
+    says: ({ who, first, second, span, detail }) =>
+      detail === 'probed'
+        ? `The clocks of ${first || 'a member'} and ${second || 'a peer'} differ by ${span}. This does not cause elections.`
+        : `Clocks differ by up to ${span}${after(': ', who)}. This does not cause elections; the times are corrected here.`,
     advice: 'Synchronize the clocks with NTP.',
   },
   'healthy-start': {

@@ -225,7 +225,10 @@ export const FINDINGS: Readonly<Record<string, Said>> = {
     advice: '检查网络、磁盘和负载。',
   },
   'clock-difference': {
-    says: ({ who, span }) => `时钟最多相差 ${span}${after('：', who)}。这不会引起选举；这里的时间已校正。`,
+    says: ({ who, first, second, span, detail }) =>
+      detail === 'probed'
+        ? `${first || '一个成员'} 与 ${second || '另一成员'} 的时钟相差 ${span}。这不会引起选举。`
+        : `时钟最多相差 ${span}${after('：', who)}。这不会引起选举；这里的时间已校正。`,
     advice: '用 NTP 校准时钟。',
   },
   'healthy-start': {
