@@ -1,0 +1,26 @@
+name: Test
+
+on: pull_request
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          cache: npm
+      # With CI set, a missing etcd or SVG renderer fails its tests. The runner already has Chrome and Firefox.
+      - run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends etcd-server etcd-client librsvg2-bin fonts-inter fonts-jetbrains-mono
+      - run: npm ci && npm test
