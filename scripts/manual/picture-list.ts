@@ -90,6 +90,11 @@ export const PICTURES: Readonly<Record<string, Picture>> = {
         .click();
     },
   },
+  'calm-election': { address: '?embed=1#calm-election?step=7' },
+  'calm-election-zh': { address: '?embed=1&lang=zh#calm-election?step=7' },
+  'minority-partition': { address: '?embed=1#minority-partition?step=135' },
+  'minority-partition-zh': { address: '?embed=1&lang=zh#minority-partition?step=135' },
+  'etcd-restore': { address: '?embed=1#etcd-restore', prepare: (page) => click(page, /^Next/) },
   why: { address: '#calm-election?step=17', prepare: (page) => click(page, /^Why did/) },
   'space-time': { address: '#leader-crash?step=118&view=space-time' },
   present: { address: '#lecture?unit=lecture-2&item=3', prepare: (page) => click(page, 'Present') },

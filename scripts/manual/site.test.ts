@@ -43,7 +43,8 @@ test('a page gets navigation, the policy, its images, and paths in place of link
 });
 
 test('a link to the page opens this copy of it, and one with embed becomes a frame', () => {
-  const source = '# A\n\n[Open](http://127.0.0.1:8090/#learn) [A vote](http://127.0.0.1:8090/?embed=1&view=logs#figure-7)';
+  const source =
+    '# A\n\n[Open](http://127.0.0.1:8090/#learn) [![A vote](../public/favicon.svg)](http://127.0.0.1:8090/?embed=1&view=logs#figure-7)';
   const html = renderManual([parsePage(INDEX, '# Manual'), parsePage('docs/a.md', source)], POLICY).get('a.html');
   expect(html).toContain('<a href="../#learn" target="_blank">Open</a> <iframe src="../?embed=1&amp;view=logs#figure-7" title="A vote"');
 });

@@ -36,7 +36,7 @@ function save(file: string, bytes: Uint8Array): void {
 try {
   mkdirSync(FOLDER, { recursive: true });
   for (const [name, { address, prepare }] of Object.entries(PICTURES).filter(([name]) => isWanted(name))) {
-    const page = await open(address, 1366, 768);
+    const page = await (address.startsWith('?embed') ? open(address, 760, 520) : open(address, 1366, 768));
     await prepare?.(page);
     await page.mouse.move(0, 0);
     await settled(page);
