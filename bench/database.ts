@@ -3,13 +3,15 @@ import { createHash } from 'node:crypto';
 import { appendFileSync, closeSync, createReadStream, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser } from 'playwright';
+import type { Browser, Page } from 'playwright';
 import { keyBucket, metaBucket, writeBolt } from '../src/features/etcd/core/real/bbolt.testkit.ts';
 import { type Context, type Figure, figure } from './benchmark.ts';
 import { inBrowser } from './in-browser.ts';
 import { memoryOf, processOf, workOf } from './logs-in-page.ts';
 
-const MAX_MEMORY = 300;
+/** In MB. Most of the peak is garbage that the browser has yet to collect, so its bound shows only that the file is never held whole. */
+const MAX_PEAK = 500;
+const MAX_RETAINED = 40;
 /** Small values make many records, and the index grows with their number. */
 const VALUE = 'v'.repeat(256);
 const RECORDS_PER_MB = 2_840;
@@ -32,6 +34,15 @@ export async function writeSnapshot(path: string, megabytes: number): Promise<vo
   appendFileSync(path, hash.digest());
 }
 
+/** The heap and the array buffers that survive a garbage collection, in MB. */
+async function liveMemoryOf(page: Page): Promise<number> {
+  const session = await page.context().newCDPSession(page);
+  // Array buffers are freed in the background; a second collection waits for that.
+  for (let pass = 0; pass < 2; pass++) await session.send('HeapProfiler.collectGarbage');
+  const { usedSize, backingStorageSize } = await session.send('Runtime.getHeapUsage');
+  return (usedSize + backingStorageSize) / 1e6;
+}
+
 export async function measureOpening(
   browser: Browser,
   address: string,
@@ -46,6 +57,7 @@ export async function measureOpening(
   const input = page.getByLabel('Choose files…');
   await input.waitFor({ state: 'attached' });
   const pid = await processOf(browser);
+  const liveBefore = await liveMemoryOf(page);
   const [before, began] = [memoryOf(pid), workOf(pid)];
   let peak = before;
   const sampling = setInterval(() => {
@@ -56,11 +68,14 @@ export async function measureOpening(
     await page.getByRole('heading', { name: /^Keys at revision/ }).waitFor();
     const opened = workOf(pid);
     await page.getByRole('columnheader', { name: 'Modified' }).waitFor();
+    const listed = workOf(pid);
+    const retained = (await liveMemoryOf(page)) - liveBefore;
     return [
       figure(`${label}: CPU time to open`, opened - began, 's'),
-      figure(`${label}: CPU time of a listing`, workOf(pid) - opened, 's'),
+      figure(`${label}: CPU time of a listing`, listed - opened, 's'),
       figure(`${label}: memory before`, before, 'MB'),
-      { ...figure(`${label}: peak memory`, peak, 'MB'), isFailure: peak > MAX_MEMORY },
+      { ...figure(`${label}: peak memory`, peak, 'MB'), isFailure: peak > MAX_PEAK },
+      { ...figure(`${label}: retained memory`, retained, 'MB'), isFailure: retained > MAX_RETAINED },
     ];
   } finally {
     clearInterval(sampling);
