@@ -1,4 +1,5 @@
 /** The "find the bug" exercises: the reference program with one mistake each. */
+import { edited } from './core/edit-source.ts';
 import REFERENCE from './programs/reference.txt?raw';
 
 export const EXERCISE_IDS = ['two-votes', 'lost-entries', 'early-commit'] as const;
@@ -15,5 +16,5 @@ export function isExercise(id: string | null): id is ExerciseId {
 }
 
 export function exerciseSource(id: ExerciseId): string {
-  return REFERENCE.replace(/^.*/, '// This program has one bug. Check shows where it goes wrong.').replace(...MISTAKES[id]);
+  return edited(REFERENCE, MISTAKES[id]).replace(/^.*/, '// This program has one bug. Check shows where it goes wrong.');
 }

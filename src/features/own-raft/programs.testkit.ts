@@ -3,11 +3,12 @@ import { transform } from 'sucrase';
 import type { Program } from '#node';
 import type { Env, RaftClass, Saved } from './core/adapter/host.ts';
 import { nativeProgram } from './core/adapter/program-node.ts';
+import { edited } from './core/edit-source.ts';
 import { SNAPSHOT_SOURCE } from './core/paper/source.ts';
 import REFERENCE from './programs/reference.txt?raw';
 import { SNAPSHOT_STYLES, STYLES } from './styles.testkit.ts';
 
-export { REFERENCE };
+export { edited, REFERENCE };
 
 const INDEPENDENT = import.meta.glob<string>('./programs/independent/*.txt', { query: '?raw', import: 'default', eager: true });
 
@@ -66,12 +67,4 @@ export function classOf(source: string): RaftClass {
 export function native(source: string): Program {
   const raftClass = classOf(source);
   return nativeProgram(() => raftClass);
-}
-
-/** Replaces each `[old, new]` pair. Throws unless the old text occurs exactly once. */
-export function edited(source: string, ...edits: readonly (readonly [string, string])[]): string {
-  return edits.reduce((text, [old, replacement]) => {
-    if (text.split(old).length !== 2) throw new Error(`The program must contain this text exactly once: ${old}`);
-    return text.replace(old, () => replacement);
-  }, source);
 }

@@ -2,6 +2,7 @@
 import { RULE_CHANGES, type RuleChange } from '#scenario';
 import { type ClusterSetup, DEFAULT_SETUP, type GivenLogs } from '#sim';
 import type { CheckOptions } from '../check/check.ts';
+import { edited } from '../edit-source.ts';
 import { PINNED_RUNS } from './pinned-runs.ts';
 import { PAPER_SOURCE, SNAPSHOT_SOURCE } from './source.ts';
 
@@ -12,7 +13,7 @@ export function ruleChangeOf(id: string | null): RuleChange | undefined {
 }
 
 export function changedSource({ edits, snapshots }: RuleChange): string {
-  return edits.reduce((source, [old, replacement]) => source.replace(old, () => replacement), snapshots ? SNAPSHOT_SOURCE : PAPER_SOURCE);
+  return edited(snapshots ? SNAPSHOT_SOURCE : PAPER_SOURCE, ...edits);
 }
 
 /** A program without snapshots gets the whole log of a row that has one. */

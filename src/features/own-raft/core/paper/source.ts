@@ -1,10 +1,11 @@
 /** The built-in programs as text that the editor shows and the sandbox runs. */
+import { edited } from '../edit-source.ts';
 import FILE from './raft.ts?raw';
 import FILE_WITH_SNAPSHOTS from './raft-with-snapshots.ts?raw';
 
 /** A user's program has no imports, and exports its class as the default. */
 function asProgram(file: string): string {
-  return file.replace(/^import type [^;]*;\n+/gm, '').replace('export class', 'export default class');
+  return edited(file, ['export class', 'export default class']).replace(/^import type [^;]*;\n+/gm, '');
 }
 
 export const PAPER_SOURCE: string = asProgram(FILE);
