@@ -4,21 +4,21 @@ import { type Flight, lastIndexOf } from '#sim';
 import { ROUND_TRIP, Script } from './families.ts';
 import type { Trial } from './trial.ts';
 
-type Family = (script: Script, leader: NodeId, follower: NodeId, other: NodeId) => void;
+export type Family = (script: Script, leader: NodeId, follower: NodeId, other: NodeId) => void;
 
 /** Writes, and takes a snapshot on the leader once it has applied its whole log. */
-function writeAndCompact(script: Script, leader: NodeId, count: number): void {
+export function writeAndCompact(script: Script, leader: NodeId, count: number): void {
   script.write(leader, count);
   compact(script, leader, lastIndexOf(script.node(leader).log));
 }
 
-function compact(script: Script, node: NodeId, index: number): void {
+export function compact(script: Script, node: NodeId, index: number): void {
   script.until(() => script.node(node).applied >= index, script.trial.timeout);
   script.act({ type: 'snapshot', node });
 }
 
 /** Runs until a snapshot is on its way to the follower, and returns the message's id. */
-function awaitSnapshot(script: Script, follower: NodeId): number | undefined {
+export function awaitSnapshot(script: Script, follower: NodeId): number | undefined {
   const sent = (): Flight | undefined =>
     script.trial.head.flights.find(({ status, message }) => status === 'flying' && message.type === 'MsgSnap' && message.to === follower);
   script.until(() => sent() !== undefined, 3 * script.trial.timeout);
@@ -26,12 +26,12 @@ function awaitSnapshot(script: Script, follower: NodeId): number | undefined {
 }
 
 /** Delivers a message, and runs until its receiver has handled it. */
-function deliver(script: Script, message: number | undefined): void {
+export function deliver(script: Script, message: number | undefined): void {
   script.deliver(message);
   script.until(() => script.trial.head.flights.every(({ id }) => id !== message), ROUND_TRIP);
 }
 
-function restart(script: Script, node: NodeId): void {
+export function restart(script: Script, node: NodeId): void {
   script.act({ type: 'crash', node });
   script.act({ type: 'restart', node });
   script.until(() => script.node(node).health === 'up', ROUND_TRIP);
@@ -90,6 +90,19 @@ const lateAcknowledgements: Family = (script, leader, follower, other) => {
   script.elect(other, [follower]);
 };
 
+/** A follower turns out not to need a snapshot, and gets it after it has applied later entries without taking one of its own. */
+const overtakenSnapshot: Family = (script, leader, follower) => {
+  script.act({ type: 'link', from: follower, to: leader, both: false, hold: true });
+  writeAndCompact(script, leader, 1);
+  const message = awaitSnapshot(script, follower);
+  if (message !== undefined) script.act({ type: 'hold', message });
+  script.act({ type: 'link', from: follower, to: leader, both: false, hold: false });
+  script.settle();
+  script.write(leader, 2);
+  script.until(() => script.node(follower).applied >= lastIndexOf(script.node(leader).log), script.trial.timeout);
+  deliver(script, message);
+};
+
 /** A follower compacts while its replies are lost, so the leader's requests begin inside its snapshot. */
 const aheadOfLeader: Family = (script, leader, follower, other) => {
   script.write(leader, 1);
@@ -113,24 +126,25 @@ const crashAfterSnapshot: Family = (script, leader, follower, other) => {
   script.elect(script.random.below(2) === 0 ? leader : other, script.nodes);
 };
 
-const FAMILIES: readonly Family[] = [
+export const SNAPSHOT_FAMILIES: readonly Family[] = [
   behindSnapshot,
   lateSnapshot,
   crashAfterSnapshot,
   lateAcknowledgements,
   conflictingTail,
   aheadOfLeader,
+  overtakenSnapshot,
 ];
 
 /** The scripts take their own snapshots, so the automatic ones are rare. */
-export const SNAPSHOT_FAMILY_CLUSTER = { voters: 3, snapshots: true, snapshotEvery: 10 } as const;
+export const SNAPSHOT_FAMILY_CLUSTER = { snapshots: true, snapshotEvery: 10 } as const;
 
-/** Plays a run on a new trial of three nodes. The families take turns by `number`. */
-export function playSnapshotFamily(trial: Trial, random: Random, number: number): void {
+/** Plays a run on a new trial of at least three nodes. */
+export function playSnapshotFamily(trial: Trial, random: Random, family: Family): void {
   trial.boot();
   const script = new Script(trial, random);
   const [leader = 1, follower = 2, other = 3] = script.nodes;
-  script.elect(leader, [follower, other]);
+  script.elect(leader, script.nodes.slice(1));
   script.settle();
-  FAMILIES[number % FAMILIES.length]?.(script, leader, follower, other);
+  family(script, leader, follower, other);
 }

@@ -6,7 +6,8 @@ import type { Command, Frame } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
 import { fitsFamilies, playFamily } from './families.ts';
 import { awaitLeader, awaitWrites, heal, PATIENCE } from './progress.ts';
-import { playSnapshotFamily, SNAPSHOT_FAMILY_CLUSTER } from './snapshot-families.ts';
+import { SITUATIONS } from './situations.ts';
+import { playSnapshotFamily, SNAPSHOT_FAMILIES, SNAPSHOT_FAMILY_CLUSTER } from './snapshot-families.ts';
 import { holdSteady, holdUnderLoad } from './steady.ts';
 import { FIRST_STAGE_WITH_CRASHES, type Subject, sized, Trial } from './trial.ts';
 
@@ -15,16 +16,29 @@ export const SNAPSHOT_STAGE = 6;
 export const ALL_STAGES = [...STAGES, SNAPSHOT_STAGE] as const;
 export type Stage = (typeof ALL_STAGES)[number];
 
-export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = { 1: 10, 2: 10, 3: 40, 4: 40, 5: 200, 6: 60 };
+/** The runs of stage 6 before those of `SITUATIONS`. */
+const MIXED_SNAPSHOT_RUNS = 56;
+
+export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = {
+  1: 10,
+  2: 10,
+  3: 40,
+  4: 40,
+  5: 200,
+  6: MIXED_SNAPSHOT_RUNS + SITUATIONS.length,
+};
 
 /** For the first runs of stage 2: the writes in each election timeout. */
-const LOADS: readonly number[] = [15, 8, 40];
+export const LOADS: readonly number[] = [15, 8, 40];
+
+/** The cluster sizes that no earlier stage has. Stage 5 begins with one write on each, without faults. */
+export const UNUSUAL_SIZES: readonly number[] = [1, 2, 4];
 
 const NETWORK_FAULTS: readonly Trouble[] = ['pause', 'partition', 'one-way', 'links', 'museum', 'campaign'];
 
 export interface StageRun {
   readonly trial: Trial;
-  /** The commands before the network was healed. Undefined in the scripted stages. */
+  /** The commands before the network was healed. Undefined in a run without random faults. */
   readonly faults?: readonly Timed[];
 }
 
@@ -37,10 +51,16 @@ export function seedOfRun(seed: number, stage: Stage, number: number): number {
   return new Random(seed, stage, number).next() >>> 0;
 }
 
-/** `number` counts the runs of a stage from 0. The first has three nodes. */
+/** `number` counts the runs of a stage from 0. */
 export function stageRun(subject: Subject, stage: Stage, seed: number, number: number): StageRun {
   const runSeed = seedOfRun(seed, stage, number);
   const voters = number % 2 === 0 ? 3 : 5;
+  const unusualSize = stage === 5 && subject.cluster.given === undefined ? UNUSUAL_SIZES[number] : undefined;
+  if (unusualSize !== undefined && !subject.isSafetyOnly) {
+    const trial = new Trial(subject, stage, { ...subject.cluster, voters: unusualSize }, runSeed);
+    recover(trial);
+    return { trial };
+  }
   if (stage > 2) {
     const trial = (stage === SNAPSHOT_STAGE ? snapshotRun : runWithFaults)(subject, stage, runSeed, number);
     const faults = [...trial.run.timed];
@@ -64,15 +84,18 @@ function runWithFaults(subject: Subject, stage: Stage, seed: number, number: num
   return (isFamily ? familyRun : number % 3 === 0 ? denseRun : swarmRun)(subject, stage, seed, number);
 }
 
-/** Every other run is of a family. The others have the faults of stage 5, and a snapshot every 1 to 10 entries. */
+/** Families alternate with runs that have the faults of stage 5 and a snapshot every 1 to 10 entries. The situations follow. */
 function snapshotRun(subject: Subject, stage: Stage, seed: number, number: number): Trial {
   const random = new Random(seed, 2);
-  if (number % 2 === 1 || sized(subject.cluster, 3).voters !== 3) {
+  const situation = SITUATIONS[(number % DEFAULT_RUNS[stage]) - MIXED_SNAPSHOT_RUNS];
+  const voters = situation?.voters ?? 3;
+  const family = situation?.family ?? (number % 2 === 0 ? SNAPSHOT_FAMILIES[(number >> 1) % SNAPSHOT_FAMILIES.length] : undefined);
+  if (family === undefined || sized(subject.cluster, voters).voters !== voters) {
     const cluster = { ...subject.cluster, snapshots: true, snapshotEvery: pick(random, [1, 1, 2, 2, 3, 4, 6, 10]) } as const;
     return runWithFaults({ ...subject, cluster }, stage, seed, number >> 1);
   }
-  const trial = new Trial(subject, stage, { ...subject.cluster, ...SNAPSHOT_FAMILY_CLUSTER }, seed);
-  playSnapshotFamily(trial, random, number >> 1);
+  const trial = new Trial(subject, stage, { ...subject.cluster, ...SNAPSHOT_FAMILY_CLUSTER, voters }, seed);
+  playSnapshotFamily(trial, random, family);
   return trial;
 }
 
@@ -172,7 +195,9 @@ function drawSwarm({ cluster }: Subject, stage: Stage, random: Random, number: n
     duplicate: seldom([20, 200]),
   };
   const clients = { clientRetries: pick(random, [0, 0, 3]), callTimeout: pick(random, [100_000, 1_000_000]) };
-  const voters = pick(random, stage >= 5 ? [1, 2, 3, 3, 3, 3, 4, 5, 5, 5] : [3, 3, 5]);
+  // A fault that only a cluster of one shows belongs to stage 5, and must not cost a second stage.
+  const smallest = stage === SNAPSHOT_STAGE ? 3 : 1;
+  const voters = pick(random, stage >= 5 ? [smallest, 2, 3, 3, 3, 3, 4, 5, 5, 5] : [3, 3, 5]);
   return {
     cluster: { ...sized(cluster, voters), ...(isTimed && random.below(4) > 0 ? {} : network), ...(stage >= 5 && clients) },
     strategy,

@@ -20,7 +20,7 @@ const BUSY_LIMIT = 60_000;
 const SAFETY_RUN_LIMIT = 4_000;
 
 /** A node's log must shrink at least once in this many calls of `onSnapshot`. */
-const MOST_IGNORED_SNAPSHOTS = 5;
+export const MOST_IGNORED_SNAPSHOTS = 5;
 
 /** After these problems a program may be unable to answer again, or each attempt would take seconds. */
 const FATAL = ['time', 'memory', 'exited', 'not-json', 'extra-line', 'output-size'];
