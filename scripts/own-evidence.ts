@@ -1,10 +1,12 @@
 /**
  * `npm run own-evidence -- correct [RUNS [PATTERN]]`: gives each correct test program many runs of stage 5, after the other stages.
  * `npm run own-evidence -- mutants [PATTERN]`: changes the reference program in one place at a time, and lists the mutants that pass.
+ * `npm run own-evidence -- snapshot-mutants [PATTERN]`: the same for the built-in program with snapshots, in all six stages.
  * `npm run own-evidence -- changes [RUNS [PATTERN]]`: changes one condition of the paper's program at a time, and asks "Is it still correct?".
  * `npm run own-evidence -- snapshots [RUNS [PATTERN]]`: seeks each snapshot bug with five seeds, and gives each correct program many runs of stage 6.
  */
 import { check, finish } from '#features/own-raft/core/check/check.ts';
+import { SNAPSHOT_STAGE, STAGES, type Stage } from '#features/own-raft/core/check/stages.ts';
 import { isUnsafe } from '#features/own-raft/core/check/trial.ts';
 import { changeCheckOptions } from '#features/own-raft/core/paper/changes.ts';
 import { PAPER_SOURCE, SNAPSHOT_SOURCE } from '#features/own-raft/core/paper/source.ts';
@@ -60,12 +62,12 @@ function bounded(source: string): string {
   return `let turns = 0; ${guarded}`;
 }
 
-function checkMutants(pattern: RegExp): void {
+function checkMutants(original: string, stages: readonly Stage[], pattern: RegExp): void {
   let [count, survivors] = [0, 0];
-  for (const { name, source } of mutants(REFERENCE, OPERATORS)) {
+  for (const { name, source } of mutants(original, OPERATORS)) {
     if (!pattern.test(name)) continue;
     count += 1;
-    if (finish(check(native(bounded(source)), { shrinks: false, departures: 'stop' })).failure !== undefined) continue;
+    if (finish(check(native(bounded(source)), { stages, shrinks: false, departures: 'stop' })).failure !== undefined) continue;
     survivors += 1;
     console.log(`survives  ${name}`);
   }
@@ -115,14 +117,15 @@ function checkSnapshots(runs: number, pattern: RegExp): void {
 }
 
 const [mode, first, second] = process.argv.slice(2);
-if (mode === 'mutants') checkMutants(new RegExp(first ?? ''));
+if (mode === 'mutants') checkMutants(REFERENCE, STAGES, new RegExp(first ?? ''));
+else if (mode === 'snapshot-mutants') checkMutants(SNAPSHOT_SOURCE, [SNAPSHOT_STAGE, ...STAGES], new RegExp(first ?? ''));
 else if (mode === 'changes' && /^[1-9]\d*$/.test(first ?? '1'))
   checkChanges(first === undefined ? undefined : Number(first), new RegExp(second ?? ''));
 else if (mode === 'correct' && /^[1-9]\d*$/.test(first ?? '500')) checkCorrect(Number(first ?? 500), new RegExp(second ?? ''));
 else if (mode === 'snapshots' && /^[1-9]\d*$/.test(first ?? '500')) checkSnapshots(Number(first ?? 500), new RegExp(second ?? ''));
 else {
   console.error(
-    'usage: npm run own-evidence -- correct [RUNS [PATTERN]] | mutants [PATTERN] | changes [RUNS [PATTERN]] | snapshots [RUNS [PATTERN]]',
+    'usage: npm run own-evidence -- correct [RUNS [PATTERN]] | mutants [PATTERN] | snapshot-mutants [PATTERN] | changes [RUNS [PATTERN]] | snapshots [RUNS [PATTERN]]',
   );
   process.exitCode = 2;
 }

@@ -1,7 +1,7 @@
 /** The result of `flotilla own` in the form of Gradescope's `results.json`. */
 import type { CheckOptions } from '#features/own-raft/core/check/check.ts';
 import { STAGES, type Stage } from '#features/own-raft/core/check/stages.ts';
-import { type DescribedReport, findingText, stageLine, stageName } from './own-report.ts';
+import { type DescribedReport, findingTexts, stageLine, stageName } from './own-report.ts';
 import { printable } from './terminal.ts';
 
 const POINTS = 20;
@@ -47,8 +47,7 @@ export function scoredResults(options: CheckOptions, report: DescribedReport): G
   return resultsOf(options, report.results.join('\n'), (stage) => {
     const result = report.stages.find((each) => each.stage === stage);
     if (result === undefined) return [0, 'Not run.'];
-    const findings = [...report.departures, ...report.faults].filter((finding) => finding.stage === stage);
     const score = result.passed ? POINTS : result.isSafeAndLive ? POINTS_WITH_DEPARTURES : 0;
-    return [score, [stageLine(result), ...findings.map((finding) => findingText(finding, 'flotilla'))].join('\n\n')];
+    return [score, [stageLine(result), ...findingTexts(report, options, 'flotilla', stage)].join('\n\n')];
   });
 }

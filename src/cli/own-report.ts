@@ -24,6 +24,8 @@ export interface FailureReport {
   readonly source: string | undefined;
   readonly values: string | undefined;
   readonly node: number;
+  /** The size of the cluster. */
+  readonly nodes: number;
   readonly step: number;
   readonly steps: number;
   readonly call: CallSummary | undefined;
@@ -73,6 +75,7 @@ async function describe({ verdict, scenario, retry: { steps } }: CheckFailure, h
     source,
     values,
     node,
+    nodes: frame.nodes.length,
     step,
     steps,
     call: call && summarizeCall(call),
@@ -122,19 +125,19 @@ export function progressLine({ stage, runs, of, steps }: CheckProgress): string 
   return `${stageName(stage)}: ${steps === undefined ? OWN_EN.running(runs, of) : OWN_EN.shrinking(steps)}`;
 }
 
-/** The call that breaks a rule, with its node's state. It is printed at once, because shortening the run can take a while. */
+/** A call that breaks a rule of safety is printed at once, because shortening the run can take a while. Departures wait for the report. */
 export function foundText({ stage, runs, found }: CheckProgress): string | undefined {
-  if (found === undefined) return undefined;
+  if (!found?.verdict.isBreach) return undefined;
   const { node, rule, field, expected } = found.verdict;
   return [
-    `${stageName(stage)}, run ${runs}. ${OWN_EN.found(node, rule)}`,
+    `${stageName(stage)}, run ${runs}. ${OWN_EN.verdict.clusterSize(found.nodes)} ${OWN_EN.found(node, rule)}`,
     ...callLines(summarizeCall(found.call), MOST_LISTED, () => true),
     OWN_EN.verdict.values(field, found.verdict.found, expected),
   ].join('\n  ');
 }
 
 /** `serve`: the program that starts the page. */
-export function findingText({ title, rule, message, source, values, call, steps, link, trace }: FailureReport, serve: string): string {
+function findingText({ title, rule, message, source, values, call, steps, link, trace }: FailureReport, serve: string): string {
   return [
     `${title} [${rule}]`,
     source === undefined ? message : `${message} (${source})`,
@@ -147,10 +150,27 @@ export function findingText({ title, rule, message, source, values, call, steps,
   ].join('\n');
 }
 
-/** The two results, and then each finding. The faults come last, because they matter most. */
-export function reportText(report: DescribedReport, serve: string): string {
-  const findings = [...report.departures, ...report.faults].map((finding) => `\n${findingText(finding, serve)}`);
-  return [...report.results, ...findings].join('\n');
+function allowedLine({ rule, call, values }: FailureReport): string {
+  return `Allowed departure [${rule}]${call === undefined ? '' : ` in ${call.handler}`}${values === undefined ? '' : `: ${values}`}`;
+}
+
+/**
+ * The paragraphs for the findings of one stage, or of all: the faults, their likely causes, and the other departures. Of those, an allowed
+ * one gets a single line, unless its trace was asked for.
+ */
+export function findingTexts(report: DescribedReport, options: CheckOptions, serve: string, stage?: Stage): readonly string[] {
+  const isOfStage = (finding: FailureReport): boolean => stage === undefined || finding.stage === stage;
+  const faults = report.faults.filter(isOfStage);
+  const causes = report.departures.filter(({ rule }) => faults.some(({ cause }) => cause?.rule === rule));
+  const others = report.departures.filter((finding) => isOfStage(finding) && !causes.includes(finding));
+  const isBrief = options.departures === 'warn' && others.some(({ trace }) => trace === undefined);
+  const paragraphs = [...faults, ...causes, ...(isBrief ? [] : others)].map((finding) => findingText(finding, serve));
+  return isBrief ? [...paragraphs, others.map(allowedLine).join('\n')] : paragraphs;
+}
+
+/** The two results, and then the findings. */
+export function reportText(report: DescribedReport, options: CheckOptions, serve: string): string {
+  return [report.results.join('\n'), ...findingTexts(report, options, serve)].join('\n\n');
 }
 
 export function jsonOf({ stages, failure, faults, departures, unchecked, idleRate }: DescribedReport, { seed, allStages }: CheckOptions) {

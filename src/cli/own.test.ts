@@ -137,10 +137,25 @@ test('a program may be saved as UTF-16', () => {
 test('a failure prints the rule, the call and a link, with exit code 1', () => {
   const { code, out } = own(fileWith('raft.js', edited(REFERENCE, ['isCurrent && isFree', 'isCurrent'])), '--stage', '1');
   expect(code).toBe(1);
-  expect(out).toMatch(/^Stage 1, Election, run \d+\. This call on node \d breaks the rule one-vote:\n {2}onRequestVote/);
   expect(out).toMatch(
-    /\[one-vote\]\nA node votes for at most one candidate[\s\S]*onRequestVote\(args: \{ term: 1[\s\S]*\nhttp:\S+#v1\/\S+\?step=\d+\n$/,
+    /^Stage 1, Election, run \d+\. The cluster has \d nodes\. This call on node \d breaks the rule one-vote:\n {2}onRequestVote/,
   );
+  expect(out).toMatch(
+    /\[one-vote\]\nThe cluster has 3 nodes\. A node votes for at most one candidate[\s\S]*onRequestVote\(args: \{ term: 1[\s\S]*\nhttp:\S+#v1\/\S+\?step=\d+\n$/,
+  );
+});
+
+test('a failure comes before an allowed departure, which gets one line', () => {
+  const source = edited(
+    REFERENCE,
+    ['= saved.currentTerm', '= saved.currentTerm || 1'],
+    ['onRequestVote(args) {', 'onRequestVote(args) { this.typo();'],
+  );
+  const { out } = own(fileWith('raft.js', source), '--allow-departures');
+  expect(out.split('\n').filter((line) => /\[program-failed\]|constructor/.test(line))).toEqual([
+    expect.stringContaining('[program-failed]'),
+    'Allowed departure [restore] in constructor: currentTerm: found 1, expected 0',
+  ]);
 });
 
 test('a sandbox that is stuck in built-in functions is ended by the clock', () => {

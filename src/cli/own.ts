@@ -146,7 +146,7 @@ async function checkProgram(parsed: Arguments<typeof SPEC.options>, terminal: Te
   const report = await describeReport(outcome.report, trace);
   sayStages(report.stages);
   if (json) terminal.say(JSON.stringify(jsonOf(report, options)));
-  else terminal.say(printable(reportText(report, terminal.programName === undefined ? 'npm start' : 'flotilla')));
+  else terminal.say(printable(reportText(report, options, terminal.programName === undefined ? 'npm start' : 'flotilla')));
   if (!json && options.stages === undefined && report.failure === undefined)
     terminal.say('Snapshots were not checked. If the program has them, add --snapshots.');
   writeResults(gradescope, scoredResults(options, report));

@@ -29,5 +29,10 @@ export const SNAPSHOT_BUGS: readonly SnapshotBug[] = [
   ['sends nothing to a follower behind its snapshot', 'send-snapshot', 'onSnapshot', [SEND, "if (prevLogIndex < this.snapshotIndex()) return this.env.setTimer('heartbeat ' + peer, 50);"]],
   ['does not restore its snapshot at a restart', 'snapshot-restart', 'constructor', [RESTART, 'this.commitIndex = this.lastApplied = this.snapshotIndex();']],
   ['names the follower as the leader', 'snapshot-args', 'onCommand', ['leaderId: this.env.id, snapshot', 'leaderId: peer, snapshot']],
+  ['gives a snapshot the term of the next entry', 'snapshot-last-entry', 'onSnapshot', ['term: this.termAt(index), data', 'term: this.termAt(Math.min(index + 1, this.lastIndex())), data']],
+  ['cuts its log at a request that ends inside its snapshot', 'keep-entries', 'onAppendEntries', [COVERED, `${COVERED} if (args.prevLogIndex + args.entries.length < this.snapshotIndex()) this.log.length = 1;`]],
+  ['ignores a snapshot as a candidate', 'accept-leader', 'onInstallSnapshot', ['if (term < this.currentTerm)', "if (term < this.currentTerm || this.role === 'candidate')"]],
+  ['takes a snapshot of an earlier term', 'stale-request', 'onInstallSnapshot', ['if (term < this.currentTerm) return { term: this.currentTerm };\n    this.becomeFollower();\n    this.resetElectionTimer();', 'if (term === this.currentTerm) { this.becomeFollower(); this.resetElectionTimer(); }']],
+  ['restores every snapshot that is newer than its own', 'snapshot-rollback', 'onInstallSnapshot', [RESTORE, 'this.env.restore(snapshot); this.lastApplied = snapshot.index; this.commitIndex = Math.max(this.commitIndex, snapshot.index);']],
   ['never shortens its log', 'not-compacted', 'onSnapshot', [TAKE, '']],
 ];

@@ -35,6 +35,8 @@ export const OWN_EN = {
   verdict: {
     departs: (node: number, step: number): string => `Node ${node} departs from Figure 2 in step ${step}`,
     departsFromSection7: (node: number, step: number): string => `Node ${node} departs from section 7 in step ${step}`,
+    clusterSize: (nodes: number): string => `The cluster has ${nodes} ${nodes === 1 ? 'node' : 'nodes'}.`,
+    commitsAlone: 'A single node gets no replies: its own copy of an entry is a majority.',
     protectsSafety: 'This rule protects safety, so breaking it fails the check even before harm follows.',
     cause: (node: number, rule: string): string => `Likely cause: in this run, node ${node} departed from the rule ${rule}.`,
     elected: (count: number): string =>

@@ -37,6 +37,8 @@ export const OWN_ZH: Words<typeof OWN_EN> = {
   verdict: {
     departs: (node, step) => `节点 ${node} 在第 ${step} 步偏离了图 2`,
     departsFromSection7: (node, step) => `节点 ${node} 在第 ${step} 步偏离了第 7 节`,
+    clusterSize: (nodes) => `集群有 ${nodes} 个节点。`,
+    commitsAlone: '单个节点收不到任何回复：它自己的条目副本就构成多数。',
     protectsSafety: '这条规则保护安全性，因此即使尚未造成损害，违反它也无法通过检查。',
     cause: (node, rule) => `可能的原因：在这次运行中，节点 ${node} 偏离了规则 ${rule}。`,
     elected: (count) => (count === 0 ? '等待期间没有选出新的领导者。' : `等待期间选出了 ${count} 个领导者。`),

@@ -22,12 +22,20 @@ function isKeyOf<Table extends object>(table: Table, key: string): key is keyof 
   return Object.hasOwn(table, key);
 }
 
-/** `frame`: the frame of the mistake. For a changed rule, the advice on students' usual mistakes is left out. */
-export function verdictText(text: OwnCatalogue, verdict: Verdict, frame: Pick<Frame, 'handled'>, isChangedRule = false): VerdictText {
+/** `frame`: the frame of the mistake. For a changed rule, whose run is on the stage, the cluster's size and the advice are left out. */
+export function verdictText(
+  text: OwnCatalogue,
+  verdict: Verdict,
+  frame: Pick<Frame, 'handled' | 'nodes'>,
+  isChangedRule = false,
+): VerdictText {
   const { verdict: words } = text.own;
   const { isBreach, wait, cause } = verdict;
   const finding = findingText(text, verdict, frame, !isChangedRule);
-  const notes = [
+  const sentences = [
+    !isChangedRule && words.clusterSize(frame.nodes.length),
+    finding.rule,
+    verdict.rule === 'not-committed' && frame.nodes.length === 1 && words.commitsAlone,
     isBreach && words.protectsSafety,
     wait && wait.reached > 0 && words.elected(wait.elected),
     wait && wait.deposed > 0 && words.deposed(wait.deposed, wait.deposedBy),
@@ -35,7 +43,7 @@ export function verdictText(text: OwnCatalogue, verdict: Verdict, frame: Pick<Fr
     wait && wait.reached > 0 && words.reached(wait.reached),
     cause && words.cause(cause.node, cause.rule),
   ];
-  return { ...finding, rule: text.screen.sentences([finding.rule, ...notes.filter((note) => typeof note === 'string')]) };
+  return { ...finding, rule: text.screen.sentences(sentences.filter((sentence) => typeof sentence === 'string')) };
 }
 
 function findingText(

@@ -1,38 +1,34 @@
 /** Chooses the departure of a run that most likely led to its failure. */
 import type { Ruling } from '../referee/referee.ts';
-import { RULE_SOURCES, type RuleId } from '../referee/rules.ts';
+import type { RuleId } from '../referee/rules.ts';
 
 const ENDS_TERMS: readonly RuleId[] = ['heartbeat-timer', 'reset-timer', 'leader-timeout', 'send-snapshot'];
 
-/** By failure: its usual causes, the likeliest first. */
+/** After these, a follower's log is not what its leader takes it for. */
+const CORRUPTS_LOG: readonly RuleId[] = ['log-check', 'store-entries', 'append-args', 'snapshot-install', 'snapshot-trim', 'entry-term'];
+
+/** By failure: the departures that are known to lead to it, the likeliest first. Any other departure may be a coincidence. */
 const USUAL_CAUSES: Readonly<Record<string, readonly RuleId[]>> = {
-  'no-leader': ['election-timer', 'grant-vote', 'wins-election', 'vote-args', 'request-votes', 'keep-timer'],
+  'no-leader': ['election-timer', 'vote-reset', 'grant-vote', 'wins-election', 'vote-args', 'request-votes', 'keep-timer'],
   'not-followed': ['heartbeat-timer', 'first-heartbeat', 'higher-term'],
   'no-stable-leader': ENDS_TERMS,
   unsteady: ENDS_TERMS,
   'too-busy': ['send-snapshot', 'snapshot-prefix', 'request-rate'],
-  'not-replicated': ['send-snapshot', 'snapshot-prefix', 'accept-entries', 'store-entries'],
+  'not-appended': ['command'],
+  'not-replicated': ['send-snapshot', 'snapshot-prefix', 'snapshot-install', 'accept-entries', 'store-entries'],
   'not-committed': ['follower-commit'],
-  'one-vote': ['one-vote', 'record-vote'],
+  'not-applied': ['snapshot-restart'],
+  'one-vote': ['one-vote', 'record-vote', 'term-monotonic'],
   'up-to-date': ['vote-args'],
+  'match-index': CORRUPTS_LOG,
+  'commit-majority': CORRUPTS_LOG,
+  'follower-commit': CORRUPTS_LOG,
+  'log-matching': CORRUPTS_LOG,
+  'apply-order': ['snapshot-restart'],
+  'apply-committed': ['snapshot-restart'],
 };
-
-/** The failures that a departure in an election can explain. */
-const OF_ELECTIONS: readonly string[] = [
-  'no-leader',
-  'not-followed',
-  'no-stable-leader',
-  'unsteady',
-  'election-safety',
-  'one-vote',
-  'needs-majority',
-];
-/** The failures that are their own cause. */
-const SELF_EXPLAINING: readonly string[] = ['not-deterministic', 'not-compacted', 'unsteady-under-load'];
 
 /** `failure`: a rule, an outcome or a safety property. `departures`: the first from each rule, in order. */
 export function likelyCause(failure: string, departures: readonly Ruling[]): Ruling | undefined {
-  if (SELF_EXPLAINING.includes(failure)) return undefined;
-  const [usual] = (USUAL_CAUSES[failure] ?? []).flatMap((rule) => departures.filter((each) => each.rule === rule));
-  return usual ?? departures.find(({ rule }) => OF_ELECTIONS.includes(failure) || RULE_SOURCES[rule][1] !== '5.2');
+  return (USUAL_CAUSES[failure] ?? []).flatMap((rule) => departures.filter((each) => each.rule === rule))[0];
 }

@@ -41,6 +41,7 @@ describe('the reported run', () => {
   test.each([
     ['commits an entry of an earlier term', 25],
     ['always truncates', 20],
+    ['puts off its heartbeat at each command', 30],
     ['never decrements nextIndex', 70],
     ['commits up to its own last entry', 100],
   ])('of a program that %s has at most %i steps, and its recording has the same frames', async (name, most) => {

@@ -78,7 +78,7 @@ export interface CheckProgress {
   /** Once a run has failed: the length of the shortest failing run so far. */
   readonly steps?: number;
   /** While a run that breaks a rule is shortened: the call at fault, as it was first found. */
-  readonly found?: { readonly verdict: Verdict; readonly call: HandlerCall };
+  readonly found?: { readonly verdict: Verdict; readonly call: HandlerCall; readonly nodes: number };
 }
 
 /** A run without a failure. */
@@ -241,7 +241,7 @@ class Checker {
     if (this.#options.shrinks === false || causeOf(trial) !== cause) return trial;
     const verdict = { stage: trial.stage, ...(trial.failure as Finding) };
     const call = RULE_IDS.some((rule) => rule === verdict.rule) ? trial.frames[verdict.frame]?.handled?.at(-1) : undefined;
-    const shown = { ...progress, ...(call && { found: { verdict, call } }) };
+    const shown = { ...progress, ...(call && { found: { verdict, call, nodes: trial.head.nodes.length } }) };
     yield { ...shown, steps: trial.end };
     const shrinking = shrink(subject, run);
     let step = shrinking.next();

@@ -114,7 +114,9 @@ function waitFor(trial: Trial, ids: readonly NodeId[], timeouts: number, missing
         );
       const seconds = Math.round((isTooLong ? trial.head.time - begun : timeouts * trial.timeout) / 1_000_000);
       const failure = isUnstable ? finding('no-stable-leader', end) : finding(stall[0], end, stall[1]);
-      return trial.fail({ ...failure, found: `${seconds}`, wait }, end);
+      // How followers commit cannot explain a leader that does not.
+      const isLeaderStuck = failure.rule === 'not-committed' && failure.node === leaderOf({ nodes: among(trial.head, ids) })?.id;
+      return trial.fail({ ...failure, found: `${seconds}`, wait }, end, isLeaderStuck ? [] : undefined);
     }
     stall = missing();
   }

@@ -10,7 +10,9 @@ import { Random } from '#raft';
 import type { ClusterSetup } from '#sim';
 import { addDenseFaults } from './dense-faults.ts';
 import { fitsFamilies, playFamily, playLateRequest } from './families.ts';
-import { recover, type StageRun } from './stages.ts';
+import { awaitLeader, heal } from './progress.ts';
+import { LOADS, recover, type StageRun, UNUSUAL_SIZES } from './stages.ts';
+import { holdUnderLoad } from './steady.ts';
 import { type Subject, Trial } from './trial.ts';
 
 /** The events that shrinking may use: this many for each step of the best run so far, and at most `MOST_EVENTS`. */
@@ -23,7 +25,7 @@ const SHORTEST_FAMILY_RUN = 60;
 /** The patience, in election timeouts, with which a shorter run without progress is sought. It is then confirmed with the full one. */
 const SHORT_PATIENCE = 8;
 /** Only the scripts of the first two stages find these, so no other run can be shorter. */
-const OF_STEADY_PERIODS: readonly string[] = ['unsteady', 'unsteady-under-load', 'request-rate'];
+const OF_STEADY_PERIODS: readonly string[] = ['unsteady', 'request-rate'];
 
 export interface Attempt {
   readonly cluster: ClusterSetup;
@@ -56,6 +58,7 @@ export function* shrink(original: Subject, failed: StageRun): Generator<number, 
   const { snapshots, snapshotEvery } = run.cluster;
   const subject = snapshots ? { ...original, cluster: { ...original.cluster, snapshots, snapshotEvery } } : original;
   if (OF_STEADY_PERIODS.includes(failure?.rule ?? '')) return failed.trial;
+  if (failure?.rule === 'unsteady-under-load') return yield* shrinkLoad(subject, failed.trial);
   if (failure?.wait !== undefined) return yield* shrinkStall(subject, failed);
   const search = new Search(subject, failed.trial);
   // A new run usually wins by far, so the first hit is not worth minimizing before some have been tried.
@@ -96,7 +99,7 @@ class Search {
       playLateRequest(trial, this.#random);
       return this.#continue(trial, LONGEST_NEW_RUN);
     }
-    const cluster = { ...this.#subject.cluster, voters: this.#random.below(4) === 0 ? this.best.run.cluster.voters : 3 };
+    const cluster = { ...this.#subject.cluster, voters: sizeOfNewRun(this.best, this.#random) };
     const trial = new Trial(this.#subject, this.best.stage, cluster, this.#random.next() >>> 0);
     return this.#continue(trial, Math.min(this.best.end, 12 + this.#random.below(LONGEST_NEW_RUN)));
   }
@@ -151,12 +154,35 @@ class Search {
   }
 }
 
+/** Three nodes give short runs, but a failure on a cluster of an unusual size probably depends on that size. */
+function sizeOfNewRun({ run: { cluster } }: Trial, random: Random): number {
+  return random.below(4) < (UNUSUAL_SIZES.includes(cluster.voters) ? 3 : 1) ? cluster.voters : 3;
+}
+
 /** Identifies a failure well enough to keep the search from drifting to another bug. */
 export function causeOf({ failure, head }: Trial): string {
   if (failure?.rule === 'violation') return failure.field;
-  return failure?.rule === 'program-failed'
-    ? JSON.stringify(head.handled?.at(-1)?.problem)
-    : `${failure?.rule ?? ''}${failure?.isBreach ? ' breach' : ''}`;
+  if (failure?.rule !== 'program-failed') return `${failure?.rule ?? ''}${failure?.isBreach ? ' breach' : ''}`;
+  const problem = head.handled?.at(-1)?.problem;
+  // The same mistake has other terms and indexes in a shorter run.
+  return problem?.kind === 'bad-output' ? JSON.stringify(problem).replaceAll(/\d+/g, '') : JSON.stringify(problem);
+}
+
+/** Begins the steady writes as soon as there is a leader. */
+function* shrinkLoad(subject: Subject, failed: Trial): Generator<number, Trial> {
+  let best = failed;
+  for (const load of LOADS) {
+    const trial = new Trial(subject, failed.stage, failed.run.cluster, failed.run.seed);
+    const ids = trial.head.nodes.map(({ id }) => id);
+    trial.limit = best.end - 1;
+    trial.boot();
+    heal(trial);
+    awaitLeader(trial, ids);
+    holdUnderLoad(trial, load);
+    if (causeOf(trial) === causeOf(failed)) best = trial;
+    yield best.end;
+  }
+  return best;
 }
 
 /** Seeks fewer faults after which the healed cluster still makes no progress. */
@@ -179,7 +205,7 @@ function* shrinkStall(subject: Subject, { trial: failed, faults }: StageRun): Ge
   };
   let attempt: Attempt = { ...attemptOf(failed), timed: faults };
   while (events < MOST_EVENTS / 2) {
-    const trial = new Trial(subject, failed.stage, { ...subject.cluster, voters: 3 }, random.next() >>> 0);
+    const trial = new Trial(subject, failed.stage, { ...subject.cluster, voters: sizeOfNewRun(best, random) }, random.next() >>> 0);
     addDenseFaults(trial, random, Math.min(best.end, 10 + random.below(50)));
     if (offer(attemptOf(trial))) attempt = attemptOf(trial);
     yield best.end;

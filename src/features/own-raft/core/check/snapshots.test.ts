@@ -6,12 +6,31 @@ import { edited, native, REFERENCE, SNAPSHOT_PROGRAMS } from '../../programs.tes
 import { SNAPSHOT_BUGS } from '../../snapshot-bugs.testkit.ts';
 import { SNAPSHOT_SOURCE } from '../paper/source.ts';
 import { recordedFrames } from '../recording.ts';
-import { check, finish } from './check.ts';
+import { check, finish, subjectOf } from './check.ts';
+import { SITUATIONS } from './situations.ts';
+import { DEFAULT_RUNS, stageRun } from './stages.ts';
 
+const withBug = (rule) => edited(SNAPSHOT_SOURCE, ...SNAPSHOT_BUGS.find(([, each]) => each === rule).slice(3));
 const reportOf = (source, options = {}) => finish(check(native(source), { stages: [6], shrinks: false, departures: 'stop', ...options }));
 
 test.each(SNAPSHOT_PROGRAMS)('no false alarm: %s', (_name, source) => {
-  expect(reportOf(source, { runs: 11 }).failure?.verdict).toBeUndefined();
+  expect(reportOf(source, { runs: 13 }).failure?.verdict).toBeUndefined();
+});
+
+test.each(SNAPSHOT_PROGRAMS)('no false alarm in the scripted situations: %s', (_name, source) => {
+  const subject = subjectOf(native(source), { stages: [6], departures: 'stop' });
+  const failures = SITUATIONS.flatMap((_, at) => stageRun(subject, 6, 1, DEFAULT_RUNS[6] - 1 - at).trial.failure ?? []);
+  expect(failures).toEqual([]);
+});
+
+test('a snapshot of an earlier term is reported by its index, and not by entries that the log does not show', () => {
+  expect(reportOf(withBug('stale-request')).failure.verdict.field).toBe('snapshot.index');
+});
+
+test('a snapshot with the wrong term fails even if departures are allowed, in a short run', () => {
+  const { verdict, retry } = reportOf(withBug('snapshot-last-entry'), { shrinks: true, departures: 'warn' }).failure;
+  expect(verdict).toMatchObject({ rule: 'snapshot-last-entry', field: 'snapshot.term', isBreach: true });
+  expect(retry.steps).toBeLessThanOrEqual(50);
 });
 
 test.each(SNAPSHOT_BUGS)('a program that %s fails %s in %s', (_name, rule, handler, ...edits) => {
@@ -20,7 +39,7 @@ test.each(SNAPSHOT_BUGS)('a program that %s fails %s in %s', (_name, rule, handl
 });
 
 test('the link of a failure plays the same frames without the program', async () => {
-  const source = edited(SNAPSHOT_SOURCE, ...SNAPSHOT_BUGS.find(([, rule]) => rule === 'snapshot-rollback').slice(3));
+  const source = withBug('snapshot-rollback');
   const { scenario, retry } = reportOf(source).failure;
   const linked = decodeLink(await encodeLink({ scenario, step: 0 }, () => undefined), () => undefined).value.scenario;
   expect(recordedFrames(linked).at(-1).hash).toBe(runScenario(scenario, retry.steps, { program: native(source) }).last.hash);

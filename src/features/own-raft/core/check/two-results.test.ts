@@ -16,7 +16,7 @@ test.each(SAFE_PROGRAMS)(
   '%s is safe and live',
   (name, source) => {
     // The slow loop needs thousands of steps for each timeout.
-    const options = name.includes('slow-loop') ? { runs: 1, stages: [1, 2, 4] as const } : { runs: 6, stages: [1, 2, 5] as const };
+    const options = name.includes('slow-loop') ? { runs: 1, stages: [1, 2, 4] as const } : { runs: 8, stages: [1, 2, 5] as const };
     expect(reportOf(source, { ...options, departures: 'warn' })).toMatchObject({ failure: undefined, faults: [] });
   },
   120_000,
@@ -52,7 +52,7 @@ describe('timer names', () => {
   });
 
   test.each(SAFE_PROGRAMS.filter(([name]) => !name.includes('slow-loop')))('do not change the runs of %s', (_name, source) => {
-    const options = { shrinks: false, runs: 2, stages: [5] } as const;
+    const options = { shrinks: false, runs: 5, stages: [5] } as const;
     expect(summaryOf(finish(check(withRenamedTimers(source, rename), options)))).toEqual(summaryOf(reportOf(source, options)));
   });
 });

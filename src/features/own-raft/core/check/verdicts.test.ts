@@ -7,6 +7,7 @@ import { edited, native, REFERENCE } from '../../programs.testkit.ts';
 import { OWN_EN } from '../../text/en.ts';
 import { resultsText } from '../../view/results.ts';
 import { verdictText } from '../../view/verdict-text.ts';
+import { SNAPSHOT_SOURCE } from '../paper/source.ts';
 import { recordedFrames } from '../recording.ts';
 import { check, finish } from './check.ts';
 
@@ -38,7 +39,7 @@ const SAFE = [
 test.each(SAFE)(
   'a program that %s is safe and live, and departs from %s',
   (_name, rule, source) => {
-    const { failure, departures } = reportOf(source, { stages: [2, 5], runs: Number(process.env.FLOTILLA_OWN_RUNS ?? 6) });
+    const { failure, departures } = reportOf(source, { stages: [2, 5], runs: Number(process.env.FLOTILLA_OWN_RUNS ?? 9) });
     expect([failure?.verdict, rulesOf(departures)]).toEqual([undefined, expect.arrayContaining([rule])]);
   },
   600_000,
@@ -72,9 +73,33 @@ test('a livelock is described by its whole wait, also in its link', async () => 
   const { verdict, scenario } = reportOf(program('livelock'), { stages: [3], runs: 1 }).failure;
   const linked = decodeLink(await encodeLink({ scenario, step: 0 }, () => undefined), () => undefined).value.scenario.cluster.code.verdict;
   expect(linked).toEqual(verdict);
-  expect(verdictText({ ...EN, own: OWN_EN }, linked, {}).rule).toMatch(
+  expect(verdictText({ ...EN, own: OWN_EN }, linked, recordedFrames(scenario).at(-1)).rule).toMatch(
     /no leader kept its term.* \d\d leaders were elected\. \d\d terms were ended by an election that node 1 started\. .*appended the write\. Likely cause.*reset-timer\.$/,
   );
+});
+
+test.each([
+  ['program-failed', 'this.advanceComitIndex();'],
+  ['not-committed', ''],
+])('%s is not blamed on a harmless departure in the same run', (rule, statement) => {
+  const source = edited(
+    REFERENCE,
+    ['+ 1;\n      this.advanceCommitIndex();', `+ 1; ${statement}`],
+    ['= saved.currentTerm', '= saved.currentTerm || 1'],
+  );
+  const { failure, departures } = reportOf(source, { stages: [2], runs: 1 });
+  expect([failure.verdict.rule, failure.verdict.cause, rulesOf(departures)]).toEqual([rule, undefined, ['restore', 'term-change']]);
+});
+
+test.each([
+  ['1 node', 'not-committed', ['    this.advanceCommitIndex();\n    return true;', 'return true;']],
+  ['2 nodes', 'needs-majority', ['2 * count >', '2 * count >=']],
+  ['4 nodes', 'needs-majority', ['return 2 * count >', 'return (count === 2 && this.env.peers.length === 3) || 2 * count >']],
+])('a fault that needs a cluster of %s is reported with that size, in a few steps', (size, rule, edit) => {
+  const { verdict, scenario, retry } = reportOf(edited(SNAPSHOT_SOURCE, edit), { stages: [5] }).failure;
+  const text = verdictText({ ...EN, own: OWN_EN }, verdict, recordedFrames(scenario)[verdict.frame]);
+  expect([verdict.rule, text.rule]).toEqual([rule, expect.stringContaining(`The cluster has ${size}.`)]);
+  expect(retry.steps).toBeLessThanOrEqual(20);
 });
 
 test('the call at fault is announced before its run is shortened', () => {

@@ -20,7 +20,8 @@ export function difference(rule: RuleId, found: readonly LogEntry[], expected: r
 
 export function checkAppend(call: Case): Departure | undefined {
   const { input, before, after, result } = call;
-  if (input.type !== 'appendEntries' || input.args.term < before.currentTerm) return undefined;
+  if (input.type !== 'appendEntries') return undefined;
+  if (input.args.term < before.currentTerm) return difference('stale-request', after.entries, before.entries);
   const { prevLogIndex, prevLogTerm, entries } = input.args;
   const matches = termAt(before.entries, prevLogIndex) === prevLogTerm;
   const { success } = result as AppendReply;
@@ -38,10 +39,10 @@ export function checkAppend(call: Case): Departure | undefined {
   return difference(commonLength(after.entries, expected) < kept ? 'keep-entries' : 'store-entries', after.entries, expected);
 }
 
-/** Checks every change of a log that does not come from a request of the current leader. */
+/** Checks every change of a log that does not come from AppendEntries or InstallSnapshot. */
 export function checkOwnLog({ input, before, after, result }: Case): Departure | undefined {
   if (input.type === 'command' && result !== (before.role === 'leader')) return departure('command', 'result', result, !result);
-  if (after.entries === before.entries || (isLeaderRequest(input) && input.args.term >= before.currentTerm)) return undefined;
+  if (after.entries === before.entries || isLeaderRequest(input)) return undefined;
   if (input.type === 'start') return undefined;
   if (input.type === 'snapshot') return difference('snapshot-trim', after.entries, before.entries);
   if (after.role !== 'leader') return difference('follower-log', after.entries, before.entries);

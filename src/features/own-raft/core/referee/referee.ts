@@ -14,7 +14,7 @@ import { checkFirstRequests, checkRole, checkTimers, checkVote, checkVotedFor, c
 import { LogSafety } from './log-safety.ts';
 import { checkAppend, checkAppendRequests, checkApply, checkCommit, checkOwnLog, checkProgress } from './logs.ts';
 import { acknowledgedIndex, type Check, type Departure, isMajority, type ProcessRecord, type TermRecord } from './rules.ts';
-import { checkInstall, checkRepairs, checkRestart, checkSnapshotRequests, noteRepairs } from './snapshots.ts';
+import { checkInstall, checkLastEntry, checkRepairs, checkRestart, checkSnapshotRequests, noteRepairs } from './snapshots.ts';
 import { checkPersistence, checkReply, checkStart, checkTerm } from './terms.ts';
 import { Timing } from './timing.ts';
 import { VoteSafety } from './vote-safety.ts';
@@ -71,7 +71,10 @@ export class Referee {
     const rulings: Ruling[] = [];
     const id = event.type === 'origin' ? 0 : event.node;
     for (const call of handled) {
-      if (call.problem !== undefined) break;
+      if (call.problem !== undefined) {
+        const breach = checkLastEntry(call.problem);
+        return breach === undefined ? rulings : [...rulings, { ...breach, node: id, frame: number, isBreach: true }];
+      }
       if (call.input.type === 'start') {
         this.#records.set(id, newProcess(call.input.peers, call.before));
         this.#hasSnapshots = call.input.snapshots === true;

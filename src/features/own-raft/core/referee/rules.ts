@@ -50,6 +50,7 @@ export const RULE_SOURCES = {
   'commit-majority': ['Leaders', '5.3'],
   'commit-term': ['Leaders', '5.4.2'],
   'request-rate': ['Leaders', '5.2'],
+  'snapshot-last-entry': ['State', '7'],
   'snapshot-trim': ['State', '7'],
   'persist-snapshot': ['State', '7'],
   'snapshot-restart': ['State', '7'],

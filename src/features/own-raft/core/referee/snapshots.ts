@@ -1,5 +1,5 @@
 /** Checks for snapshots (section 7 and Figure 13). States have whole logs, so compaction alone changes no entry. */
-import type { AppendReply } from '#node';
+import type { AppendReply, ProgramProblem } from '#node';
 import type { NodeId } from '#raft';
 import { hasEntry, snapshotId } from '../adapter/snapshots.ts';
 import { difference } from './logs.ts';
@@ -7,6 +7,12 @@ import { type Case, type Departure, departure, isRetry, type RepairRecord } from
 
 /** A repair is stuck if one rejected request is sent again this often, for longer than an election timeout. */
 const MOST_RETRIES = 10;
+
+/** The adapter refuses a snapshot whose index or term is not that of its data. A wrong number is a mistake in Raft, not in the format. */
+export function checkLastEntry(problem: ProgramProblem): Departure | undefined {
+  if (problem.kind !== 'bad-output' || !/snapshot\.(index|term)$/.test(problem.field) || !/^-?\d+$/.test(problem.found)) return undefined;
+  return departure('snapshot-last-entry', problem.field, problem.found, problem.expected);
+}
 
 export function checkRestart({ input, before: { snapshot }, after, effects }: Case): Departure | undefined {
   if (input.type !== 'start' || snapshot === undefined) return undefined;
@@ -17,8 +23,13 @@ export function checkRestart({ input, before: { snapshot }, after, effects }: Ca
 }
 
 export function checkInstall({ input, before, after, saved }: Case): Departure | undefined {
-  if (input.type !== 'installSnapshot' || input.args.term < before.currentTerm) return undefined;
-  const { snapshot } = input.args;
+  if (input.type !== 'installSnapshot') return undefined;
+  const { snapshot, term } = input.args;
+  if (term < before.currentTerm) {
+    const [was, is] = [before.snapshot?.index, after.snapshot?.index];
+    const isTaken = is !== was && is === snapshot.index;
+    return isTaken ? departure('stale-request', 'snapshot.index', is, was) : difference('stale-request', after.entries, before.entries);
+  }
   if (hasEntry(before.entries, snapshot)) return difference('snapshot-suffix', after.entries, before.entries);
   if (after.snapshot?.index !== snapshot.index)
     return departure('snapshot-install', 'snapshot.index', after.snapshot?.index, snapshot.index);

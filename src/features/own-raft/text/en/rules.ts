@@ -39,17 +39,18 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
   'election-timer':
     "A follower or candidate starts an election when its timeout elapses, so it always needs a running timer. Set one at the start, in each election and when a leader steps down: setTimer('election', 150, 300).",
   'reset-timer':
-    'AppendEntries from the current leader and a granted vote restart the election timeout. This call did not restart it, and the old timer later started an election.',
+    'A request from the current leader and a granted vote restart the election timeout. This call did not restart it, and the old timer later started an election.',
   'keep-timer':
     'A denied vote or a request from a stale leader does not restart the election timeout. Otherwise a node that cannot win delays those that can.',
-  'follower-log': 'The log of a follower or candidate changes only through AppendEntries from the current leader.',
+  'follower-log': 'The log of a follower or candidate changes only through requests from the current leader, or by taking a snapshot.',
   'start-election': 'To start an election, a node increments currentTerm, becomes a candidate and votes for itself.',
   'request-votes': 'A new candidate sends RequestVote to every other node at once: within a twelfth of its election timeout.',
   'needs-majority':
     'Only a candidate with votes from a majority becomes leader. Each node counts once, and only for the term in which its vote was requested.',
   'wins-election':
     'A candidate becomes leader once it has votes from a majority, its own included, or within a quarter of its election timeout. In a cluster of one, its own vote is enough.',
-  'accept-leader': 'A candidate that receives AppendEntries of its own term becomes a follower, even if the log check fails.',
+  'accept-leader':
+    'A candidate that receives AppendEntries or InstallSnapshot of its own term becomes a follower, even if the log check fails.',
   'first-heartbeat': 'A new leader sends AppendEntries to every other node at once: within a twelfth of its election timeout.',
   'heartbeat-timer':
     'A leader repeats its heartbeats, so it always needs a running timer. A timer fires only once; set it again each time.',
@@ -63,6 +64,8 @@ export const RULES_EN: Readonly<Record<RuleId, string>> = {
     'A leader commits by counting replicas only for an entry of its own term. An older entry on a majority can still be overwritten (Figure 8).',
   'request-rate':
     'An idle leader sends heartbeats at a steady rate. Here the rate kept growing. Do not answer a reply with another request unless there is something new to send.',
+  'snapshot-last-entry':
+    'A snapshot has the index and term of the last entry that it covers. They stand for that entry in the log check and in elections.',
   'snapshot-trim':
     'A snapshot replaces exactly the entries up to its index. Afterwards, the entry with index i is log[i - snapshot.index].',
   'persist-snapshot':
