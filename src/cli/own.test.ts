@@ -155,6 +155,7 @@ test('a failure comes before an allowed departure, which gets one line', () => {
   expect(out.split('\n').filter((line) => /\[program-failed\]|constructor/.test(line))).toEqual([
     expect.stringContaining('[program-failed]'),
     'Allowed departure [restore] in constructor: currentTerm: found 1, expected 0',
+    'Allowed departure [term-change] in constructor: currentTerm: found 1, expected 0',
   ]);
 });
 

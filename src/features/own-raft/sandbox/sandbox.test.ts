@@ -27,7 +27,7 @@ async function startWith(statement: string) {
 
 test('gives the same frames as native code', async () => {
   const hashes = (program: Program) =>
-    [0, 1, 2].map((run) => stageRun({ program, cluster: OWN_CLUSTER, hasReferee: true }, 5, 1, run).trial.head.hash);
+    [3, 4, 5].map((run) => stageRun({ program, cluster: OWN_CLUSTER, hasReferee: true }, 5, 1, run).trial.head.hash);
   expect(hashes(await sandboxed(REFERENCE))).toEqual(hashes(native(REFERENCE)));
 });
 

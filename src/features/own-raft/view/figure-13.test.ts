@@ -31,7 +31,7 @@ const fileOf = (...lines) => readScenarioFile(['scenario: a', ...lines, 'steps:'
 test('without a snapshot, both built-in programs make the same runs', () => {
   const hashesOf = (options) => {
     const subject = subjectOf(program, { cluster: { ...PAPER_CLUSTER, electionSpread: 70, ...options } });
-    return [1, 2, 5].map((number) => stageRun(subject, 5, 1, number).trial.head.hash);
+    return [4, 5, 7].map((number) => stageRun(subject, 5, 1, number).trial.head.hash);
   };
   expect(hashesOf({ snapshots: true })).toEqual(hashesOf({}));
 });

@@ -4,5 +4,7 @@ import { CORRECT_PROGRAMS, native } from '../../programs.testkit.ts';
 import { check, finish } from './check.ts';
 
 test.each(CORRECT_PROGRAMS)('no false alarm: %s', (_name, source) => {
-  expect(finish(check(native(source), { runs: 5, shrinks: false })).failure?.verdict).toBeUndefined();
+  const verdictOf = (stages, runs) => finish(check(native(source), { stages, runs, shrinks: false })).failure?.verdict;
+  // The first three runs of stage 5 have no faults.
+  expect(verdictOf([1, 2, 3, 4], 5) ?? verdictOf([5], 8)).toBeUndefined();
 });
