@@ -88,7 +88,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'first', tags: ['$initial'], priority: 2 },
-            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/story\/(step-texts|scene-loader))\.tsx?$/, priority: 1 },
+            { name: 'links', test: /\/src\/(session\/keep\/link-codec|ui\/story\/scene-loader)\.tsx?$/, priority: 1 },
           ],
         },
       },

@@ -1,11 +1,12 @@
 /** Situations in which the page once said what was not so: each is played again, and asked again. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readScenarioFile, runScenarioFile } from '#scenario';
 import type { Frame } from '#sim';
+import { narrate } from '#testkit/view/step/clauses';
 import { fileProblemText, fileTroubleText } from '#view/export';
-import { narrate } from '#view/narrate';
 import { EN } from '#view/text';
 import { textView } from '#view/text-view';
 import { type Question, questionsFor, questionText, whyNot } from '#view/why';

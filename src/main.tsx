@@ -21,7 +21,6 @@ import { lazy } from './ui/loading/lazy.ts';
 import { restoreFormerScreen } from './ui/screens/former-tab-keys.ts';
 import { SCREENS } from './ui/screens/screen-list.ts';
 import { followLessonRoute } from './ui/state/open-lesson.ts';
-import { STEP_TEXTS } from './ui/story/use-narration.ts';
 
 /** Milliseconds after which a run that takes long to open is seen to open. */
 const SOON = 400;
@@ -33,8 +32,8 @@ async function screen(): Promise<ReactNode> {
     const FeatureApp = lazy(app.load);
     return <FeatureApp />;
   }
-  // The headline of a linked step needs these.
-  if (currentUrl().hash !== '') void STEP_TEXTS.fetch();
+  // The headline of a linked step needs the complete catalogue.
+
   if (currentUrl().hash !== '' && currentLanguage() === 'en') void CATALOGUES.en.fetch();
   const session = openBrowserSession(fetchProgram, startRouter(SCREENS));
   followLessonRoute(session);

@@ -1,9 +1,10 @@
 /** Situations in which a prediction was false, reduced from the random runs of predictions.test.ts. */
+
 import { describe, expect, test } from 'vitest';
 import type { ClusterSetup, Command, Frame, LocalRun } from '#sim';
 import { leaderOf } from '#sim';
 import { run, until } from '#testkit/sim/run';
-import { narrate } from '#view/narrate';
+import { narrate } from '#testkit/view/step/clauses';
 import { badgeText, partitionGroups, sideReason } from '#view/network';
 import { stateText, suggestion } from '#view/story';
 import { EN, fetchChinese } from '#view/text';

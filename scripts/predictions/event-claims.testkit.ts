@@ -1,6 +1,7 @@
 /** Predictions in the narration of an event, checked against the frames that follow. */
+
 import type { Frame } from '#sim';
-import { narrate } from '#view/narrate';
+import { narrate } from '#testkit/view/step/clauses';
 import type { Claim, Future, Sentence } from './claim.testkit.ts';
 import { sends, stores, view, withSentences } from './claim.testkit.ts';
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { Frame } from '#sim';
 import { sentBy } from '#sim';
 import { openDesk } from '#testkit/session/session';
-import { whatIf } from '#view/narrate';
+import { whatIf } from '#view/step';
 import { EN } from '#view/text';
 import type { Claim } from './claim.testkit.ts';
 import { Future, runFor, view } from './claim.testkit.ts';

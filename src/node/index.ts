@@ -58,6 +58,7 @@ export type {
   NodeOutput,
   PairChange,
   ProgressView,
+  ReadView,
   StorageThread,
   StorageWork,
   VoteView,

@@ -82,7 +82,7 @@ export class Node {
   private running(process: Process): NodeOutput {
     const { raw, journal, machine, applied } = process;
     const host = this.host?.report();
-    const output = this.out.take(process.wakeIn(), this.viewer.delta(raw, journal, this.disk, machine, applied));
+    const output = this.out.take(process.wakeIn(), this.viewer.delta(raw, journal, this.disk, machine, applied, process.reads.waiting()));
     return host === undefined ? output : { ...output, host };
   }
 

@@ -50,7 +50,7 @@ export class Process {
   private snapshotSentAt = Number.NEGATIVE_INFINITY;
   /** Writes asked here and not answered, by call number. */
   private readonly calls = new Set<number>();
-  private readonly reads = new Reads(this);
+  readonly reads = new Reads(this);
   /** The state machine, where that is a whole server. */
   private readonly application: Application | undefined;
 

@@ -220,6 +220,16 @@ export interface StorageWork {
 /** A leader's record of one peer's progress (its own included). */
 export type ProgressView = ProgressStatus;
 
+/** A read that waits at a node: for the first commit of the leader's term, for a majority to confirm the leader, or until its index is applied. */
+export interface ReadView {
+  /** The client's call; 0 for a read of an etcd server. */
+  readonly call: number;
+  readonly waitsFor: 'commit' | 'majority' | 'apply';
+  /** The read index; 0 while the read waits for a commit. */
+  readonly index: Index;
+  readonly confirmedBy: readonly NodeId[];
+}
+
 export interface VoteView {
   readonly id: NodeId;
   readonly granted: boolean;
@@ -306,6 +316,8 @@ export interface NodeDelta {
   readonly electionTimeout: number;
   readonly promotable: boolean;
   readonly leadTransferee: NodeId;
+  /** Undefined if no read waits. */
+  readonly reads?: readonly ReadView[] | undefined;
   readonly durable: DurableView | undefined;
   readonly log: LogDelta | undefined;
   readonly conf: ConfState | undefined;

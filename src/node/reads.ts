@@ -2,8 +2,10 @@
  * Reads under way at one member: asked, confirmed by the leader (ReadIndex), and answered once the state machine has come that far, so that
  * each sees all that was written before it was asked (thesis 6.4).
  */
+
 import type { ConfState, Index, MemoryStorage, Message, NodeId, RawNode, ReadState } from '#raft';
 import type { Outbox } from './outbox.ts';
+import type { ReadView } from './protocol.ts';
 import type { StateMachine } from './state-machine.ts';
 
 interface Member {
@@ -87,6 +89,20 @@ export class Reads {
     this.confirmed = this.confirmed.filter(({ index }) => index > applied);
   }
 
+  /** Returns the reads that wait at this member; undefined if there is none. */
+  waiting(): readonly ReadView[] | undefined {
+    const inCore = this.member.raw.pendingReads();
+    if (inCore.length + this.confirmed.length + this.early.length === 0) return undefined;
+    const waitsFor = this.isEarlyAlone() ? 'commit' : 'apply';
+    return [
+      ...this.confirmed.map(
+        ({ index, read }): ReadView => ({ call: read.call, waitsFor, index: waitsFor === 'apply' ? index : 0, confirmedBy: [] }),
+      ),
+      ...inCore.map(({ request, index, confirmedBy }) => viewOf(request, index, confirmedBy)),
+      ...this.early.map((request) => viewOf(request, undefined, [])),
+    ];
+  }
+
   private isAlone(): boolean {
     const { conf, raw } = this.member;
     return raw.state === 'StateLeader' && conf.voters.length === 1 && conf.votersOutgoing.length === 0;
@@ -101,6 +117,16 @@ export class Reads {
     const { storage, applied, raw } = this.member;
     return this.isAlone() && storage.term(applied) !== raw.term;
   }
+}
+
+function viewOf({ entries }: Message, index: Index | undefined, confirmedBy: readonly NodeId[]): ReadView {
+  const context = entries[0]?.data;
+  return {
+    call: context?.length === 4 ? callOf(context) : 0,
+    waitsFor: index === undefined ? 'commit' : 'majority',
+    index: index ?? 0,
+    confirmedBy,
+  };
 }
 
 /** A read's context: its call number, little-endian. */

@@ -21,7 +21,7 @@ export class Viewer {
   private terms: Term[] = [];
   private compacted: Index = -1;
 
-  delta(raw: RawNode, journal: Journal, disk: Disk, machine: StateMachine, applied: Index): NodeDelta {
+  delta(raw: RawNode, journal: Journal, disk: Disk, machine: StateMachine, applied: Index, reads?: NodeDelta['reads']): NodeDelta {
     const pairs = machine.takeChanges();
     return {
       health: 'up',
@@ -38,6 +38,7 @@ export class Viewer {
       electionTimeout: raw.randomizedElectionTimeout,
       promotable: raw.promotable,
       leadTransferee: raw.leadTransferee,
+      reads,
       durable: this.durableChange(journal, disk),
       log: this.logChange(raw),
       conf: this.confChange(raw),

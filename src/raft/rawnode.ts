@@ -3,6 +3,7 @@
  *
  * Nothing here waits or calls back. See `Ready` for the contract with the node.
  */
+
 import { assert, panic } from './assert.ts';
 import type { Config } from './config.ts';
 import { resolveConfig, validateConfig } from './config.ts';
@@ -12,6 +13,7 @@ import { encodeConfChange } from './members/confchange-codec.ts';
 import type { Message } from './message.ts';
 import { isLocalType, isResponseType, message } from './message.ts';
 import { Raft } from './raft.ts';
+import type { PendingRead } from './read-only.ts';
 import type { Ready } from './ready.ts';
 import type { StepResult } from './result.ts';
 import { LOCAL_MESSAGE, PEER_NOT_FOUND } from './result.ts';
@@ -249,6 +251,13 @@ export class RawNode {
 
   get leadTransferee(): NodeId {
     return this.raft.leadTransferee;
+  }
+
+  /** The reads that this node, as the leader, has yet to answer. */
+  pendingReads(): readonly PendingRead[] {
+    const { state, readOnly, parkedReads } = this.raft;
+    if (state !== 'StateLeader') return [];
+    return readOnly.unconfirmed().concat(parkedReads.map((request) => ({ request, index: undefined, confirmedBy: [] })));
   }
 
   get committed(): Index {

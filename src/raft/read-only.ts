@@ -14,6 +14,14 @@ interface OpenRead {
   readonly index: Index;
 }
 
+/** A read that the leader has not answered yet. */
+export interface PendingRead {
+  readonly request: Message;
+  /** The read index; undefined until the leader has committed an entry of its term. */
+  readonly index: Index | undefined;
+  readonly confirmedBy: readonly NodeId[];
+}
+
 export class ReadOnly {
   private readonly rules: Rules;
   /** How many reads of this term have been confirmed. */
@@ -28,6 +36,14 @@ export class ReadOnly {
 
   add(request: Message, index: Index): void {
     this.open.push({ request, index });
+  }
+
+  /** The reads that are not confirmed yet, oldest first, each with the members that have echoed it. */
+  unconfirmed(): readonly PendingRead[] {
+    return this.open.map((read, position) => ({
+      ...read,
+      confirmedBy: [...this.acks.keys()].filter((id) => this.ackOf(id) > this.confirmed + position),
+    }));
   }
 
   /** The number of the newest read. */

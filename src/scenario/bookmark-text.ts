@@ -23,12 +23,14 @@ export function bookmarksOf(beats: readonly (Bookmark & { readonly note: string 
   const byFrame = new Map<FrameNumber, Bookmark & { readonly note: string }>();
   for (const beat of beats) {
     const before = byFrame.get(beat.frame) ?? { name: '', note: '' };
-    byFrame.set(beat.frame, { ...beat, name: join(before.name, beat.name, ', '), note: join(before.note, beat.note, ' ') });
+    const points = [...(byFrame.get(beat.frame)?.points ?? []), ...(beat.points ?? [])];
+    byFrame.set(beat.frame, { ...beat, points, name: join(before.name, beat.name, ', '), note: join(before.note, beat.note, ' ') });
   }
-  const all = [...byFrame.values()].map(({ frame, name, note, view, region }) => ({
+  const all = [...byFrame.values()].map(({ frame, name, note, view, region, points = [] }) => ({
     ...bookmarkOf(frame, `${name}${NOTE_AFTER}${note}`),
     ...(view && { view }),
     ...(region !== undefined && { region }),
+    ...(points.length > 0 && { points }),
   }));
   return all.sort((a, b) => a.frame - b.frame).slice(0, BOOKMARKS_KEPT);
 }

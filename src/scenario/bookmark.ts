@@ -2,7 +2,8 @@
  * Bookmarks: places of a run by name, and what their author wants to say there. They are the beats of a demonstration. People type
  * `name | note` (bookmark-text.ts); how a link carries them is link/bookmarks.ts.
  */
-import type { FrameNumber } from '#sim';
+
+import type { FrameNumber, Point } from '#sim';
 import type { StageView } from './stage-view.ts';
 
 export const BOOKMARKS_KEPT = 50;
@@ -20,4 +21,6 @@ export interface Bookmark {
   readonly view?: StageView;
   /** The region that the scene is about. Absent: the first. */
   readonly region?: number;
+  /** The scene's subject. Absent: that of its key event. */
+  readonly points?: readonly Point[];
 }

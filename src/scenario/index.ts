@@ -5,7 +5,7 @@
  * people can be told. `runScenario` makes its frames on machines in this process.
  */
 export type { ProgramLoader } from '#node';
-export type { RunOptions } from '#sim';
+export type { Point, RunOptions } from '#sim';
 export { editableCopy } from './authoring/copy.ts';
 export type { Edited, Position } from './authoring/edits.ts';
 export { addCard, moveCard, removeCard, updateCard, withRun } from './authoring/edits.ts';
@@ -63,7 +63,7 @@ export { printScenarioFile, printWithRecording } from './file/print.ts';
 export type { FileProblem, FileProblemCode } from './file/problem.ts';
 export type { ReadScenarioFile, ScenarioFile } from './file/read.ts';
 export { FILE_LIMIT, readScenarioFile } from './file/read.ts';
-export type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunTroubleCode, RunWarning } from './file/run.ts';
+export type { Beat, Expectation, FileRun, LessonStep, RunTrouble, RunTroubleCode, RunWarning } from './file/run.ts';
 export { playScenarioFile, preparePlay, runScenarioFile } from './file/run.ts';
 export { tidyLine } from './file/tidy.ts';
 export type { Trace, TraceDifference, TraceField, TraceVerdict } from './file/trace.ts';

@@ -21,7 +21,7 @@ import { Opener } from './opening/opener.ts';
 import { Breakpoints } from './playback/breakpoints.ts';
 import { RunLookahead } from './playback/lookahead.ts';
 import { Pacer } from './playback/pacer.ts';
-import { Player } from './playback/player.ts';
+import { Player, type PlayOptions } from './playback/player.ts';
 import type { StopCondition } from './playback/stop-condition.ts';
 import { isRecorded, limitReached } from './run/act-limits.ts';
 import { actsUpTo } from './run/acts.ts';
@@ -133,7 +133,8 @@ export class Session {
   }
 
   /** By meaning, or at constant speed. `from`: the first scene of the scenario that is open; 0: it has none. */
-  setPlay({ from, ...play }: { readonly byMeaning?: boolean; readonly tempo?: number; readonly from?: FrameNumber }): void {
+  setPlay({ from, scenes, ...play }: PlayOptions): void {
+    if (scenes !== undefined) this.#player.setScenes(scenes);
     if (from !== undefined) this.#player.setFirstScene(from);
     this.store.setState(play);
   }

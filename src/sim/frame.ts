@@ -4,6 +4,7 @@
  * A frame changes one node and shares the rest with the frame before it, so keeping every frame is cheap and `===` tells
  * what changed.
  */
+
 import type {
   AnyFact,
   ClientOp,
@@ -15,6 +16,7 @@ import type {
   NodeFailure,
   NodeHealth,
   ProgressView,
+  ReadView,
   Refusal,
   ServerView,
   StorageThread,
@@ -80,6 +82,8 @@ export interface NodeView {
   readonly electionTimeout: number;
   readonly promotable: boolean;
   readonly leadTransferee: NodeId;
+  /** The reads that wait at this node, if any. They are not part of the hash. */
+  readonly reads?: readonly ReadView[] | undefined;
   readonly asOf: VirtualTime;
   readonly durable: DurableView;
   readonly log: LogView;

@@ -6,6 +6,7 @@ import type { Destination, ScreenRoute } from '#page/route.ts';
 import type { AnyWorkKind } from '#page/work/store.ts';
 import type { ViewName } from '#scenario';
 import type { StageLayout } from '#view/stage';
+import type { Topic } from '#view/step';
 import type { TakeProps } from './files/take.tsx';
 import type { Picture } from './picture/picture.ts';
 
@@ -112,6 +113,8 @@ export interface ScreenFeature {
   readonly work?: () => Promise<readonly AnyWorkKind[]>;
   /** A dialog that `openDialog` opens by this name. */
   readonly dialog?: { readonly name: string; readonly load: () => Promise<ComponentType<DialogProps>> };
+  /** Adds sentences and marks to the description of a step. It has priority over the built-in topics. */
+  readonly topic?: Topic;
   readonly experimentSlides?: () => Promise<ExperimentSlides>;
   /** Replaces the whole page if the address has one of these page parameters. One with a `fragment` needs that too, and has priority. */
   readonly app?: { readonly parameters: readonly string[]; readonly fragment?: RegExp; readonly load: () => Promise<ComponentType> };

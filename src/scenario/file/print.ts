@@ -1,8 +1,10 @@
 /** Any scenario as a file: every act after its frame, so that reading the file and playing it gives the very same frames. */
+
 import type { FrameNumber } from '#sim';
 import type { Bookmark } from '../bookmark.ts';
 import { printLogs } from '../given/rows.ts';
 import { deflate } from '../pack/deflate.ts';
+import { formatPoint } from '../point-text.ts';
 import type { Act, Scenario } from '../scenario.ts';
 import { toCompact } from '../schema.ts';
 import { formatView, type StageView } from '../stage-view.ts';
@@ -69,9 +71,10 @@ export function actLine({ after, command, at }: Act): string {
 
 /** Commands are printed with their own region, so the scene's region is reset after it. */
 function sceneLines(beat: Beat): readonly string[] {
-  const { view, region } = beat;
+  const { view, region, points = [] } = beat;
+  const lines = [beatLine(beat), ...points.map((point) => `point ${formatPoint(point)}`)];
   const viewLines = view === undefined ? [] : [`view ${viewWords(view)}`];
-  return [...viewLines, ...(region === undefined ? [beatLine(beat)] : [`region ${region}`, beatLine(beat), 'region 1'])];
+  return [...viewLines, ...(region === undefined ? lines : [`region ${region}`, ...lines, 'region 1'])];
 }
 
 export const viewWords = (view: StageView): string => formatView(view).replace(':', ' ');

@@ -20,8 +20,9 @@
  * frame after that time, so that the step has no moment of its own; `unless … within 60ms` leaves the step out if that comes true.
  * This file reads; run.ts plays, print.ts writes.
  */
+
 import type { ClusterSetup, FrameNumber, VirtualTime } from '#sim';
-import { LIMITS } from '#sim';
+import { LIMITS, type Point } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, NOTE_LENGTH } from '../bookmark.ts';
 import { isPlain } from '../plain-text.ts';
 import { isViewAvailable, type StageView, type ViewName } from '../stage-view.ts';
@@ -46,6 +47,7 @@ import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
 import { LogsBlock } from './logs-block.ts';
 import { meantBy } from './meant.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
+import { readPoint } from './read-point.ts';
 import { type FileRecording, withRecordedProgram } from './recording.ts';
 import { colonIn, keyOf, type Line, lineOf } from './source-line.ts';
 import { readViewStep, type ViewStep } from './view.ts';
@@ -90,11 +92,7 @@ export type Action =
   | { readonly type: 'wait' };
 
 /** Where to look: at a node, at a link, at the logs, or in a panel. */
-export type PointRef = NodeRef | 'log' | { readonly link: readonly [NodeRef, NodeRef] } | { readonly panel: PointedPanel };
-
-/** Panels that a lesson can show. */
-export const POINTED_PANELS = ['why', 'events', 'cluster', 'leader', 'disk', 'space-time', 'rules'] as const;
-export type PointedPanel = (typeof POINTED_PANELS)[number];
+export type PointRef = Point<NodeRef>;
 
 export interface FileStep {
   readonly line: number;
@@ -472,17 +470,4 @@ function translationOf(line: Line): readonly [string, Said] {
   if (said.length > BOOKMARK_LENGTH + NOTE_LENGTH || !isPlain(said)) throw new FileTrouble('bad-text', at, `${NOTE_LENGTH}`);
   const [text = '', ...more] = said.split(' | ');
   return [unquoted(quoted, line.at), [text, more.join(' | ')]];
-}
-
-function readPoint(reader: LineReader): PointRef {
-  switch (reader.word('node', 'log', 'link', 'panel')) {
-    case 'node':
-      return reader.node();
-    case 'link':
-      return { link: [reader.node(), reader.node()] };
-    case 'panel':
-      return { panel: reader.word(...POINTED_PANELS) };
-    default:
-      return 'log';
-  }
 }

@@ -1,10 +1,10 @@
 /** The result of running a scenario file: its expectations, warnings and scenes, and the error that ended it early. */
+
 import type { NodeId } from '#raft';
-import type { CommandNote, Frame, FrameNumber, VirtualTime } from '#sim';
+import type { CommandNote, Frame, FrameNumber, Point, VirtualTime } from '#sim';
 import type { Scenario } from '../scenario.ts';
 import type { StageView } from '../stage-view.ts';
 import type { InsideRef, Question } from './lesson.ts';
-import type { PointedPanel } from './read.ts';
 
 export type RunTroubleCode =
   /** What a step waits for does not come within PATIENCE frames, or never. */
@@ -84,6 +84,8 @@ export interface Beat {
   readonly view?: StageView;
   /** The region that the scene is about. Absent: the first. */
   readonly region?: number;
+  /** The scene's subject, from its `point` steps. */
+  readonly points?: readonly Point[];
 }
 
 /** A scene of a lesson: what is said, then what the learner does, then what is asked; each only where there is one. */
@@ -91,13 +93,11 @@ export interface LessonStep extends Beat {
   /** What to do, and the frame that the command follows. */
   readonly you?: { readonly text: string; readonly frame: FrameNumber };
   readonly question?: Question;
+  /** The last of `points`. */
   readonly point?: Point;
   /** A small step of the event, to be looked at inside its node. */
   readonly inside?: InsideRef & { readonly node: NodeId };
 }
-
-/** Where a step asks people to look. */
-export type Point = NodeId | 'log' | { readonly link: readonly [NodeId, NodeId] } | { readonly panel: PointedPanel };
 
 export interface Measurement {
   readonly name: string;

@@ -13,6 +13,7 @@ import {
   leaderOf,
   needsStartedNode,
   nodeOf,
+  type Point,
   prepareWorld,
   type RunOptions,
   regionFrame,
@@ -30,9 +31,10 @@ import { findMessage } from './find-message.ts';
 import { answered, GoalWatch } from './lesson.ts';
 import { type NodeRef, writeTime } from './line.ts';
 import { labelName } from './logs-block.ts';
-import type { Action, FileStep, Moment, PointRef, ScenarioFile } from './read.ts';
+import type { Action, FileStep, Moment, ScenarioFile } from './read.ts';
+import { resolvePoint } from './read-point.ts';
 import { isRecordedRun } from './recording.ts';
-import type { Beat, Expectation, FileRun, LessonStep, Point, RunTrouble, RunWarning } from './run-result.ts';
+import type { Beat, Expectation, FileRun, LessonStep, RunTrouble, RunWarning } from './run-result.ts';
 import { type Deferred, giveUp, type OpenQuestion, Trouble } from './run-state.ts';
 import type { ViewStep } from './view.ts';
 import { writeCommand } from './write.ts';
@@ -108,8 +110,8 @@ class FilePlayer implements Cast {
   #region = 1;
   /** The view of the scenes that follow. */
   #view: StageView | undefined;
-  /** A `point` step that comes before the first scene belongs to that scene. */
-  #earlyPoint: Point | undefined;
+  /** The subject of the newest scene. A `point` step before the first scene belongs to that scene. */
+  #points: readonly Point[] = [];
   #names = new Map<string, NodeId>();
   /** The newest acts with nothing in between: the frame that the first follows, and the one that the last has made. */
   #row: { readonly first: FrameNumber; readonly last: FrameNumber } = { first: 0, last: 0 };
@@ -211,12 +213,6 @@ class FilePlayer implements Cast {
     if (question.choices.some(({ isRight, node }) => isRight && node !== NONE && replied.includes(node)))
       throw new Trouble('right-reply', '', line);
     this.#addToStep({ question }, scene);
-  }
-
-  /** To the newest scene. */
-  #pointed(at: PointRef): Point {
-    if (at === 'log' || 'panel' in at) return at;
-    return 'link' in at ? { link: [this.node(at.link[0]), this.node(at.link[1])] } : this.node(at);
   }
 
   /** The node in which something has just happened. */
@@ -350,8 +346,8 @@ class FilePlayer implements Cast {
       case 'you':
         return this.#addToStep({ you: { text: action.text, frame: this.#sceneFrame ?? this.#head.number } });
       case 'point':
-        if (this.#steps.length === 0) this.#earlyPoint = this.#pointed(action.at);
-        return this.#addToStep({ point: this.#pointed(action.at) });
+        this.#points = [...this.#points, resolvePoint(action.at, (node) => this.node(node))];
+        return this.#addToStep({ point: this.#points.at(-1) as Point, points: this.#points });
       case 'view':
         this.#view = this.#resolveView(action);
         return;
@@ -376,9 +372,11 @@ class FilePlayer implements Cast {
 
   /** A beat at a frame of its own needs no run up to there: what comes later makes it. */
   #beatAt({ name, note }: Action & { type: 'beat' }, frame: FrameNumber): void {
-    const point = this.#steps.length === 0 ? this.#earlyPoint : undefined;
+    if (this.#steps.length > 0) this.#points = [];
+    const point = this.#points.at(-1);
     const [view, region] = [this.#sceneView(), this.#region];
-    this.#steps.push({ frame, name, note, ...(view && { view }), ...(region > 1 && { region }), ...(point !== undefined && { point }) });
+    const subject = point === undefined ? {} : { point, points: this.#points };
+    this.#steps.push({ frame, name, note, ...(view && { view }), ...(region > 1 && { region }), ...subject });
   }
 
   /** The inside view without a node looks into the node of the scene's event. */

@@ -1,9 +1,11 @@
-/** Bookmarks in a link: `mark=120:name` for each, or all of them packed as JSON in `beats=` when one has a note, a view or a region. */
+/** Bookmarks in a link: `mark=120:name` for each, or all of them packed as JSON in `beats=` when one has a note, a view, a region or a subject. */
+
 import { LIMITS } from '#sim';
 import { BOOKMARK_LENGTH, BOOKMARKS_KEPT, type Bookmark, NOTE_LENGTH } from '../bookmark.ts';
 import { bookmarkOf, NOTE_AFTER } from '../bookmark-text.ts';
 import { deflate, inflate } from '../pack/deflate.ts';
 import { readJson } from '../pack/json.ts';
+import { formatPoint, parsePoint } from '../point-text.ts';
 import { formatView, parseView } from '../stage-view.ts';
 
 /** The parameters of a link, by name. */
@@ -15,9 +17,9 @@ export async function writeBookmarks(
   return bookmarks.map(({ frame, name }) => ['mark', `${frame}:${name}`]);
 }
 
-/** Returns `[frame, name, note, view, region]` without the empty fields at its end. */
-function packBookmark({ frame, name, note = '', view, region }: Bookmark): readonly (number | string)[] {
-  const optional = [note, view === undefined ? '' : formatView(view), region ?? ''];
+/** Returns `[frame, name, note, view, region, points]` without the empty fields at its end. */
+function packBookmark({ frame, name, note = '', view, region, points = [] }: Bookmark): readonly (number | string)[] {
+  const optional = [note, view === undefined ? '' : formatView(view), region ?? '', points.map(formatPoint).join()];
   return [frame, name, ...optional.slice(0, optional.findLastIndex((field) => field !== '') + 1)];
 }
 
@@ -45,13 +47,14 @@ function readBeats(packed: string): readonly unknown[] {
 
 function readBeat(raw: unknown): Bookmark | undefined {
   if (!Array.isArray(raw)) return undefined;
-  const [frame, name, note = '', viewText = '', region] = raw as readonly unknown[];
+  const [frame, name, note = '', viewText = '', region, pointTexts] = raw as readonly unknown[];
   if (typeof frame !== 'number' || typeof name !== 'string' || typeof note !== 'string') return undefined;
   const bookmark = within(frame, name, note);
   // A scene is still worth showing when its view or region cannot be read.
   const view = typeof viewText === 'string' ? parseView(viewText) : undefined;
   const hasRegion = typeof region === 'number' && Number.isInteger(region) && region > 1 && region <= LIMITS.regions;
-  return bookmark && { ...bookmark, ...(view && { view }), ...(hasRegion && { region }) };
+  const points = typeof pointTexts === 'string' ? pointTexts.split(',').flatMap((text) => parsePoint(text) ?? []) : [];
+  return bookmark && { ...bookmark, ...(view && { view }), ...(hasRegion && { region }), ...(points.length > 0 && { points }) };
 }
 
 function readMark(text: string): Bookmark | undefined {

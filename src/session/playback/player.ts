@@ -8,6 +8,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { writeBreakpoint } from '#scenario';
 import type { FrameNumber, Moment, VirtualTime } from '#sim';
+import { Stops } from '#sim';
 import type { Run } from '../run/run.ts';
 import type { Narration } from '../state/narration.ts';
 import type { Animate } from '../state/scheduler.ts';
@@ -15,6 +16,7 @@ import { notify, type SessionState, stop, update } from '../state/store.ts';
 import type { TaskQueue } from '../state/task-queue.ts';
 import type { Breakpoints } from './breakpoints.ts';
 import { isSame, type Pacer } from './pacer.ts';
+import { isSteady } from './pending.ts';
 import { advance, clampSpeed, pictureOf } from './playhead.ts';
 import type { FrameTest, StopCondition } from './stop-condition.ts';
 
@@ -35,6 +37,15 @@ const PICTURES_BEHIND = 4;
 
 /** After a node's boot, the playhead rests this long before the next event, so that playback does not begin with a long wait. */
 const LEAD_IN: VirtualTime = 20_000;
+
+export interface PlayOptions {
+  readonly byMeaning?: boolean;
+  readonly tempo?: number;
+  /** The frame of the first scene. */
+  readonly from?: FrameNumber;
+  /** The frames of all scenes, at which the step buttons stop too. */
+  readonly scenes?: readonly FrameNumber[];
+}
 
 export class Player {
   readonly #run: Run;
@@ -62,6 +73,9 @@ export class Player {
   #frameLimit: FrameNumber = Number.MAX_SAFE_INTEGER;
   /** Where play stops by itself; infinite: nowhere. */
   #until: FrameNumber = Number.POSITIVE_INFINITY;
+
+  /** The frames of the scenes, ascending. */
+  #scenes: readonly FrameNumber[] = [];
 
   constructor(run: Run, pacer: Pacer, store: StoreApi<SessionState>, queue: TaskQueue, breakpoints: Breakpoints, onMove: () => void) {
     this.#pacer = pacer;
@@ -135,6 +149,10 @@ export class Player {
     this.#pacer.setFirstScene(frame);
   }
 
+  setScenes(frames: readonly FrameNumber[]): void {
+    this.#scenes = frames;
+  }
+
   setSpeed(microsPerSecond: number): void {
     this.#store.setState({ speed: clampSpeed(microsPerSecond) });
     this.#onMove();
@@ -158,12 +176,27 @@ export class Player {
     else void this.#enqueueStep(() => this.#stepTo(this.#nextInRegion(-1)));
   }
 
-  /** Goes to the adjacent key event. */
+  /** Goes to the adjacent stop: a scene, a key event or a round of heartbeats. */
   async stepToKeyEvent(direction: 1 | -1): Promise<void> {
-    if (this.#queuedSteps === 0 && !this.#isRebuilding() && this.#stepWithinRun(direction)) return;
+    const needsLookahead = (): boolean => direction === 1 && this.#mayLeaveIdleRounds();
+    if (this.#queuedSteps === 0 && !this.#isRebuilding() && !needsLookahead() && this.#stepWithinRun(direction)) return;
     await this.#enqueueStep(async () => {
-      if (!this.#stepWithinRun(direction)) await this.#stepBeyondRun();
+      const request = this.#requestCount;
+      const expectsKeyEvent = needsLookahead() && (await this.#pacer.after(this.cursor(), this.now())) !== undefined;
+      if (request === this.#requestCount && !this.#stepWithinRun(direction, expectsKeyEvent)) await this.#stepBeyondRun(expectsKeyEvent);
     });
+  }
+
+  #stops(): Stops {
+    return new Stops(this.#run.frames().keyEvents(), this.#scenes);
+  }
+
+  /** True at an idle round after which the run knows of no key event, although one may follow. A healthy cluster stays idle, so it needs no lookahead. */
+  #mayLeaveIdleRounds(): boolean {
+    const frames = this.#run.frames();
+    const frame = frames.at(this.cursor());
+    const isHealthy = isSteady(frame) && frame.links.length === 0 && frame.nodes.every(({ health }) => health === 'up');
+    return frames.keyEvents().isIdleRound(frame.number) && !isHealthy && !this.#stops().hasSubjectAfter(frame.number);
   }
 
   /** Queues a step, so that presses that arrive while events are being made take effect afterwards, in their order. */
@@ -179,18 +212,18 @@ export class Player {
   }
 
   /** Returns false if the run has not reached the key event yet. A breakpoint on the way stops the step. */
-  #stepWithinRun(direction: 1 | -1): boolean {
-    const [keyEvents, from] = [this.#run.frames().keyEvents(), this.cursor()];
-    const to = direction === 1 ? keyEvents.stopAfter(from) : keyEvents.stopBefore(from);
-    if (to === undefined) return false;
+  #stepWithinRun(direction: 1 | -1, expectsKeyEvent: boolean = false): boolean {
+    const from = this.cursor();
+    const to = direction === 1 ? this.#stops().after(from, expectsKeyEvent) : this.#stops().before(from);
+    if (to === undefined || to > this.#run.head()) return false;
     this.#stepTo(direction === 1 ? (this.#stopWithin(from, to - 1) ?? to) : to);
     return true;
   }
 
-  async #stepBeyondRun(): Promise<void> {
+  async #stepBeyondRun(expectsKeyEvent: boolean): Promise<void> {
     const [request, last] = [this.#requestCount, this.#run.head() + EVENTS_PER_STEP];
     while (this.#run.head() < last && (await this.#run.step()) !== 'quiet') {
-      if (request !== this.#requestCount || this.#stepWithinRun(1)) return;
+      if (request !== this.#requestCount || this.#stepWithinRun(1, expectsKeyEvent)) return;
       await this.#run.yieldIfDue();
     }
     if (request !== this.#requestCount) return;

@@ -1,4 +1,6 @@
 /** What people would tell of a run, and how fast it is played. */
+
+export type { EventKind } from './event-kind.ts';
 export { happeningIn, nodeIn } from './happening.ts';
 export { hasUnsavedState, type KeyEvents } from './key-events.ts';
 export type { Happening, Moment, MomentType } from './moment.ts';
@@ -6,3 +8,4 @@ export { MOMENTS } from './moment.ts';
 export { Moments } from './moments.ts';
 export { crossing, type Pace, paceOf, speedAt } from './pace.ts';
 export { isSplitVote } from './split-vote.ts';
+export { Stops } from './stops.ts';

@@ -2,6 +2,7 @@
  * The key events of a run: the frames at which the step buttons stop, and which Events lists. `happeningIn` decides what matters in one
  * frame. This class adds what needs earlier frames: waits for the disk, messages that the user touched, and heartbeats of an idle cluster.
  */
+
 import type { NodeId } from '#raft';
 import type { FrameNumber, MessageId, VirtualTime } from '../command.ts';
 import type { Frame, NodeView } from '../frame.ts';
@@ -9,6 +10,7 @@ import { entryAt, lastIndexOf } from '../log-view.ts';
 import { lastAtMost } from '../ordered.ts';
 import { leaderOf, nodeOf } from '../role.ts';
 import type { ClusterSetup } from '../setup.ts';
+import { type EventKind, eventKind } from './event-kind.ts';
 import { happeningIn, happeningOf, nodeIn } from './happening.ts';
 import type { Happening } from './moment.ts';
 import { type Pace, paceOf } from './pace.ts';
@@ -17,6 +19,9 @@ import { type Pace, paceOf } from './pace.ts';
 const SLOW_WRITE: VirtualTime = 5_000;
 
 export interface KeyEvent {
+  /** The kind and the node of the decision. */
+  readonly kind: EventKind;
+  readonly node: NodeId;
   /** The frame in which the node made its decision. It is earlier than the event's own if the node then waited for its disk. */
   readonly decision: FrameNumber;
   /** The earlier decisions of other nodes that are still waiting for their disks. */
@@ -30,6 +35,8 @@ export class KeyEvents {
   readonly #frames: FrameNumber[] = [0];
   /** The frames in which an idle cluster starts a round of heartbeats, or a round makes the leader resend entries; ascending. */
   readonly #rounds: FrameNumber[] = [];
+  /** Those of the rounds in which nothing is resent. */
+  readonly #idleRounds = new Set<FrameNumber>();
   /** For each node, the decision that it is writing to disk. */
   readonly #waiting = new Map<NodeId, FrameNumber>();
   readonly #touched = new Set<MessageId>();
@@ -50,6 +57,7 @@ export class KeyEvents {
     else if (this.#startsIdleRound(frame)) {
       this.#rounds.push(frame.number);
       this.#lastRoundTime = frame.time;
+      if (!resendsEntries(frame)) this.#idleRounds.add(frame.number);
     } else if (this.#waiting.size === 0 && resendsEntries(frame)) this.#rounds.push(frame.number);
     return happening;
   }
@@ -64,6 +72,10 @@ export class KeyEvents {
     return this.#events.get(frame);
   }
 
+  isIdleRound(frame: FrameNumber): boolean {
+    return this.#idleRounds.has(frame);
+  }
+
   /** Returns the next key event or idle round of heartbeats; undefined if the run has not reached one. */
   stopAfter(frame: FrameNumber): FrameNumber | undefined {
     const stops = [this.#frames, this.#rounds].flatMap((frames) => frames[positionOf(frames, frame) + 1] ?? []);
@@ -74,7 +86,8 @@ export class KeyEvents {
     return Math.max(...[this.#frames, this.#rounds].map((frames) => frames[positionOf(frames, frame - 1)] ?? 0));
   }
 
-  #record(previous: Frame, frame: Frame, { type }: Happening): void {
+  #record(previous: Frame, frame: Frame, happening: Happening): void {
+    const { type } = happening;
     const id = nodeIn(frame);
     const node = nodeOf(frame.nodes, id);
     const earlier = this.#waiting.get(id);
@@ -83,7 +96,8 @@ export class KeyEvents {
     // Something happened to the node during its wait, so the decision is a key event by itself.
     if (earlier !== undefined && !completesWrite) this.#frames.splice(positionOf(this.#frames, earlier) + 1, 0, earlier);
     const decision = earlier !== undefined && completesWrite ? earlier : frame.number;
-    this.#events.set(frame.number, { decision, waiting: [...this.#waiting.values()] });
+    const kind = this.#events.get(decision)?.kind ?? eventKind(previous, frame, happening);
+    this.#events.set(frame.number, { kind, node: id, decision, waiting: [...this.#waiting.values()] });
     this.#lastEventTime = frame.time;
     const wasWriting = hasUnsavedState(nodeOf(previous.nodes, id));
     if (type !== 'violation' && !wasWriting && node !== undefined && this.#startsShortWait(frame, node))

@@ -1,8 +1,10 @@
 /** The events that matter to someone who steps through a run, whether or not playback has a headline for them. */
+
 import type { AnyFact } from '#node';
 import type { Frame, NodeView } from '../frame.ts';
 import { lastIdOf } from '../log-view.ts';
 import { quorumIndex } from '../quorum.ts';
+import { nodeOf } from '../role.ts';
 
 const FACTS: ReadonlySet<AnyFact['type']> = new Set<AnyFact['type']>([
   ...(['BecamePreCandidate', 'VoteCast', 'VotesCounted', 'ProgressDecreased', 'SnapshotIgnored', 'ConfApplied'] as const),
@@ -23,6 +25,8 @@ export function isMinorEvent(previous: Frame, frame: Frame, before: NodeView | u
     changesReplication(before, after) ||
     rejectsStaleRequest(frame, before) ||
     answersClient(previous, frame) ||
+    advancesRead(frame, before, after) ||
+    advancesTransfer(frame, before, after) ||
     frame.facts.some(({ type }) => FACTS.has(type))
   );
 }
@@ -61,4 +65,21 @@ function rejectsStaleRequest({ event, facts }: Frame, node: NodeView): boolean {
 
 function answersClient(previous: Frame, { calls }: Frame): boolean {
   return calls !== previous.calls && calls.some((call) => call.status === 'answered' && !previous.calls.includes(call));
+}
+
+/** True at each phase of a read: it is forwarded, a follower confirms the leader, the leader counts that, and the read index returns. */
+export function advancesRead({ event, nodes }: Frame, before: NodeView, after: NodeView): boolean {
+  if (before.reads !== after.reads && JSON.stringify(before.reads) !== JSON.stringify(after.reads)) return true;
+  if (event.type !== 'deliver') return false;
+  const { type, from, context, term } = event.flight.message;
+  if (type === 'MsgReadIndex' || type === 'MsgReadIndexResp') return true;
+  if (type !== 'MsgHeartbeat' || context === undefined || term !== after.term) return false;
+  return (
+    nodeOf(nodes, from)?.reads?.some(({ waitsFor, confirmedBy }) => waitsFor === 'majority' && !confirmedBy.includes(after.id)) === true
+  );
+}
+
+export function advancesTransfer({ event, facts }: Frame, before: NodeView, after: NodeView): boolean {
+  if (before.leadTransferee !== after.leadTransferee || facts.some(({ type }) => type === 'TimeoutNowAfterCatchUp')) return true;
+  return event.type === 'deliver' && (event.flight.message.type === 'MsgTransferLeader' || event.flight.message.type === 'MsgTimeoutNow');
 }

@@ -29,9 +29,11 @@ const ROOM = 0.7;
 const MINOR = 2;
 /** From this one on the same again is told in brief. */
 const BRIEF_FROM = 3;
+/** A write needs about this many flights to commit. Writes that follow each other sooner belong to one burst. */
+const BURST_GAP = 2.5;
 
 export function tell(happenings: readonly Happening[], pace: Pace): readonly Moment[] {
-  return withRoom(inBrief(together(happenings, pace)), pace);
+  return withRoom(inBrief(together(happenings, pace), pace), pace);
 }
 
 function keyOf({ type, node, other, term, index }: Happening): string {
@@ -69,13 +71,16 @@ const OF_ELECTIONS: ReadonlySet<MomentType> = new Set<MomentType>([
   ...(['candidate', 'pre-candidate', 'vote', 'refusal', 'split-vote', 'step-down'] as const),
 ]);
 
-/** From the third write, and from the third term without a leader on, one headline counts. */
-function inBrief(moments: readonly Moment[]): readonly Moment[] {
+/** From the third write of a burst, and from the third term without a leader on, one headline counts. */
+function inBrief(moments: readonly Moment[], { flight }: Pace): readonly Moment[] {
   const told: Moment[] = [];
   let [writes, terms] = [0, new Set<number>()];
+  let lastWriteTime = 0;
   for (const moment of moments) {
-    const { type } = moment;
-    if (!OF_WRITES.has(type)) writes = 0;
+    const { type, time } = moment;
+    const endsBurst = type === 'write' && time - lastWriteTime > BURST_GAP * flight;
+    if (!OF_WRITES.has(type) || endsBurst) writes = 0;
+    if (type === 'write') lastWriteTime = time;
     if (type === 'write' || type === 'printed') writes += 1;
     if (type === 'win') terms = new Set();
     if (type === 'candidate') terms.add(moment.parts[0]?.term ?? 0);

@@ -1,6 +1,7 @@
 /** Decides which words can stand at a place in a scenario file, and which help applies there. */
+
 import { EXPRESSION_WORDS, FILE_CLAIMS, FILE_VERBS, VIEW_NAMES } from '#scenario';
-import { NEW_CLUSTER } from '#sim';
+import { NEW_CLUSTER, POINTED_PARTS } from '#sim';
 import { ACTION_HELP, COMMAND_HELP, CONDITION_HELP, type Help, type HelpTable, KEY_HELP, MOMENT_HELP } from './syntax-help.ts';
 
 export interface Word {
@@ -61,7 +62,7 @@ function stepWords(line: string, names: readonly Word[]): readonly Word[] {
   if (/^measure\s/.test(action)) return action.includes('=') ? conditionWords(action, names) : [];
   if (/^let\s.*=/.test(action)) return conditionWords(action, [...wordsOf(['follower']), ...names]);
   if (/^view\s+$/.test(action)) return wordsOf(VIEW_NAMES);
-  if (/^point\s+$/.test(action)) return wordsOf(['node', 'link', 'log', 'panel']);
+  if (/^point\s+$/.test(action)) return wordsOf(['node', 'entry', 'link', 'panel', ...POINTED_PARTS]);
   const isFreeText = /^(?:scene|beat|inside|ask|you|choice|after|past|at|step)\b/.test(action);
   return isFreeText ? [] : [...wordsOf(['leader', 'follower']), ...names];
 }

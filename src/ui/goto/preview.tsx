@@ -1,8 +1,8 @@
 /** Where what is typed leads: the step, how far it is, and what happens there; or why there is no such place. */
 
-import { narrate } from '#view/narrate';
 import { GOAL_EXAMPLES, GOAL_KINDS, type Goal, type GoalPlace } from '#view/time';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { useStep } from '../state/step.ts';
 import styles from './goto-dialog.module.css';
 
 interface PreviewProps {
@@ -38,7 +38,7 @@ function Known({ place, goal }: { readonly place: Exclude<GoalPlace, { type: 'ah
   const { goto: words, screen } = text;
   const cursor = useSessionState((state) => state.cursor);
   const frame = session.frame(place.frame);
-  const { what } = narrate(frame, place.frame === 0 ? undefined : session.frame(place.frame - 1), text);
+  const { headline, event } = useStep(place.frame).sentences(text);
   return (
     <>
       <p>
@@ -47,7 +47,8 @@ function Known({ place, goal }: { readonly place: Exclude<GoalPlace, { type: 'ah
       </p>
       {place.type === 'committed' && <p>{words.committed(goal.value, place.appended)}</p>}
       {place.type === 'appended' && <p>{words.appended(goal.value)}</p>}
-      <p className={styles.what}>{what}</p>
+      <p className={styles.what}>{headline.text}</p>
+      {event !== undefined && <p>{event.text}</p>}
     </>
   );
 }

@@ -3,14 +3,13 @@
 import { memo, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
 import type { Frame } from '#sim';
 import { concerns } from '#view/frame';
-import { narrate } from '#view/narrate';
-import { keyStepText } from '#view/story';
 import { placeAtMost } from '#view/timeline';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useCauses } from '../stage/flight/causes.ts';
 import type { Cause } from '../stage/flight/flight-mark.tsx';
 import { useHeartbeats } from '../state/heartbeats.ts';
 import { useIsAsking } from '../state/open-lesson.ts';
+import { describeEvent, useStep } from '../state/step.ts';
 import { NotYet } from '../why/not-yet.tsx';
 import styles from './events-panel.module.css';
 
@@ -146,10 +145,9 @@ const EventRow = memo(function EventRow({ frame, isKeyEvent, place, current, ahe
   const session = useSession();
   const text = useText();
   const { number } = frame;
-  const previous = number === 0 ? undefined : session.frame(number - 1);
   const { event } = frame;
-  // A command is listed in full, because the headline of its step may name only its result.
-  const what = isKeyEvent && event.type !== 'command' ? keyStepText(session, number, text).headline : narrate(frame, previous, text).what;
+  const { headline, event: atScene } = useStep(number).sentences(text);
+  const what = isKeyEvent ? [headline.text, atScene?.text ?? []].flat().join(' · ') : describeEvent(session, number, text).headline;
   return (
     <li className={styles.row} style={{ top: place * ROW, height: ROW }}>
       <button

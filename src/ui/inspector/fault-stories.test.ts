@@ -1,7 +1,8 @@
 /** Every fault is a link that anybody can open, and this is what people then read, in this order. */
+
 import { expect, test } from 'vitest';
 import { presetScenario, runScenario } from '#scenario';
-import { narrate } from '#view/narrate';
+import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
 
 /** Every sentence of the preset's run and of some frames after its last act. */

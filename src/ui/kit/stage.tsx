@@ -13,3 +13,5 @@ type StageProps = ({ readonly variant: 'slide' } & SlideLayout) | ({ readonly va
 export function Stage(props: StageProps): ReactNode {
   return props.variant === 'slide' ? <SlideStage {...props} /> : <EmbeddedPage {...props} />;
 }
+
+export { StepAnnouncer } from '../story/step-announcer.tsx';

@@ -1,4 +1,5 @@
 /** Explains the marks that are on the screen, drawn by the stage's own components. The marks that have no words on the stage come first. */
+
 import type { ReactNode } from 'react';
 import { entryAt, type Flight, lastIndexOf, leaderOf } from '#sim';
 import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
@@ -11,10 +12,9 @@ import { Card, Cell, MessageSample, Sign } from '../stage/flight/message-body.ts
 import { useContents } from '../stage/flight/use-content.ts';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { Tally } from '../stage/node/node-words.tsx';
-import { useNodeModels } from '../stage/node/nodes.tsx';
-import { useLesson } from '../state/open-lesson.ts';
+import { useHidesLogs } from '../state/open-lesson.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
-import { useStepSubject } from '../state/step-subject.ts';
+import { useMarks } from '../state/step.ts';
 import styles from './legend-panel.module.css';
 import { LegendRow, MAX_LEGEND_ROWS } from './legend-row.tsx';
 
@@ -77,30 +77,6 @@ function useMessageRows(isWanted: boolean): readonly ReactNode[] {
   return [...rows.values()];
 }
 
-function useStepRows(): readonly ReactNode[] {
-  const text = useFirstPageText();
-  const { legend } = text.ring;
-  const [frame, previous] = useShownFrame();
-  const majority = useNodeModels(frame, previous).find((model) => model.majority)?.majority;
-  const row = majority && tallyRows(majority, 'dots', text)[0];
-  const topic = majority?.of === 'copies' ? 'copies' : 'votes';
-  const hasHalo = useStepSubject().node !== undefined && frame.event.type !== 'boot';
-  return [
-    row && row.dots > 0 && (
-      <LegendRow key="majority" name={legend.majority} means={legend[topic]} topic={topic}>
-        <g transform={`translate(${-row.width / 2} 0)`}>
-          <Tally row={row} counts={topic} />
-        </g>
-      </LegendRow>
-    ),
-    hasHalo && (
-      <LegendRow key="halo" name={legend.halo} means={legend.haloMeans}>
-        <circle className={styles.halo} r={13} />
-      </LegendRow>
-    ),
-  ];
-}
-
 function useNodeRows(): readonly ReactNode[] {
   const {
     layout: { legend },
@@ -131,7 +107,7 @@ function useLogRows(withProgress: boolean): readonly ReactNode[] {
   const [{ legend }, { columns }] = [text.layout, text.views.logs];
   const [frame] = useShownFrame();
   const isEtcd = useSetup().algorithm === undefined;
-  if (useLesson().hidesLogs) return [];
+  if (useHidesLogs()) return [];
   const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find(Boolean);
   const hasProgress = withProgress && leaderOf(frame) !== undefined;
   return [
@@ -143,4 +119,23 @@ function useLogRows(withProgress: boolean): readonly ReactNode[] {
     hasProgress && <LegendRow key="progress" name={`${columns.next}, ${columns.match}`} means={legend.progress} />,
     hasProgress && isEtcd && <LegendRow key="state" name={columns.state} means={legend.progressState} />,
   ];
+}
+
+/** One row for each kind of mark on the stage. */
+function useStepRows(): readonly ReactNode[] {
+  const text = useFirstPageText();
+  const rows = new Map(useMarks().flatMap((mark) => (mark.legend === undefined ? [] : [[mark.legend(text)[0], mark] as const])));
+  return [...rows].map(([name, mark]) => {
+    const row = mark.shape === 'tally' ? tallyRows(mark.majority, 'dots', text)[0] : undefined;
+    return (
+      <LegendRow key={name} name={name} means={mark.legend?.(text)[1] ?? ''}>
+        {mark.shape === 'halo' && <circle className={styles.halo} r={13} />}
+        {mark.shape === 'tally' && row !== undefined && row.dots > 0 && (
+          <g transform={`translate(${-row.width / 2} 0)`}>
+            <Tally row={row} counts={mark.majority.of} />
+          </g>
+        )}
+      </LegendRow>
+    );
+  });
 }

@@ -25,7 +25,7 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
   const best = file.course.best ?? commandCount(attemptOf(run, run.scenario) ?? []);
   const title = saidIn(file.title, file, language);
   const closing = of.host?.closing;
-  useStepView(file, true);
+  useStepView(file.view ? { view: file.view } : {}, true);
   const [isHinted, setHinted] = useState(false);
   useEffect(() => {
     setChallengeRule((command) => allowsCommand(file.course, command));
@@ -76,7 +76,7 @@ export function Challenge({ run }: { readonly run: OpenRun }) {
           </Button>
         </span>
       </p>
-      <Announcer text={verdict || advice} step={0} />
+      <Announcer text={verdict || advice || saidIn(goal, file, language)} step={0} />
     </section>
   );
 }

@@ -1,11 +1,13 @@
 /** What the course shows on the picture: a ring around nodes, and what has not been explained yet is hidden. */
+
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '#raft';
 import { type CourseRun, formatView, type LessonStep, type Point, parseView } from '#scenario';
 import { setLessonView } from '../current-view.ts';
 import { useSession } from '../session-context.tsx';
 import { leadInside } from '../stage/zoom/inside.ts';
-import { setAsking, setHidesLogs } from '../state/open-lesson.ts';
+import { setAsking, setHidden } from '../state/open-lesson.ts';
+import { setScenes } from '../state/scene.ts';
 import { closeSidePanel, openTab } from '../tabs.ts';
 import { endViewChoice } from '../views/follow-scenes.ts';
 import './mark.css';
@@ -15,12 +17,12 @@ export function useGuess(node: NodeId | undefined): void {
 }
 
 /** A ring around the node or the link, the logs or the panel that a step speaks of. */
-export function usePoint(point: Point | undefined): void {
+export function usePoints(points: readonly Point[] = []): void {
   const session = useSession();
-  const place = typeof point === 'object' ? point : undefined;
-  const link = place !== undefined && 'link' in place ? `[data-link="${[...place.link].sort((a, b) => a - b).join('-')}"]` : undefined;
-  const panel = place !== undefined && 'panel' in place ? place.panel : undefined;
-  useMark('point', typeof point === 'number' ? nodeMark(point) : link);
+  const places = points.filter((point) => typeof point === 'object');
+  const links = places.flatMap((place) => ('link' in place ? `[data-link="${place.link.toSorted((a, b) => a - b).join('-')}"]` : []));
+  const panel = places.findLast((place) => 'panel' in place)?.panel;
+  useMark('point', [...points.filter((point) => typeof point === 'number').map(nodeMark), ...links].join() || undefined);
   useEffect(() => {
     if (panel === undefined) return undefined;
     openTab(panel);
@@ -29,25 +31,26 @@ export function usePoint(point: Point | undefined): void {
       session.select(null);
     };
   }, [session, panel]);
-  useOnPage('point', panel !== undefined ? 'panel' : point === 'log' ? 'log' : '');
+  useOnPage('point', panel !== undefined ? 'panel' : points.includes('log') ? 'log' : '');
 }
 
 /**
  * Shows the view of a lesson step. A step inside a node shows that node, except while the run moves on to the next step (`isHere` is false)
  * and while a question is answered by clicking a node.
  */
-export function useStepView(
-  step: Pick<LessonStep, 'view' | 'inside' | 'question' | 'region'> | undefined,
-  isHere: boolean,
-  isAsked = step?.question !== undefined,
-): void {
+export function useStepView(step: Partial<LessonStep> | undefined, isHere: boolean, isAsked = step?.question !== undefined): void {
   const session = useSession();
   const asksForNode = isAsked && step?.question?.choices.some(({ node }) => node !== 0);
   const inside = isHere && !asksForNode ? step?.inside : undefined;
   const view = inside === undefined ? step?.view : ({ name: 'inside', target: inside.node } as const);
   const key = step === undefined ? undefined : view === undefined ? '' : formatView(view);
   useEffect(() => leadInside(session, inside), [session, inside]);
-  const region = step?.region;
+  const { frame, points, region } = step ?? {};
+  useEffect(() => {
+    if (frame === undefined) return undefined;
+    setScenes(session, { lessonScene: { frame, name: '', points } });
+    return () => setScenes(session, { lessonScene: undefined });
+  }, [session, frame, points]);
   useEffect(() => {
     if (region === undefined) return undefined;
     session.chooseRegion(region);
@@ -74,20 +77,22 @@ const nodeMark = (node: NodeId) => `[data-mark="node"][data-node="${node}"]`;
 
 function useMark(name: 'guess' | 'point', selector: string | undefined): void {
   useEffect(() => {
-    const mark = selector === undefined ? null : document.querySelector(selector);
-    mark?.setAttribute(`data-${name}`, '');
-    return () => mark?.removeAttribute(`data-${name}`);
+    const marks = selector === undefined ? [] : document.querySelectorAll(selector);
+    for (const mark of marks) mark.setAttribute(`data-${name}`, '');
+    return () => {
+      for (const mark of marks) mark.removeAttribute(`data-${name}`);
+    };
   }, [name, selector]);
 }
 
 /** Hides what has not been explained yet. */
 export function useHidden(hidden: readonly string[]): void {
-  useOnPage('hide', hidden.join(' '));
-  const hidesLogs = hidden.includes('logs');
+  const names = hidden.join(' ');
+  useOnPage('hide', names);
   useEffect(() => {
-    setHidesLogs(hidesLogs);
-    return () => setHidesLogs(false);
-  }, [hidesLogs]);
+    setHidden(names.split(' '));
+    return () => setHidden([]);
+  }, [names]);
 }
 
 export function useOnPage(name: 'hide' | 'lesson' | 'point', value: string): void {

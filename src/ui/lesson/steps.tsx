@@ -1,4 +1,5 @@
 /** A lesson, step by step: a text over the picture, a question, a guess; then the run plays the answer. */
+
 import { useEffect, useState } from 'react';
 import type { NodeId } from '#raft';
 import { type Choice, type LessonStep, type Place, placeAt, type Question, wantedAct } from '#scenario';
@@ -16,7 +17,7 @@ import { End } from './end.tsx';
 import { GoOn, useIsPointing } from './go-on.tsx';
 import { HostBar } from './host-bar.tsx';
 import styles from './lesson.module.css';
-import { useAsking, useGuess, useHidden, useOnPage, usePoint, useStepView } from './mark.ts';
+import { useAsking, useGuess, useHidden, useOnPage, usePoints, useStepView } from './mark.ts';
 import { Next } from './next.tsx';
 import { answerKept } from './progress.ts';
 import { titleOf } from './titles.ts';
@@ -26,7 +27,7 @@ import { verdictOf } from './verdict.ts';
 
 export function Steps({ run }: { readonly run: OpenRun }) {
   const { steps, file, of, next } = run;
-  const { course: words, views } = useText();
+  const { course: words, views, screen } = useText();
   const taking = useTaking(run);
   const { place, state, goOn, goTo } = taking;
   const isHere = state === 'here';
@@ -45,8 +46,7 @@ export function Steps({ run }: { readonly run: OpenRun }) {
   const question = isCorrecting ? undefined : nextQuestion;
   const wanted = isCorrecting ? undefined : nextCommand;
   useStepView(step, isHere);
-  const point = wanted !== undefined && 'node' in wanted ? wanted.node : step?.point;
-  usePoint(point);
+  usePoints(wanted !== undefined && 'node' in wanted ? [wanted.node] : step?.points);
   useGuess(place.guess?.node || undefined);
   const isPointing = useIsPointing();
   const [isStaying, setStaying] = useState(false);
@@ -70,7 +70,12 @@ export function Steps({ run }: { readonly run: OpenRun }) {
           <Said
             asked={asked}
             step={step}
-            wanted={wanted && step.you?.text}
+            prompt={
+              wanted
+                ? step.you?.text
+                : question &&
+                  [question.text, ...question.choices.map(({ node, text }) => (node === 0 ? text : screen.node(node)))].join('\n')
+            }
             place={place}
             isHere={isHere}
             onAgain={taking.again}
@@ -167,8 +172,8 @@ interface SaidProps {
   /** The question that this step answers, while its verdict is shown. */
   readonly asked: Question | undefined;
   readonly step: LessonStep;
-  /** What the learner is asked to do. */
-  readonly wanted: string | undefined;
+  /** What the learner is asked to do, or the question with its choices. */
+  readonly prompt: string | undefined;
   readonly place: Place;
   readonly isHere: boolean;
   readonly onAgain: () => void;
@@ -176,7 +181,7 @@ interface SaidProps {
 }
 
 /** The verdict on the previous question, and the text of the step. */
-function Said({ asked, step, wanted, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
+function Said({ asked, step, prompt, place: { guess, step: number, hasActed }, isHere, onAgain, onStay }: SaidProps) {
   const text = useText();
   const { course: words } = text;
   // In the picture of a node many things could be meant.
@@ -210,7 +215,7 @@ function Said({ asked, step, wanted, place: { guess, step: number, hasActed }, i
         )}
       </p>
       <Announcer
-        text={isHere && !hasActed ? [verdict, reply, named, textOf(step), wanted].filter(Boolean).join(' ') : ''}
+        text={isHere ? [...(hasActed ? [] : [verdict, reply, named, textOf(step)]), prompt].filter(Boolean).join(' ') : ''}
         step={2 * number}
       />
     </div>

@@ -20,12 +20,13 @@ import {
   recentCommandLetters,
   rowMembers,
 } from '#view/log';
+import { marksOf } from '#view/step';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { useView } from '../current-view.ts';
 import { useFirstPageText, useSessionState, useSetup } from '../session-context.tsx';
 import { useHighlight } from '../state/highlight.ts';
 import { SlideContext } from '../state/slide.ts';
-import { useStepSubject } from '../state/step-subject.ts';
+import { useMarks } from '../state/step.ts';
 import { FOLD_FROM } from './columns.ts';
 import { inColumn } from './in-column.ts';
 import styles from './log-grid.module.css';
@@ -49,7 +50,7 @@ interface LogGridProps {
 
 export function LogGrid({ frame, previous, place, checks, view, box }: LogGridProps) {
   const { screen } = useFirstPageText();
-  const subject = useStepSubject();
+  const outlined = marksOf(useMarks(), 'cell');
   const id = useId();
   const playing = useSessionState((state) => state.playing);
   const lit = useHighlight();
@@ -105,7 +106,7 @@ export function LogGrid({ frame, previous, place, checks, view, box }: LogGridPr
             axis={axis}
             geometry={geometry}
             lit={lit}
-            subject={row.members.includes(subject.node ?? 0) ? subject.index : undefined}
+            subjects={outlined.filter(({ node }) => row.members.includes(node)).map(({ index }) => index)}
             isBroken={isBroken}
             leader={leader}
             check={checks.find(({ node }) => node === row.node.id)}

@@ -1,14 +1,14 @@
 /** The logs of all nodes with their legend: as the main view of the stage, beside another view, or as a panel. */
+
 import { Suspense, useContext } from 'react';
-import type { AppendCheck, LogPlace } from '#view/log';
-import { appendChecks } from '#view/log';
+import type { LogPlace } from '#view/log';
+import { marksOf } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
-import { useExplainedFrame } from '../state/explained-frame.ts';
-import { useIsAsking } from '../state/open-lesson.ts';
 import { useShownFrame } from '../state/shown-frame.ts';
 import { SlideContext } from '../state/slide.ts';
+import { useMarks, useStep } from '../state/step.ts';
 import { HISTOGRAM_FROM } from './columns.ts';
 import { useIsEditingLogs, useMayEditLogs } from './editing.ts';
 import { LogGrid } from './log-grid.tsx';
@@ -20,23 +20,21 @@ const MatchHistogram = lazy(async () => (await import('./match-histogram.tsx')).
 const LogsEditor = lazy(async () => (await import('../given/editor.tsx')).LogsEditor);
 const EditLogsButton = lazy(async () => (await import('../given/edit-button.tsx')).EditLogsButton, 'nowhere');
 
-const NO_CHECKS: readonly AppendCheck[] = [];
-
 export const LogPanel = () => <Logs place="panel" />;
 export const SideLogs = () => <Logs place="side" />;
 export const LogsView = () => (useIsEditingLogs() ? <LogsEditor /> : <Logs place="main" />);
 
 function Logs({ place }: { readonly place: LogPlace }) {
-  const { screen } = useFirstPageText();
-  const [frame, previous] = useShownFrame();
-  const [, beforeDecision] = useExplainedFrame();
+  const text = useFirstPageText();
+  const { screen } = text;
+  const [frame] = useShownFrame();
+  const beforeDecision = useStep().decision.previous;
   const follow = useFollow();
   const mayEdit = useMayEditLogs() && place === 'main';
   const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';
   const slide = useContext(SlideContext);
   const hasProgress = place === 'main' && slide?.showsProgress !== false;
-  // A check that is still to come is marked only if the sentence under the logs explains it.
-  const checks = hasProgress ? appendChecks(frame, previous).filter(({ result }, i) => i === 0 || result !== 'pending') : NO_CHECKS;
+  const checks = marksOf(useMarks(), 'check').filter(() => hasProgress);
   return (
     <section className={styles.panel} aria-label={screen.log.title} data-place={place} data-histogram={hasHistogram}>
       <header className={styles.head}>
@@ -55,23 +53,20 @@ function Logs({ place }: { readonly place: LogPlace }) {
         </Suspense>
       )}
       <div ref={follow.box} className={styles.scroll} onScroll={follow.onScroll}>
-        <LogGrid frame={frame} previous={beforeDecision} place={place} checks={checks} view={follow.view} box={follow.box} />
+        <LogGrid
+          frame={frame}
+          previous={beforeDecision}
+          place={place}
+          checks={checks.map(({ check }) => check)}
+          view={follow.view}
+          box={follow.box}
+        />
       </div>
-      {place === 'main' && <CheckSentence check={checks[0]} />}
+      {place === 'main' && (
+        <p className={styles.check} data-check={checks[0]?.check.result}>
+          {checks[0]?.describe(text)}
+        </p>
+      )}
     </section>
-  );
-}
-
-function CheckSentence({ check }: { readonly check: AppendCheck | undefined }) {
-  const { check: words } = useFirstPageText().views.logs;
-  const isAsking = useIsAsking();
-  if (check === undefined || isAsking) return <p className={styles.check} />;
-  const { node, prevLogIndex: index, prevLogTerm: term, found, result } = check;
-  const failure = found === undefined ? words.missing(node, index) : words.conflict(node, index, term, found);
-  const sentence = { pending: words.pending(node, index, term), passed: words.passed(node, index, term), failed: failure }[result];
-  return (
-    <p className={styles.check} data-check={result}>
-      {sentence}
-    </p>
   );
 }

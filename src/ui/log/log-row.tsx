@@ -23,8 +23,8 @@ interface LogRowViewProps {
   readonly axis: LogAxis;
   readonly geometry: LogGeometry;
   readonly lit: Lit;
-  /** The index in this row that the narration is about. */
-  readonly subject: Index | undefined;
+  /** The indexes in this row that the step is about. */
+  readonly subjects: readonly Index[];
   readonly isBroken: (node: NodeId, index: Index) => boolean;
   readonly leader: NodeView | undefined;
   readonly check: AppendCheck | undefined;
@@ -41,7 +41,7 @@ export function LogRowView({
   axis,
   geometry,
   lit,
-  subject,
+  subjects,
   isBroken,
   leader,
   check,
@@ -76,7 +76,7 @@ export function LogRowView({
           column={cell.column + (axis.snapshots ? 3 : 2)}
           left={columnLeft(geometry, cell.column)}
           isFolded={cell.column < geometry.foldedColumns}
-          isSubject={cell.index === subject}
+          isSubject={subjects.includes(cell.index)}
           letters={geometry.letters}
           selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
           lit={cell.type === 'entry' && isLit(lit, cell)}

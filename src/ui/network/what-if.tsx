@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import type { Flight, Frame } from '#sim';
 import { namedType } from '#view/frame';
-import { type WhatIf as Outcome, whatIf } from '#view/narrate';
+import { type WhatIf as Outcome, whatIf } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { useFrame, useSession, useText } from '../session-context.tsx';
 import styles from './what-if.module.css';
@@ -60,7 +60,7 @@ function Told({ outcome }: { readonly outcome: Outcome }) {
     <>
       <h3 className={styles.title}>{words.title(node)}</h3>
       <ul className={styles.told}>
-        {told.map(({ what, because }, i) => (
+        {told.map(({ headline: what, reason: because }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the events of one answer never change places.
           <li key={i}>
             {what} {because !== undefined && <span className={styles.hint}>{because}</span>}

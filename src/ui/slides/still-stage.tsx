@@ -12,13 +12,13 @@ import { SessionContext, useText } from '../session-context.tsx';
 import { SlideContext, type SlideLayout } from '../state/slide.ts';
 import { speakToRoom } from '../state/wording.ts';
 import { Stage } from '../views/stage.tsx';
-import { slideLayoutOf } from './scene-topic.ts';
+import { slideLayoutOf } from './slide-layout.ts';
 import styles from './slides.module.css';
 
 export interface Still {
   readonly scenario: Scenario;
   readonly frame: FrameNumber;
-  readonly step: Pick<LessonStep, 'view' | 'inside' | 'question' | 'region'>;
+  readonly step: Partial<LessonStep>;
   /** The details that the lesson has not explained yet. */
   readonly hidden: readonly string[];
   readonly layout: SlideLayout;

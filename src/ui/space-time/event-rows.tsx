@@ -1,10 +1,11 @@
 /** The same as text: the events round the moment shown, each with what it comes from; every number is a jump. */
+
 import type { FrameNumber } from '#sim';
 import { causesOf } from '#view/frame';
-import { narrate } from '#view/narrate';
 import type { SpaceTimePlan } from '#view/space-time';
 import { placeAtMost } from '#view/timeline';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { describeEvent } from '../state/step.ts';
 import styles from './space-time.module.css';
 
 /** Events told before and after the moment shown. */
@@ -26,7 +27,7 @@ export function EventRows({ plan }: { readonly plan: SpaceTimePlan }) {
       {told.map((number) => (
         <li key={number} data-ahead={number > cursor}>
           <button type="button" className={styles.jump} aria-current={number === cursor ? 'step' : undefined} onClick={() => go(number)}>
-            {text.spaceTime.dot(number, narrate(plan.frameAt(number), plan.frameAt(number - 1), text).what)}
+            {text.spaceTime.dot(number, describeEvent(session, number, text).headline)}
           </button>
           <span className={styles.causes}>
             {causesOf(plan.index.causality, number).map(({ frame, kind }) => (

@@ -1,13 +1,12 @@
 /** What is pointed at in words, and the answer to "does A happen before B?". Of one height always, so that pointing moves nothing. */
 
-import { useMemo } from 'react';
 import type { FrameNumber } from '#sim';
 import { pathBetween } from '#view/frame';
-import { narrate } from '#view/narrate';
 import type { Cone, SpaceTimePlan } from '#view/space-time';
 import { shortPath } from '#view/space-time';
 import { Button, TextButton } from '../controls/button.tsx';
 import { useSession, useText } from '../session-context.tsx';
+import { describeEvent } from '../state/step.ts';
 import type { Comparison, Pointed } from './pointed.ts';
 import styles from './space-time.module.css';
 
@@ -25,10 +24,7 @@ export function Foot({ plan, pointed, selected, compared, cone, onCompare }: Foo
   const text = useText();
   const { spaceTime } = text;
   const frame = pointed?.from ?? 0;
-  const { what } = useMemo(
-    () => (frame === 0 ? { what: '' } : narrate(plan.frameAt(frame), plan.frameAt(frame - 1), text)),
-    [plan, frame, text],
-  );
+  const what = describeEvent(session, frame, text).headline;
   return (
     <div className={styles.foot} data-idle={selected === undefined && compared === undefined} data-needs-page data-paper="no">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}

@@ -3,10 +3,10 @@
 import { memo } from 'react';
 import type { Frame, FrameNumber } from '#sim';
 import { namedType } from '#view/frame';
-import { narrate } from '#view/narrate';
 import type { ArrowItem, Cone, ConePart, DiagramLabel, DotItem, SpaceTimePlan } from '#view/space-time';
 import { conePart, labelShapes } from '#view/space-time';
 import { useSession, useSessionState, useText } from '../session-context.tsx';
+import { describeEvent } from '../state/step.ts';
 import type { Comparison } from './pointed.ts';
 import { Shapes } from './shapes.tsx';
 import styles from './space-time.module.css';
@@ -144,7 +144,7 @@ interface DotProps {
 const Dot = memo(function Dot({ dot, event, ahead, current, part, tabStop, chosen }: DotProps) {
   const session = useSession();
   const text = useText();
-  const { what } = narrate(event, session.frame(dot.frame - 1), text);
+  const what = describeEvent(session, event.number, text).headline;
   const name = text.spaceTime.dot(dot.frame, what);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a button cannot stand in a picture.

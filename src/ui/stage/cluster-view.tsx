@@ -159,7 +159,7 @@ interface LayersProps {
 /** From back to front: areas and lines, nodes, labels, messages. Each label is placed in the space that the earlier ones leave. */
 function Layers({ layout, partition, models, annotated, labels, inside, withMessages, onSelectMessage }: LayersProps) {
   const session = useSession();
-  const [frame, previous] = useShownFrame();
+  const [frame] = useShownFrame();
   const link = useSessionState(({ selection }) => (selection?.type === 'link' ? selection : undefined));
   const selectLink = useCallback((from: NodeId, to: NodeId) => session.select({ type: 'link', from, to }), [session]);
   const { places, voterSets, sides } = annotated;
@@ -183,7 +183,7 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
       {places.client && <ClientLines layout={layout} annotated={annotated} />}
       <VoteLines votes={labels.votes} layout={layout} />
       <Flights {...{ frame, withMessages, layout }} walls={partition.walls} space={labels.space} onSelect={onSelectMessage}>
-        <Nodes frame={frame} previous={previous} layout={layout} models={models} labels={labels} inside={inside} />
+        <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />
         {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
         {sides.length > 0 && <GroupBadges groups={partition.groups} annotated={annotated} />}
         {voterSets.length > 0 && <JointLabels annotated={annotated} />}

@@ -1,5 +1,5 @@
 /**
- * Opens the menu of a node or a link: by the context menu (mouse, Shift+F10, the menu key), a long press, or, for a link, a click or Enter.
+ * Opens the menu of a node or a link: by the context menu (mouse, Shift+F10, the menu key), a long press, or, for a link, Enter.
  * It listens to the stage around it, so that nodes and links need not know of it.
  */
 
@@ -54,7 +54,7 @@ function listen(stage: HTMLElement, open: (place: MenuPlace) => void): () => voi
     return true;
   };
   on('contextmenu', (event) => void openAt(event, event.clientX, event.clientY));
-  on('click', (event) => void openAt(event, event.clientX, event.clientY, 'link'));
+
   on('keydown', (event) => {
     const menuKey = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
     if (!menuKey && event.key !== 'Enter') return;

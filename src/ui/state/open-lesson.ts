@@ -28,8 +28,8 @@ interface State {
   readonly left: OpenLesson | null;
   /** A question is open. Until it is answered, the picture does not show what follows from the current state. */
   readonly isAsking: boolean;
-  /** The lesson has not introduced the logs yet, so each node shows its values instead. */
-  readonly hidesLogs: boolean;
+  /** The concepts that the lesson has not introduced yet. */
+  readonly hidden: readonly string[];
   readonly challengeRule: ChallengeRule | null;
 }
 
@@ -37,7 +37,7 @@ const SCREEN = 'lesson';
 /** The data of a route that asks a host to open its lesson again, in Present. */
 const RESUME_PRESENTATION = Symbol('resume presentation');
 
-const store = create<State>(() => ({ open: null, left: null, isAsking: false, hidesLogs: false, challengeRule: null }));
+const store = create<State>(() => ({ open: null, left: null, isAsking: false, hidden: [], challengeRule: null }));
 
 export function useLesson(): State {
   return store();
@@ -56,11 +56,11 @@ export function setAsking(isAsking: boolean): void {
 }
 
 export function useHidesLogs(): boolean {
-  return store((state) => state.hidesLogs);
+  return store((state) => state.hidden.includes('logs'));
 }
 
-export function setHidesLogs(hidesLogs: boolean): void {
-  store.setState({ hidesLogs });
+export function setHidden(hidden: readonly string[]): void {
+  store.setState({ hidden });
 }
 
 /** Null unless a challenge is open. Controls use it to disable the commands that the challenge forbids. */

@@ -3,6 +3,7 @@
 import type { Bookmark, StageView } from '#scenario';
 import type { Session } from '#session';
 import type { FrameNumber } from '#sim';
+import type { Scene } from '#view/step';
 import { sessionState } from './run-state.ts';
 
 interface Scenes {
@@ -11,6 +12,8 @@ interface Scenes {
   readonly tells: FrameNumber;
   /** The view in the head of the preset's file. */
   readonly openingView: StageView | undefined;
+  /** The scene of the lesson that is shown. The lesson has its own text, so this scene only names a subject. */
+  readonly lessonScene?: Scene | undefined;
 }
 
 const store = sessionState<Scenes>({ scenes: [], tells: -1, openingView: undefined });
@@ -19,8 +22,17 @@ export function useScenes(): Scenes {
   return store.useValue();
 }
 
-export function setScenes(session: Session, scenes: Scenes): void {
+export function setScenes(session: Session, scenes: Partial<Scenes>): void {
   store.set(session, scenes);
+}
+
+export function scenesOf(session: Session): Scenes {
+  return store.get(session);
+}
+
+/** Returns a function that unsubscribes. */
+export function onScenesChange(session: Session, listener: () => void): () => void {
+  return store.subscribe(session, listener);
 }
 
 /** Returns the view of the last scene that names one. Before the first scene, its view applies. */
@@ -44,3 +56,6 @@ export function useScene(frame: FrameNumber): ScenePosition {
   const place = scenes.findLastIndex((scene) => scene.frame <= frame) + 1;
   return { scene: scenes[place - 1], place, of: scenes.length, next: scenes[place] };
 }
+
+/** `pending` resolves when the scenes of the open preset are known. */
+export const sceneLoading = sessionState<{ readonly pending: Promise<void> | undefined }>({ pending: undefined });

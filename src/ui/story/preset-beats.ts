@@ -9,6 +9,7 @@ import { features } from '../installed-features.ts';
 import { currentCatalogue } from '../language/language.ts';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
 import { sessionState } from '../state/run-state.ts';
+import { sceneLoading } from '../state/scene.ts';
 
 /** Its beats one a frame, in the language of the page. */
 interface Known {
@@ -41,7 +42,11 @@ export function loadPresetBeats(session: Session): Promise<void> {
   if (loading.get(session).key !== key) {
     loading.get(session).stop.abort();
     const stop = new AbortController();
-    loading.set(session, { key, stop, done: learn(session, name, seed, language, stop.signal) });
+    const done = learn(session, name, seed, language, stop.signal).finally(() => {
+      if (!stop.signal.aborted) sceneLoading.set(session, { pending: undefined });
+    });
+    loading.set(session, { key, stop, done });
+    sceneLoading.set(session, { pending: done });
   }
   return loading.get(session).done;
 }

@@ -1,7 +1,11 @@
 /** Publishes the scenes of the open scenario: its bookmarks, or the scenes of its preset, which is played in the background. */
+
 import { useLayoutEffect } from 'react';
 import { loadedPreset } from '#session';
+import type { Point } from '#sim';
+import { usePoints } from '../lesson/mark.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
+import { useLesson } from '../state/open-lesson.ts';
 import { setScenes } from '../state/scene.ts';
 import { roadNow, usePresetBeats } from './preset-beats.ts';
 
@@ -15,7 +19,15 @@ export function SceneLoader() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key holds all of them.
   useLayoutEffect(() => {
     setScenes(session, { scenes: beats, tells, openingView: loadedPreset(name)?.head().view });
-    session.setPlay({ from: beats[0]?.frame ?? 0 });
+    session.setPlay({ from: beats[0]?.frame ?? 0, scenes: beats.map(({ frame }) => frame) });
   }, [session, key]);
+  const points = useSessionState(({ cursor, playing }) => (playing ? undefined : beats.find(({ frame }) => frame === cursor)?.points));
+  // A lesson marks its own scenes.
+  return useLesson().open === null && points !== undefined ? <PointedParts points={points} /> : null;
+}
+
+/** Nodes and entries are marked by the step. This marks links and panels. */
+function PointedParts({ points }: { readonly points: readonly Point[] }): null {
+  usePoints(points.filter((point) => typeof point !== 'number'));
   return null;
 }

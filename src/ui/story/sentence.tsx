@@ -1,20 +1,21 @@
 /** A sentence in which pointing at a node or an entry highlights it on the stage and in the logs. */
+
 import { type ReactNode, useEffect } from 'react';
-import { splitMentions } from '#view/story';
+import type { Sentence as SentenceValue } from '#view/text';
 import { useSession } from '../session-context.tsx';
 import { pointedMention } from '../state/highlight.ts';
 import styles from './story.module.css';
 
-export function Sentence({ children: sentence }: { readonly children: string }): ReactNode {
+export function Sentence({ children: sentence }: { readonly children: SentenceValue }): ReactNode {
   const session = useSession();
   // biome-ignore lint/correctness/useExhaustiveDependencies: words that are replaced get no pointerleave event.
   useEffect(
     () => () => {
       if (pointedMention.get(session).mention !== undefined) pointedMention.set(session, { mention: undefined });
     },
-    [session, sentence],
+    [session, sentence.text],
   );
-  return splitMentions(sentence).map(({ text, mention }, position) =>
+  return sentence.parts.map(({ text, reference: mention }, position) =>
     mention === undefined ? (
       text
     ) : (

@@ -1,4 +1,4 @@
-/** The narration under the stage: the scene's name, one headline and its reason, and the button that continues. */
+/** The narration under the stage: one headline and its reason, and the button that continues. */
 
 import { type ReactNode, Suspense } from 'react';
 import type { FrameNumber } from '#sim';
@@ -7,12 +7,12 @@ import { Button } from '../controls/button.tsx';
 import { Icon } from '../controls/icon.tsx';
 import { useFirstPageText, useFrame, useSession, useSessionState, useText } from '../session-context.tsx';
 import { useScene } from '../state/scene.ts';
-import { Announcer } from '../text/announcer.tsx';
 import { askDifference, askWhy } from '../why/asking.ts';
 import { useDifference } from '../why/use-difference.ts';
 import { commandsOf, doAct } from './acts.ts';
 import { Sentence } from './sentence.tsx';
 import { StartButton } from './start-button.tsx';
+import { StepAnnouncer } from './step-announcer.tsx';
 import styles from './story.module.css';
 import { UndoButton } from './undo-button.tsx';
 import { Upcoming } from './upcoming.tsx';
@@ -29,17 +29,23 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
   const leap = useSessionState((state) => (isHolding(state) ? state.telling.leap : 0));
   const isCalm = useSessionState((state) => isHolding(state) && state.telling.calm);
   const isAtStart = useSessionState((state) => state.isAtStart && !playing);
-  const { headline, reason, step } = useNarration(isDetailed);
+  const narration = useNarration();
+  const { headline, reason, event, skipped, step } = narration;
   const { scene, place, of, next } = useScene(frame.number);
   const isAtScene = !playing && scene?.frame === frame.number;
-  const note = isAtScene ? scene.note : undefined;
+
   const idea = isCalm ? suggestion(text, frame, commandsOf(session), session.setup()) : undefined;
   const position = [
     ...(scene === undefined ? [] : [story.scene(place, of)]),
-    // A scene's name describes its own step, and may be untrue of the next.
-    ...(isAtScene ? [scene.name] : []),
+    playing ? undefined : skipped,
     ...(leap > 0 ? [story.state.fastForward] : []),
   ];
+  const links = (
+    <>
+      <Suspense>{step > 0 && <WhyLinks step={step} />}</Suspense>
+      <UndoButton />
+    </>
+  );
   return (
     <section className={styles.strip} aria-label={text.screen.narration.label} data-playing={playing} data-at-scene={isAtScene}>
       {idea?.act !== undefined && (
@@ -65,17 +71,22 @@ export function Strip({ isDetailed }: { readonly isDetailed: boolean }): ReactNo
         <h2 className={styles.headline}>
           <Sentence>{headline}</Sentence>
         </h2>
-        {isDetailed && note !== undefined && <p className={styles.reason}>{note}</p>}
+
         <p className={styles.reason}>
-          <span>
-            <Sentence>{(isDetailed ? reason : (note ?? reason ?? idea?.text)) ?? ''}</Sentence>
-          </span>
-          <Suspense>{step > 0 && <WhyLinks step={step} />}</Suspense>
-          <UndoButton />
+          <span>{reason === undefined ? idea?.text : <Sentence>{reason}</Sentence>}</span>
+          {event === undefined && links}
         </p>
+        {event !== undefined && (
+          <p className={styles.event}>
+            <span>
+              <Sentence>{event}</Sentence>
+            </span>
+            {links}
+          </p>
+        )}
         {isDetailed && <Upcoming />}
       </div>
-      <Announcer text={isAtScene && !isDetailed ? `${scene.name}. ${note ?? ''}` : headline} step={step} />
+      <StepAnnouncer narration={narration} />
     </section>
   );
 }

@@ -1,4 +1,5 @@
 /** The whole state as text: headings and nested lists, at the step shown; while it plays, anew once a second. */
+
 import { type ComponentType, type ReactNode, Suspense, useEffect, useState } from 'react';
 import type { FrameNumber } from '#sim';
 import type { SectionName, TextLine } from '#view/text-view';
@@ -7,6 +8,7 @@ import { features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
 import { useSession, useSessionState, useSetup, useText } from '../session-context.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
+import { useMarkFilter, useStep } from '../state/step.ts';
 import styles from './text-panel.module.css';
 
 /** What happens inside a node. */
@@ -28,11 +30,13 @@ export function TextPanel() {
   const cursor = useCalmCursor();
   const head = useSessionState((state) => state.head);
   const frame = session.frame(cursor);
+  const step = useStep(cursor);
+  const isAllowed = useMarkFilter();
   const words = text.textView;
   const now = Math.max(frame.time, session.now());
   const sections = textView({
     frame,
-    previous: cursor === 0 ? undefined : session.frame(cursor - 1),
+    step: { ...step, marks: step.marks.filter(isAllowed) },
     upcoming: session.upcoming(),
     now,
     setup,

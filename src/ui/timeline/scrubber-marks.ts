@@ -4,9 +4,10 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { SessionState } from '#session';
 import type { FrameNumber } from '#sim';
-import { headline } from '#view/story';
+import { momentHeadline } from '#view/step';
 import { markOf, type TimelineMark } from '#view/timeline';
 import { useFirstPageText, useSession, useSessionState } from '../session-context.tsx';
+import { narratedRun } from '../state/step.ts';
 
 export type AnyMark = TimelineMark & { readonly name: string };
 
@@ -21,7 +22,7 @@ export function useAllMarks(): readonly AnyMark[] {
     const happened = moments.flatMap((moment) => {
       const type = markOf(moment);
       const { frame, parts } = moment;
-      const name = () => headline(text, moment, (number) => session.frame(number), session.store.getState().head);
+      const name = () => momentHeadline(narratedRun(session), moment, session.store.getState().head, text);
       return type === undefined ? [] : [{ type, frame, node: parts[0]?.node ?? 0, name: name() }];
     });
     const own = bookmarks.map(({ frame, name }) => ({ type: 'bookmark' as const, frame, node: 0, name: timeline.bookmark(name) }));

@@ -21,6 +21,7 @@ import { StageNotices } from './stage-notices.tsx';
 
 // Playing a preset's scenes needs the presets and the parser of scenario files.
 const SceneLoader = lazy(async () => (await import('../story/scene-loader.tsx')).SceneLoader, 'nowhere');
+const SelectionAnnouncer = lazy(async () => (await import('../stage/selection-announcer.tsx')).SelectionAnnouncer, 'nowhere');
 const RulesBanner = lazy(async () => (await import('../rulebook/rules-banner.tsx')).RulesBanner);
 const PaperBanner = lazy(async () => (await import('../rulebook/paper-banner.tsx')).PaperBanner);
 
@@ -70,6 +71,7 @@ export function Stage({ bar, withLogs }: StageProps) {
         </div>
       </div>
       <SceneLoader />
+      <SelectionAnnouncer />
       <InsideGestures />
     </div>
   );

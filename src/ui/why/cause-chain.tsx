@@ -3,11 +3,11 @@
 import { useState } from 'react';
 import type { Frame, FrameNumber } from '#sim';
 import { namedType } from '#view/frame';
-import { narrate } from '#view/narrate';
 import type { ChainLink, ChainRoot, Passage } from '#view/why';
 import { causeChain, foldChain } from '#view/why';
 import { useSession, useText } from '../session-context.tsx';
 import { useCausality } from '../state/causality.ts';
+import { describeEvent } from '../state/step.ts';
 import styles from './why.module.css';
 
 export function CauseChain({ frame }: { readonly frame: Frame }) {
@@ -45,8 +45,10 @@ function CauseLink({ link, root }: { readonly link: ChainLink; readonly root: Ch
   const session = useSession();
   const text = useText();
   const { why } = text;
-  const frame = session.frame(link.frame);
-  const { what, because } = narrate(frame, link.frame === 0 ? undefined : session.frame(link.frame - 1), text);
+  const { headline: what, reason: because } = describeEvent(session, link.frame, text);
+  // Every completed disk write has the same reason, unless it decides an election or a commit.
+  const kind = session.keyEvents().at(link.frame)?.kind;
+  const isPlainWrite = session.frame(link.frame).event.type === 'stored' && !['win', 'commit', 'term-commit', 'stop'].includes(kind ?? '');
   return (
     <li className={styles.link} data-root={root !== undefined}>
       <span className={styles.passage}>{usePassage(link.passage)}</span>
@@ -55,7 +57,7 @@ function CauseLink({ link, root }: { readonly link: ChainLink; readonly root: Ch
         <span>{what}</span>
       </button>
       {root !== undefined && <span className={styles.rootMark}>{why.root[root]}</span>}
-      {because !== undefined && !Object.values(text.reasons.onDisk).includes(because) && <p className={styles.because}>{because}</p>}
+      {because !== undefined && !isPlainWrite && <p className={styles.because}>{because}</p>}
     </li>
   );
 }

@@ -1,11 +1,11 @@
 import { differenceAt, differenceText } from '#view/differences';
 import { useSessionState, useSetup, useText } from '../session-context.tsx';
-import { useExplainedFrame } from '../state/explained-frame.ts';
+import { useStep } from '../state/step.ts';
 
 /** Returns the "In etcd, …; in the paper, …" sentence for the step shown. Undefined during playback, where it would flicker. */
 export function useDifference(): string | undefined {
   const text = useText();
-  const [frame, previous] = useExplainedFrame();
+  const { frame, previous } = useStep().decision;
   const playing = useSessionState((state) => state.playing);
   const { membership } = useSetup();
   const difference = playing ? undefined : differenceAt(frame, previous, membership);

@@ -1,10 +1,12 @@
 /** Why the step shown happened: by which rule, and the chain of causes behind it (its sentence stands in the narration); and why other things do not. */
+
 import type { RefObject } from 'react';
 import { useEffect, useRef } from 'react';
-import { narrate } from '#view/narrate';
+import { linesOf } from '#view/step';
+import { useSession } from '../context/use-session.ts';
 import { useText } from '../session-context.tsx';
-import { useExplainedFrame } from '../state/explained-frame.ts';
 import { useIsAsking } from '../state/open-lesson.ts';
+import { describeEvent, useStep } from '../state/step.ts';
 import { type Part, useAsking, useHasKnownRules } from './asking.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { Grounds } from './grounds.tsx';
@@ -40,18 +42,25 @@ function useFocus(part: Part): RefObject<HTMLHeadingElement | null> {
 
 function WhySection({ heading }: { readonly heading: RefObject<HTMLHeadingElement | null> }) {
   const text = useText();
-  const [frame, previous] = useExplainedFrame();
-  const { what, because } = narrate(frame, previous, text);
+  const session = useSession();
+  const step = useStep();
+  const { frame, previous } = step.decision;
+  const [headline, ...lines] = linesOf({ ...step.sentences(text), skipped: undefined });
+  // A scene's note is general, so the event that the causes lead to is explained as well.
+  const event = step.scene?.name ? describeEvent(session, frame.number, text) : undefined;
+  const explanation = event === undefined ? lines : [event.headline, event.reason ?? []].flat();
   const difference = useDifference();
   const hasKnownRules = useHasKnownRules();
   const differenceHeading = useFocus('difference');
   return (
     <section className={styles.section} aria-labelledby="why-heading">
       <h2 id="why-heading" ref={heading} tabIndex={-1} className={styles.heading}>
-        {text.why.title} <span className={styles.step}>{text.why.step(frame.number)}</span>
+        {text.why.title} <span className={styles.step}>{text.why.step(step.frame.number)}</span>
       </h2>
-      <p className={styles.lead}>{what}</p>
-      {because !== undefined && <p>{because}</p>}
+      <p className={styles.lead}>{headline}</p>
+      {explanation.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
       {difference !== undefined && (
         <aside className={styles.difference} aria-label={text.differences.title}>
           <h3 ref={differenceHeading} tabIndex={-1}>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ClusterSetup, Command, Frame, LocalRun } from '#sim';
 import { lastIndexOf } from '#sim';
 import { run, until } from '#testkit/sim/run';
-import { narrate } from '../narrate/narrate.ts';
+import { narrate } from '../step/clauses.testkit.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
 import { groundsOf } from '../why/grounds.ts';

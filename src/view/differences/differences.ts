@@ -7,7 +7,16 @@ import type { Catalogue } from '../text/catalogue.ts';
 
 export type Difference =
   | {
-      readonly type: 'noOp' | 'configuration' | 'pipelining' | 'heartbeat' | 'commitNotice' | 'staleRequest' | 'knownLeader' | 'timerReset';
+      readonly type:
+        | 'noOp'
+        | 'configuration'
+        | 'pipelining'
+        | 'heartbeat'
+        | 'commitNotice'
+        | 'staleRequest'
+        | 'knownLeader'
+        | 'timerReset'
+        | 'voteLost';
     }
   /** The leader's nextIndex before and after the rejection. */
   | { readonly type: 'rejectionHint'; readonly from: Index; readonly to: Index }
@@ -140,6 +149,11 @@ const timerReset: Detector = (step) => {
   return isReset && after.lead === 0 && !hasFact(step, 'VoteCast') ? { type: 'timerReset' } : undefined;
 };
 
+const voteLost: Detector = (step) =>
+  step.before.state === 'StateCandidate' && step.after.state === 'StateFollower' && hasFact(step, 'VotesCounted')
+    ? { type: 'voteLost' }
+    : undefined;
+
 const DETECTORS: readonly Detector[] = [
   configuration,
   noOp,
@@ -151,4 +165,5 @@ const DETECTORS: readonly Detector[] = [
   staleRequest,
   knownLeader,
   timerReset,
+  voteLost,
 ];

@@ -1,7 +1,8 @@
 /** A run as a log for ShiViz: every event with its vector clock, which the viewer draws happens-before from. */
+
 import type { Frame, FrameNumber } from '#sim';
-import { narrate } from '../narrate/narrate.ts';
 import { laneOf } from '../space-time/stories.ts';
+import { eventSentences } from '../step/step-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 /** What the viewer is told to read the log by; it stands in the log's first line, too. */
@@ -25,7 +26,7 @@ export function shivizLog(
     clock[host] = (clock[host] ?? 0) + 1;
     newest.set(host, clock);
     clocks.set(number, clock);
-    lines.push(`${host} ${JSON.stringify(clock)}`, oneLine(`${number}: ${narrate(frame, frameAt(number - 1), text).what}`));
+    lines.push(`${host} ${JSON.stringify(clock)}`, oneLine(`${number}: ${eventSentences(frame, frameAt(number - 1), text).headline}`));
   }
   return `${lines.join('\n')}\n`;
 }

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SETUP, leaderOf } from '#sim';
 import { run, settledRun, until } from '#testkit/sim/run';
-import { timerLeft, timerMillis, voteCount } from './election.ts';
+import { timerLeft, timerMillis } from './election.ts';
 import { roleOf } from './looks.ts';
+import { majorityOf } from './majority.ts';
 
 test('a timer is full when it starts and empty when it fires', () => {
   const world = run();
@@ -26,19 +27,17 @@ test('a frozen or crashed node’s timer does not run', () => {
   expect(timerLeft(world.head.nodes[leader - 1] ?? node, world.head.time, DEFAULT_SETUP)).toBe(0);
 });
 
-test('a candidate’s votes go from asked through answering to granted, and a majority makes a leader', () => {
+test('a candidate’s votes are counted one by one, and a majority makes a leader', () => {
   const world = run({ firstTimeouts: [150, 290, 290, 290, 290] });
-  const seen = new Set<string>();
+  const seen = new Set();
   const frame = until(world, (each) => {
     const node = each.nodes[0];
-    const count = node === undefined ? undefined : voteCount(each, node);
-    for (const dot of count?.rings[0]?.dots ?? []) seen.add(dot.state);
-    if (count !== undefined) expect(count).toMatchObject({ pre: false, rings: [{ needed: 3 }] });
+    const count = node.state === 'StateCandidate' ? majorityOf(each, undefined, node, []) : undefined;
+    if (count !== undefined) seen.add(`${count.of} ${count.halves[0].have.length}/${count.halves[0].needed}`);
     return node !== undefined && roleOf(node) === 'leader';
   });
-  expect([...seen].sort()).toEqual(['answering', 'asked', 'granted']);
+  expect([...seen].sort()).toEqual(['votes 0/3', 'votes 1/3', 'votes 2/3']);
   expect(leaderOf(frame)?.id).toBe(1);
-  expect(voteCount(frame, frame.nodes[0] ?? (frame.nodes[1] as never))).toBeUndefined();
 });
 
 test('of two nodes that believe they lead, the one of the higher term counts', () => {
@@ -61,8 +60,9 @@ test('in a joint configuration a candidate has two rings of votes, each with its
   const counts: string[] = [];
   until(world, (frame) => {
     const node = frame.nodes[candidate - 1] ?? expect.unreachable();
-    const count = voteCount(frame, node);
-    if (count !== undefined) counts.push(count.rings.map((ring) => `${ring.granted}/${ring.needed} of ${ring.dots.length}`).join(' and '));
+    const count = node.state === 'StateLeader' ? undefined : majorityOf(frame, undefined, node, []);
+    if (count !== undefined)
+      counts.push(count.halves.map((ring) => `${ring.have.length}/${ring.needed} of ${ring.voters.length}`).join(' and '));
     return roleOf(node) === 'leader';
   });
   expect(counts[0]).toBe('0/3 of 4 and 0/3 of 5');

@@ -1,7 +1,4 @@
-/** Timers and votes: how much of a node's time is left, and how far a candidate has come. */
-
-import type { BreakId, NodeId } from '#raft';
-import { type Flight, type Frame, leaderOf, type NodeView, quorumSizeWith, tickOf, type VirtualTime } from '#sim';
+import { type Frame, leaderOf, type NodeView, tickOf, type VirtualTime } from '#sim';
 
 export interface Timing {
   /** Microseconds of one tick of a clock that is right. */
@@ -46,59 +43,6 @@ export function quorumLeft(node: NodeView, now: VirtualTime, timing: Timing): nu
   if (!timing.checkQuorum || node.health !== 'up' || node.state !== 'StateLeader') return undefined;
   const since = ticksSince(node, now, timing);
   return Math.max(0, 1 - ((node.electionElapsed + since) % timing.electionTick) / timing.electionTick);
-}
-
-/** `asked`: nothing heard; `answering`: the answer is on its way. */
-export type VoteState = 'asked' | 'answering' | 'granted' | 'refused';
-
-export interface VoteDot {
-  readonly id: NodeId;
-  readonly state: VoteState;
-}
-
-/** The votes of one configuration. */
-export interface VoteRing {
-  readonly dots: readonly VoteDot[];
-  readonly granted: number;
-  readonly needed: number;
-}
-
-export interface VoteCount {
-  readonly pre: boolean;
-  /** One; two in a joint configuration, the incoming voters first: both must be won. */
-  readonly rings: readonly VoteRing[];
-}
-
-function answering(flights: readonly Flight[], candidate: NodeId, voter: NodeId): boolean {
-  return flights.some(
-    ({ message, status }) =>
-      status !== 'lost' &&
-      message.to === candidate &&
-      message.from === voter &&
-      (message.type === 'MsgVoteResp' || message.type === 'MsgPreVoteResp'),
-  );
-}
-
-/** The votes of a candidate or pre-candidate; undefined for anybody else. `broken`: the cluster's broken rules, which may change the quorum. */
-export function voteCount(frame: Frame, node: NodeView, broken: readonly BreakId[] = []): VoteCount | undefined {
-  if (node.health !== 'up') return undefined;
-  if (node.state !== 'StateCandidate' && node.state !== 'StatePreCandidate') return undefined;
-  const { voters, votersOutgoing } = node.conf;
-  const configurations = votersOutgoing.length > 0 ? [voters, votersOutgoing] : [voters];
-  return {
-    pre: node.state === 'StatePreCandidate',
-    rings: configurations.map((ids) => voteRing(frame, node, ids, quorumSizeWith(broken, ids.length))),
-  };
-}
-
-function voteRing(frame: Frame, node: NodeView, voters: readonly NodeId[], needed: number): VoteRing {
-  const votes = new Map(node.votes.map((vote) => [vote.id, vote.granted]));
-  const dots = voters.map((id): VoteDot => {
-    const vote = votes.get(id);
-    if (vote !== undefined) return { id, state: vote ? 'granted' : 'refused' };
-    return { id, state: answering(frame.flights, node.id, id) ? 'answering' : 'asked' };
-  });
-  return { dots, granted: dots.filter((dot) => dot.state === 'granted').length, needed };
 }
 
 /** The leader of a newer term than that of this leader, who has not heard of it yet; undefined for who leads alone, and for anybody else. */

@@ -1,8 +1,8 @@
 /** What all rooms ask of a frame: who leads, whose clock runs out, who counts, what a thing looks like, what belongs to the selection, what caused what. */
 export type { Causality, CausalStep, Cause, CauseKind } from './causality.ts';
 export { causesOf, effectsOf, extendCausality, future, happensBefore, machineOf, past, pathBetween } from './causality.ts';
-export type { Timing, VoteCount, VoteDot, VoteRing, VoteState } from './election.ts';
-export { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis, voteCount } from './election.ts';
+export type { Timing } from './election.ts';
+export { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis } from './election.ts';
 export type { MessageKind, MessageShape, Role, TermLook } from './looks.ts';
 export { isFigure2Message, messageKind, messageShape, namedType, roleOf, TERM_SLOTS, termLook } from './looks.ts';
 export type { Majority } from './majority.ts';

@@ -55,13 +55,12 @@ export function voteLines(nodes: readonly NodeView[], term: Term, of: NodeId | u
   });
 }
 
-/** The votes that are drawn: of the selected term, node or vote message; otherwise the one just cast, until a reply shows it. */
+/** The votes that are drawn: of the selected term or vote message; otherwise the one just cast, until a reply shows it. */
 export function votesShown(frame: Frame, selected: Selected | null): readonly VoteLine[] {
   switch (selected?.type) {
     case 'term':
       return voteLines(frame.nodes, selected.term, undefined);
-    case 'node':
-      return voteLines(frame.nodes, nodeOf(frame.nodes, selected.node)?.term ?? 0, selected.node);
+
     case 'message': {
       const message = frame.flights.find((flight) => flight.id === selected.message)?.message;
       if (message?.type === 'MsgVote') return voteLines(frame.nodes, message.term, message.from);

@@ -1,6 +1,6 @@
 /** The logs of all nodes under one another: rows, columns, and how far the followers match. */
-export type { AppendCheck } from './append-check.ts';
-export { appendChecks } from './append-check.ts';
+export type { AppendCheck } from '../step/replication/append-check.ts';
+export { appendChecks } from '../step/replication/append-check.ts';
 export { brokenAt } from './broken.ts';
 export { cellText, commandText, recentCommandLetters } from './cell-text.ts';
 export type { AxisColumn, LogAxis } from './columns.ts';

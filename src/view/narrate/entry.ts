@@ -1,9 +1,10 @@
 /** What an entry's command says, for people. */
+
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry } from '#raft';
 import { entryGlyph } from '../log/rows.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
-import { opText } from './scene.ts';
+import { opText } from './request.ts';
 
 export function entryText(text: FirstPageCatalogue, entry: Entry): string {
   switch (entryGlyph(entry)) {

@@ -1,13 +1,10 @@
-/** A frame in plain sentences: who did what, because of which rule, and so what. */
+/** Entries, requests, facts and failures in words. */
+
+export { handlerName } from '../step/programs/trace.ts';
 export { entryText } from './entry.ts';
 export { factSentences } from './facts.ts';
 export type { NodeFailure } from './failure.ts';
 export { failureText, problemText } from './failure.ts';
-export { handlerName } from './handlers.ts';
-export { narrate } from './narrate.ts';
 export { recoverySteps } from './recovery.ts';
-export type { ClientOp, ClientResult, Narration } from './scene.ts';
-export { opText, resultText } from './scene.ts';
+export { type ClientOp, type ClientResult, opText, resultText } from './request.ts';
 export { expectedText } from './violation.ts';
-export type { Change, ChangedField, WhatIf } from './what-if.ts';
-export { whatIf } from './what-if.ts';

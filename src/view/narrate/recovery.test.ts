@@ -1,10 +1,11 @@
 /** What people read when a machine comes back, or must not. */
+
 import { expect, test } from 'vitest';
 import type { Command, Frame, LocalRun } from '#sim';
 import { lastTwo, settledRun, until } from '#testkit/sim/run';
+import { narrate } from '../step/clauses.testkit.ts';
 import { EN } from '../text/en.ts';
 import { failureText } from './failure.ts';
-import { narrate } from './narrate.ts';
 
 /** Some entries on every disk, and a follower. */
 function written(setup: Parameters<typeof settledRun>[0] = {}): {

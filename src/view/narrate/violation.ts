@@ -3,14 +3,14 @@ import type { NodeId } from '#raft';
 import { type Frame, type NodeView, TICK_PER_MILLE, type Violation } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
 
-/** Why Raft had not promised otherwise: whose disk did what, or whose clock a lease trusted. Undefined: nothing excuses it. */
-export function expectedText({ faults }: Catalogue, frame: Frame, violation: Violation): string | undefined {
+/** Why Raft had not promised otherwise: whose disk did what, or why a lease read can be stale. Undefined: nothing excuses it. */
+export function expectedText({ faults, screen }: Catalogue, frame: Frame, violation: Violation): string | undefined {
   if (!violation.expected) return undefined;
   const words = faults.expected;
   const causes = frame.nodes
     .filter((node) => node.faults.beyondModel)
     .flatMap((node) => causesOf(node).map((cause) => words.cause[cause](node.id)));
-  return words.sentence(causes.length > 0 ? causes : [words.cause.lease(), ...wrongClocks(frame).map((node) => words.cause.clock(node))]);
+  return causes.length > 0 ? words.sentence(causes) : screen.sentences([words.lease(), ...wrongClocks(frame).map(words.clock)]);
 }
 
 function wrongClocks({ nodes }: Frame): readonly NodeId[] {

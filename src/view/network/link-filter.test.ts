@@ -1,8 +1,10 @@
 /** A link in the inspector: what becomes of each type, and what a choice does. */
+
 import { expect, test } from 'vitest';
 import type { MessageType } from '#raft';
 import { DEFAULT_SETUP } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
+import { loneStep } from '../step/stories.testkit.ts';
 import { EN } from '../text/en.ts';
 import { textView } from '../text-view/text-view.ts';
 import { whyNot } from '../why/not.ts';
@@ -43,7 +45,7 @@ test('the picture has a sign for it, the text says which types, and a wrong cloc
   world.act({ type: 'tick-period', node: 3, perMille: 1_500 });
   expect(linkSigns(world.head.links, setup, 2, 1)).toEqual(['filter']);
   const { head: frame } = world;
-  const sections = textView({ frame, previous: undefined, upcoming: undefined, now: frame.time, setup, text: EN });
+  const sections = textView({ frame, step: loneStep(frame, undefined, setup), upcoming: undefined, now: frame.time, setup, text: EN });
   const told = sections.flatMap(({ lines }) => lines.map(({ text }) => text));
   expect(told).toContain('From node 1 to node 2: drops RequestVote reply, holds InstallSnapshot, AppendEntries');
   expect(told.find((text) => text.startsWith('Node 3,'))).toContain('slow clock');

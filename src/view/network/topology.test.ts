@@ -5,7 +5,7 @@ import type { NodeId } from '#raft';
 import type { ClusterSetup, Frame, LocalRun } from '#sim';
 import { leaderOf } from '#sim';
 import { settledRun, until } from '#testkit/sim/run';
-import { narrate } from '../narrate/narrate.ts';
+import { narrate } from '../step/clauses.testkit.ts';
 import { EN } from '../text/en.ts';
 import { reachOf } from './reach.ts';
 import { type TopologyName, topologyCommand } from './topology.ts';

@@ -1,4 +1,5 @@
 /** The diagram for a file: its picture, and the text of a Mermaid sequence diagram. */
+
 import type { Message } from '#raft';
 import type { Frame, FrameNumber } from '#sim';
 import type { Drawing } from '../drawing/drawing.ts';
@@ -8,7 +9,7 @@ import { word } from '../drawing/shapes.ts';
 import { messageShape, namedType } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';
 import { cellText } from '../log/cell-text.ts';
-import { narrate } from '../narrate/narrate.ts';
+import { eventSentences } from '../step/step-text.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { SpaceTimePlan, SpaceTimeScene } from './scene.ts';
 import { labelShapes, laneCentre } from './scene.ts';
@@ -73,7 +74,7 @@ export function mermaidText(
     const kind = index.dots[number];
     const lane = laneOf(frame);
     if (kind === undefined || !(NOTED.has(kind) || (kind === 'act' && lane === 0))) continue;
-    const { what } = narrate(frame, frameAt(number - 1), text);
+    const { headline: what } = eventSentences(frame, frameAt(number - 1), text);
     const over = lane === 0 ? `N1,N${frame.nodes.length}` : `N${lane}`;
     lines.push(`  Note over ${over}: ${label(words.mermaidNote(number, what))}`);
   }

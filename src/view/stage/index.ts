@@ -45,6 +45,7 @@ export type { VoterSet } from './outline.ts';
 export { jointVoters, loopPath, OUTLINE_PADDING, outlineOf } from './outline.ts';
 export { insetLayout, ringLayout } from './ring.ts';
 export type { Area, Size, Space } from './space.ts';
+export { distanceTo } from './space.ts';
 export { stepPose } from './step-motion.ts';
 export { STRIP, stripCells, stripLength } from './strip.ts';
 export type { TallyRow } from './tally.ts';

@@ -1,9 +1,8 @@
 /** Compares the narration and the marks with stored transcripts. After an intended change, run this file with `-u` and read the diff. */
 import { expect, test } from 'vitest';
 import { CHAPTERS, PRESETS } from '#scenario';
-import { majorityOf } from '../frame/majority.ts';
-import { headline, keyStepText, subjectOf } from '../story/index.ts';
 import { EN } from '../text/en.ts';
+import { linesOf, momentHeadline, stepAt } from './index.ts';
 import { presetRun } from './presets.testkit.ts';
 
 const SCENARIOS = [
@@ -13,24 +12,15 @@ const SCENARIOS = [
   'double-vote',
 ];
 
-/** A large cluster repeats itself, so its transcript ends early. */
-const MAX_LINES = 300;
-
 function transcriptOf(id) {
-  const { run, scenes, last, setup } = presetRun(id);
-  const lines = [];
-  for (let step = scenes[0].frame; step !== undefined && step <= last && lines.length < MAX_LINES; step = run.keyEvents().stopAfter(step)) {
-    const { headline, reason } = keyStepText(run, step, EN);
-    const { node, index } = subjectOf(run, step);
-    const tallies = run.frame(step).nodes.flatMap((each) => {
-      const majority = majorityOf(run.frame(step), run.frame(step - 1), each, setup.brokenRules);
-      return majority ? `${majority.of} at node ${each.id}: ${majority.halves.map(({ have }) => have).join(' + ')}` : [];
-    });
-    const marks = [node && `node ${node}`, index && `entry ${index}`, ...tallies].filter(Boolean);
-    lines.push(`${step} ${headline}`, ...(reason ? [`    ${reason}`] : []), ...marks.map((mark) => `    * ${mark}`));
-  }
+  const { run, stops, last } = presetRun(id);
+  const lines = stops.flatMap((number) => {
+    const { sentences, marks } = stepAt(run, number);
+    const [headline, ...others] = linesOf(sentences(EN));
+    return [`${number} ${headline}`, ...others.map((line) => `    ${line}`), ...marks.map(({ describe }) => `    * ${describe(EN)}`)];
+  });
   const moments = run.moments().filter(({ frame }) => frame <= last);
-  const playback = moments.map((moment) => `${moment.frame} ${headline(EN, moment, run.frame, moment.frame)}`);
+  const playback = moments.map((moment) => `${moment.frame} ${momentHeadline(run, moment, moment.frame, EN)}`);
   return `${[...lines, '', 'Playback', ...playback].join('\n')}\n`;
 }
 

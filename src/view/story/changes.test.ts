@@ -1,10 +1,10 @@
 /** What is changed on a node or in the network is told as what it is, not as a change. */
 import { expect, test } from 'vitest';
 import { type Command, DEFAULT_SETUP, type Happening, LIMITS, LocalRun, leaderOf, type Moment } from '#sim';
+import { momentHeadline } from '../step/playback.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
-import { headline } from './headline.ts';
 
 const run = new LocalRun(DEFAULT_SETUP, 11);
 while (leaderOf(run.head) === undefined) run.step();
@@ -14,7 +14,7 @@ const frames = [run.head, run.head];
 function told(text: Catalogue, ...commands: readonly Command[]): string {
   const parts = commands.map((command) => ({ type: 'network', frame: 1, time: 0, node: 3, other: 0, term: 1, command }) as Happening);
   const moment: Moment = { type: 'network', frame: 1, time: 0, parts };
-  return headline(text, moment, (number) => frames[number] ?? run.head, 1);
+  return momentHeadline({ frame: (number) => frames[number] ?? run.head }, moment, 1, text);
 }
 
 const link = { type: 'link', from: 2, to: 1, both: false } as const;

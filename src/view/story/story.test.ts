@@ -3,11 +3,12 @@ import { framesOfActs, PRESETS, presetScenario } from '#scenario';
 import { type Command, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, Moments } from '#sim';
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { voteCount } from '../frame/election.ts';
+import { majorityOf } from '../frame/majority.ts';
+import { momentHeadline } from '../step/playback.ts';
+import { narratedRun } from '../step/stories.testkit.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
-import { headline } from './headline.ts';
 import { stateText, suggestion } from './suggest.ts';
 
 /** A headline is read at a glance. */
@@ -25,7 +26,7 @@ function momentsOf(id: string) {
   for (const [before, frame] of frames.slice(1).map((frame, i) => [frames[i] as Frame, frame] as const)) moments.add(before, frame);
   return moments.all().map((moment) => ({
     type: moment.type,
-    told: (text: Catalogue) => headline(text, moment, (number) => frames[number] as Frame, frames.length - 1),
+    told: (text: Catalogue) => momentHeadline(narratedRun(DEFAULT_SETUP, frames), moment, frames.length - 1, text),
   }));
 }
 
@@ -109,11 +110,11 @@ test.each(['calm-election', 'split-vote', 'leader-crash'])('%s: a headline about
     moments.add(frames[frame.number - 1] as Frame, frame);
     const moment = moments.all().findLast((each) => each.frame <= frame.number);
     const candidate = frame.nodes.find((node) => node.id === moment?.parts[0]?.other && node.term === moment.parts[0].term);
-    const ring = candidate && voteCount(frame, candidate)?.rings[0];
+    const ring = candidate && majorityOf(frame, undefined, candidate, [])?.halves[0];
     if (moment?.type !== 'vote' || candidate === undefined || ring === undefined) continue;
-    const [english = '', chinese] = [EN, ZH].map((text) => headline(text, moment, (number) => frames[number] as Frame, frame.number));
-    expect(english).toBe(`Node ${candidate.id} collects votes: ${ring.granted} of ${ring.needed} needed`);
-    expect(chinese).toContain(`已得 ${ring.granted} 票，需要 ${ring.needed} 票`);
+    const [english = '', chinese] = [EN, ZH].map((text) => momentHeadline(narratedRun(DEFAULT_SETUP, frames), moment, frame.number, text));
+    expect(english).toBe(`Node ${candidate.id} collects votes: ${ring.have.length} of ${ring.needed} needed`);
+    expect(chinese).toContain(`已得 ${ring.have.length} 票，需要 ${ring.needed} 票`);
     seen.push(english);
   }
   expect(seen.length).toBeGreaterThan(0);

@@ -1,6 +1,6 @@
 /** One node as text: its part, its term and vote, its log, its timer, its disk, and what it believes of others. */
-import { type ClusterSetup, entryAt, type Frame, lastIndexOf, type NodeView, type VirtualTime } from '#sim';
-import { timerMillis, voteCount } from '../frame/election.ts';
+import { type ClusterSetup, entryAt, lastIndexOf, type NodeView, type VirtualTime } from '#sim';
+import { timerMillis } from '../frame/election.ts';
 import { roleOf } from '../frame/looks.ts';
 import { troubleWord } from '../inspector/trouble.ts';
 import { entryText } from '../narrate/entry.ts';
@@ -10,13 +10,13 @@ import type { TextLine } from './text-view.ts';
 /** Entries told of one log: more would be read aloud for minutes. */
 const ENTRIES_TOLD = 12;
 
-export function nodeLine(frame: Frame, node: NodeView, now: VirtualTime, setup: ClusterSetup, text: Catalogue): TextLine {
+export function nodeLine(node: NodeView, now: VirtualTime, setup: ClusterSetup, text: Catalogue): TextLine {
   const { screen, textView: words } = text;
   const role = screen.role[roleOf(node)];
   const trouble = troubleWord(text, node, setup);
   const parts = [screen.node(node.id), role, ...(node.paused ? [screen.frozen] : []), ...(trouble === undefined ? [] : [trouble])];
-  if (setup.logs !== undefined) return memberLine(frame, node, setup.logs, text);
-  const told = node.health === 'up' ? [...standing(node, words), ...votes(frame, node, words), ...timer(node, now, setup, words)] : [];
+  if (setup.logs !== undefined) return memberLine(node, setup.logs, text);
+  const told = node.health === 'up' ? [...standing(node, words), ...timer(node, now, setup, words)] : [];
   return { text: parts.join(', '), lines: [...told, logLine(node, text), ...disk(node, now, text), ...beliefs(node, setup, text)] };
 }
 
@@ -24,7 +24,6 @@ type Words = Catalogue['textView'];
 
 /** Of a run that was read from logs: what they cannot tell is left out. */
 function memberLine(
-  frame: Frame,
   node: NodeView,
   { members, hasIndexes }: NonNullable<ClusterSetup['logs']>,
   { screen, textView: words }: Catalogue,
@@ -34,21 +33,13 @@ function memberLine(
   if (role === 'off') return { text: name };
   const voted = node.vote === 0 ? [] : [{ text: words.vote(node.vote) }];
   const indexes = hasIndexes ? [{ text: words.indexes(lastIndexOf(node.log), node.commit) }] : [];
-  const lines = node.health === 'up' ? [{ text: words.term(node.term) }, ...voted, ...votes(frame, node, words), ...indexes] : [];
+  const lines = node.health === 'up' ? [{ text: words.term(node.term) }, ...voted, ...indexes] : [];
   return { text: `${name}: ${screen.role[role]}`, lines };
 }
 
 function standing(node: NodeView, words: Words): readonly TextLine[] {
   const follows = node.state === 'StateLeader' ? [] : [{ text: words.follows(node.lead) }];
   return [{ text: words.term(node.term) }, { text: words.vote(node.vote) }, ...follows, { text: words.commit(node.commit, node.applied) }];
-}
-
-function votes(frame: Frame, node: NodeView, words: Words): readonly TextLine[] {
-  const count = voteCount(frame, node);
-  return (count?.rings ?? []).map(({ granted, needed, dots }) => ({
-    text: words.votes(granted, needed, count?.pre === true),
-    lines: dots.map(({ id, state }) => ({ text: words.voter(id, words.voteState[state]) })),
-  }));
 }
 
 function timer(node: NodeView, now: VirtualTime, setup: ClusterSetup, words: Words): readonly TextLine[] {

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_SETUP, type Frame } from '#sim';
 import { run, settledRun, until } from '#testkit/sim/run';
+import { loneStep } from '../step/stories.testkit.ts';
 import { EN } from '../text/en.ts';
 import { type SectionName, type TextLine, textView } from './text-view.ts';
 
 function told(frame: Frame, previous?: Frame, setup = DEFAULT_SETUP): (name: SectionName) => readonly string[] {
   const sections = textView({
     frame,
-    previous,
+    step: loneStep(frame, previous, setup),
     upcoming: { type: 'timer', node: 2, time: frame.time + 5_000 },
     now: frame.time,
     setup,
@@ -37,7 +38,7 @@ describe('an election', () => {
     expect(nodes[0]).toBe('No leader.');
     expect(nodes).toContain(`Node ${candidate?.id}, candidate`);
     expect(nodes).toContain(`Voted for node ${candidate?.id}`);
-    expect(nodes.some((line) => /^votes: \d of 3 needed$/.test(line))).toBe(true);
+    expect(told(stands)('happened').some((line) => /counts votes: \d of 3 needed/.test(line))).toBe(true);
   });
 
   test('requests for votes are told on their ways, with when they arrive', () => {

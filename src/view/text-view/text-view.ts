@@ -7,11 +7,11 @@ import type { ClusterSetup, Frame, Upcoming, VirtualTime } from '#sim';
 import { leaderOf } from '#sim';
 import { namedType } from '../frame/looks.ts';
 import { factSentences } from '../narrate/facts.ts';
-import { narrate } from '../narrate/narrate.ts';
-import { opText, resultText } from '../narrate/scene.ts';
+import { opText, resultText } from '../narrate/request.ts';
 import { messageSentence } from '../network/inbox.ts';
 import { type PartitionGroup, partitionGroups } from '../network/partition.ts';
 import { sideReason } from '../network/partition-text.ts';
+import { linesOf, type Step } from '../step/step.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { nodeLine } from './node-line.ts';
 
@@ -30,7 +30,7 @@ export interface TextSection {
 
 export interface TextScene {
   readonly frame: Frame;
-  readonly previous: Frame | undefined;
+  readonly step: Pick<Step, 'sentences' | 'marks'>;
   readonly upcoming: Upcoming | undefined;
   /** Where the playhead stands. */
   readonly now: VirtualTime;
@@ -58,10 +58,11 @@ const OF_LOGS: readonly SectionName[] = ['happened', 'nodes', 'messages'];
 
 const line = (text: string, lines: readonly TextLine[] = []): TextLine => (lines.length === 0 ? { text } : { text, lines });
 
-function happened({ frame, previous, text }: TextScene): readonly TextLine[] {
-  const { what, because, so } = narrate(frame, previous, text);
+function happened({ frame, step, text }: TextScene): readonly TextLine[] {
+  const [headline = '', ...others] = linesOf(step.sentences(text));
   const facts = factSentences(text, frame.facts).map((sentence) => line(sentence));
-  return [line(what, facts), ...[because, so].flatMap((sentence) => (sentence === undefined ? [] : [line(sentence)]))];
+  const marks = step.marks.map(({ describe }) => line(describe(text)));
+  return [line(headline, facts), ...others.map((each) => line(each)), ...(marks.length > 0 ? [line(text.marks.title, marks)] : [])];
 }
 
 function next({ upcoming, now, text }: TextScene): readonly TextLine[] {
@@ -80,7 +81,7 @@ function nodes({ frame, now, setup, text }: TextScene): readonly TextLine[] {
     const { id = 0, term = 0 } = leaderOf(own) ?? {};
     return line(words.region(at + 1, id, term));
   });
-  return [...groups, first, ...frame.nodes.map((node) => nodeLine(frame, node, now, setup, text))];
+  return [...groups, first, ...frame.nodes.map((node) => nodeLine(node, now, setup, text))];
 }
 
 function messages({ frame, now, text }: TextScene): readonly TextLine[] {

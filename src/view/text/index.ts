@@ -6,3 +6,5 @@ export { EN } from './en.ts';
 export { fetchChinese, fetchLaterText } from './later.ts';
 export type { MessageNamer, MessageNaming } from './message-names.ts';
 export { MESSAGE_NAMINGS, withMessageNames } from './message-names.ts';
+
+export { type Reference, refer, type Sentence, sentenceOf } from './references.ts';

@@ -6,7 +6,7 @@ import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { messageLabel } from '../frame/message-label.ts';
 import { factSentences } from '../narrate/facts.ts';
-import { narrate } from '../narrate/narrate.ts';
+import { narrate } from '../step/clauses.testkit.ts';
 import { flightTip } from '../tips/marks.ts';
 import { type Catalogue, noticeText } from './catalogue.ts';
 import { EN } from './en.ts';

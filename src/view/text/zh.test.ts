@@ -1,8 +1,11 @@
 /** Both catalogues, text by text: nothing is empty, nothing has a hole in it, and Chinese is Chinese. */
+
 import { expect, test } from 'vitest';
 import { languageFor } from './catalogue.ts';
+import { MESSAGE_NAME_EN } from './en/messages.ts';
 import { EN } from './en.ts';
 import type { MessageNamer } from './message-names.ts';
+import { withReferences } from './references.ts';
 import { ZH } from './zh.ts';
 
 /** Where one text takes an entry's id another takes a number by the same name: this is both. */
@@ -52,6 +55,7 @@ const SAMPLES: Readonly<Record<string, readonly [unknown, unknown]>> = {
   text: WORDS,
   what: WORDS,
   word: WORDS,
+  write: ['x=7', undefined],
   cut: [WAYS, []],
   durable: BOTH,
   entryId: [LAST, LAST],
@@ -244,9 +248,10 @@ function said(path: string, text: Text, names: readonly string[], nameOf: Messag
 }
 
 const english = new Map(textsOf(EN));
+const sources = new Map(textsOf({ ...withReferences(EN), messageName: MESSAGE_NAME_EN }));
 const chinese = new Map(textsOf(ZH));
 const told = [...english].map(([path, text]) => {
-  const names = takes(text);
+  const names = takes(sources.get(path));
   const zh = chinese.get(path);
   return { path, en: said(path, text, names, EN.messageName), zh: zh === undefined ? [] : said(path, zh, names, ZH.messageName) };
 });

@@ -1,6 +1,7 @@
 /** Simplified Chinese, complete: one part, fetched only for those who read it. Names of algorithms, messages and states stay as the field has them. */
 
 import type { Catalogue } from './catalogue.ts';
+import { withoutReferences } from './references.ts';
 import { BREAKPOINTS_ZH } from './zh/breakpoints.ts';
 import { CHANGES_ZH } from './zh/changes.ts';
 import { NEW_CLUSTER_ZH } from './zh/cluster.ts';
@@ -19,6 +20,7 @@ import { HANDLERS_ZH } from './zh/handlers.ts';
 import { ACTIONS_ZH, KEYS_ZH } from './zh/keys.ts';
 import { LAYOUT_ZH } from './zh/layout.ts';
 import { LIBRARY_ZH } from './zh/library.ts';
+import { MARKS_ZH } from './zh/marks.ts';
 import { MEMBERS_ZH } from './zh/members.ts';
 import { MESSAGE_NAME_ZH } from './zh/messages.ts';
 import { NETWORK_ZH } from './zh/network.ts';
@@ -47,7 +49,7 @@ import { TROUBLE_ZH } from './zh/trouble.ts';
 import { VIEWS_ZH } from './zh/views.ts';
 import { WHY_ZH } from './zh/why.ts';
 
-export const ZH: Catalogue = {
+export const ZH: Catalogue = withoutReferences({
   language: 'zh',
   messageName: MESSAGE_NAME_ZH,
   screen: SCREEN_ZH,
@@ -55,6 +57,7 @@ export const ZH: Catalogue = {
   time: TIME_ZH,
   stage: STAGE_ZH,
   ring: RING_ZH,
+  marks: MARKS_ZH,
   story: STORY_ZH,
   spaceTime: SPACE_TIME_ZH,
   timeline: TIMELINE_ZH,
@@ -96,4 +99,4 @@ export const ZH: Catalogue = {
   top: TOP_ZH,
   why: WHY_ZH,
   rulebook: RULEBOOK_ZH,
-};
+});

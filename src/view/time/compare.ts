@@ -16,7 +16,7 @@ import {
   roleOf,
   type VirtualTime,
 } from '#sim';
-import { commandText } from '../narrate/command.ts';
+import { commandText } from '../step/commands.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 
 /** What one run says; `same`: the other says it too. */
@@ -119,5 +119,8 @@ export function numberAtTime(frameAt: (number: number) => Frame, head: number, t
 
 /** What a person does, in words, as it would be told right after `frame`. */
 export function actText(text: Catalogue, command: Command, frame: Frame): string {
-  return commandText({ frame, previous: frame, id: 0, before: undefined, after: undefined, t: text.events, text }, command);
+  return commandText(
+    { frame, previous: frame, id: 0, before: undefined, after: undefined, t: text.events, text, message: undefined, command },
+    command,
+  );
 }

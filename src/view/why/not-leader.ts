@@ -3,10 +3,10 @@ import type { MessageType, NodeId } from '#raft';
 import { RULES } from '#raft';
 import type { NodeView, VirtualTime } from '#sim';
 import { decides, entryAt, halvesOf, lastIdOf, leaderOf, nodeOf, tickOf } from '#sim';
-import { isWriting } from '../narrate/campaign.ts';
-import type { FactOf } from '../narrate/scene.ts';
-import { refusalReason } from '../narrate/votes.ts';
 import { isRunning } from '../network/channels.ts';
+import type { FactOf } from '../step/context.ts';
+import { isWriting } from '../step/elections/campaign.ts';
+import { refusalReason } from '../step/elections/votes.ts';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import { answerOf, check, flightBetween, flightText, isPaper, lookBack, upCheck, wayCheck, writeTimeLeft } from './not-checks.ts';
 

@@ -1,8 +1,9 @@
 /** Why is there no response to this client request? */
+
 import type { ClientCall, Frame } from '#sim';
 import { nodeOf } from '#sim';
-import { dropReason } from '../narrate/command.ts';
-import { opText, resultText } from '../narrate/scene.ts';
+import { opText, resultText } from '../narrate/request.ts';
+import { dropReason } from '../step/commands.ts';
 import { askedAt, handlerIn } from './not-calls.ts';
 import type { Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import { isPaper, lookBack } from './not-checks.ts';

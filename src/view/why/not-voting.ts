@@ -5,8 +5,8 @@ import { NONE, RULES } from '#raft';
 import type { Flight, Frame, NodeView } from '#sim';
 import { halvesOf, nodeOf } from '#sim';
 import { roleOf } from '../frame/looks.ts';
-import { isWriting } from '../narrate/campaign.ts';
-import type { AnyFact, FactOf } from '../narrate/scene.ts';
+import type { AnyFact, FactOf } from '../step/context.ts';
+import { isWriting } from '../step/elections/campaign.ts';
 import type { Cause, Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import {
   answerOf,

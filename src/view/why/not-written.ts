@@ -3,7 +3,7 @@ import { decodeRequest } from '#node';
 import type { Entry, EntryId, Message } from '#raft';
 import type { ClientCall, Frame, NodeView } from '#sim';
 import { entryAt, firstIndexOf, lastIndexOf, nodeIn, nodeOf } from '#sim';
-import { removedEntries } from '../narrate/discarded.ts';
+import { removedEntries } from '../step/replication/discarded.ts';
 import { deliveriesOf, handlerIn, knowsCheck, missingMessage, mostHopeful } from './not-calls.ts';
 import type { Cause, Check, Eyes, WhyNot, WhyNotContext } from './not-checks.ts';
 import { check, flightText, isPaper, lookBack, upCheck } from './not-checks.ts';

@@ -7,7 +7,7 @@ import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { namedType } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';
 import { messageSentence } from '../network/inbox.ts';
-import { stepText } from '../story/step-text.ts';
+import { eventSentences } from '../step/step-text.ts';
 import { EN } from '../text/en.ts';
 import { ZH } from '../text/zh.ts';
 import { nodeLine } from '../text-view/node-line.ts';
@@ -25,13 +25,13 @@ function textsAt(frames, frame, setup, text) {
   for (const { answer } of answers) expect(answer).not.toBe('');
   const lines = (line) => [line.text, ...(line.lines ?? []).flatMap(lines)];
   return [
-    ...Object.values(stepText(frame, frames[frame.number - 1], text, true)),
+    ...Object.values(eventSentences(frame, frames[frame.number - 1], text, true)),
     ...frame.flights.flatMap(({ message }) => [
       messageLabel(message, text),
       messageSentence(message, text),
       text.messageName(namedType(message)),
     ]),
-    ...frame.nodes.flatMap((node) => lines(nodeLine(frame, node, frame.time, setup, text))),
+    ...frame.nodes.flatMap((node) => lines(nodeLine(node, frame.time, setup, text))),
     ...answers.flatMap(({ answer, eyes }) => [
       answer,
       ...eyes.flatMap(({ checks }) => checks.flatMap(({ claim, detail }) => [claim, detail])),

@@ -1,8 +1,9 @@
 /** Replays from frames what a leader does with one ReadIndex request (thesis 6.4, steps 1 to 3; raft/step/reads.ts). */
+
 import type { Index, Message, NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { hasMajority, nodeOf } from '#sim';
-import { hasCommittedInTerm } from '../narrate/requests.ts';
+import { hasCommittedInTerm } from '../step/reads/topic.ts';
 import { handlerIn } from './not-calls.ts';
 import type { WhyNotContext } from './not-checks.ts';
 import { framesSince } from './not-checks.ts';

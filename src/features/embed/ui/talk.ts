@@ -1,6 +1,7 @@
 /** The embedded page at work with the page around it: does what it asks, tells what happens. To nobody else, and for nobody else. */
+
 import type { Session } from '#session';
-import { narrate } from '#view/narrate';
+import { describeStep, onScenesChange } from '#ui/kit/run.ts';
 import type { Catalogue } from '#view/text';
 import { type EmbedCommand, type EmbedEvent, type EmbedRequest, readRequest, VERSION } from './wire.ts';
 
@@ -39,13 +40,14 @@ class Talk {
   start(): () => void {
     const heard = (event: MessageEvent<unknown>) => this.#hear(event);
     window.addEventListener('message', heard);
-    const stop = this.#session.store.subscribe(() => {
+    const schedule = (): void => {
       this.#timer ??= setTimeout(() => this.#tellFrame(), FRAME_EVERY);
-    });
+    };
+    const stops = [this.#session.store.subscribe(schedule), onScenesChange(this.#session, schedule)];
     void this.#session.settled().then(() => this.#tellReady());
     return () => {
       window.removeEventListener('message', heard);
-      stop();
+      for (const stop of stops) stop();
       clearTimeout(this.#timer);
     };
   }
@@ -128,12 +130,12 @@ class Talk {
     const { cursor, head, playing, status } = this.#session.store.getState();
     if (status === 'opening') return;
     const frame = this.#session.frame(cursor);
-    const before = cursor === 0 ? undefined : this.#session.frame(cursor - 1);
+    const sentence = describeStep(this.#session, cursor).sentences(this.#text).headline.text;
     const hash = (frame.hash >>> 0).toString(16);
-    const news = `${hash} ${head} ${playing}`;
+    const news = `${hash} ${head} ${playing} ${sentence}`;
     if (news === this.#last) return;
     this.#last = news;
-    const { what: sentence } = narrate(frame, before, this.#text);
+
     this.#tell({ type: 'frame', step: cursor, head, time: frame.time, hash, playing, sentence });
     for (const violation of frame.violations.slice(this.#violations)) {
       this.#tell({ type: 'violation', step: violation.frame, property: violation.property, nodes: violation.nodes });

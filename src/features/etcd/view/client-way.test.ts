@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { presetScenario, runScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
-import { narrate } from '#view/narrate';
+import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
 import { addressOf, clientWay, extendEtcdHistory, foundingCommands, SIZES } from './index.ts';
 

@@ -1,12 +1,13 @@
 /** The row under the picture: a sentence for the small step shown, and controls to go through the steps of the event. */
+
 import type { Frame } from '#sim';
 import { Button, TextButton } from '#ui/controls/button.tsx';
 import { Icon } from '#ui/controls/icon.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { lookInside } from '#ui/kit/ring.ts';
+import { describeEvent } from '#ui/kit/run.ts';
 import { useSession } from '#ui/session-context.tsx';
 import { Announcer } from '#ui/text/announcer.tsx';
-import { narrate } from '#view/narrate';
 import { WRITE_STEPS, type WriteWay } from '../core/index.ts';
 import { INSIDE_WORDS } from '../text/index.ts';
 import { stepSentence } from '../view/index.ts';
@@ -20,13 +21,15 @@ interface CaptionProps {
   readonly walk: (by: 1 | -1) => boolean;
 }
 
-export function Caption({ shown: { frame, previous, steps, at }, way, walk }: CaptionProps) {
+export function Caption({ shown: { frame, steps, at }, way, walk }: CaptionProps) {
   const text = useWords(INSIDE_WORDS);
   const { inside: words } = text;
   const session = useSession();
   const follows = useFollows();
   const isHere = steps.length > 0;
-  const { what, why } = isHere ? stepSentence(steps, at, frame, text) : { what: narrate(frame, previous, text).what, why: '' };
+  const { what, why } = isHere
+    ? stepSentence(steps, at, frame, text)
+    : { what: describeEvent(session, frame.number, text).headline, why: '' };
   const stop = follows ? way?.way.stops[way.at] : undefined;
   const count = !isHere ? words.elsewhere : stop === undefined ? words.substep(at + 1, steps.length) : words.step(stop.number, WRITE_STEPS);
   return (

@@ -1,4 +1,5 @@
 /** The built-in program with snapshots: its runs, its rules, its narration, and given logs that begin with a snapshot. */
+
 import { expect, test } from 'vitest';
 import {
   decodeLink,
@@ -13,7 +14,7 @@ import {
   runScenario,
 } from '#scenario';
 import { LocalRun } from '#sim';
-import { narrate } from '#view/narrate';
+import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
 import { paperGroundsOf, questionsFor, whyNot } from '#view/why';
 import { subjectOf } from '../core/check/check.ts';

@@ -4,7 +4,6 @@ import { type CourseRun, type HallAnswer, saidIn } from '#scenario';
 import { nextTitleOf, titleOf, useLessonOnStage } from '#ui/kit/lesson.ts';
 import { useNarration } from '#ui/kit/stage.tsx';
 import { useText } from '#ui/session-context.tsx';
-import { Announcer } from '#ui/text/announcer.tsx';
 import cards from './card.module.css';
 import { type HallScene, useHallScene } from './hall.ts';
 import styles from './present.module.css';
@@ -19,6 +18,7 @@ export function HallWords() {
       className={styles.words}
       aria-label={screen.narration.label}
       data-lesson=""
+      data-spoken=""
       data-stop={stop}
       data-narrates={scene?.isAtStop === false}
     >
@@ -35,7 +35,7 @@ function keepEquations(text = ''): string {
 
 /** Between stops, the caption describes the step that is shown. */
 function Narration(): ReactNode {
-  return <p className={styles.title}>{useNarration(false).headline}</p>;
+  return <p className={styles.title}>{useNarration().headline.text}</p>;
 }
 
 function Asked({ question, answers }: HallScene) {
@@ -44,7 +44,6 @@ function Asked({ question, answers }: HallScene) {
     <>
       <p className={styles.question}>{keepEquations(question?.text)}</p>
       {question?.choices.some(({ node }) => node !== 0) ? <p className={styles.sentence}>{present.fingers}</p> : <Answers of={answers} />}
-      <Announcer text={question?.text ?? ''} step={0} />
     </>
   );
 }
@@ -86,7 +85,6 @@ function Told({ run, step, isEnd, answers }: HallScene) {
       <p className={styles.sentence}>
         {step === undefined ? saidIn(run.file.course.goal ?? '', run.file, text.language) : keepEquations(step.note)}
       </p>
-      <Announcer text={title} step={0} />
     </>
   );
 }
@@ -101,7 +99,6 @@ function End({ run }: { readonly run: CourseRun }) {
     <>
       <p className={styles.title}>{present.lessonEnd}</p>
       <p className={styles.sentence}>{line}</p>
-      <Announcer text={`${present.lessonEnd}. ${line}`} step={0} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 /** The run for a room: the picture and one sentence, and controls that go when nobody moves. Fetched when somebody presents. */
 
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { navigate, useRoute } from '#page/route.ts';
 import { type DeckPlace, deckPlaceOf, ExperimentSlide, RESUME_DECK, TextSlide } from '#ui/kit/slides.ts';
 import { useText } from '#ui/session-context.tsx';
@@ -13,6 +13,7 @@ import { PresenterControls } from './presenter-controls.tsx';
 import { SceneWords } from './scene-words.tsx';
 import { BEATS } from './show.ts';
 import { Slide } from './slide.tsx';
+import { SlideAnnouncer } from './slide-announcer.tsx';
 import { useSpeaker } from './speaker.ts';
 import { usePresenterKeys } from './use-presenter-keys.ts';
 import { useShow } from './use-show.ts';
@@ -42,10 +43,11 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
   usePresenterKeys(hasRun ? show : { ...show, event: show.next, back: show.previous, play: show.next }, speaker.open);
   useContrast(show.contrast);
   const still = useStill();
+  const root = useRef<HTMLElement>(null);
   return (
-    <section className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
+    <section ref={root} className={styles.present} aria-label={present.label} data-still={still} data-ink={show.ink}>
       {(part?.type === 'title' || part?.type === 'slide') && (
-        <div className={styles.whole}>
+        <div className={styles.whole} data-spoken="">
           <TextSlide {...part} />
         </div>
       )}
@@ -74,6 +76,7 @@ function Presentation({ place }: { readonly place: DeckPlace | undefined }): Rea
       )}
       <Ink key={show.page} on={show.ink} />
       <Laser />
+      {(lesson !== null || !hasRun) && <SlideAnnouncer parent={root} slide={`${place?.position} ${lesson?.id} ${failure}`} />}
       <PresenterControls show={show} hasRun={hasRun} still={still} onSpeaker={speaker.open} blocked={speaker.blocked} />
       {show.qr && (hasVotes || !hasRun ? <CardCode /> : <MomentCode />)}
       {show.dark && <div className={styles.dark} role="img" aria-label={present.dark} />}

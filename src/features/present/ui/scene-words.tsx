@@ -2,9 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { useScene } from '#ui/kit/run.ts';
-import { useNarration } from '#ui/kit/stage.tsx';
+import { StepAnnouncer, useNarration } from '#ui/kit/stage.tsx';
 import { useFrame, useSessionState, useText } from '#ui/session-context.tsx';
-import { Announcer } from '#ui/text/announcer.tsx';
 import styles from './present.module.css';
 
 interface SceneWordsProps {
@@ -12,22 +11,22 @@ interface SceneWordsProps {
   readonly hasSpeakerWindow: boolean;
 }
 
-/** At a scene's own step, the title is its name and the second line is its note or the step's headline. Otherwise they are the step's own text. */
+/** At a scene, the second line is its note, or else the sentence of its key event. */
 export function SceneWords({ hasSpeakerWindow }: SceneWordsProps): ReactNode {
   const text = useText();
   const frame = useFrame();
-  const { headline, reason } = useNarration(false);
+  const { headline, reason, event, skipped, step } = useNarration();
   const isNotePrivate = useSessionState(({ bookmarks }) => bookmarks.length > 0) && hasSpeakerWindow;
   const { scene, place, of } = useScene(frame.number);
   const isAtScene = scene?.frame === frame.number;
-  const note = isAtScene && !isNotePrivate ? scene.note : undefined;
-  const [title, line] = isAtScene ? [scene.name, note ?? headline] : [headline, reason];
+  const line = isAtScene && isNotePrivate ? event : (reason ?? event);
+  const time = isAtScene ? undefined : skipped;
   return (
     <section className={styles.words} aria-label={text.screen.narration.label} data-narrates={!isAtScene}>
-      <p className={styles.title}>{title}</p>
+      <p className={styles.title}>{headline.text}</p>
       {scene !== undefined && <p className={styles.place}>{text.present.beat(place, of)}</p>}
-      <p className={styles.sentence}>{line}</p>
-      <Announcer text={isAtScene ? (line ?? title) : title} step={frame.number} />
+      <p className={styles.sentence}>{[line?.text, time].filter(Boolean).join(' ')}</p>
+      <StepAnnouncer narration={{ headline, reason: line, skipped: time, step }} />
     </section>
   );
 }

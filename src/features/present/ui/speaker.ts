@@ -7,10 +7,9 @@ import { ownLessonId, saidIn } from '#scenario';
 import { presenterLine, randomName, type Session, type SpeakerAct, type SpeakerNews } from '#session';
 import { languageOfAddress, namingParameter } from '#ui/kit/language.ts';
 import { titleOf, useCourseRun } from '#ui/kit/lesson.ts';
-import { onPresetBeats } from '#ui/kit/run.ts';
+import { describeStep, onPresetBeats } from '#ui/kit/run.ts';
 import type { DeckPlace } from '#ui/kit/slides.ts';
 import { useSession, useText } from '#ui/session-context.tsx';
-import { keyStepText } from '#view/story';
 import type { Catalogue } from '#view/text';
 import { hallScene, onHall } from './hall.ts';
 import { currentBeat } from './show.ts';
@@ -119,7 +118,10 @@ function currentSlide(session: Session, text: Catalogue, place: DeckPlace | unde
   const base = { step: cursor, head, question: '', answers: [], ...inLecture };
   const scene = hallScene(session);
   if (part !== undefined && scene === undefined) return { ...base, sentence: '', why: '', beat: part.title, note: '' };
-  const { headline: sentence, reason: why = '' } = keyStepText(session, cursor, text);
+  const shown = describeStep(session, cursor);
+  const { headline, reason, event } = shown.sentences(text);
+  // The window has places of its own for the scene's name and note.
+  const [sentence = '', why = ''] = shown.scene?.name ? [event?.text] : [headline.text, reason?.text];
   if (scene === undefined) {
     const { name = '', note = '' } = currentBeat(session) ?? {};
     return { ...base, sentence, why, beat: name, note };

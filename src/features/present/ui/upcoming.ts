@@ -1,10 +1,11 @@
 /** Finds the slide that follows the one shown, for the speaker window. */
+
 import { type CourseRun, type Place, stopsOf } from '#scenario';
 import type { Session } from '#session';
 import { scriptedView } from '#ui/current-view.ts';
 import { nextTitleOf, titleOf } from '#ui/kit/lesson.ts';
+import { describeStep } from '#ui/kit/run.ts';
 import { type DeckPart, type DeckPlace, lessonStill, type Still, slideLayoutOf } from '#ui/kit/slides.ts';
-import { keyStepText } from '#view/story';
 import type { Catalogue } from '#view/text';
 import { hallScene, presentedStops } from './hall.ts';
 import { beatsOf, upcomingBeat } from './show.ts';
@@ -42,13 +43,13 @@ function upcomingScene(session: Session, text: Catalogue): Upcoming {
   if (beat === undefined) return { title: '' };
   const { frame, name } = beat;
   const { head, playing } = session.store.getState();
-  const title = name || (frame <= head ? keyStepText(session, frame, text).headline : text.present.unnamed(frame));
+  const title = name || (frame <= head ? describeStep(session, frame).sentences(text).headline.text : text.present.unnamed(frame));
   // During playback the next key event changes too often to draw each.
   if (playing) return { title };
   const still = {
     scenario: session.portableScenario(),
     frame,
-    step: { view: scriptedView(session, frame) },
+    step: { ...beat, view: scriptedView(session, frame) },
     hidden: [],
     layout: slideLayoutOf(beatsOf(session), beat),
   };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeLink, encodeLink, presetScenario, runScenario, type Scenario } from '#scenario';
 import type { Frame } from '#sim';
-import { narrate } from '#view/narrate';
+import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
 import { diskOf, extendTraffic, regionsOf, sentBy, sentByAll } from './index.ts';
 

@@ -35,7 +35,7 @@ export const SYNTAX_EN = {
     ask: 'Asks a question with choices. With “: n == leader” after it, students click a node n.',
     choice: 'A choice: “correct”, “wrong” or “if CONDITION”. “: text” adds a reply.',
     you: 'Asks the student to give the next command.',
-    point: 'Highlights a node, a link, the log or a panel.',
+    point: 'Names the subject of the scene above, such as a node, an entry or the messages.',
     view: 'Sets the view of the following scenes.',
     inside: 'A scene inside the node of the current event.',
     expect: 'Checks a condition.',

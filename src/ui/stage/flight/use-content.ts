@@ -2,8 +2,10 @@ import { useMemo } from 'react';
 import type { Message } from '#raft';
 import { type Flight, type Frame, nodeOf } from '#sim';
 import { type MessageContent, messageContent } from '#view/stage';
+import { pointsAt } from '#view/step';
 import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
+import { useStep } from '../../state/step.ts';
 
 interface Contents {
   /** Returns the same object for as long as the message is in flight. */
@@ -15,7 +17,8 @@ interface Contents {
 export function useContents({ flights, number }: Frame): Contents {
   const session = useSession();
   const text = useFirstPageText();
-  const [labelsHeartbeats] = useHeartbeats();
+  const [showsHeartbeats] = useHeartbeats();
+  const labelsHeartbeats = pointsAt(useStep().scene, 'messages') || showsHeartbeats;
   const playing = useSessionState((state) => state.playing);
   const contentOf = useMemo(() => {
     const known = new WeakMap<Message, MessageContent>();

@@ -1,7 +1,7 @@
 /** Words and places of the labels that change rarely: partition badges, joint configurations, sectors, the client, and link signs. */
 
 import { useMemo } from 'react';
-import type { Frame } from '#sim';
+import type { ClientCall, Frame } from '#sim';
 import { commandText } from '#view/log';
 import { badgeText, configurationOf, linkSigns, type PartitionGroup } from '#view/network';
 import type { AnnotationRequest, Annotations, Space, StageLayout, VoterSet, Wall } from '#view/stage';
@@ -14,13 +14,14 @@ import {
   PLATE_HEIGHT,
   placeAnnotations,
   requestState,
-  shownRequests,
   textWidth,
   upToDateCounts,
 } from '#view/stage';
+import { marksOf } from '#view/step';
 import type { Catalogue, FirstPageCatalogue } from '#view/text';
 import { useFirstPageText, useSetup, useTextIfLoaded } from '../../session-context.tsx';
 import { useIsAsking } from '../../state/open-lesson.ts';
+import { useMarks } from '../../state/step.ts';
 import { useClientRoute } from './client-route.ts';
 
 /** The wordings of a label, longest first. */
@@ -52,6 +53,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
   const text = useFirstPageText();
   const { ring } = text;
   const route = useClientRoute();
+  const calls = marksOf(useMarks(), 'request').map(({ call }) => call);
   // A partition's texts load after the first picture, which must not wait for them.
   const fullText = useTextIfLoaded();
   // A badge says who can commit, which may be the answer to a lesson's question.
@@ -74,7 +76,7 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
   const sectorsAt = (counts: readonly number[]) => layout.sectors.map((sector, i) => full(sectorWordings(text, sector, counts[i] ?? 0)));
   const client = route
     ? [...full([route.name, text.screen.client.title]), '']
-    : clientWordings(text, frame, layout.isInset === true && layout.detail !== 'medium');
+    : clientWordings(text, calls, layout.isInset === true && layout.detail !== 'medium');
   const request: Omit<AnnotationRequest, 'walls' | 'links'> = {
     sides: parts.map(({ nodes }, i) => ({ nodes, widths: widths(sides[i] ?? [], PADDING.badge) })),
     voters: voterSets.map(({ voters: nodes }, i) => ({ nodes, widths: widths(voters[i] ?? [], PADDING.plate) })),
@@ -91,18 +93,18 @@ export function useAnnotations(frame: Frame, layout: StageLayout, { groups, wall
     const space = nodeSpace(layout, voterSets.length > 0 && !layout.isInset ? OUTLINE_PADDING.new : 0);
     return { space, places: placeAnnotations(layout, space, { ...request, walls, links }) };
   }, [key, layout, walls, links]);
-  const states = route ? [] : shownRequests(frame.calls).map(requestState);
+  const states = route ? [] : calls.map(requestState);
   const clientState = states.every((state) => state === states[0]) ? states[0] : undefined;
   return { space, places, clientState, voterSets, sides, voters, sectors: sectorsAt(upToDate), client };
 }
 
 /** The client appears with its first request, and then shows the state of its latest ones. */
-function clientWordings(text: FirstPageCatalogue, { calls }: Frame, isInset: boolean): Wordings {
+function clientWordings(text: FirstPageCatalogue, calls: readonly ClientCall[], isInset: boolean): Wordings {
   const { states, requests } = text.stage.client;
-  const shown = shownRequests(calls).map((call) => `${commandText(text, call.op)} ${states[requestState(call)]}`);
+  const shown = calls.map((call) => `${commandText(text, call.op)} ${states[requestState(call)]}`);
   if (shown.length === 0) return [];
   // Where only one request fits, one that still waits matters more than one that is done.
-  const main = shown.at(shownRequests(calls).findLastIndex(({ status }) => status === 'pending')) ?? '';
+  const main = shown.at(calls.findLastIndex(({ status }) => status === 'pending')) ?? '';
   return isInset ? [''] : [requests(shown.join(' · ')), shown.join(' · '), main, ''];
 }
 

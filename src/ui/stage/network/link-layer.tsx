@@ -1,6 +1,6 @@
 /**
- * The links: a thin line each, and signs for what was done to it: scissors, a pause, a clock, dice, crossing arrows, a funnel. Clicking selects it and
- * opens its menu. One stop of the Tab key; arrows walk from link to link.
+ * The links: a thin line each, and signs for what was done to it: scissors, a pause, a clock, dice, crossing arrows, a funnel. Clicking selects it.
+ * One stop of the Tab key; arrows walk from link to link.
  */
 
 import type { KeyboardEvent } from 'react';

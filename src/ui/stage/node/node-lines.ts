@@ -2,13 +2,15 @@
  * The words beside a node: its role, and the facts that matter now. It omits what the logs show.
  * A presentation omits whatever is the same on every node.
  */
+
 import type { ClusterSetup, NodeView } from '#sim';
 import { isThere } from '#sim';
-import { type Majority, type NodeNews, type Role, waitsForDisk } from '#view/frame';
+import type { Majority, NodeNews, Role } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import type { Standing } from '#view/network';
 import type { Detail, NodeLines } from '#view/stage';
 import { stripLength, tallyRows } from '#view/stage';
+import type { MarkOf } from '#view/step';
 import type { FirstPageCatalogue } from '#view/text';
 
 /** A node as the picture shows it. */
@@ -21,6 +23,7 @@ export interface NodeModel {
   readonly standing: Standing | undefined;
   readonly majority: Majority | undefined;
   readonly news: NodeNews;
+  readonly notes?: readonly MarkOf<'note'>[];
 }
 
 export interface Wording {
@@ -77,7 +80,7 @@ export function insetLines(wording: Wording, { majority }: NodeModel): NodeLines
 
 function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
   const { node, role, majority, standing } = model;
-  const { screen, stage } = text;
+  const { stage } = text;
   if (standing !== undefined) {
     if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.stale] : [] };
     // Under an incomplete tally, "can commit" would read as a contradiction.
@@ -87,19 +90,13 @@ function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLine
   }
   const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;
   const title = few && isOrdinary ? undefined : roleWords(text, setup, model).title;
-  const trouble =
-    troubleWord(text, node, setup) ?? (role === 'follower' && isOutsideConfiguration(node) ? stage.node.notMember : undefined);
-  const only = (...facts: readonly (string | undefined)[]) => ({ title, facts: facts.filter((fact) => fact !== undefined).slice(0, 2) });
-  if (majority !== undefined) return only(trouble ?? text.ring.majority.of[majority.of](majority.index));
-  // A request has vanished at this node, and its reply has not appeared yet.
-  if (waitsForDisk(node)) return only(trouble ?? text.ring.writing);
-  if (few) return only(trouble);
-  const vote = node.vote !== 0 && role !== 'leader' ? screen.stage.votedFor(node.vote) : undefined;
-  // Once there is a leader, the votes no longer matter.
-  return only(trouble, node.lead === 0 && node.health === 'up' ? vote : undefined);
-}
-
-/** Whether the configuration that the node has applied leaves it out. A node that has none yet does not know. */
-function isOutsideConfiguration({ id, conf }: NodeView): boolean {
-  return conf.voters.length > 0 && ![...conf.voters, ...conf.votersOutgoing, ...conf.learners].includes(id);
+  const notes = (model.notes ?? [])
+    .filter(({ isMinor }) => !(few && isMinor))
+    .toSorted((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false));
+  const facts = [
+    troubleWord(text, node, setup),
+    ...notes.map(({ words }) => words(text)),
+    majority && text.ring.majority.of[majority.of](majority.index),
+  ];
+  return { title, facts: facts.filter((fact) => fact !== undefined).slice(0, few || majority !== undefined ? 1 : 2) };
 }

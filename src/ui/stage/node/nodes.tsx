@@ -3,23 +3,23 @@
 import { useCallback, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
-import { majorityOf, nodeNews, roleOf } from '#view/frame';
+import { nodeNews, roleOf } from '#view/frame';
 import { machineIn, rivalLeaders } from '#view/network';
 import type { StageLayout } from '#view/stage';
 import { detailOf } from '#view/stage';
-import { isQuiet } from '#view/timeline';
+import { marksOf } from '#view/step';
 import { useSession, useSessionState, useSetup } from '../../session-context.tsx';
 import { useHighlight } from '../../state/highlight.ts';
 import { useIsAsking } from '../../state/open-lesson.ts';
 import { usePicks } from '../../state/picks.ts';
-import { useStepSubject } from '../../state/step-subject.ts';
+import { useMarks } from '../../state/step.ts';
 import type { FrameLabels } from '../labels/use-frame-labels.ts';
 import type { NodeModel } from './node-lines.ts';
 import { NodeMark } from './node-mark.tsx';
 
 interface NodesProps {
   readonly frame: Frame;
-  readonly previous: Frame | undefined;
+
   readonly layout: StageLayout;
   readonly models: readonly NodeModel[];
   readonly labels: FrameLabels;
@@ -29,7 +29,8 @@ interface NodesProps {
 
 export function useNodeModels(frame: Frame, previous: Frame | undefined): readonly NodeModel[] {
   const setup = useSetup();
-  // Which leader can commit, or the size of a majority, may be the answer to a lesson's question.
+  const marks = useMarks();
+  // Which leader can commit may be the answer to a lesson's question.
   const isAsking = useIsAsking();
   const rivals = isAsking ? undefined : rivalLeaders(frame, setup);
   const crashedIds = useCrashedElsewhere();
@@ -41,22 +42,21 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
       role: crashed ? 'down' : roleOf(node),
       crashed,
       standing: rivals?.get(node.id),
-      majority: isAsking ? undefined : majorityOf(frame, previous, node, setup.brokenRules),
+      majority: marksOf(marks, 'tally', node.id)[0]?.majority,
+      notes: marksOf(marks, 'note', node.id),
       news,
     };
   });
 }
 
-export function Nodes({ frame, previous, layout, models, labels, inside }: NodesProps) {
+export function Nodes({ frame, layout, models, labels, inside }: NodesProps) {
   const selection = useSessionState((state) => state.selection);
   const lit = useHighlight();
   const picks = usePicks();
-  const playing = useSessionState((state) => state.playing);
+
   const { tabStop, select, selectTerm, walk } = useNodeActs(frame.nodes.length);
-  const subject = useStepSubject();
-  // During playback, the halo would flicker from node to node with every heartbeat.
-  const acting = frame.event.type === 'boot' || (playing && previous !== undefined && isQuiet(frame, previous)) ? undefined : subject.node;
-  return models.map(({ node, ...model }, i) => (
+  const halos = marksOf(useMarks(), 'halo');
+  return models.map(({ node, notes: _notes, ...model }, i) => (
     <NodeMark
       key={node.id}
       node={node}
@@ -68,7 +68,7 @@ export function Nodes({ frame, previous, layout, models, labels, inside }: Nodes
       selected={selection?.type === 'node' && selection.node === node.id}
       lit={lit.nodes.includes(node.id)}
       picked={picks.includes(node.id) || inside.includes(node.id)}
-      acting={acting === node.id}
+      acting={halos.some((halo) => halo.node === node.id)}
       tabStop={node.id === Math.min(tabStop, frame.nodes.length)}
       onSelect={select}
       onSelectTerm={selectTerm}

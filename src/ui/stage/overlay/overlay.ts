@@ -1,10 +1,12 @@
 /** The canvas over the ring, on which a worker paints everything that moves during playback. It does not exist while the run is paused. */
+
 import type { Area, Point, Size } from '#view/stage';
+import { distanceTo } from '#view/stage';
 import type { Placement, Sprite } from './paint.ts';
 import type { OverlayFrame, OverlayReply } from './protocol.ts';
 
 /** Pixels by which a click may miss a moving message. */
-const SLACK = 4;
+const SLACK = 24;
 /** The worker holds about this many sprites; then their numbers are reused. */
 const MOST_SPRITES = 1_000;
 /** Frames without a reply after which the worker is asked for one, and after which it counts as stopped. */
@@ -95,9 +97,10 @@ export class Overlay {
   }
 
   /** Returns the topmost message at a point of the picture. */
-  messageAt({ x, y }: Point): number | undefined {
-    const covers = (area: Area) => Math.abs(area.x - x) <= area.width / 2 + SLACK && Math.abs(area.y - y) <= area.height / 2 + SLACK;
-    return this.#targets.findLast(({ area }) => covers(area))?.message;
+  messageAt(point: Point, isExact: boolean): number | undefined {
+    const distance = ({ area }: { readonly area: Area }): number => distanceTo(area, point);
+    const near = this.#targets.filter((target) => distance(target) <= (isExact ? 0 : SLACK));
+    return near.sort((a, b) => distance(b) - distance(a)).at(-1)?.message;
   }
 
   /** Where the worker cannot run, the overlay never opens, and the painters move the SVG elements instead. */

@@ -2,12 +2,14 @@ import { type MouseEvent, type PointerEvent, useContext, useLayoutEffect, useRef
 import type { Size } from '#view/stage';
 import { useColours } from '../../controls/theme.ts';
 import { MotionContext } from '../motion.ts';
+import { useDrawingTool } from '../network/drawing-tool.ts';
 
 /** Lays the overlay over the picture, and lets the user click a message on it. Spread the result on the picture's `svg` element. */
 export function useOverlay({ width, height }: Size, onSelectMessage: (id: number) => void) {
   const motion = useContext(MotionContext);
   const ref = useRef<SVGSVGElement>(null);
   const hasHit = useRef(false);
+  const isDrawing = useDrawingTool().armed;
   const colours = useColours();
   // biome-ignore lint/correctness/useExhaustiveDependencies: sprites keep the colours in which they were read.
   useLayoutEffect(() => {
@@ -29,7 +31,9 @@ export function useOverlay({ width, height }: Size, onSelectMessage: (id: number
     onPointerDownCapture: (event: PointerEvent) => {
       const box = event.currentTarget.getBoundingClientRect();
       const scale = box.width / width;
-      const message = motion?.overlay.messageAt({ x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale });
+      // A press on a node, for a menu, or with the drawing tool is not a near miss.
+      const isExact = event.button !== 0 || isDrawing || (event.target as Element).closest('[data-node]') !== null;
+      const message = motion?.overlay.messageAt({ x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }, isExact);
       hasHit.current = message !== undefined;
       if (message === undefined) return;
       event.stopPropagation();

@@ -1,17 +1,19 @@
 /** English: the headlines of what is changed on a node's disk, clock or transport, and in the network. At most nine words each. */
+
 import type { Message, MessageType } from '#raft';
 import { type CommandWith, type Filter, LIMITS, type CommandOf as Of, TICK_PER_MILLE } from '#sim';
 import type { MessageNamer } from '../message-names.ts';
+import { ref } from './names.ts';
 
 type Way = Pick<Of<'link'>, 'from' | 'to' | 'both'>;
 
 const ms = (micros: number): string => `${Math.round(micros / 100) / 10} ms`;
 /** From node 0: from several. */
 const way = ({ from, to, both }: Way): string =>
-  from === 0 ? `to node ${to}` : both ? `between nodes ${from} and ${to}` : `from node ${from} to ${to}`;
+  from === 0 ? `to ${ref.node(to)}` : both ? `between nodes ${from} and ${to}` : `from ${ref.node(from)} to ${to}`;
 
 const one = (message: Message | undefined, nameOf: MessageNamer): string =>
-  message === undefined ? 'A message' : `${nameOf(message.type)} to node ${message.to}`;
+  message === undefined ? 'A message' : `${nameOf(message.type)} to ${ref.node(message.to)}`;
 const many = ([type, ...others]: readonly MessageType[], nameOf: MessageNamer): string =>
   type === undefined || others.length > 0 ? 'some message types' : `every ${nameOf(type)}`;
 /** `links`: the subject of the sentence; `s`: its verb's ending. */
@@ -23,22 +25,22 @@ const filtered = ({ drop, hold }: Filter, links: string, s: string, nameOf: Mess
       : `${links} deliver${s} all messages again`;
 
 export const CHANGES_EN = {
-  'flush-latency': ({ node, micros }: Of<'flush-latency'>) => `An fsync on node ${node} now takes ${ms(micros)}`,
+  'flush-latency': ({ node, micros }: Of<'flush-latency'>) => `An fsync on ${ref.node(node)} now takes ${ms(micros)}`,
   'tick-period': ({ node, perMille }: Of<'tick-period'>) =>
     perMille === TICK_PER_MILLE.asSetUp
-      ? `Node ${node}’s clock is correct again`
-      : `Node ${node}’s clock runs ${perMille > TICK_PER_MILLE.asSetUp ? 'slow' : 'fast'}`,
-  'fail-flush': ({ node }: Of<'fail-flush'>) => `The next fsync on node ${node} will fail`,
+      ? `${ref.Node(node)}’s clock is correct again`
+      : `${ref.Node(node)}’s clock runs ${perMille > TICK_PER_MILLE.asSetUp ? 'slow' : 'fast'}`,
+  'fail-flush': ({ node }: Of<'fail-flush'>) => `The next fsync on ${ref.node(node)} will fail`,
   'disk-capacity': ({ node, bytes }: Of<'disk-capacity'>) =>
-    `Node ${node}’s disk ${bytes === 0 ? 'is full' : bytes < LIMITS.diskBytes ? `is limited to ${bytes} bytes` : 'has free space again'}`,
-  damage: ({ node }: Of<'damage'>) => `One bit flips on node ${node}’s disk`,
+    `${ref.Node(node)}’s disk ${bytes === 0 ? 'is full' : bytes < LIMITS.diskBytes ? `is limited to ${bytes} bytes` : 'has free space again'}`,
+  damage: ({ node }: Of<'damage'>) => `One bit flips on ${ref.node(node)}’s disk`,
   'lying-disk': ({ node, on }: Of<'lying-disk'>) =>
-    on ? `Fsync on node ${node} no longer writes anything` : `Fsync works again on node ${node}`,
-  'stale-disk': ({ node }: Of<'stale-disk'>) => `Node ${node}’s disk is restored from an old backup`,
-  'lose-disk': ({ node }: Of<'lose-disk'>) => `Node ${node}’s disk is lost`,
-  'load-disk': ({ node }: Of<'load-disk'>) => `Node ${node}’s disk is replaced`,
+    on ? `Fsync on ${ref.node(node)} no longer writes anything` : `Fsync works again on ${ref.node(node)}`,
+  'stale-disk': ({ node }: Of<'stale-disk'>) => `${ref.Node(node)}’s disk is restored from an old backup`,
+  'lose-disk': ({ node }: Of<'lose-disk'>) => `${ref.Node(node)}’s disk is lost`,
+  'load-disk': ({ node }: Of<'load-disk'>) => `${ref.Node(node)}’s disk is replaced`,
   'mute-feedback': ({ node, on }: Of<'mute-feedback'>) =>
-    on ? `Node ${node} stops receiving snapshot reports` : `Node ${node} receives snapshot reports again`,
+    on ? `${ref.Node(node)} stops receiving snapshot reports` : `${ref.Node(node)} receives snapshot reports again`,
   link: (link: Of<'link'>) => {
     const { hold, loss, latency, duplicate, reorder } = link;
     if (hold !== undefined) return `Messages ${way(link)} ${hold ? 'are held' : 'are released'}`;
@@ -50,7 +52,7 @@ export const CHANGES_EN = {
   },
   filter: (link: Of<'filter'>, _: Message | undefined, nameOf: MessageNamer) =>
     link.from === 0
-      ? filtered(link, `Links to node ${link.to}`, '', nameOf)
+      ? filtered(link, `Links to ${ref.node(link.to)}`, '', nameOf)
       : filtered(link, `Link ${link.from} ${link.both ? '⇄' : '→'} ${link.to}`, 's', nameOf),
   'filter-all': (filter: Of<'filter-all'>, _: Message | undefined, nameOf: MessageNamer) => filtered(filter, 'All links', '', nameOf),
   'hold-all': ({ on }: Of<'hold-all'>) => (on ? 'From now on every message is held' : 'All held messages are released'),

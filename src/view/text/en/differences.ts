@@ -20,6 +20,8 @@ export const DIFFERENCES_EN = {
     'In etcd, this request from an old term gets no reply; in the paper, the reply carries the current term, and the sender becomes a follower.',
   knownLeader:
     'In etcd, a node that knows the leader of its term denies the vote; in the paper, it would grant it, because it has not voted in this term.',
+  voteLost:
+    'In etcd, a candidate becomes a follower once a majority has denied its vote; in the paper, it remains a candidate until it times out or hears from a leader.',
   timerReset:
     'In etcd, every higher term resets the election timer; in the paper, only a granted vote or an AppendEntries from the current leader does.',
 };

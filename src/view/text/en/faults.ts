@@ -1,10 +1,12 @@
 /** English: why nodes stop, how they recover, and the faults of disks, clocks and transport. */
+
 import type { EntryId, Index, NodeId, Term } from '#raft';
 import type { Filter, NodeView } from '#sim';
 import type { WriteFate } from '../../inspector/crash-loss.ts';
 import type { FaultBadge } from '../../inspector/fault-badges.ts';
 import type { DamagePlace, FaultBar, FaultOffer } from '../../inspector/faults.ts';
 import type { MessageNamer } from '../message-names.ts';
+import { ref } from './names.ts';
 
 type LogFailure = Extract<NodeView['failure'], { readonly code: 'log-damaged' }>;
 
@@ -40,7 +42,7 @@ const FAILURES_EN = {
   /** Why no guess is made; `etcd`: what etcd would have said. */
   logDamagedSo: () => 'Starting without it could lose acknowledged entries, so the node stays down.',
   etcd: (text: string) => `etcd reports: ${text}`,
-  snapshotUnreadable: (index: Index) => `The snapshot up to entry ${index} cannot be read.`,
+  snapshotUnreadable: (index: Index) => `The snapshot up to ${ref.entry(index)} cannot be read.`,
   diskFull: () => 'The disk is full. The node has acknowledged only persisted state.',
   flushFailed: () => 'An fsync has failed. It is unknown which writes reached the disk, so the node must not retry.',
   /** Ids as etcd prints them: those of real members are long. */
@@ -58,13 +60,13 @@ const RECOVERY_EN = {
   show: (step: number) => `Go to step ${step}`,
   marks: (count: number) => `Its log lists ${counted(count, 'valid snapshot')}.`,
   noSnapshot: () => 'It has no snapshot, so it reads the whole log.',
-  snapshot: ({ term, index }: EntryId) => `It loads the snapshot up to entry ${index} of term ${term}.`,
+  snapshot: ({ term, index }: EntryId) => `It loads the snapshot up to ${ref.entry(index)} of term ${term}.`,
   setAside: (file: string) => `The snapshot file ${file} is damaged and skipped.`,
   read: (records: number) => `It reads ${counted(records, 'record')} of its log.`,
   cut: (file: string, offset: number) => `The last record is torn: ${file} is truncated at byte ${offset}.`,
-  last: ({ term, index }: EntryId) => (index === 0 ? 'Its log is empty.' : `Its log ends at entry ${index} of term ${term}.`),
+  last: ({ term, index }: EntryId) => (index === 0 ? 'Its log is empty.' : `Its log ends at ${ref.entry(index)} of term ${term}.`),
   commit: (commit: Index) => `It resumes with commit index ${commit}.`,
-  state: (term: number, vote: NodeId) => `It was in term ${term} and ${vote === 0 ? 'had not voted' : `had voted for node ${vote}`}.`,
+  state: (term: number, vote: NodeId) => `It was in term ${term} and ${vote === 0 ? 'had not voted' : `had voted for ${ref.node(vote)}`}.`,
   members: (voters: readonly NodeId[], learners: readonly NodeId[]) =>
     `Its configuration: voters ${names(voters)}${learners.length === 0 ? '' : `, learners ${names(learners)}`}.`,
 };
@@ -85,10 +87,10 @@ const CRASH_EN = {
   losesNothing: () => 'Lost: nothing. All writes happened to reach the disk.',
   loses: (gone: readonly string[]) => `Lost: ${gone.join('; ')}.`,
   record: {
-    entry: ({ term, index }: EntryId, what: string) => `entry ${index} of term ${term} (${what})`,
+    entry: ({ term, index }: EntryId, what: string) => `${ref.entry(index)} of term ${term} (${what})`,
     state: (term: number, vote: NodeId, commit: Index) =>
-      `the hard state: term ${term}, ${vote === 0 ? 'no vote' : `vote for node ${vote}`}, commit ${commit}`,
-    snapshot: (index: Index) => `the record of the snapshot up to entry ${index}`,
+      `the hard state: term ${term}, ${vote === 0 ? 'no vote' : `vote for ${ref.node(vote)}`}, commit ${commit}`,
+    snapshot: (index: Index) => `the record of the snapshot up to ${ref.entry(index)}`,
     crc: 'the header of a new segment',
     metadata: 'the metadata of a new segment',
   },
@@ -189,16 +191,16 @@ const BADGES_EN = {
 const REPLACE_EN = {
   title: 'Replace this member',
   why: (node: NodeId) =>
-    `Node ${node} has lost its votes and acknowledged entries. It must not rejoin under its old ID; a new member replaces it.`,
+    `${ref.Node(node)} has lost its votes and acknowledged entries. It must not rejoin under its old ID; a new member replaces it.`,
   'wait-for-leader': 'A membership change needs a leader. Wait for one.',
   'add-machine': 'Step 1: add a node with an empty disk.',
-  'add-member': (fresh: NodeId) => `Step 2: add node ${fresh} as a voter. The leader replicates the log to it.`,
-  'remove-member': (lost: NodeId) => `Step 3: remove node ${lost} from the configuration.`,
-  done: (lost: NodeId) => `Node ${lost} is no longer a member. The replacement is complete.`,
+  'add-member': (fresh: NodeId) => `Step 2: add ${ref.node(fresh)} as a voter. The leader replicates the log to it.`,
+  'remove-member': (lost: NodeId) => `Step 3: remove ${ref.node(lost)} from the configuration.`,
+  done: (lost: NodeId) => `${ref.Node(lost)} is no longer a member. The replacement is complete.`,
   act: {
     'add-machine': 'Add a node',
-    'add-member': (fresh: NodeId) => `Add node ${fresh} as a voter`,
-    'remove-member': (lost: NodeId) => `Remove node ${lost}`,
+    'add-member': (fresh: NodeId) => `Add ${ref.node(fresh)} as a voter`,
+    'remove-member': (lost: NodeId) => `Remove ${ref.node(lost)}`,
   },
 };
 
@@ -214,12 +216,12 @@ const REPORT_EN = {
 
 const EXPECTED_EN = {
   cause: {
-    /** No disk: the lease that was trusted. */
-    lease: () => 'lease-based reads depend on clocks',
-    clock: (node: NodeId) => `node ${node}’s clock drifts`,
-    lied: (node: NodeId) => `node ${node}’s disk lost synced writes`,
-    stale: (node: NodeId) => `node ${node}’s disk was replaced by an old backup or another disk`,
+    lied: (node: NodeId) => `${ref.node(node)}’s disk lost synced writes`,
+    stale: (node: NodeId) => `${ref.node(node)}’s disk was replaced by an old backup or another disk`,
   },
+  lease: () =>
+    'Expected with etcd’s lease reads: a leader checks its quorum only periodically, so it can serve reads for two election timeouts on its own clock, while the others may vote after one.',
+  clock: (node: NodeId) => `In addition, ${ref.node(node)}’s clock drifts.`,
   sentence: (causes: readonly string[]) => `Expected: ${causes.join(', and ')}. This is outside Raft’s fault model.`,
 };
 
@@ -227,7 +229,7 @@ const THREADS_EN = {
   append: 'Append thread',
   apply: 'Apply thread',
   idle: 'idle',
-  entries: (from: Index, to: Index) => (from === to ? `entry ${from} pending` : `entries ${from} to ${to} pending`),
+  entries: (from: Index, to: Index) => (from === to ? `${ref.entry(from)} pending` : `entries ${from} to ${to} pending`),
   state: 'term and vote pending',
   done: (time: string) => `done in ${time}`,
 };
@@ -240,8 +242,8 @@ const filterText = ({ drop, hold }: Filter, nameOf: MessageNamer): string =>
 const TOLD_EN = {
   tickPeriod: (node: NodeId, perMille: number) =>
     perMille === 1_000
-      ? `Node ${node}’s clock is correct again.`
-      : `Node ${node}’s clock runs ${perMille > 1_000 ? 'slow' : 'fast'}: a tick takes ${perMille / 10} % of its normal time.`,
+      ? `${ref.Node(node)}’s clock is correct again.`
+      : `${ref.Node(node)}’s clock runs ${perMille > 1_000 ? 'slow' : 'fast'}: a tick takes ${perMille / 10} % of its normal time.`,
   tickPeriodSo: (slow: boolean) =>
     slow ? 'Its timeouts take longer, and so does its lease as a leader.' : 'Its timeouts are shorter: it may start an election too early.',
   filter: (from: NodeId, to: NodeId, both: boolean, filter: Filter, nameOf: MessageNamer) =>
@@ -251,29 +253,29 @@ const TOLD_EN = {
   filterSo: () => 'This applies to new messages of these types; all others pass.',
   crashKeeping: (node: NodeId, kept: number, tornBytes: number) =>
     kept === 0
-      ? `Node ${node} crashes during a write: ${tornBytes} bytes of it are on disk.`
-      : `Node ${node} crashes; ${counted(kept, 'unsynced write')} still reached the disk${tornBytes === 0 ? '' : `, and ${tornBytes} bytes of the next`}.`,
+      ? `${ref.Node(node)} crashes during a write: ${tornBytes} bytes of it are on disk.`
+      : `${ref.Node(node)} crashes; ${counted(kept, 'unsynced write')} still reached the disk${tornBytes === 0 ? '' : `, and ${tornBytes} bytes of the next`}.`,
   restarts: (node: NodeId, last: Index, torn: boolean, setAside: number) =>
-    `Node ${node} restarts; ${last === 0 ? 'its log is empty' : `its log ends at entry ${last}`}${torn ? ', a torn record was truncated' : ''}${setAside === 0 ? '' : ', a damaged snapshot was skipped'}.`,
-  etcdExits: (node: NodeId) => `etcd exits on node ${node}.`,
+    `${ref.Node(node)} restarts; ${last === 0 ? 'its log is empty' : `its log ends at ${ref.entry(last)}`}${torn ? ', a torn record was truncated' : ''}${setAside === 0 ? '' : ', a damaged snapshot was skipped'}.`,
+  etcdExits: (node: NodeId) => `etcd exits on ${ref.node(node)}.`,
   etcdExitsBecause: () => 'A command in its terminal has stopped it. Everything it has written is on the disk.',
-  terminalGoesOn: (node: NodeId) => `The terminal on node ${node} continues its work.`,
+  terminalGoesOn: (node: NodeId) => `The terminal on ${ref.node(node)} continues its work.`,
   terminalGoesOnBecause: () => 'A terminal also runs while there is no etcd member on its machine.',
-  restartFails: (node: NodeId) => `Node ${node} cannot restart.`,
+  restartFails: (node: NodeId) => `${ref.Node(node)} cannot restart.`,
   tornSo: () => 'The next restart must detect the torn record and truncate it.',
   luckySo: () => 'Nothing is lost, although these writes were not acknowledged.',
   slowSo: () => 'Votes and acknowledgements wait for it.',
-  slowEnds: (node: NodeId) => `Node ${node}’s disk has its normal speed again.`,
+  slowEnds: (node: NodeId) => `${ref.Node(node)}’s disk has its normal speed again.`,
   failFlushSo: () => 'The node will then stop: after a failed fsync it is unknown which writes reached the disk.',
-  diskFull: (node: NodeId) => `Node ${node}’s disk is full.`,
+  diskFull: (node: NodeId) => `${ref.Node(node)}’s disk is full.`,
   diskFullSo: () => 'The node stops at the next segment or snapshot, before it acknowledges anything.',
   diskLimitedSo: () => 'When the space is used up, the node stops before it acknowledges anything.',
-  diskRoom: (node: NodeId) => `Node ${node}’s disk has free space again.`,
+  diskRoom: (node: NodeId) => `${ref.Node(node)}’s disk has free space again.`,
   honestSo: () => 'The lost writes stay lost: the node remains outside the fault model.',
   mutedSo: () => 'If a snapshot is lost now, its follower waits until the loss is reported.',
-  unreachable: (node: NodeId, peer: NodeId) => `Node ${node} is told that node ${peer} is unreachable.`,
+  unreachable: (node: NodeId, peer: NodeId) => `${ref.Node(node)} is told that ${ref.node(peer)} is unreachable.`,
   snapshotReport: (node: NodeId, peer: NodeId, ok: boolean) =>
-    `Node ${node} is told that its snapshot for node ${peer} ${ok ? 'arrived' : 'was lost'}.`,
+    `${ref.Node(node)} is told that its snapshot for ${ref.node(peer)} ${ok ? 'arrived' : 'was lost'}.`,
   reportedSo: {
     PeerUnreachable: 'The leader probes the follower until it replies.',
     SnapshotSucceeded: 'The leader continues with the entries after the snapshot.',
@@ -284,13 +286,13 @@ const TOLD_EN = {
 
 /** Client sessions: requests that are retried. */
 const SESSION_EN = {
-  applied: (index: Index, what: string) => `Entry ${index} takes effect: ${what}.`,
+  applied: (index: Index, what: string) => `${ref.Entry(index)} takes effect: ${what}.`,
   repeated: (index: Index, first: Index, what: string) =>
-    `Entry ${index} is a retry of a request${first === 0 ? '' : ` that took effect at entry ${first}`} (${what}): the stored response is returned, and the request is not executed again.`,
+    `${ref.Entry(index)} is a retry of a request${first === 0 ? '' : ` that took effect at ${ref.entry(first)}`} (${what}): the stored response is returned, and the request is not executed again.`,
   attempt: (attempts: number, most: number) => `attempt ${attempts} of ${most}`,
-  retrying: (attempts: number, most: number, node: NodeId) => `no response yet; attempt ${attempts} of ${most}, at node ${node}`,
+  retrying: (attempts: number, most: number, node: NodeId) => `no response yet; attempt ${attempts} of ${most}, at ${ref.node(node)}`,
   once: 'stored response: the request had already taken effect, exactly once',
-  firstAt: (index: Index) => `at entry ${index}`,
+  firstAt: (index: Index) => `at ${ref.entry(index)}`,
   unknown: (attempts: number, isRead: boolean) => {
     const tried = attempts === 1 ? 'no response in time' : `no response after ${attempts} attempts`;
     return `${tried}; ${isRead ? 'the read can be retried' : 'it may or may not take effect'}`;
@@ -317,7 +319,7 @@ export const FAULTS_EN = {
   expected: EXPECTED_EN,
   /** Where: at which nodes, in which term, at which entry; 0 is none. */
   where: (nodes: readonly NodeId[], term: Term, index: Index) =>
-    `at ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(' and ')}${term > 0 ? ` in term ${term}` : ''}${index > 0 ? `, entry ${index}` : ''}`,
+    `at ${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.join(' and ')}${term > 0 ? ` in term ${term}` : ''}${index > 0 ? `, ${ref.entry(index)}` : ''}`,
   broken: (property: string, where: readonly string[], means: string) => `Violated: ${property}, ${where.join(' and ')}. ${means}`,
   threads: THREADS_EN,
 };

@@ -1,7 +1,9 @@
 /** English, what the first picture says: it comes with the page. A text that no first visit shows belongs in later.ts. */
 
+import { withoutReferences } from '../references.ts';
 import { CHANGES_EN } from './changes.ts';
 import { LAYOUT_EN } from './layout.ts';
+import { MARKS_EN } from './marks.ts';
 import { MESSAGE_NAME_EN } from './messages.ts';
 import { PALETTE_EN } from './palette.ts';
 import { RING_EN } from './ring.ts';
@@ -14,13 +16,14 @@ import { TIMELINE_EN } from './timeline.ts';
 import { TROUBLE_EN } from './trouble.ts';
 import { VIEWS_EN } from './views.ts';
 
-export const EN_FIRST = {
+export const EN_FIRST = withoutReferences({
   language: 'en' as const,
   messageName: MESSAGE_NAME_EN,
   screen: SCREEN_EN,
   time: TIME_EN,
   stage: STAGE_EN,
   ring: RING_EN,
+  marks: MARKS_EN,
   palette: PALETTE_EN,
   story: STORY_EN,
   timeline: TIMELINE_EN,
@@ -29,4 +32,4 @@ export const EN_FIRST = {
   views: VIEWS_EN,
   changes: CHANGES_EN,
   trouble: TROUBLE_EN,
-};
+});

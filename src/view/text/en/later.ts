@@ -1,5 +1,6 @@
 /** English, what only panels, dialogs and troubles say: fetched after the first picture. */
 
+import { withoutReferences } from '../references.ts';
 import { BREAKPOINTS_EN } from './breakpoints.ts';
 import { NEW_CLUSTER_EN } from './cluster.ts';
 import { COMPARING_EN } from './comparing.ts';
@@ -33,7 +34,7 @@ import { TIPS_EN } from './tips.ts';
 import { TOP_EN } from './top.ts';
 import { WHY_EN } from './why.ts';
 
-export const EN_LATER = {
+export const EN_LATER = withoutReferences({
   breakpoints: BREAKPOINTS_EN,
   comparing: COMPARING_EN,
   course: COURSE_EN,
@@ -68,4 +69,4 @@ export const EN_LATER = {
   top: TOP_EN,
   why: WHY_EN,
   rulebook: RULEBOOK_EN,
-};
+});

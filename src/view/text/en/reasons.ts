@@ -1,12 +1,19 @@
 /** English: why a member did what it did, and what that changed. Each is a sentence that stands behind one of events.ts. */
-import type { ConfState, EntryId, Index, NodeId, ProgressState, SnapshotRefusal, Term } from '#raft';
 
-const entries = (from: Index, to: Index): string => (from === to ? `entry ${from}` : `entries ${from} to ${to}`);
+import type { ConfState, EntryId, Index, NodeId, ProgressState, SnapshotRefusal, Term } from '#raft';
+import { refer, referToEntries } from '../references.ts';
+import { ref } from './names.ts';
+
+const entries = (from: Index, to: Index): string => (from === to ? ref.entry(from) : referToEntries(from, to, `entries ${from} to ${to}`));
 export const nodes = (ids: readonly NodeId[]): string =>
   ids.length === 0
     ? 'no node'
-    : `${ids.length === 1 ? 'node' : 'nodes'} ${ids.length < 3 ? ids.join(' and ') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`}`;
-export const logEnd = ({ index, term }: EntryId): string => (index === 0 ? 'is empty' : `ends at entry ${index} of term ${term}`);
+    : refer(
+        'node',
+        ids,
+        `${ids.length === 1 ? 'node' : 'nodes'} ${ids.length < 3 ? ids.join(' and ') : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`}`,
+      );
+export const logEnd = ({ index, term }: EntryId): string => (index === 0 ? 'is empty' : `ends at ${ref.entry(index)} of term ${term}`);
 
 /** A count toward a quorum: "nodes 1 and 4 (2 of 3 needed)". In joint consensus there are two of them, the new configuration's first. */
 export interface CountText {
@@ -32,33 +39,33 @@ const sources = (ids: readonly NodeId[], preposition: string): string =>
 const soleHalf = (halves: readonly CountText[]): CountText | undefined => (halves.length === 1 ? halves[0] : undefined);
 
 const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
-  const both = own.index === 0 ? 'both are empty' : `both end at entry ${own.index} of term ${own.term}`;
+  const both = own.index === 0 ? 'both are empty' : `both end at ${ref.entry(own.index)} of term ${own.term}`;
   const ends = theirs.index === own.index && theirs.term === own.term ? both : `that log ${logEnd(theirs)}, and the voter’s ${logEnd(own)}`;
-  return `node ${candidate}’s log is at least as up-to-date: ${ends}`;
+  return `${ref.node(candidate)}’s log is at least as up-to-date: ${ends}`;
 };
 
 export const REASONS_EN = {
   // Votes.
   grants: (term: Term, candidate: NodeId, theirs: EntryId, own: EntryId) =>
     `It had not voted in term ${term}, and ${upToDate(candidate, theirs, own)}.`,
-  grantsAgain: (term: Term, candidate: NodeId) => `It already voted for node ${candidate} in term ${term} and repeats its reply.`,
+  grantsAgain: (term: Term, candidate: NodeId) => `It already voted for ${ref.node(candidate)} in term ${term} and repeats its reply.`,
   grantsPre: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
     `The term is higher than its own, and ${upToDate(candidate, theirs, own)}.`,
   grantsPreSo: () => 'A pre-vote is not binding: its term, vote and election timer do not change.',
   logBehind: (candidate: NodeId, theirs: EntryId, own: EntryId) =>
-    `Node ${candidate}’s log ${logEnd(theirs)}; its own ${logEnd(own)} and is more up-to-date: ${own.term === theirs.term ? 'it is longer' : 'its last term is higher'}.`,
+    `${ref.Node(candidate)}’s log ${logEnd(theirs)}; its own ${logEnd(own)} and is more up-to-date: ${own.term === theirs.term ? 'it is longer' : 'its last term is higher'}.`,
   alreadyVoted: (term: Term, other: NodeId, self: boolean) =>
-    `In term ${term} it has already voted for ${self ? 'itself' : `node ${other}`}, and a node votes only once per term.`,
+    `In term ${term} it has already voted for ${self ? 'itself' : ref.node(other)}, and a node votes only once per term.`,
   leaderKnown: (term: Term) => `It already knows the leader of term ${term}.`,
   questionOld: (own: Term, theirs: Term) => `The request is from term ${theirs}, and it is already in term ${own}.`,
   inLease: (ticks: number) =>
     `It heard from the current leader within the minimum election timeout (${ticks} ${ticks === 1 ? 'tick' : 'ticks'} left), so it disregards vote requests.`,
   inLeaseSo: (term: Term) => `It sends no reply and stays in term ${term}.`,
   tallyOf: (candidate: NodeId, granted: number, needed: number) =>
-    `So node ${candidate} still has ${granted} of the ${needed} votes it needs.`,
+    `So ${ref.node(candidate)} still has ${granted} of the ${needed} votes it needs.`,
   adopts: (term: Term) => `It adopts the higher term ${term}.`,
   candidateAdopts: (term: Term) => `Term ${term} is higher than its own, so it becomes a follower.`,
-  countedBefore: (from: NodeId) => `Node ${from} has replied before, and counts only once.`,
+  countedBefore: (from: NodeId) => `${ref.Node(from)} has replied before, and counts only once.`,
   needsVotes: (halves: readonly CountText[]) => {
     const half = soleHalf(halves);
     return `It votes for itself, and needs a majority${half === undefined ? ' of both configurations' : `: ${half.needed} ${half.needed === 1 ? 'vote' : 'votes'}`}.`;
@@ -79,64 +86,65 @@ export const REASONS_EN = {
   losesSo: (term: Term) => `It returns to follower state in term ${term}.`,
   /** `node`: who gets it; the sentence before is about who sent it. */
   answerLate: {
-    StateFollower: (node: NodeId) => `Node ${node} is no longer a candidate.`,
-    StatePreCandidate: (node: NodeId) => `Node ${node} is in a pre-vote now; replies to its earlier candidacy do not count.`,
-    StateCandidate: (node: NodeId) => `Node ${node} is already a candidate; replies to its pre-vote no longer count.`,
-    StateLeader: (node: NodeId) => `Node ${node} is already the leader.`,
+    StateFollower: (node: NodeId) => `${ref.Node(node)} is no longer a candidate.`,
+    StatePreCandidate: (node: NodeId) => `${ref.Node(node)} is in a pre-vote now; replies to its earlier candidacy do not count.`,
+    StateCandidate: (node: NodeId) => `${ref.Node(node)} is already a candidate; replies to its pre-vote no longer count.`,
+    StateLeader: (node: NodeId) => `${ref.Node(node)} is already the leader.`,
   },
   nothingChanges: () => 'So nothing changes.',
   preVoteWon: (granted: number, voters: number) =>
     `${granted} of ${voters} voters granted the pre-vote, a majority, so it starts the election.`,
   timeoutNowIgnored: () => 'It is already a candidate.',
-  timeoutNow: (from: NodeId) => `Node ${from}, the leader, transfers leadership to it, and its log is up to date.`,
+  timeoutNow: (from: NodeId) => `${ref.Node(from)}, the leader, transfers leadership to it, and its log is up to date.`,
 
   brokenRule: (title: string) => `The rule “${title}” would have prevented this, but it is broken on purpose in this cluster.`,
 
   // Terms.
   stale: (own: Term) => `It is in term ${own}, and a node accepts nothing from an earlier term.`,
   staleSo: () => 'It sends no reply.',
-  staleToLeader: (from: NodeId, term: Term) => `It replies with its own term, ${term}, to make node ${from} step down.`,
-  newer: (from: NodeId, theirs: Term, own: Term) => `Node ${from}’s message has a higher term (${theirs}) than its own (${own}).`,
+  staleToLeader: (from: NodeId, term: Term) => `It replies with its own term, ${term}, to make ${ref.node(from)} step down.`,
+  newer: (from: NodeId, theirs: Term, own: Term) => `${ref.Node(from)}’s message has a higher term (${theirs}) than its own (${own}).`,
   newerSo: () => 'A node that sees a higher term adopts it and becomes a follower.',
-  candidateFollows: (leader: NodeId, term: Term) => `Node ${leader} has won term ${term}, so this candidate becomes a follower.`,
+  candidateFollows: (leader: NodeId, term: Term) => `${ref.Node(leader)} has won term ${term}, so this candidate becomes a follower.`,
   onlyLeaderSends: (name: string) =>
     `It has received that node’s ${name === 'Heartbeat' ? 'heartbeat' : `${name} message`}, which only the leader of a term sends.`,
-  sentBeforeCrash: (from: NodeId) => `Node ${from} sent the message before it went down.`,
+  sentBeforeCrash: (from: NodeId) => `${ref.Node(from)} sent the message before it went down.`,
 
   // Appends.
   fits: (index: Index, term: Term) =>
     index === 0
       ? 'The message starts at the beginning of the log, so there is no earlier entry to check.'
-      : `Its entry ${index} has term ${term}, as on the leader, so the logs match up to there.`,
+      : `Its ${ref.entry(index)} has term ${term}, as on the leader, so the logs match up to there.`,
   alreadyCommitted: (index: Index, commit: Index) =>
-    `The message starts after entry ${index}, but all entries up to ${commit} are already committed here.`,
-  alreadyCommittedSo: (commit: Index) => `It replies that its log matches up to entry ${commit}.`,
+    `The message starts after ${ref.entry(index)}, but all entries up to ${commit} are already committed here.`,
+  alreadyCommittedSo: (commit: Index) => `It replies that its log matches up to ${ref.entry(commit)}.`,
   missing: (index: Index, last: Index) =>
-    `The message requires the preceding entry ${index}, but this node’s log ${last === 0 ? 'is empty' : `ends at entry ${last}`}.`,
+    `The message requires the preceding ${ref.entry(index)}, but this node’s log ${last === 0 ? 'is empty' : `ends at ${ref.entry(last)}`}.`,
   mismatch: (index: Index, own: Term, theirs: Term) =>
-    `The preceding entry ${index} has term ${own} here and term ${theirs} on the leader.`,
+    `The preceding ${ref.entry(index)} has term ${own} here and term ${theirs} on the leader.`,
   hint: (index: Index, term: Term) =>
     index === 0
       ? 'Its reply tells the leader to start from the first entry.'
-      : `Its reply has a hint: the logs may match at entry ${index}${term > 0 ? ` of term ${term}` : ''}.`,
+      : `Its reply has a hint: the logs may match at ${ref.entry(index)}${term > 0 ? ` of term ${term}` : ''}.`,
   acceptedSo: () => 'It acknowledges the entries once they are persisted.',
   knewSo: () => 'It already has these entries and acknowledges them.',
   refusedHint: (hint: EntryId) =>
-    `The reply’s hint is ${hint.index === 0 ? 'the start of the log' : `entry ${hint.index}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
-  refusedStale: (from: NodeId) => `The reply is outdated: the leader has since moved to another position in node ${from}’s log.`,
+    `The reply’s hint is ${hint.index === 0 ? 'the start of the log' : `${ref.entry(hint.index)}${hint.term > 0 ? ` of term ${hint.term}` : ''}`}.`,
+  refusedStale: (from: NodeId) => `The reply is outdated: the leader has since moved to another position in ${ref.node(from)}’s log.`,
   probes: (next: Index) => `It goes back until the logs match: it lowers nextIndex, the first entry to send, to ${next} and retries.`,
-  ackNews: (from: NodeId, match: Index) => `Node ${from}’s matchIndex is now ${match}.`,
+  ackNews: (from: NodeId, match: Index) => `${ref.Node(from)}’s matchIndex is now ${match}.`,
   ackNothingNew: (from: NodeId, match: Index) =>
-    match === 0 ? 'The reply acknowledges no entry.' : `It already knew that node ${from} has its log up to entry ${match}.`,
-  sendsMore: (to: NodeId, from: Index, last: Index) => `It sends node ${to} ${entries(from, last)}.`,
+    match === 0 ? 'The reply acknowledges no entry.' : `It already knew that ${ref.node(from)} has its log up to ${ref.entry(match)}.`,
+  sendsMore: (to: NodeId, from: Index, last: Index) => `It sends ${ref.node(to)} ${entries(from, last)}.`,
   notLeading: () => 'It is no longer the leader, so replies to its earlier messages have no effect.',
-  notMember: (from: NodeId) => `Node ${from} is not in its configuration.`,
+  notMember: (from: NodeId) => `${ref.Node(from)} is not in its configuration.`,
 
   // Commit.
   /** `count`: how many entries become committed. */
   commits: (index: Index, halves: readonly CountText[], term: Term, count: number) => {
     const half = soleHalf(halves);
-    const copies = half === undefined ? `Entry ${index} is on ${counts(halves)}` : `A majority has entry ${index} (${some(half.have)})`;
+    const copies =
+      half === undefined ? `${ref.Entry(index)} is on ${counts(halves)}` : `A majority has ${ref.entry(index)} (${some(half.have)})`;
     return `${copies}, and it is from the leader’s own term ${term}.${count > 1 ? ' That commits all earlier entries too.' : ''}`;
   },
   commitsLater: () => 'The followers learn the commit index from the leader’s next message.',
@@ -144,11 +152,11 @@ export const REASONS_EN = {
   stillLeads: (term: Term) => `It still acts as the leader of term ${term}.`,
   repeats: () => 'At each heartbeat, a leader repeats the entries that a follower has not acknowledged.',
   fromClient: (what: string) => `The entry is a client’s request, ${what}.`,
-  snapshotsSent: (node: NodeId, ids: readonly NodeId[]) => `Node ${node} sends its snapshot to ${nodes(ids)}.`,
+  snapshotsSent: (node: NodeId, ids: readonly NodeId[]) => `${ref.Node(node)} sends its snapshot to ${nodes(ids)}.`,
   snapshotsNeeded: (index: Index) => `It has discarded the entries up to ${index}, and they need some of those.`,
   probing: (ids: readonly NodeId[]) => `etcd pauses sending to ${some(ids)} while an earlier request is unanswered.`,
   lostInFlight: (count: number) => `${count === 1 ? 'One message in flight is' : `${count} messages in flight are`} lost.`,
-  entriesArrive: (from: NodeId, name: string) => `Node ${from}’s ${name} arrives.`,
+  entriesArrive: (from: NodeId, name: string) => `${ref.Node(from)}’s ${name} arrives.`,
   awaitsMajority: () => 'It is not committed until a majority has it.',
   cutOff: (ids: readonly NodeId[]) => `The ${ids.length === 1 ? 'link' : 'links'} to ${some(ids)} ${ids.length === 1 ? 'is' : 'are'} cut.`,
   commitsTell: (count: number, applied: boolean) => {
@@ -157,48 +165,55 @@ export const REASONS_EN = {
   },
   notEnough: (index: Index, halves: readonly CountText[]) => {
     const half = soleHalf(halves);
-    if (half === undefined) return `Entry ${index} is acknowledged by ${counts(halves)}.`;
+    if (half === undefined) return `${ref.Entry(index)} is acknowledged by ${counts(halves)}.`;
     const { have, needed } = half;
-    return `It knows of ${have.length} ${have.length === 1 ? 'copy' : 'copies'} of entry ${index}${sources(have, 'on')}. A majority is ${needed}.`;
+    return `It knows of ${have.length} ${have.length === 1 ? 'copy' : 'copies'} of ${ref.entry(index)}${sources(have, 'on')}. A majority is ${needed}.`;
   },
   olderTerm: (index: Index, entryTerm: Term, term: Term) =>
     `A majority has all entries up to ${index}, but the last one is from term ${entryTerm}: a leader commits by counting replicas only for entries from its current term, ${term}.`,
   committedBefore: (commit: Index) => `All entries up to ${commit} are already committed.`,
   /** `matched`: the last entry that the message proves to be equal on both nodes. */
   followerCommit: (commit: Index, matched: Index) =>
-    `The leader’s message carries commit index ${commit}${matched < commit ? `, but shows a matching log only up to entry ${matched}` : ''}.`,
+    `The leader’s message carries commit index ${commit}${matched < commit ? `, but shows a matching log only up to ${ref.entry(matched)}` : ''}.`,
 
   // Heartbeats, reads.
   heartbeat: (term: Term) => `A heartbeat of its current term ${term} keeps a node from starting an election.`,
   heartbeatSo: () => 'It replies.',
   timerReset: () => 'Its election timer is reset.',
   timerContinues: () => 'Its election timer is not reset.',
-  alive: (from: NodeId) => `The reply is from the leader’s current term, so node ${from} is still its follower.`,
+  alive: (from: NodeId) => `The reply is from the leader’s current term, so ${ref.node(from)} is still its follower.`,
   lacksEntries: (from: NodeId) =>
-    `In etcd, a heartbeat reply only shows that node ${from} is reachable. The leader then sends entries that are still unacknowledged.`,
+    `In etcd, a heartbeat reply only shows that ${ref.node(from)} is reachable. The leader then sends entries that are still unacknowledged.`,
   aliveSo: () => 'Nothing else changes.',
-  unpaused: (to: NodeId) => `Replication to node ${to} resumes.`,
-  readsConfirmed: (reads: number) =>
-    reads === 1
-      ? 'A majority has now confirmed its leadership: one read can be served.'
-      : `A majority has now confirmed its leadership: ${reads} reads can be served.`,
+  unpaused: (to: NodeId) => `Replication to ${ref.node(to)} resumes.`,
   aboveRaft: () => 'This is an RPC between etcd servers, outside Raft: a client request or its response.',
   readNeedsCommit: (term: Term) =>
     `It has not committed an entry from its current term ${term} yet, so it does not know which entries are committed.`,
   readParked: () => 'The read waits for that commit.',
   readQuorum: (index: Index) => `The read index is the current commit index, ${index}.`,
   readQuorumSo: () => 'It confirms its leadership with a round of heartbeats before it replies.',
-  readLease: (index: Index) => `Its lease is valid: there can be no newer leader yet. The read index is ${index}.`,
+  readLease: (index: Index) =>
+    `With lease reads it asks no other node: it assumes that it leads until a quorum check fails. The read index is ${index}.`,
+  readAsks: (term: Term) => `The heartbeat asks on behalf of a read, and this node knows of no term after ${term}.`,
+  readConfirmations: (halves: readonly CountText[]) => `It is confirmed by ${counts(halves)}.`,
+  readNeedsMajority: () => 'The read waits, because another node could have become leader and committed newer writes.',
+  readIndexSent: (to: NodeId, index: Index) => `It sends ${ref.node(to)} the read index, ${index}.`,
+  readApplied: (index: Index) => `It has applied ${ref.entry(index)}, the read index.`,
+  readResumes: (index: Index) => `The waiting read gets read index ${index}, and heartbeats now confirm the leader.`,
+  readsAbandoned: () => 'It does not answer the reads that were waiting for it.',
+  windowFull: (ids: readonly NodeId[]) => `It cannot send to ${some(ids)} yet: the window of unacknowledged requests is full.`,
+  awaitsSnapshot: (ids: readonly NodeId[]) => `It sends no entries to ${some(ids)} while a snapshot is under way.`,
+  sendsAfterWrite: () => 'Its messages wait until its previous disk write completes.',
+  losesEarly: () => 'etcd gives up at once; in the paper, a candidate waits for its timeout.',
   readAnswered: () => 'It replies at once.',
   readAlone: () => 'It is the only voter, so there can be no other leader.',
   readIndex: (leader: NodeId, index: Index) =>
-    `Node ${leader} has confirmed its leadership: entry ${index} was the last committed one when it received the read.`,
-  readWaits: (index: Index, applied: Index) => `The read waits until entry ${index} is applied; the last applied entry is ${applied}.`,
-  readGone: () => 'No client is waiting for this read any more.',
+    `${ref.Node(leader)} has confirmed its leadership: ${ref.entry(index)} was the last committed one when it received the read.`,
+  readWaits: (index: Index, applied: Index) => `The read waits until ${ref.entry(index)} is applied; the last applied entry is ${applied}.`,
 
   // Snapshots.
   restores: (index: Index, commit: Index) => `The snapshot covers all entries up to ${index}; this node’s commit index is ${commit}.`,
-  restoresSo: (index: Index, term: Term) => `Its log now starts after entry ${index} of term ${term}.`,
+  restoresSo: (index: Index, term: Term) => `Its log now starts after ${ref.entry(index)} of term ${term}.`,
   snapshotRefused: {
     'not-newer': 'It covers only entries that are already committed here.',
     'not-member': 'Its configuration does not include this node.',
@@ -206,15 +221,15 @@ export const REASONS_EN = {
   } satisfies Record<SnapshotRefusal, string>,
   fastForward: (index: Index) => `Only the commit index advances, to ${index}.`,
   snapshotNotSent: (to: NodeId) =>
-    `Node ${to} needs a snapshot, but has not been active recently: the leader sends it after the next reply.`,
+    `${ref.Node(to)} needs a snapshot, but has not been active recently: the leader sends it after the next reply.`,
 
   // Proposals, transfer.
   leads: (term: Term) => `It is the leader of term ${term}, so it appends proposals to its log.`,
   onlyLeaderAccepts: () => 'It is not the leader, and only the leader accepts commands.',
-  passesOn: (leader: NodeId) => `It follows node ${leader}, and only the leader accepts proposals.`,
+  passesOn: (leader: NodeId) => `It follows ${ref.node(leader)}, and only the leader accepts proposals.`,
   dropsNoLeader: () => 'It does not know of a leader to forward it to.',
-  dropsForwarding: (leader: NodeId) => `It follows node ${leader}, and forwarding proposals is disabled.`,
-  dropsTransfer: (to: NodeId) => `A leadership transfer to node ${to} is in progress, so it accepts no proposals.`,
+  dropsForwarding: (leader: NodeId) => `It follows ${ref.node(leader)}, and forwarding proposals is disabled.`,
+  dropsTransfer: (to: NodeId) => `A leadership transfer to ${ref.node(to)} is in progress, so it accepts no proposals.`,
   dropsLimit: () => 'The limit on uncommitted bytes is reached.',
   dropsSo: () => 'The proposal is dropped; the client has to retry.',
   confChangeIgnored: {
@@ -226,12 +241,12 @@ export const REASONS_EN = {
   },
   transferStarted: (to: NodeId, complete: boolean) =>
     complete
-      ? `Node ${to}’s log is up to date, so it can start an election at once.`
-      : `Node ${to} first has to catch up with the leader’s log.`,
+      ? `${ref.Node(to)}’s log is up to date, so it can start an election at once.`
+      : `${ref.Node(to)} first has to catch up with the leader’s log.`,
   transferLearner: () => 'A learner cannot become leader.',
   transferSelf: () => 'It is already the leader.',
-  transferRepeated: (to: NodeId) => `A transfer to node ${to} is already in progress.`,
-  transferForwarded: (leader: NodeId) => `Only the leader, node ${leader}, can transfer leadership.`,
+  transferRepeated: (to: NodeId) => `A transfer to ${ref.node(to)} is already in progress.`,
+  transferForwarded: (leader: NodeId) => `Only the leader, ${ref.node(leader)}, can transfer leadership.`,
 
   // A membership change that was applied.
   membership: {
@@ -245,14 +260,14 @@ export const REASONS_EN = {
       ];
       return `The ${isEarlier ? 'earlier configuration is in effect again' : 'new configuration is in effect'}: ${members.join('; ')}.`;
     },
-    isVoter: (node: NodeId) => `Node ${node} is now a voter.`,
+    isVoter: (node: NodeId) => `${ref.Node(node)} is now a voter.`,
     leaderRemoved: (node: NodeId, demoted: boolean) =>
-      `Node ${node} is ${demoted ? 'now a learner' : 'no longer a member'}, so it steps down as leader.`,
+      `${ref.Node(node)} is ${demoted ? 'now a learner' : 'no longer a member'}, so it steps down as leader.`,
     transferEnded: (to: NodeId) =>
-      `The leadership transfer to node ${to} is aborted, because node ${to} is no longer a voter. The leader accepts proposals again.`,
+      `The leadership transfer to ${ref.node(to)} is aborted, because ${ref.node(to)} is no longer a voter. The leader accepts proposals again.`,
     absent: (ids: readonly NodeId[]) =>
       ids.length === 1
-        ? `Node ${ids[0]} is a voter, but does not exist yet, so it cannot acknowledge anything.`
+        ? `${ref.Node(ids[0] ?? 0)} is a voter, but does not exist yet, so it cannot acknowledge anything.`
         : `Nodes ${ids.join(', ')} are voters, but do not exist yet, so they cannot acknowledge anything.`,
   },
 
@@ -262,12 +277,12 @@ export const REASONS_EN = {
   leaderTick: () => 'Regular heartbeats keep the followers from starting an election.',
   leaderCheck: () => 'It has heard from a majority within the last election timeout, so it remains leader (CheckQuorum).',
   transferOver: (to: NodeId) =>
-    `The transfer to node ${to} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
+    `The transfer to ${ref.node(to)} took longer than an election timeout and is aborted: the leader accepts proposals again.`,
   serverRequest: () => 'The etcd server on this node, or a client that runs there, has a request.',
   timerDue: () => 'One of its timers has fired.',
   timerOf: () => 'There is nothing to send.',
   heartbeatsWait: () => 'Heartbeats are due, but they wait until its disk write completes.',
-  waitsForDisk: (node: NodeId) => `Node ${node} is still writing to its disk.`,
+  waitsForDisk: (node: NodeId) => `${ref.Node(node)} is still writing to its disk.`,
   stillWriting: {
     vote: (ids: readonly NodeId[]) =>
       `Meanwhile, ${some(ids)} ${ids.length === 1 ? 'is writing its vote' : 'are writing their votes'} to disk.`,
@@ -290,7 +305,7 @@ export const REASONS_EN = {
   },
   applied: () => 'Committed entries are applied to the state machine.',
   feedback: (to: NodeId, state: ProgressState, next: Index) =>
-    state === 'StateProbe' ? `It probes node ${to} from entry ${next}, after the next reply.` : undefined,
+    state === 'StateProbe' ? `It probes ${ref.node(to)} from ${ref.entry(next)}, after the next reply.` : undefined,
   notHeard: () => 'Its liveness support request did not arrive in time, or it has restarted.',
   connectionLost: () => 'A message to it was lost: the connection is broken.',
   endpointsInTurn: () => 'A client tries its endpoints in turn.',

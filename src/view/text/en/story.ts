@@ -1,11 +1,18 @@
 /** English: the headlines of a run, at most nine words each, and what to try next. */
+
 import type { NodeId, Term } from '#raft';
 import type { PropertyName } from '#sim';
+import { refer } from '../references.ts';
+import { ref } from './names.ts';
 
 const list = (ids: readonly NodeId[]): string => (ids.length < 2 ? `${ids[0]}` : `${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`);
 const nodes = (ids: readonly NodeId[], one: string, many: string): string =>
-  ids.length === 1 ? `Node ${ids[0]} ${one}` : ids.length > 3 ? `${ids.length} nodes ${many}` : `Nodes ${list(ids)} ${many}`;
-const count = (ids: readonly NodeId[]): string => (ids.length === 1 ? `Node ${ids[0]}` : `${ids.length} nodes`);
+  ids.length === 1
+    ? `${ref.Node(ids[0] ?? 0)} ${one}`
+    : ids.length > 3
+      ? `${ids.length} nodes ${many}`
+      : `${refer('node', ids, `Nodes ${list(ids)}`)} ${many}`;
+const count = (ids: readonly NodeId[]): string => (ids.length === 1 ? ref.Node(ids[0] ?? 0) : `${ids.length} nodes`);
 
 const NUMBERS = ['', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
 
@@ -26,31 +33,31 @@ export const STORY_EN = {
     violation: (name: PropertyName, called: string) => BROKEN[name] ?? `Violated: ${called}`,
     win: (node: NodeId, have: number, of: number) =>
       of === 1
-        ? `Node ${node}, the only voter, becomes leader`
-        : `Node ${node} wins ${2 * have > of ? 'with a majority of the votes' : 'the election'}`,
-    startsAsLeader: (node: NodeId) => `Node ${node} starts as the leader`,
-    twoLeaders: (node: NodeId) => `Two leaders: node ${node} has the higher term`,
+        ? `${ref.Node(node)}, the only voter, becomes leader`
+        : `${ref.Node(node)} wins ${2 * have > of ? 'with a majority of the votes' : 'the election'}`,
+    startsAsLeader: (node: NodeId) => `${ref.Node(node)} starts as the leader`,
+    twoLeaders: (node: NodeId) => `Two leaders: ${ref.node(node)} has the higher term`,
     crash: (ids: readonly NodeId[]) => nodes(ids, 'crashes', 'crash'),
-    leaderCrash: (node: NodeId) => `The leader, node ${node}, crashes`,
-    stop: (node: NodeId) => `Node ${node} stops itself`,
+    leaderCrash: (node: NodeId) => `The leader, ${ref.node(node)}, crashes`,
+    stop: (node: NodeId) => `${ref.Node(node)} stops itself`,
     partition: (groups: readonly (readonly NodeId[])[]) =>
       groups.length > 1 ? `Partition: ${groups.map((group) => `{${group.join(',')}}`).join(' and ')}` : 'Links are cut',
     heal: (all: boolean) => (all ? 'The network heals' : 'Some links are restored'),
     candidate: (ids: readonly NodeId[]) => nodes(ids, 'becomes a candidate', 'become candidates'),
     splitVote: (term: Term) => `Split vote: no candidate wins term ${term}`,
-    stepDown: (node: NodeId, term: Term) => `Node ${node} sees term ${term} and steps down`,
-    noQuorum: (node: NodeId) => `Node ${node} loses its quorum and steps down`,
-    write: (what: string, node: NodeId) => `A client writes ${what} to node ${node}`,
-    typed: (node: NodeId, line: string) => `At node ${node}: ${line}`,
-    printed: (node: NodeId, line: string) => `Node ${node} responds: ${line}`,
-    printedTable: (node: NodeId) => `Node ${node} responds with a table`,
+    stepDown: (node: NodeId, term: Term) => `${ref.Node(node)} sees term ${term} and steps down`,
+    noQuorum: (node: NodeId) => `${ref.Node(node)} loses its quorum and steps down`,
+    write: (what: string, node: NodeId) => `A client writes ${what} to ${ref.node(node)}`,
+    typed: (node: NodeId, line: string) => `At ${ref.node(node)}: ${line}`,
+    printed: (node: NodeId, line: string) => `${ref.Node(node)} responds: ${line}`,
+    printedTable: (node: NodeId) => `${ref.Node(node)} responds with a table`,
     /** A broken rule can commit without a majority, and a program may hide its count. */
     commit: (what: string, have: number, of: number) => `${what} is committed${2 * have > of ? ': a majority has it' : ''}`,
     discarded: (what: string, others: number) =>
       others === 0 ? `${what} is discarded` : `${what} and ${others} more ${others === 1 ? 'write' : 'writes'} are discarded`,
-    restart: (node: NodeId) => `Node ${node} restarts from its disk`,
+    restart: (node: NodeId) => `${ref.Node(node)} restarts from its disk`,
     repair: (ids: readonly NodeId[]) => nodes(ids, 'overwrites a conflicting entry', 'overwrite a conflicting entry'),
-    installed: (node: NodeId) => `Node ${node} installs the snapshot`,
+    installed: (node: NodeId) => `${ref.Node(node)} installs the snapshot`,
     configuration: (voters: readonly NodeId[], learners: readonly NodeId[], joint: boolean) =>
       joint
         ? 'Joint consensus: both configurations need a majority'
@@ -58,26 +65,30 @@ export const STORY_EN = {
           ? `Voters: {${voters}}, learners: {${learners}}`
           : `The voters are now ${list(voters)}`,
     split: (key: string) => `The region splits at ${key}`,
-    pause: (node: NodeId) => `Node ${node} is paused`,
-    resume: (node: NodeId) => `Node ${node} resumes`,
+    pause: (node: NodeId) => `${ref.Node(node)} is paused`,
+    resume: (node: NodeId) => `${ref.Node(node)} resumes`,
     machine: 'A new node starts',
-    preCandidate: (node: NodeId) => `Node ${node} requests pre-votes`,
-    snapshotSent: (node: NodeId) => `The leader sends node ${node} a snapshot`,
-    changeProposed: (node: NodeId) => `Node ${node} proposes a membership change`,
-    transfer: (to: NodeId) => `Leadership is transferred to node ${to}`,
-    read: (node: NodeId) => `Node ${node} serves a read`,
-    retry: (node: NodeId) => `The client retries at node ${node}`,
+    preCandidate: (node: NodeId) => `${ref.Node(node)} requests pre-votes`,
+    snapshotSent: (node: NodeId) => `The leader sends ${ref.node(node)} a snapshot`,
+    changeProposed: (node: NodeId) => `${ref.Node(node)} proposes a membership change`,
+    transfer: (to: NodeId) => `Leadership is transferred to ${ref.node(to)}`,
+    read: (node: NodeId) => `${ref.Node(node)} serves a read`,
+    retry: (node: NodeId) => `The client retries at ${ref.node(node)}`,
     gaveUp: 'The client request times out',
     vote: (ids: readonly NodeId[], candidate: NodeId) =>
-      ids.length === 1 ? `Node ${ids[0]} votes for node ${candidate}` : `${ids.length} nodes vote for node ${candidate}`,
+      ids.length === 1
+        ? `${ref.Node(ids[0] ?? 0)} votes for ${ref.node(candidate)}`
+        : `${ids.length} nodes vote for ${ref.node(candidate)}`,
     /** `counted`: the candidate's tally, its own vote included. */
     votesCounted: (candidate: NodeId, counted: number, needed: number) =>
-      `Node ${candidate} collects votes: ${counted} of ${needed} needed`,
-    votesJoint: (candidate: NodeId) => `Node ${candidate} collects votes from both configurations`,
+      `${ref.Node(candidate)} collects votes: ${counted} of ${needed} needed`,
+    votesJoint: (candidate: NodeId) => `${ref.Node(candidate)} collects votes from both configurations`,
     refusal: (ids: readonly NodeId[], candidate: NodeId) =>
-      ids.length === 1 ? `Node ${ids[0]} denies node ${candidate} its vote` : `${ids.length} nodes deny node ${candidate} their votes`,
+      ids.length === 1
+        ? `${ref.Node(ids[0] ?? 0)} denies ${ref.node(candidate)} its vote`
+        : `${ids.length} nodes deny ${ref.node(candidate)} their votes`,
     termCommit: (term: Term) => `Term ${term}’s first entry is committed`,
-    mismatch: (node: NodeId) => `Node ${node} fails the log consistency check`,
+    mismatch: (node: NodeId) => `${ref.Node(node)} fails the log consistency check`,
     store: (ids: readonly NodeId[], what: string) => `${count(ids)} ${ids.length === 1 ? 'stores' : 'store'} ${what}`,
     compaction: 'The log is compacted into a snapshot',
     writes: (committed: number) => (committed > 0 ? `Clients write: ${committed} committed` : 'Clients keep writing'),
@@ -88,8 +99,8 @@ export const STORY_EN = {
     start: 'No leader yet. Which node times out first?',
     prelude: 'Setting up the scenario',
     silence: 'No heartbeats: election timers are running',
-    leads: (node: NodeId) => `Node ${node} is the leader.`,
-    leadsAlone: (node: NodeId) => `Node ${node} is the leader but cannot commit.`,
+    leads: (node: NodeId) => `${ref.Node(node)} is the leader.`,
+    leadsAlone: (node: NodeId) => `${ref.Node(node)} is the leader but cannot commit.`,
     noLeader: 'No candidate can win a majority.',
     leaderless: 'There is no leader.',
     down: 'All nodes are down.',
@@ -102,9 +113,9 @@ export const STORY_EN = {
     write: 'Now write a value and watch it replicate.',
     heal: 'Only one side can commit. Heal the network and watch the logs converge.',
     healAll: 'No side has a majority: nothing can be committed. Heal the network.',
-    restart: (node: NodeId) => `Node ${node} is still down. Restart it.`,
+    restart: (node: NodeId) => `${ref.Node(node)} is still down. Restart it.`,
     healLinks: 'Some links are cut. Heal the network.',
-    restartForMajority: (node: NodeId) => `No side has a majority while node ${node} is down. Restart it.`,
+    restartForMajority: (node: NodeId) => `No side has a majority while ${ref.node(node)} is down. Restart it.`,
     more: 'Try a lesson or a challenge, or inject another fault.',
   },
   acts: {
@@ -113,9 +124,17 @@ export const STORY_EN = {
     crash: 'Crash the leader',
     partition: 'Partition',
     heal: 'Heal',
-    restart: (node: NodeId) => `Restart node ${node}`,
+    restart: (node: NodeId) => `Restart ${ref.node(node)}`,
   },
   scene: (place: number, of: number) => `Scene ${place}/${of}`,
   next: 'Next',
+  skipped: {
+    since: (step: number, when: string, what: string) => `Since step ${step}: ${when}, with ${what}.`,
+    heartbeats: 'only heartbeats',
+    writes: (count: number) => `${count} more ${count === 1 ? 'write' : 'writes'}`,
+    rejections: (count: number) => `${count} more ${count === 1 ? 'rejection' : 'rejections'}`,
+    elections: (count: number) => `${count} more ${count === 1 ? 'candidacy' : 'candidacies'}`,
+    events: (count: number) => (count === 1 ? '1 event like an earlier one' : `${count} events like earlier ones`),
+  },
   nextHint: 'Play to the next scene and stop there',
 };

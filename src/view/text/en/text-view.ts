@@ -20,9 +20,6 @@ export const TEXT_VIEW_EN = {
   term: (term: Term): string => `Term ${term}`,
   vote: (vote: NodeId): string => (vote === 0 ? 'Has not voted in this term' : `Voted for node ${vote}`),
   follows: (lead: NodeId): string => (lead === 0 ? 'No known leader' : `Follows node ${lead}`),
-  votes: (granted: number, needed: number, pre: boolean) => `${pre ? 'pre-votes' : 'votes'}: ${granted} of ${needed} needed`,
-  voter: (id: NodeId, state: string): string => `Node ${id}: ${state}`,
-  voteState: { asked: 'no reply', answering: 'reply in flight', granted: 'granted', refused: 'denied' },
   log: (count: number, last: Index): string =>
     count === 0 && last === 0 ? 'Log: empty' : `Log: ${count} ${count === 1 ? 'entry' : 'entries'}, the last is ${last}`,
   snapshot: (index: Index, term: Term): string => `Compacted up to entry ${index} of term ${term}`,

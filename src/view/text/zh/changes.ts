@@ -1,17 +1,19 @@
 /** Chinese: the headlines of what is changed on a node's disk, clock or transport, and in the network. */
+
 import type { Message, MessageType } from '#raft';
 import { type Filter, LIMITS, TICK_PER_MILLE } from '#sim';
 import type { Words } from '../catalogue.ts';
 import type { CHANGES_EN } from '../en/changes.ts';
 import type { MessageNamer } from '../message-names.ts';
+import { ref } from './names.ts';
 import { tight } from './words.ts';
 
 const ms = (micros: number): string => `${Math.round(micros / 100) / 10} ms`;
 const way = ({ from, to, both }: { readonly from: number; readonly to: number; readonly both: boolean }): string =>
-  from === 0 ? `发往节点 ${to} 的` : both ? `节点 ${from} 与 ${to} 之间的` : `节点 ${from} 发往 ${to} 的`;
+  from === 0 ? `发往${ref.node(to)} 的` : both ? `${ref.node(from)} 与 ${to} 之间的` : `${ref.node(from)} 发往 ${to} 的`;
 
 const one = (message: Message | undefined, nameOf: MessageNamer, fate: string): string =>
-  tight(`${message === undefined ? '一条消息' : `发往节点 ${message.to} 的 ${nameOf(message.type)}`} ${fate}`);
+  tight(`${message === undefined ? '一条消息' : `发往${ref.node(message.to)} 的 ${nameOf(message.type)}`} ${fate}`);
 const many = ([type, ...others]: readonly MessageType[], nameOf: MessageNamer): string =>
   type === undefined || others.length > 0 ? '部分消息' : nameOf(type);
 const filtered = ({ drop, hold }: Filter, where: string, nameOf: MessageNamer): string =>
@@ -24,18 +26,18 @@ const filtered = ({ drop, hold }: Filter, where: string, nameOf: MessageNamer): 
   );
 
 export const CHANGES_ZH: Words<typeof CHANGES_EN> = {
-  'flush-latency': ({ node, micros }) => `节点 ${node} 刷盘一次现在需要 ${ms(micros)}`,
+  'flush-latency': ({ node, micros }) => `${ref.node(node)} 刷盘一次现在需要 ${ms(micros)}`,
   'tick-period': ({ node, perMille }) =>
-    `节点 ${node} 的时钟${perMille === TICK_PER_MILLE.asSetUp ? '恢复正常' : perMille > TICK_PER_MILLE.asSetUp ? '变慢' : '变快'}`,
-  'fail-flush': ({ node }) => `节点 ${node} 的下一次刷盘会失败`,
+    `${ref.node(node)} 的时钟${perMille === TICK_PER_MILLE.asSetUp ? '恢复正常' : perMille > TICK_PER_MILLE.asSetUp ? '变慢' : '变快'}`,
+  'fail-flush': ({ node }) => `${ref.node(node)} 的下一次刷盘会失败`,
   'disk-capacity': ({ node, bytes }) =>
-    `节点 ${node} 的磁盘${bytes === 0 ? '已满' : bytes < LIMITS.diskBytes ? `限为 ${bytes} 字节` : '恢复可用空间'}`,
-  damage: ({ node }) => `节点 ${node} 的磁盘上有一个比特翻转`,
-  'lying-disk': ({ node, on }) => (on ? `节点 ${node} 的刷盘不再真正写入` : `节点 ${node} 的刷盘恢复正常`),
-  'stale-disk': ({ node }) => `节点 ${node} 的磁盘恢复为旧备份`,
-  'lose-disk': ({ node }) => `节点 ${node} 的磁盘丢失`,
-  'load-disk': ({ node }) => `节点 ${node} 的磁盘被替换`,
-  'mute-feedback': ({ node, on }) => (on ? `节点 ${node} 不再收到快照状态报告` : `节点 ${node} 恢复接收快照状态报告`),
+    `${ref.node(node)} 的磁盘${bytes === 0 ? '已满' : bytes < LIMITS.diskBytes ? `限为 ${bytes} 字节` : '恢复可用空间'}`,
+  damage: ({ node }) => `${ref.node(node)} 的磁盘上有一个比特翻转`,
+  'lying-disk': ({ node, on }) => (on ? `${ref.node(node)} 的刷盘不再真正写入` : `${ref.node(node)} 的刷盘恢复正常`),
+  'stale-disk': ({ node }) => `${ref.node(node)} 的磁盘恢复为旧备份`,
+  'lose-disk': ({ node }) => `${ref.node(node)} 的磁盘丢失`,
+  'load-disk': ({ node }) => `${ref.node(node)} 的磁盘被替换`,
+  'mute-feedback': ({ node, on }) => (on ? `${ref.node(node)} 不再收到快照状态报告` : `${ref.node(node)} 恢复接收快照状态报告`),
   link: (link) => {
     const { hold, loss, latency, duplicate, reorder } = link;
     const messages = `${way(link)}消息`;

@@ -14,5 +14,6 @@ export const DIFFERENCES_ZH: Words<typeof DIFFERENCES_EN> = {
   commitNotice: '在 etcd 中，领导者立即发送新的提交索引；在论文中，跟随者从下一次 AppendEntries 或心跳得知它。',
   staleRequest: '在 etcd 中，这个来自旧任期的请求得不到响应；在论文中，响应会带上当前任期，发送方随即转为跟随者。',
   knownLeader: '在 etcd 中，已知本任期领导者的节点会拒绝投票；在论文中，它在本任期尚未投票，因此会同意投票。',
+  voteLost: '在 etcd 中，候选人被多数派拒绝后立即转为跟随者；在论文中，它保持候选人身份，直到选举超时或收到领导者的消息。',
   timerReset: '在 etcd 中，任何更高的任期都会重置选举计时器；在论文中，只有投出选票或收到当前领导者的 AppendEntries 才会重置。',
 };

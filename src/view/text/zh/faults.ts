@@ -4,6 +4,7 @@ import type { Filter } from '#sim';
 import type { Words } from '../catalogue.ts';
 import type { FAULTS_EN } from '../en/faults.ts';
 import type { MessageNamer } from '../message-names.ts';
+import { ref } from './names.ts';
 import { entries, entry, list, tight } from './words.ts';
 
 type Faults = Words<typeof FAULTS_EN>;
@@ -36,7 +37,7 @@ const FAILURES: Faults['failure'] = {
   logDamaged: (subject, complaint) => `${subject}${complaint}。`,
   logDamagedSo: () => '跳过它启动可能丢失已确认的条目，因此节点拒绝启动。',
   etcd: (text) => `etcd 的报错：${text}`,
-  snapshotUnreadable: (index) => `截至条目 ${index} 的快照无法读取。`,
+  snapshotUnreadable: (index) => `截至${ref.entry(index)} 的快照无法读取。`,
   diskFull: () => '磁盘已满。节点只确认过已持久化的状态。',
   flushFailed: () => 'fsync 失败。无法确定哪些写入已落盘，因此节点不能重试。',
   foreignDisk: (owner) =>
@@ -58,7 +59,7 @@ const RECOVERY: Faults['recovery'] = {
   cut: (file, offset) => `最后一条记录不完整：${file} 在第 ${offset} 字节处被截断。`,
   last: (last) => (last.index === 0 ? '它的日志为空。' : `它的日志结束于${entry(last)}。`),
   commit: (commit) => `它恢复出的提交索引为 ${commit}。`,
-  state: (term, vote) => `它此前处于任期 ${term}，${vote === 0 ? '尚未投票' : `已投票给节点 ${vote}`}。`,
+  state: (term, vote) => `它此前处于任期 ${term}，${vote === 0 ? '尚未投票' : `已投票给${ref.node(vote)}`}。`,
   members: (voters, learners) =>
     `它的配置：投票成员 ${voters.length === 0 ? '无' : list(voters)}${learners.length === 0 ? '' : `，学习者 ${list(learners)}`}。`,
 };
@@ -79,8 +80,8 @@ const CRASH: Faults['crash'] = {
   loses: (gone) => `丢失：${gone.join('；')}。`,
   record: {
     entry: (id, what) => `${entry(id)}（${what}）`,
-    state: (term, vote, commit) => `HardState：任期 ${term}，${vote === 0 ? '未投票' : `投给节点 ${vote}`}，提交 ${commit}`,
-    snapshot: (index) => `截至条目 ${index} 的快照记录`,
+    state: (term, vote, commit) => `HardState：任期 ${term}，${vote === 0 ? '未投票' : `投给${ref.node(vote)}`}，提交 ${commit}`,
+    snapshot: (index) => `截至${ref.entry(index)} 的快照记录`,
     crc: '新段的段头',
     metadata: '新段的元数据',
   },
@@ -167,16 +168,16 @@ const BADGES: Faults['badge'] = {
 
 const REPLACE: Faults['replace'] = {
   title: '替换该成员',
-  why: (node) => `节点 ${node} 已丢失投票记录和已确认的条目，不能以原 ID 重新加入，需要用新成员替换。`,
+  why: (node) => `${ref.node(node)} 已丢失投票记录和已确认的条目，不能以原 ID 重新加入，需要用新成员替换。`,
   'wait-for-leader': '成员变更需要领导者，请等待选出领导者。',
   'add-machine': '第 1 步：添加一个磁盘为空的节点。',
-  'add-member': (fresh) => `第 2 步：添加节点 ${fresh} 为投票成员，领导者会向它复制日志。`,
-  'remove-member': (lost) => `第 3 步：从配置中移除节点 ${lost}。`,
-  done: (lost) => `节点 ${lost} 已不是成员，替换完成。`,
+  'add-member': (fresh) => `第 2 步：添加${ref.node(fresh)} 为投票成员，领导者会向它复制日志。`,
+  'remove-member': (lost) => `第 3 步：从配置中移除${ref.node(lost)}。`,
+  done: (lost) => `${ref.node(lost)} 已不是成员，替换完成。`,
   act: {
     'add-machine': '添加节点',
-    'add-member': (fresh) => `添加节点 ${fresh} 为投票成员`,
-    'remove-member': (lost) => `移除节点 ${lost}`,
+    'add-member': (fresh) => `添加${ref.node(fresh)} 为投票成员`,
+    'remove-member': (lost) => `移除${ref.node(lost)}`,
   },
 };
 
@@ -189,36 +190,36 @@ const filterText = ({ drop, hold }: Filter, nameOf: MessageNamer): string =>
 const TOLD: Faults['told'] = {
   tickPeriod: (node, perMille) =>
     perMille === 1_000
-      ? `节点 ${node} 的时钟恢复正常。`
-      : `节点 ${node} 的时钟变${perMille > 1_000 ? '慢' : '快'}：每个 tick 耗时为正常的 ${perMille / 10} %。`,
+      ? `${ref.node(node)} 的时钟恢复正常。`
+      : `${ref.node(node)} 的时钟变${perMille > 1_000 ? '慢' : '快'}：每个 tick 耗时为正常的 ${perMille / 10} %。`,
   tickPeriodSo: (slow) => (slow ? '它的超时时间变长，担任领导者时的租约也随之变长。' : '它的超时时间变短，可能过早发起选举。'),
   filter: (from, to, both, filter, nameOf) => `链路 ${from} ${both ? '⇄' : '→'} ${to} ${filterText(filter, nameOf) || '没有消息过滤'}。`,
   filterAll: (filter, nameOf) => `所有链路${filterText(filter, nameOf) || '没有消息过滤'}。`,
   filterSo: () => '只影响此后发出的这些类型的消息，其他消息照常通过。',
   crashKeeping: (node, kept, tornBytes) =>
     kept === 0
-      ? `节点 ${node} 在写入中途宕机：其中 ${tornBytes} 字节已落盘。`
-      : `节点 ${node} 宕机；${kept} 次未刷盘的写入仍到达磁盘${tornBytes === 0 ? '' : `，还有下一次的 ${tornBytes} 字节`}。`,
+      ? `${ref.node(node)} 在写入中途宕机：其中 ${tornBytes} 字节已落盘。`
+      : `${ref.node(node)} 宕机；${kept} 次未刷盘的写入仍到达磁盘${tornBytes === 0 ? '' : `，还有下一次的 ${tornBytes} 字节`}。`,
   restarts: (node, last, torn, setAside) =>
-    `节点 ${node} 重启；${last === 0 ? '它的日志为空' : `它的日志结束于条目 ${last}`}${torn ? '，已截断不完整的记录' : ''}${setAside === 0 ? '' : '，已跳过损坏的快照'}。`,
-  etcdExits: (node) => `节点 ${node} 上的 etcd 退出。`,
+    `${ref.node(node)} 重启；${last === 0 ? '它的日志为空' : `它的日志结束于${ref.entry(last)}`}${torn ? '，已截断不完整的记录' : ''}${setAside === 0 ? '' : '，已跳过损坏的快照'}。`,
+  etcdExits: (node) => `${ref.node(node)} 上的 etcd 退出。`,
   etcdExitsBecause: () => '终端中的命令停止了它。它写入的内容都已落盘。',
-  terminalGoesOn: (node) => `节点 ${node} 的终端继续工作。`,
+  terminalGoesOn: (node) => `${ref.node(node)} 的终端继续工作。`,
   terminalGoesOnBecause: () => '即使机器上没有 etcd 成员，终端也照常运行。',
-  restartFails: (node) => `节点 ${node} 无法重启。`,
+  restartFails: (node) => `${ref.node(node)} 无法重启。`,
   tornSo: () => '下次重启必须检测到不完整的记录并将其截断。',
   luckySo: () => '没有数据丢失，尽管这些写入尚未确认。',
   slowSo: () => '选票和确认都要等待它完成。',
-  slowEnds: (node) => `节点 ${node} 的磁盘恢复正常速度。`,
+  slowEnds: (node) => `${ref.node(node)} 的磁盘恢复正常速度。`,
   failFlushSo: () => '届时节点将停止：fsync 失败后无法确定哪些写入已落盘。',
-  diskFull: (node) => `节点 ${node} 的磁盘已满。`,
+  diskFull: (node) => `${ref.node(node)} 的磁盘已满。`,
   diskFullSo: () => '节点会在写下一个段或快照时停止，不会确认相应的写入。',
   diskLimitedSo: () => '空间耗尽时节点会停止，不会确认相应的写入。',
-  diskRoom: (node) => `节点 ${node} 的磁盘恢复可用空间。`,
+  diskRoom: (node) => `${ref.node(node)} 的磁盘恢复可用空间。`,
   honestSo: () => '已丢失的写入无法找回：该节点仍超出故障模型。',
   mutedSo: () => '此时若快照丢失，跟随者会一直等待，直到丢失被报告。',
-  unreachable: (node, peer) => `节点 ${node} 得到报告：节点 ${peer} 不可达。`,
-  snapshotReport: (node, peer, ok) => `节点 ${node} 得到报告：发给节点 ${peer} 的快照${ok ? '已送达' : '已丢失'}。`,
+  unreachable: (node, peer) => `${ref.node(node)} 得到报告：${ref.node(peer)} 不可达。`,
+  snapshotReport: (node, peer, ok) => `${ref.node(node)} 得到报告：发给${ref.node(peer)} 的快照${ok ? '已送达' : '已丢失'}。`,
   reportedSo: {
     PeerUnreachable: '领导者探测该跟随者，直到收到响应。',
     SnapshotSucceeded: '领导者继续发送快照之后的条目。',
@@ -228,13 +229,13 @@ const TOLD: Faults['told'] = {
 };
 
 const SESSION: Faults['session'] = {
-  applied: (index, what) => `条目 ${index} 生效：${what}。`,
+  applied: (index, what) => `${ref.entry(index)} 生效：${what}。`,
   repeated: (index, first, what) =>
-    `条目 ${index} 是${first === 0 ? '某个' : `已在条目 ${first} 生效的`}请求的重试（${what}）：直接返回保存的响应，不再重复执行。`,
+    `${ref.entry(index)} 是${first === 0 ? '某个' : `已在${ref.entry(first)} 生效的`}请求的重试（${what}）：直接返回保存的响应，不再重复执行。`,
   attempt: (attempts, most) => `第 ${attempts} 次尝试，最多 ${most} 次`,
-  retrying: (attempts, most, node) => `尚无响应；第 ${attempts} 次尝试，最多 ${most} 次，在节点 ${node}`,
+  retrying: (attempts, most, node) => `尚无响应；第 ${attempts} 次尝试，最多 ${most} 次，在${ref.node(node)}`,
   once: '返回保存的响应：该请求此前已生效，且恰好一次',
-  firstAt: (index) => `在条目 ${index}`,
+  firstAt: (index) => `在${ref.entry(index)}`,
   unknown: (attempts, isRead) =>
     `${attempts === 1 ? '响应超时' : `${attempts} 次尝试后仍无响应`}；${isRead ? '读请求可以重试' : '可能生效，也可能不生效'}`,
 };
@@ -258,15 +259,16 @@ export const FAULTS_ZH: Faults = {
     arrived: '快照已送达',
   },
   expected: {
+    lease: () =>
+      '这是 etcd 租约读的预期行为：领导者只是周期性地检查多数派，因此按它自己的时钟，最长可在两个选举超时内继续处理读请求，而其他节点在一个选举超时后就可以投票。',
+    clock: (node) => `此外，${ref.node(node)} 的时钟发生了漂移。`,
     cause: {
-      lease: () => '租约读依赖时钟',
-      clock: (node) => `节点 ${node} 的时钟发生漂移`,
-      lied: (node) => `节点 ${node} 的磁盘丢失了已刷盘的写入`,
-      stale: (node) => `节点 ${node} 的磁盘被替换为旧备份或其他磁盘`,
+      lied: (node) => `${ref.node(node)} 的磁盘丢失了已刷盘的写入`,
+      stale: (node) => `${ref.node(node)} 的磁盘被替换为旧备份或其他磁盘`,
     },
     sentence: (causes) => `符合预期：${causes.join('，且')}。这超出了 Raft 的故障模型。`,
   },
-  where: (nodes, term, index) => `节点 ${nodes.join('、')}${term > 0 ? `，任期 ${term}` : ''}${index > 0 ? `，条目 ${index}` : ''}`,
+  where: (nodes, term, index) => `节点 ${nodes.join('、')}${term > 0 ? `，任期 ${term}` : ''}${index > 0 ? `，${ref.entry(index)}` : ''}`,
   broken: (property, where, means) => `违反：${property}（${where.join('；')}）。${means}`,
   threads: {
     append: '追加线程',

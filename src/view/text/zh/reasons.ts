@@ -3,6 +3,8 @@
 import type { EntryId, NodeId } from '#raft';
 import type { Words } from '../catalogue.ts';
 import type { CountText, REASONS_EN } from '../en/reasons.ts';
+import { refer } from '../references.ts';
+import { ref } from './names.ts';
 import { counts, entries, entry, list, logEnd, nodes, tight } from './words.ts';
 
 type Reasons = Words<typeof REASONS_EN>;
@@ -11,25 +13,25 @@ const some = (ids: readonly NodeId[]): string => (ids.length > 7 ? `共 ${ids.le
 const soleHalf = (halves: readonly CountText[]): CountText | undefined => (halves.length === 1 ? halves[0] : undefined);
 const upToDate = (candidate: NodeId, theirs: EntryId, own: EntryId): string => {
   const isSame = theirs.index === own.index && theirs.term === own.term;
-  return `节点 ${candidate} 的日志至少一样新：${isSame ? `两者都${logEnd(own)}` : `对方的${logEnd(theirs)}，自己的${logEnd(own)}`}`;
+  return `${ref.node(candidate)} 的日志至少一样新：${isSame ? `两者都${logEnd(own)}` : `对方的${logEnd(theirs)}，自己的${logEnd(own)}`}`;
 };
 
 const VOTES = {
   grants: (term, candidate, theirs, own) => `它在任期 ${term} 尚未投票，且${upToDate(candidate, theirs, own)}。`,
-  grantsAgain: (term, candidate) => `它在任期 ${term} 已投票给节点 ${candidate}，因此重发同样的响应。`,
+  grantsAgain: (term, candidate) => `它在任期 ${term} 已投票给${ref.node(candidate)}，因此重发同样的响应。`,
   grantsPre: (candidate, theirs, own) => `该任期高于它自己的任期，且${upToDate(candidate, theirs, own)}。`,
   grantsPreSo: () => '预投票没有约束力：它的任期、投票记录和选举计时器都不变。',
   logBehind: (candidate, theirs, own) =>
-    `节点 ${candidate} 的日志${logEnd(theirs)}；它自己的${logEnd(own)}，因${own.term === theirs.term ? '日志更长' : '最后的任期更高'}而更新。`,
-  alreadyVoted: (term, other, self) => `它在任期 ${term} 已投票给${self ? '自己' : `节点 ${other}`}，而每个任期只能投一票。`,
+    `${ref.node(candidate)} 的日志${logEnd(theirs)}；它自己的${logEnd(own)}，因${own.term === theirs.term ? '日志更长' : '最后的任期更高'}而更新。`,
+  alreadyVoted: (term, other, self) => `它在任期 ${term} 已投票给${self ? '自己' : ref.node(other)}，而每个任期只能投一票。`,
   leaderKnown: (term) => `它已知道任期 ${term} 的领导者。`,
   questionOld: (own, theirs) => `该请求来自任期 ${theirs}，而它已处于任期 ${own}。`,
   inLease: (ticks) => `它在最小选举超时内收到过当前领导者的消息（还剩 ${ticks} 个 tick），因此忽略投票请求。`,
   inLeaseSo: (term) => `它不作响应，任期仍为 ${term}。`,
-  tallyOf: (candidate, granted, needed) => `所以节点 ${candidate} 仍只有 ${granted} 票，需要 ${needed} 票。`,
+  tallyOf: (candidate, granted, needed) => `所以${ref.node(candidate)} 仍只有 ${granted} 票，需要 ${needed} 票。`,
   adopts: (term) => `它采用更高的任期 ${term}。`,
   candidateAdopts: (term) => `任期 ${term} 高于它自己的任期，因此它成为跟随者。`,
-  countedBefore: (from) => `节点 ${from} 之前已响应过，只计一次。`,
+  countedBefore: (from) => `${ref.node(from)} 之前已响应过，只计一次。`,
   needsVotes: (halves) => {
     const half = soleHalf(halves);
     return `它投票给自己，需要${half === undefined ? '新旧两个配置的多数派' : `多数派，即 ${half.needed} 票`}。`;
@@ -48,54 +50,55 @@ const VOTES = {
   loses: (rejected, voters) => `${voters} 个投票成员中有 ${rejected} 个拒绝了它：已不可能得到多数派。`,
   losesSo: (term) => `它回到跟随者状态，任期为 ${term}。`,
   answerLate: {
-    StateFollower: (node) => `节点 ${node} 已不是候选人。`,
-    StatePreCandidate: (node) => `节点 ${node} 正在进行预投票，之前选举的响应不再计入。`,
-    StateCandidate: (node) => `节点 ${node} 已是候选人，预投票的响应不再计入。`,
-    StateLeader: (node) => `节点 ${node} 已是领导者。`,
+    StateFollower: (node) => `${ref.node(node)} 已不是候选人。`,
+    StatePreCandidate: (node) => `${ref.node(node)} 正在进行预投票，之前选举的响应不再计入。`,
+    StateCandidate: (node) => `${ref.node(node)} 已是候选人，预投票的响应不再计入。`,
+    StateLeader: (node) => `${ref.node(node)} 已是领导者。`,
   },
   nothingChanges: () => '因此状态不变。',
   preVoteWon: (granted, voters) => `${voters} 个投票成员中有 ${granted} 个同意预投票，已达多数派，因此它正式发起选举。`,
   timeoutNowIgnored: () => '它已是候选人。',
-  timeoutNow: (from) => `领导者节点 ${from} 将领导权转移给它，且它的日志已是最新。`,
+  timeoutNow: (from) => `领导者${ref.node(from)} 将领导权转移给它，且它的日志已是最新。`,
   brokenRule: (title) => `规则“${title}”本可阻止这种情况，但它在此集群中被故意破坏。`,
 
   stale: (own) => `它处于任期 ${own}，而节点不接受来自更早任期的消息。`,
   staleSo: () => '它不作响应。',
-  staleToLeader: (from, term) => `它在响应中带上自己的任期 ${term}，促使节点 ${from} 退位。`,
-  newer: (from, theirs, own) => `节点 ${from} 的消息的任期（${theirs}）高于它自己的任期（${own}）。`,
+  staleToLeader: (from, term) => `它在响应中带上自己的任期 ${term}，促使${ref.node(from)} 退位。`,
+  newer: (from, theirs, own) => `${ref.node(from)} 的消息的任期（${theirs}）高于它自己的任期（${own}）。`,
   newerSo: () => '节点发现更高的任期时，会更新任期并成为跟随者。',
-  candidateFollows: (leader, term) => `节点 ${leader} 已赢得任期 ${term}，因此该候选人成为跟随者。`,
+  candidateFollows: (leader, term) => `${ref.node(leader)} 已赢得任期 ${term}，因此该候选人成为跟随者。`,
   onlyLeaderSends: (name) => tight(`它收到了对方的 ${name} 消息，而只有该任期的领导者才会发送这种消息。`),
-  sentBeforeCrash: (from) => `这条消息是节点 ${from} 在宕机之前发出的。`,
+  sentBeforeCrash: (from) => `这条消息是${ref.node(from)} 在宕机之前发出的。`,
 } satisfies Partial<Reasons>;
 
 const APPENDS = {
   fits: (index, term) =>
     index === 0
       ? '消息从日志开头开始，前面没有需要检查的条目。'
-      : `它的条目 ${index} 任期为 ${term}，与领导者的相同，因此两份日志到此为止一致。`,
-  alreadyCommitted: (index, commit) => `该消息从条目 ${index} 之后开始，但截至 ${commit} 的条目在本地均已提交。`,
-  alreadyCommittedSo: (commit) => `它响应：日志已匹配到条目 ${commit}。`,
-  missing: (index, last) => `缺少前一个条目 ${index}；它的日志${last === 0 ? '为空' : `结束于条目 ${last}`}。`,
-  mismatch: (index, own, theirs) => `前一个条目 ${index} 在本地的任期为 ${own}，在领导者上为 ${theirs}。`,
+      : `它的${ref.entry(index)} 任期为 ${term}，与领导者的相同，因此两份日志到此为止一致。`,
+  alreadyCommitted: (index, commit) => `该消息从${ref.entry(index)} 之后开始，但截至 ${commit} 的条目在本地均已提交。`,
+  alreadyCommittedSo: (commit) => `它响应：日志已匹配到${ref.entry(commit)}。`,
+  missing: (index, last) => `缺少前一个${ref.entry(index)}；它的日志${last === 0 ? '为空' : `结束于${ref.entry(last)}`}。`,
+  mismatch: (index, own, theirs) => `前一个${ref.entry(index)} 在本地的任期为 ${own}，在领导者上为 ${theirs}。`,
   hint: (index, term) =>
     index === 0
       ? '响应提示领导者从第一个条目开始发送。'
-      : `响应中带有提示：日志可能在${term > 0 ? `任期 ${term} 的` : ''}条目 ${index} 处一致。`,
+      : `响应中带有提示：日志可能在${term > 0 ? `任期 ${term} 的` : ''}${ref.entry(index)} 处一致。`,
   acceptedSo: () => '条目持久化之后，它才发送确认。',
   knewSo: () => '它已有这些条目，直接确认。',
-  refusedHint: (hint) => `响应提示的位置是${hint.index === 0 ? '日志开头' : hint.term > 0 ? entry(hint) : `条目 ${hint.index}`}。`,
-  refusedStale: (from) => `该响应已过期：领导者此后已转到节点 ${from} 日志中的其他位置。`,
+  refusedHint: (hint) => `响应提示的位置是${hint.index === 0 ? '日志开头' : hint.term > 0 ? entry(hint) : ref.entry(hint.index)}。`,
+  refusedStale: (from) => `该响应已过期：领导者此后已转到${ref.node(from)} 日志中的其他位置。`,
   probes: (next) => `它逐步回退，直到日志一致：将 nextIndex（下一个要发送的条目）降为 ${next} 并重试。`,
-  ackNews: (from, match) => `节点 ${from} 的 matchIndex 更新为 ${match}。`,
-  ackNothingNew: (from, match) => (match === 0 ? '该响应没有确认任何条目。' : `它已经知道节点 ${from} 拥有截至条目 ${match} 的日志。`),
-  sendsMore: (to, from, last) => `它向节点 ${to} 发送${entries(from, last)}。`,
+  ackNews: (from, match) => `${ref.node(from)} 的 matchIndex 更新为 ${match}。`,
+  ackNothingNew: (from, match) =>
+    match === 0 ? '该响应没有确认任何条目。' : `它已经知道${ref.node(from)} 拥有截至${ref.entry(match)} 的日志。`,
+  sendsMore: (to, from, last) => `它向${ref.node(to)} 发送${entries(from, last)}。`,
   notLeading: () => '它已不是领导者，之前消息的响应不再起作用。',
-  notMember: (from) => `节点 ${from} 不在它的配置中。`,
+  notMember: (from) => `${ref.node(from)} 不在它的配置中。`,
 
   commits: (index, halves, term, count) => {
     const half = soleHalf(halves);
-    const copies = half === undefined ? `${counts(halves)}已有条目 ${index}` : `多数派（${some(half.have)}）已有条目 ${index}`;
+    const copies = half === undefined ? `${counts(halves)}已有${ref.entry(index)}` : `多数派（${some(half.have)}）已有${ref.entry(index)}`;
     return `${copies}，且它属于领导者自己的任期 ${term}。${count > 1 ? '之前的所有条目也随之提交。' : ''}`;
   },
   commitsLater: () => '跟随者从领导者的下一条消息得知提交索引。',
@@ -103,67 +106,76 @@ const APPENDS = {
   stillLeads: (term) => `它仍以任期 ${term} 的领导者身份行事。`,
   repeats: () => '每次心跳时，领导者都会重发跟随者尚未确认的条目。',
   fromClient: (what) => `该条目来自客户端的请求：${what}。`,
-  snapshotsSent: (node, ids) => tight(`节点 ${node} 向${nodes(ids)} 发送快照。`),
+  snapshotsSent: (node, ids) => tight(`${ref.node(node)} 向${nodes(ids)} 发送快照。`),
   snapshotsNeeded: (index) => `它已丢弃截至 ${index} 的条目，而它们还需要其中一些。`,
   probing: (ids) => tight(`先前的请求尚无回复，etcd 暂停向${some(ids)} 发送。`),
   lostInFlight: (count) => `${count} 条在途消息丢失。`,
-  entriesArrive: (from, name) => `节点 ${from} 的 ${name} 到达。`,
+  entriesArrive: (from, name) => `${ref.node(from)} 的 ${name} 到达。`,
   awaitsMajority: () => '多数派拥有它之后才能提交。',
   cutOff: (ids) => tight(`通往${some(ids)} 的链路已断开。`),
   commitsTell: (_count, applied) => (applied ? '领导者将其应用，并通知跟随者。' : '领导者稍后将其应用，并通知跟随者。'),
   notEnough: (index, halves) => {
     const half = soleHalf(halves);
-    if (half === undefined) return `已确认条目 ${index} 的有：${counts(halves)}。`;
-    return `它已知条目 ${index} 有 ${half.have.length} 个副本（${some(half.have)}），多数派需要 ${half.needed} 个。`;
+    if (half === undefined) return `已确认${ref.entry(index)} 的有：${counts(halves)}。`;
+    return `它已知${ref.entry(index)} 有 ${half.have.length} 个副本（${some(half.have)}），多数派需要 ${half.needed} 个。`;
   },
   olderTerm: (index, entryTerm, term) =>
     `多数派已有截至 ${index} 的条目，但最后一个属于任期 ${entryTerm}：领导者只对当前任期（${term}）的条目通过统计副本数来提交。`,
   committedBefore: (commit) => `截至 ${commit} 的条目均已提交。`,
   followerCommit: (commit, matched) =>
-    `领导者的消息携带提交索引 ${commit}${matched < commit ? `，但只能证明日志到条目 ${matched} 为止一致` : ''}。`,
+    `领导者的消息携带提交索引 ${commit}${matched < commit ? `，但只能证明日志到${ref.entry(matched)} 为止一致` : ''}。`,
 
   heartbeat: (term) => `当前任期 ${term} 的心跳使节点不会发起选举。`,
   heartbeatSo: () => '它作出响应。',
   timerReset: () => '它的选举计时器被重置。',
   timerContinues: () => '它的选举计时器不重置。',
-  alive: (from) => `该响应来自领导者的当前任期，说明节点 ${from} 仍是它的跟随者。`,
-  lacksEntries: (from) => `在 etcd 中，心跳回复只表明节点 ${from} 可达。领导者随后发送尚未得到确认的条目。`,
+  alive: (from) => `该响应来自领导者的当前任期，说明${ref.node(from)} 仍是它的跟随者。`,
+  lacksEntries: (from) => `在 etcd 中，心跳回复只表明${ref.node(from)} 可达。领导者随后发送尚未得到确认的条目。`,
   aliveSo: () => '其他状态不变。',
-  unpaused: (to) => `恢复向节点 ${to} 复制日志。`,
+  unpaused: (to) => `恢复向${ref.node(to)} 复制日志。`,
 } satisfies Partial<Reasons>;
 
 const READS = {
-  readsConfirmed: (reads) => `至此多数派已确认它仍是领导者：可以响应 ${reads} 个读请求。`,
   aboveRaft: () => '这是 etcd 服务器之间的 RPC，不经过 Raft：客户端请求或其响应。',
   readNeedsCommit: (term) => `它尚未提交当前任期 ${term} 的条目，因此不知道哪些条目已提交。`,
   readParked: () => '读请求等待这次提交。',
   readQuorum: (index) => `读索引取当前的提交索引 ${index}。`,
   readQuorumSo: () => '它先用一轮心跳确认自己仍是领导者，然后才响应。',
-  readLease: (index) => `它的租约仍然有效，不可能有更新的领导者。读索引为 ${index}。`,
+  readLease: (index) => `使用租约读时，它不询问其他节点：只要多数派检查没有失败，它就假定自己仍是领导者。读索引为 ${index}。`,
+  readAsks: (term) => `这次心跳为一个读请求征求确认，而该节点不知道比 ${term} 更高的任期。`,
+  readConfirmations: (halves) => `已确认的有：${counts(halves)}。`,
+  readNeedsMajority: () => '读请求继续等待，因为其他节点可能已成为领导者并提交了更新的写入。',
+  readIndexSent: (to, index) => `它把读索引 ${index} 发给${ref.node(to)}。`,
+  readApplied: (index) => `它已应用读索引处的${ref.entry(index)}。`,
+  readResumes: (index) => `等待中的读请求得到读索引 ${index}，现在由心跳确认领导者身份。`,
+  readsAbandoned: () => '它不再响应此前等待的读请求。',
+  windowFull: (ids) => `未确认请求的窗口已满，它暂时不能发送给${some(ids)}。`,
+  awaitsSnapshot: (ids) => `快照传输期间，它不把条目发送给${some(ids)}。`,
+  sendsAfterWrite: () => '它的消息要等上一次写盘完成后才发出。',
+  losesEarly: () => 'etcd 的候选人立即放弃；论文中的候选人则等到选举超时。',
   readAnswered: () => '它立即响应。',
   readAlone: () => '它是唯一的投票成员，不可能有其他领导者。',
-  readIndex: (leader, index) => `节点 ${leader} 已确认自己仍是领导者：收到读请求时，最后提交的是条目 ${index}。`,
-  readWaits: (index, applied) => `读请求等待条目 ${index} 被应用；目前已应用到条目 ${applied}。`,
-  readGone: () => '已没有客户端在等待该读请求。',
+  readIndex: (leader, index) => `${ref.node(leader)} 已确认自己仍是领导者：收到读请求时，最后提交的是${ref.entry(index)}。`,
+  readWaits: (index, applied) => `读请求等待${ref.entry(index)} 被应用；目前已应用到${ref.entry(applied)}。`,
 
   restores: (index, commit) => `快照覆盖截至 ${index} 的所有条目；该节点的提交索引为 ${commit}。`,
-  restoresSo: (index, term) => `它的日志现在从任期 ${term} 的条目 ${index} 之后开始。`,
+  restoresSo: (index, term) => `它的日志现在从任期 ${term} 的${ref.entry(index)} 之后开始。`,
   snapshotRefused: {
     'not-newer': '快照只包含本地已提交的条目。',
     'not-member': '快照的配置不包含该节点。',
     'log-matches': '日志中已有快照的全部条目。',
   },
   fastForward: (index) => `只将提交索引推进到 ${index}。`,
-  snapshotNotSent: (to) => `节点 ${to} 需要快照，但近期不活跃：领导者将在收到下一次响应后发送。`,
+  snapshotNotSent: (to) => `${ref.node(to)} 需要快照，但近期不活跃：领导者将在收到下一次响应后发送。`,
 } satisfies Partial<Reasons>;
 
 const REQUESTS = {
   leads: (term) => `它是任期 ${term} 的领导者，因此将提案追加到日志。`,
   onlyLeaderAccepts: () => '它不是领导者，而只有领导者接受命令。',
-  passesOn: (leader) => `它跟随节点 ${leader}，而只有领导者接受提案。`,
+  passesOn: (leader) => `它跟随${ref.node(leader)}，而只有领导者接受提案。`,
   dropsNoLeader: () => '它不知道谁是领导者，无法转发。',
-  dropsForwarding: (leader) => `它跟随节点 ${leader}，且提案转发已禁用。`,
-  dropsTransfer: (to) => `领导权正转移给节点 ${to}；期间不接受提案。`,
+  dropsForwarding: (leader) => `它跟随${ref.node(leader)}，且提案转发已禁用。`,
+  dropsTransfer: (to) => `领导权正转移给${ref.node(to)}；期间不接受提案。`,
   dropsLimit: () => '未提交的字节数已达上限。',
   dropsSo: () => '提案被丢弃，客户端需要重试。',
   confChangeIgnored: {
@@ -172,11 +184,12 @@ const REQUESTS = {
     'still-joint': '集群仍处于联合共识，因此以空操作条目代替。',
     'not-joint': '集群不处于联合共识，因此以空操作条目代替。',
   },
-  transferStarted: (to, complete) => (complete ? `节点 ${to} 的日志已是最新，可以立即发起选举。` : `节点 ${to} 需要先追平领导者的日志。`),
+  transferStarted: (to, complete) =>
+    complete ? `${ref.node(to)} 的日志已是最新，可以立即发起选举。` : `${ref.node(to)} 需要先追平领导者的日志。`,
   transferLearner: () => '学习者不能成为领导者。',
   transferSelf: () => '它已经是领导者。',
-  transferRepeated: (to) => `向节点 ${to} 的领导权转移已在进行。`,
-  transferForwarded: (leader) => `只有领导者节点 ${leader} 能转移领导权。`,
+  transferRepeated: (to) => `向${ref.node(to)} 的领导权转移已在进行。`,
+  transferForwarded: (leader) => `只有领导者${ref.node(leader)} 能转移领导权。`,
 
   membership: {
     inForce: (conf, isEarlier) => {
@@ -185,21 +198,21 @@ const REQUESTS = {
         votersOutgoing.length > 0 ? `{${voters.join(', ')}} 与 {${votersOutgoing.join(', ')}} 的联合共识` : `投票成员 ${list(voters)}`;
       return `${isEarlier ? '先前的配置重新' : '新配置'}生效：${who}${learners.length === 0 ? '' : `；学习者 ${list(learners)}`}。`;
     },
-    isVoter: (node) => `节点 ${node} 现在是投票成员。`,
-    leaderRemoved: (node, demoted) => `节点 ${node} ${demoted ? '现在是学习者' : '已不是成员'}，因此退位。`,
-    transferEnded: (to) => `向节点 ${to} 的领导权转移中止，因为它已不是投票成员。领导者重新接受提案。`,
-    absent: (ids) => `节点 ${list(ids)} 是投票成员，但尚不存在，因此无法确认任何条目。`,
+    isVoter: (node) => `${ref.node(node)} 现在是投票成员。`,
+    leaderRemoved: (node, demoted) => `${ref.node(node)} ${demoted ? '现在是学习者' : '已不是成员'}，因此退位。`,
+    transferEnded: (to) => `向${ref.node(to)} 的领导权转移中止，因为它已不是投票成员。领导者重新接受提案。`,
+    absent: (ids) => `${refer('node', ids, `节点 ${list(ids)}`)} 是投票成员，但尚不存在，因此无法确认任何条目。`,
   },
   quorumLost: () => '它在一个选举超时内未收到多数派的响应（CheckQuorum）。',
   quorumLostSo: (term) => `它成为任期 ${term} 的跟随者，暂不知道谁是领导者。`,
   leaderTick: () => '定期的心跳使跟随者不会发起选举。',
   leaderCheck: () => '它在上一个选举超时内收到了多数派的响应，因此继续担任领导者（CheckQuorum）。',
-  transferOver: (to) => `向节点 ${to} 的转移超过一个选举超时，已中止：领导者重新接受提案。`,
+  transferOver: (to) => `向${ref.node(to)} 的转移超过一个选举超时，已中止：领导者重新接受提案。`,
   serverRequest: () => '该节点上的 etcd 服务器或客户端发起了一个请求。',
   timerDue: () => '它的一个计时器已到期。',
   timerOf: () => '没有需要发送的消息。',
   heartbeatsWait: () => '已到发送心跳的时间，但要等磁盘写入完成。',
-  waitsForDisk: (node) => `节点 ${node} 仍在写盘。`,
+  waitsForDisk: (node) => `${ref.node(node)} 仍在写盘。`,
   stillWriting: {
     vote: (ids) => tight(`同时，${some(ids)} 正在把投票写入磁盘。`),
     entries: (ids) => tight(`同时，${some(ids)} 正在把副本写入磁盘。`),
@@ -218,7 +231,7 @@ const REQUESTS = {
     acknowledged: (writes) => `${writes === 1 ? '它的' : '有'}客户端已收到确认，因此已确认的写入丢失了。`,
   },
   applied: () => '已提交的条目被应用到状态机。',
-  feedback: (to, state, next) => (state === 'StateProbe' ? `收到下一次响应后，它从条目 ${next} 起探测节点 ${to}。` : undefined),
+  feedback: (to, state, next) => (state === 'StateProbe' ? `收到下一次响应后，它从${ref.entry(next)} 起探测${ref.node(to)}。` : undefined),
   notHeard: () => '未按时收到它的存活支持请求，或它已重启。',
   connectionLost: () => '发给它的一条消息丢失了：连接已断开。',
   endpointsInTurn: () => '客户端依次尝试各个端点。',

@@ -1,11 +1,14 @@
 /** Chinese: the headlines of a run, and what to try next. */
+
 import type { NodeId } from '#raft';
 import type { PropertyName } from '#sim';
 import type { Words } from '../catalogue.ts';
 import type { STORY_EN } from '../en/story.ts';
+import { refer } from '../references.ts';
+import { ref } from './names.ts';
 
 const list = (ids: readonly NodeId[]): string => ids.join('、');
-const nodes = (ids: readonly NodeId[]): string => (ids.length > 3 ? `${ids.length} 个节点` : `节点 ${list(ids)} `);
+const nodes = (ids: readonly NodeId[]): string => (ids.length > 3 ? `${ids.length} 个节点` : `${refer('node', ids, `节点 ${list(ids)}`)} `);
 
 const BROKEN: Partial<Record<PropertyName, string>> = {
   'election-safety': '同一任期出现两个领导者',
@@ -22,24 +25,24 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
   headline: {
     violation: (name, called) => BROKEN[name] ?? `违反：${called}`,
     win: (node, have, of) =>
-      of === 1 ? `节点 ${node} 成为领导者：它是唯一的投票成员` : `节点 ${node} ${2 * have > of ? '获得多数派选票而' : ''}当选`,
-    startsAsLeader: (node) => `节点 ${node} 以领导者身份启动`,
-    twoLeaders: (node) => `两个领导者：节点 ${node} 的任期更高`,
+      of === 1 ? `${ref.node(node)} 成为领导者：它是唯一的投票成员` : `${ref.node(node)} ${2 * have > of ? '获得多数派选票而' : ''}当选`,
+    startsAsLeader: (node) => `${ref.node(node)} 以领导者身份启动`,
+    twoLeaders: (node) => `两个领导者：${ref.node(node)} 的任期更高`,
     crash: (ids) => `${nodes(ids)}宕机`,
-    leaderCrash: (node) => `领导者节点 ${node} 宕机`,
-    stop: (node) => `节点 ${node} 自行停止`,
+    leaderCrash: (node) => `领导者${ref.node(node)} 宕机`,
+    stop: (node) => `${ref.node(node)} 自行停止`,
     partition: (groups) => (groups.length > 1 ? `网络分区：${groups.map((group) => `{${group.join(',')}}`).join(' 与 ')}` : '部分链路断开'),
     heal: (all) => (all ? '网络恢复' : '部分链路恢复'),
     candidate: (ids) => `${nodes(ids)}成为候选人`,
     splitVote: (term) => `选票瓜分：任期 ${term} 无人当选`,
-    stepDown: (node, term) => `节点 ${node} 发现更高的任期 ${term} 并退位`,
-    noQuorum: (node) => `节点 ${node} 失去多数派并退位`,
-    write: (what, node) => `客户端向节点 ${node} 写入 ${what}`,
+    stepDown: (node, term) => `${ref.node(node)} 发现更高的任期 ${term} 并退位`,
+    noQuorum: (node) => `${ref.node(node)} 失去多数派并退位`,
+    write: (what, node) => `客户端向${ref.node(node)} 写入 ${what}`,
     commit: (what, have, of) => `${what} 已提交${2 * have > of ? '：多数派已存储' : ''}`,
     discarded: (what, others) => (others === 0 ? `${what} 被丢弃` : `${what} 和另外 ${others} 个写入被丢弃`),
-    restart: (node) => `节点 ${node} 从磁盘重启`,
+    restart: (node) => `${ref.node(node)} 从磁盘重启`,
     repair: (ids) => `${nodes(ids)}覆盖冲突的条目`,
-    installed: (node) => `节点 ${node} 安装快照`,
+    installed: (node) => `${ref.node(node)} 安装快照`,
     configuration: (voters, learners, joint) =>
       joint
         ? '联合共识：新旧配置都需要多数派'
@@ -47,27 +50,27 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
           ? `投票成员：{${voters}}，学习者：{${learners}}`
           : `投票成员现在是 ${list(voters)}`,
     split: (key) => `Region 在 ${key} 处分裂`,
-    pause: (node) => `节点 ${node} 暂停`,
-    resume: (node) => `节点 ${node} 恢复运行`,
+    pause: (node) => `${ref.node(node)} 暂停`,
+    resume: (node) => `${ref.node(node)} 恢复运行`,
     machine: '新节点启动',
-    preCandidate: (node) => `节点 ${node} 请求预投票`,
-    snapshotSent: (node) => `领导者向节点 ${node} 发送快照`,
-    changeProposed: (node) => `节点 ${node} 提议成员变更`,
-    transfer: (to) => `领导权转移给节点 ${to}`,
-    read: (node) => `节点 ${node} 响应读请求`,
-    retry: (node) => `客户端向节点 ${node} 重试`,
+    preCandidate: (node) => `${ref.node(node)} 请求预投票`,
+    snapshotSent: (node) => `领导者向${ref.node(node)} 发送快照`,
+    changeProposed: (node) => `${ref.node(node)} 提议成员变更`,
+    transfer: (to) => `领导权转移给${ref.node(to)}`,
+    read: (node) => `${ref.node(node)} 响应读请求`,
+    retry: (node) => `客户端向${ref.node(node)} 重试`,
     gaveUp: '客户端请求超时',
-    vote: (ids, candidate) => `${nodes(ids)}投票给节点 ${candidate}`,
-    votesCounted: (candidate, counted, needed) => `节点 ${candidate} 已得 ${counted} 票，需要 ${needed} 票`,
-    votesJoint: (candidate) => `节点 ${candidate} 向新旧两个配置征集选票`,
-    refusal: (ids, candidate) => `${nodes(ids)}拒绝投票给节点 ${candidate}`,
+    vote: (ids, candidate) => `${nodes(ids)}投票给${ref.node(candidate)}`,
+    votesCounted: (candidate, counted, needed) => `${ref.node(candidate)} 已得 ${counted} 票，需要 ${needed} 票`,
+    votesJoint: (candidate) => `${ref.node(candidate)} 向新旧两个配置征集选票`,
+    refusal: (ids, candidate) => `${nodes(ids)}拒绝投票给${ref.node(candidate)}`,
     termCommit: (term) => `任期 ${term} 的第一个条目已提交`,
-    mismatch: (node) => `节点 ${node} 未通过日志一致性检查`,
+    mismatch: (node) => `${ref.node(node)} 未通过日志一致性检查`,
     store: (ids, what) => `${nodes(ids)}存储 ${what}`,
     compaction: '日志压缩为快照',
-    typed: (node, line) => `在节点 ${node} 执行：${line}`,
-    printed: (node, line) => `节点 ${node} 响应：${line}`,
-    printedTable: (node) => `节点 ${node} 以表格响应`,
+    typed: (node, line) => `在${ref.node(node)} 执行：${line}`,
+    printed: (node, line) => `${ref.node(node)} 响应：${line}`,
+    printedTable: (node) => `${ref.node(node)} 以表格响应`,
     writes: (committed) => (committed > 0 ? `客户端写入：已提交 ${committed} 个` : '客户端继续写入'),
     noMajority: (term) => `任期 ${term}：仍未选出领导者`,
   },
@@ -76,8 +79,8 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     start: '尚无领导者。哪个节点会先超时？',
     prelude: '正在准备场景',
     silence: '没有心跳：选举计时器正在倒计时',
-    leads: (node) => `节点 ${node} 是领导者。`,
-    leadsAlone: (node) => `节点 ${node} 是领导者，但无法提交。`,
+    leads: (node) => `${ref.node(node)} 是领导者。`,
+    leadsAlone: (node) => `${ref.node(node)} 是领导者，但无法提交。`,
     noLeader: '没有候选人能赢得多数派。',
     leaderless: '当前没有领导者。',
     down: '所有节点均已宕机。',
@@ -89,9 +92,9 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     write: '现在写入一个值，观察日志复制。',
     heal: '只有一侧能提交。恢复网络，观察日志如何恢复一致。',
     healAll: '任何一侧都不构成多数派，无法提交。请恢复网络。',
-    restart: (node) => `节点 ${node} 仍处于宕机状态，请重启它。`,
+    restart: (node) => `${ref.node(node)} 仍处于宕机状态，请重启它。`,
     healLinks: '部分链路已切断。请恢复网络。',
-    restartForMajority: (node) => `节点 ${node} 宕机期间，任何一侧都不构成多数派。请重启它。`,
+    restartForMajority: (node) => `${ref.node(node)} 宕机期间，任何一侧都不构成多数派。请重启它。`,
     more: '试试课程或挑战，或注入其他故障。',
   },
   acts: {
@@ -100,9 +103,17 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     crash: '让领导者宕机',
     partition: '网络分区',
     heal: '恢复网络',
-    restart: (node) => `重启节点 ${node}`,
+    restart: (node) => `重启${ref.node(node)}`,
   },
   scene: (place, of) => `场景 ${place}/${of}`,
   next: '下一场景',
+  skipped: {
+    since: (step, when, what) => `自第 ${step} 步起经过 ${when}，其间${what}。`,
+    heartbeats: '只有心跳',
+    writes: (count) => `又有 ${count} 次写入`,
+    rejections: (count) => `又有 ${count} 次拒绝`,
+    elections: (count) => `又有 ${count} 次竞选`,
+    events: (count) => `有 ${count} 个与之前类似的事件`,
+  },
   nextHint: '播放到下一场景并暂停',
 };

@@ -3,7 +3,7 @@ import { type NodeInput, NodeWorker, type Program } from '#node';
 import { fetchProgram } from '#programs';
 import { decodeLink, encodeLink, loadRunOptions, recordRun, runScenario, type Scenario } from '#scenario';
 import { type ClusterSetup, DEFAULT_SETUP, type Frame, LocalRun, leaderOf, nodeConfig } from '#sim';
-import { narrate } from '#view/narrate';
+import { narrate } from '#testkit/view/step/clauses';
 import { EN } from '#view/text';
 import { Disk } from '#wal';
 import { edited, native, REFERENCE } from '../../programs.testkit.ts';

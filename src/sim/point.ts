@@ -1,0 +1,18 @@
+/** The things that a scene can name as its subject. Files and links use these words, so they are never removed. */
+import type { Index, NodeId } from '#raft';
+
+export const POINTED_PARTS = ['log', 'messages', 'progress'] as const;
+export type PointedPart = (typeof POINTED_PARTS)[number];
+
+/** Panels that a lesson can show. */
+export const POINTED_PANELS = ['why', 'events', 'cluster', 'leader', 'disk', 'space-time', 'rules'] as const;
+
+export type PointedPanel = (typeof POINTED_PANELS)[number];
+
+/** `Node` is how a node is named: by its id, or in a file by any reference. An entry without a node is meant in every log. */
+export type Point<Node = NodeId> =
+  | Node
+  | PointedPart
+  | { readonly entry: Index; readonly at?: Node }
+  | { readonly link: readonly [Node, Node] }
+  | { readonly panel: PointedPanel };

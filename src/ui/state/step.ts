@@ -1,0 +1,100 @@
+/** Gives components the description of a step, and the marks that the stage draws. */
+
+import { useCallback, useMemo } from 'react';
+import type { Session } from '#session';
+import type { Frame, FrameNumber } from '#sim';
+import { type EventSentences, eventSentences, type Mark, type NarratedRun, type Step, stepAt, TOPICS } from '#view/step';
+import type { Catalogue } from '#view/text';
+import { useSession } from '../context/use-session.ts';
+import { features } from '../installed-features.ts';
+import { useSessionState } from '../session-context.tsx';
+import { hasMoreDetail, useMoreDetail } from './layout.ts';
+import { useLesson } from './open-lesson.ts';
+import { scenesOf, useScenes } from './scene.ts';
+import { shownFrame } from './shown-frame.ts';
+
+interface StepCache {
+  readonly scenes: object;
+  readonly run: NarratedRun;
+  /** The steps that were described last. Several components ask for the same ones. */
+  recent: readonly { readonly step: Step; readonly isDetailed: boolean }[];
+}
+
+const RECENT_STEPS = 6;
+const caches = new WeakMap<Session, StepCache>();
+
+function cacheOf(session: Session): StepCache {
+  const [scenes, cached] = [scenesOf(session), caches.get(session)];
+  if (cached?.scenes === scenes) return cached;
+  const run: NarratedRun = {
+    frame: (number) => session.frame(number),
+    keyEvents: () => session.keyEvents(),
+    moments: () => session.moments(),
+    setup: () => session.setup(),
+    scenes: scenes.lessonScene === undefined ? scenes.scenes : [scenes.lessonScene],
+    topics: [...features().all.flatMap(({ topic }) => topic ?? []), ...TOPICS],
+  };
+  const cache = { scenes, run, recent: [] };
+  caches.set(session, cache);
+  return cache;
+}
+
+export function narratedRun(session: Session): NarratedRun {
+  return cacheOf(session).run;
+}
+
+/** Describes a step as the stage does. An event of another region stands for the latest one of the region shown, unless a scene is there. */
+export function describeStep(session: Session, number: FrameNumber, isDetailed: boolean = hasMoreDetail()): Step {
+  const cache = cacheOf(session);
+  const frame = describedFrame(session, number);
+  const cached = cache.recent.find((each) => each.step.frame === frame && each.isDetailed === isDetailed);
+  if (cached !== undefined) return cached.step;
+  const step = stepAt(cache.run, frame.number, isDetailed);
+  cache.recent = [{ step, isDetailed }, ...cache.recent.slice(0, RECENT_STEPS)];
+  return step;
+}
+
+function describedFrame(session: Session, number: FrameNumber): Frame {
+  const isScene = narratedRun(session).scenes?.some(({ frame }) => frame === number);
+  return isScene ? session.frame(number) : shownFrame(session, number, session.store.getState().region);
+}
+
+/** Returns the step at the playhead, or the given one. */
+export function useStep(at?: FrameNumber): Step {
+  const session = useSession();
+  useScenes();
+  const { number } = useSessionState(({ cursor }) => describedFrame(session, at ?? cursor));
+  return describeStep(session, number, useMoreDetail());
+}
+
+/** Describes one event by itself, for views that list every event. */
+export function describeEvent(session: Session, number: FrameNumber, text: Catalogue, isDetailed: boolean = false): EventSentences {
+  const previous = number === 0 ? undefined : session.frame(number - 1);
+  return eventSentences(session.frame(number), previous, text, isDetailed, narratedRun(session).topics);
+}
+
+/** Returns the marks to draw. During playback, the transient ones are those of a held headline about one event. */
+export function useMarks(): readonly Mark[] {
+  const held = useSessionState(({ playing, byMeaning, telling: { moment, calm, isPast } }) => {
+    if (!playing) return undefined;
+    return byMeaning && !calm && !isPast && moment?.parts.length === 1 && moment.type !== 'vote' ? moment.frame : 0;
+  });
+  const [current, headline] = [useStep(), useStep(held)];
+  const isAllowed = useMarkFilter();
+  return useMemo(
+    () =>
+      [...headline.marks.filter(({ isTransient }) => isTransient), ...current.marks.filter(({ isTransient }) => !isTransient)].filter(
+        isAllowed,
+      ),
+    [current, headline, isAllowed],
+  );
+}
+
+/** Returns a test for the marks that the open lesson and its question allow. */
+export function useMarkFilter(): (mark: Mark) => boolean {
+  const { isAsking, hidden } = useLesson();
+  return useCallback(
+    ({ revealsAnswer, concepts }) => !(isAsking && revealsAnswer) && !concepts?.some((concept) => hidden.includes(concept)),
+    [isAsking, hidden],
+  );
+}

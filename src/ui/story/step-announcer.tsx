@@ -1,0 +1,12 @@
+/** Speaks the text that is shown: all of it after a step by hand, and only the headline during playback. */
+
+import type { ReactNode } from 'react';
+import { linesOf } from '#view/step';
+import { useSessionState } from '../session-context.tsx';
+import { Announcer } from '../text/announcer.tsx';
+import type { ShownNarration } from './use-narration.ts';
+
+export function StepAnnouncer({ narration }: { readonly narration: ShownNarration }): ReactNode {
+  const playing = useSessionState((state) => state.playing);
+  return <Announcer text={playing ? narration.headline.text : linesOf(narration).join('\n')} step={narration.step} />;
+}

@@ -1,0 +1,47 @@
+/** Clients: their timeouts, retries and responses. */
+
+import { commandText } from '../../log/cell-text.ts';
+import { opText, resultText } from '../../narrate/request.ts';
+import { requestState, shownRequests } from '../../stage/client.ts';
+import { answeredCalls, type Clauses, type Context, factOf, say, withOutcomes } from '../context.ts';
+import { proposalResult } from '../replication/proposal.ts';
+import type { Topic } from '../topic.ts';
+
+export const CLIENTS: Topic = {
+  narrate: ({ frame: { event, calls }, t, text }) => {
+    if (event.type !== 'call-timeout' && event.type !== 'retry') return undefined;
+    const op = calls.find(({ call }) => call === event.call)?.op;
+    const [request, isRead] = [op === undefined ? '' : opText(text, op), op?.type === 'get'];
+    return event.type === 'retry'
+      ? say(t.retry(request, event.node), undefined, t.retrySo(isRead))
+      : say(t.callTimeout(request, event.node), undefined, t.callTimeoutSo(isRead));
+  },
+  amend: (context, clauses) => {
+    const proposal = context.frame.event.type === 'retry' ? proposalResult(context)?.result : undefined;
+    return withOutcomes(context, clauses, proposal, responseText(context, clauses), repeatedText(context));
+  },
+  subject: ({ frame: { calls }, previous }) =>
+    calls === previous?.calls ? undefined : { requests: calls.filter((call) => !previous?.calls.includes(call)).map(({ call }) => call) },
+  marks: ({ frame }) =>
+    shownRequests(frame.calls).map((call) => ({
+      shape: 'request',
+      node: call.node,
+      call,
+      describe: (text) => text.stage.client.requests(`${commandText(text, call.op)} ${text.stage.client.states[requestState(call)]}`),
+    })),
+  summaries: { retry: ({ words, first }) => words.retry(first.node), 'gave-up': ({ words }) => words.gaveUp },
+};
+
+/** The response to a read is left out if it is the headline already. */
+function responseText(context: Context, { result }: Clauses): string | undefined {
+  const { t, text } = context;
+  const served = result === undefined ? undefined : factOf(context, 'ReadServed')?.call;
+  const call = answeredCalls(context).find((each) => each.call !== served);
+  return call?.result && t.answered(opText(text, call.op), resultText(text, call.op, call.result));
+}
+
+/** A request that is in the log twice has come to be applied for the second time. */
+function repeatedText(context: Context): string | undefined {
+  const fact = factOf(context, 'RequestRepeated');
+  return fact && context.text.faults.session.repeated(fact.index, fact.first, opText(context.text, fact.op));
+}

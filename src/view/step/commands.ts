@@ -1,0 +1,208 @@
+/** What a person did, in sentences. */
+
+import type { ConfChangeSingle, NodeId } from '#raft';
+import { assertNever } from '#raft';
+import type { Command, Frame, MessageId, NetworkCommand } from '#sim';
+import { namedType } from '../frame/looks.ts';
+import { opText } from '../narrate/request.ts';
+import { majorityText } from '../network/partition-text.ts';
+import type { MemberChange } from '../text/en/events.ts';
+import type { Clauses, Context } from './context.ts';
+import { factOf, isFigure2, say, sentences } from './context.ts';
+import { narrateCampaign } from './elections/campaign.ts';
+import { crashText, diskCapacityText, FAULT_SO, flushLatencyText, reportText, restartReason, restartText } from './faults/commands.ts';
+import { proposalResult } from './replication/proposal.ts';
+import { snapshotRestartText } from './snapshots/paper.ts';
+
+/** A command that speaks HTTP to the port at which etcdctl speaks gRPC. */
+const SAME_PORT = /\bcurl\b.*:2379/;
+
+type CommandEvent = Extract<Frame['event'], { readonly type: 'command' }>;
+
+export function narrateCommand(context: Context, event: CommandEvent): Clauses {
+  const { command, note } = event;
+  const what = commandText(context, command);
+  if (note !== undefined) return say(what, context.t.note[note]);
+  const campaign = command.type === 'campaign' ? narrateCampaign(context) : undefined;
+  if (campaign !== undefined) return { ...campaign, what, result: campaign.what };
+  if (command.type === 'restart') return say(what, snapshotRestartText(context) ?? restartReason(context), SO.restart?.(context));
+  const isRefused = isFigure2(context) && factOf(context, 'RequestDropped') !== undefined;
+  const because = isRefused ? context.text.reasons.onlyLeaderAccepts() : (dropReason(context) ?? (event.by && context.t.byPlacement()));
+  const clauses = say(what, because, SO[command.type]?.(context));
+  const proposal = context.before?.state === 'StateLeader' ? proposalResult(context) : undefined;
+  if (proposal === undefined) return clauses;
+  if (command.type === 'request')
+    return { ...clauses, ...proposal, cause: context.text.reasons.fromClient(opText(context.text, command.op)) };
+  return { ...clauses, effect: proposal.result };
+}
+
+/** What a command led to at once, where that is worth a sentence. */
+const SO: Partial<Record<Command['type'], (context: Context) => string | undefined>> = {
+  ...FAULT_SO,
+  filter: filterSo,
+  'filter-all': filterSo,
+  pause: (context) => context.t.pauseSo(),
+  partition: sidesSo,
+  topology: sidesSo,
+  'heal-all': ({ t, frame }) => t.healAllSo(frame.flights.some(({ status }) => status === 'lost')),
+  drop: dropSo,
+  request: requestSo,
+
+  snapshot: (context) => {
+    const taken = factOf(context, 'SnapshotTaken');
+    return taken === undefined ? context.t.nothingToSnapshot() : context.t.snapshotTakenSo(taken.snapshot.index, taken.compactedTo);
+  },
+};
+
+function filterSo({ frame, text }: Context): string | undefined {
+  return frame.links.some(({ drops, holds }) => drops.length + holds.length > 0) ? text.faults.told.filterSo() : undefined;
+}
+
+function dropSo({ frame: { event, flights }, t }: Context): string | undefined {
+  const id = event.type === 'command' && 'message' in event.command ? event.command.message : 0;
+  const message = flights.find((flight) => flight.id === id)?.message;
+  return message && t.dropSo(message.to, message.type === 'MsgApp' && message.entries.length > 0);
+}
+
+function sidesSo({ frame, previous, text }: Context): string | undefined {
+  const wereInFlight = new Set(previous?.flights.flatMap(({ id, status }) => (status === 'lost' ? [] : id)));
+  const lost = frame.flights.filter(({ id, status }) => status === 'lost' && wereInFlight.has(id)).length;
+  return sentences({ text }, majorityText(text, frame), lost > 0 ? text.reasons.lostInFlight(lost) : undefined);
+}
+
+/** Why the core dropped what was asked of it in this frame. */
+export function dropReason({ frame, text }: { readonly frame: Frame; readonly text: Context['text'] }): string | undefined {
+  const ignored = frame.facts.find((each) => each.type === 'ConfChangeIgnored');
+  if (ignored !== undefined) return text.reasons.confChangeIgnored[ignored.reason.type];
+  const reasons: Record<string, string> = text.events.droppedBecause;
+  const fact = frame.facts.find((each) => Object.hasOwn(reasons, each.type));
+  return fact === undefined ? undefined : reasons[fact.type];
+}
+
+function requestSo(context: Context): string | undefined {
+  const { t, id, after, frame } = context;
+  if (dropReason(context) !== undefined) return t.dropped(id);
+  const passed = frame.flights.some((flight) => flight.sentIn === frame.number && flight.message.from === id);
+  return passed && after !== undefined && after.lead !== 0 && after.lead !== id ? t.passesOn(id, after.lead) : undefined;
+}
+
+/** Who is not named is alone. */
+function withTheRest({ frame }: Context, groups: readonly (readonly NodeId[])[]): readonly (readonly NodeId[])[] {
+  const named = new Set(groups.flat());
+  return [...groups, ...frame.nodes.filter(({ id }) => !named.has(id)).map(({ id }) => [id])];
+}
+
+/** What the change means for each node, by what it was until now. */
+function changesOf({ before }: Context, changes: readonly ConfChangeSingle[]): readonly MemberChange[] {
+  return changes.map(({ type, nodeId }) => {
+    const isVoter = before?.conf.voters.includes(nodeId) === true;
+    const isLearner = before?.conf.learners.includes(nodeId) === true;
+    if (type === 'ConfChangeAddNode') return { node: nodeId, to: isLearner ? 'promoted' : 'voter' };
+    if (type === 'ConfChangeAddLearnerNode') return { node: nodeId, to: isVoter ? 'demoted' : 'learner' };
+    return { node: nodeId, to: type === 'ConfChangeRemoveNode' ? 'removed' : 'updated' };
+  });
+}
+
+function messageText({ frame, previous, t, text }: Context, id: MessageId): string {
+  const flight = previous?.flights.find((each) => each.id === id) ?? frame.flights.find((each) => each.id === id);
+  return flight === undefined
+    ? t.messageGone()
+    : t.message(text.messageName(namedType(flight.message)), flight.message.from, flight.message.to);
+}
+
+export function commandText(context: Context, command: Command): string {
+  const { t, text } = context;
+  switch (command.type) {
+    case 'request':
+      return t.request(opText(text, command.op), command.node);
+    case 'crash':
+      return crashText(context, command);
+    case 'restart':
+      return restartText(context, command);
+    case 'pause':
+      return t.pause(command.node);
+    case 'resume':
+      return t.resume(command.node);
+    case 'flush-latency':
+      return flushLatencyText(context, command);
+    case 'tick-period':
+      return text.faults.told.tickPeriod(command.node, command.perMille);
+    case 'fail-flush':
+      return t.failFlush(command.node);
+    case 'disk-capacity':
+      return diskCapacityText(context, command);
+    case 'damage':
+      return t.damage(command.node);
+    case 'lying-disk':
+      return t.lyingDisk(command.node, command.on);
+    case 'stale-disk':
+      return t.staleDisk(command.node);
+    case 'load-disk':
+      return t.loadDisk(command.node, command.files.length);
+    case 'lose-disk':
+      return t.loseDisk(command.node);
+    case 'mute-feedback':
+      return t.muteFeedback(command.node, command.on);
+    case 'run':
+      return t.run(command.node, command.line, SAME_PORT.test(command.line));
+    case 'interrupt':
+      return t.interrupt(command.node);
+    case 'add-machine':
+      return t.addMachine(context.frame.nodes.length);
+    case 'campaign':
+      return t.campaign(command.node);
+    case 'transfer-leader':
+      return t.transfer(command.node, command.to);
+    case 'forget-leader':
+      return t.forgetLeader(command.node);
+    case 'snapshot':
+      return t.snapshot(command.node);
+    case 'split':
+      return t.split(command.node, command.key);
+    case 'placement':
+      return t.placement(command.reach, command.leaving);
+    case 'conf-change':
+      return t.confChange(command.node, changesOf(context, command.changes), command.transition);
+    case 'report-unreachable':
+    case 'report-snapshot':
+      return reportText(context, command);
+    default:
+      return networkText(context, command);
+  }
+}
+
+function networkText(context: Context, command: NetworkCommand): string {
+  const { t, text } = context;
+  switch (command.type) {
+    case 'cut':
+      return t.cut(command.from, command.to, command.both);
+    case 'heal':
+      return t.heal(command.from, command.to, command.both);
+    case 'partition':
+      return t.partition(withTheRest(context, command.groups));
+    case 'topology':
+      return t.topology(command.cut);
+    case 'hold-all':
+      return t.holdAll(command.on);
+    case 'heartbeats':
+      return t.heartbeats[command.way];
+    case 'heal-all':
+      return t.healAll();
+    case 'link':
+      return t.link(command.from, command.to, command.both, command);
+    case 'filter':
+      return text.faults.told.filter(command.from, command.to, command.both, command, text.messageName);
+    case 'filter-all':
+      return text.faults.told.filterAll(command, text.messageName);
+    case 'delay':
+      return t.delay(messageText(context, command.message), command.micros);
+    case 'drop':
+    case 'hold':
+    case 'release':
+    case 'deliver':
+    case 'duplicate':
+      return t[command.type](messageText(context, command.message));
+    default:
+      return assertNever(command);
+  }
+}

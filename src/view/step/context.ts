@@ -1,0 +1,139 @@
+/** The event that a topic describes, and the phrases that several topics share. */
+
+import { decodeRequest } from '#node';
+import type { Index, Message, NodeId } from '#raft';
+import type { Command, Frame, NodeView } from '#sim';
+import { type ClientCall, entryAt, lastIndexOf, nodeIn, nodeOf } from '#sim';
+import { commandText } from '../log/cell-text.ts';
+import type { Catalogue, EventText } from '../text/catalogue.ts';
+import type { EntryRange } from '../text/en/events.ts';
+
+/** The parts from which a step's headline and reason are composed: the event, its cause, and its further effects. */
+export interface Clauses {
+  readonly what: string;
+  readonly because: string | undefined;
+  readonly so: string | undefined;
+  /** A consequence that matters more than the event, and so becomes the headline of its step. */
+  readonly result?: string | undefined;
+  /** The event, worded to follow its `result`. The default is `what`. */
+  readonly cause?: string | undefined;
+  /** Consequences that the picture shows. Unlike `so`, they are mentioned without More detail too. */
+  readonly effect?: string | undefined;
+  /** Side effects that only More detail mentions, such as a reset timer. */
+  readonly details?: string | undefined;
+  /** Results that end every reason: a new configuration, a client's response, a violation. */
+  readonly outcomes?: string | undefined;
+}
+
+export type AnyFact = Frame['facts'][number];
+export type FactOf<T extends AnyFact['type']> = Extract<AnyFact, { readonly type: T }>;
+/** One event, with its node before and after it. */
+export interface RunEvent {
+  readonly frame: Frame;
+  readonly previous: Frame | undefined;
+  readonly id: NodeId;
+  readonly before: NodeView | undefined;
+  readonly after: NodeView | undefined;
+  readonly message: Message | undefined;
+  readonly command: Command | undefined;
+}
+
+export interface Context extends RunEvent {
+  readonly t: EventText;
+  readonly text: Catalogue;
+}
+
+export function runEventOf(frame: Frame, previous: Frame | undefined): RunEvent {
+  const { event } = frame;
+  const id = nodeIn(frame);
+  const message = event.type === 'deliver' ? event.flight.message : undefined;
+  const command = event.type === 'command' ? event.command : undefined;
+  return { frame, previous, id, before: nodeOf(previous?.nodes, id), after: nodeOf(frame.nodes, id), message, command };
+}
+
+export function contextOf(frame: Frame, previous: Frame | undefined, text: Catalogue): Context {
+  return { ...runEventOf(frame, previous), t: text.events, text };
+}
+
+/** Returns the clients' calls that got their responses in this event. */
+export function answeredCalls({ frame, previous }: RunEvent): readonly ClientCall[] {
+  if (previous === undefined || previous.calls === frame.calls) return [];
+  const wasAnswered = (call: number): boolean => previous.calls.some((each) => each.call === call && each.status === 'answered');
+  return frame.calls.filter(({ call, status }) => status === 'answered' && !wasAnswered(call));
+}
+
+export function say(what: string, because?: string, so?: string): Clauses {
+  return { what, because, so };
+}
+
+export function factOf<T extends AnyFact['type']>(context: Pick<RunEvent, 'frame'>, type: T): FactOf<T> | undefined {
+  return context.frame.facts.find((fact): fact is FactOf<T> => fact.type === type);
+}
+
+/** The flights that this frame's event has sent from `id`. */
+export function sentNow(frame: Frame, id: NodeId): Frame['flights'] {
+  return frame.flights.filter((flight) => flight.sentIn === frame.number && flight.message.from === id);
+}
+
+/** Led the node when it moved its commit index? What it applied in the same event may have ended its leadership since. */
+export function committedAsLeader({ before, after }: RunEvent): boolean {
+  return after?.state === 'StateLeader' || (before?.state === 'StateLeader' && before.term === after?.term);
+}
+
+/** What the event did to the node's commit index, in words; undefined when it did not move. */
+export function commitText(context: Context): string | undefined {
+  const { before, after, t } = context;
+  if (before === undefined || after === undefined || after.commit <= before.commit) return undefined;
+  const from = before.commit + 1;
+  const write = writeName(context, from, after.commit);
+  return committedAsLeader(context)
+    ? t.commits(from, after.commit, write)
+    : t.learnsCommit(from, after.commit, after.applied >= after.commit, write);
+}
+
+/** Letters of a write that a sentence has room for. */
+export const MAX_WRITE_LETTERS = 20;
+
+/** Returns a name such as `x=7` if these entries of the node's log are exactly one write. */
+export function writeName({ after, text }: Context, from: Index, to: Index): string | undefined {
+  const entry = from === to && after !== undefined ? entryAt(after.log, to) : undefined;
+  const op = entry?.type === 'EntryNormal' && entry.data !== undefined ? decodeRequest(entry.data)?.op : undefined;
+  return op?.type === 'put' ? commandText(text, op, MAX_WRITE_LETTERS) : undefined;
+}
+
+/** Returns the entries that the node has sent in these messages; undefined if the messages differ. */
+export function sentRange(context: Context, messages: readonly Message[]): EntryRange | undefined {
+  const [from = 0, to = 0] = [messages[0]?.entries[0]?.index, messages[0]?.entries.at(-1)?.index];
+  const areSame = messages.every(({ entries }) => entries[0]?.index === from && entries.at(-1)?.index === to);
+  return areSame ? [from, to, writeName(context, from, to)] : undefined;
+}
+
+/** Returns the subject of a sentence about a leader: "The leader", or its number if another node also claims to lead. */
+export function leaderName({ frame, id, t }: Context): string {
+  const isSole = frame.nodes.every((node) => (node.health === 'up' && node.state === 'StateLeader') === (node.id === id));
+  return t.leader(id, isSole);
+}
+
+/** True if the node runs a program of Figure 2 instead of etcd's core. */
+export function isFigure2({ frame }: RunEvent): boolean {
+  return frame.handled !== undefined;
+}
+
+/** What was appended to the node's log: first and last index, or undefined. */
+export function appended({ before, after }: Context): { readonly from: Index; readonly to: Index } | undefined {
+  if (before === undefined || after === undefined || before.log === after.log) return undefined;
+  const from = lastIndexOf(before.log) + 1;
+  const to = lastIndexOf(after.log);
+  return to >= from ? { from, to } : undefined;
+}
+
+/** Sentences, one after the other; undefined when there is none. */
+export function sentences({ text }: Pick<Context, 'text'>, ...parts: readonly (string | undefined)[]): string | undefined {
+  const told = parts.filter((part) => part !== undefined);
+  return told.length === 0 ? undefined : text.screen.sentences(told);
+}
+
+export function withOutcomes(context: Context, clauses: Clauses, ...outcomes: readonly (string | undefined)[]): Clauses {
+  if (outcomes.every((outcome) => outcome === undefined)) return clauses;
+  return { ...clauses, outcomes: sentences(context, clauses.outcomes, ...outcomes) };
+}

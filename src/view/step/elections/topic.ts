@@ -1,0 +1,98 @@
+/** Leader election, CheckQuorum and leadership transfer. */
+
+import { nodeOf } from '#sim';
+import { majorityOf } from '../../frame/majority.ts';
+import { waitsForDisk } from '../../frame/news.ts';
+import { type Clauses, type Context, factOf, say, sentences } from '../context.ts';
+import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
+import { note, tally } from '../mark.ts';
+import { isTraced } from '../programs/trace.ts';
+import type { StepGroup, Topic } from '../topic.ts';
+import { narrateCampaign, narrateWin } from './campaign.ts';
+import { narrateTimeoutNow, narrateTransfer, withTransfer } from './transfer.ts';
+import { narrateVoteAnswer, narrateVoteRequest } from './votes.ts';
+
+const MESSAGES: MessageNarrators = {
+  MsgVote: narrateVoteRequest,
+  MsgPreVote: narrateVoteRequest,
+  MsgVoteResp: narrateVoteAnswer,
+  MsgPreVoteResp: narrateVoteAnswer,
+  MsgTimeoutNow: narrateTimeoutNow,
+  MsgTransferLeader: narrateTransfer,
+};
+
+export const ELECTIONS: Topic = {
+  narrate: (context) => {
+    const { type } = context.frame.event;
+    if (type === 'timer') return narrateCampaign(context) ?? narrateLostQuorum(context);
+    if (type !== 'stored') return narrateDelivery(context, MESSAGES);
+    if (factOf(context, 'BecameLeader') !== undefined) return narrateWin(context, context.id);
+    return factOf(context, 'BecameCandidate') && narrateCampaign(context);
+  },
+  amend: (context, clauses) =>
+    isTraced(context.frame)
+      ? clauses
+      : { ...withTransfer(context, clauses), details: sentences(context, clauses.details, timerText(context)) },
+  marks: ({ frame, previous, setup }) =>
+    frame.nodes.flatMap((node) => {
+      const majority = majorityOf(frame, previous, node, setup.brokenRules);
+      if (majority !== undefined) return majority.of === 'copies' ? [] : tally(node.id, majority);
+      // Once there is a leader, the votes no longer matter.
+      const hasVoted = node.health === 'up' && node.vote !== 0 && node.lead === 0 && node.state !== 'StateLeader' && !waitsForDisk(node);
+      return hasVoted ? note(node.id, ({ screen }) => screen.stage.votedFor(node.vote), { isMinor: true, concepts: ['votes'] }) : [];
+    }),
+  summaries: {
+    'pre-candidate': ({ words, first }) => words.preCandidate(first.node),
+    candidate: ({ words, ids }) => words.candidate(ids),
+    vote: voteSummary,
+    refusal: ({ words, ids, first }) => words.refusal(ids, first.other),
+    'split-vote': ({ words, first }) => words.splitVote(first.term),
+    'no-majority': ({ words, last }) => words.noMajority(last.term),
+    win: ({ run, words, first: { frame, node, other, have, of } }) => {
+      // A row of given logs can start as the leader, without an election.
+      if (run.frame(frame).event.type === 'boot') return words.startsAsLeader(node);
+      return other > 0 ? words.twoLeaders(node) : words.win(node, have, of);
+    },
+    'step-down': ({ run, words, first: { frame, node, term } }) =>
+      factOf({ frame: run.frame(frame) }, 'QuorumLost') ? words.noQuorum(node) : words.stepDown(node, term),
+    transfer: ({ words, first: { command, node } }) => words.transfer(command?.type === 'transfer-leader' ? command.to : node),
+  },
+};
+
+function narrateLostQuorum(context: Context): Clauses | undefined {
+  const {
+    t,
+    id,
+    after,
+    text: { reasons },
+  } = context;
+  return factOf(context, 'QuorumLost') && say(t.stepsDownNoQuorum(id), reasons.quorumLost(), after && reasons.quorumLostSo(after.term));
+}
+
+/** While the candidate's tally is on the stage, the headline gives the same count. */
+function voteSummary({ run, now, words, ids, first: { other, term } }: StepGroup): string {
+  const candidate = nodeOf(now.nodes, other);
+  const isCounting = candidate?.term === term && candidate.state === 'StateCandidate';
+  const [half, outgoing] = (isCounting && majorityOf(now, undefined, candidate, run.setup().brokenRules)?.halves) || [];
+  if (half === undefined) return words.vote(ids, other);
+  return outgoing === undefined ? words.votesCounted(other, half.have.length, half.needed) : words.votesJoint(other);
+}
+
+/** From the leader of its term. */
+const HEARD: ReadonlySet<string> = new Set(['MsgApp', 'MsgHeartbeat', 'MsgSnap']);
+
+/** Whether a message has started a follower's election timer again: the commonest question of those who write a Raft. */
+function timerText(context: Context): string | undefined {
+  const { before, after, frame, text } = context;
+  if (frame.event.type !== 'deliver' || before?.health !== 'up' || after?.state !== 'StateFollower' || !after.promotable) return undefined;
+  if (frame.handled !== undefined) {
+    const isReset = frame.handled.some((call) => call.problem === undefined && call.setsElectionTimer === true);
+    return isReset ? text.reasons.timerReset() : text.reasons.timerContinues();
+  }
+  const { type, term } = frame.event.flight.message;
+  const asked = type === 'MsgVote' && factOf(context, 'VoteCast') === undefined;
+  if (before.term < after.term) return text.reasons.timerReset();
+  if (asked) return text.reasons.timerContinues();
+  const heard = term === after.term && HEARD.has(type);
+  return heard || type === 'MsgVote' || before.state !== 'StateFollower' ? text.reasons.timerReset() : undefined;
+}

@@ -1,0 +1,96 @@
+/** etcd servers: their processes, terminals and clients. */
+
+import type { Frame, FrameNumber, Moment } from '#sim';
+import { factSentences } from '../../narrate/facts.ts';
+import { failureText } from '../../narrate/failure.ts';
+import { type AnyFact, type Clauses, type Context, factOf, say, sentences, withOutcomes } from '../context.ts';
+import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
+import type { StepGroup, Topic } from '../topic.ts';
+
+const MESSAGES: MessageNarrators = { gRPC: ({ t, id, text }, { from, type }) => say(t.receives(id, type, from), text.reasons.aboveRaft()) };
+
+export const ETCD_SERVERS: Topic = {
+  narrate: (context) =>
+    narrateEtcdProcess(context) ??
+    narrateClient(context, factTexts(context, 'EndpointTried')) ??
+    (factOf(context, 'Stopped') ? undefined : narrateDelivery(context, MESSAGES)),
+  amend: (context, clauses) => ({
+    ...withOutcomes(context, clauses, ...factTexts(context, 'ClusterRecovered')),
+    details: sentences(context, clauses.details, ...factTexts(context, 'EndpointTried').filter((sentence) => sentence !== clauses.what)),
+  }),
+  summaries: {
+    typed: ({ words, first: { command, node } }) => (command?.type === 'run' ? words.typed(node, commandLine(command.line)) : ''),
+    printed: outputSummary,
+  },
+};
+
+function factTexts({ frame, text }: Context, type: AnyFact['type']): readonly string[] {
+  return factSentences(
+    text,
+    frame.facts.filter((fact) => fact.type === type),
+  );
+}
+
+/** An etcd process that exits, and events of a terminal on a machine without a process. */
+function narrateEtcdProcess(context: Context): Clauses | undefined {
+  const { frame, before, after, text, t, id } = context;
+  const { event } = frame;
+  if (after === undefined || after.health === 'up' || frame.told !== undefined) return undefined;
+  const stopped = factOf(context, 'Stopped');
+  if (stopped?.failure.code === 'member-removed') return say(t.stopped(id), failureText(text, stopped.failure));
+  if (stopped !== undefined || (event.type !== 'timer' && event.type !== 'deliver')) return undefined;
+  const words = text.faults.told;
+  if (before?.health === 'up') return say(words.etcdExits(id), words.etcdExitsBecause());
+  const isSilent = event.type === 'timer' && !frame.facts.some(({ type }) => type === 'Printed' || type === 'EndpointTried');
+  return isSilent ? say(words.terminalGoesOn(id), words.terminalGoesOnBecause()) : undefined;
+}
+
+/** A client that goes on, or has its answer, has more to tell than the clock that let it. `way`: the endpoints that it tried. */
+function narrateClient(context: Context, way: readonly string[]): Clauses | undefined {
+  const { frame, text, id } = context;
+  const isTimer = frame.event.type === 'timer';
+  // A client may go on in the same event as a heartbeat that changes nothing.
+  const isIdleBeat =
+    frame.event.type === 'deliver' &&
+    frame.event.flight.message.type === 'MsgHeartbeat' &&
+    (['term', 'lead', 'commit'] as const).every((field) => context.before?.[field] === context.after?.[field]);
+  if (!isTimer && !isIdleBeat) return undefined;
+  if (isTimer && way[0] !== undefined) return say(way[0], text.reasons.endpointsInTurn());
+  const printed = factOf(context, 'Printed');
+  return printed && say(text.story.headline.printed(id, printed.text.trim().replaceAll(/\s*\n\s*/g, ' · ')));
+}
+
+/** Words and letters of a command or an answer that a headline has room for. */
+const ROOM = { words: 5, letters: 44 } as const;
+
+function oneLine(lines: string): string {
+  const words = lines.trim().split(/\s+/);
+  const line = words.slice(0, ROOM.words).join(' ');
+  return words.length > ROOM.words || line.length > ROOM.letters ? `${line.slice(0, ROOM.letters)}…` : line;
+}
+
+/** Where a line is too long, the options in front of etcdctl's subcommand are left out first. */
+const commandLine = (line: string): string =>
+  oneLine(oneLine(line) === line ? line : line.replace(/etcdctl( +--(endpoints |[\w-]+=)\S+)+/, 'etcdctl …'));
+
+export function outputSummary({ run, words, last: { frame, node } }: StepGroup): string {
+  const output = factOf({ frame: run.frame(frame) }, 'Printed')?.text ?? '';
+  return output.startsWith('+-') ? words.printedTable(node) : words.printed(node, oneLine(output));
+}
+
+/** Of an answer that a node has printed; undefined: it was typed before the moments that are known. */
+export function lineAsked(answer: Moment, moments: readonly Moment[], frameAt: (number: FrameNumber) => Frame): string | undefined {
+  const last = answer.parts.at(-1);
+  if (answer.type !== 'printed' || last === undefined) return undefined;
+  const jobs = frameAt(last.frame).facts.flatMap((fact) => (fact.type === 'Printed' ? [fact.job] : []));
+  const typed = moments
+    .flatMap(({ parts }) => parts)
+    .findLast(
+      ({ type, frame, node }) =>
+        type === 'typed' &&
+        frame <= last.frame &&
+        node === last.node &&
+        frameAt(frame).facts.some((fact) => fact.type === 'JobStarted' && jobs.includes(fact.job)),
+    );
+  return typed?.command?.type === 'run' ? typed.command.line : undefined;
+}

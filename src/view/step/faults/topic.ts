@@ -1,0 +1,86 @@
+/** Starts, crashes, faults of disks, clocks and links, and violated properties. */
+
+import type { Message } from '#raft';
+import type { Command, Frame } from '#sim';
+import { namedType } from '../../frame/looks.ts';
+import { failureText } from '../../narrate/failure.ts';
+import { recoverySteps } from '../../narrate/recovery.ts';
+import { groupsOf } from '../../network/partition.ts';
+import type { MessageNamer } from '../../text/message-names.ts';
+import { type Clauses, type Context, factOf, say } from '../context.ts';
+import { restoreText } from '../snapshots/paper.ts';
+import type { StepGroup, Topic } from '../topic.ts';
+import { reportSo } from './commands.ts';
+
+export const FAULTS: Topic = {
+  narrate: (context) => {
+    const { frame, t, id, text } = context;
+    const { event } = frame;
+    const stopped = ['boot', 'deliver', 'stored'].includes(event.type) ? factOf(context, 'Stopped') : undefined;
+    if (stopped !== undefined) return say(t.stopped(id), failureText(text, stopped.failure));
+    if (event.type === 'origin') return say(t.origin(frame.nodes.length));
+    if (event.type === 'boot') return { ...narrateBoot(context), effect: restoreText(context) };
+    return event.type === 'feedback' ? narrateFeedback(context, event) : undefined;
+  },
+  subject: ({ frame }) => (frame.event.type === 'boot' ? { nodes: [] } : undefined),
+  summaries: {
+    violation: ({ words, text, first: { property } }) =>
+      property === undefined ? '' : words.violation(property, text.screen.property[property]),
+    crash: ({ words, ids, first }) => (first.other > 0 && ids.length === 1 ? words.leaderCrash(first.node) : words.crash(ids)),
+    stop: ({ words, first }) => words.stop(first.node),
+    restart: ({ words, first }) => words.restart(first.node),
+    pause: ({ words, first }) => words.pause(first.node),
+    resume: ({ words, first }) => words.resume(first.node),
+    partition: ({ run, words, last }) => words.partition(groupsOf(run.frame(last.frame).nodes.length, run.frame(last.frame).links)),
+    heal: ({ run, words, last }) => words.heal(run.frame(last.frame).links.every(({ cut }) => !cut)),
+    fault: changeSummary,
+    network: changeSummary,
+  },
+};
+
+function narrateBoot(context: Context): Clauses {
+  const { t, id, after } = context;
+
+  if (after?.state === 'StateLeader') return say(context.text.story.sentence(context.text.story.headline.startsAsLeader(id)));
+  const recovered = factOf(context, 'Recovered');
+  if (recovered === undefined || after === undefined || after.incarnation <= 1) return say(t.booted(id), t.bootedBecause());
+  return say(
+    t.recovered(id, recovered.last, recovered.term),
+    context.text.screen.sentences(recoverySteps(context.text, recovered, after.commit)),
+    t.recoveredSo(),
+  );
+}
+
+/** The transport tells the sender of a snapshot how that ended, or that a connection is broken. */
+function narrateFeedback(context: Context, event: Extract<Frame['event'], { readonly type: 'feedback' }>): Clauses {
+  const { t, after, text } = context;
+  if (event.lost !== undefined) {
+    const told = text.faults.told.unreachable(event.node, event.peer);
+    if (factOf(context, 'WokeUp') !== undefined)
+      return say(told, text.reasons.notHeard(), text.facts.WokeUp({ type: 'WokeUp' }, text.messageName));
+    return say(told, text.reasons.connectionLost(), reportSo(context));
+  }
+  const progress = (factOf(context, 'SnapshotSucceeded') ?? factOf(context, 'SnapshotFailed'))?.progress;
+  const peer = after?.progress.find((each) => each.id === event.peer);
+  const so = progress === undefined || peer === undefined ? undefined : text.reasons.feedback(event.peer, peer.state, peer.next);
+  return say(t.feedback(event.node, event.peer, event.ok), text.reasons.feedbackBecause(event.ok), so ?? text.reasons.nothingChanges());
+}
+
+type Change = (command: Command, message: Message | undefined, nameOf: MessageNamer) => string;
+
+/** What was done to a disk, a clock, a link or a message. */
+function changeSummary({ run, parts, last: { command, frame }, text: { changes, messageName } }: StepGroup): string {
+  if (command === undefined) return '';
+  // The same on all links to one node is one thing.
+  const isSame = (each: Command | undefined) => each?.type === command.type && 'to' in each && 'to' in command && each.to === command.to;
+  const isShared = parts.length > 1 && parts.every((part) => isSame(part.command));
+  const told = (isShared ? { ...command, from: 0 } : command) as Command;
+  const message = 'message' in command ? run.frame(frame - 1).flights.find(({ id }) => id === command.message)?.message : undefined;
+  return (
+    (changes as Partial<Record<Command['type'], Change>>)[command.type]?.(
+      told,
+      message && { ...message, type: namedType(message) },
+      messageName,
+    ) ?? ''
+  );
+}

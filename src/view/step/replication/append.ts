@@ -1,0 +1,75 @@
+import type { Message } from '#raft';
+import { lastIndexOf } from '#sim';
+import { namedType } from '../../frame/looks.ts';
+import type { Clauses, Context, FactOf } from '../context.ts';
+import { appended, commitText, factOf, isFigure2, say, sentNow, writeName } from '../context.ts';
+import { narrateHigherTerm } from '../terms.ts';
+
+/** MsgApp. */
+export function narrateAppend(context: Context, message: Message): Clauses {
+  const { t, id, before, text } = context;
+  const { reasons } = text;
+  const rejected = factOf(context, 'AppendRejected');
+  if (rejected !== undefined) return narrateRejected(context, rejected);
+  if (!isFigure2(context) && before !== undefined && message.index < before.commit && before.term === message.term) {
+    const because = reasons.alreadyCommitted(message.index, before.commit);
+    return say(t.agrees(id, message.from, before.commit), because, reasons.alreadyCommittedSo(before.commit));
+  }
+  const covered = isFigure2(context) ? (before?.log.snapshot.index ?? 0) : 0;
+  const fits = message.index < covered ? text.handlers.snapshots.covered(covered) : reasons.fits(message.index, message.logTerm);
+  const last = message.index + message.entries.length;
+  return (
+    narrateNewEntries(context, message, fits) ??
+    narrateNews(context, message) ??
+    say(t.agrees(id, message.from, last), fits, reasons.knewSo())
+  );
+}
+
+function narrateRejected(context: Context, { from, index, ownTerm, logTerm }: FactOf<'AppendRejected'>): Clauses {
+  const { t, id, frame, after, text } = context;
+  const { reasons } = text;
+  const because = ownTerm === 0 ? reasons.missing(index, after ? lastIndexOf(after.log) : 0) : reasons.mismatch(index, ownTerm, logTerm);
+  const reply = isFigure2(context) ? undefined : sentNow(frame, id).find((flight) => flight.message.reject)?.message;
+  return say(t.rejectsAppend(id, from, text.messageName('MsgApp')), because, reply && reasons.hint(reply.rejectHint, reply.logTerm));
+}
+
+/** `fits`: the sentence about the consistency check. Returns undefined if the log has not changed. */
+function narrateNewEntries(context: Context, { from }: Message, fits: string): Clauses | undefined {
+  const { t, id, text } = context;
+  const [so, effect] = [isFigure2(context) ? undefined : text.reasons.acceptedSo(), commitText(context)];
+  const conflict = factOf(context, 'ConflictFound');
+  if (conflict !== undefined && conflict.existingTerm !== 0) {
+    const because = t.replacesBecause(conflict.index, conflict.existingTerm, conflict.conflictingTerm);
+    return { what: t.replaces(id, conflict.index, from), because, so, effect };
+  }
+  const fresh = appended(context);
+  return fresh && { what: t.appends(id, fresh.from, fresh.to, writeName(context, fresh.from, fresh.to)), because: fits, so, effect };
+}
+
+/** Narrates a message without new entries that brings a commit index or announces a leader; undefined if it does neither. */
+function narrateNews(context: Context, message: Message): Clauses | undefined {
+  const { from, term, commit } = message;
+  const { t, id, before, after, text } = context;
+  if (before === undefined || after === undefined) return undefined;
+  if (after.commit > before.commit) {
+    const first = before.commit + 1;
+    const what = t.nodeLearnsCommit(id, first, after.commit, after.applied >= after.commit, writeName(context, first, after.commit));
+    return say(what, text.reasons.followerCommit(commit, after.commit));
+  }
+  // Figure 2 takes the minimum of leaderCommit and the last new entry, which can be lower than the old commit index.
+  if (after.commit < before.commit) return say(t.lowersCommit(id, after.commit), text.reasons.followerCommit(commit, after.commit));
+  if (before.state === 'StateLeader') return narrateHigherTerm(context);
+  return before.lead === from && before.term === term
+    ? undefined
+    : say(t.follows(id, from, term), text.reasons.onlyLeaderSends(text.messageName(namedType(message))));
+}
+
+/** MsgHeartbeat. In Figure 2 it is an AppendEntries, and can fail the consistency check. */
+export function narrateHeartbeat(context: Context, message: Message): Clauses {
+  const { t, id, text } = context;
+  const rejected = factOf(context, 'AppendRejected');
+  if (rejected !== undefined) return narrateRejected(context, rejected);
+  return (
+    narrateNews(context, message) ?? say(t.heartbeat(id, message.from), text.reasons.heartbeat(message.term), text.reasons.heartbeatSo())
+  );
+}

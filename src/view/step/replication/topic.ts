@@ -1,0 +1,94 @@
+/** Log replication: proposals, AppendEntries, heartbeats, disk writes and commits. */
+
+import type { Index, NodeId } from '#raft';
+import { entryAt, lastIndexOf, nodeOf } from '#sim';
+import { majorityOf } from '../../frame/majority.ts';
+import { waitsForDisk } from '../../frame/news.ts';
+import { commandText } from '../../log/cell-text.ts';
+import { refer } from '../../text/references.ts';
+import { committedAsLeader, MAX_WRITE_LETTERS, type RunEvent } from '../context.ts';
+import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
+import { outputSummary } from '../etcd/topic.ts';
+import { type Mark, note, tally } from '../mark.ts';
+import type { MarkContext, StepGroup, Topic } from '../topic.ts';
+import { narrateAppend, narrateHeartbeat } from './append.ts';
+import { checkMarks } from './append-check.ts';
+import { discardedHeadline, discardedWrites } from './discarded.ts';
+import { narrateStored } from './disk-write.ts';
+import { narrateTimer } from './heartbeat-timer.ts';
+import { narrateProposal } from './proposal.ts';
+import { narrateAppendAnswer, narrateHeartbeatAnswer } from './replies.ts';
+
+const MESSAGES: MessageNarrators = {
+  MsgApp: narrateAppend,
+  MsgAppResp: narrateAppendAnswer,
+  MsgHeartbeat: narrateHeartbeat,
+  MsgHeartbeatResp: narrateHeartbeatAnswer,
+  MsgProp: narrateProposal,
+};
+
+export const REPLICATION: Topic = {
+  narrate: (context) => {
+    const { type } = context.frame.event;
+    return type === 'timer' ? narrateTimer(context) : type === 'stored' ? narrateStored(context) : narrateDelivery(context, MESSAGES);
+  },
+  subject: (event) => {
+    const index = changedIndex(event);
+    return index === undefined ? undefined : { entries: [{ node: event.id, index }] };
+  },
+  marks: (context) => [...copyTallies(context), ...diskNotes(context), ...checkMarks(context)],
+  summaries: {
+    write: (group) => group.words.write(writeOf(group), group.first.node),
+    store: (group) => group.words.store(holdersOf(group), writeOf(group)),
+    commit: (group) => group.words.commit(writeOf(group), group.first.have, group.first.of),
+    writes: (group) => {
+      const committed = group.parts.filter(({ type }) => type === 'commit').length;
+      return committed > 0 || group.last.type !== 'printed' ? group.words.writes(committed) : outputSummary(group);
+    },
+    'term-commit': ({ words, first }) => words.termCommit(first.term),
+    mismatch: ({ words, first }) => words.mismatch(first.node),
+    repair: ({ run, parts, text, words, ids }) =>
+      discardedHeadline(
+        text,
+        parts.flatMap(({ frame }) => discardedWrites(run.frame(frame), run.frame(frame - 1))),
+      ) ?? words.repair(ids),
+  },
+};
+
+/** Returns the index that the event's sentence is about. A leader that commits and appends at once is described by its commit. */
+function changedIndex(event: RunEvent): Index | undefined {
+  const { frame, before, after } = event;
+  if (before?.health !== 'up' || after?.health !== 'up') return undefined;
+  const last = lastIndexOf(after.log);
+  const check = frame.facts.find((fact) => fact.type === 'ConflictFound' || fact.type === 'AppendRejected');
+  if (check !== undefined) return check.index <= last ? check.index : undefined;
+  const hasAppended = last > lastIndexOf(before.log);
+  if (after.commit > before.commit && (!hasAppended || committedAsLeader(event))) return after.commit;
+  if (hasAppended) return last;
+  return after.stable > before.stable ? after.stable : undefined;
+}
+
+function copyTallies({ frame, previous, setup }: MarkContext): readonly Mark[] {
+  return frame.nodes.flatMap((node) => {
+    const majority = node.state === 'StateLeader' ? majorityOf(frame, previous, node, setup.brokenRules) : undefined;
+    return majority?.of === 'copies' ? tally(node.id, majority) : [];
+  });
+}
+
+/** Marks the nodes at which a request has arrived and whose reply waits for the disk. */
+function diskNotes({ frame }: MarkContext): readonly Mark[] {
+  return frame.nodes.filter(waitsForDisk).map(({ id }) => note(id, ({ ring }) => ring.writing));
+}
+
+function writeOf({ text, first: { op, index } }: StepGroup): string {
+  return op === undefined ? '' : refer('entry', [index], commandText(text, op, MAX_WRITE_LETTERS));
+}
+
+/** Returns the nodes that have the group's entry on disk by now, including the leader. */
+function holdersOf({ run, now, first: { node, index, frame } }: StepGroup): readonly NodeId[] {
+  const holder = nodeOf(run.frame(frame).nodes, node);
+  const term = holder && entryAt(holder.log, index)?.term;
+  return now.nodes
+    .filter(({ log, stable }) => log.snapshot.index >= index || (stable >= index && entryAt(log, index)?.term === term))
+    .map(({ id }) => id);
+}

@@ -1,0 +1,43 @@
+/** Log compaction and InstallSnapshot. */
+import type { Message } from '#raft';
+import { type Clauses, type Context, factOf, isFigure2, say, sentences, withOutcomes } from '../context.ts';
+import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
+import type { Topic } from '../topic.ts';
+import { narrateInstall, narrateSnapshotTimer } from './paper.ts';
+
+const MESSAGES: MessageNarrators = { MsgSnap: (context, message) => narrateInstall(context) ?? narrateSnapshot(context, message) };
+
+export const SNAPSHOTS: Topic = {
+  narrate: (context) =>
+    context.frame.event.type === 'timer' && isFigure2(context) ? narrateSnapshotTimer(context) : narrateDelivery(context, MESSAGES),
+  amend: (context, clauses) => withOutcomes(context, clauses, snapshotText(context)),
+  summaries: {
+    compaction: ({ words }) => words.compaction,
+    'snapshot-sent': ({ words, first }) => words.snapshotSent(first.other),
+    installed: ({ words, first }) => words.installed(first.node),
+  },
+};
+
+/** MsgSnap. */
+function narrateSnapshot(context: Context, message: Message): Clauses {
+  const { t, id, before, text } = context;
+  const { reasons } = text;
+  const index = message.snapshot?.metadata.index ?? 0;
+  const ignored = factOf(context, 'SnapshotIgnored');
+  if (ignored !== undefined) {
+    const moved = factOf(context, 'CommitFastForwarded') === undefined ? undefined : reasons.fastForward(index);
+    return { ...say(t.snapshotIgnored(id, index), reasons.snapshotRefused[ignored.reason]), effect: moved };
+  }
+  const restored = factOf(context, 'SnapshotRestored');
+  const because = sentences(context, reasons.restores(index, before?.commit ?? 0), t.snapshotBecause());
+  const so = restored === undefined ? undefined : reasons.restoresSo(index, restored.snapshot.term);
+  return say(t.snapshotArrives(id, message.from, index), because, so);
+}
+
+/** A snapshot that the node took by itself, besides what the event was about. */
+function snapshotText(context: Context): string | undefined {
+  const taken = factOf(context, 'SnapshotTaken');
+  return taken === undefined || isFigure2(context) || context.frame.event.type === 'command'
+    ? undefined
+    : context.t.snapshotTaken(context.id, taken.snapshot.index);
+}

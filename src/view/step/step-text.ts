@@ -1,0 +1,98 @@
+/** Composes the headline and the reason of an event from its clauses. */
+
+import { type Frame, type FrameNumber, nodeIn, nodeOf } from '#sim';
+import { waitsForDisk } from '../frame/news.ts';
+import type { Catalogue } from '../text/catalogue.ts';
+import { clausesOf } from './clauses.ts';
+import { type Clauses, sentences } from './context.ts';
+import { isTraced } from './programs/trace.ts';
+import { discardedFate, discardedHeadline, discardedWrites } from './replication/discarded.ts';
+import type { NarratedRun } from './run.ts';
+import type { Topic } from './topic.ts';
+
+export interface EventSentences {
+  /** The step's event. A violation or a discarded write takes its place, and the event then opens the reason. */
+  readonly headline: string;
+  readonly reason: string | undefined;
+}
+
+/** Describes the event of one frame. `isDetailed`: the reason also lists everything that follows from it. */
+export function eventSentences(
+  frame: Frame,
+  previous: Frame | undefined,
+  text: Catalogue,
+  isDetailed: boolean = false,
+  topics?: readonly Topic[],
+): EventSentences {
+  const { what, because, so, result, cause = what, effect, details, outcomes } = clausesOf(frame, previous, text, topics);
+  const { story, screen } = text;
+  const join = (...parts: readonly (string | undefined)[]): string | undefined => sentences({ text }, ...parts);
+  // The reason of a traced call only lists its arguments, so its effects belong beside it.
+  const hasEffects = isDetailed || because === undefined || isTraced(frame);
+  const reason = join(because, effect, hasEffects ? so : undefined, isDetailed ? details : undefined);
+  const discarded = discardedWrites(frame, previous);
+  const [loss, fate] = [discardedHeadline(text, discarded), discardedFate(text, frame, discarded)];
+  const violation = frame.violations[previous?.violations.length ?? 0];
+  if (violation !== undefined) {
+    const headline = story.sentence(story.headline.violation(violation.property, screen.property[violation.property]));
+    return { headline, reason: join(what, result, reason, loss && story.sentence(loss), fate, outcomes) };
+  }
+  if (loss !== undefined)
+    return {
+      headline: story.sentence(loss),
+      reason: join(fate, result && arrivalText(frame, text), result, what, isDetailed ? reason : effect, outcomes),
+    };
+  return { headline: result ?? what, reason: join(result && cause, reason, outcomes) };
+}
+
+function arrivalText({ event }: Frame, text: Catalogue): string | undefined {
+  const message = event.type === 'deliver' ? event.flight.message : undefined;
+  return message?.type === 'MsgApp' ? text.reasons.entriesArrive(message.from, text.messageName(message.type)) : undefined;
+}
+
+/** Describes a step to someone who moves by key events: a decision and its disk write are one step, and other nodes' waits are named. */
+export function keyEventSentences(run: NarratedRun, step: FrameNumber, text: Catalogue): EventSentences {
+  const { decision = step, waiting = [] } = run.keyEvents().at(step) ?? {};
+  const frame = run.frame(step);
+  const decided = decision === step ? frame : withAppliedIndex(run.frame(decision), frame);
+  const { headline, reason } = eventSentences(decided, decision === 0 ? undefined : run.frame(decision - 1), text, false, run.topics);
+  const later = decision === step ? undefined : afterWriteText(clausesOf(frame, run.frame(step - 1), text, run.topics), text);
+  const node = nodeOf(frame.nodes, nodeIn(frame));
+  const wait = node !== undefined && waitsForDisk(node) ? text.reasons.waitsForDisk(node.id) : undefined;
+  return { headline, reason: sentences({ text }, reason, later, wait, ...waitingTexts(run, waiting, text)) };
+}
+
+function afterWriteText({ result, outcomes }: Clauses, text: Catalogue): string | undefined {
+  return sentences({ text }, result, outcomes);
+}
+
+/** A node applies committed entries after its disk write, so by the `later` frame "will apply" has become "applies". */
+function withAppliedIndex(decision: Frame, later: Frame): Frame {
+  const node = nodeOf(later.nodes, nodeIn(later));
+  return { ...decision, nodes: decision.nodes.map((each) => (each.id === node?.id ? { ...each, applied: node.applied } : each)) };
+}
+
+/** Names the decisions that the picture already shows, although their key events are yet to come. */
+function waitingTexts(run: NarratedRun, decisions: readonly FrameNumber[], text: Catalogue): readonly string[] {
+  const kinds = decisions.map((step) => routineWrite(run.frame(step - 1), run.frame(step)));
+  const routine = (['vote', 'entries'] as const).flatMap((kind) => {
+    const ids = decisions.filter((_, position) => kinds[position] === kind).map((step) => nodeIn(run.frame(step)));
+    return ids.length === 0 ? [] : text.reasons.stillWriting[kind](ids.sort((a, b) => a - b));
+  });
+  const others = decisions.filter((_, position) => kinds[position] === undefined);
+  return [...routine, ...others.map((step) => otherDecisionText(run, step, text))];
+}
+
+function otherDecisionText(run: NarratedRun, step: FrameNumber, text: Catalogue): string {
+  const { what, result, effect } = clausesOf(run.frame(step), run.frame(step - 1), text, run.topics);
+  return text.reasons.meanwhile(sentences({ text }, what, result, effect) ?? what);
+}
+
+/** Returns what a follower is writing, if it has only voted or only appended. */
+function routineWrite(previous: Frame, frame: Frame): 'vote' | 'entries' | undefined {
+  const [before, after] = [previous, frame].map(({ nodes }) => nodeOf(nodes, nodeIn(frame)));
+  if (before?.state !== 'StateFollower' || after?.state !== 'StateFollower' || before.commit !== after.commit) return undefined;
+  if (frame.facts.some(({ type }) => type === 'VoteCast')) return 'vote';
+  const overwrites = frame.facts.some((fact) => fact.type === 'ConflictFound' && fact.existingTerm > 0);
+  return before.term === after.term && before.log !== after.log && !overwrites ? 'entries' : undefined;
+}

@@ -1,0 +1,103 @@
+/**
+ * The description of a step, which every view reads. It depends only on the scenes and on the frames up to the step, so it is the same
+ * however the step was reached. Only its sentences depend on the language.
+ */
+
+import { type EventKind, type Frame, type FrameNumber, paceOf, Stops } from '#sim';
+import type { Catalogue } from '../text/catalogue.ts';
+import { type Sentence, sentenceOf, withReferences } from '../text/references.ts';
+import { type RunEvent, runEventOf, sentences } from './context.ts';
+import type { Mark } from './mark.ts';
+import type { NarratedRun } from './run.ts';
+import { eventSentences, keyEventSentences } from './step-text.ts';
+import { pointedSubject, subjectMarks, subjectOf } from './subject.ts';
+import type { MarkContext } from './topic.ts';
+import { TOPICS } from './topics.ts';
+
+export interface Step extends MarkContext {
+  readonly kind: EventKind | 'routine';
+  /** The event that "Why?" explains: the step's own, or the decision that its disk write completes. */
+  readonly decision: RunEvent;
+  readonly marks: readonly Mark[];
+  readonly sentences: (text: Catalogue) => StepSentences;
+}
+
+export interface StepSentences {
+  /** At a scene, its name. */
+  readonly headline: Sentence;
+  /** At a scene, its note. */
+  readonly reason?: Sentence | undefined;
+  /** At a scene, the sentence of its event if that is a key event. */
+  readonly event?: Sentence | undefined;
+  /** What the step buttons skip on their way here. */
+  readonly skipped?: string | undefined;
+}
+
+/** `isDetailed`: a disk write is a step of its own, and the reason lists all effects of the event. */
+export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolean = false): Step {
+  const { topics = TOPICS, scenes = [] } = run;
+  const eventAt = (at: FrameNumber): RunEvent => runEventOf(run.frame(at), at === 0 ? undefined : run.frame(at - 1));
+  const own = eventAt(number);
+  const key = run.keyEvents().at(number);
+  const decision = key === undefined || isDetailed ? own : eventAt(key.decision);
+  const scene = scenes.find(({ frame }) => frame === number);
+  // The start of the last node is a stop because runs open there, but it is not what a scene is about.
+  const isKey = key !== undefined && !(own.frame.event.type === 'boot' && own.frame.time === 0);
+  const event = scene === undefined || isKey || isDetailed ? decision : undefined;
+  const subject = pointedSubject(scene, own.frame) ?? subjectOf(event, topics);
+  const context: MarkContext = { frame: own.frame, previous: own.previous, event, scene, subject, setup: run.setup() };
+  return {
+    ...context,
+    kind: key?.kind ?? 'routine',
+    decision,
+    marks: [...subjectMarks(subject, scene), ...topics.flatMap(({ marks }) => marks?.(context) ?? [])],
+    sentences: (text) => sentencesOf(run, context, text, isDetailed),
+  };
+}
+
+function sentencesOf(
+  run: NarratedRun,
+  { frame, previous, scene, event }: MarkContext,
+  text: Catalogue,
+  isDetailed: boolean,
+): StepSentences {
+  const tagged = withReferences(text);
+  const own = isDetailed ? eventSentences(frame, previous, tagged, true, run.topics) : keyEventSentences(run, frame.number, tagged);
+  const headline = isStartingPoint(frame) ? text.story.state.start : own.headline;
+  const skipped = isDetailed ? undefined : skippedText(run, frame, text);
+  const optional = (sentence: string | undefined): Sentence | undefined => (sentence ? sentenceOf(sentence) : undefined);
+  if (!scene?.name) return { headline: sentenceOf(headline), reason: optional(scene?.note || own.reason), skipped };
+  const eventText = isDetailed || !scene.note ? sentences({ text }, headline, own.reason) : headline;
+  return { headline: sentenceOf(scene.name), reason: optional(scene.note), event: event && optional(eventText), skipped };
+}
+
+function skippedText(run: NarratedRun, { number, time }: Frame, { story, screen }: Catalogue): string | undefined {
+  const skipped = stopsOf(run).skippedBefore(number);
+  if (skipped === undefined) return undefined;
+  const duration = time - run.frame(skipped.from).time;
+  if (skipped.kinds.length === 0 && duration < paceOf(run.setup()).heartbeat) return undefined;
+  const words = story.skipped;
+  const count = (kind: EventKind): number => skipped.kinds.filter((each) => each === kind).length;
+  const counts = [
+    [words.writes, count('write')],
+    [words.elections, count('candidate')],
+    [words.rejections, count('mismatch')],
+    [words.events, skipped.kinds.length],
+  ] as const;
+  const main = counts.find(([, each]) => each > 0);
+  return words.since(skipped.from, screen.millis(duration), main?.[0](main[1]) ?? words.heartbeats);
+}
+
+export function stopsOf(run: NarratedRun): Stops {
+  return new Stops(run.keyEvents(), run.scenes?.map(({ frame }) => frame) ?? []);
+}
+
+/** Returns all sentences of a step in reading order, as the Text view lists them and the live region speaks them. */
+export function linesOf({ skipped, headline, reason, event }: StepSentences): readonly string[] {
+  return [headline.text, reason?.text, event?.text, skipped].filter((line) => line !== undefined);
+}
+
+/** True for the start of the last node of a new cluster, where a run opens and no node has a vote or a leader yet. */
+export function isStartingPoint({ event, nodes }: Frame): boolean {
+  return event.type === 'boot' && nodes.every(({ incarnation, term, health }) => incarnation === 1 && term === 0 && health === 'up');
+}

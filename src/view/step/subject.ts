@@ -1,0 +1,49 @@
+/** Finds what a step is about, and marks it. */
+import { entryAt, type Frame } from '#sim';
+import type { RunEvent } from './context.ts';
+import type { Mark } from './mark.ts';
+import type { Scene } from './run.ts';
+import type { Subject, Topic } from './topic.ts';
+
+const NOTHING: Subject = { nodes: [], entries: [], messages: [], requests: [], region: undefined };
+
+export function subjectOf(event: RunEvent | undefined, topics: readonly Topic[]): Subject {
+  if (event === undefined) return NOTHING;
+  const { frame, after, command } = event;
+  const messages = frame.event.type === 'deliver' ? [frame.event.flight.id] : command && 'message' in command ? [command.message] : [];
+  const parts = topics.map(({ subject }) => subject?.(event)).reverse();
+  return Object.assign({ ...NOTHING, nodes: after === undefined ? [] : [after.id], messages }, ...parts);
+}
+
+/** Returns undefined unless the scene points at nodes, entries or links. */
+export function pointedSubject(scene: Scene | undefined, frame: Frame): Subject | undefined {
+  const points = scene?.points?.filter((point) => typeof point === 'number' || (typeof point === 'object' && !('panel' in point))) ?? [];
+  if (points.length === 0) return undefined;
+  const entries = points.flatMap((point) => {
+    if (typeof point !== 'object' || !('entry' in point)) return [];
+    const holders = frame.nodes.filter(({ id, log }) =>
+      point.at === undefined ? entryAt(log, point.entry) !== undefined : id === point.at,
+    );
+    return holders.map(({ id }) => ({ node: id, index: point.entry }));
+  });
+  return { ...NOTHING, nodes: points.filter((point) => typeof point === 'number'), entries };
+}
+
+/** The event's subject may answer the scene's question. What the author points at is shown regardless. */
+export function subjectMarks({ nodes, entries }: Subject, scene: Scene | undefined): readonly Mark[] {
+  const common = { isTransient: true, revealsAnswer: scene?.points?.every((point) => typeof point === 'string') ?? true };
+  const legend: Mark['legend'] = ({ ring }) => [ring.legend.halo, ring.legend.haloMeans];
+  return [
+    ...nodes.map((node): Mark => ({ ...common, shape: 'halo', node, describe: ({ marks }) => marks.halo(node), legend })),
+    ...entries.map(
+      ({ node, index }): Mark => ({
+        ...common,
+        shape: 'cell',
+        node,
+        index,
+        describe: ({ marks }) => marks.cell(node, index),
+        concepts: ['logs'],
+      }),
+    ),
+  ];
+}

@@ -1,0 +1,43 @@
+/** Narrates the comparison of terms, which precedes the handling of every message. */
+
+import type { Message } from '#raft';
+import { messageShape, namedType } from '../frame/looks.ts';
+import type { Clauses, Context } from './context.ts';
+import { factOf, isFigure2, say, sentences } from './context.ts';
+
+/** Returns undefined unless the message belongs to an earlier term. A vote request that gets a reply is narrated as a refusal. */
+export function narrateStale(context: Context, message: Message): Clauses | undefined {
+  const { t, id, before, text, frame } = context;
+  const input = frame.handled?.at(-1)?.input;
+  if (before === undefined || message.term === 0 || message.term > before.term || message.type === 'MsgPreVote') return undefined;
+  // In Figure 2 a reply is stale if its request was.
+  const term = input !== undefined && 'reply' in input ? input.args.term : message.term;
+  if (term >= before.term) return undefined;
+  const isIgnored = factOf(context, 'LowerTermIgnored') !== undefined || (isFigure2(context) && messageShape(message.type) === 'reply');
+  if (!isIgnored && namedType(message) !== 'MsgApp' && message.type !== 'MsgHeartbeat' && input?.type !== 'installSnapshot')
+    return undefined;
+  const effect = isIgnored ? text.reasons.staleSo() : text.reasons.staleToLeader(message.from, before.term);
+  return { ...say(t.staleMessage(id, message.from, term, !isIgnored), text.reasons.stale(before.term)), effect };
+}
+
+/** Narrates a reply whose only effect is its higher term; undefined for other replies. */
+export function narrateHigherTerm(context: Context): Clauses | undefined {
+  const { t, id, before, text } = context;
+  const higher = factOf(context, 'HigherTermReceived');
+  if (higher === undefined) return undefined;
+  const what = before?.state === 'StateLeader' ? t.stepsDown(id, higher.messageTerm) : t.newerTerm(id, higher.messageTerm);
+  return say(what, sentences(context, text.reasons.newer(higher.from, higher.messageTerm, higher.term), text.reasons.newerSo()));
+}
+
+/** Describes the change of role or term that a request has caused, in addition to its own result. */
+export function roleChange(context: Context, { from, term }: Message): Pick<Clauses, 'result' | 'effect'> {
+  const { t, id, before, after, text } = context;
+  if (before === undefined || after?.state !== 'StateFollower') return {};
+  const higher = factOf(context, 'HigherTermReceived');
+  const wasCandidate = before.state === 'StateCandidate' || before.state === 'StatePreCandidate';
+  if (higher === undefined) return wasCandidate ? { effect: text.reasons.candidateFollows(from, term) } : {};
+  if (before.state === 'StateLeader') return { result: t.stepsDown(id, term) };
+  if (wasCandidate) return { effect: text.reasons.candidateAdopts(term) };
+  // The sentence about a vote names its term.
+  return factOf(context, 'VoteCast') === undefined ? { effect: text.reasons.adopts(term) } : {};
+}

@@ -1,0 +1,26 @@
+/** The built-in topics, from the most specific to the most general. */
+
+import { CLIENTS } from './clients/topic.ts';
+import { CONFIGURATIONS } from './configurations/topic.ts';
+import { ELECTIONS } from './elections/topic.ts';
+import { ETCD_SERVERS } from './etcd/topic.ts';
+import { FAULTS } from './faults/topic.ts';
+import { narrateHandlers } from './programs/trace.ts';
+import { READS } from './reads/topic.ts';
+import { REGIONS } from './regions/topic.ts';
+import { REPLICATION } from './replication/topic.ts';
+import { SNAPSHOTS } from './snapshots/topic.ts';
+import type { Topic } from './topic.ts';
+
+export const TOPICS: readonly Topic[] = [
+  { narrate: narrateHandlers },
+  ETCD_SERVERS,
+  REGIONS,
+  FAULTS,
+  ELECTIONS,
+  READS,
+  SNAPSHOTS,
+  CONFIGURATIONS,
+  REPLICATION,
+  CLIENTS,
+];
