@@ -6,6 +6,7 @@
  */
 export type { ProgramLoader } from '#node';
 export type { Point, RunOptions } from '#sim';
+export { POINTED_PARTS } from '#sim';
 export { editableCopy } from './authoring/copy.ts';
 export type { Edited, Position } from './authoring/edits.ts';
 export { addCard, moveCard, removeCard, updateCard, withRun } from './authoring/edits.ts';

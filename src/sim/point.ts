@@ -1,7 +1,7 @@
 /** The things that a scene can name as its subject. Files and links use these words, so they are never removed. */
 import type { Index, NodeId } from '#raft';
 
-export const POINTED_PARTS = ['log', 'messages', 'progress'] as const;
+export const POINTED_PARTS = ['log', 'messages', 'progress', 'client', 'values', 'votes', 'members', 'quorum-check'] as const;
 export type PointedPart = (typeof POINTED_PARTS)[number];
 
 /** Panels that a lesson can show. */

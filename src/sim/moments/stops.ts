@@ -10,7 +10,7 @@ import type { EventKind } from './event-kind.ts';
 import type { KeyEvents } from './key-events.ts';
 
 /** After this many stops since the last scene, a node's second event of a kind is skipped; after `anyNode`, every node's. */
-const REPEATS_SKIPPED_AFTER = { sameNode: 12, anyNode: 15 } as const;
+const REPEATS_SKIPPED_AFTER = { sameNode: 12, anyNode: 16 } as const;
 const NEVER_SKIPPED: ReadonlySet<string> = new Set<EventKind>([
   ...(['violation', 'win', 'crash', 'stop', 'partition', 'heal', 'typed', 'printed', 'configuration'] as const),
   ...(['read', 'read-phase', 'transfer', 'transfer-phase'] as const),

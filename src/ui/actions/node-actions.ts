@@ -2,7 +2,7 @@
 
 import { type Command, type Frame, leaderOf, type NodeView, nodeOf } from '#sim';
 import { isolateCommand, machineIn } from '#view/network';
-import { writeCommand } from '#view/story';
+import { readCommand, writeCommand } from '#view/story';
 import type { Action, ActionContext, Shortcut } from './action.ts';
 
 export const NODE_ACTIONS = {
@@ -66,18 +66,8 @@ export const NODE_ACTIONS = {
   },
 } satisfies Record<string, Shortcut>;
 
-export const WRITE: Action = {
-  label: ({ network }) => network.menu.write,
-  command: (context) => {
-    const machine = machineOf(context);
-    return machine?.health === 'up'
-      ? writeCommand(
-          machine.id,
-          context.session.scenario().acts.map(({ command }) => command),
-        )
-      : undefined;
-  },
-};
+export const WRITE: Action = { label: ({ network }) => network.menu.write, command: request(writeCommand) };
+export const READ: Action = { label: ({ story }) => story.acts.read, command: request(readCommand) };
 
 export const ISOLATE: Action = {
   label: ({ network }) => network.menu.isolate,
@@ -105,7 +95,7 @@ const SHOW_DETAILS: Action = {
 /** The menu of a node, in sections. */
 export const NODE_MENU: readonly (readonly Action[])[] = [
   [NODE_ACTIONS.crash, NODE_ACTIONS.freeze],
-  [WRITE, NODE_ACTIONS.timeout, NODE_ACTIONS.transfer, NODE_ACTIONS.snapshot],
+  [WRITE, READ, NODE_ACTIONS.timeout, NODE_ACTIONS.transfer, NODE_ACTIONS.snapshot],
   [ISOLATE, RECONNECT],
   [SHOW_DETAILS, { label: ({ views }) => views.lookInside, run: ({ session, node = 1, page }) => page.lookInside(session, node) }],
 ];
@@ -137,5 +127,13 @@ function confChange(type: 'ConfChangeAddNode' | 'ConfChangeAddLearnerNode' | 'Co
     const leader = leaderOf(frame);
     if (leader === undefined || node === undefined) return undefined;
     return { type: 'conf-change', node: leader.id, changes: [{ type, nodeId: node }], transition: 'ConfChangeTransitionAuto', v1: false };
+  };
+}
+
+function request(make: typeof writeCommand): CommandFor {
+  return (context) => {
+    const machine = machineOf(context);
+    const earlier = context.session.scenario().acts.map(({ command }) => command);
+    return machine?.health === 'up' ? make(machine.id, earlier) : undefined;
   };
 }

@@ -2,19 +2,13 @@
 import type { NodeId } from '#raft';
 import { type Command, type Frame, leaderOf } from '#sim';
 import { isolateCommand } from '#view/network';
-import { isDown, type StageAct, writeCommand } from '#view/story';
+import { isDown, readCommand, type StageAct, writeCommand } from '#view/story';
 import type { Action, ActionContext } from './action.ts';
 import { NETWORK_ACTIONS } from './network-actions.ts';
 
 export const STAGE_ACTIONS = {
-  write: {
-    label: ({ story }) => story.acts.write,
-    command: ({ frame, session }) => {
-      const asked = leaderOf(frame) ?? frame.nodes.find(({ health }) => health === 'up');
-      const earlier = session.scenario().acts.map(({ command }) => command);
-      return asked && writeCommand(asked.id, earlier);
-    },
-  },
+  write: { label: ({ story }) => story.acts.write, command: request(writeCommand) },
+  read: { label: ({ story }) => story.acts.read, command: request(readCommand) },
   crash: { label: ({ story }) => story.acts.crash, command: onLeader((node) => ({ type: 'crash', node })) },
   isolate: { label: ({ views }) => views.isolate, command: onLeader((node, frame) => isolateCommand(frame, node)) },
   restart: {
@@ -32,5 +26,19 @@ function onLeader(make: (leader: NodeId, frame: Frame) => Command | undefined): 
   return ({ frame }) => {
     const leader = leaderOf(frame);
     return leader && make(leader.id, frame);
+  };
+}
+
+/** A request goes to the leader, or else to any running node. */
+function request(make: typeof writeCommand): (context: ActionContext) => Command | undefined {
+  return ({ frame, session }) => {
+    const asked = leaderOf(frame) ?? frame.nodes.find(({ health }) => health === 'up');
+    return (
+      asked &&
+      make(
+        asked.id,
+        session.scenario().acts.map(({ command }) => command),
+      )
+    );
   };
 }

@@ -1,7 +1,7 @@
 /** Decides which words can stand at a place in a scenario file, and which help applies there. */
 
-import { EXPRESSION_WORDS, FILE_CLAIMS, FILE_VERBS, VIEW_NAMES } from '#scenario';
-import { NEW_CLUSTER, POINTED_PARTS } from '#sim';
+import { EXPRESSION_WORDS, FILE_CLAIMS, FILE_VERBS, POINTED_PARTS, VIEW_NAMES } from '#scenario';
+import { NEW_CLUSTER } from '#sim';
 import { ACTION_HELP, COMMAND_HELP, CONDITION_HELP, type Help, type HelpTable, KEY_HELP, MOMENT_HELP } from './syntax-help.ts';
 
 export interface Word {

@@ -1,8 +1,9 @@
 /** One view of the run as a picture: each view knows what it is drawn from, and says it when there is nothing to draw. */
-import { type ComponentType, Suspense } from 'react';
+
+import { type ComponentType, Suspense, useRef, useState } from 'react';
+import { createPortal, flushSync } from 'react-dom';
 import type { ViewName } from '#scenario';
 import type { FrameNumber } from '#sim';
-import { logDrawing } from '#view/log';
 import { stampOf } from '#view/rulebook';
 import { framePosition, spaceTimeDrawing, spaceTimeScene } from '#view/space-time';
 import type { Catalogue } from '#view/text';
@@ -12,8 +13,8 @@ import type { Feature } from '../feature.ts';
 import { TakeButtons, type TakeProps, useDrawn } from '../files/take.tsx';
 import { type FeatureId, features } from '../installed-features.ts';
 import { lazy } from '../loading/lazy.ts';
-import { FOLD_FROM } from '../log/columns.ts';
-import { stagePicture } from '../picture/stage-picture.ts';
+import { CompleteLogs } from '../log/complete-logs.tsx';
+import { elementPicture, stagePicture } from '../picture/stage-picture.ts';
 import { useFrame, useSetup, useText } from '../session-context.tsx';
 import { useOptions } from '../space-time/options.ts';
 import { usePlan } from '../space-time/use-plan.ts';
@@ -120,12 +121,24 @@ function SpaceTimePicture({ first, last, ...take }: TakeProps & { readonly first
 
 function LogPicture(take: TakeProps) {
   const text = useText();
-  const drawn = useDrawn();
-  const [frame, previous] = useShownFrame();
+  const [frame] = useShownFrame();
+  const { brokenRules } = useSetup();
+  const logs = useRef<HTMLElement>(null);
+  const [isRendered, setRendered] = useState(false);
   const title = text.exports.picture.at(text.screen.log.title, frame.number);
-  const isEtcd = useSetup().algorithm === undefined;
-  const make = () => drawn(logDrawing(frame, previous, text, title, frame.nodes.length >= FOLD_FROM, isEtcd));
-  return <TakeButtons {...take} place={`${frame.number}`} make={make} />;
+  const make = () => {
+    // Long logs are costly to render, so they exist only while their picture is made.
+    flushSync(() => setRendered(true));
+    const picture = logs.current === null ? undefined : elementPicture(logs.current, title, stampOf(text, brokenRules));
+    setRendered(false);
+    return picture;
+  };
+  return (
+    <>
+      <TakeButtons {...take} place={`${frame.number}`} make={make} />
+      {isRendered && createPortal(<CompleteLogs ref={logs} title={title} />, document.body)}
+    </>
+  );
 }
 
 function TimelinePicture(take: TakeProps) {

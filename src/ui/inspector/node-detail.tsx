@@ -7,7 +7,7 @@ import { roleOf, timeoutMillis, timerMillis } from '#view/frame';
 import { machineIn } from '#view/network';
 import { linkPairs } from '#view/stage';
 import { ActionButton, CommandButton } from '../actions/buttons.tsx';
-import { ISOLATE, NODE_ACTIONS, WRITE } from '../actions/node-actions.ts';
+import { ISOLATE, NODE_ACTIONS, READ, WRITE } from '../actions/node-actions.ts';
 import { Button } from '../controls/button.tsx';
 import { EtcdOnly } from '../controls/etcd-only.tsx';
 import { Icon } from '../controls/icon.tsx';
@@ -137,6 +137,9 @@ function NodeActions({ node, frame }: NodeDetailProps) {
       <div className={styles.actions}>
         <ActionButton action={WRITE} node={id}>
           {network.menu.write}
+        </ActionButton>
+        <ActionButton action={READ} node={id}>
+          {views.shortActs.read}
         </ActionButton>
         {up ? (
           <span className={faultStyles.split}>

@@ -1,13 +1,13 @@
 /** Explains the marks that are on the screen, drawn by the stage's own components. The marks that have no words on the stage come first. */
 
 import type { ReactNode } from 'react';
-import { entryAt, type Flight, lastIndexOf, leaderOf } from '#sim';
+import { entryAt, type Flight, lastIndexOf } from '#sim';
 import { messageKind, messageShape, namedType, roleOf } from '#view/frame';
 import { cellText } from '#view/log';
-import { arcPath, CARD, FOCUS_ABOVE, tallyRows } from '#view/stage';
+import { arcPath, CARD, FOCUS_ABOVE, tallyRow } from '#view/stage';
 import { useView } from '../current-view.ts';
 import { lazy } from '../loading/lazy.ts';
-import { useFirstPageText, useSessionState, useSetup } from '../session-context.tsx';
+import { useFirstPageText, useSessionState } from '../session-context.tsx';
 import { Card, Cell, MessageSample, Sign } from '../stage/flight/message-body.tsx';
 import { useContents } from '../stage/flight/use-content.ts';
 import { NodeShape } from '../stage/node/node-shape.tsx';
@@ -35,10 +35,12 @@ function StageRows({ view }: { readonly view: string }): ReactNode {
   // During playback, rows for short-lived marks would change too fast to be read.
   const isPaused = useSessionState(({ playing }) => !playing);
   const messages = useMessageRows(isPaused && view === 'cluster');
-  const [step, nodes, logs] = [useStepRows(), useNodeRows(), useLogRows(view === 'logs')];
+  const [step, nodes, logs] = [useStepRows(), useNodeRows(), useLogRows()];
   const ring = [...messages, ...(isPaused ? step : []), ...nodes];
   return (view === 'logs' ? [...logs, ...ring] : [...ring, ...logs]).filter(Boolean).slice(0, MAX_LEGEND_ROWS);
 }
+
+const SAMPLE_DOTS = (['filled', 'empty', 'struck'] as const).map((state, position) => ({ id: position + 1, state }));
 
 /** One row for each kind of message in flight. A large cluster draws its messages as dots, and gets none. */
 function useMessageRows(isWanted: boolean): readonly ReactNode[] {
@@ -102,22 +104,20 @@ function useNodeRows(): readonly ReactNode[] {
 
 const CELL = { width: 50, height: CARD.cell };
 
-function useLogRows(withProgress: boolean): readonly ReactNode[] {
+function useLogRows(): readonly ReactNode[] {
   const text = useFirstPageText();
-  const [{ legend }, { columns }] = [text.layout, text.views.logs];
+  const { legend } = text.layout;
   const [frame] = useShownFrame();
-  const isEtcd = useSetup().algorithm === undefined;
+
   if (useHidesLogs()) return [];
   const entry = frame.nodes.map(({ log }) => entryAt(log, lastIndexOf(log))).find(Boolean);
-  const hasProgress = withProgress && leaderOf(frame) !== undefined;
+
   return [
     entry && (
       <LegendRow key="entry" name={legend.entry} means={legend.entryMeans} size={CELL}>
         <Cell term={entry.term} text={cellText(text, entry)} x={0} y={0} width={CELL.width} />
       </LegendRow>
     ),
-    hasProgress && <LegendRow key="progress" name={`${columns.next}, ${columns.match}`} means={legend.progress} />,
-    hasProgress && isEtcd && <LegendRow key="state" name={columns.state} means={legend.progressState} />,
   ];
 }
 
@@ -126,11 +126,11 @@ function useStepRows(): readonly ReactNode[] {
   const text = useFirstPageText();
   const rows = new Map(useMarks().flatMap((mark) => (mark.legend === undefined ? [] : [[mark.legend(text)[0], mark] as const])));
   return [...rows].map(([name, mark]) => {
-    const row = mark.shape === 'tally' ? tallyRows(mark.majority, 'dots', text)[0] : undefined;
+    const row = mark.shape === 'tally' ? tallyRow('', SAMPLE_DOTS) : undefined;
     return (
       <LegendRow key={name} name={name} means={mark.legend?.(text)[1] ?? ''}>
         {mark.shape === 'halo' && <circle className={styles.halo} r={13} />}
-        {mark.shape === 'tally' && row !== undefined && row.dots > 0 && (
+        {mark.shape === 'tally' && row !== undefined && (
           <g transform={`translate(${-row.width / 2} 0)`}>
             <Tally row={row} counts={mark.majority.of} />
           </g>

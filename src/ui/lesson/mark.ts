@@ -1,38 +1,15 @@
 /** What the course shows on the picture: a ring around nodes, and what has not been explained yet is hidden. */
 
 import { useEffect, useRef } from 'react';
-import type { NodeId } from '#raft';
-import { type CourseRun, formatView, type LessonStep, type Point, parseView } from '#scenario';
+import { type CourseRun, formatView, type LessonStep, parseView } from '#scenario';
 import { setLessonView } from '../current-view.ts';
 import { useSession } from '../session-context.tsx';
+import { useOnPage } from '../stage/pointing.ts';
 import { leadInside } from '../stage/zoom/inside.ts';
 import { setAsking, setHidden } from '../state/open-lesson.ts';
 import { setScenes } from '../state/scene.ts';
-import { closeSidePanel, openTab } from '../tabs.ts';
 import { endViewChoice } from '../views/follow-scenes.ts';
 import './mark.css';
-
-export function useGuess(node: NodeId | undefined): void {
-  useMark('guess', node === undefined ? undefined : nodeMark(node));
-}
-
-/** A ring around the node or the link, the logs or the panel that a step speaks of. */
-export function usePoints(points: readonly Point[] = []): void {
-  const session = useSession();
-  const places = points.filter((point) => typeof point === 'object');
-  const links = places.flatMap((place) => ('link' in place ? `[data-link="${place.link.toSorted((a, b) => a - b).join('-')}"]` : []));
-  const panel = places.findLast((place) => 'panel' in place)?.panel;
-  useMark('point', [...points.filter((point) => typeof point === 'number').map(nodeMark), ...links].join() || undefined);
-  useEffect(() => {
-    if (panel === undefined) return undefined;
-    openTab(panel);
-    return () => {
-      closeSidePanel();
-      session.select(null);
-    };
-  }, [session, panel]);
-  useOnPage('point', panel !== undefined ? 'panel' : points.includes('log') ? 'log' : '');
-}
 
 /**
  * Shows the view of a lesson step. A step inside a node shows that node, except while the run moves on to the next step (`isHere` is false)
@@ -73,18 +50,6 @@ export function useStepView(step: Partial<LessonStep> | undefined, isHere: boole
   );
 }
 
-const nodeMark = (node: NodeId) => `[data-mark="node"][data-node="${node}"]`;
-
-function useMark(name: 'guess' | 'point', selector: string | undefined): void {
-  useEffect(() => {
-    const marks = selector === undefined ? [] : document.querySelectorAll(selector);
-    for (const mark of marks) mark.setAttribute(`data-${name}`, '');
-    return () => {
-      for (const mark of marks) mark.removeAttribute(`data-${name}`);
-    };
-  }, [name, selector]);
-}
-
 /** Hides what has not been explained yet. */
 export function useHidden(hidden: readonly string[]): void {
   const names = hidden.join(' ');
@@ -93,16 +58,6 @@ export function useHidden(hidden: readonly string[]): void {
     setHidden(names.split(' '));
     return () => setHidden([]);
   }, [names]);
-}
-
-export function useOnPage(name: 'hide' | 'lesson' | 'point', value: string): void {
-  useEffect(() => {
-    const { dataset } = document.documentElement;
-    dataset[name] = value;
-    return () => {
-      delete dataset[name];
-    };
-  }, [name, value]);
 }
 
 export function useAsking(isAsking: boolean): void {

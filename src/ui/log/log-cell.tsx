@@ -1,10 +1,10 @@
-/** One cell of the log grid: an entry, a place in the snapshot, or a gap. Its name says all that its look says. */
+/** One cell of the log grid: an entry or a gap. Its name says all that its look says. */
 
 import { memo } from 'react';
 import { termLook } from '#view/frame';
 import type { LogCell } from '#view/log';
-import { cellText } from '#view/log';
 import { entryText } from '#view/narrate';
+import type { Tone } from '#view/step';
 import { useFirstPageText } from '../session-context.tsx';
 import styles from './log-cell.module.css';
 
@@ -12,31 +12,32 @@ interface CellProps {
   readonly id: string;
   readonly cell: LogCell;
   readonly left: number;
-  /** How many letters of the command fit. */
-  readonly letters: number;
+  /** The command or the members, as far as they fit. */
+  readonly label: string;
+  /** The node has skipped the entry as a duplicate. */
+  readonly isSkipped: boolean;
   /** Column of the grid, from 1. */
   readonly column: number;
   readonly selected: boolean;
   readonly lit: boolean;
   /** The cell shows only its term. */
   readonly isFolded: boolean;
-  /** The narration is about this cell. */
-  readonly isSubject: boolean;
+  /** The outline of a cell that the step is about. */
+  readonly outline: Tone | undefined;
   /** A broken property is about it. */
   readonly broken: boolean;
   readonly onSelect: (index: number, term: number) => void;
 }
 
 export const LogCellView = memo(
-  function LogCellView({ id, cell, left, letters, column, selected, lit, isFolded, isSubject, broken, onSelect }: CellProps) {
-    const text = useFirstPageText();
-    const name = useCellName(cell);
+  function LogCellView({ id, cell, left, label, isSkipped, column, selected, lit, isFolded, outline, broken, onSelect }: CellProps) {
+    const name = useCellName(cell, label, isSkipped);
     if (cell.type !== 'entry') {
       const lost = cell.type === 'missing' ? cell.lost : undefined;
       return (
         // biome-ignore lint/a11y/useSemanticElements: part of the grid.
         <span
-          className={cell.type === 'missing' ? styles.missing : styles.compacted}
+          className={styles.missing}
           role="gridcell"
           tabIndex={-1}
           aria-colindex={column}
@@ -44,7 +45,8 @@ export const LogCellView = memo(
           title={name}
           data-broken={broken}
           data-folded={isFolded}
-          data-subject={isSubject}
+          data-subject={outline !== undefined}
+          data-tone={outline}
           style={{ left }}
         >
           {lost !== undefined && <del className={styles.gone}>{lost}</del>}
@@ -74,22 +76,26 @@ export const LogCellView = memo(
         data-lit={lit}
         data-arrived={cell.arrived}
         data-folded={isFolded}
-        data-subject={isSubject}
+        data-subject={outline !== undefined}
+        data-tone={outline}
         style={paint}
         onClick={() => onSelect(cell.index, cell.term)}
       >
         {cell.struck !== undefined && <del className={styles.struck}>{cell.struck}</del>}
         <span className={styles.term}>{cell.term}</span>
-        <span className={styles.value}>{cellText(text, cell.entry, letters)}</span>
+        <span className={styles.value} data-skipped={isSkipped}>
+          {label}
+        </span>
       </span>
     );
   },
   (a, b) =>
     a.left === b.left &&
-    a.letters === b.letters &&
+    a.label === b.label &&
+    a.isSkipped === b.isSkipped &&
     a.selected === b.selected &&
     a.isFolded === b.isFolded &&
-    a.isSubject === b.isSubject &&
+    a.outline === b.outline &&
     a.lit === b.lit &&
     a.broken === b.broken &&
     a.id === b.id &&
@@ -104,7 +110,7 @@ export const LogCellView = memo(
       : a.cell.index === b.cell.index && (a.cell.type === 'missing' && a.cell.lost) === (b.cell.type === 'missing' && b.cell.lost)),
 );
 
-function useCellName(cell: LogCell): string {
+function useCellName(cell: LogCell, label: string, isSkipped: boolean): string {
   const text = useFirstPageText();
   const { log } = text.screen;
   const words = text.stage.log;
@@ -112,6 +118,7 @@ function useCellName(cell: LogCell): string {
   if (cell.type === 'missing') return cell.lost === undefined ? words.missing(cell.index) : words.lost(cell.index, cell.lost);
   const onDisk = cell.stable ? log.state[cell.state] : `${log.state[cell.state]}, ${log.state.unstable}`;
   const state = cell.state === 'unstable' ? log.state.unstable : onDisk;
-  const name = log.cell(cell.index, cell.term, state, entryText(text, cell.entry));
+  const notes = [...(cell.glyph === 'config' ? [label] : []), ...(isSkipped ? [text.marks.duplicate] : [])];
+  const name = log.cell(cell.index, cell.term, state, [entryText(text, cell.entry), ...notes].join(', '));
   return cell.struck === undefined ? name : `${name}, ${words.replaces(cell.struck)}`;
 }

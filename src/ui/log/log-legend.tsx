@@ -7,12 +7,12 @@ const STATES = ['unstable', 'stable', 'committed'] as const;
 
 interface LogLegendProps {
   readonly withProgress: boolean;
-  /** Limits the legend to three items. */
+  /** Leaves out two styles of cells if the marks of progress need the room. */
   readonly isBrief: boolean;
 }
 
 export const LogLegend = memo(function LogLegend({ withProgress, isBrief }: LogLegendProps) {
-  const { screen, views } = useFirstPageText();
+  const { screen, views, marks } = useFirstPageText();
   return (
     <ul className={styles.legend}>
       {STATES.slice(isBrief && withProgress ? -1 : 0).map((state) => (
@@ -27,6 +27,10 @@ export const LogLegend = memo(function LogLegend({ withProgress, isBrief }: LogL
             <span className={styles.matchSign} aria-hidden="true" />
             <span data-length="long">{views.logs.matchIndex}</span>
             <span data-length="short">{views.logs.columns.match}</span>
+          </li>
+          <li>
+            <span className={styles.matchSign} data-in-flight="" aria-hidden="true" />
+            {marks.inFlight}
           </li>
           <li>
             <NextSign />

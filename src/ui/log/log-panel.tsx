@@ -2,15 +2,14 @@
 
 import { Suspense, useContext } from 'react';
 import type { LogPlace } from '#view/log';
-import { marksOf } from '#view/step';
 import { Button } from '../controls/button.tsx';
 import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import { SlideContext } from '../state/slide.ts';
-import { useMarks, useStep } from '../state/step.ts';
 import { HISTOGRAM_FROM } from './columns.ts';
 import { useIsEditingLogs, useMayEditLogs } from './editing.ts';
+import { LogFooter } from './log-footer.tsx';
 import { LogGrid } from './log-grid.tsx';
 import { LogLegend } from './log-legend.tsx';
 import styles from './log-panel.module.css';
@@ -25,16 +24,15 @@ export const SideLogs = () => <Logs place="side" />;
 export const LogsView = () => (useIsEditingLogs() ? <LogsEditor /> : <Logs place="main" />);
 
 function Logs({ place }: { readonly place: LogPlace }) {
-  const text = useFirstPageText();
-  const { screen } = text;
+  const { screen } = useFirstPageText();
   const [frame] = useShownFrame();
-  const beforeDecision = useStep().decision.previous;
+
   const follow = useFollow();
   const mayEdit = useMayEditLogs() && place === 'main';
   const hasHistogram = frame.nodes.length >= HISTOGRAM_FROM && place !== 'side';
   const slide = useContext(SlideContext);
   const hasProgress = place === 'main' && slide?.showsProgress !== false;
-  const checks = marksOf(useMarks(), 'check').filter(() => hasProgress);
+
   return (
     <section className={styles.panel} aria-label={screen.log.title} data-place={place} data-histogram={hasHistogram}>
       <header className={styles.head}>
@@ -53,20 +51,9 @@ function Logs({ place }: { readonly place: LogPlace }) {
         </Suspense>
       )}
       <div ref={follow.box} className={styles.scroll} onScroll={follow.onScroll}>
-        <LogGrid
-          frame={frame}
-          previous={beforeDecision}
-          place={place}
-          checks={checks.map(({ check }) => check)}
-          view={follow.view}
-          box={follow.box}
-        />
+        <LogGrid place={place} view={follow.view} box={follow.box} />
       </div>
-      {place === 'main' && (
-        <p className={styles.check} data-check={checks[0]?.check.result}>
-          {checks[0]?.describe(text)}
-        </p>
-      )}
+      {place === 'main' && !slide?.hasLargeRing && <LogFooter />}
     </section>
   );
 }

@@ -1,18 +1,20 @@
-/** One row of the log grid: who, its snapshot, its cells, and the flags for stable, commit and applied on a rail under them. */
+/** One row of the log grid: the node's name, its snapshot and cells, and its marks. */
 
 import { useCallback } from 'react';
 import type { Index, NodeId } from '#raft';
-import type { NodeView } from '#sim';
-import type { Lit } from '#view/frame';
-import { isLit, roleOf } from '#view/frame';
-import type { AppendCheck, LogAxis, LogGeometry, LogRow } from '#view/log';
-import { columnLeft } from '#view/log';
+import type { History, NodeView } from '#sim';
+import type { Lit, Role } from '#view/frame';
+import { isLit, roleOf, shownRole } from '#view/frame';
+import type { LogRow } from '#view/log';
+import { columnLeft, entryLabel } from '#view/log';
+import { type Mark, marksOf } from '#view/step';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { NodeShape } from '../stage/node/node-shape.tsx';
 import { useIsAsking } from '../state/open-lesson.ts';
 import { LogCellView } from './log-cell.tsx';
 import styles from './log-grid.module.css';
-import { LogProgress } from './log-progress.tsx';
+import { RowEnd } from './row-end.tsx';
+import { CheckMark, type GridPlace, ProgressRail, SnapshotBlock } from './row-marks.tsx';
 import { cellId } from './use-walk.ts';
 
 interface LogRowViewProps {
@@ -20,34 +22,39 @@ interface LogRowViewProps {
   readonly row: LogRow;
   /** From 1; the header is the first. */
   readonly place: number;
-  readonly axis: LogAxis;
-  readonly geometry: LogGeometry;
+  readonly grid: GridPlace;
   readonly lit: Lit;
-  /** The indexes in this row that the step is about. */
-  readonly subjects: readonly Index[];
+  readonly marks: readonly Mark[];
+  readonly history: History;
   readonly isBroken: (node: NodeId, index: Index) => boolean;
   readonly leader: NodeView | undefined;
-  readonly check: AppendCheck | undefined;
+
   /** It leads a term that is over. */
   readonly stale: boolean;
   /** The first index in sight. */
   readonly seenFrom: Index;
+  /** The leader's progress is drawn also if this follower is up to date. */
+  readonly showsAllProgress: boolean;
 }
 
 export function LogRowView({
   gridId,
   row,
   place,
-  axis,
-  geometry,
+  grid,
   lit,
-  subjects,
+  marks,
+  history,
   isBroken,
   leader,
-  check,
   stale,
   seenFrom,
+  showsAllProgress,
 }: LogRowViewProps) {
+  const text = useFirstPageText();
+  const { geometry } = grid;
+  const outlines = new Map(marksOf(marks, 'cell').map(({ index, tone = 'subject' }) => [index, tone]));
+  const [[snapshot], [progress], [check]] = [marksOf(marks, 'snapshot'), marksOf(marks, 'progress'), marksOf(marks, 'check')];
   const session = useSession();
   const { node, members } = row;
   const chosen = useSessionState((state) => (state.selection?.type === 'entry' ? state.selection : undefined));
@@ -66,26 +73,33 @@ export function LogRowView({
       data-of={node.id}
       data-lit={members.some((id) => lit.nodes.includes(id))}
     >
-      <Name row={row} stale={stale} />
-      {axis.snapshots && <Snapshot node={node} isCompact={geometry.isCompact} />}
-      {row.cells.map((cell) => (
-        <LogCellView
-          key={cell.index}
-          id={cellId(gridId, node.id, cell.index)}
-          cell={cell}
-          column={cell.column + (axis.snapshots ? 3 : 2)}
-          left={columnLeft(geometry, cell.column)}
-          isFolded={cell.column < geometry.foldedColumns}
-          isSubject={subjects.includes(cell.index)}
-          letters={geometry.letters}
-          selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
-          lit={cell.type === 'entry' && isLit(lit, cell)}
-          broken={isBroken(node.id, cell.index)}
-          onSelect={select}
-        />
-      ))}
-      {row.last < seenFrom && node.log.length > 0 && <Earlier last={row.last} />}
-      {geometry.stats > 0 && <LogProgress node={node} leader={leader} check={check} axis={axis} geometry={geometry} />}
+      <Name row={row} role={shownRole(node, leader)} stale={stale} />
+      {snapshot && (
+        <SnapshotBlock mark={snapshot} grid={grid} isSubject={[...outlines.keys()].some((index) => index <= snapshot.compacted)} />
+      )}
+      {row.cells
+        .filter(({ type }) => type !== 'compacted')
+        .map((cell) => (
+          <LogCellView
+            key={cell.index}
+            id={cellId(gridId, node.id, cell.index)}
+            cell={cell}
+            column={cell.column + 2}
+            left={columnLeft(geometry, cell.column)}
+            isFolded={cell.column < geometry.foldedColumns}
+            outline={outlines.get(cell.index)}
+            label={cell.type === 'entry' ? entryLabel(text, cell.entry, history, geometry.letters) : ''}
+            isSkipped={cell.index <= node.applied && history.isDuplicate(cell.index)}
+            selected={cell.type === 'entry' && chosen?.index === cell.index && chosen.term === cell.term && members.includes(chosen.node)}
+            lit={cell.type === 'entry' && isLit(lit, cell)}
+            broken={isBroken(node.id, cell.index)}
+            onSelect={select}
+          />
+        ))}
+      {row.last < seenFrom && row.last > 0 && <Earlier last={row.last} />}
+      {progress && (progress.lags || showsAllProgress) && <ProgressRail mark={progress} grid={grid} />}
+      {check && <CheckMark check={check.check} grid={grid} history={history} />}
+      {geometry.stats > 0 && <RowEnd node={node} marks={marks} geometry={geometry} />}
     </div>
   );
 }
@@ -100,12 +114,12 @@ function Earlier({ last }: { readonly last: Index }) {
   );
 }
 
-function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean }) {
+function Name({ row, role, stale }: { readonly row: LogRow; readonly role: Role; readonly stale: boolean }) {
   const { screen, stage } = useFirstPageText();
   const session = useSession();
   const isAsking = useIsAsking();
   const { node, members } = row;
-  const role = roleOf(node);
+
   const label = useSetup().given?.[node.id - 1]?.label;
   const word = node.paused ? `${screen.role[role]}, ${screen.frozen}` : screen.role[role];
   const known = stale && !isAsking ? `${word}, ${stage.leader.stale}` : word;
@@ -128,19 +142,6 @@ function Name({ row, stale }: { readonly row: LogRow; readonly stale: boolean })
       </svg>
       {members.length === 1 ? node.id : stage.log.times(members.length)}
       {label !== undefined && <span className={styles.label}>({label})</span>}
-    </span>
-  );
-}
-
-/** What this node has only in its snapshot: a band of one width, however long. */
-function Snapshot({ node, isCompact }: { readonly node: NodeView; readonly isCompact: boolean }) {
-  const { log } = useFirstPageText().stage;
-  const { index, term } = node.log.snapshot;
-  const name = index > 0 ? log.snapshotName(index, term) : log.noSnapshot;
-  return (
-    // biome-ignore lint/a11y/useSemanticElements: part of the grid.
-    <span className={styles.snapshot} role="gridcell" tabIndex={-1} aria-colindex={2} aria-label={name} title={name}>
-      {index > 0 && <span className={styles.band}>{isCompact ? `…${index}` : log.snapshot(index, term)}</span>}
     </span>
   );
 }

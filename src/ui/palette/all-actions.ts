@@ -51,7 +51,7 @@ export function allActions(text: Catalogue, frame: Frame): readonly ListedAction
 }
 
 const GENERAL_ACTIONS: readonly Action[] = [
-  ...(['write', 'crash', 'isolate', 'restart'] as const).map((id) => STAGE_ACTIONS[id]),
+  ...(['write', 'read', 'crash', 'isolate', 'restart'] as const).map((id) => STAGE_ACTIONS[id]),
   ...SCREENS.flatMap(({ name, title, listedAs }): Action[] =>
     listedAs === undefined
       ? []

@@ -19,9 +19,13 @@ export function stagePicture(label: string, stamp: string | undefined): Picture 
     document.querySelector<HTMLElement>('[data-part="picture"]') ??
     [...document.querySelectorAll('section')].find((section) => section.getAttribute('aria-label') === label);
   if (stage === undefined || stage.offsetWidth === 0 || stage.offsetHeight === 0) return undefined;
-  const { content, width, height } = convertElement(stage, CONTROLS);
+  return elementPicture(stage, label, stamp);
+}
+
+export function elementPicture(element: HTMLElement, label: string, stamp: string | undefined): Picture {
+  const { content, width, height } = convertElement(element, CONTROLS);
   const whole = stamped({ title: label, width, height, layers: [] }, stamp);
-  return pictureOf(svgElement('svg', {}, [content, ...elementsOf(whole)]), whole.width, whole.height, backgroundOf(stage));
+  return pictureOf(svgElement('svg', {}, [content, ...elementsOf(whole)]), whole.width, whole.height, backgroundOf(element));
 }
 
 /** Returns the first opaque background colour behind an element. */

@@ -1,14 +1,16 @@
 /** The stage at one scene, in a session of its own, for a handout or the speaker window. A page shows one at a time. */
+
 import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { type CourseRun, type LessonStep, type Place, restOf, type Scenario } from '#scenario';
 import { openEmbeddedSession, type Session } from '#session';
 import type { FrameNumber } from '#sim';
 import { stampOf } from '#view/rulebook';
 import { features } from '../installed-features.ts';
-import { useAsking, useHidden, useOnPage, useStepView } from '../lesson/mark.ts';
+import { useAsking, useHidden, useStepView } from '../lesson/mark.ts';
 import type { Picture } from '../picture/picture.ts';
 import { stagePicture } from '../picture/stage-picture.ts';
 import { SessionContext, useText } from '../session-context.tsx';
+import { useOnPage } from '../stage/pointing.ts';
 import { SlideContext, type SlideLayout } from '../state/slide.ts';
 import { speakToRoom } from '../state/wording.ts';
 import { Stage } from '../views/stage.tsx';

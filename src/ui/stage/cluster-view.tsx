@@ -12,7 +12,7 @@ import { lazy } from '../loading/lazy.ts';
 import { useFirstPageText, useSession, useSessionState, useSetup } from '../session-context.tsx';
 import { useShownFrame } from '../state/shown-frame.ts';
 import styles from './cluster-view.module.css';
-import { ClientLines, ClientPlate } from './flight/client-layer.tsx';
+import { Client, ClientArrows } from './flight/client-layer.tsx';
 import { FlightCanvas } from './flight/flight-canvas.tsx';
 import { Flights } from './flight/flights.tsx';
 import { JointLabels, JointOutlines } from './labels/joint-layer.tsx';
@@ -180,14 +180,14 @@ function Layers({ layout, partition, models, annotated, labels, inside, withMess
         />
       )}
       {voterSets.length > 0 && <JointOutlines layout={layout} annotated={annotated} />}
-      {places.client && <ClientLines layout={layout} annotated={annotated} />}
+      {places.client && <ClientArrows layout={layout} annotated={annotated} />}
       <VoteLines votes={labels.votes} layout={layout} />
       <Flights {...{ frame, withMessages, layout }} walls={partition.walls} space={labels.space} onSelect={onSelectMessage}>
         <Nodes frame={frame} layout={layout} models={models} labels={labels} inside={inside} />
         {isCrowd && <ManyLabels layout={layout} annotated={annotated} labels={labels} />}
         {sides.length > 0 && <GroupBadges groups={partition.groups} annotated={annotated} />}
         {voterSets.length > 0 && <JointLabels annotated={annotated} />}
-        {places.client && <ClientPlate annotated={annotated} />}
+        {places.client && <Client annotated={annotated} />}
       </Flights>
     </>
   );

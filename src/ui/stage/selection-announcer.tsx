@@ -1,7 +1,8 @@
 /** Speaks the node or message that has just been selected. A key can select one without moving the focus. */
 
 import { type ReactNode, useMemo } from 'react';
-import { lastIndexOf, nodeOf, roleOf } from '#sim';
+import { lastIndexOf, nodeOf } from '#sim';
+import { roleOf } from '#view/frame';
 import { flightTip } from '#view/tips';
 import { useSession } from '../context/use-session.ts';
 import { useSessionState, useTextIfLoaded } from '../session-context.tsx';

@@ -3,8 +3,8 @@
 import { useLayoutEffect } from 'react';
 import { loadedPreset } from '#session';
 import type { Point } from '#sim';
-import { usePoints } from '../lesson/mark.ts';
 import { useSession, useSessionState } from '../session-context.tsx';
+import { usePoints } from '../stage/pointing.ts';
 import { useLesson } from '../state/open-lesson.ts';
 import { setScenes } from '../state/scene.ts';
 import { roadNow, usePresetBeats } from './preset-beats.ts';

@@ -118,6 +118,11 @@ for (const [theme, selectors] of Object.entries(THEMES)) {
     });
   }
 
+  test(`in greyscale, a committed entry of any term stands out from the stage, ${theme}`, () => {
+    for (let slot = 1; slot <= 6; slot++)
+      expect(contrast(token(`term-${slot}`), token('surface')), `term ${slot}`).toBeGreaterThanOrEqual(6);
+  });
+
   test(`neighbouring terms stay apart for every eye, ${theme}`, () => {
     for (let slot = 1; slot <= 6; slot++) {
       for (const eye of Object.keys(EYES) as (keyof typeof EYES)[]) {

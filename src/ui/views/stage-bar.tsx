@@ -48,7 +48,13 @@ function Commands(): ReactNode {
   const hasDownNode = useSessionState(({ cursor }) => session.frame(cursor).nodes.some(isDown));
   const canHeal = useSessionState(({ cursor }) => session.frame(cursor).links.some(({ cut }) => cut));
   // The row is aligned at its end, so a command that appears moves no other. Heal takes the place of Isolate, and keeps its focus.
-  const commands: readonly StageAct[] = [...(hasDownNode ? (['restart'] as const) : []), 'write', 'crash', canHeal ? 'heal' : 'isolate'];
+  const commands: readonly StageAct[] = [
+    ...(hasDownNode ? (['restart'] as const) : []),
+    'write',
+    'read',
+    'crash',
+    canHeal ? 'heal' : 'isolate',
+  ];
   return (
     <div className={styles.commands} role="toolbar" aria-label={story.acts.label} data-drawing={armed}>
       <p className={styles.hint} role="status">

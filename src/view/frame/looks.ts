@@ -2,7 +2,9 @@
  * Which look a thing has, as a word: role, term slot, message kind. Colours themselves stand in the style sheet's tokens, so
  * that dark and light differ there alone; every word here is also carried by a shape, a glyph or a number, never by colour alone.
  */
+
 import type { Message, MessageType, Term } from '#raft';
+import { type NodeView, type Role, roleOf } from '#sim';
 
 export type { Role } from '#sim';
 export { roleOf } from '#sim';
@@ -70,4 +72,10 @@ export type MessageShape = 'request' | 'reply' | 'box';
 export function messageShape(type: MessageType): MessageShape {
   if (type === 'MsgSnap') return 'box';
   return REPLIES.has(type) ? 'reply' : 'request';
+}
+
+/** Returns the role that a node is drawn in. A new learner does not know its role until it has caught up, but its leader does. */
+export function shownRole(node: NodeView, leader: NodeView | undefined): Role {
+  const role = roleOf(node);
+  return role === 'follower' && leader?.conf.learners.includes(node.id) && !node.conf.voters.includes(node.id) ? 'learner' : role;
 }

@@ -3,7 +3,10 @@ import type { BreakId, ConfState, Index, NodeId } from '#raft';
 import { decides, entryAt, type Frame, type Half, halvesOf, lastIndexOf, type NodeView, nodeOf, quorumSizeWith } from '#sim';
 
 export interface Majority {
-  readonly of: 'votes' | 'pre-votes' | 'copies';
+  /** `confirmations`: of a read. `contacts`: the voters that a leader has heard from since its last quorum check. */
+  readonly of: 'votes' | 'pre-votes' | 'copies' | 'confirmations' | 'contacts';
+  /** The voters that count against the node. */
+  readonly against?: readonly NodeId[];
   /** The entry whose copies are counted; 0 for votes. */
   readonly index: Index;
   /** One count, or two in a joint configuration, the new voters first. */
@@ -15,38 +18,51 @@ export interface Majority {
  * commits, it returns the count that decided. `broken`: the cluster's broken rules, which may change the quorum.
  */
 export function majorityOf(
-  { event }: Frame,
+  { event, facts }: Frame,
   previous: Frame | undefined,
   node: NodeView,
   broken: readonly BreakId[],
 ): Majority | undefined {
-  if (node.health !== 'up' || node.state === 'StateFollower' || node.conf.voters.length === 0) return undefined;
-  if (node.state !== 'StateLeader') {
-    return { of: node.state === 'StateCandidate' ? 'votes' : 'pre-votes', index: 0, halves: count(node.conf, grantors(node), broken) };
-  }
+  if (node.health !== 'up' || node.conf.voters.length === 0) return undefined;
   const before = nodeOf(previous?.nodes, node.id) ?? node;
+  if (node.state === 'StateFollower') {
+    const hasLost = before.state !== node.state && event.type === 'deliver' && facts.some(({ type }) => type === 'VotesCounted');
+    return hasLost ? votesOf(before, broken, event.flight.message.from) : undefined;
+  }
+  if (node.state !== 'StateLeader') return votesOf(node, broken);
   if (before.state === 'StateCandidate' && (event.type === 'deliver' || event.type === 'stored')) {
     // A leader forgets its votes. The deciding one came with this event: a reply, or its own vote reaching the disk.
     const reply = event.type === 'deliver' ? event.flight.message : undefined;
     const last = reply === undefined ? [node.id] : reply.type === 'MsgVoteResp' && !reply.reject ? [reply.from] : [];
-    return { of: 'votes', index: 0, halves: count(before.conf, [...grantors(before), ...last], broken) };
+    return { ...votesOf(before, broken), halves: countVoters(before.conf, [...grantors(before), ...last], broken) };
   }
   const hasCommitted = before.state === 'StateLeader' && node.commit > before.commit;
   const index = hasCommitted ? node.commit : firstCountedIndex(node);
   if (index === undefined || node.progress.length === 0) return undefined;
   const holders = node.progress.filter(({ match }) => match >= index).map(({ id }) => id);
-  if (!hasCommitted || before.conf === node.conf) return { of: 'copies', index, halves: count(node.conf, holders, broken) };
+  if (!hasCommitted || before.conf === node.conf) return { of: 'copies', index, halves: countVoters(node.conf, holders, broken) };
   // The previous configuration committed this membership change, which may have removed the progress of nodes that counted.
   const earlier = before.progress.filter(({ match }) => match >= index).map(({ id }) => id);
-  const halves = count(before.conf, [...holders, ...earlier, event.type === 'deliver' ? event.flight.message.from : 0], broken);
-  return { of: 'copies', index, halves: decides(halves) ? halves : count(node.conf, holders, broken) };
+  const halves = countVoters(before.conf, [...holders, ...earlier, event.type === 'deliver' ? event.flight.message.from : 0], broken);
+  return { of: 'copies', index, halves: decides(halves) ? halves : countVoters(node.conf, holders, broken) };
+}
+
+/** `denier`: one more voter whose denial the node is counting now. */
+function votesOf(node: NodeView, broken: readonly BreakId[], denier?: NodeId): Majority {
+  const against = [...node.votes.filter(({ granted }) => !granted).map(({ id }) => id), ...(denier === undefined ? [] : [denier])];
+  return {
+    of: node.state === 'StateCandidate' ? 'votes' : 'pre-votes',
+    index: 0,
+    halves: countVoters(node.conf, grantors(node), broken),
+    against,
+  };
 }
 
 function grantors({ votes }: NodeView): readonly NodeId[] {
   return votes.filter(({ granted }) => granted).map(({ id }) => id);
 }
 
-function count(conf: ConfState, ids: readonly NodeId[], broken: readonly BreakId[]): readonly Half[] {
+export function countVoters(conf: ConfState, ids: readonly NodeId[], broken: readonly BreakId[]): readonly Half[] {
   return halvesOf(conf, (id) => ids.includes(id)).map((half) => ({ ...half, needed: quorumSizeWith(broken, half.voters.length) }));
 }
 

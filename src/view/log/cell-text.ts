@@ -2,7 +2,7 @@
 import { decodeRequest, decodeSplit, nameRequest } from '#node';
 import type { Entry } from '#raft';
 import { assertNever } from '#raft';
-import { type ClientCall, type Frame, lastIndexOf, type NodeView } from '#sim';
+import type { ClientCall } from '#sim';
 import { lettersOf } from '../drawing/letters.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import { entryGlyph } from './rows.ts';
@@ -18,18 +18,7 @@ export function cellText(text: FirstPageCatalogue, entry: Entry, room: number = 
   if (request !== undefined) return commandText(text, request.op, room);
   if (decodeSplit(entry.data) !== undefined) return cell.split;
   const name = entry.data && nameRequest(entry.data);
-  return name === undefined ? cell.unknown : cut(name, room);
-}
-
-/** The longest command that a cell is widened for, and how many of a log's last entries are looked at. */
-const MAX_LETTERS = 14;
-const RECENT = 3;
-
-/** Returns the length of the longest command among the last entries of the logs. */
-export function recentCommandLetters(text: FirstPageCatalogue, { nodes }: Frame): number {
-  const longest = nodes.reduce((best, { log }) => (lastIndexOf(log) > lastIndexOf(best) ? log : best), (nodes[0] as NodeView).log);
-  const recent = longest.buffer.slice(Math.max(0, longest.length - RECENT), longest.length);
-  return Math.max(0, ...recent.map((entry) => lettersOf(cellText(text, entry, MAX_LETTERS))));
+  return name === undefined ? cell.unknown : shorten(name, room);
 }
 
 /** A client's command in at most so many letters. */
@@ -40,9 +29,9 @@ export function commandText({ stage: { cell } }: FirstPageCatalogue, op: ClientC
     case 'cas':
       return `${assignment(op.key, op.value, most - 1)}?`;
     case 'delete':
-      return `${cell.deleted}${cut(op.key, most - lettersOf(cell.deleted))}`;
+      return `${cell.deleted}${shorten(op.key, most - lettersOf(cell.deleted))}`;
     case 'get':
-      return `${cut(op.key, most - 1)}?`;
+      return `${shorten(op.key, most - 1)}?`;
     default:
       return assertNever(op);
   }
@@ -50,12 +39,12 @@ export function commandText({ stage: { cell } }: FirstPageCatalogue, op: ClientC
 
 /** The value matters more than the whole key: `colour=1` and `colour=2` must not look alike. */
 function assignment(key: string, value: string, room: number): string {
-  const name = cut(key, Math.max(2, room - 1 - lettersOf(value)));
-  return `${name}=${cut(value, room - 1 - lettersOf(name))}`;
+  const name = shorten(key, Math.max(2, room - 1 - lettersOf(value)));
+  return `${name}=${shorten(value, room - 1 - lettersOf(name))}`;
 }
 
 /** On one line, at most so many letters, the last one `…` where something is left out. */
-function cut(lines: string, room: number): string {
+export function shorten(lines: string, room: number): string {
   const text = lines.replace(/\n/g, '↵');
   if (lettersOf(text) <= room) return text;
   let short = '';

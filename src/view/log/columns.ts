@@ -1,6 +1,6 @@
 /**
- * The columns of the logs: one an index that some node has as an entry. Indexes that all nodes have only in snapshots, or that lie
- * between two logs far from each other, are no columns; such a hole takes the width of one.
+ * The columns of the logs: one for each index that some node has as an entry, and a few for the end of each snapshot. A gap between
+ * two logs takes the width of one.
  */
 import type { Index } from '#raft';
 import type { Frame } from '#sim';
@@ -19,13 +19,17 @@ export interface LogAxis {
   readonly columns: number;
   /** The last index of any node; 0 = no entries yet. */
   readonly last: Index;
-  /** Some node has a snapshot: it is told in a column of its own before the others. */
-  readonly snapshots: boolean;
 }
+
+/** The columns that the block of a long snapshot keeps. */
+const BLOCK_COLUMNS = 3;
 
 export function logAxis(frame: Frame): LogAxis {
   const ranges = frame.nodes
-    .map(({ log }) => ({ from: log.snapshot.index + 1, to: lastIndexOf(log) }))
+    .map(({ log }) => ({
+      from: log.snapshot.index <= 2 * BLOCK_COLUMNS ? 1 : log.snapshot.index + 1 - BLOCK_COLUMNS,
+      to: lastIndexOf(log),
+    }))
     .filter(({ from, to }) => to >= from)
     .sort((a, b) => a.from - b.from);
   const spans: { from: Index; to: Index; column: number }[] = [];
@@ -40,7 +44,6 @@ export function logAxis(frame: Frame): LogAxis {
     spans,
     columns: end === undefined ? 0 : end.column + end.to - end.from + 1,
     last,
-    snapshots: frame.nodes.some(({ log }) => log.snapshot.index > 0),
   };
 }
 

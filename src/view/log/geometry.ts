@@ -3,10 +3,17 @@
 /** Where the grid stands: as the main view, beside another view, or in a panel whose height follows its rows. */
 export type LogPlace = 'main' | 'side' | 'panel';
 
+/** The columns at the end of the rows, from left to right. */
+export const TAG_COLUMNS = ['values', 'members', 'status'] as const;
+export type TagColumn = (typeof TAG_COLUMNS)[number];
+
 export interface LogContent {
   readonly columns: number;
   readonly rows: number;
-  readonly hasSnapshots: boolean;
+  /** The fewest columns that a snapshot's block covers. Absent: no node has a snapshot. */
+  readonly snapshotColumns?: number | undefined;
+  /** The width of the widest tag in each column, at 12 pixels. Where room is short, the earlier columns have priority. */
+  readonly tags?: readonly (readonly [TagColumn, number])[];
   readonly highestTerm: number;
   readonly lastIndex: number;
   /** The length of the longest recent command. */
@@ -17,16 +24,21 @@ export interface LogContent {
   readonly prefixColumns?: number;
   /** Leaves out the columns and marks of the leader's progress table. */
   readonly hidesProgress?: boolean;
-  /** Leaves out the column of progress states, which only etcd's leader has. */
-  readonly hidesStates?: boolean;
+  /** Leaves no room for requests above the rows. */
+  readonly hidesRequests?: boolean;
 }
 
 export interface LogGeometry {
-  /** Widths of the node names, the snapshots, one index, and the commit and progress columns (0: not shown). */
+  /** Widths of the node names, the room for snapshots before the first index, one index, and all columns at the end of a row. */
   readonly names: number;
   readonly snapshots: number;
   readonly column: number;
   readonly stats: number;
+  /** The widths of the tag columns that have room, and their font size. */
+  readonly tags: Partial<Record<TagColumn, number>>;
+  readonly tagFont: number;
+  /** The leader's and the node's indexes that are also given as numbers. */
+  readonly numbers: readonly ('commit' | 'next' | 'match')[];
   /** The number of leading columns that show only their terms, and the width of each. */
   readonly foldedColumns: number;
   readonly foldedColumn: number;
@@ -34,13 +46,13 @@ export interface LogGeometry {
   readonly nextColumn: number;
   /** The width of the whole grid; more than the box if it scrolls. */
   readonly width: number;
-  /** Heights of a row and of its cells. The difference holds the marks under the cells. */
+  /** Heights of a row and of its cells. The difference holds the lane for a request above the cells, and the marks under them. */
   readonly row: number;
+  readonly lane: number;
   readonly cell: number;
   /** A cell has its term and its command on one line. */
   readonly isOneLine: boolean;
-  /** The commit index has a column. Otherwise only the cells show what is committed. */
-  readonly showsCommit: boolean;
+
   /** The cells that are not folded show their commands. */
   readonly showsCommands: boolean;
   /** How many letters of a command fit into a cell. */
@@ -48,7 +60,7 @@ export interface LogGeometry {
   readonly fontSize: number;
   /** The rows have room for the marks of matchIndex and nextIndex under their cells. */
   readonly hasMarks: boolean;
-  /** Column titles and snapshots are abbreviated. */
+  /** The node names have less padding. */
   readonly isCompact: boolean;
   /** From index 10 on, every n-th index of the narrowest columns has a label. */
   readonly labelEvery: number;
@@ -75,27 +87,27 @@ const PANEL_ROWS = 212;
 const RESERVED_COLUMNS = 4;
 const LARGEST_CELL = { width: 240, height: 130 };
 
-const WIDE = { names: 58, snapshots: 88, stats: 236 };
-const COMPACT = { names: 44, snapshots: 46, stats: 187 };
-/** The width of next, match and the progress state without the commit index. */
-const PROGRESS_WIDTH = 140;
-const STATE_WIDTH = 62;
-/** The narrowest grids with room for those columns, and for the commit index too. */
-const PROGRESS_FROM = 330;
-const COMMIT_FROM = 620;
+/** The width of a column of numbers, and the narrowest grids that have next and match, and the commit index too. */
+export const NUMBER_COLUMN = 44;
+const NUMBERS_FROM = { progress: 560, commit: 860 };
+/** The width that the tag columns leave to the entries. */
+const MIN_ENTRIES = 112;
+/** The lowest row with room for a request above its cells. */
+const LANE_FROM = 36;
 
 const digitsOf = (value: number): number => String(value).length;
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, Math.floor(value)));
 
 export function logGeometry(place: LogPlace, box: Size, content: LogContent): LogGeometry {
   const isMain = place === 'main';
-  const fixed = fixedColumns(isMain, box.width, content);
+  const fixed = fixedColumns(isMain, box, content);
   const fixedWidth = fixed.names + fixed.snapshots + fixed.stats;
-  const hasMarks = isMain && fixed.stats > 0;
-  const nextColumn = hasMarks ? (fixed.isCompact ? 18 : 32) : 0;
+  const hasMarks = !content.hidesProgress;
+  const nextColumn = hasMarks && isMain ? (fixed.isCompact ? 18 : 32) : 12;
   const free = box.width - fixedWidth - nextColumn - 4;
   const rowLimit = maxRowHeight(place, box.height, content.rows);
-  const gap = hasMarks ? (rowLimit < 38 ? 7 : 10) : rowLimit < 36 ? 2 : 4;
+  const lane = isMain && !content.hidesRequests && rowLimit >= LANE_FROM ? clamp(rowLimit * 0.3, 15, 44) : 0;
+  const gap = lane + (hasMarks && rowLimit - lane >= 34 ? 6 : hasMarks || rowLimit >= 36 ? 4 : 2);
   const isOneLine = rowLimit - gap < COMMAND_CELL;
   const inlineTerm = isOneLine ? INLINE_TERM : 0;
   const commandColumn = clamp(content.commandLetters * LETTER + 4, COMMAND_COLUMN, free - inlineTerm) + inlineTerm;
@@ -112,6 +124,7 @@ export function logGeometry(place: LogPlace, box: Size, content: LogContent): Lo
     nextColumn,
     width: fixedWidth + columnOffset(columns, count) + nextColumn,
     row: cell + gap,
+    lane,
     cell,
     isOneLine,
     showsCommands: column >= COMMAND_COLUMN + inlineTerm,
@@ -127,22 +140,25 @@ function maxRowHeight(place: LogPlace, height: number, rows: number): number {
   return place === 'main' ? clamp((height - 2 * LABEL_ROW) / rows, 22, Infinity) : clamp((height - LABEL_ROW) / rows, 18, 46);
 }
 
-type FixedColumns = Pick<LogGeometry, 'names' | 'snapshots' | 'stats' | 'isCompact' | 'showsCommit'>;
+type FixedColumns = Pick<LogGeometry, 'names' | 'snapshots' | 'stats' | 'isCompact' | 'tags' | 'tagFont' | 'numbers'>;
 
-/** Returns the widths of the columns that do not scroll. */
-function fixedColumns(isMain: boolean, width: number, content: LogContent): FixedColumns {
-  const hasProgress = !content.hidesProgress && (isMain || (width >= PROGRESS_FROM && content.columns > 0));
-  const showsCommit = hasProgress && isMain && width >= COMMIT_FROM;
-  const widths = (sizes: typeof WIDE): FixedColumns => ({
-    names: sizes.names + (content.labelLetters ? content.labelLetters * LETTER + 4 : 0),
-    snapshots: content.hasSnapshots ? sizes.snapshots : 0,
-    stats: hasProgress ? (showsCommit ? sizes.stats : PROGRESS_WIDTH) - (content.hidesStates ? STATE_WIDTH : 0) : 0,
-    isCompact: sizes === COMPACT,
-    showsCommit,
-  });
-  const wide = widths(WIDE);
-  const free = width - wide.names - wide.snapshots - wide.stats;
-  return free >= (Math.max(RESERVED_COLUMNS, content.columns) + 1) * COMMAND_COLUMN ? wide : widths(COMPACT);
+/** Returns the widths of the columns that hold no entries. */
+function fixedColumns(isMain: boolean, { width, height }: Size, content: LogContent): FixedColumns {
+  const isCompact = width < NUMBERS_FROM.commit;
+  const names = (isCompact ? 44 : 58) + (content.labelLetters ? content.labelLetters * LETTER + 4 : 0);
+  const tagFont = !isCompact && height / content.rows >= 70 ? 16 : 12;
+  const tags: LogGeometry['tags'] = {};
+  let stats = 0;
+  for (const [column, textWidth] of content.tags ?? []) {
+    const needed = Math.ceil((textWidth * tagFont) / 12) + (isCompact ? 10 : 22);
+    if (names + stats + needed + MIN_ENTRIES > width) continue;
+    tags[column] = needed;
+    stats += needed;
+  }
+  const hasNumbers = isMain && !content.hidesProgress && width >= NUMBERS_FROM.progress;
+  const numbers = hasNumbers ? (['commit', 'next', 'match'] as const).slice(isCompact ? 1 : 0) : [];
+  const snapshots = content.snapshotColumns === 0 ? (isCompact ? 76 : 140) : 0;
+  return { names, snapshots, stats: stats + numbers.length * NUMBER_COLUMN, isCompact, tags, tagFont, numbers };
 }
 
 type EntryColumns = Pick<LogGeometry, 'column' | 'foldedColumns' | 'foldedColumn'>;
@@ -151,7 +167,8 @@ type EntryColumns = Pick<LogGeometry, 'column' | 'foldedColumns' | 'foldedColumn
 function entryColumns(isMain: boolean, free: number, commandColumn: number, content: LogContent): EntryColumns {
   const { columns, prefixColumns = 0 } = content;
   const termColumn = Math.max(14, Math.ceil(digitsOf(content.highestTerm) * DIGIT) + 2);
-  const foldedColumn = termColumn + 4;
+  // A snapshot's block needs room for its text, also where its columns are folded.
+  const foldedColumn = Math.max(termColumn + 4, content.snapshotColumns ? Math.min(40, Math.ceil(76 / content.snapshotColumns)) : 0);
   const uniform = (column: number): EntryColumns => ({ column, foldedColumns: 0, foldedColumn });
   const capacity = Math.max(1, Math.floor(free / commandColumn));
   if (columns <= capacity) {

@@ -85,7 +85,7 @@ function cellOf(node: NodeView, before: NodeView | undefined, { column, index }:
 export function rowMembers(frame: Frame, folded: boolean): readonly (readonly NodeId[])[] {
   if (!folded) return frame.nodes.map(({ id }) => [id]);
   const leader = leaderOf(frame);
-  const progress = new Map(leader?.progress.map(({ id, next, match, state }) => [id, `${next} ${match} ${state}`]));
+  const progress = new Map(leader?.progress.map(({ id, next, match, state, paused }) => [id, `${next} ${match} ${state} ${paused}`]));
   const rows = new Map<string, NodeId[]>();
   for (const node of frame.nodes) {
     const key = node === leader ? 'leader' : `${looks(node)} ${progress.get(node.id)}`;
@@ -107,9 +107,21 @@ export function logRows(frame: Frame, previous: Frame | undefined, columns: read
 }
 
 /** Equal for nodes whose rows look the same: the end of the log stands for all of it, as Raft promises (log matching). */
-function looks({ health, paused, stable, commit, applied, log }: NodeView): string {
+function looks({ term, vote, lead, durable, health, paused, stable, commit, applied, log }: NodeView): string {
   const last = log.length > 0 ? log.buffer[log.length - 1]?.term : log.snapshot.term;
-  return [health, paused, stable, commit, applied, log.snapshot.index, lastIndexOf(log), last].join();
+  // Votes are shown only during an election.
+  return [
+    lead === 0 && `${term} ${vote}`,
+    durable.snapshot.index,
+    health,
+    paused,
+    stable,
+    commit,
+    applied,
+    log.snapshot.index,
+    lastIndexOf(log),
+    last,
+  ].join();
 }
 
 /** The highest index at which a majority has it on disk; in a joint configuration of both halves. */

@@ -1,8 +1,8 @@
 /** Everything that a node noticed in one step, fact by fact: what the story in short leaves out. */
 
-import type { AnyFact } from '../step/context.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import type { MessageNamer } from '../text/message-names.ts';
+import type { AnyFact } from './fact-types.ts';
 import { failureText } from './failure.ts';
 import { recoverySteps } from './recovery.ts';
 import { opText } from './request.ts';

@@ -1,5 +1,6 @@
 /** Why a machine has stopped itself or must not start: which record, where, and what is wrong with it. */
-import type { ProgramProblem } from '#node';
+
+import type { HandlerCall, ProgramProblem } from '#node';
 import { assertNever } from '#raft';
 import type { NodeView } from '#sim';
 import type { Catalogue } from '../text/catalogue.ts';
@@ -45,4 +46,9 @@ export function problemText({ handlers: { problem: words } }: Catalogue, problem
     return problem.line === undefined ? words.exception(problem.text) : words.exceptionAt(problem.line, problem.text);
   if (problem.kind === 'time' && problem.line !== undefined) return words.timeAt(problem.line);
   return 'text' in problem ? words[problem.kind](problem.text) : words[problem.kind];
+}
+
+/** Returns the name of the method that a call runs. */
+export function handlerName({ input: { type } }: Pick<HandlerCall, 'input'>): string {
+  return type === 'start' ? 'constructor' : `on${type.charAt(0).toUpperCase()}${type.slice(1)}`;
 }

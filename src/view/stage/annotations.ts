@@ -2,9 +2,10 @@
  * Places the labels that describe more than one node: partition badges, the labels of a joint configuration, sector words, the client,
  * and the signs on links. They go first, but leave the usual places of the nodes' words free where they can.
  */
+
 import type { NodeId } from '#raft';
 import { along, near } from './candidates.ts';
-import { clientPlace } from './client.ts';
+import { CLIENT, clientPlace } from './client.ts';
 import type { LinkPair, Point, StageLayout } from './layout.ts';
 import { curvePoint, extentOf, linkCurve, placeOf, WORDS } from './layout.ts';
 import { aroundNode } from './node-labels.ts';
@@ -26,8 +27,8 @@ export interface AnnotationRequest {
   readonly voters: readonly SetLabel[];
   /** The widths of the words of each of the layout's sectors. */
   readonly sectors: readonly (readonly number[])[];
-  /** The client's plate, and the nodes that it has tried. */
-  readonly client: (SetLabel & { readonly hasLines?: boolean }) | undefined;
+  /** The sizes of the client's wordings, longest first, and the nodes that it has tried in turn. */
+  readonly client: { readonly nodes: readonly NodeId[]; readonly sizes: readonly Size[] } | undefined;
   readonly links: readonly (LinkPair & { readonly signs: number })[];
 }
 
@@ -64,6 +65,7 @@ const BRICK = 14;
 /** Adds the labels to `space`, which holds the nodes. */
 export function placeAnnotations(layout: StageLayout, space: Space, request: AnnotationRequest): Annotations {
   const { walls } = request;
+  const client = request.client && space.place(clientCandidates(layout, request.client.sizes));
   const walled = withWalls(layout, space, walls);
   // On a large stage, the nodes' words move aside before a label takes a shorter wording.
   const roomy = [withWords(layout, space, walled), ...(layout.terse ? [] : [walled])];
@@ -75,9 +77,19 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
   });
   const sectors = layout.sectors.map(({ words }, i) => place(words, request.sectors[i] ?? []));
   const sides = request.sides.map(({ nodes, widths }) => place(targetOf(layout, nodes), widths));
-  const corner = clientPlace(layout, request.client?.widths[0] ?? 0, request.client?.hasLines);
-  const client = request.client && space.place(plateCandidates(layout, [space], [], corner, request.client.widths));
-  const attempts = (request.client?.nodes ?? []).map((node) => client && space.place(along(placeOf(layout, node), client, 0, DISC_SIZE)));
+
+  const attempts = (request.client?.nodes ?? []).map(
+    (node) =>
+      client &&
+      space.place(
+        along(
+          placeOf(layout, node),
+          { x: client.x - (client.width - CLIENT.figure) / 2, y: client.y + client.height / 2 },
+          0.35,
+          DISC_SIZE,
+        ),
+      ),
+  );
   return {
     sides,
     voters,
@@ -88,6 +100,16 @@ export function placeAnnotations(layout: StageLayout, space: Space, request: Ann
     walls: placeWallLabels(layout, space, request),
     links: placeLinkSigns(layout, space, request),
   };
+}
+
+/** Each wording in the corner, then near it. The last one, which is the figure alone, may go anywhere. */
+function* clientCandidates(layout: StageLayout, sizes: readonly Size[]): Generator<LabelPlace> {
+  const worded = [...sizes.entries()].slice(0, -1);
+  for (const [wording, size] of worded) yield { ...clientPlace(layout, size), ...size, wording };
+  for (const [wording, size] of sizes.entries()) {
+    const radius = wording < worded.length ? NEAR / 2 : Math.max(layout.width, layout.height);
+    for (const area of near(layout.bounds, clientPlace(layout, size), radius, size)) yield { ...area, wording };
+  }
 }
 
 /** Returns `space` with the walls and the client's place also taken. */
@@ -106,7 +128,8 @@ function withWalls(layout: StageLayout, space: Space, walls: readonly Wall[]): S
     const size = 2 * extentOf(layout, at + 1);
     roomy.take({ ...place, width: size, height: size });
   }
-  roomy.take({ ...clientPlace(layout, 64), width: 64, height: PLATE_HEIGHT });
+  const client = { width: 64, height: PLATE_HEIGHT };
+  roomy.take({ ...clientPlace(layout, client), ...client });
   return roomy;
 }
 

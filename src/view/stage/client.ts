@@ -1,30 +1,51 @@
-/** The client's plate: which requests it shows, and where it is. */
-import type { ClientCall } from '#sim';
-import type { Point, StageLayout } from './layout.ts';
+/** The place of the client's figure, and its arrows. */
 
-export type RequestState = 'waiting' | 'done' | 'failed' | 'unknown';
+import type { NodeId } from '#raft';
+import { extentOf, type Point, placeOf, type StageLayout } from './layout.ts';
+import type { Size } from './space.ts';
 
-/** `unknown`: the client got no response, so the request may or may not take effect. */
-export function requestState({ status, result }: ClientCall): RequestState {
-  if (status === 'pending') return 'waiting';
-  return result === undefined ? 'unknown' : result.ok ? 'done' : 'failed';
+/** Pixels: the width of the figure, and the height of a tag with its gap. */
+export const CLIENT = { figure: 24, tag: 24 } as const;
+/** How far an arrow may bend, in pixels at its control point, and its distance from the nodes that it passes. */
+const BENDS = [0, 40, -40, 80, -80, 130, -130, 190, -190];
+const CLEARANCE = 8;
+
+/** Returns the preferred centre of the figure with its tags: in the upper left corner. */
+export function clientPlace({ terse }: StageLayout, { width, height }: Size): Point {
+  const margin = terse ? 3 : 12;
+  return { x: width / 2 + margin, y: height / 2 + margin };
 }
 
-/** Requests that the client's plate has room for. */
-const MAX_REQUESTS = 2;
-
-/** Returns the requests for the client's plate, oldest first: those that wait and the one that ended last, as far as there is room. */
-export function shownRequests(calls: readonly ClientCall[]): readonly ClientCall[] {
-  const ended = calls.filter(({ status }) => status !== 'pending');
-  const latest = ended.reduce((best, call) => (best === undefined || call.endedAt >= best.endedAt ? call : best), ended[0]);
-  const waiting = calls.filter(({ status }) => status === 'pending');
-  // An outcome stays until the next request is sent.
-  const isCurrent = latest !== undefined && waiting.every(({ askedAt }) => askedAt < latest.endedAt);
-  const kept = waiting.slice(isCurrent ? 1 - MAX_REQUESTS : -MAX_REQUESTS);
-  return calls.filter((call) => kept.includes(call) || (isCurrent && call === latest));
-}
-
-/** The preferred place of the client's plate: the upper left corner, or under the ring if lines lead from it to the nodes. */
-export function clientPlace({ centre, height, terse }: StageLayout, width: number, hasLines: boolean = false): Point {
-  return hasLines ? { x: centre.x, y: height - 14 } : terse ? { x: 32, y: 14 } : { x: width / 2 + 16, y: 24 };
+/** Returns the SVG paths of an arrow between the client and a node. It bends around the other nodes. */
+export function clientArrow(
+  layout: StageLayout,
+  client: Point,
+  node: NodeId,
+  isResponse: boolean,
+): { readonly line: string; readonly head: string } {
+  const target = placeOf(layout, node);
+  const [dx, dy] = [target.x - client.x, target.y - client.y];
+  const length = Math.hypot(dx, dy) || 1;
+  const controls = BENDS.map((bend) => ({ x: client.x + dx / 2 - (bend * dy) / length, y: client.y + dy / 2 + (bend * dx) / length }));
+  const isClear = (control: Point): boolean =>
+    [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9].every((t) => {
+      const at = (axis: 'x' | 'y'): number => (1 - t) * (1 - t) * client[axis] + 2 * t * (1 - t) * control[axis] + t * t * target[axis];
+      const [x, y] = [at('x'), at('y')];
+      return (
+        x > 0 &&
+        y > 0 &&
+        layout.places.every((place, i) => i + 1 === node || Math.hypot(place.x - x, place.y - y) > extentOf(layout, i + 1) + CLEARANCE)
+      );
+    });
+  const control = controls.find(isClear) ?? (controls[0] as Point);
+  const towards = (from: Point, distance: number, side: number = 0): string => {
+    const scale = Math.hypot(control.x - from.x, control.y - from.y) || 1;
+    const [ux, uy] = [(control.x - from.x) / scale, (control.y - from.y) / scale];
+    return `${(from.x + ux * distance - uy * side).toFixed(1)} ${(from.y + uy * distance + ux * side).toFixed(1)}`;
+  };
+  const [tip, gap] = isResponse ? [client, 0] : [target, extentOf(layout, node)];
+  return {
+    line: `M${towards(client, 3)}Q${control.x.toFixed(1)} ${control.y.toFixed(1)} ${towards(target, extentOf(layout, node) + 3)}`,
+    head: `M${towards(tip, gap)}L${towards(tip, gap + 11, 5)}L${towards(tip, gap + 11, -5)}Z`,
+  };
 }

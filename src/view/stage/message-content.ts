@@ -1,9 +1,12 @@
 /** The content of a message on the ring: its name and the entries or the commit index that it carries. */
-import type { Message, Term } from '#raft';
-import type { NodeView } from '#sim';
+
+import type { EntryId, Message, Term } from '#raft';
+import type { History, NodeView } from '#sim';
 import { isFigure2Message } from '../frame/looks.ts';
 import { messageLabel } from '../frame/message-label.ts';
 import { cellText } from '../log/cell-text.ts';
+import { entryLabel, snapshotLines } from '../log/contents.ts';
+import { entryGlyph } from '../log/rows.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import type { Size } from './space.ts';
 import { textWidth } from './text-width.ts';
@@ -11,6 +14,8 @@ import { textWidth } from './text-width.ts';
 /** A log cell in a message. `x` is its centre. A cell without a term counts the entries that are left out. */
 export interface MessageCell {
   readonly term: Term | undefined;
+  /** The upper line of a snapshot's block, which stands in place of the term. */
+  readonly values?: string;
   readonly text: string;
   readonly x: number;
   readonly width: number;
@@ -32,10 +37,13 @@ export interface MessageContent {
 /** Pixels: the height of a line and of a cell, and the padding around them. */
 export const CARD = { line: 15, cell: 31, padding: 3 } as const;
 
-function card(lines: readonly string[], items: readonly Pick<MessageCell, 'term' | 'text'>[] = []): MessageCard {
+function card(lines: readonly string[], items: readonly Omit<MessageCell, 'x' | 'width'>[] = []): MessageCard {
   let rowWidth: number = CARD.padding;
   const cells = items.map((item) => {
-    const width = item.term === undefined ? textWidth(item.text, 12) : Math.max(CARD.cell, textWidth(item.text, 12) + 6);
+    const width =
+      item.term === undefined
+        ? textWidth(item.text, 12)
+        : Math.max(CARD.cell, textWidth(item.text, 12) + 6, textWidth(item.values ?? '', 12) + 6);
     rowWidth += width + CARD.padding;
     return { ...item, width, x: rowWidth - CARD.padding - width / 2 };
   });
@@ -47,15 +55,40 @@ function card(lines: readonly string[], items: readonly Pick<MessageCell, 'term'
   };
 }
 
+interface ContentOptions {
+  readonly history?: History;
+  /** The concepts that a lesson has not introduced yet. */
+  readonly hidden?: readonly string[];
+}
+
 /** `receiver` is the receiving node when the message was sent. A message without entries shows its commit index only if that was new to it. */
-export function messageContent(message: Message, receiver: NodeView | undefined, text: FirstPageCatalogue): MessageContent {
+export function messageContent(
+  message: Message,
+  receiver: NodeView | undefined,
+  text: FirstPageCatalogue,
+  { history, hidden = [] }: ContentOptions = {},
+): MessageContent {
   const { type, entries, commit } = message;
   const name = messageLabel(message, text);
+  const hidesLogs = hidden.includes('logs');
+  if (type === 'MsgSnap' && message.snapshot !== undefined && !hidesLogs)
+    return snapshotContent(name, message.snapshot.metadata, text, history);
+  if (entries.length > 0 && type === 'MsgApp' && (hidesLogs || hidden.includes('terms'))) {
+    const writes = entries
+      .filter((entry) => entryGlyph(entry) === 'none')
+      .slice(-1)
+      .map((entry) => cellText(text, entry));
+    return {
+      carries: writes.length > 0 ? 'entries' : 'heartbeat',
+      label: card([name, ...writes]),
+      short: writes.length > 0 ? card(writes) : undefined,
+    };
+  }
   if (type === 'MsgApp' && entries.length > 0) {
     const cells = (most: number): readonly Pick<MessageCell, 'term' | 'text'>[] => {
       const shown = entries.length > most ? entries.slice(1 - most) : entries;
       const omitted = shown === entries ? [] : [{ term: undefined, text: `${entries.length - shown.length}+` }];
-      return [...omitted, ...shown.map((entry) => ({ term: entry.term, text: cellText(text, entry) }))];
+      return [...omitted, ...shown.map((entry) => ({ term: entry.term, text: entryLabel(text, entry, history) }))];
     };
     return { carries: 'entries', label: card([name], cells(3)), short: card([], cells(2)) };
   }
@@ -64,10 +97,22 @@ export function messageContent(message: Message, receiver: NodeView | undefined,
     label: card([name, line]),
     short: card([line]),
   });
-  const isNewCommit = commit > (receiver?.commit ?? 0);
+  if (message.context !== undefined && type === 'MsgHeartbeat') return withLine('other', text.marks.stillLeader);
+  if (message.context !== undefined && type === 'MsgHeartbeatResp')
+    return { carries: 'other', label: card([text.marks.yes]), short: undefined };
+  if (type === 'MsgReadIndexResp' && !hidesLogs) return withLine('other', text.marks.readIndex(message.index));
+  const isNewCommit = !hidesLogs && !hidden.includes('commits') && commit > (receiver?.commit ?? 0);
   // etcd answers a heartbeat reply with an empty AppendEntries while entries are unacknowledged. That is as routine as the heartbeat.
   if (type === 'MsgApp') return isNewCommit ? withLine('commit', text.ring.commit(commit)) : withLine('heartbeat', text.ring.empty);
   if (type === 'MsgHeartbeat' && isNewCommit && receiver?.health === 'up') return withLine('commit', text.ring.commit(commit));
   if (type === 'MsgHeartbeat' && isFigure2Message(message)) return withLine('heartbeat', text.ring.heartbeat);
   return { carries: type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp' ? 'heartbeat' : 'other', label: card([name]), short: undefined };
+}
+
+function snapshotContent(name: string, { index, term }: EntryId, text: FirstPageCatalogue, history: History | undefined): MessageContent {
+  const block = (room: number): Omit<MessageCell, 'x' | 'width'> => {
+    const [values, last] = snapshotLines(text, { index, term, values: history?.valuesOfSnapshot(index) }, room);
+    return { term, values, text: last };
+  };
+  return { carries: 'other', label: card([name], [block(18)]), short: card([], [block(9)]) };
 }

@@ -111,10 +111,20 @@ function* wordCandidates(layout: StageLayout, node: NodeId, lines: NodeLines): G
   const counted = (wording: Wording, from: number, to?: number): Wording[][] =>
     tallies.slice(from, to).map((tally) => [{ ...wording, tally }]);
   const [main, bare] = [isNews ? factAlone : titleAlone, { ...titleAlone, title: undefined }];
-  const withTally = [...counted({ title, fact, cells: 0 }, 0, 2), ...counted(main, 0), ...(isNews ? [] : counted(bare, 0))];
+  const both = { title, fact: facts.join(' · ') || undefined, cells: 0 };
+  // The words of a tally matter more than the title, which the node's shape repeats.
+  const worded = Math.max(1, tallies.length - 1);
+  const withTally = [
+    ...counted(both, 0, 2),
+    ...(isNews ? counted({ ...both, title: undefined }, 0, worded) : []),
+    ...counted(main, 0, worded),
+    ...(isNews ? [] : counted(bare, 0, worded)),
+  ];
   const passes: readonly Pass[] = [
     ...withTally.map((wordings) => ({ wordings, outwardOnly: true, avoidsLinks: true })),
-    ...[true, false].flatMap((outwardOnly) => counted(main, 2).map((wordings) => ({ wordings, outwardOnly }))),
+    ...[true, false].flatMap((outwardOnly) =>
+      counted(isNews ? main : bare, Math.min(1, worded - 1)).map((wordings) => ({ wordings, outwardOnly })),
+    ),
     { wordings: whole, outwardOnly: true },
     { wordings: oneLine, outwardOnly: true },
     ...(isImportant ? [whole, oneLine, [titleAlone]].map((wordings) => ({ wordings, outwardOnly: false })) : []),

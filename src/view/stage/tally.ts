@@ -1,33 +1,72 @@
-/** Progress towards a majority as it is drawn: one dot for each vote or copy that is needed, then the count in words. */
+/** Lays out a tally: a numbered dot for each voter, or a bar for many, then the count and the majority in words. */
+import type { NodeId } from '#raft';
+import type { Half } from '#sim';
 import type { Majority } from '../frame/majority.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import { textWidth } from './text-width.ts';
 
-/** Pixels from one dot to the next, and the largest majority that is drawn as dots. */
-export const TALLY = { pitch: 14, mostDots: 5 } as const;
+/** Pixels from one dot to the next and of a bar, and the most voters that get dots. */
+export const TALLY = { pitch: 17, bar: 84, mostDots: 9 } as const;
 
+export interface TallyDot {
+  readonly id: NodeId;
+  readonly state: 'filled' | 'empty' | 'struck';
+}
+
+/** One line beside a node: dots or a bar, followed by words. */
 export interface TallyRow {
-  readonly dots: number;
-  readonly filled: number;
+  readonly dots: readonly TallyDot[];
+  /** The filled fraction of a bar, and the place of its tick. */
+  readonly bar?: { readonly filled: number; readonly tick?: number } | undefined;
   readonly text: string;
   readonly width: number;
 }
 
-/** `stacked` puts the words under the dots, `short` abbreviates them, and `dots` omits them. */
-export type TallyLength = 'long' | 'stacked' | 'short' | 'dots';
+/** `wide` and `brief` have one line for each configuration. The others stack their words; `narrow` also wraps the dots, and `dots` has no words. */
+export type TallyLength = 'wide' | 'brief' | 'long' | 'short' | 'narrow' | 'dots';
 
-export function tallyRows({ halves }: Majority, length: TallyLength, { ring }: FirstPageCatalogue): readonly TallyRow[] {
-  return halves.flatMap(({ have: { length: filled }, needed }, i) => {
-    const dots = needed <= TALLY.mostDots ? needed : 0;
-    const count = length === 'long' || length === 'stacked' ? ring.majority.count(filled, needed) : `${filled}/${needed}`;
-    const words = halves.length > 1 ? ring.majority[i === 0 ? 'new' : 'old'](count) : count;
-    const row = (shown: number, text: string): TallyRow => ({
-      dots: shown,
-      filled,
-      text,
-      width: shown * TALLY.pitch + textWidth(text, 12) + 2,
-    });
-    if (dots === 0 || length === 'long' || length === 'short') return [row(dots, words)];
-    return length === 'dots' ? [row(dots, '')] : [row(dots, ''), row(0, words)];
+export function tallyRow(text: string, dots: readonly TallyDot[] = [], bar?: TallyRow['bar']): TallyRow {
+  return { dots, bar, text, width: dots.length * TALLY.pitch + (bar ? TALLY.bar : 0) + textWidth(text, 12) + 3 };
+}
+
+/** Returns the halves of a tally in reading order, the old configuration first. */
+function namedHalves({ halves }: Majority, { marks }: FirstPageCatalogue): readonly (Half & { readonly name: string })[] {
+  return halves
+    .map((half, position) => ({ ...half, name: halves.length === 1 ? '' : marks.half[position === 0 ? 'new' : 'old'] }))
+    .reverse();
+}
+
+/** A broken rule can make a node settle for less than a majority. */
+function neededText({ voters, needed }: Half, { marks }: FirstPageCatalogue, isShort: boolean = false): string {
+  return needed !== (voters.length >> 1) + 1 ? marks.needs(needed) : isShort ? marks.shortMajority(needed) : marks.majority(needed);
+}
+
+function countText({ of, index }: Majority, half: Half & { readonly name: string }, text: FirstPageCatalogue): string {
+  return text.marks.tally(half.name, text.marks.counted[of](half.have.length, index), neededText(half, text));
+}
+
+export function tallyText(majority: Majority, text: FirstPageCatalogue): string {
+  const { against = [] } = majority;
+  const halves = namedHalves(majority, text).map((half) => text.marks.withVoters(countText(majority, half, text), half.have));
+  return [...halves, ...(against.length > 0 ? [text.marks.against(against)] : [])].join('; ');
+}
+
+export function tallyRows(majority: Majority, length: TallyLength, text: FirstPageCatalogue): readonly TallyRow[] {
+  const { of, index, against = [] } = majority;
+  return namedHalves(majority, text).flatMap((half) => {
+    const { voters, have, needed, name } = half;
+    const bar = voters.length > TALLY.mostDots ? { filled: have.length / voters.length, tick: needed / voters.length } : undefined;
+    const dots = bar
+      ? []
+      : voters.map((id): TallyDot => ({ id, state: have.includes(id) ? 'filled' : against.includes(id) ? 'struck' : 'empty' }));
+    if (length === 'wide') return tallyRow(countText(majority, half, text), dots, bar);
+    if (length === 'brief') return tallyRow(`${name} ${neededText(half, text, true)}`.trim(), dots, bar);
+    const wrap = (length === 'narrow' || length === 'dots') && dots.length > 3 && name === '' ? Math.ceil(dots.length / 2) : dots.length;
+    return [
+      tallyRow(name, dots.slice(0, wrap), bar),
+      ...(wrap < dots.length ? [tallyRow('', dots.slice(wrap))] : []),
+      ...(length === 'long' ? [tallyRow(text.marks.counted[of](have.length, index))] : []),
+      ...(length === 'dots' ? [] : [tallyRow(neededText(half, text, length !== 'long'))]),
+    ];
   });
 }

@@ -5,6 +5,7 @@ import type { Index, Message, NodeId } from '#raft';
 import type { Command, Frame, NodeView } from '#sim';
 import { type ClientCall, entryAt, lastIndexOf, nodeIn, nodeOf } from '#sim';
 import { commandText } from '../log/cell-text.ts';
+import type { AnyFact, FactOf } from '../narrate/fact-types.ts';
 import type { Catalogue, EventText } from '../text/catalogue.ts';
 import type { EntryRange } from '../text/en/events.ts';
 
@@ -25,8 +26,6 @@ export interface Clauses {
   readonly outcomes?: string | undefined;
 }
 
-export type AnyFact = Frame['facts'][number];
-export type FactOf<T extends AnyFact['type']> = Extract<AnyFact, { readonly type: T }>;
 /** One event, with its node before and after it. */
 export interface RunEvent {
   readonly frame: Frame;

@@ -1,7 +1,10 @@
 /** A mark is something that the picture adds to the nodes, logs and messages. Topics create marks; the views draw each shape. */
+
 import type { Index, NodeId } from '#raft';
-import type { ClientCall } from '#sim';
 import type { Majority } from '../frame/majority.ts';
+import type { SnapshotContent } from '../log/contents.ts';
+import type { TagColumn } from '../log/geometry.ts';
+import { tallyText } from '../stage/tally.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import type { AppendCheck } from './replication/append-check.ts';
 
@@ -9,16 +12,54 @@ import type { AppendCheck } from './replication/append-check.ts';
 export type Shape =
   | { readonly shape: 'halo'; readonly node: NodeId }
   /** A few words beside a node. */
-  | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: FirstPageCatalogue) => string; readonly isMinor?: boolean }
+  | { readonly shape: 'note'; readonly node: NodeId; readonly words: (text: FirstPageCatalogue) => string; readonly isProminent?: boolean }
   | { readonly shape: 'tally'; readonly node: NodeId; readonly majority: Majority }
-  /** A request on the client's tag. */
-  | { readonly shape: 'request'; readonly node: NodeId; readonly call: ClientCall }
+  /** A labelled bar beside a node, of which `fraction` is left. */
+  | { readonly shape: 'countdown'; readonly node: NodeId; readonly fraction: number; readonly lines: Lines }
+  /** A tag at the client, and an arrow to the node or back. The wordings are ordered from long to short. */
+  | {
+      readonly shape: 'request';
+      readonly node: NodeId;
+      readonly state: RequestState;
+      readonly wordings: (text: FirstPageCatalogue) => readonly RequestLines[];
+      readonly arrow: 'request' | 'response' | undefined;
+    }
   | LogShape;
 
+export type RequestLines = readonly [request: string, outcome: string];
+type Lines = (text: FirstPageCatalogue) => readonly string[];
+/** `unknown`: the client got no response, so the request may or may not take effect. */
+export type RequestState = 'waiting' | 'done' | 'stale' | 'failed' | 'unknown';
+export type Tone = 'subject' | 'good' | 'bad' | 'read' | 'paused';
+
+/** The shapes in a node's log row. */
 export type LogShape =
   /** An outline around an entry. */
-  | { readonly shape: 'cell'; readonly node: NodeId; readonly index: Index }
-  | { readonly shape: 'check'; readonly node: NodeId; readonly check: AppendCheck };
+  | { readonly shape: 'cell'; readonly node: NodeId; readonly index: Index; readonly tone?: Tone }
+  /** One or two lines in a column at the row's end. A row shows the first tag of each column. */
+  | { readonly shape: 'tag'; readonly node: NodeId; readonly column: TagColumn; readonly lines: Lines; readonly tone?: Tone | undefined }
+  /** An AppendEntries request above the row, with its consistency check. */
+  | { readonly shape: 'check'; readonly node: NodeId; readonly check: AppendCheck }
+  /** A line from this row's entry to an entry of another row. */
+  | {
+      readonly shape: 'comparison';
+      readonly node: NodeId;
+      readonly index: Index;
+      readonly other: { readonly node: NodeId; readonly index: Index };
+    }
+  /** The leader's view of this follower, along its row. */
+  | {
+      readonly shape: 'progress';
+      readonly node: NodeId;
+      readonly match: Index;
+      readonly next: Index;
+      readonly inFlight: IndexRange | undefined;
+      readonly lags: boolean;
+    }
+  /** A block in place of the entries up to `compacted`. */
+  | { readonly shape: 'snapshot'; readonly node: NodeId; readonly snapshot: SnapshotContent; readonly compacted: Index };
+
+export type IndexRange = readonly [from: Index, to: Index];
 
 export type Mark = Shape & {
   /** The mark as a sentence, for its tooltip, the Text view and the transcripts. */
@@ -29,6 +70,8 @@ export type Mark = Shape & {
   readonly isTransient?: boolean;
   /** It is left out while a lesson's question is open. */
   readonly revealsAnswer?: boolean;
+  /** It is part of the leader's progress table, which a slide shows only if its scene points at it. */
+  readonly isProgress?: boolean;
   /** It is left out if a lesson's `hide` names one of these. */
   readonly concepts?: readonly ('terms' | 'votes' | 'logs' | 'commits')[];
 };
@@ -39,20 +82,42 @@ export function marksOf<Name extends Shape['shape']>(marks: readonly Mark[], sha
   return marks.filter((mark): mark is MarkOf<Name> => mark.shape === shape && (node === undefined || mark.node === node));
 }
 
-/** Returns a note beside a node. A minor note is left out of slides and small pictures. */
+/** Returns a note beside a node. A prominent one is bold, and has priority over the node's role where room is short. */
 export function note(node: NodeId, words: MarkOf<'note'>['words'], options?: Partial<MarkOf<'note'>>): Mark {
   return { shape: 'note', node, words, describe: (text) => text.marks.at(node, words(text)), ...options };
 }
 
+export function tag(node: NodeId, column: TagColumn, lines: Lines, options?: Partial<MarkOf<'tag'>>): Mark {
+  return {
+    shape: 'tag',
+    node,
+    column,
+    lines,
+    describe: (text) => text.marks.at(node, lines(text).join(', ')),
+    concepts: ['logs'],
+    ...options,
+  };
+}
+
+export function cell(node: NodeId, index: Index, options?: Partial<MarkOf<'cell'>>): Mark {
+  return { shape: 'cell', node, index, describe: ({ marks }) => marks.cell(node, index), concepts: ['logs'], ...options };
+}
+
+const TALLY_CONCEPTS = { votes: ['votes'], 'pre-votes': ['votes'], copies: ['logs', 'commits'], confirmations: [], contacts: [] } as const;
+
 export function tally(node: NodeId, majority: Majority): Mark {
-  const isOfCopies = majority.of === 'copies';
   return {
     shape: 'tally',
     node,
     majority,
-    describe: ({ marks, ring }) => marks.tally(node, ring.majority.of[majority.of](majority.index), majority.halves),
-    legend: ({ ring: { legend } }) => [legend.majority, legend[isOfCopies ? 'copies' : 'votes']],
+    describe: (text) => text.marks.at(node, tallyText(majority, text)),
+    legend: ({ marks: { legend } }) => [legend.tally, legend.tallyMeans],
     revealsAnswer: true,
-    concepts: isOfCopies ? ['logs', 'commits'] : ['votes'],
+    concepts: TALLY_CONCEPTS[majority.of],
   };
+}
+
+/** Describes the marks. Two shapes that show the same fact give one sentence. */
+export function markTexts(marks: readonly Mark[], text: FirstPageCatalogue): readonly string[] {
+  return [...new Set(marks.map(({ describe }) => describe(text)))];
 }

@@ -1,6 +1,7 @@
 /** The parts of a run that the description of a step reads. */
 
-import type { ClusterSetup, Frame, FrameNumber, KeyEvents, Moment, Point, PointedPart } from '#sim';
+import type { ClusterSetup, Frame, FrameNumber, History, KeyEvents, Moment, Point, PointedPart } from '#sim';
+import { RunHistory } from '#sim';
 import type { Topic } from './topic.ts';
 
 export interface NarratedRun {
@@ -25,4 +26,13 @@ export interface Scene {
 
 export function pointsAt(scene: Pick<Scene, 'points'> | undefined, part: PointedPart): boolean {
   return scene?.points?.includes(part) === true;
+}
+
+/** A run's key events are replaced whenever its frames are, so they identify the frames that a history has read. */
+const HISTORIES = new WeakMap<KeyEvents, RunHistory>();
+
+export function historyAt(run: NarratedRun, number: FrameNumber): History {
+  const history = HISTORIES.get(run.keyEvents()) ?? new RunHistory();
+  HISTORIES.set(run.keyEvents(), history);
+  return history.at(number, (each) => run.frame(each));
 }

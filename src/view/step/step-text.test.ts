@@ -5,10 +5,10 @@ import { DEFAULT_SETUP, entriesOf, entryAt, LocalRun, lastIndexOf, leaderOf, Mom
 import { playedOnce } from '#testkit/scenario/played';
 import { WITH_PROGRAMS } from '#testkit/scenario/programs';
 import { cellText } from '../log/cell-text.ts';
-import { requestState, shownRequests } from '../stage/client.ts';
 import { EN } from '../text/en.ts';
 import { sentenceOf, withReferences } from '../text/references.ts';
 import { ZH } from '../text/zh.ts';
+import { requestState, shownRequests } from './clients/marks.ts';
 import { momentHeadline } from './playback.ts';
 import { eventSentences } from './step-text.ts';
 import { narratedRun, referencedNodes } from './stories.testkit.ts';

@@ -9,6 +9,7 @@ import { type Sentence, sentenceOf, withReferences } from '../text/references.ts
 import { type RunEvent, runEventOf, sentences } from './context.ts';
 import type { Mark } from './mark.ts';
 import type { NarratedRun } from './run.ts';
+import { historyAt } from './run.ts';
 import { eventSentences, keyEventSentences } from './step-text.ts';
 import { pointedSubject, subjectMarks, subjectOf } from './subject.ts';
 import type { MarkContext } from './topic.ts';
@@ -45,22 +46,26 @@ export function stepAt(run: NarratedRun, number: FrameNumber, isDetailed: boolea
   const isKey = key !== undefined && !(own.frame.event.type === 'boot' && own.frame.time === 0);
   const event = scene === undefined || isKey || isDetailed ? decision : undefined;
   const subject = pointedSubject(scene, own.frame) ?? subjectOf(event, topics);
-  const context: MarkContext = { frame: own.frame, previous: own.previous, event, scene, subject, setup: run.setup() };
+  const context: MarkContext = {
+    frame: own.frame,
+    previous: own.previous,
+    event,
+    scene,
+    subject,
+    setup: run.setup(),
+    history: historyAt(run, number),
+    isDetailed,
+  };
   return {
     ...context,
     kind: key?.kind ?? 'routine',
     decision,
     marks: [...subjectMarks(subject, scene), ...topics.flatMap(({ marks }) => marks?.(context) ?? [])],
-    sentences: (text) => sentencesOf(run, context, text, isDetailed),
+    sentences: (text) => sentencesOf(run, context, text),
   };
 }
 
-function sentencesOf(
-  run: NarratedRun,
-  { frame, previous, scene, event }: MarkContext,
-  text: Catalogue,
-  isDetailed: boolean,
-): StepSentences {
+function sentencesOf(run: NarratedRun, { frame, previous, scene, event, isDetailed }: MarkContext, text: Catalogue): StepSentences {
   const tagged = withReferences(text);
   const own = isDetailed ? eventSentences(frame, previous, tagged, true, run.topics) : keyEventSentences(run, frame.number, tagged);
   const headline = isStartingPoint(frame) ? text.story.state.start : own.headline;

@@ -1,7 +1,9 @@
 /** Finds what a step is about, and marks it. */
+
 import { entryAt, type Frame } from '#sim';
 import type { RunEvent } from './context.ts';
 import type { Mark } from './mark.ts';
+import { cell } from './mark.ts';
 import type { Scene } from './run.ts';
 import type { Subject, Topic } from './topic.ts';
 
@@ -35,15 +37,6 @@ export function subjectMarks({ nodes, entries }: Subject, scene: Scene | undefin
   const legend: Mark['legend'] = ({ ring }) => [ring.legend.halo, ring.legend.haloMeans];
   return [
     ...nodes.map((node): Mark => ({ ...common, shape: 'halo', node, describe: ({ marks }) => marks.halo(node), legend })),
-    ...entries.map(
-      ({ node, index }): Mark => ({
-        ...common,
-        shape: 'cell',
-        node,
-        index,
-        describe: ({ marks }) => marks.cell(node, index),
-        concepts: ['logs'],
-      }),
-    ),
+    ...entries.map(({ node, index }) => cell(node, index, common)),
   ];
 }

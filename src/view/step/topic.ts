@@ -1,7 +1,7 @@
 /** A topic supplies the sentences, the subject and the marks of the steps that concern it. */
 
 import type { Index, NodeId } from '#raft';
-import type { ClusterSetup, Frame, Happening, MessageId, MomentType } from '#sim';
+import type { ClusterSetup, Frame, Happening, History, MessageId, MomentType } from '#sim';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 import type { Clauses, Context, RunEvent } from './context.ts';
 import type { Mark } from './mark.ts';
@@ -39,6 +39,9 @@ export interface MarkContext {
   readonly scene: Scene | undefined;
   readonly subject: Subject;
   readonly setup: ClusterSetup;
+  readonly history: History;
+  /** More detail is on. */
+  readonly isDetailed: boolean;
 }
 
 /** The steps of a moment of playback, up to the frame that is shown. */

@@ -1,8 +1,10 @@
 /** Compares the narration and the marks with stored transcripts. After an intended change, run this file with `-u` and read the diff. */
+
 import { expect, test } from 'vitest';
 import { CHAPTERS, PRESETS } from '#scenario';
 import { EN } from '../text/en.ts';
 import { linesOf, momentHeadline, stepAt } from './index.ts';
+import { markTexts } from './mark.ts';
 import { presetRun } from './presets.testkit.ts';
 
 const SCENARIOS = [
@@ -10,14 +12,25 @@ const SCENARIOS = [
   ...['paper-figure-7', 'paper-figure-8', 'paper-figure-13', 'deaf-leader', 'joint-consensus', 'figure-11', 'learner'],
   ...['follower-far-behind', 'read-index', 'lease-drift', 'exactly-once', 'lucky-crash', 'etcd-put', 'region-split', 'twenty-five'],
   'double-vote',
+  'flow-control',
 ];
 
+const isLasting = ({ isTransient }) => !isTransient;
+
+/** Lists each stop with the marks that appear (+) and the lasting ones that go (-). */
 function transcriptOf(id) {
   const { run, stops, last } = presetRun(id);
-  const lines = stops.flatMap((number) => {
+  const lines = stops.flatMap((number, position) => {
     const { sentences, marks } = stepAt(run, number);
     const [headline, ...others] = linesOf(sentences(EN));
-    return [`${number} ${headline}`, ...others.map((line) => `    ${line}`), ...marks.map(({ describe }) => `    * ${describe(EN)}`)];
+    const [was, is] = [position === 0 ? [] : stepAt(run, stops[position - 1]).marks.filter(isLasting), marks].map((each) =>
+      markTexts(each, EN),
+    );
+    const changes = [
+      ...is.filter((mark) => !was.includes(mark)).map((mark) => `+ ${mark}`),
+      ...was.filter((mark) => !is.includes(mark)).map((mark) => `- ${mark}`),
+    ];
+    return [`${number} ${headline}`, ...[...others, ...changes].map((line) => `    ${line}`)];
   });
   const moments = run.moments().filter(({ frame }) => frame <= last);
   const playback = moments.map((moment) => `${moment.frame} ${momentHeadline(run, moment, moment.frame, EN)}`);

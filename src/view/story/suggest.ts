@@ -8,7 +8,7 @@ import { missingVoters } from '../network/partition-text.ts';
 import type { FirstPageCatalogue } from '../text/catalogue.ts';
 
 /** The acts that are always on the stage. */
-export type StageAct = 'write' | 'crash' | 'isolate' | 'partition' | 'heal' | 'restart';
+export type StageAct = 'write' | 'read' | 'crash' | 'isolate' | 'partition' | 'heal' | 'restart';
 
 export interface Suggestion {
   readonly act: StageAct | undefined;

@@ -11,6 +11,7 @@ import { opText, resultText } from '../narrate/request.ts';
 import { messageSentence } from '../network/inbox.ts';
 import { type PartitionGroup, partitionGroups } from '../network/partition.ts';
 import { sideReason } from '../network/partition-text.ts';
+import { markTexts } from '../step/mark.ts';
 import { linesOf, type Step } from '../step/step.ts';
 import type { Catalogue } from '../text/catalogue.ts';
 import { nodeLine } from './node-line.ts';
@@ -61,7 +62,7 @@ const line = (text: string, lines: readonly TextLine[] = []): TextLine => (lines
 function happened({ frame, step, text }: TextScene): readonly TextLine[] {
   const [headline = '', ...others] = linesOf(step.sentences(text));
   const facts = factSentences(text, frame.facts).map((sentence) => line(sentence));
-  const marks = step.marks.map(({ describe }) => line(describe(text)));
+  const marks = markTexts(step.marks, text).map((each) => line(each));
   return [line(headline, facts), ...others.map((each) => line(each)), ...(marks.length > 0 ? [line(text.marks.title, marks)] : [])];
 }
 

@@ -6,7 +6,7 @@
 import type { NodeId } from '#raft';
 import type { ClusterSetup, Flight, Frame, NodeView, VirtualTime } from '#sim';
 import { lastIndexOf, nodeOf } from '#sim';
-import { quorumLeft, successorOf, timeoutMillis, timerLeft, timerMillis } from '../frame/election.ts';
+import { successorOf, timeoutMillis, timerLeft, timerMillis } from '../frame/election.ts';
 import { namedType, roleOf } from '../frame/looks.ts';
 import { cellText } from '../log/cell-text.ts';
 import { messageSentence } from '../network/inbox.ts';
@@ -97,8 +97,8 @@ const OF_NODE = {
     const left = timerMillis(node, now, setup);
     return { title: timer.title, text: left === undefined ? timer.none : timer.left(left, timeoutMillis(node, setup), node.id) };
   },
-  quorum: (node, { now, setup, text: { tips } }) =>
-    quorumLeft(node, now, setup) === undefined ? undefined : { title: tips.timer.quorum, text: tips.timer.quorumMeans },
+  quorum: (_node, { text: { tips } }) => ({ title: tips.timer.quorum, text: tips.timer.quorumMeans }),
+  confirmations: (_node, { text: { tips, reasons } }) => ({ title: tips.majority.title, text: reasons.readQuorumSo() }),
   votes: (_node, { text: { tips } }) => ({ title: tips.majority.title, text: tips.majority.votes }),
   copies: (_node, { text: { tips } }) => ({ title: tips.majority.title, text: tips.majority.copies }),
   log: (node, { text: { tips, screen } }) => {

@@ -1,10 +1,11 @@
 /** Why is this node not leader? */
+
 import type { MessageType, NodeId } from '#raft';
 import { RULES } from '#raft';
 import type { NodeView, VirtualTime } from '#sim';
 import { decides, entryAt, halvesOf, lastIdOf, leaderOf, nodeOf, tickOf } from '#sim';
+import type { FactOf } from '../narrate/fact-types.ts';
 import { isRunning } from '../network/channels.ts';
-import type { FactOf } from '../step/context.ts';
 import { isWriting } from '../step/elections/campaign.ts';
 import { refusalReason } from '../step/elections/votes.ts';
 import type { Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';

@@ -5,7 +5,7 @@ import { NONE, RULES } from '#raft';
 import type { Flight, Frame, NodeView } from '#sim';
 import { halvesOf, nodeOf } from '#sim';
 import { roleOf } from '../frame/looks.ts';
-import type { AnyFact, FactOf } from '../step/context.ts';
+import type { AnyFact, FactOf } from '../narrate/fact-types.ts';
 import { isWriting } from '../step/elections/campaign.ts';
 import type { Cause, Check, Eyes, Question, WhyNot, WhyNotContext } from './not-checks.ts';
 import {

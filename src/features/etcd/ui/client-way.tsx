@@ -10,13 +10,18 @@ import { useEtcdHistory } from './use-etcd.ts';
 export function OnStage(): null {
   const session = useSession();
   const frame = useFrame();
-  const { screen, etcd: words } = useWords(ETCD_WORDS);
+  const { etcd: words } = useWords(ETCD_WORDS);
   const { told } = useEtcdHistory();
   const frameAt = (number: number) => session.frame(number);
   const tries = clientWay(told, frame, frameAt);
   const { port = 2379, speaks = 'gRPC' } = typedLast(told, frame, frameAt)?.address ?? {};
-  const attempts = tries.map(({ node, number, state }) => ({ node, number, hasFailed: state === 'unreachable' || state === 'silent' }));
-  const name = `${screen.client.title} · ${speaks} :${port}`;
+  const attempts = tries.map(({ node, number, state }) => ({
+    node,
+    number,
+    hasFailed: state === 'unreachable' || state === 'silent',
+    hasResponded: state === 'answered',
+  }));
+  const name = `${speaks} :${port}`;
   useShowClientRoute(tries.length === 0 ? undefined : { name, description: words.way(tries, speaks, port), attempts });
   return null;
 }

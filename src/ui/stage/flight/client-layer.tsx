@@ -1,59 +1,82 @@
-/** The client: a plate with the state of its requests, and lines to the nodes that it has tried. */
+/** The client: a figure, a tag for each request, and an arrow to the node that it has asked or back from it. */
 
-import type { StageLayout } from '#view/stage';
-import { DISC, extentOf, placeOf } from '#view/stage';
+import type { ReactNode } from 'react';
+import { CLIENT, clientArrow, DISC, type StageLayout } from '#view/stage';
 import { openTab } from '../../tabs.ts';
-import { useClientRoute } from '../labels/client-route.ts';
 import type { Annotated } from '../labels/use-annotations.ts';
+import { type ClientTag, clientSize, TAG_LINE, tagSize } from '../labels/use-client.ts';
 import styles from './client-layer.module.css';
 
 /** A head and shoulders. */
-const ICON = 'M0-6a2.8 2.8 0 1 1 0 5.6 2.8 2.8 0 0 1 0-5.6ZM-5 6a5 5 0 0 1 10 0Z';
+const FIGURE = 'M0-10a4.6 4.6 0 1 1 0 9.2 4.6 4.6 0 0 1 0-9.2ZM-9 10a9 9 0 0 1 18 0Z';
 
 interface ClientLayerProps {
   readonly layout: StageLayout;
   readonly annotated: Annotated;
 }
 
-/** The lines from the client to the nodes that it has tried. They are drawn under the nodes. */
-export function ClientLines({ layout, annotated: { places } }: ClientLayerProps) {
-  const route = useClientRoute();
-  const { client } = places;
-  if (client === undefined) return null;
-  return route?.attempts.map(({ node, hasFailed }) => {
-    const { x, y } = placeOf(layout, node);
-    const part = 1 - extentOf(layout, node) / Math.hypot(x - client.x, y - client.y);
-    const d = `M${client.x} ${client.y}l${((x - client.x) * part).toFixed(1)} ${((y - client.y) * part).toFixed(1)}`;
-    return <path key={node} className={styles.line} d={d} data-failed={hasFailed} />;
+/** The arrows are drawn under the nodes. */
+export function ClientArrows({ layout, annotated: { places, client } }: ClientLayerProps): ReactNode {
+  if (places.client === undefined) return null;
+  const { x, y, width, height } = places.client;
+  const start = { x: x - width / 2 + CLIENT.figure - 6, y: y + height / 2 + 5 };
+  return client?.arrows.map(({ node, isResponse, state }, position) => {
+    if (node > layout.places.length) return null;
+    const { line, head } = clientArrow(layout, { x: start.x - 8 * (position % 2), y: start.y + 8 * (position % 2) }, node, isResponse);
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: two requests can go to one node.
+      <g key={position} className={styles.arrow} data-state={state} data-arrow={isResponse ? 'response' : 'request'}>
+        <path d={line} fill="none" />
+        <path d={head} stroke="none" />
+      </g>
+    );
   });
 }
 
-export function ClientPlate({ annotated: { places, client: wordings, clientState } }: Pick<ClientLayerProps, 'annotated'>) {
-  const route = useClientRoute();
-  if (places.client === undefined) return null;
-  const { x, y, width, height, wording } = places.client;
-  const name = wordings[wording] ?? '';
+/** The figure with its tags, below and to the right of the origin. */
+export function ClientFigure({ tags }: { readonly tags: readonly ClientTag[] }): ReactNode {
   return (
-    <g {...(route && { role: 'img', 'aria-label': route.description, 'data-tip': route.description })}>
+    <>
+      <path
+        className={styles.figure}
+        d={FIGURE}
+        transform={`translate(${CLIENT.figure / 2 - 1} ${clientSize(tags).height - CLIENT.tag / 2})`}
+      />
+      {tags.map((tag, position) => {
+        const { width, height } = tagSize(tag);
+        const top = position === 0 ? 0 : clientSize(tags.slice(0, position)).height;
+        return (
+          <g key={top} className={styles.tag} transform={`translate(${CLIENT.figure} ${top})`} data-state={tag.state}>
+            <rect y={1.5} width={width - 1} height={height - 3} rx={10} />
+            {tag.lines.map((line, row) => (
+              <text key={line} x={width / 2} y={CLIENT.tag / 2 + row * TAG_LINE} dy="0.36em">
+                {line}
+              </text>
+            ))}
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+export function Client({ annotated: { places, client } }: Pick<ClientLayerProps, 'annotated'>): ReactNode {
+  if (places.client === undefined || client === undefined) return null;
+  const { x, y, width, height, wording } = places.client;
+  return (
+    // biome-ignore lint/a11y/noInteractiveElementToNoninteractiveRole: a part of a picture is not interactive.
+    <g role="img" aria-label={client.description} data-tip={client.description}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the key C and the Tools menu open the client too. */}
       <g
         className={styles.client}
-        transform={`translate(${x} ${y})`}
-        data-mark={route ? undefined : 'client'}
-        data-state={clientState}
+        transform={`translate(${x - width / 2} ${y - height / 2})`}
+        data-mark="client"
         onClick={() => openTab('client')}
       >
-        <rect className={styles.plate} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
-        {name === '' ? (
-          <path className={styles.icon} d={ICON} />
-        ) : (
-          <text className={styles.name} dy="0.36em">
-            {name}
-          </text>
-        )}
+        <ClientFigure tags={client.wordings[wording] ?? []} />
       </g>
-      {route?.attempts.map(({ node, number, hasFailed }, i) => {
-        const at = places.attempts[i];
+      {client.attempts.map(({ node, number, hasFailed }, position) => {
+        const at = places.attempts[position];
         return (
           at && (
             <g key={node} transform={`translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`}>

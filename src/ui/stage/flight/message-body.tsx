@@ -40,7 +40,7 @@ export function Card({ card, shape, degrees, isLost }: BodyProps & { readonly ca
 }
 
 /** An entry as the logs draw it: its term above its command, in the colour of the term. */
-export function Cell({ term, text, x, y, width }: MessageCard['cells'][number] & { readonly y: number }): ReactNode {
+export function Cell({ term, values, text, x, y, width }: MessageCard['cells'][number] & { readonly y: number }): ReactNode {
   if (term === undefined)
     return (
       <text className={styles.glyph} x={x} y={y} dy="0.36em">
@@ -51,13 +51,14 @@ export function Cell({ term, text, x, y, width }: MessageCard['cells'][number] &
     <>
       <path
         className={styles.cell}
+        data-snapshot={values !== undefined}
         d={rectPath(x - width / 2, y - CARD.cell / 2, width, CARD.cell, 3)}
         style={{ color: `var(--term-${termLook(term).slot})` }}
       />
-      <text className={styles.cellText} x={x} y={y - CARD.line / 2} dy="0.36em">
-        {term}
+      <text className={styles.cellText} data-snapshot={values !== undefined} x={x} y={y - CARD.line / 2} dy="0.36em">
+        {values ?? term}
       </text>
-      <text className={styles.cellText} x={x} y={y + CARD.line / 2} dy="0.36em">
+      <text className={styles.cellText} data-snapshot={values !== undefined} x={x} y={y + CARD.line / 2} dy="0.36em">
         {text}
       </text>
     </>

@@ -2,10 +2,11 @@ import { useMemo } from 'react';
 import type { Message } from '#raft';
 import { type Flight, type Frame, nodeOf } from '#sim';
 import { type MessageContent, messageContent } from '#view/stage';
-import { pointsAt } from '#view/step';
+import { historyAt, pointsAt } from '#view/step';
 import { useFirstPageText, useSession, useSessionState } from '../../session-context.tsx';
 import { useHeartbeats } from '../../state/heartbeats.ts';
-import { useStep } from '../../state/step.ts';
+import { useLesson } from '../../state/open-lesson.ts';
+import { narratedRun, useStep } from '../../state/step.ts';
 
 interface Contents {
   /** Returns the same object for as long as the message is in flight. */
@@ -20,14 +21,20 @@ export function useContents({ flights, number }: Frame): Contents {
   const [showsHeartbeats] = useHeartbeats();
   const labelsHeartbeats = pointsAt(useStep().scene, 'messages') || showsHeartbeats;
   const playing = useSessionState((state) => state.playing);
+  const { hidden } = useLesson();
   const contentOf = useMemo(() => {
     const known = new WeakMap<Message, MessageContent>();
     return ({ message, sentIn }: Flight): MessageContent => {
-      const content = known.get(message) ?? messageContent(message, nodeOf(session.frame(sentIn).nodes, message.to), text);
+      const content =
+        known.get(message) ??
+        messageContent(message, nodeOf(session.frame(sentIn).nodes, message.to), text, {
+          history: historyAt(narratedRun(session), sentIn),
+          hidden,
+        });
       known.set(message, content);
       return content;
     };
-  }, [session, text]);
+  }, [session, text, hidden]);
   const isHeartbeat = (flight: Flight): boolean => contentOf(flight).carries === 'heartbeat';
   const acknowledgesNothingNew = ({ message, sentIn }: Flight): boolean => {
     const { event } = session.frame(sentIn);

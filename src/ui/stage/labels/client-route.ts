@@ -1,4 +1,4 @@
-/** Lets a feature show its own client on the ring, with the nodes that the client has tried. */
+/** Lets a feature supply the request of the ring's client, with the nodes that it has tried. */
 
 import { useEffect } from 'react';
 import type { NodeId } from '#raft';
@@ -6,11 +6,16 @@ import { useSession } from '../../session-context.tsx';
 import { sessionState } from '../../state/run-state.ts';
 
 export interface ClientRoute {
-  /** The text on the client's plate. */
+  /** The text on the client's tag. */
   readonly name: string;
   /** The route in words, for screen readers and the tooltip. */
   readonly description: string;
-  readonly attempts: readonly { readonly node: NodeId; readonly number: number; readonly hasFailed: boolean }[];
+  readonly attempts: readonly {
+    readonly node: NodeId;
+    readonly number: number;
+    readonly hasFailed: boolean;
+    readonly hasResponded?: boolean;
+  }[];
 }
 
 const store = sessionState<{ readonly route: ClientRoute | undefined }>({ route: undefined });

@@ -1,4 +1,5 @@
 /** Places the labels that can change with every event: the nodes' words, timer figures, vote marks and message counts. */
+
 import { useRef, useSyncExternalStore } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
@@ -19,6 +20,7 @@ import {
   placeOf,
   WORDS,
 } from '#view/stage';
+import { useView } from '../../current-view.ts';
 import { useFirstPageText, useSessionState, useSetup } from '../../session-context.tsx';
 import { useHidesLogs } from '../../state/open-lesson.ts';
 import { useFewWords } from '../../state/wording.ts';
@@ -47,7 +49,10 @@ export function useFrameLabels(frame: Frame, layout: StageLayout, models: readon
   const selection = useSessionState((state) => state.selection);
   const hasFigures = useReducedMotion() && !layout.isInset;
   const space = annotated.fork();
+  // The Logs view has the tallies under its rows, where they have room for their words.
+  const isBesideLogs = useView().name === 'logs' && layout.isInset;
   const lines = models.map((model) => {
+    if (isBesideLogs) return undefined;
     const detail = detailOf(layout, model.node.id);
     return layout.isInset || (detail === 'small' && layout.sectors.length > 0)
       ? insetLines(wording, model)

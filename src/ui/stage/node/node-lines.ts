@@ -9,7 +9,7 @@ import type { Majority, NodeNews, Role } from '#view/frame';
 import { troubleWord } from '#view/inspector';
 import type { Standing } from '#view/network';
 import type { Detail, NodeLines } from '#view/stage';
-import { stripLength, tallyRows } from '#view/stage';
+import { stripLength, tallyRow, tallyRows } from '#view/stage';
 import type { MarkOf } from '#view/step';
 import type { FirstPageCatalogue } from '#view/text';
 
@@ -23,6 +23,7 @@ export interface NodeModel {
   readonly standing: Standing | undefined;
   readonly majority: Majority | undefined;
   readonly news: NodeNews;
+  readonly countdown?: MarkOf<'countdown'> | undefined;
   readonly notes?: readonly MarkOf<'note'>[];
 }
 
@@ -53,9 +54,12 @@ export function roleWords({ screen }: FirstPageCatalogue, setup: ClusterSetup, {
 export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): NodeLines | undefined {
   if (detail === 'tiny' || detail === 'dot') return undefined;
   const few = wording.few || detail === 'small';
-  const { node, role, majority, standing } = model;
+  const { node, role, standing, notes = [] } = model;
   const { title, facts } = wordsOf({ ...wording, few }, model);
-  const isNews = standing !== undefined && facts[0] === wording.text.stage.leader[standing];
+  const isNews =
+    (standing !== undefined && facts.length > 0) ||
+    notes.some(({ isProminent }) => isProminent) ||
+    troubleWord(wording.text, node, wording.setup) !== undefined;
   // A recorded run has no logs beside its ring.
   const cells = detail === 'full' && !few && wording.setup.logs !== undefined ? stripLength(node) : 0;
   const values = wording.withValues && node.health === 'up' ? [...node.pairs].slice(0, 2).map(([key, value]) => `${key} = ${value}`) : [];
@@ -63,40 +67,37 @@ export function nodeLines(wording: Wording, model: NodeModel, detail: Detail): N
     title: [title ?? [], values].flat().join(' · ') || undefined,
     facts,
     isNews,
-    isImportant: role !== 'follower' || node.paused,
+    isImportant: role !== 'follower' || node.paused || isNews,
     cells,
-    tallies: talliesOf(wording, majority),
+    tallies: talliesOf(wording, model),
   };
 }
 
-function talliesOf({ text }: Wording, majority: Majority | undefined): NodeLines['tallies'] {
-  return majority && (['long', 'stacked', 'short', 'dots'] as const).map((length) => tallyRows(majority, length, text));
+function talliesOf({ text }: Wording, { majority, countdown }: NodeModel): NodeLines['tallies'] {
+  if (majority === undefined && countdown === undefined) return undefined;
+  const timer =
+    countdown === undefined
+      ? []
+      : [tallyRow('', [], { filled: countdown.fraction }), ...countdown.lines(text).map((line) => tallyRow(line))];
+  if (majority === undefined) return [timer];
+  const tallies = (['long', 'short', 'narrow', 'dots'] as const).map((length) => tallyRows(majority, length, text));
+  if (timer.length === 0) return tallies;
+  return [...tallies.slice(0, 2).map((rows) => [...rows, ...timer]), ...(majority.of === 'contacts' ? [timer] : []), ...tallies];
 }
 
-/** In the inset, a node has no words but its progress towards a majority. */
-export function insetLines(wording: Wording, { majority }: NodeModel): NodeLines | undefined {
-  return majority && { title: undefined, facts: [], isNews: false, isImportant: true, cells: 0, tallies: talliesOf(wording, majority) };
+/** In the inset, a node has no words but its tally. */
+export function insetLines(wording: Wording, model: NodeModel): NodeLines | undefined {
+  return model.majority && { title: undefined, facts: [], isNews: false, isImportant: true, cells: 0, tallies: talliesOf(wording, model) };
 }
 
 function wordsOf({ text, setup, few }: Wording, model: NodeModel): Pick<NodeLines, 'title' | 'facts'> {
-  const { node, role, majority, standing } = model;
-  const { stage } = text;
-  if (standing !== undefined) {
-    if (few) return { title: undefined, facts: standing === 'stale' ? [stage.leader.stale] : [] };
-    // Under an incomplete tally, "can commit" would read as a contradiction.
-    if (standing === 'can-commit' && majority !== undefined)
-      return { title: stage.leader.of(node.term), facts: [text.ring.majority.of[majority.of](majority.index)] };
-    return { title: stage.leader.of(node.term), facts: [stage.leader[standing]] };
-  }
-  const isOrdinary = role === 'follower' && !node.paused && setup.zones.length === 0;
-  const title = few && isOrdinary ? undefined : roleWords(text, setup, model).title;
-  const notes = (model.notes ?? [])
-    .filter(({ isMinor }) => !(few && isMinor))
-    .toSorted((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false));
-  const facts = [
-    troubleWord(text, node, setup),
-    ...notes.map(({ words }) => words(text)),
-    majority && text.ring.majority.of[majority.of](majority.index),
-  ];
-  return { title, facts: facts.filter((fact) => fact !== undefined).slice(0, few || majority !== undefined ? 1 : 2) };
+  const { node, role, majority, standing, notes = [] } = model;
+  const { leader } = text.stage;
+  // Beside an incomplete tally, "can commit" would read as a contradiction.
+  const showsStanding = standing === 'stale' || (standing !== undefined && !few && majority === undefined);
+  const isOrdinary = standing !== undefined || (role === 'follower' && !node.paused && setup.zones.length === 0);
+  const title = few && isOrdinary ? undefined : standing === undefined ? roleWords(text, setup, model).title : leader.of(node.term);
+  const ordered = [...notes.filter(({ isProminent }) => isProminent), ...notes.filter(({ isProminent }) => !isProminent)];
+  const facts = [showsStanding ? leader[standing] : undefined, troubleWord(text, node, setup), ...ordered.map(({ words }) => words(text))];
+  return { title, facts: facts.filter((fact) => fact !== undefined).slice(0, 2) };
 }

@@ -5,7 +5,7 @@ import { memo, useRef } from 'react';
 import { lastIndexOf } from '#sim';
 import { troubleWord } from '#view/inspector';
 import type { Detail, NodeWordsPlace, Point } from '#view/stage';
-import { NODE_SIZE, tallyRows } from '#view/stage';
+import { NODE_SIZE, tallyText } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
@@ -116,10 +116,7 @@ function useNodeName(model: NodeModel): string {
       ? `${word}, ${screen.term(term)}`
       : screen.stage.nodeName(id, word, term, lastIndexOf(log), commit, vote),
   ];
-  if (majority !== undefined) {
-    const counts = tallyRows(majority, 'long', text).map((row) => row.text);
-    parts.push(`${text.ring.majority.of[majority.of](majority.index)}: ${counts.join(', ')}`);
-  }
+  if (majority !== undefined) parts.push(tallyText(majority, text));
   if (news.termBefore !== undefined) parts.push(stage.node.learnedName(news.termBefore, node.term));
   if (news.drew !== undefined) parts.push(stage.node.drew(news.drew));
   if (standing !== undefined) parts.push(stage.leader[standing]);

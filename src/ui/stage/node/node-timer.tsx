@@ -1,14 +1,14 @@
 /**
  * A node's timer: a thick part of its outline that empties clockwise. A leader's bar shows the time to its next
- * heartbeat, and with CheckQuorum a small pie shows the time to its next quorum check.
+ * heartbeat.
  */
 
 import { type RefObject, useRef } from 'react';
 import type { Frame, NodeView } from '#sim';
 import type { Role } from '#view/frame';
-import { quorumLeft, timerMillis } from '#view/frame';
+import { timerMillis } from '#view/frame';
 import type { Detail, Point } from '#view/stage';
-import { arcPath, NODE_SIZE, timerArc, timerPath } from '#view/stage';
+import { NODE_SIZE, timerArc, timerPath } from '#view/stage';
 import { useFirstPageText, useSetup } from '../../session-context.tsx';
 import { draw, type Moment, usePainter } from '../motion.ts';
 import { readSprite } from '../overlay/sprites.ts';
@@ -26,7 +26,7 @@ export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
   const arc = useRef<SVGPathElement>(null);
   const setup = useSetup();
   const { radius } = NODE_SIZE[detail];
-  useArc(arc, { place, offset: 0, look: `timer ${role} ${detail} ${node.paused}` }, ({ now, rushing, latest }) =>
+  useArc(arc, { place, look: `timer ${role} ${detail} ${node.paused}` }, ({ now, rushing, latest }) =>
     timerPath(role, radius, rushing && role === 'leader' ? 1 : timerArc(latestOf(node, latest), now, setup)),
   );
   // Server logs say nothing about timers, and a learner never starts an election.
@@ -35,7 +35,6 @@ export function NodeTimer({ node, detail, role, place }: NodeTimerProps) {
     <g className={styles.clocks} data-size={detail}>
       <path ref={arc} className={styles.timer} data-role={role} data-paused={node.paused} />
       <circle className={styles.target} r={radius} data-mark="timer" />
-      {role === 'leader' && setup.checkQuorum && <QuorumClock node={node} at={radius} place={place} />}
     </g>
   );
 }
@@ -59,28 +58,9 @@ export function TimerFigure({ node, at }: { readonly node: NodeView; readonly at
   return <text ref={figure} data-mark="timer" className={styles.number} x={at.x} y={at.y} dy="0.36em" />;
 }
 
-const CLOCK = 6;
-
-/** A pie that empties until the leader checks its quorum. */
-function QuorumClock({ node, at, place }: { readonly node: NodeView; readonly at: number; readonly place: Point }) {
-  const pie = useRef<SVGPathElement>(null);
-  const setup = useSetup();
-  const offset = at * 0.88;
-  useArc(pie, { place, offset, look: 'quorum' }, ({ now, latest }) =>
-    arcPath(CLOCK / 2, quorumLeft(latestOf(node, latest), now, setup) ?? 0),
-  );
-  return (
-    <g transform={`translate(${offset.toFixed(1)} ${offset.toFixed(1)})`} data-mark="quorum">
-      <circle className={styles.clock} r={CLOCK + 2} />
-      <path ref={pie} className={styles.pie} strokeWidth={CLOCK} />
-    </g>
-  );
-}
-
 interface ArcPlace {
   readonly place: Point;
-  /** From the node's centre to the arc's, to the right and down. */
-  readonly offset: number;
+
   /** Names everything that the style of the arc depends on. */
   readonly look: string;
 }
@@ -89,7 +69,7 @@ interface ArcPlace {
 const MOVING = 300;
 
 /** Draws an arc on the overlay during playback. It stays in its element while paused, and while its node moves. */
-function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look }: ArcPlace, pathAt: (moment: Moment) => string): void {
+function useArc(arc: RefObject<SVGPathElement | null>, { place, look }: ArcPlace, pathAt: (moment: Moment) => string): void {
   const rest = useRef({ place, millis: MOVING });
   usePainter((moment) => {
     const { overlay, sprites, elapsed } = moment;
@@ -102,10 +82,10 @@ function useArc(arc: RefObject<SVGPathElement | null>, { place, offset, look }: 
     if (isOnOverlay) draw(arc.current, { d: '' });
     else if (overlay === undefined || !arc.current?.getAttribute('d')) draw(arc.current, { d: pathAt(moment) });
     if (!isOnOverlay) return;
-    const at = { x: place.x + offset, y: place.y + offset };
+
     overlay.paint(
       sprites.get(look, () => readSprite(group, ':scope > path')),
-      { ...at, d: pathAt(moment) },
+      { x: place.x, y: place.y, d: pathAt(moment) },
     );
   });
 }

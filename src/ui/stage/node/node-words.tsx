@@ -19,9 +19,9 @@ const BASELINE = 12.5;
 
 export function NodeWords({ node, role, counts, place }: NodeWordsProps) {
   const { x, y, width, height, side, title, fact, cells, isNews, tally = [] } = place;
-  const tallyTop = title === undefined ? 0 : WORDS.line;
-  const factTop = tallyTop + tally.length * WORDS.line;
-  const tallyMark = counts && (counts === 'copies' ? counts : 'votes');
+  const factTop = title === undefined ? 0 : WORDS.line;
+  const tallyTop = factTop + (fact === undefined ? 0 : WORDS.line);
+  const tallyMark = counts === 'pre-votes' ? 'votes' : counts === undefined || counts === 'contacts' ? 'quorum' : counts;
   return (
     <g
       className={styles.words}
@@ -44,33 +44,12 @@ export function NodeWords({ node, role, counts, place }: NodeWordsProps) {
         </g>
       ))}
       {fact !== undefined && (
-        <text className={styles.line} y={factTop + BASELINE} data-news={isNews} data-mark={isNews ? 'log' : (tallyMark ?? 'log')}>
+        <text className={styles.line} y={factTop + BASELINE} data-news={isNews} data-mark="log">
           {fact}
         </text>
       )}
       {cells > 0 && <Strip node={node} left={((side - 1) * cells * STRIP.pitch) / 2} top={height - STRIP.pitch} />}
     </g>
-  );
-}
-
-/** One row of dots with its count, to the right of the origin. */
-export function Tally({
-  row: { dots, filled, text, width },
-  counts,
-}: { readonly row: TallyRow } & Pick<NodeWordsProps, 'counts'>): ReactNode {
-  const centres = Array.from({ length: dots }, (_, i) => i * TALLY.pitch + 6);
-  return (
-    <>
-      <rect y={-WORDS.line / 2} width={width} height={WORDS.line} fill="transparent" />
-      {centres.map((x, i) => (
-        <circle key={x} className={styles.dot} cx={x} r={5} data-counts={counts} data-filled={i < filled} />
-      ))}
-      {text !== '' && (
-        <text className={styles.count} x={dots * TALLY.pitch + 2} dy="0.36em">
-          {text}
-        </text>
-      )}
-    </>
   );
 }
 
@@ -96,6 +75,35 @@ function Strip({ node, left, top }: { readonly node: NodeView; readonly left: nu
           />
         );
       })}
+    </g>
+  );
+}
+
+/** One row of a tally, to the right of the origin. */
+export function Tally({ row: { dots, bar, text, width }, counts }: { readonly row: TallyRow } & Pick<NodeWordsProps, 'counts'>): ReactNode {
+  const barWidth = TALLY.bar - 2;
+  return (
+    <g className={styles.tally} data-counts={counts}>
+      <rect y={-WORDS.line / 2} width={width} height={WORDS.line} fill="transparent" />
+      {dots.map(({ id, state }, position) => (
+        <g key={id} className={styles.dot} transform={`translate(${(position + 0.5) * TALLY.pitch} 0)`} data-state={state}>
+          <circle r={7.4} />
+          <text dy="0.36em">{id}</text>
+          {state === 'struck' && <path d="M-7 7 7-7" />}
+        </g>
+      ))}
+      {bar !== undefined && (
+        <g className={styles.bar}>
+          <rect x={1} y={-4} width={barWidth} height={8} rx={3} />
+          <rect x={1} y={-4} width={barWidth * bar.filled} height={8} rx={3} data-filled="" />
+          {bar.tick !== undefined && <path d={`M${1 + barWidth * bar.tick} -7v14`} />}
+        </g>
+      )}
+      {text !== '' && (
+        <text className={styles.count} x={dots.length * TALLY.pitch + (bar ? TALLY.bar : 0) + 2} dy="0.36em">
+          {text}
+        </text>
+      )}
     </g>
   );
 }

@@ -3,7 +3,8 @@
 import { useCallback, useState } from 'react';
 import type { NodeId } from '#raft';
 import type { Frame } from '#sim';
-import { nodeNews, roleOf } from '#view/frame';
+import { leaderOf } from '#sim';
+import { nodeNews, shownRole } from '#view/frame';
 import { machineIn, rivalLeaders } from '#view/network';
 import type { StageLayout } from '#view/stage';
 import { detailOf } from '#view/stage';
@@ -33,17 +34,20 @@ export function useNodeModels(frame: Frame, previous: Frame | undefined): readon
   // Which leader can commit may be the answer to a lesson's question.
   const isAsking = useIsAsking();
   const rivals = isAsking ? undefined : rivalLeaders(frame, setup);
+  const leader = leaderOf(frame);
+  const [tallies, notes, countdowns] = [marksOf(marks, 'tally'), marksOf(marks, 'note'), marksOf(marks, 'countdown')];
   const crashedIds = useCrashedElsewhere();
   return frame.nodes.map((node) => {
     const crashed = crashedIds.includes(`${node.id}`);
     const news = nodeNews(frame, previous, node.id, setup);
     return {
       node,
-      role: crashed ? 'down' : roleOf(node),
+      role: crashed ? 'down' : shownRole(node, leader),
       crashed,
       standing: rivals?.get(node.id),
-      majority: marksOf(marks, 'tally', node.id)[0]?.majority,
-      notes: marksOf(marks, 'note', node.id),
+      majority: marksOf(tallies, 'tally', node.id)[0]?.majority,
+      notes: marksOf(notes, 'note', node.id),
+      countdown: marksOf(countdowns, 'countdown', node.id)[0],
       news,
     };
   });

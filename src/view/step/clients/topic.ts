@@ -1,11 +1,10 @@
 /** Clients: their timeouts, retries and responses. */
 
-import { commandText } from '../../log/cell-text.ts';
 import { opText, resultText } from '../../narrate/request.ts';
-import { requestState, shownRequests } from '../../stage/client.ts';
 import { answeredCalls, type Clauses, type Context, factOf, say, withOutcomes } from '../context.ts';
 import { proposalResult } from '../replication/proposal.ts';
 import type { Topic } from '../topic.ts';
+import { duplicateMarks, requestMarks, valueMarks } from './marks.ts';
 
 export const CLIENTS: Topic = {
   narrate: ({ frame: { event, calls }, t, text }) => {
@@ -22,13 +21,7 @@ export const CLIENTS: Topic = {
   },
   subject: ({ frame: { calls }, previous }) =>
     calls === previous?.calls ? undefined : { requests: calls.filter((call) => !previous?.calls.includes(call)).map(({ call }) => call) },
-  marks: ({ frame }) =>
-    shownRequests(frame.calls).map((call) => ({
-      shape: 'request',
-      node: call.node,
-      call,
-      describe: (text) => text.stage.client.requests(`${commandText(text, call.op)} ${text.stage.client.states[requestState(call)]}`),
-    })),
+  marks: (context) => [...requestMarks(context), ...valueMarks(context), ...duplicateMarks(context)],
   summaries: { retry: ({ words, first }) => words.retry(first.node), 'gave-up': ({ words }) => words.gaveUp },
 };
 

@@ -2,17 +2,17 @@
 
 import type { ConfState, NodeId } from '#raft';
 import type { NodeView } from '#sim';
-import { hasChangeAfter, nodeOf, roleOf } from '#sim';
+import { hasChangeAfter, nodeOf } from '#sim';
 import type { Context } from '../context.ts';
 import { factOf, sentences, withOutcomes } from '../context.ts';
-import { note } from '../mark.ts';
 import { proposalResult } from '../replication/proposal.ts';
 import type { Topic } from '../topic.ts';
+import { configurationMarks } from './marks.ts';
 
 export const CONFIGURATIONS: Topic = {
   amend: (context, clauses) =>
     withOutcomes(context, clauses, membershipText(context), factOf(context, 'AutoLeaveProposed') && proposalResult(context)?.result),
-  marks: ({ frame }) => frame.nodes.filter(isOutsideConfiguration).map(({ id }) => note(id, ({ stage }) => stage.node.notMember)),
+  marks: configurationMarks,
   summaries: {
     machine: ({ words }) => words.machine,
     'change-proposed': ({ words, first }) => words.changeProposed(first.node),
@@ -22,12 +22,6 @@ export const CONFIGURATIONS: Topic = {
     },
   },
 };
-
-/** True for a follower whose own configuration leaves it out. A node that has none yet does not know. */
-function isOutsideConfiguration(node: NodeView): boolean {
-  const { id, conf } = node;
-  return conf.voters.length > 0 && !conf.voters.includes(id) && !conf.votersOutgoing.includes(id) && roleOf(node) === 'follower';
-}
 
 const votersOf = ({ voters, votersOutgoing }: ConfState): readonly NodeId[] => [...new Set([...voters, ...votersOutgoing])];
 

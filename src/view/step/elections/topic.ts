@@ -2,13 +2,12 @@
 
 import { nodeOf } from '#sim';
 import { majorityOf } from '../../frame/majority.ts';
-import { waitsForDisk } from '../../frame/news.ts';
 import { type Clauses, type Context, factOf, say, sentences } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
-import { note, tally } from '../mark.ts';
 import { isTraced } from '../programs/trace.ts';
 import type { StepGroup, Topic } from '../topic.ts';
 import { narrateCampaign, narrateWin } from './campaign.ts';
+import { electionMarks } from './marks.ts';
 import { narrateTimeoutNow, narrateTransfer, withTransfer } from './transfer.ts';
 import { narrateVoteAnswer, narrateVoteRequest } from './votes.ts';
 
@@ -33,14 +32,7 @@ export const ELECTIONS: Topic = {
     isTraced(context.frame)
       ? clauses
       : { ...withTransfer(context, clauses), details: sentences(context, clauses.details, timerText(context)) },
-  marks: ({ frame, previous, setup }) =>
-    frame.nodes.flatMap((node) => {
-      const majority = majorityOf(frame, previous, node, setup.brokenRules);
-      if (majority !== undefined) return majority.of === 'copies' ? [] : tally(node.id, majority);
-      // Once there is a leader, the votes no longer matter.
-      const hasVoted = node.health === 'up' && node.vote !== 0 && node.lead === 0 && node.state !== 'StateLeader' && !waitsForDisk(node);
-      return hasVoted ? note(node.id, ({ screen }) => screen.stage.votedFor(node.vote), { isMinor: true, concepts: ['votes'] }) : [];
-    }),
+  marks: electionMarks,
   summaries: {
     'pre-candidate': ({ words, first }) => words.preCandidate(first.node),
     candidate: ({ words, ids }) => words.candidate(ids),

@@ -3,7 +3,8 @@
 import type { Message } from '#raft';
 import { assertNever, RULES } from '#raft';
 import { nodeOf } from '#sim';
-import type { Clauses, Context, FactOf } from '../context.ts';
+import type { FactOf } from '../../narrate/fact-types.ts';
+import type { Clauses, Context } from '../context.ts';
 import { factOf, say, sentences } from '../context.ts';
 import { narrateHigherTerm } from '../terms.ts';
 import { grantedVotes, narrateCampaign, narrateWin } from './campaign.ts';

@@ -5,7 +5,7 @@
 
 import type { AppendReply, CompletedCall, Effect, HandlerCall, LogEntry, Rpc, VoteReply } from '#node';
 import type { Frame } from '#sim';
-import { problemText } from '../../narrate/failure.ts';
+import { handlerName, problemText } from '../../narrate/failure.ts';
 import { commandText } from '../commands.ts';
 import { type Clauses, type Context, say, sentences } from '../context.ts';
 
@@ -49,11 +49,6 @@ function joinHeartbeats(calls: readonly HandlerCall[]): readonly HandlerCall[] {
     else joined.splice(-1, 1, { ...call, input: last.input, before: last.before, effects: [...last.effects, ...call.effects] });
   }
   return joined;
-}
-
-/** Returns the name of the method that a call runs. */
-export function handlerName({ input: { type } }: Pick<HandlerCall, 'input'>): string {
-  return type === 'start' ? 'constructor' : `on${type.charAt(0).toUpperCase()}${type.slice(1)}`;
 }
 
 /** Describes a timer that fired just before the event's own input. */

@@ -20,6 +20,7 @@ import {
 } from '../context.ts';
 import { narrateDelivery } from '../delivery.ts';
 import type { Topic } from '../topic.ts';
+import { readMarks } from './marks.ts';
 
 export const READS: Topic = {
   narrate: (context) => {
@@ -27,6 +28,7 @@ export const READS: Topic = {
     return narrateDelivery(context, { MsgReadIndex: narrateForwarded, MsgReadIndexResp: narrateReadIndex }) ?? narrateRequest(context);
   },
   amend: (context, clauses) => withResult(context, withOutcomes(context, clauses, waitingReadsText(context))),
+  marks: readMarks,
   summaries: { read: ({ words, first }) => words.read(first.node) },
 };
 

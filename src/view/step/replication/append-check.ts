@@ -1,16 +1,20 @@
 /** The consistency check of AppendEntries (section 5.3): which cell of a follower's log is compared with prevLogIndex and prevLogTerm. */
 
-import type { Index, NodeId, Term } from '#raft';
+import type { Entry, Index, NodeId, Term } from '#raft';
 import { entryAt, type Flight, type Frame, type NodeView, nodeOf } from '#sim';
 import { isFigure2Message, namedType } from '../../frame/looks.ts';
 import type { FirstPageCatalogue } from '../../text/catalogue.ts';
 import type { Mark } from '../mark.ts';
+import { tag } from '../mark.ts';
 import { pointsAt } from '../run.ts';
 import type { MarkContext } from '../topic.ts';
 
 export interface AppendCheck {
   /** The follower. */
   readonly node: NodeId;
+  readonly leader: NodeId;
+  /** The request's entries. They are unknown once only its rejection is in flight. */
+  readonly entries: readonly Entry[] | undefined;
   readonly prevLogIndex: Index;
   readonly prevLogTerm: Term;
   /** The term of the follower's entry at that index; undefined if it has none. */
@@ -45,7 +49,15 @@ function makesCheck(node: NodeView, { message }: Flight): boolean {
 }
 
 function checkOf(node: NodeView, { message }: Flight, result: AppendCheck['result']): AppendCheck {
-  return { node: node.id, prevLogIndex: message.index, prevLogTerm: message.logTerm, found: termAt(node, message.index), result };
+  return {
+    node: node.id,
+    leader: message.from,
+    entries: message.entries,
+    prevLogIndex: message.index,
+    prevLogTerm: message.logTerm,
+    found: termAt(node, message.index),
+    result,
+  };
 }
 
 function deliveredCheck({ event, facts }: Frame, previous: Frame | undefined): AppendCheck | undefined {
@@ -62,7 +74,7 @@ function rejectedCheck({ nodes }: Frame, { message }: Flight): AppendCheck | und
   if (follower === undefined || leader?.state !== 'StateLeader' || leader.term !== message.term) return undefined;
   const [prevLogTerm, found] = [termAt(leader, message.index), termAt(follower, message.index)];
   if (prevLogTerm === undefined || found === prevLogTerm || message.index < follower.log.snapshot.index) return undefined;
-  return { node: follower.id, prevLogIndex: message.index, prevLogTerm, found, result: 'failed' };
+  return { node: follower.id, leader: leader.id, entries: undefined, prevLogIndex: message.index, prevLogTerm, found, result: 'failed' };
 }
 
 function pendingCheck({ nodes }: Frame, flight: Flight): AppendCheck | undefined {
@@ -75,24 +87,28 @@ function pendingCheck({ nodes }: Frame, flight: Flight): AppendCheck | undefined
 /** Marks the check that the step is about. A scene about the leader's progress also gets the failed checks, or else the next one. */
 export function checkMarks({ frame, previous, event, scene }: MarkContext): readonly Mark[] {
   const own = event?.message && deliveredCheck(event.frame, event.previous);
-  const checks = pointsAt(scene, 'progress')
-    ? appendChecks(frame, previous).filter(({ result }, position) => position === 0 || result !== 'pending')
-    : own !== undefined && own.prevLogIndex > 0
-      ? [own]
-      : [];
-  return checks.map((check) => ({
-    shape: 'check',
-    node: check.node,
-    check,
-    describe: (text) => checkText(text, check),
-    isTransient: true,
-    revealsAnswer: true,
-    concepts: ['logs'],
-  }));
+  const isNews = own !== undefined && (own.result === 'failed' || own.entries?.length !== 0);
+  const others = pointsAt(scene, 'progress') ? appendChecks(frame, previous).filter(({ result }) => result !== 'passed') : [];
+  const checks = isNews
+    ? [own, ...others.filter(({ node, result }) => result === 'failed' && node !== own.node)]
+    : others.filter(({ result }, i) => i === 0 || result === 'failed');
+  return checks.flatMap((check): readonly Mark[] => {
+    const { node, result } = check;
+    const common = { describe: (text: FirstPageCatalogue) => checkText(text, check), isTransient: true, revealsAnswer: true };
+    const request: Mark = { ...common, shape: 'check', node, check, concepts: ['logs'] };
+    return result === 'failed'
+      ? [request, tag(node, 'status', (text) => failureLines(text, check), { ...common, tone: 'bad' })]
+      : [request];
+  });
+}
+
+function failureLines({ stage, marks }: FirstPageCatalogue, { prevLogIndex, prevLogTerm, found }: AppendCheck): readonly string[] {
+  return [stage.says.rejected, found === undefined ? marks.noEntry(prevLogIndex) : marks.terms(prevLogTerm, '≠', found)];
 }
 
 function checkText({ views }: FirstPageCatalogue, { node, prevLogIndex: index, prevLogTerm: term, found, result }: AppendCheck): string {
   const words = views.logs.check;
+  if (index === 0) return words.first(node);
   if (result !== 'failed') return words[result](node, index, term);
   return found === undefined ? words.missing(node, index) : words.conflict(node, index, term, found);
 }

@@ -1,7 +1,8 @@
 import type { Message } from '#raft';
 import { lastIndexOf } from '#sim';
 import { namedType } from '../../frame/looks.ts';
-import type { Clauses, Context, FactOf } from '../context.ts';
+import type { FactOf } from '../../narrate/fact-types.ts';
+import type { Clauses, Context } from '../context.ts';
 import { appended, commitText, factOf, isFigure2, say, sentNow, writeName } from '../context.ts';
 import { narrateHigherTerm } from '../terms.ts';
 

@@ -16,6 +16,7 @@ import { checkMarks } from './append-check.ts';
 import { discardedHeadline, discardedWrites } from './discarded.ts';
 import { narrateStored } from './disk-write.ts';
 import { narrateTimer } from './heartbeat-timer.ts';
+import { progressMarks } from './progress.ts';
 import { narrateProposal } from './proposal.ts';
 import { narrateAppendAnswer, narrateHeartbeatAnswer } from './replies.ts';
 
@@ -36,7 +37,7 @@ export const REPLICATION: Topic = {
     const index = changedIndex(event);
     return index === undefined ? undefined : { entries: [{ node: event.id, index }] };
   },
-  marks: (context) => [...copyTallies(context), ...diskNotes(context), ...checkMarks(context)],
+  marks: (context) => [...copyTallies(context), ...diskNotes(context), ...checkMarks(context), ...progressMarks(context)],
   summaries: {
     write: (group) => group.words.write(writeOf(group), group.first.node),
     store: (group) => group.words.store(holdersOf(group), writeOf(group)),

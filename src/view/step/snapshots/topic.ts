@@ -1,8 +1,11 @@
 /** Log compaction and InstallSnapshot. */
+
 import type { Message } from '#raft';
+import { snapshotLines } from '../../log/contents.ts';
 import { type Clauses, type Context, factOf, isFigure2, say, sentences, withOutcomes } from '../context.ts';
 import { type MessageNarrators, narrateDelivery } from '../delivery.ts';
-import type { Topic } from '../topic.ts';
+import type { Mark } from '../mark.ts';
+import type { MarkContext, Topic } from '../topic.ts';
 import { narrateInstall, narrateSnapshotTimer } from './paper.ts';
 
 const MESSAGES: MessageNarrators = { MsgSnap: (context, message) => narrateInstall(context) ?? narrateSnapshot(context, message) };
@@ -11,6 +14,7 @@ export const SNAPSHOTS: Topic = {
   narrate: (context) =>
     context.frame.event.type === 'timer' && isFigure2(context) ? narrateSnapshotTimer(context) : narrateDelivery(context, MESSAGES),
   amend: (context, clauses) => withOutcomes(context, clauses, snapshotText(context)),
+  marks: snapshotMarks,
   summaries: {
     compaction: ({ words }) => words.compaction,
     'snapshot-sent': ({ words, first }) => words.snapshotSent(first.other),
@@ -40,4 +44,20 @@ function snapshotText(context: Context): string | undefined {
   return taken === undefined || isFigure2(context) || context.frame.event.type === 'command'
     ? undefined
     : context.t.snapshotTaken(context.id, taken.snapshot.index);
+}
+
+function snapshotMarks({ frame, history }: MarkContext): readonly Mark[] {
+  return frame.nodes.flatMap((node): readonly Mark[] => {
+    const last = history.snapshotOf(node);
+    if (last.index === 0) return [];
+    const [snapshot, compacted] = [{ ...last, values: history.valuesOfSnapshot(last.index) }, node.log.snapshot.index];
+    const describe: Mark['describe'] = (text) =>
+      text.marks.at(
+        node.id,
+        [...snapshotLines(text, snapshot, Infinity), ...(compacted < last.index ? [text.marks.snapshot.kept(compacted + 1)] : [])].join(
+          '; ',
+        ),
+      );
+    return [{ shape: 'snapshot', node: node.id, snapshot, compacted, describe, concepts: ['logs'] }];
+  });
 }

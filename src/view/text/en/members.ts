@@ -1,5 +1,6 @@
 /** English: the cluster’s members and membership changes. */
-import type { NodeId } from '#raft';
+
+import type { Index, NodeId } from '#raft';
 
 const list = (ids: readonly NodeId[]) => ids.join(', ');
 
@@ -23,4 +24,18 @@ export const MEMBERS_EN = {
     ConfChangeTransitionJointImplicit: 'joint consensus, leave automatically',
     ConfChangeTransitionJointExplicit: 'joint consensus, leave manually',
   },
+};
+
+/** What a leader knows of its followers' logs. */
+export const PROGRESS_EN = {
+  of: (id: NodeId) => `Follower progress at node ${id}`,
+  stale: 'Stale leader: a higher term has another leader.',
+  columns: { node: 'Node', state: 'State', match: 'Match', next: 'Next', rail: 'Log', inflight: 'In flight' },
+  state: { StateProbe: 'Probe', StateReplicate: 'Replicate', StateSnapshot: 'Snapshot' },
+  paused: 'paused',
+  inactive: 'inactive',
+  learner: 'learner',
+  inflightOf: (used: number, all: number) => `${used}/${all}`,
+  rail: (match: Index, next: Index, last: Index) => `matchIndex ${match}, sent up to ${next - 1}, last entry ${last}`,
+  sending: (index: Index) => `snapshot ${index}`,
 };

@@ -1,5 +1,7 @@
 /** English: labels on the ring of nodes, and the legend's rows for its signs. */
+
 import type { Index, NodeId } from '#raft';
+import type { LinkSign } from '../../network/link-signs.ts';
 
 function voterLabels(name: string) {
   return {
@@ -18,22 +20,22 @@ export const RING_EN = {
   writing: 'writing…',
   empty: 'empty',
   heartbeat: 'heartbeat',
-  majority: {
-    count: (have: number, needed: number) => (have > needed ? `${have}, only ${needed} needed` : `${have} of ${needed} needed`),
-    new: (count: string) => `${count} (new)`,
-    old: (count: string) => `${count} (old)`,
-    of: { votes: () => 'votes', 'pre-votes': () => 'pre-votes', copies: (index: Index) => `copies of entry ${index}` },
-  },
   legend: {
     reply: 'reply',
     replyMeans: 'is outlined; its trail starts at the sender',
     entries: 'carries these entries',
     commit: 'carries the commit index, but no entries',
     status: { lost: 'will not arrive', held: 'waits until it is released', waiting: 'waits until the node resumes' },
-    majority: 'majority',
-    votes: 'a dot fills for each vote counted',
-    copies: 'a dot fills for each copy that the leader knows of',
     halo: 'halo',
     haloMeans: 'the node that this step is about',
   },
 };
+
+export const SIGNS_EN = {
+  cut: 'cut',
+  hold: 'holds messages',
+  delay: 'changed latency',
+  chance: 'loses or duplicates messages',
+  reorder: 'reorders messages',
+  filter: 'drops or holds some message types',
+} satisfies Record<LinkSign, string>;

@@ -22,7 +22,6 @@ export const STAGE_EN = {
     notMember: 'not a member',
     drew: (millis: number) => `timer ${millis} ms`,
     left: (millis: number) => `${millis} ms`,
-    quorumClock: (left: number) => `quorum check in ${left} ms`,
     timerName: (millis: number) => `election timeout in ${millis} ms`,
   },
   /** The labels of replies. */
@@ -32,10 +31,6 @@ export const STAGE_EN = {
     stale: 'stale',
     'can-commit': 'can commit',
     'cannot-commit': 'cannot commit',
-  },
-  client: {
-    states: { waiting: 'waiting', done: 'done', failed: 'failed', unknown: 'unknown' },
-    requests: (requests: string) => `Client: ${requests}`,
   },
   message: {
     place: (place: number, of: number) => `${ordinal(place)} of ${of} in flight on this link`,
@@ -48,10 +43,6 @@ export const STAGE_EN = {
     rows: (ids: readonly NodeId[], role: string) => `Nodes ${list(ids)}, ${role}, identical logs`,
     row: (id: NodeId, role: string) => `Node ${id}, ${role}`,
     times: (count: number) => `×${count}`,
-    snapshots: 'compacted',
-    snapshot: (index: Index, term: Term) => `1…${index} @t${term}`,
-    snapshotName: (index: Index, term: Term) => `Entries 1 to ${index} are compacted, the last of term ${term}`,
-    noSnapshot: 'nothing compacted',
     hole: (from: Index, to: Index) => `Entries ${from} to ${to} are compacted on all nodes`,
     compacted: (index: Index) => `Entry ${index}, compacted`,
     missing: (index: Index) => `Entry ${index}, missing`,

@@ -121,6 +121,7 @@ export const STORY_EN = {
   acts: {
     label: 'Actions',
     write: 'Write a value',
+    read: 'Read',
     crash: 'Crash the leader',
     partition: 'Partition',
     heal: 'Heal',

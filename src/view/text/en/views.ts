@@ -11,14 +11,13 @@ export const VIEWS_EN = {
   fullScreen: 'Full screen (F)',
   isolate: 'Isolate the leader',
   restartCrashed: 'Restart a crashed node',
-  shortActs: { write: 'Write', crash: 'Crash', isolate: 'Isolate', partition: 'Partition', heal: 'Heal', restart: 'Restart' },
+  shortActs: { write: 'Write', read: 'Read', crash: 'Crash', isolate: 'Isolate', partition: 'Partition', heal: 'Heal', restart: 'Restart' },
   commandKeys: { partition: 'Partition (X): draw a loop around nodes, or a line across links', heal: 'Heal all links (Shift X)' },
   cluster: 'Cluster',
   lookInside: 'Look inside',
   logs: {
     columns: { commit: 'commit', next: 'next', match: 'match', state: 'state' },
     states: { StateProbe: 'probe', StateReplicate: 'replicate', StateSnapshot: 'snapshot' },
-    shortSnapshot: 'snap.',
     commitIndex: (node: NodeId, index: Index) => `Node ${node}’s commit index is ${index}`,
     progress: (leader: NodeId, node: NodeId, next: Index, match: Index, state: string | undefined) =>
       `Leader ${leader} tracks node ${node}: nextIndex ${next}, matchIndex ${match}${state === undefined ? '' : `, ${state}`}`,
@@ -28,6 +27,7 @@ export const VIEWS_EN = {
     check: {
       pending: (node: NodeId, index: Index, term: Term) => `AppendEntries will check: is node ${node}’s entry ${index} of term ${term}?`,
       passed: (node: NodeId, index: Index, term: Term) => `Check passed: node ${node}’s entry ${index} is of term ${term}.`,
+      first: (node: NodeId) => `AppendEntries starts node ${node}’s log, so there is no previous entry to check.`,
       conflict: (node: NodeId, index: Index, term: Term, found: Term) =>
         `Check failed: node ${node}’s entry ${index} is of term ${found}, not ${term}.`,
       missing: (node: NodeId, index: Index) => `Check failed: node ${node} has no entry ${index}.`,

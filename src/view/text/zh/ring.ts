@@ -1,5 +1,7 @@
 /** Chinese: labels on the ring of nodes, and the legend's rows for its signs. */
-import type { Catalogue } from '../catalogue.ts';
+
+import type { Catalogue, Words } from '../catalogue.ts';
+import type { SIGNS_EN } from '../en/ring.ts';
 
 function voterLabels(name: string): Catalogue['ring']['voters']['old'] {
   return {
@@ -17,22 +19,22 @@ export const RING_ZH: Catalogue['ring'] = {
   writing: '写盘中…',
   empty: '无条目',
   heartbeat: '心跳',
-  majority: {
-    count: (have, needed) => `已有 ${have}，需 ${needed}`,
-    new: (count) => `${count}（新）`,
-    old: (count) => `${count}（旧）`,
-    of: { votes: () => '选票', 'pre-votes': () => '预投票', copies: (index) => `条目 ${index} 的副本` },
-  },
   legend: {
     reply: '响应',
     replyMeans: '为空心；轨迹始于发送方',
     entries: '携带这些条目',
     commit: '携带提交索引，不带条目',
     status: { lost: '不会到达', held: '等待放行', waiting: '等待节点恢复运行' },
-    majority: '多数派',
-    votes: '每计入一票，填满一个圆点',
-    copies: '领导者每得知一个副本，填满一个圆点',
     halo: '光环',
     haloMeans: '这一步所讲的节点',
   },
+};
+
+export const SIGNS_ZH: Words<typeof SIGNS_EN> = {
+  cut: '已断开',
+  hold: '拦截消息',
+  delay: '延迟已更改',
+  chance: '丢失或重复消息',
+  reorder: '消息乱序',
+  filter: '丢弃或拦截部分类型的消息',
 };

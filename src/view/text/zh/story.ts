@@ -98,6 +98,7 @@ export const STORY_ZH: Words<typeof STORY_EN> = {
     more: '试试课程或挑战，或注入其他故障。',
   },
   acts: {
+    read: '读取',
     label: '操作',
     write: '写入一个值',
     crash: '让领导者宕机',

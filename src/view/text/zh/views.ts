@@ -11,14 +11,13 @@ export const VIEWS_ZH: Catalogue['views'] = {
   fullScreen: '全屏（F）',
   isolate: '隔离领导者',
   restartCrashed: '重启一个宕机的节点',
-  shortActs: { write: '写入', crash: '宕机', isolate: '隔离', partition: '分区', heal: '恢复', restart: '重启' },
+  shortActs: { read: '读取', write: '写入', crash: '宕机', isolate: '隔离', partition: '分区', heal: '恢复', restart: '重启' },
   commandKeys: { partition: '分区（X）：圈住节点，或画线切断链路', heal: '恢复所有链路（Shift X）' },
   cluster: '集群',
   lookInside: '查看内部',
   logs: {
     columns: { commit: '提交', next: 'next', match: 'match', state: '状态' },
     states: { StateProbe: '探测', StateReplicate: '复制', StateSnapshot: '快照' },
-    shortSnapshot: '快照',
     commitIndex: (node, index) => `节点 ${node} 的提交索引为 ${index}`,
     progress: (leader, node, next, match, state) =>
       `领导者 ${leader} 记录的节点 ${node} 进度：nextIndex ${next}，matchIndex ${match}${state === undefined ? '' : `，${state}`}`,
@@ -28,6 +27,7 @@ export const VIEWS_ZH: Catalogue['views'] = {
     check: {
       pending: (node, index, term) => `AppendEntries 将检查：节点 ${node} 的条目 ${index} 是否属于任期 ${term}？`,
       passed: (node, index, term) => `检查通过：节点 ${node} 的条目 ${index} 属于任期 ${term}。`,
+      first: (node) => `AppendEntries 从节点 ${node} 的日志开头写起，没有前一个条目需要检查。`,
       conflict: (node, index, term, found) => `检查失败：节点 ${node} 的条目 ${index} 属于任期 ${found}，而不是任期 ${term}。`,
       missing: (node, index) => `检查失败：节点 ${node} 没有条目 ${index}。`,
     },

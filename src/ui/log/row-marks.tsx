@@ -1,0 +1,173 @@
+/** The marks within a log row: the leader's progress, an arriving AppendEntries, and the snapshot. */
+
+import type { CSSProperties, ReactNode } from 'react';
+import type { Index } from '#raft';
+import type { History } from '#sim';
+import { termLook } from '#view/frame';
+import { columnLeft, columnOf, entryLabel, type LogAxis, type LogGeometry, snapshotLines } from '#view/log';
+import { codeWidth, textWidth } from '#view/stage';
+import type { AppendCheck, MarkOf } from '#view/step';
+import { useFirstPageText } from '../session-context.tsx';
+import { NextSign } from './log-legend.tsx';
+import styles from './log-marks.module.css';
+
+/** The columns of the grid, and the part of them that is in sight. */
+export interface GridPlace {
+  readonly axis: LogAxis;
+  readonly geometry: LogGeometry;
+  readonly view: { readonly left: number; readonly width: number };
+}
+
+/** Returns the right edge of an index's column. */
+export function endOf({ axis, geometry }: GridPlace, index: Index): number {
+  return columnLeft(geometry, columnOf(axis, index) + 1);
+}
+
+function spanOf(grid: GridPlace, from: Index, to: Index): { readonly left: number; readonly width: number } {
+  return { left: endOf(grid, from - 1), width: Math.max(0, endOf(grid, to) - endOf(grid, from - 1) - 2) };
+}
+
+export function ProgressRail({
+  mark: { match, next, inFlight },
+  grid,
+}: {
+  readonly mark: MarkOf<'progress'>;
+  readonly grid: GridPlace;
+}): ReactNode {
+  const { left, width } = spanOf(grid, next, next);
+  return (
+    <>
+      <span className={styles.match} style={spanOf(grid, 1, match)} data-match={match} />
+      {inFlight !== undefined && <span className={styles.inFlight} style={spanOf(grid, ...inFlight)} />}
+      <NextSign className={styles.next} left={left + (next > grid.axis.last ? grid.geometry.nextColumn : width) / 2} />
+    </>
+  );
+}
+
+const SIGNS = { pending: '?', passed: '=', failed: '≠' } as const;
+/** The most entries of a request that are drawn: those nearest to the end of what is in sight. */
+const MAX_ENTRIES = 80;
+
+interface CheckProps {
+  readonly check: AppendCheck;
+  readonly grid: GridPlace;
+  readonly history: History;
+}
+
+/** Outlines the compared cell. With a lane, the request stands above it; without one, only a failed check is marked. */
+export function CheckMark({ check, grid, history }: CheckProps): ReactNode {
+  const { prevLogIndex: index, result } = check;
+  const hasLane = grid.geometry.lane > 0;
+  const compared = spanOf(grid, index, index);
+  if (!hasLane && result !== 'failed') return null;
+  return (
+    <>
+      {hasLane && <Request {...{ check, grid, history }} />}
+      {compared.width > 0 && (
+        <span className={styles.check} style={compared} data-check={result} data-index={index} aria-hidden="true">
+          <b>{SIGNS[result]}</b>
+        </span>
+      )}
+    </>
+  );
+}
+
+function Request({ check: { leader, prevLogIndex, prevLogTerm, entries = [] }, grid, history }: CheckProps): ReactNode {
+  const text = useFirstPageText();
+  const { geometry, view } = grid;
+  const whole = spanOf(grid, Math.max(1, prevLogIndex), prevLogIndex + entries.length);
+  const shown = entries.filter(({ index }) => endOf(grid, index - 1) < view.left + view.width).slice(-MAX_ENTRIES);
+  const cells = [
+    { index: prevLogIndex, term: prevLogTerm, label: text.marks.previous },
+    ...shown.map((entry) => ({ ...entry, label: entryLabel(text, entry, history, geometry.letters) })),
+  ];
+  const fontSize = Math.max(12, Math.min(18, Math.floor(geometry.lane * 0.55)));
+  const name = text.marks.requestFrom(text.messageName('MsgApp'), leader);
+  const needed = textWidth(name, fontSize) + 10;
+  const side =
+    whole.left - view.left - geometry.names > needed
+      ? 'before'
+      : Math.min(geometry.width, view.left + view.width) - whole.left - whole.width > needed
+        ? 'after'
+        : undefined;
+  return (
+    <span className={styles.request} style={{ ...whole, fontSize }} aria-hidden="true">
+      {cells.map(({ index, term, label }) => {
+        const { left, width } = spanOf(grid, index, index);
+        const style = { left: left - whole.left, width, '--fill': `var(--term-${termLook(term).slot})` } as CSSProperties;
+        return (
+          width > 0 && (
+            <span key={index} style={style} data-previous={index === prevLogIndex}>
+              <b>{term}</b>
+              {codeWidth(`${term} ${label}`, fontSize) + 4 < width && ` ${label}`}
+            </span>
+          )
+        );
+      })}
+      {side !== undefined && <em data-side={side}>{name}</em>}
+    </span>
+  );
+}
+
+/** The block covers the entries that the log has discarded. A bracket continues over those that etcd keeps behind its snapshot. */
+export function SnapshotBlock({
+  mark,
+  grid,
+  isSubject,
+}: {
+  readonly mark: MarkOf<'snapshot'>;
+  readonly grid: GridPlace;
+  readonly isSubject: boolean;
+}): ReactNode {
+  const text = useFirstPageText();
+  const { snapshot, compacted } = mark;
+  const { geometry, view } = grid;
+  const left = geometry.names + view.left;
+  const width = endOf(grid, compacted) - 2 - left;
+  const fontSize = Math.max(12, Math.min(20, Math.floor(Math.min(geometry.cell * 0.34, width / 16))));
+  const lines = snapshotLines(text, snapshot, (width - 4) / (fontSize * 0.6));
+  const isShown = (line: string): boolean => codeWidth(line, fontSize) <= width;
+  const name = mark.describe(text);
+  return (
+    <>
+      {snapshot.index > compacted && <span className={styles.kept} style={spanOf(grid, compacted + 1, snapshot.index)} />}
+      {width > 0 && (
+        // biome-ignore lint/a11y/useSemanticElements: part of the grid.
+        <span
+          className={styles.snapshot}
+          style={{ left, width, fontSize }}
+          role="gridcell"
+          tabIndex={-1}
+          aria-label={name}
+          title={name}
+          data-subject={isSubject}
+          data-snapshot={snapshot.index}
+        >
+          {(geometry.isOneLine ? [[lines.join(' · '), lines[1]].find(isShown) ?? ''] : lines.filter(isShown)).map((line) => (
+            <span key={line}>{line}</span>
+          ))}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** Joins the last entries of two rows. `rows` are their positions, from 0. */
+export function ComparisonLine({
+  mark,
+  rows,
+  grid,
+}: {
+  readonly mark: MarkOf<'comparison'>;
+  readonly rows: readonly [number, number];
+  readonly grid: GridPlace;
+}): ReactNode {
+  const { row, lane, cell } = grid.geometry;
+  const [fromY = 0, toY = 0] = rows.map((position) => position * row + lane + cell / 2);
+  const turn = endOf(grid, grid.axis.last) + 6;
+  return (
+    <svg className={styles.comparison} width={turn + 2} height={Math.max(fromY, toY) + 2} aria-hidden="true">
+      <path d={`M${endOf(grid, mark.index)} ${fromY}H${turn}V${toY}H${endOf(grid, mark.other.index)}`} />
+    </svg>
+  );
+}

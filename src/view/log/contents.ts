@@ -1,0 +1,68 @@
+/** The contents of cells and snapshots that depend on the run's history: members, serial numbers and values. */
+import type { ConfState, Entry, EntryId } from '#raft';
+import type { History } from '#sim';
+import { type Frame, lastIndexOf, type NodeView } from '#sim';
+import { lettersOf } from '../drawing/letters.ts';
+import type { FirstPageCatalogue } from '../text/catalogue.ts';
+import { cellText, commandText } from './cell-text.ts';
+
+export interface SnapshotContent extends EntryId {
+  /** Undefined if no frame shows the state at that index. */
+  readonly values: ReadonlyMap<string, string> | undefined;
+}
+
+/** Returns the longest wording with at most `room` letters, or else the last. */
+export function fitting(wordings: readonly string[], room: number): string {
+  return wordings.find((each) => lettersOf(each) <= room) ?? wordings.at(-1) ?? '';
+}
+
+/** Lists the members of a configuration, such as `1 2 3 + 3 4 5`, from the longest wording to the shortest. */
+export function memberWordings({ marks }: FirstPageCatalogue, { voters, votersOutgoing, learners }: ConfState): readonly string[] {
+  if (voters.length === 0) return [marks.noMembers];
+  const sets = [votersOutgoing, voters].filter(({ length }) => length > 0);
+  const spaced = sets.map((ids) => ids.join(' ')).join(' + ');
+  const withLearners = (members: string, gap: string): string => (learners.length === 0 ? members : `${members} L${learners.join(gap)}`);
+  const hasSingleDigits = [...sets.flat(), ...learners].every((id) => id < 10);
+  return [
+    learners.length === 0 ? spaced : `${spaced}, ${marks.learners(learners)}`,
+    withLearners(spaced, ' '),
+    hasSingleDigits ? withLearners(sets.map((ids) => ids.join('')).join('+'), '') : marks.voterCount(new Set(sets.flat()).size),
+  ];
+}
+
+/** Returns the text of an entry's cell: its command with the serial number of a repeated request, or its members. */
+export function entryLabel(text: FirstPageCatalogue, entry: Entry, history: History | undefined, room: number = 6): string {
+  const conf = entry.type === 'EntryNormal' ? undefined : history?.configurationOf(entry);
+  if (conf !== undefined) return fitting(memberWordings(text, conf), room);
+  const serial = history?.serialOf(entry);
+  return serial === undefined ? cellText(text, entry, room) : `#${serial} ${cellText(text, entry, Math.max(5, room - 3))}`;
+}
+
+/** The longest command that a cell is widened for, and how many of a log's last entries are looked at. */
+const MAX_LETTERS = 14;
+const RECENT = 3;
+
+/** Returns the length of the longest label among the last entries of the logs. */
+export function recentCommandLetters(text: FirstPageCatalogue, { nodes }: Frame, history?: History): number {
+  const longest = nodes.reduce((best, { log }) => (lastIndexOf(log) > lastIndexOf(best) ? log : best), (nodes[0] as NodeView).log);
+  const recent = longest.buffer.slice(Math.max(0, longest.length - RECENT), longest.length);
+  return Math.max(0, ...recent.map((entry) => lettersOf(entryLabel(text, entry, history, entry.type === 'EntryNormal' ? MAX_LETTERS : 0))));
+}
+
+/** Returns at most `most` lines: one for each value, or some values, beginning with that of `key`, and the number of the others. */
+export function valueLines(text: FirstPageCatalogue, values: ReadonlyMap<string, string>, most: number, key?: string): readonly string[] {
+  const line = (name: string): string => commandText(text, { type: 'put', key: name, value: values.get(name) ?? '' }, 12);
+  const keys = [...values.keys()].sort();
+  if (keys.length <= most) return keys.map(line);
+  const shown = [...new Set([...(key !== undefined && values.has(key) ? [key] : []), ...keys.slice(0, most)])].slice(0, most - 1);
+  return [...shown.map(line), text.marks.moreKeys(keys.length - shown.length)];
+}
+
+/** Returns the two lines of a snapshot's block: its values, and its last index and term. */
+export function snapshotLines(text: FirstPageCatalogue, { index, term, values }: SnapshotContent, room: number): readonly [string, string] {
+  const words = text.marks.snapshot;
+  const contents = values === undefined || values.size === 0 ? [] : [6, 4, 3, 2].map((most) => valueLines(text, values, most).join(' '));
+  const last = [...(contents.length > 0 ? [words.long(index, term)] : []), words.medium(index, term), `1…${index} t${term}`, `…${index}`];
+  const first = contents.slice(0, 1).map((all) => `${all.split(' ')[0]}…`);
+  return [fitting([...contents, ...first, words.name, ''], room), fitting(last, room)];
+}

@@ -1,0 +1,125 @@
+/** The client's requests, and the values of each node's state machine. */
+
+import { decodeRequest } from '#node';
+import type { Entry } from '#raft';
+import { type ClientCall, entryAt, type Frame, lastIndexOf, type NodeView, nodeIn, nodeOf, paceOf } from '#sim';
+import { messageKind } from '../../frame/looks.ts';
+import { commandText, shorten } from '../../log/cell-text.ts';
+import { valueLines } from '../../log/contents.ts';
+import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import { factOf } from '../context.ts';
+import { type Mark, type RequestLines, type RequestState, tag } from '../mark.ts';
+import { pointsAt } from '../run.ts';
+import type { MarkContext } from '../topic.ts';
+
+/** `unknown`: the client got no response, so the request may or may not take effect. */
+export function requestState({ status, result }: ClientCall): RequestState {
+  if (status === 'pending') return 'waiting';
+  return result === undefined ? 'unknown' : result.ok ? 'done' : 'failed';
+}
+
+/** Requests that the client has room for. */
+const MAX_REQUESTS = 2;
+
+/** Returns the requests for the client, oldest first: those that wait and the one that ended last, as far as there is room. */
+export function shownRequests(calls: readonly ClientCall[]): readonly ClientCall[] {
+  const ended = calls.filter(({ status }) => status !== 'pending');
+  const latest = ended.reduce((best, call) => (best === undefined || call.endedAt >= best.endedAt ? call : best), ended[0]);
+  const waiting = calls.filter(({ status }) => status === 'pending');
+  // An outcome stays until the next request is sent.
+  const isCurrent = latest !== undefined && waiting.every(({ askedAt }) => askedAt < latest.endedAt);
+  const kept = waiting.slice(isCurrent ? 1 - MAX_REQUESTS : -MAX_REQUESTS);
+  return calls.filter((call) => kept.includes(call) || (isCurrent && call === latest));
+}
+
+export function requestMarks({ frame, scene, subject, history, setup }: MarkContext): readonly Mark[] {
+  return shownRequests(frame.calls).map((call) => {
+    const state = history.isStale(call.call) ? 'stale' : requestState(call);
+    // The response stays for as long as a message is in flight, so that playback shows it.
+    const isFresh =
+      subject.requests.includes(call.call) || pointsAt(scene, 'client') || frame.time - call.endedAt < paceOf(setup).flight / 2;
+    const arrow = state === 'waiting' ? 'request' : isFresh && state !== 'unknown' ? 'response' : undefined;
+    const wordings = (text: FirstPageCatalogue): readonly RequestLines[] => requestWordings(text, frame, call, state);
+    return {
+      shape: 'request',
+      node: call.node,
+      state,
+      arrow,
+      wordings,
+      describe: (text) => text.marks.request.at(call.node, wordings(text)[0]?.join(' ') ?? ''),
+    };
+  });
+}
+
+const REQUEST_LETTERS = 14;
+
+function requestWordings(text: FirstPageCatalogue, frame: Frame, call: ClientCall, state: RequestState): readonly RequestLines[] {
+  const words = text.marks.request;
+  const { op, result } = call;
+  const name = `${op.type} ${'value' in op ? commandText(text, { ...op, type: 'put' }, REQUEST_LETTERS) : shorten(op.key, REQUEST_LETTERS)}`;
+  if (state === 'waiting')
+    return [
+      [`${name}:`, waitText(text, frame, call)],
+      [`${name}:`, words.waits],
+    ];
+  if (state === 'failed' || state === 'unknown') return [[name, `→ ${words[state]}`]];
+  const value =
+    op.type !== 'get' ? words.ok : result?.ok && result.value !== null ? shorten(result.value, REQUEST_LETTERS) : words.notFound;
+  return [[name, `→ ${state === 'stale' ? words.stale(value) : value}`]];
+}
+
+function waitText(
+  { marks: { request: words } }: FirstPageCatalogue,
+  { nodes, flights }: Frame,
+  { call, node: id, op }: ClientCall,
+): string {
+  const read = nodes.flatMap(({ reads = [] }) => reads).find((each) => each.call === call);
+  if (read !== undefined) return read.waitsFor === 'apply' ? words.apply(read.index) : words[read.waitsFor];
+  const isOwn = ({ type, data }: Entry): boolean => type === 'EntryNormal' && data !== undefined && decodeRequest(data)?.call === call;
+  const asked = nodeOf(nodes, id);
+  const leader = asked?.health === 'up' ? nodeOf(nodes, asked.lead) : undefined;
+  if (asked === undefined || leader?.state !== 'StateLeader' || leader.health !== 'up') return words.silence;
+  for (let index = asked.applied + 1; index <= lastIndexOf(leader.log); index += 1) {
+    const entry = entryAt(leader.log, index);
+    if (entry === undefined || !isOwn(entry)) continue;
+    return index <= leader.commit ? words.apply(index) : entry.term === leader.term ? words.majority : words.commit;
+  }
+  const isForwarded = flights.some(
+    ({ status, message: { type, from, to, entries } }) =>
+      status !== 'lost' &&
+      (op.type === 'get' ? messageKind(type) === 'read' && (from === id || to === id) : type === 'MsgProp' && entries.some(isOwn)),
+  );
+  return isForwarded ? words.leader : words.silence;
+}
+
+/** Once any node has a value, each running node gets a tag. The value that the step has changed or returned is marked. */
+export function valueMarks({ frame, event, scene, subject, history }: MarkContext): readonly Mark[] {
+  if (frame.nodes.every(({ pairs }) => pairs.size === 0)) return [];
+  const changed = event && changedKey(event.before, nodeOf(frame.nodes, event.id));
+  const isSubject = ({ call }: ClientCall): boolean => subject.requests.includes(call) || pointsAt(scene, 'client');
+  const read = shownRequests(frame.calls).find((call) => call.op.type === 'get' && call.result?.ok && isSubject(call));
+  const key = read?.op.key ?? changed ?? frame.calls.at(-1)?.op.key;
+  const legend: Mark['legend'] = ({ marks }) => [marks.columns.values, marks.legend.valuesMean];
+  return frame.nodes.flatMap(({ id, health, pairs }) => {
+    if (health !== 'up') return [];
+    const isMarked = (changed !== undefined && id === event?.id) || id === read?.node || pointsAt(scene, 'values');
+    const isStale =
+      id === read?.node && history.isStale(read.call) && read.result?.ok && read.result.value === (pairs.get(read.op.key) ?? null);
+    const lines = (text: FirstPageCatalogue): readonly string[] =>
+      pairs.size === 0 ? [text.marks.noValues] : valueLines(text, pairs, 2, key);
+    const describe: Mark['describe'] = (text) => text.marks.values(id, (isMarked ? text.marks.changed : String)(lines(text).join(' ')));
+    return tag(id, 'values', lines, { tone: isStale ? 'bad' : isMarked ? 'subject' : undefined, describe, legend });
+  });
+}
+
+function changedKey(before: NodeView | undefined, after: NodeView | undefined): string | undefined {
+  if (before === undefined || after?.health !== 'up' || before.pairs === after.pairs) return undefined;
+  return [...before.pairs.keys(), ...after.pairs.keys()].findLast((key) => before.pairs.get(key) !== after.pairs.get(key));
+}
+
+export function duplicateMarks({ frame }: MarkContext): readonly Mark[] {
+  const isSkipped = factOf({ frame }, 'RequestRepeated') !== undefined;
+  return isSkipped
+    ? [tag(nodeIn(frame), 'status', ({ marks }) => [marks.duplicate, marks.skipped], { tone: 'subject', isTransient: true })]
+    : [];
+}

@@ -1,0 +1,108 @@
+/** The marks of elections, quorum checks and leadership transfers. */
+
+import type { NodeId, Term } from '#raft';
+import { hasMajority, lastIdOf, lastIndexOf, type NodeView, nodeOf, tickOf } from '#sim';
+import { quorumLeft } from '../../frame/election.ts';
+import { countVoters, type Majority, majorityOf } from '../../frame/majority.ts';
+import { waitsForDisk } from '../../frame/news.ts';
+import type { FirstPageCatalogue } from '../../text/catalogue.ts';
+import { factOf } from '../context.ts';
+import { cell, type Mark, note, tag, tally } from '../mark.ts';
+import { pointsAt } from '../run.ts';
+import type { MarkContext } from '../topic.ts';
+
+export function electionMarks(context: MarkContext): readonly Mark[] {
+  const { frame, previous, setup, scene } = context;
+  const counts = frame.nodes.flatMap((node) => {
+    const majority = majorityOf(frame, previous, node, setup.brokenRules);
+    return majority === undefined || majority.of === 'copies' ? [] : { node, majority };
+  });
+  const voting = pointsAt(scene, 'votes') ? frame.nodes : counts.filter(({ majority }) => majority.of === 'votes').map(({ node }) => node);
+  return [
+    ...counts.map(({ node, majority }) => tally(node.id, majority)),
+    ...comparisonMarks(context),
+    ...voteMarks(context, new Set(voting.map(({ term }) => term))),
+    ...(setup.checkQuorum ? frame.nodes.flatMap((node) => quorumCheckMarks(context, node)) : []),
+    ...frame.nodes.flatMap(({ leadTransferee: target }) =>
+      target === 0 ? [] : note(target, ({ marks }) => marks.transferTarget, { isProminent: true }),
+    ),
+  ];
+}
+
+/** Shows each node's vote during an election in one of these terms. */
+function voteMarks({ frame, history }: MarkContext, terms: ReadonlySet<Term>): readonly Mark[] {
+  return frame.nodes.flatMap((node) => {
+    const { id, vote } = node;
+    if (node.health !== 'up' || !terms.has(node.term)) return [];
+    const denied = history.deniedBy(node);
+    if (vote === 0)
+      return denied === undefined ? [] : tag(id, 'status', ({ marks }) => [marks.denies(denied)], { tone: 'bad', concepts: ['votes'] });
+    const row = tag(id, 'status', ({ marks }) => [marks.votesFor(vote)], { tone: 'good', concepts: ['votes'] });
+    return vote === id || waitsForDisk(node)
+      ? row
+      : [row, note(id, ({ screen }) => screen.stage.votedFor(vote), { describe: row.describe, concepts: ['votes'] })];
+  });
+}
+
+/** Marks the two last entries if they differ and the voter has compared them. */
+function comparisonMarks({ event, frame }: MarkContext): readonly Mark[] {
+  const fact = event && (factOf(event, 'VoteCast') ?? factOf(event, 'VoteRejected'));
+  if (fact === undefined || (fact.type === 'VoteRejected' && fact.reason !== 'log-behind')) return [];
+  const { node, candidate, candidateLast: theirs, last: own } = fact;
+  const field = theirs.term === own.term || theirs.index === 0 || own.index === 0 ? 'index' : 'term';
+  if (theirs[field] === own[field]) return [];
+  const isGranted = fact.type === 'VoteCast';
+  const compared = ({ marks }: FirstPageCatalogue): string =>
+    marks[field === 'term' ? 'terms' : 'indexes'](theirs[field], theirs[field] < own[field] ? '<' : '>', own[field]);
+  const common = { isTransient: true, revealsAnswer: true, concepts: ['votes', 'logs'] } as const;
+  const verdict = tag(node, 'status', (text) => [text.stage.says[isGranted ? 'granted' : 'denied'], compared(text)], {
+    ...common,
+    tone: isGranted ? 'good' : 'bad',
+  });
+  // The candidate's log may have changed while its request was in flight.
+  const log = nodeOf(frame.nodes, candidate)?.log;
+  if (log === undefined || lastIdOf(log).index !== theirs.index || lastIdOf(log).term !== theirs.term) return [verdict];
+  const ends = [
+    { node: candidate, index: theirs.index },
+    { node, index: own.index },
+  ] as const;
+  return [
+    verdict,
+    {
+      ...common,
+      shape: 'comparison',
+      ...ends[1],
+      other: ends[0],
+      describe: (text) => text.marks.comparison(candidate, node, compared(text)),
+    },
+    ...ends.filter(({ index }) => index > 0).map((end) => cell(end.node, end.index, common)),
+  ];
+}
+
+/** Shows a leader's quorum check when it fails, while the leader is cut off from a majority, and when a lease read relies on it. */
+function quorumCheckMarks({ frame, event, scene, setup }: MarkContext, node: NodeView): readonly Mark[] {
+  const { id } = node;
+  const own = event?.id === id ? event : undefined;
+  const contacts = ({ conf, progress }: NodeView): Majority => {
+    const active = progress.filter((peer) => peer.recentActive || peer.id === id).map((peer) => peer.id);
+    return { of: 'contacts', index: 0, halves: countVoters(conf, active, setup.brokenRules) };
+  };
+  if (own?.before !== undefined && factOf(own, 'QuorumLost') !== undefined) {
+    const silent = own.before.progress.filter((peer) => !peer.recentActive && !peer.learner && peer.id !== id);
+    return [tally(id, { ...contacts(own.before), against: silent.map((peer) => peer.id) })];
+  }
+  const fraction = quorumLeft(node, frame.time, setup);
+  if (fraction === undefined) return [];
+  const isCut = (peer: NodeId): boolean =>
+    frame.links.some(({ from, to, cut }) => cut && ((from === peer && to === id) || (from === id && to === peer)));
+  const isCutOff = !hasMajority(node.conf, (voter) => nodeOf(frame.nodes, voter)?.health === 'up' && !isCut(voter));
+  const servesLease =
+    setup.leaseReads && own !== undefined && (factOf(own, 'ReadServed') !== undefined || own.message?.type === 'MsgReadIndex');
+  if (!isCutOff && !servesLease && !pointsAt(scene, 'quorum-check')) return [];
+  const millis = Math.round((fraction * setup.electionTick * tickOf(setup, node.faults)) / 1_000);
+  const lines = ({ marks }: FirstPageCatalogue): readonly string[] => [marks.quorumCheck, marks.within(millis)];
+  const countdown: Mark = { shape: 'countdown', node: id, fraction, lines, describe: (text) => text.marks.at(id, lines(text).join(' ')) };
+  // A waiting write or read has its own tally.
+  const isBusy = servesLease || node.reads !== undefined || node.commit < lastIndexOf(node.log);
+  return isBusy ? [countdown] : [countdown, tally(id, contacts(node))];
+}
