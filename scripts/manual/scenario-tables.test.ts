@@ -97,7 +97,7 @@ test('the table lists every condition with its keywords, and every documented fo
 
 test('the tables list every moment and action, and every documented form is accepted', () => {
   const moments = codeIn(SCENARIOS, 'Moment');
-  const [list = ''] = matchesIn('src/scenario/file/read.ts', /const MOMENTS = \[(.*)\]/g);
+  const [list = ''] = matchesIn('src/scenario/file/timing.ts', /const MOMENTS = \[(.*)\]/g);
   expect(sortedSet(moments.map(firstWord))).toEqual(sortedSet(list.match(/\w+/g) ?? []));
   const actions = [...codeIn(SCENARIOS, 'Action'), ...codeIn(LESSONS, 'Step')];
   const compared = matchesIn('src/scenario/file/read.ts', /first [!=]== '(\w+)'/g).filter((word) => !list.includes(`'${word}'`));

@@ -25,8 +25,8 @@ import {
   runScenarioFile,
   runTrials,
   type Sample,
-  summarize,
   type Trial,
+  TrialStore,
   trialCount,
 } from '#scenario';
 import { lettersOf } from '#view/drawing';
@@ -115,12 +115,12 @@ async function run({ values, positionals }: Arguments<typeof EXPERIMENT.options>
 
   const order = { source, total: trialCount(open.file) };
   const threads = Math.min(cores, Math.ceil(open.file.experiment.runs / BATCH));
-  const trials: Trial[] = [];
+  const trials = new TrialStore(open.file);
   for await (const batch of threads === 1 ? batches(order, 0, 1) : onThreads<Order, Trial[]>(entry, 'experiment', order, threads)) {
-    trials.push(...batch);
+    trials.add(batch);
     terminal.progress?.(TEXT.experiments.progress(trials.length, order.total));
   }
-  const result = summarize(open.file, trials);
+  const result = trials.summary();
   const reports = names.flatMap((name, column) => (name === (values.measure ?? name) ? [new Report(open, result, 'en', column)] : []));
   terminal.say(await (values.json ? jsonOutput : textOutput)(open, result, reports));
   if (values.csv !== undefined) write(values.csv, resultCsv(result));
@@ -128,10 +128,10 @@ async function run({ values, positionals }: Arguments<typeof EXPERIMENT.options>
   return result.incidents.some((incident) => isFailure(incident, order.total)) ? 1 : 0;
 }
 
-/** A run that waits in vain is a result. A step that no run can take for another reason is a mistake in the file. */
+/** A run that waits in vain, or whose request or `fail` step fails, is a result. A step that no run can take for another reason is a mistake in the file. */
 function isFailure(incident: IncidentSummary, total: number): boolean {
   if (incident.type !== 'trouble') return incident.type !== 'warning';
-  return incident.runs === total && incident.code !== 'never-happened' && incident.code !== 'timed-out';
+  return incident.runs === total && !['never-happened', 'timed-out', 'failed', 'request-failed'].includes(incident.code);
 }
 
 function boundedNumber(text: string | undefined, label: string, most: number): number | undefined {
@@ -191,10 +191,12 @@ async function jsonOutput(open: OpenExperiment, result: ExperimentResult, report
   const measures: object[] = [];
   for (const { measure } of reports) {
     const variants: object[] = [];
-    for (const [variant, { samples: _, ...figures }] of measure.variants.entries()) {
+    for (const [variant, distribution] of measure.variants.entries()) {
+      const { median, p99, longest, mean, unfinished, finished, waiting, failed, neverBegun } = distribution;
+      const figures = { variant: distribution.variant, unfinished, mean, median, p99, longest, finished, waiting, failed, neverBegun };
       const linked = async (sample?: Sample): Promise<object | undefined> =>
         sample && { ...sample, link: await runLink(open, { variant, seed: sample.seed }, measure.name) };
-      variants.push({ ...figures, median: await linked(figures.median), longest: await linked(figures.longest) });
+      variants.push({ ...figures, median: await linked(median), longest: await linked(longest) });
     }
     measures.push({ ...measure, variants });
   }
@@ -205,7 +207,7 @@ async function jsonOutput(open: OpenExperiment, result: ExperimentResult, report
 async function textOutput(open: OpenExperiment, result: ExperimentResult, reports: readonly Report[]): Promise<string> {
   const lines = [open.file.title, `${result.violations > 0 ? '✗' : '✓'} ${reports[0]?.verdict}`];
   for (const each of result.incidents)
-    lines.push(`${isFailure(each, result.trials.length) ? '✗' : '!'} ${incidentText(TEXT, each)}`, `  ${await runLink(open, each.first)}`);
+    lines.push(`${isFailure(each, result.trialCount) ? '✗' : '!'} ${incidentText(TEXT, each)}`, `  ${await runLink(open, each.first)}`);
   for (const { axisTitle, table, comparison } of reports)
     lines.push('', axisTitle, ...aligned(table), ...(comparison.length > 0 ? ['', ...aligned(comparison)] : []));
   const { measure } = reports[0] as Report;

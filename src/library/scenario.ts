@@ -10,7 +10,7 @@ import {
   runTrials,
   type Scenario,
   type ScenarioFile,
-  summarize,
+  TrialStore,
   trialCount,
   withRuns,
 } from '#scenario';
@@ -31,7 +31,9 @@ export function runScenarioFile(file: ScenarioFile): FileRun {
 export function runExperiment(file: ScenarioFile, { runs }: { readonly runs?: number } = {}): ExperimentResult {
   const sized = withRuns(file, runs);
   const options = sized.experiment.variants.map(({ cluster }) => runOptionsFor(cluster));
-  return summarize(sized, runTrials(sized, options, 0, trialCount(sized)));
+  const store = new TrialStore(sized);
+  for (let index = 0; index < trialCount(sized); index++) store.add(runTrials(sized, options, index, index + 1));
+  return store.summary();
 }
 
 /** Replays a scenario up to frame `upTo` (default: its last command). It ends earlier if no event is pending. */

@@ -47,9 +47,9 @@ export { placeAfter, placeAt, playCourse, restOf, saidIn, wantedAct } from './co
 export { diskAt, PRESET_IDS, REAL_BUG_IDS, REAL_BUG_OF } from './deprecated.ts';
 export { packExperiment, unpackExperiment } from './experiment/link.ts';
 export type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, Sample } from './experiment/summary.ts';
-export { summarize } from './experiment/summary.ts';
-export type { ExperimentFile, ReadExperiment, RunId, Trial } from './experiment/trial.ts';
-export { fileOfTrial, loadVariantOptions, readExperiment, runTrials, trialCount, withRuns } from './experiment/trial.ts';
+export { summarize, TrialStore } from './experiment/summary.ts';
+export type { ExperimentFile, Outcome, ReadExperiment, RunId, Trial } from './experiment/trial.ts';
+export { fileOfTrial, loadVariantOptions, outcomeOf, readExperiment, runTrials, trialCount, withRuns } from './experiment/trial.ts';
 export { optionOf, SETTINGS as FILE_SETTINGS, writeOptions } from './file/cluster.ts';
 export type { Verb } from './file/command.ts';
 export { FILE_VERBS } from './file/command.ts';

@@ -2,6 +2,7 @@
 import { MESSAGE_TYPES, NONE, type NodeId } from '#raft';
 import type { Frame, NodeView } from '#sim';
 import { entryAt, lastIdOf, ROLES, roleOf } from '#sim';
+import { establishedLeader } from './leaders.ts';
 
 export type Kind = 'number' | 'condition' | 'text';
 export type Value = number | boolean | string;
@@ -85,6 +86,8 @@ export const NAMES: Record<string, Part> = {
     ...number((frame) => frame.nodes.filter(leads).reduce((best, node) => (node.term > best.term ? node : best), { id: 0, term: -1 }).id),
     isNode: true,
   },
+  /** The term of the established leader; 0 if there is none. */
+  establishedTerm: number((frame) => frame.nodes[establishedLeader(frame) - 1]?.term ?? 0),
   leaders: number((frame) => frame.nodes.filter(leads).length),
   violations: number((frame) => frame.violations.length),
 };
@@ -140,6 +143,10 @@ interface Callable {
   readonly of: (frame: Frame, given: readonly Value[]) => Value;
 }
 
+function termAt(node: NodeView | undefined, index: number): number {
+  return (node && (node.log.snapshot.index === index ? node.log.snapshot : entryAt(node.log, index)))?.term ?? 0;
+}
+
 export const FUNCTIONS: Record<string, Callable> = {
   /** Messages on their way, held ones too: all, from a node, to a node, of a type; 0 = any node. */
   inflight: {
@@ -162,10 +169,14 @@ export const FUNCTIONS: Record<string, Callable> = {
     nodeArguments: 1,
     words: [],
     kind: 'number',
-    of: ({ nodes }, [id, index]) => {
-      const log = nodes[Number(id) - 1]?.log;
-      return (log && (log.snapshot.index === index ? log.snapshot : entryAt(log, Number(index))))?.term ?? 0;
-    },
+    of: ({ nodes }, [id, index]) => termAt(nodes[Number(id) - 1], Number(index)),
+  },
+  /** The term of the committed entry at an index; 0 if no log has one. */
+  committedTerm: {
+    takes: ['number'],
+    words: [],
+    kind: 'number',
+    of: (frame, [index]) => most(frame, (node) => (node.commit >= Number(index) ? termAt(node, Number(index)) : 0)),
   },
   /** Nodes with that role. */
   count: {

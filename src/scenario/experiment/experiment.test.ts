@@ -92,7 +92,77 @@ test('unfinished runs are counted, and a percentile among them is a lower bound'
   expect(result.incidents).toMatchObject([{ type: 'trouble', code: 'timed-out', line: 3, runs: unfinished }]);
 });
 
+const distributionOf = (source, runs) => experimentOf(source, runs).result.measures[0].variants[0];
+const summaryOf = (trials) =>
+  summarize(
+    experimentOf(text(MEASURE), 1).file,
+    trials.map((trial, seed) => ({ variant: 0, seed, ...trial })),
+  ).measures[0].variants[0];
+
 test.each([
+  [1, 1, 1],
+  [5, 3, 5],
+  [100, 50, 99],
+  [101, 51, 100],
+  [1_000, 500, 990],
+])('the numbers from 1 to %i have the median %i and the 99th percentile %i', (count, ...expected) => {
+  const { median, p99, longest, mean } = summaryOf(Array.from({ length: count }, (_, i) => ({ values: [((i * 7) % count) + 1] })));
+  expect([median.value, p99.value, longest.value, mean]).toEqual([...expected, count, (count + 1) / 2]);
+});
+
+test('a bound comes from how long runs waited, and a failed run has none', () => {
+  const open = (outcome, bound) => ({ values: [null], bounds: [bound], outcomes: [outcome] });
+  const { median, longest } = summaryOf([{ values: [900] }, open('failed', 5), open('waiting', 20), open('waiting', 30)]);
+  expect([median.moreThan, longest]).toEqual([30, { seed: 1, value: null, outcome: 'failed' }]);
+});
+
+test('runs that never begin are left out of the percentiles', () => {
+  const found = distributionOf(text(['at 190ms: crash leader', 'let start = time', 'when leader: measure t = time - start']), 100);
+  expect(found).toMatchObject({ finished: 42, neverBegun: 58, unfinished: 58, waiting: 0, failed: 0, median: found.samples[20] });
+});
+
+test.each([
+  ['waiting', ['let a = time', 'when false within 1ms: let b = time', 'measure t = b - a']],
+  ['waiting', ['when false within 1ms: let b = time', 'measure t = b']],
+  ['neverBegun', ['when false within 1ms: let a = time', 'let d = time - a', 'measure t = d']],
+  ['neverBegun', ['unless true within 1ms: measure t = time']],
+  ['failed', ['fail "Too early" if no leader', ...MEASURE]],
+  ['failed', ['put x = 1 at 1', 'when answered: measure t = time']],
+  ['finished', ['fail "Too early" if leader', ...MEASURE]],
+])('a run is %s after %j', (outcome, steps) => {
+  expect(distributionOf(text(steps), 1)[outcome]).toBe(1);
+});
+
+test('a run fails as soon as its client gives up, and finishes if the client retries', () => {
+  const steps = ['when agreed: crash leader', 'put x = 1 at follower', 'let a = time', 'when answered: measure t = time - a'];
+  const [once, again] = experimentOf(text(steps, 'compare:\n  once:\n  again: clientRetries 3\n'), 1).result.trials;
+  expect(once).toMatchObject({ outcomes: ['failed'], bounds: [1_000], incidents: [{ code: 'request-failed' }] });
+  expect(again.values[0]).toBeGreaterThan(1_000);
+});
+
+const TWO = 'compare:\n  "a": $wait = 5 ms; $n 2\n  "b: c": $wait = 1s; $n = 3; heartbeatTick 7\n';
+
+test('variants set times and numbers, and have steps of their own', () => {
+  const steps = ['after $wait: crash $n', '- only “b: c”: after $heartbeat: crash 5', ...MEASURE, 'measure down = count("down") * $n'];
+  expect(valuesOf(text(steps, TWO))).toEqual([5, 2, 1_007, 6]);
+});
+
+test('a time without a unit stays microseconds, with a warning in the runs that use it', () => {
+  const { file, result } = experimentOf(text(MEASURE, 'cluster:\n  jitter: 9\ncompare:\n  a: latency 50\n  b: latency 0\n'), 1);
+  expect(file.cluster.latency).toBe(50);
+  expect(result.incidents).toMatchObject([
+    { reason: 'bare-time', line: 3, runs: 2 },
+    { reason: 'bare-time', line: 5, runs: 1 },
+  ]);
+});
+
+test.each([
+  [text(['only "d": crash 1', ...MEASURE], TWO), 6, 'label “d”'],
+  [text(['only "a": measure t = time'], TWO), 6, 'same measures'],
+  [text(['crash $n', ...MEASURE], TWO), 3, 'uses “$wait”'],
+  [text(['after $n: wait', ...MEASURE], TWO), 6, 'with a unit'],
+  [text(['crash $n', ...MEASURE], 'compare:\n  a: $n 1\n  b:\n'), 6, '“b” does not set'],
+  [text(MEASURE, 'compare:\n  a: flush-latency leader 100ms\n'), 3, 'only "LABEL": flush-latency'],
   [text(['expect value x = 1 on every']), 3, 'Unknown word “every”. Did you mean “all”?'],
   [text(['crash leadr']), 3, '“leader”'],
   [text(['crash every']), 3, 'is not a node'],

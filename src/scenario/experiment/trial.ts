@@ -23,12 +23,26 @@ export type Incident =
   | { readonly type: 'expectation'; readonly line: number; readonly text: string }
   | { readonly type: 'warning'; readonly line: number; readonly reason: RunWarning['reason'] };
 
+/** How a run ended for one measure. */
+export type Outcome = 'finished' | 'waiting' | 'failed' | 'neverBegun';
+
+/** The ends of a run that could have gone on. */
+const STILL_WAITING: readonly RunTroubleCode[] = ['never-happened', 'timed-out', 'limit-frames', 'limit-kept'];
+
+export function outcomeOf({ measures, openMeasures, trouble }: FileRun, measure: string): Outcome {
+  if (measures?.some(({ name, isReached }) => name === measure && isReached)) return 'finished';
+  if (trouble === undefined || !openMeasures?.includes(measure)) return 'neverBegun';
+  return STILL_WAITING.includes(trouble.code) ? 'waiting' : 'failed';
+}
+
 /** All that is kept of a run. */
 export interface Trial extends RunId {
   /** One for each measure; null if the run did not reach it. */
   readonly values: readonly (number | null)[];
   /** For a run that ended early: how long each unfinished duration had lasted by then. */
   readonly bounds?: readonly (number | null)[];
+  /** One for each measure. Absent if all are finished. */
+  readonly outcomes?: readonly Outcome[];
   readonly incidents?: readonly Incident[];
 }
 
@@ -64,7 +78,8 @@ export function loadVariantOptions({ experiment }: ExperimentFile, loadProgram: 
 
 /** Returns the scenario file of one run. */
 export function fileOfTrial(file: ExperimentFile, { variant, seed }: RunId): ScenarioFile {
-  return { ...file, seed, cluster: file.experiment.variants[variant]?.cluster ?? file.cluster };
+  const { cluster, steps = file.steps, bareTimes } = file.experiment.variants[variant] ?? file;
+  return { ...file, seed, cluster, steps, bareTimes };
 }
 
 /** Computes the trials from index `from` up to, but not including, `to`. The variants take turns, so that their curves grow together. */
@@ -76,11 +91,12 @@ export function runTrials(file: ExperimentFile, options: readonly RunOptions[], 
     const run = runWithoutFrames(fileOfTrial(file, { variant, seed }), options[variant]);
     const column = (isReached: boolean): (number | null)[] =>
       measures.map(({ name }) => run.measures?.find((each) => each.name === name && each.isReached === isReached)?.value ?? null);
-    const incidents = incidentsOf(run);
+    const [values, incidents] = [column(true), incidentsOf(run)];
     return {
       variant,
       seed,
-      values: column(true),
+      values,
+      ...(values.includes(null) && { outcomes: measures.map(({ name }) => outcomeOf(run, name)) }),
       ...(run.trouble && { bounds: column(false) }),
       ...(incidents.length > 0 && { incidents }),
     };

@@ -3,7 +3,7 @@ import type { Frame, FrameNumber } from '#sim';
 import type { Definition } from './definitions.ts';
 import type { WhoIs } from './expect.ts';
 import type { FileStep } from './read.ts';
-import type { Measurement } from './run-result.ts';
+import type { FileRun, Measurement } from './run-result.ts';
 import { giveUp, Trouble } from './run-state.ts';
 
 type Numeric = Exclude<Definition, { type: 'let' }>;
@@ -30,9 +30,11 @@ export class Bindings {
   }
 
   /** Returns all measurements. `remaining` are the steps that were not taken; a duration among them gets its value at the last frame. */
-  finish(remaining: readonly FileStep[], last: Frame, who: WhoIs): readonly Measurement[] {
+  finish(remaining: readonly FileStep[], last: Frame, who: WhoIs): Pick<FileRun, 'measures' | 'openMeasures'> {
+    const openMeasures: string[] = [];
     for (const { action } of remaining) {
       if (action.type === 'let' || action.type === 'let-number') this.#frames.delete(action.name);
+      if (action.type === 'measure' && action.quantity.starts.every((name) => this.#frames.has(name))) openMeasures.push(action.name);
       try {
         if (action.type === 'measure' && action.quantity.isTime) this.measure(action, last, who, false);
       } catch (error) {
@@ -40,6 +42,6 @@ export class Bindings {
         if (!(error instanceof Trouble)) throw error;
       }
     }
-    return this.#measurements;
+    return { measures: this.#measurements, openMeasures };
   }
 }

@@ -134,6 +134,11 @@ const TIMES = new Set([
   'leaderMissing',
 ]);
 
+/** Returns true for a time other than 0 without a unit. It means microseconds, which its author may not expect. */
+export function isBareTime(key: string, value: string): boolean {
+  return TIMES.has(key) && /^\d+$/.test(value) && Number(value) > 0;
+}
+
 /** A value of each option, which tells its type. */
 const SAMPLE_SETUP: ClusterSetup = { ...DEFAULT_SETUP, electionSpread: DEFAULT_SETUP.electionTick, snapshots: true };
 

@@ -14,6 +14,8 @@ export interface Quantity {
   readonly isTime: boolean;
   /** The names from `let` that the expression reads. */
   readonly uses: readonly string[];
+  /** The names that it subtracts, directly or through other names. A measurement begins once they are defined. */
+  readonly starts: readonly string[];
 }
 
 export type Definition =
@@ -26,6 +28,7 @@ const COLUMNS = ['variant', 'seed'];
 export class Definitions {
   readonly names = Object.assign(new Set<string>(), { numbers: new Set<string>(), literals: new Set<string>() });
   readonly #times = new Set(['time']);
+  readonly #starts = new Map<string, readonly string[]>();
   readonly #measures = new Set<string>();
 
   /** `text` is the rest of the line after the keyword, and starts at column `at`. */
@@ -51,6 +54,7 @@ export class Definitions {
       throw new FileTrouble('bad-name', nameAt, name);
     const quantity = this.#quantity(value, valueAt);
     this.#define(name, true, quantity.isTime);
+    this.#starts.set(name, quantity.starts);
     return { type: 'let-number', name, quantity };
   }
 
@@ -85,7 +89,9 @@ export class Definitions {
     try {
       const { value, nodes } = parseNumber(text, this.names);
       const words = text.match(/(?<![.\w"])[a-z]\w*/g) ?? [];
+      const subtracted = [...text.matchAll(/-[\s(]*([a-z]\w*)/g)].map(([, word = '']) => word).filter((word) => this.names.has(word));
       return {
+        starts: [...new Set([...subtracted, ...words.flatMap((word) => this.#starts.get(word) ?? [])])],
         value: (frame, who) => {
           // Resolving a node that does not exist is an error.
           for (const id of nodes) who({ type: 'id', id });

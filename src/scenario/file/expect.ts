@@ -9,7 +9,7 @@ import { type ClusterSetup, GIVEN_LIMITS, LIMITS, leaderOf, nodeOf, ROLES, roleO
 import { readExpression } from '../condition/expression.ts';
 import { EXPRESSION_WORDS, type ExpressionProblem } from '../condition/names.ts';
 import { ClaimChecker, type ClaimResult, type LogsClaim } from '../given/claims.ts';
-import { allAgree, establishedLeader, isFollowedWithoutEntry } from './leaders.ts';
+import { allAgree, establishedLeader, isFollowedWithoutEntry } from '../condition/leaders.ts';
 import { LineReader, type NodeRef } from './line.ts';
 import { meantBy } from './meant.ts';
 import { FileTrouble } from './problem.ts';
@@ -21,6 +21,8 @@ export interface Claim {
   (frame: Frame, who: WhoIs, cluster?: ClusterSetup): boolean;
   /** Returns the true answer and its reason. Only claims about logs have it. */
   readonly explain?: (frame: Frame, who: WhoIs, cluster?: ClusterSetup) => ClaimResult['reason'];
+  /** Returns the client requests that `answered` waits for. */
+  readonly requests?: (frame: Frame) => Frame['calls'];
 }
 
 const PROPERTIES: Record<PropertyName, true> = {
@@ -122,10 +124,9 @@ const SHORT: Record<string, (line: LineReader) => Claim> = {
   /** `answered`: every call; `answered 2`: the second. */
   answered: (line) => {
     const call = line.isDone() ? 0 : line.whole(1, LIMITS.acts);
-    return ({ calls }) =>
-      call === 0
-        ? calls.length > 0 && calls.every(({ status }) => status === 'answered')
-        : calls.some((each) => each.call === call && each.status === 'answered');
+    const requests = ({ calls }: Frame): Frame['calls'] => (call === 0 ? calls : calls.filter((each) => each.call === call));
+    const holds: Claim = (frame) => requests(frame).length > 0 && requests(frame).every(({ status }) => status === 'answered');
+    return Object.assign(holds, { requests });
   },
   /** `printed "OK"`: in some terminal, just now. */
   printed: (line) => {

@@ -1,7 +1,8 @@
 /** The keys `runs` and `compare` of a scenario file, which with its `measure` steps make an experiment. */
-import type { ClusterSetup } from '#sim';
+import { type ClusterSetup, DEFAULT_SETUP } from '#sim';
 import { isPlain } from '../plain-text.ts';
-import type { Header, Written } from './cluster.ts';
+import { type Header, isBareTime, type Written } from './cluster.ts';
+import { FILE_VERBS } from './command.ts';
 import { DEFAULT_RUNS, EXPERIMENT_LIMITS } from './experiment-limits.ts';
 import { LineReader, unquoted } from './line.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
@@ -13,8 +14,14 @@ export interface Variant {
   /** Empty in a file without `compare`. */
   readonly label: string;
   readonly cluster: ClusterSetup;
-  /** The names of the options that the variant sets. */
+  /** The names of the options and parameters that the variant sets. */
   readonly options: readonly string[];
+  /** The values for its steps, by names such as `$sync`. */
+  readonly parameters: Options;
+  /** Absent if all variants take the file's steps. */
+  readonly steps?: readonly FileStep[];
+  /** The lines of the options whose time has no unit. */
+  readonly bareTimes?: readonly number[];
 }
 
 export interface Measure {
@@ -69,16 +76,19 @@ export class ExperimentBlock {
   variants(base: Options, problems: FileProblem[], clusterOf: (options: Options) => ClusterSetup | undefined): readonly Variant[] {
     const known = problems.length;
     const common = clusterOf(base);
-    if (this.#rows.size === 0) return common === undefined ? [] : [{ label: '', cluster: common, options: [] }];
+    if (this.#rows.size === 0)
+      return common === undefined ? [] : [{ label: '', cluster: common, options: [], parameters: new Map(), ...bareTimesIn(base) }];
     const ofBase = problems.splice(known);
     const found = new Set<FileProblem>();
     const variants = [...this.#rows].flatMap(([label, { line, options }]) => {
-      const cluster = clusterOf(new Map([...base, ...options]));
+      const parameters = new Map([...options].filter(([key]) => key.startsWith('$')));
+      const merged = new Map([...base, ...options].filter(([key]) => !parameters.has(key)));
+      const cluster = clusterOf(merged);
       for (const problem of problems.splice(known)) {
         const inherited = ofBase.find((each) => each.line === problem.line && each.code === problem.code);
         found.add(inherited ?? (problem.line === line.number ? problem : { ...problem, line: line.number, column: line.at }));
       }
-      return cluster === undefined ? [] : [{ label, cluster, options: [...options.keys()] }];
+      return cluster === undefined ? [] : [{ label, cluster, options: [...options.keys()], parameters, ...bareTimesIn(merged) }];
     });
     problems.push(...found);
     return variants;
@@ -111,7 +121,16 @@ function optionsIn(line: Line): Options {
     const text = tidyLine(part.replace(/\s*[:：=]|\s|$/, (separator) => ':'.padEnd(separator.length)));
     const { key, value, at } = keyOf({ ...line, text, at: line.at + index });
     if (options.has(key)) throw new FileTrouble('twice', line.at + index, key);
+    if (key === 'let' || (key.startsWith('$') && !(/^\$\w+$/.test(key) && /^\d+(?:\.\d+)?(?:us|ms|s)?$/.test(value))))
+      throw new FileTrouble('expected', line.at + index, '$name = 50ms');
+    if (FILE_VERBS.some((verb) => verb === key) && !Object.hasOwn(DEFAULT_SETUP, key))
+      throw new FileTrouble('command-in-variant', line.at + index, key);
     options.set(key, { number: line.number, value, at });
   }
   return options;
+}
+
+function bareTimesIn(options: Options): Pick<Variant, 'bareTimes'> {
+  const lines = [...options].flatMap(([key, { number, value }]) => (isBareTime(key, value) ? [number] : []));
+  return lines.length === 0 ? {} : { bareTimes: [...new Set(lines)] };
 }

@@ -36,6 +36,12 @@ export type FileProblemCode =
   | 'not-in-experiment'
   | 'too-many-variants'
   | 'too-many-measures'
+  | 'command-in-variant'
+  | 'measure-in-variant'
+  | 'unused-parameter'
+  /** `found` is a variant's label. */
+  | 'unknown-variant'
+  | 'unset-parameter'
   | 'bad-name'
   | 'bad-text'
   | 'unknown-property'

@@ -29,8 +29,8 @@ import { isViewAvailable, type StageView, type ViewName } from '../stage-view.ts
 import { type Chapter, type Header, readHeader, readOptions, SETTINGS } from './cluster.ts';
 import { type Making, readCommand } from './command.ts';
 import { type Definition, Definitions } from './definitions.ts';
-import { type Claim, readClaim } from './expect.ts';
-import { type Experiment, ExperimentBlock } from './experiment-block.ts';
+import type { Claim } from './expect.ts';
+import { type Experiment, ExperimentBlock, type Variant } from './experiment-block.ts';
 import {
   type Ask,
   addGoalPart,
@@ -43,33 +43,24 @@ import {
   readYou,
 } from './lesson.ts';
 import { lessonProblems } from './lesson-checks.ts';
-import { LineReader, microsOf, type NodeRef, unquoted } from './line.ts';
+import { LineReader, type NodeRef, unquoted } from './line.ts';
 import { LogsBlock } from './logs-block.ts';
 import { meantBy } from './meant.ts';
 import { type FileProblem, FileTrouble } from './problem.ts';
 import { readPoint } from './read-point.ts';
 import { type FileRecording, withRecordedProgram } from './recording.ts';
-import { colonIn, keyOf, type Line, lineOf } from './source-line.ts';
+import { keyOf, type Line, lineOf } from './source-line.ts';
+import { type Moment, readExpectation, readFailure, readMoment } from './timing.ts';
+import { type StepRewriter, withVariantSteps } from './variant-steps.ts';
 import { readViewStep, type ViewStep } from './view.ts';
+
+export type { Moment };
 
 /** UTF-16 units: 2,000 acts and their notes fit well; a disk loaded into the run may not. */
 export const FILE_LIMIT = 262_144;
 /** A list longer than this helps nobody. */
 const PROBLEMS_TOLD = 50;
 const TOP_LEVEL_KEYS: readonly string[] = [...Object.keys(SETTINGS), 'cluster', 'logs', 'steps', 'zh', 'runs', 'compare'];
-
-export type Moment =
-  | { readonly type: 'now' }
-  | { readonly type: 'at'; readonly time: VirtualTime }
-  /** So long after the step before. With `upTo`, a uniformly random time between the two. */
-  | { readonly type: 'after'; readonly micros: VirtualTime; readonly upTo?: VirtualTime }
-  /** After the first frame that is at least so long after the step before. */
-  | { readonly type: 'past'; readonly micros: VirtualTime }
-  /** After that frame; at that time, if it is given. */
-  | { readonly type: 'step'; readonly frame: FrameNumber; readonly at: VirtualTime | undefined }
-  | { readonly type: 'when'; readonly claim: Claim; readonly within?: VirtualTime }
-  /** Only if it does not come true in frames that are less than so long after the step before. */
-  | { readonly type: 'unless'; readonly claim: Claim; readonly micros: VirtualTime };
 
 export type Action =
   /** `region`: of a cluster with many, for this one command. */
@@ -80,6 +71,8 @@ export type Action =
   | { readonly type: 'expect'; readonly claim: Claim; readonly by: VirtualTime | undefined; readonly relative: boolean }
   /** `inside`: a scene of a lesson, where people look into the node. */
   | { readonly type: 'beat'; readonly name: string; readonly note: string; readonly inside?: InsideRef }
+  /** Ends the run as failed if the claim holds. */
+  | { readonly type: 'fail'; readonly reason: string; readonly claim: Claim }
   | Definition
   | Ask
   | ViewStep
@@ -113,8 +106,10 @@ export interface ScenarioFile {
   readonly steps: readonly FileStep[];
   /** The run of a changed or a user's program, which the steps must follow. */
   readonly recording?: FileRecording;
-  /** Present if the file has a `measure` step. `cluster` is then that of the first variant. */
+  /** Present if the file has a `measure` step. `cluster` and `steps` are then those of the first variant. */
   readonly experiment?: Experiment;
+  /** The lines of the options whose time has no unit. */
+  readonly bareTimes?: readonly number[] | undefined;
   /** What stands in the library's list. */
   readonly title: string;
   readonly summary: string;
@@ -140,7 +135,9 @@ export function readScenarioFile(content: string | Uint8Array): ReadScenarioFile
   const text = typeof content === 'string' ? content : decodeUtf8(content);
   if (text === undefined) return { ok: false, problems: [{ line: 1, column: 1, code: 'not-utf8', found: '' }] };
   if (text.length > FILE_LIMIT) return { ok: false, problems: [{ line: 1, column: 1, code: 'too-large', found: `${FILE_LIMIT / 1_024}` }] };
-  return new FileReader().read(text);
+  const reader = new FileReader();
+  const read = reader.read(text);
+  return withVariantSteps(read, reader.variants, reader.stepLines, (rewrite) => new FileReader(rewrite).read(text));
 }
 
 /** Returns undefined for invalid UTF-8, and for a value that is not bytes. */
@@ -156,6 +153,10 @@ function decodeUtf8(bytes: Uint8Array): string | undefined {
 const WRAPPER = /^(?:```[a-z]*|---)$/;
 
 class FileReader {
+  /** The valid variants and the steps as written, also of a file with problems. */
+  variants: readonly Variant[] = [];
+  readonly stepLines: Line[] = [];
+  readonly #rewrite: StepRewriter;
   readonly #problems: FileProblem[] = [];
   readonly #header: Header = {};
   readonly #options = new Map<string, Line & { readonly value: string }>();
@@ -173,6 +174,10 @@ class FileReader {
   readonly #views: { readonly name: ViewName; readonly line: Line }[] = [];
   /** The last `view` step, until a scene uses it. */
   #unusedView: Line | undefined;
+
+  constructor(rewrite: StepRewriter = (line) => line) {
+    this.#rewrite = rewrite;
+  }
 
   read(text: string): ReadScenarioFile {
     let part: Part;
@@ -207,7 +212,8 @@ class FileReader {
         options.has('voters'),
       ),
     );
-    const cluster = variants[0]?.cluster;
+    this.variants = variants;
+    const { cluster, bareTimes } = variants[0] ?? {};
     const experiment =
       this.#problems.length > 0 ? undefined : this.#try(1, () => this.#experiment.finish(variants, this.#steps, this.#header));
     if (cluster !== undefined) this.#checkViews(cluster);
@@ -218,7 +224,7 @@ class FileReader {
     const { name = '', seed = 1, show, view, title = name, summary = '', chapter, course = {}, recording } = this.#header;
     const run =
       recording === undefined
-        ? { cluster, ...(experiment && { experiment }) }
+        ? { cluster, ...(experiment && { experiment }), ...(bareTimes && { bareTimes }) }
         : { cluster: withRecordedProgram(cluster, recording), recording };
     return {
       ok: true,
@@ -301,10 +307,12 @@ class FileReader {
 
   #step(whole: Line): void {
     const dash = /^-\s+/.exec(whole.text)?.[0].length ?? 0;
-    const line = { ...whole, text: whole.text.slice(dash), at: whole.at + dash };
+    const line = this.#rewrite({ ...whole, text: whole.text.slice(dash), at: whole.at + dash });
+    if (line === undefined) return;
+    this.stepLines.push(line);
     if (this.#steps.length >= 2 * LIMITS.acts) throw new FileTrouble('too-many-steps', line.at, `${2 * LIMITS.acts}`);
     if (line.text.startsWith('choice ')) return this.#choice(line);
-    const { moment, rest } = this.#moment(line);
+    const { moment, rest } = readMoment(line, this.#names);
     const action = this.#action(rest);
     if (this.#beats === 0 && (action.type === 'ask' || action.type === 'you')) return this.#openingScene(line, moment, action);
     if (action.type === 'beat' && ++this.#beats > BOOKMARKS_KEPT) throw new FileTrouble('too-many-beats', rest.at, `${BOOKMARKS_KEPT}`);
@@ -324,30 +332,6 @@ class FileReader {
     this.#steps.push({ line: number, text, moment: { type: 'now' }, action });
   }
 
-  #moment(line: Line): { readonly moment: Moment; readonly rest: Line } {
-    const [first = ''] = /^[a-z]+/.exec(line.text) ?? [];
-    if (!isMoment(first)) return { moment: { type: 'now' }, rest: line };
-    const colon = colonIn(line.text);
-    if (colon < 0) throw new FileTrouble('expected', line.at + line.text.length, ':');
-    const after = line.text.slice(colon + 1);
-    const rest = { ...line, text: after.trim(), at: line.at + colon + 1 + after.length - after.trimStart().length };
-    const words = line.text.slice(first.length, colon);
-    const at = line.at + first.length;
-    const [, claim = words, time = ''] = /^(.*)\swithin\s+([^\s"]+)\s*$/.exec(words) ?? [];
-    if (first === 'when') {
-      const limit = /^\d/.test(time) && { within: timeOf(time, at + words.lastIndexOf(time)) };
-      return { moment: { type: 'when', claim: this.#claim(limit ? claim : words, at), ...limit }, rest };
-    }
-    if (first === 'unless') {
-      if (time === '') throw new FileTrouble('expected', line.at + colon, 'within 60ms');
-      return { moment: { type: 'unless', claim: this.#claim(claim, at), micros: timeOf(time, at + words.lastIndexOf(time)) }, rest };
-    }
-    const reader = new LineReader(words, at, this.#names);
-    const moment = momentOf(first, reader);
-    reader.end();
-    return { moment, rest };
-  }
-
   #action(line: Line): Action {
     const [first = ''] = /^[a-z-]+/.exec(line.text) ?? [];
     if (first === '') throw new FileTrouble(line.text === '' ? 'expected' : 'unknown-verb', line.at, line.text || 'crash 1');
@@ -361,7 +345,8 @@ class FileReader {
       const before = first.length + length;
       return { ...beatOf({ ...line, text: `beat${line.text.slice(before)}`, at: line.at + before - 'beat'.length }), inside: step };
     }
-    if (first === 'expect') return this.#expectation(line);
+    if (first === 'expect') return readExpectation(line, this.#names);
+    if (first === 'fail') return readFailure(line, this.#names);
     const [more, at] = [line.text.slice(first.length), line.at + first.length];
     if (first === 'let' || first === 'measure') return this.#definitions.read(first, more, at);
     if (first === 'ask') return this.#question(line, more, at);
@@ -405,46 +390,6 @@ class FileReader {
     if (!isAnswered) throw new FileTrouble('expected', 1, 'scene "…": …', { onLine: line.number });
     if (ask.node === undefined && choices.length < 2) throw new FileTrouble('expected', 1, 'choice "…" if …: …', { onLine: line.number });
   }
-
-  #expectation(line: Line): Action {
-    const [, until = ''] = /\s((?:by|within)\s+\S+)$/.exec(line.text) ?? [];
-    const apart = /\s(?:by|within)\s+(\d\S*\s+[a-z]+)$/.exec(line.text);
-    if (apart !== null) timeOf(apart[1] ?? '', line.at + line.text.length - (apart[1] ?? '').length);
-    const words = line.text.slice('expect'.length, until === '' ? undefined : -until.length);
-    const claim = this.#claim(words, line.at + 'expect'.length);
-    if (until === '') return { type: 'expect', claim, by: undefined, relative: false };
-    const [word = '', time = ''] = until.split(/\s+/);
-    return { type: 'expect', claim, by: timeOf(time, line.at + line.text.length - time.length), relative: word === 'within' };
-  }
-
-  #claim(words: string, at: number): Claim {
-    return readClaim(words.trim(), at + words.length - words.trimStart().length, this.#names);
-  }
-}
-
-const MOMENTS = ['at', 'after', 'past', 'step', 'when', 'unless'] as const;
-
-function isMoment(word: string): word is (typeof MOMENTS)[number] {
-  return MOMENTS.some((each) => each === word);
-}
-
-function timeOf(text: string, at: number): VirtualTime {
-  const micros = microsOf(text);
-  if (micros === undefined) throw new FileTrouble('bad-time', at, '600s');
-  return micros;
-}
-
-function momentOf(word: 'at' | 'after' | 'past' | 'step', line: LineReader): Moment {
-  if (word === 'at') return { type: 'at', time: line.time(Number.MAX_SAFE_INTEGER) };
-  if (word === 'after' || word === 'past') {
-    const [at, micros] = [line.peek()?.at ?? 1, line.time()];
-    if (word === 'past' || !line.has('to')) return { type: word, micros };
-    const upTo = line.time();
-    if (upTo < micros) throw new FileTrouble('bad-range', at);
-    return { type: word, micros, upTo };
-  }
-  const frame = line.whole(0, LIMITS.frames);
-  return { type: 'step', frame, at: line.has('at') ? line.time(Number.MAX_SAFE_INTEGER) : undefined };
 }
 
 /** `scene "name": a note to the end of the line`. `beat` means the same. */

@@ -11,6 +11,10 @@ export type RunTroubleCode =
   | 'never-happened'
   /** The time limit of a `when` step, which is `found`, has passed. */
   | 'timed-out'
+  /** The condition of a `fail` step holds; `found` is its reason. */
+  | 'failed'
+  /** An experiment waits for the response to a request that has failed. */
+  | 'request-failed'
   /** `found` is the name of a number that is too large, or whose definition was skipped. */
   | 'overflow'
   | 'undefined-name'
@@ -59,8 +63,8 @@ export interface RunTrouble {
 export interface RunWarning {
   readonly line: number;
   readonly frame: FrameNumber;
-  /** `legacy-change`: a `conf-change … v1` has more than that entry type can hold. */
-  readonly reason: CommandNote | 'legacy-change';
+  /** `legacy-change`: a `conf-change … v1` has more than that entry type can hold. `bare-time`: an option's time has no unit. */
+  readonly reason: CommandNote | 'legacy-change' | 'bare-time';
 }
 
 export interface Expectation {
@@ -112,6 +116,8 @@ export interface Measurement {
 export interface FileRun {
   /** Present if the file is an experiment. */
   readonly measures?: readonly Measurement[];
+  /** The measures that had begun, but were not reached, when the run ended. */
+  readonly openMeasures?: readonly string[];
   readonly scenario: Scenario;
   readonly expectations: readonly Expectation[];
   readonly warnings: readonly RunWarning[];

@@ -35,7 +35,7 @@ import type { Action, FileStep, Moment, ScenarioFile } from './read.ts';
 import { resolvePoint } from './read-point.ts';
 import { isRecordedRun } from './recording.ts';
 import type { Beat, Expectation, FileRun, LessonStep, RunTrouble, RunWarning } from './run-result.ts';
-import { type Deferred, giveUp, type OpenQuestion, Trouble } from './run-state.ts';
+import { type Deferred, failingWithRequests, giveUp, type OpenQuestion, Trouble } from './run-state.ts';
 import type { ViewStep } from './view.ts';
 import { writeCommand } from './write.ts';
 
@@ -126,6 +126,7 @@ class FilePlayer implements Cast {
     this.#forgets = forgets;
     this.#file = file;
     this.#view = file.view;
+    for (const line of file.bareTimes ?? []) this.#warnings.push({ line, frame: 0, reason: 'bare-time' });
     this.#run = new LocalRun(file.cluster, file.seed, { program, forgets });
     for (const [at, { label }] of file.cluster.given?.entries() ?? []) if (label !== undefined) this.#names.set(labelName(label), at + 1);
   }
@@ -162,21 +163,9 @@ class FilePlayer implements Cast {
     const beats = scenes.map(({ you, question, point, ...beat }): Beat => beat);
     const start = this.#start?.frame;
     const [expectations, warnings, stepFrames] = [this.#expectations, this.#warnings, this.#stepFrames];
-    const measures = this.#file.experiment && {
-      measures: this.#bindings.finish(this.#file.steps.slice(stepFrames.length), this.#present, this.#find),
-    };
-    return {
-      scenario,
-      expectations,
-      warnings,
-      beats,
-      steps: this.#steps,
-      stepFrames,
-      start,
-      trouble,
-      frames: this.#run.frames,
-      ...measures,
-    };
+    const measures = this.#file.experiment && this.#bindings.finish(this.#file.steps.slice(stepFrames.length), this.#present, this.#find);
+    const { frames } = this.#run;
+    return { scenario, expectations, warnings, beats, steps: this.#steps, stepFrames, start, trouble, frames, ...measures };
   }
 
   /** Whether what follows the start of a challenge still solves it, with as many commands as it says. */
@@ -306,7 +295,7 @@ class FilePlayer implements Cast {
       yield* this.#past(moment.micros, () => moment.claim(this.#head, this.#find, this.#file.cluster));
       if (moment.claim(this.#head, this.#find, this.#file.cluster)) return;
     }
-    const at = yield* this.#reach(moment);
+    const at = yield* this.#reach(this.#file.experiment ? failingWithRequests({ moment, action }) : moment);
     switch (action.type) {
       case 'command': {
         if (this.#acts.length >= LIMITS.acts) throw new Trouble('limit-acts', `${LIMITS.acts}`);
@@ -338,6 +327,8 @@ class FilePlayer implements Cast {
         return this.#define(action);
       case 'beat':
         return this.#scene(action, line);
+      case 'fail':
+        return action.claim(this.#present, this.#find, this.#file.cluster) ? giveUp('failed', action.reason) : undefined;
       case 'wait':
         return;
       case 'ask':

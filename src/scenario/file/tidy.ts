@@ -4,13 +4,17 @@
  */
 import { BREAK_IDS, MESSAGE_TYPES } from '#raft';
 import { DEFAULT_SETUP } from '#sim';
-import { FIELDS, FUNCTIONS } from '../condition/names.ts';
+import { FIELDS, FUNCTIONS, NAMES } from '../condition/names.ts';
 
 /** Names that are not all lower case, by their lower-case form. */
 const SPELLINGS: ReadonlyMap<string, string> = new Map(
-  [...Object.keys(DEFAULT_SETUP), 'electionSpread', ...Object.keys({ ...FIELDS, ...FUNCTIONS }), ...MESSAGE_TYPES, ...BREAK_IDS].map(
-    (name) => [name.toLowerCase(), name],
-  ),
+  [
+    ...Object.keys(DEFAULT_SETUP),
+    'electionSpread',
+    ...Object.keys({ ...FIELDS, ...FUNCTIONS, ...NAMES }),
+    ...MESSAGE_TYPES,
+    ...BREAK_IDS,
+  ].map((name) => [name.toLowerCase(), name]),
 );
 
 /** A string in straight quotes. An unclosed one runs to the end of the line, where its reader reports it. */

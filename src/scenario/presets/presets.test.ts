@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { establishedLeader } from '../file/leaders.ts';
+import { establishedLeader } from '../condition/leaders.ts';
 import { readScenarioFile } from '../file/read.ts';
 import { runCommands, runScenarioFile } from '../file/run.ts';
 import { framesOfActs } from '../frames-of-acts.ts';

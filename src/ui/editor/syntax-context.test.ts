@@ -39,7 +39,7 @@ test('the help follows the cursor from the moment to the action', () => {
 test('every example in the help is accepted by the reader', () => {
   const examples = (table: object): string[] => Object.values(table).map(({ example }) => example);
   // These need other lines around them, or a disk.
-  const steps = examples({ ...ACTION_HELP, ...COMMAND_HELP }).filter((step) => !/^(?:ask|choice|start|load-disk)\b/.test(step));
+  const steps = examples({ ...ACTION_HELP, ...COMMAND_HELP }).filter((step) => !/^(?:ask|choice|start|only|load-disk)\b/.test(step));
   const moments = examples(MOMENT_HELP).map((moment) => moment.replace('…', 'wait'));
   const all = [...steps, ...moments, ...examples(CONDITION_HELP).map((condition) => `expect ${condition}`)];
   expect(all.filter((step) => !readScenarioFile(`${STEPS}${step}\n  crash 1\n  scene "end"`).ok)).toEqual([]);

@@ -47,7 +47,7 @@ export function wordsAt(before: string): readonly Word[] {
     case 'reached':
       return /^""\s+(?:if|once)\s[^:]*$/.test(line) ? conditionWords(line.replace(/^""\s+\w+/, ''), []) : [];
     case 'steps':
-      return stepWords(line, names);
+      return stepWords(line.replace(/^only\s[^:]*:\s*/, ''), names);
     default:
       return [];
   }
@@ -56,7 +56,7 @@ export function wordsAt(before: string): readonly Word[] {
 function stepWords(line: string, names: readonly Word[]): readonly Word[] {
   const action = line.replace(MOMENT, '');
   if (action === '') return [...wordsOf([...Object.keys(ACTION_HELP), ...FILE_VERBS], ACTIONS), ...(line === '' ? allOf(MOMENT_HELP) : [])];
-  const [, condition] = /^(?:(?:when|unless|expect)\s|ask\s*""\s*:|choice\s*""\s+if\s)([^:]*)$/.exec(action) ?? [];
+  const [, condition] = /^(?:(?:when|unless|expect)\s|ask\s*""\s*:|(?:choice|fail)\s*""\s+if\s)([^:]*)$/.exec(action) ?? [];
   if (condition !== undefined) return conditionWords(condition, names);
   if (/^choice\s*""\s+$/.test(action)) return wordsOf(['correct', 'wrong', 'if']);
   if (/^measure\s/.test(action)) return action.includes('=') ? conditionWords(action, names) : [];

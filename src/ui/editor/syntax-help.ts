@@ -63,6 +63,8 @@ export const ACTION_HELP: HelpTable = helpTable(({ action }) => action, {
   expect: 'expect leader within 1s',
   let: 'let old = leader',
   measure: 'measure elected = time',
+  fail: 'fail "Reason" if no leader',
+  only: 'only "Label": crash 5',
   wait: 'wait',
   start: 'start',
   region: 'region 2',

@@ -23,8 +23,12 @@ export function fileTroubleText(
   return exports.trouble[trouble.code](trouble.found);
 }
 
-/** Says why a command had no effect, or only a part of it. */
-export function fileWarningText({ events, exports }: Catalogue, { reason }: { readonly reason: CommandNote | 'legacy-change' }): string {
+/** Says why a command had no effect, or only a part of it, or how an option was read. */
+export function fileWarningText(
+  { events, exports }: Catalogue,
+  { reason }: { readonly reason: CommandNote | 'legacy-change' | 'bare-time' },
+): string {
+  if (reason === 'bare-time') return exports.bareTime;
   return reason === 'legacy-change' ? exports.legacyChange : events.note[reason];
 }
 

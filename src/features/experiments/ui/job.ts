@@ -1,7 +1,7 @@
 /** Computes an experiment on all cores. Recent results are kept, so that Back does not compute them again. */
 import { useEffect, useMemo } from 'react';
 import { createStore, type StoreApi, useStore } from 'zustand';
-import { type ExperimentResult, loadVariantOptions, runTrials, summarize, type Trial, trialCount } from '#scenario';
+import { type ExperimentResult, loadVariantOptions, runTrials, type Trial, TrialStore, trialCount } from '#scenario';
 import { attemptNow } from '#session';
 import { features } from '#ui/installed-features.ts';
 import { isLarge, type OpenExperiment } from '../core/open.ts';
@@ -36,7 +36,7 @@ export class Job {
   readonly total: number;
   readonly #open: OpenExperiment;
   /** The trials from the first on, without a gap. Partial results therefore do not favour short runs. */
-  readonly #trials: Trial[] = [];
+  readonly #trials: TrialStore;
   /** Batches that have arrived before an earlier one, by their first index. */
   readonly #early = new Map<number, readonly Trial[]>();
   #next = 0;
@@ -46,8 +46,9 @@ export class Job {
 
   constructor(open: OpenExperiment) {
     this.#open = open;
+    this.#trials = new TrialStore(open.file);
     this.total = trialCount(open.file);
-    this.store = createStore<JobState>(() => ({ status: isLarge(open.file) ? 'asking' : 'running', result: summarize(open.file, []) }));
+    this.store = createStore<JobState>(() => ({ status: isLarge(open.file) ? 'asking' : 'running', result: this.#trials.summary() }));
   }
 
   /** The job computes only while it has a viewer. Returns the function that removes this one. */
@@ -72,7 +73,7 @@ export class Job {
     const { length } = this.#trials;
     // An update sorts all trials, so updates become rarer as they grow.
     this.#nextUpdate = performance.now() + UPDATE_TIME + length / 10;
-    this.store.setState({ status: length === this.total ? 'done' : status, result: summarize(this.#open.file, this.#trials), error });
+    this.store.setState({ status: length === this.total ? 'done' : status, result: this.#trials.summary(), error });
     this.#reconcile();
   }
 
@@ -114,7 +115,7 @@ export class Job {
     this.#early.set(from, batch);
     for (let next = this.#early.get(this.#trials.length); next !== undefined; next = this.#early.get(this.#trials.length)) {
       this.#early.delete(this.#trials.length);
-      this.#trials.push(...next);
+      this.#trials.add(next);
     }
     const { length } = this.#trials;
     if (length === this.total || (length > 0 && performance.now() >= this.#nextUpdate)) this.#publish('running');

@@ -24,7 +24,7 @@ export function ShareDialog({ job, report, isLogarithmic, onClose }: PlotState &
   const fragment = hrefOf({ screen: 'experiment', parameters: pick(parameters, 'id', 'file', 'runs', 'measure', 'axis', 'point') });
   const link = linkForStudents(addressOf(fragment, {}), studentAddress.use());
   const { title } = describe(report.open, language);
-  const count = report.result.trials.length;
+  const count = report.result.trialCount;
   const stem = fileStem(title) + (count < job.total ? `-${count}-of-${job.total}-runs` : '');
   const [message, setMessage] = useState('');
   const savePng = async (): Promise<void> => {

@@ -15,10 +15,10 @@ export function Progress({ job }: { readonly job: Job }): ReactNode {
   const { experiments: words } = useWords(EXPERIMENT_WORDS);
   const { status, result, error } = useStore(job.store);
   if (status === 'done') return null;
-  const count = words.progress(result.trials.length, job.total);
+  const count = words.progress(result.trialCount, job.total);
   return (
     <div className={styles.row}>
-      {status !== 'asking' && <progress max={job.total} value={result.trials.length} aria-label={count} />}
+      {status !== 'asking' && <progress max={job.total} value={result.trialCount} aria-label={count} />}
       <span>{status === 'asking' ? words.large(job.total) : count}</span>
       <Button kind={status === 'running' ? 'quiet' : 'strong'} onClick={() => (status === 'running' ? job.cancel() : job.start())}>
         {{ asking: words.run, running: words.cancel, stopped: words.resume }[status]}
@@ -35,7 +35,7 @@ export function Progress({ job }: { readonly job: Job }): ReactNode {
 export function Verdict({ report: { result, verdict } }: { readonly report: Report }): ReactNode {
   return (
     <span className={styles.verdict} data-safe={result.violations === 0}>
-      {result.trials.length > 0 && `${result.violations === 0 ? '✓' : '✗'} ${verdict}`}
+      {result.trialCount > 0 && `${result.violations === 0 ? '✓' : '✗'} ${verdict}`}
     </span>
   );
 }

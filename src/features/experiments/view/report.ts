@@ -73,8 +73,8 @@ export class Report {
   }
 
   get verdict(): string {
-    const { violations, trials } = this.result;
-    return violations > 0 ? this.words.unsafe(violations) : this.words.safe(trials.length);
+    const { violations, trialCount } = this.result;
+    return violations > 0 ? this.words.unsafe(violations) : this.words.safe(trialCount);
   }
 
   #withUnit(value: string): string {

@@ -41,6 +41,8 @@ export const SYNTAX_EN = {
     expect: 'Checks a condition.',
     let: 'Names a node or a number for later steps.',
     measure: 'Records a number in each run of an experiment.',
+    fail: 'Ends the run as failed if the condition holds.',
+    only: 'Limits a step to the named variants of an experiment.',
     wait: 'Only waits for its moment.',
     start: 'In a challenge, the student takes over here.',
     region: 'Directs the following steps to a region.',

@@ -43,6 +43,8 @@ export const SYNTAX_ZH: SyntaxWords = {
     expect: '检查条件。',
     let: '为节点或数命名，供后续步骤使用。',
     measure: '在实验的每次运行中记录一个数。',
+    fail: '条件成立时，以失败结束这次运行。',
+    only: '把步骤限定于实验中指定的变体。',
     wait: '只等待指定的时机。',
     start: '挑战中学生从这里接手。',
     region: '将后续步骤指向某个 Region。',

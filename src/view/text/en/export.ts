@@ -28,6 +28,11 @@ const PROBLEMS = {
   'not-in-experiment': (word: string) => `“${word}” belongs to a single run, so a file with a “measure” step cannot have it.`,
   'too-many-variants': (most: string) => `An experiment can compare at most ${most} variants.`,
   'too-many-measures': (most: string) => `An experiment can have at most ${most} measures.`,
+  'command-in-variant': (verb: string) => `“${verb}” is a command, not an option. Write it under “steps”, as in: only "LABEL": ${verb} …`,
+  'measure-in-variant': () => 'All variants have the same measures, so “only” cannot stand before “measure”.',
+  'unused-parameter': (name: string) => `No step of this variant uses “${name}”.`,
+  'unknown-variant': (label: string) => `No variant under “compare” has the label “${label}”.`,
+  'unset-parameter': (label: string) => `The variant “${label}” does not set this value. Set it there, or limit the step with “only”.`,
   'bad-name': (name: string) => `“${name}” cannot be a name. Use a lowercase word that is not a keyword.`,
   'bad-text': (most: string) => `This text is longer than ${most} characters, or contains a character that cannot be shown.`,
   'unknown-property': (name: string) => `Unknown safety property “${name}”.`,
@@ -63,6 +68,9 @@ const PROBLEMS = {
 const TROUBLES = {
   'not-recorded': (last: string) =>
     `This run is a recording that ends at step ${last}. Its cluster, seed and commands cannot change, and students cannot give commands.`,
+  failed: (reason: string) => reason,
+  'request-failed': () =>
+    'The request fails: it is dropped, or its client gives up. With the option “clientRetries”, the client tries again after each “callTimeout”.',
   'timed-out': (time: string) => `The condition of this step does not become true within ${time}.`,
   'undefined-name': (name: string) => `“${name}” has no value, because its “let” step was skipped.`,
   overflow: (name: string) => `The value of “${name}” is too large.`,
@@ -148,6 +156,7 @@ export const EXPORT_EN = {
     conditions: 'and any breakpoint condition, such as nodes[1].term > 4.',
   },
   problem: PROBLEMS,
+  bareTime: 'A time without a unit means microseconds. Write the unit, as in 50ms or 50us.',
   legacyChange: 'Only the first change is proposed, without joint consensus: a v1 entry holds no more. Remove “v1” to propose all of it.',
   meant: (word: string) => `Did you mean “${word}”?`,
   trouble: TROUBLES,

@@ -32,6 +32,11 @@ const PROBLEMS: Exports['problem'] = {
   'not-in-experiment': (word) => `“${word}”只适用于单次运行，不能用在含“measure”步骤的文件中。`,
   'too-many-variants': (most) => `一个实验最多比较 ${most} 个变体。`,
   'too-many-measures': (most) => `一个实验最多有 ${most} 个指标。`,
+  'command-in-variant': (verb) => `“${verb}”是命令，不是选项。请写在“steps”下，例如：only "标签": ${verb} …`,
+  'measure-in-variant': () => '所有变体的指标相同，因此“measure”前不能有“only”。',
+  'unused-parameter': (name) => `该变体没有步骤使用“${name}”。`,
+  'unknown-variant': (label) => `“compare”下没有标签为“${label}”的变体。`,
+  'unset-parameter': (label) => `变体“${label}”没有设置这个值。请在该变体中设置，或用“only”限定该步骤。`,
   'bad-name': (name) => `“${name}”不能用作名称。请使用非关键字的小写单词。`,
   'bad-text': (most) => `此文本超过 ${most} 个字符，或含有无法显示的字符。`,
   'unknown-property': (name) => `未知的安全性质“${name}”。`,
@@ -66,6 +71,8 @@ const PROBLEMS: Exports['problem'] = {
 
 const TROUBLES: Exports['trouble'] = {
   'not-recorded': (last) => `这次运行是一份录制，到第 ${last} 步结束。它的集群、种子和命令不能更改，学生也不能发出命令。`,
+  failed: (reason) => reason,
+  'request-failed': () => '请求失败：它被丢弃，或客户端已放弃。设置选项“clientRetries”后，客户端会在每次“callTimeout”之后重试。',
   'timed-out': (time) => `该步骤的条件在 ${time} 内未满足。`,
   'undefined-name': (name) => `“${name}”没有值，因为它的“let”步骤被跳过了。`,
   overflow: (name) => `“${name}”的值太大。`,
@@ -142,6 +149,7 @@ export const EXPORT_ZH: Exports = {
     conditions: '以及断点的任何条件，例如 nodes[1].term > 4。',
   },
   problem: PROBLEMS,
+  bareTime: '没有单位的时间表示微秒。请写明单位，例如 50ms 或 50us。',
   legacyChange: '只提议了第一项变更，且不使用联合共识：v1 条目只能容纳这些。去掉“v1”即可提议全部内容。',
   meant: (word) => `是不是“${word}”？`,
   trouble: TROUBLES,
