@@ -72,6 +72,8 @@ export interface AnyNode {
 
 /** Code that nodes need beside the engine. Programs with different members can be merged into one. */
 export interface Program {
+  /** A faster form with the same hashes, for runs that are neither shown nor recorded. Its calls have no `line`. */
+  readonly unrecorded?: Program;
   /** Starts the machine of a node whose configuration has `etcd`. */
   readonly start?: (surroundings: Surroundings) => Host;
   /** Creates a node whose configuration has `algorithm`. */

@@ -54,7 +54,8 @@ export function runScenarioFile(file: ScenarioFile, options?: RunOptions): FileR
 
 /** Plays one run of an experiment. `frames` has only the last frame, and `scenario` is not validated for a link. */
 export function runWithoutFrames(file: ScenarioFile, options?: RunOptions): FileRun {
-  return playToEnd(new FilePlayer(file, { ...options, forgets: true }).play());
+  const program = (file.cluster.algorithm && options?.program?.unrecorded) ?? options?.program;
+  return playToEnd(new FilePlayer(file, { program, forgets: true }).play());
 }
 
 function playToEnd(pieces: Generator<FrameNumber, FileRun>): FileRun {

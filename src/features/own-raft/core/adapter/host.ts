@@ -67,6 +67,17 @@ const TIMERS_KEPT = 100;
 
 type Input = ProgramInput & { readonly node: number };
 
+/** The content of an output line. */
+export interface Answer {
+  readonly result: unknown;
+  readonly effects: readonly Effect[];
+  readonly state: Pick<Raft, 'role' | 'currentTerm' | 'votedFor' | 'commitIndex' | 'snapshot'> & {
+    readonly log: LogChange | undefined;
+    readonly nextIndex: Record<number, number> | undefined;
+    readonly matchIndex: Record<number, number> | undefined;
+  };
+}
+
 /** Runs one node. `answer` takes an input line and returns the output line; it never throws. */
 export class Host {
   readonly #class: RaftClass;
@@ -76,6 +87,8 @@ export class Host {
   #hasSnapshots = false;
   /** The effects of the current call, as JSON. Encoding them at once copies each message when it is sent. */
   #effects: string[] = [];
+  /** Replaces `#effects` in `answerDirectly`. */
+  #directEffects: Effect[] | undefined;
   /** The logs that the last `state` and the last `persist` described, with the placeholder. */
   #reported: LogEntry[] = [];
   #persisted: LogEntry[] = [];
@@ -91,6 +104,7 @@ export class Host {
 
   answer(input: string): string {
     this.#effects = [];
+    this.#directEffects = undefined;
     try {
       const value = this.#dispatch(JSON.parse(input));
       const result = value === undefined ? 'null' : (JSON.stringify(value) ?? 'null');
@@ -101,6 +115,22 @@ export class Host {
       const line = error instanceof Error ? this.#lineOf(error) : undefined;
       return JSON.stringify({ error: String(error), line, effects: prints.length === 0 ? undefined : prints });
     }
+  }
+
+  /** Like `answer` without JSON, and it may throw. Messages are not copied, so the class must never change one that it has sent or received. */
+  answerDirectly(node: number, input: ProgramInput): Answer {
+    const effects: Effect[] = [];
+    this.#directEffects = effects;
+    const result = this.#dispatch(input.type === 'start' ? { node, ...input } : (input as Input)) ?? null;
+    const { role, currentTerm, votedFor, commitIndex, log, nextIndex, matchIndex } = this.#raft as Raft;
+    const next = role === 'leader' ? { ...nextIndex } : undefined;
+    const match = role === 'leader' ? { ...matchIndex } : undefined;
+    const change = takeChange(this.#reported, log, this.#hasSnapshots);
+    return {
+      result,
+      effects,
+      state: { role, currentTerm, votedFor, commitIndex, log: change, snapshot: this.#snapshot(), nextIndex: next, matchIndex: match },
+    };
   }
 
   print(text: string): void {
@@ -183,6 +213,7 @@ export class Host {
   }
 
   #setTimer(name: string, min: number, max: number): void {
+    if (this.#directEffects !== undefined) return this.#emit({ type: 'setTimer', name, min, max });
     let known = this.#timers.get(name);
     if (known === undefined || known.min !== min || known.max !== max) {
       requireInteger('setTimer', 'min', min, 1);
@@ -211,6 +242,7 @@ export class Host {
   }
 
   #emit(effect: Effect | string): void {
+    if (this.#directEffects !== undefined) return void this.#directEffects.push(effect as Effect);
     if (this.#effects.length > EFFECT_LIMIT) throw new RangeError('too many effects');
     this.#effects.push(typeof effect === 'string' ? effect : JSON.stringify(effect));
   }

@@ -12,7 +12,7 @@ import type {
   SavedState,
 } from '#node';
 import type { NodeId } from '#raft';
-import { EFFECT_LIMIT, NUMBER_FIELDS } from './host.ts';
+import { type Answer, EFFECT_LIMIT, NUMBER_FIELDS } from './host.ts';
 import { retainedEntries, type SnapshotContents } from './snapshots.ts';
 
 /** The longest output line, in UTF-16 units. */
@@ -81,6 +81,33 @@ export function readOutput(line: string, context: OutputContext): Output {
     if (error instanceof BadOutput) return { problem: error.problem };
     throw error;
   }
+}
+
+/** An answer whose effects times log entries stay below this is far from the limits on effects and on the length of a line. */
+const SMALL_ANSWER = 100;
+
+/** Like `readOutput`, for the built-in program. An answer is validated only if it may exceed a limit. */
+export function trustedOutput(answer: Answer, context: OutputContext): Output {
+  const { result, effects, state } = answer;
+  const { role, currentTerm, votedFor, commitIndex, nextIndex, matchIndex } = state;
+  const entries = changed(context.before.entries, state.log);
+  const mayExceedLimit =
+    currentTerm > HIGHEST ||
+    effects.length * entries.length > SMALL_ANSWER ||
+    effects.some((effect) => effect.type === 'setTimer' && effect.max > LONGEST_TIMER);
+  // Snapshots need the lookups that validation does.
+  if (mayExceedLimit || context.contents !== undefined) return readOutput(JSON.stringify(answer), context);
+  let { saved } = context;
+  for (const effect of effects) {
+    if (effect.type === 'persist')
+      saved = { currentTerm: effect.currentTerm, votedFor: effect.votedFor, entries: changed(saved.entries, effect.log) };
+  }
+  return {
+    result: result as CompletedCall['result'],
+    effects,
+    after: { role, currentTerm, votedFor, commitIndex, entries, nextIndex, matchIndex },
+    saved,
+  };
 }
 
 /** Returns undefined if the line is not a JSON object, or is nested too deeply to be sent on. */

@@ -24,7 +24,8 @@ import {
 import type { Disk } from '#wal';
 import { Host, type RaftClass } from './host.ts';
 import { EntryEncoder } from './messages.ts';
-import { type Dialogue, durableView, ProgramProcess } from './program-process.ts';
+import { trustedOutput } from './output.ts';
+import { type Dialogue, type DirectCall, durableView, ProgramProcess } from './program-process.ts';
 import { readSaved, writeSaved } from './saved-file.ts';
 import { retainedEntries, snapshotOf } from './snapshots.ts';
 
@@ -38,7 +39,24 @@ export function nativeProgram(classOf: (config: NodeConfig) => RaftClass): Progr
 
 /** Like `nativeProgram`, for a class that follows the paper. Its calls are narrated with the paper's reasons instead of as a trace. */
 export function builtInProgram(classOf: (config: NodeConfig) => RaftClass): Program {
-  return connectedProgram((config) => connectionTo(classOf(config)), true);
+  const createNode = (config: NodeConfig, disk: Disk): AnyNode => {
+    const node = new ProgramNode(config, disk, directCallOf(classOf(config), config.id));
+    // With direct calls, the dialogue yields no line.
+    return { disk, handle: (input) => node.handle(input).next().value as NodeOutput };
+  };
+  return { ...connectedProgram((config) => connectionTo(classOf(config)), true), unrecorded: { createNode } };
+}
+
+function directCallOf(raft: RaftClass, node: number): DirectCall {
+  const host = new Host(raft);
+  return (context) => {
+    try {
+      return trustedOutput(host.answerDirectly(node, context.input), context);
+    } catch (error) {
+      // Impossible given logs can make even the paper's algorithm fail.
+      return { problem: { kind: 'exception', text: String(error) } };
+    }
+  };
 }
 
 function connectionTo(raft: RaftClass): Connection {
@@ -86,12 +104,14 @@ export function remoteProgram(connect: (config: NodeConfig) => (line: string) =>
 export class ProgramNode {
   readonly #config: NodeConfig;
   readonly #disk: Disk;
+  readonly #direct: DirectCall | undefined;
   readonly #out = new Outbox();
   #process: ProgramProcess | undefined;
   /** Used up by the first start. */
   #given: GivenVolatileState | undefined;
 
-  constructor(config: NodeConfig, disk: Disk) {
+  constructor(config: NodeConfig, disk: Disk, direct?: DirectCall) {
+    this.#direct = direct;
     this.#config = config;
     this.#disk = disk;
     const { given } = config;
@@ -104,7 +124,7 @@ export class ProgramNode {
 
   *handle(input: NodeInput): Dialogue<NodeOutput> {
     if (input.type === 'start') {
-      this.#process = new ProgramProcess(this.#config, input, readSaved(this.#disk), this.#out, this.#given);
+      this.#process = new ProgramProcess(this.#config, input, readSaved(this.#disk), this.#out, this.#given, this.#direct);
       this.#given = undefined;
     }
     const process = this.#process;
@@ -114,7 +134,7 @@ export class ProgramNode {
     const handled = yield* process.handle(input);
     writeSaved(this.#disk, saved, process.saved);
     const problem = handled.at(-1)?.problem;
-    if (problem === undefined) return { ...this.#out.take(process.wakeIn(), process.delta()), handled };
+    if (problem === undefined) return Object.assign(this.#out.take(process.wakeIn(), process.delta()), { handled });
     const failure: NodeFailure = { code: 'program-failed', problem };
     this.#out.discard();
     this.#out.facts.push({ type: 'Stopped', failure });

@@ -14,12 +14,15 @@ import {
 import type { Index, NodeId } from '#raft';
 import { EntryEncoder, messageOf, type RpcMessage } from './messages.ts';
 import { lastId, Observer, progressOf } from './observer.ts';
-import { commonLength, readOutput, shortLine } from './output.ts';
+import { commonLength, type Output, type OutputContext, readOutput, shortLine } from './output.ts';
 import { retainedEntries, snapshotId, snapshotOf } from './snapshots.ts';
 import { Timers } from './timers.ts';
 
 /** A computation that yields input lines and is resumed with the program's output lines. */
 export type Dialogue<Result> = Generator<string, Result, string>;
+
+/** Calls a program in place of the dialogue. Such a call has no line, so it cannot be recorded. */
+export type DirectCall = (context: OutputContext) => Output;
 
 const STATES = { follower: 'StateFollower', candidate: 'StateCandidate', leader: 'StateLeader' } as const;
 /** The most timers that may fire in one event. */
@@ -35,6 +38,7 @@ export class ProgramProcess {
   readonly #peers: readonly NodeId[];
   readonly #out: Outbox;
   readonly #given: GivenVolatileState | undefined;
+  readonly #direct: DirectCall | undefined;
   readonly #observer: Observer;
   readonly #entryEncoder = new EntryEncoder();
   readonly #table = new KeyValue();
@@ -51,7 +55,15 @@ export class ProgramProcess {
   /** The state that the last delta described; undefined before the first. */
   #shown: { readonly state: ProgramState; readonly saved: SavedState; readonly votes: NodeDelta['votes'] } | undefined;
 
-  constructor(config: NodeConfig, start: NodeInput & { type: 'start' }, saved: SavedState, out: Outbox, given?: GivenVolatileState) {
+  constructor(
+    config: NodeConfig,
+    start: NodeInput & { type: 'start' },
+    saved: SavedState,
+    out: Outbox,
+    given?: GivenVolatileState,
+    direct?: DirectCall,
+  ) {
+    this.#direct = direct;
     this.#given = given;
     this.saved = saved;
     this.timers = new Timers(start.seed, config.algorithm?.tick ?? 1_000, start.electionTimeout, config.algorithm?.electionTimer);
@@ -131,8 +143,9 @@ export class ProgramProcess {
 
   *#call(input: ProgramInput, isForced = false): Dialogue<HandlerCall> {
     const before = this.#state;
-    const line = yield JSON.stringify({ node: this.#config.id, ...input });
-    const output = readOutput(line, { input, peers: this.#peers, before, saved: this.saved, contents: this.#contents });
+    const line = this.#direct === undefined ? yield JSON.stringify({ node: this.#config.id, ...input }) : '';
+    const context = { input, peers: this.#peers, before, saved: this.saved, contents: this.#contents };
+    const output = this.#direct?.(context) ?? readOutput(line, context);
     const clock = this.timers.millis;
     if (output.problem !== undefined) {
       const { problem } = output;
