@@ -52,7 +52,8 @@ function againstLibrary(algorithm: Algorithm, runs: number): readonly Figure[] {
 
 function liveBytes(): number {
   collectGarbage();
-  return process.memoryUsage().heapUsed;
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
 }
 
 function atTenTimes(runs: number): readonly Figure[] {

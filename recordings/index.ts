@@ -25,6 +25,7 @@ const EXTERNAL_PARTS = {
   transcripts: { path: 'raft/transcripts', names: /^(?:interaction|confchange|quorum)$/ },
   logForms: { path: 'review/logs', names: /^(?:\d\d-|more$)/ },
   incidents: { path: 'logs', names: /^(?:field|lab)-/ },
+  figure16: { path: 'findings/experiments', names: /^data$/ },
 } as const;
 export type ExternalPart = keyof typeof EXTERNAL_PARTS;
 

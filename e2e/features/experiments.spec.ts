@@ -8,7 +8,7 @@ test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 const golden = (name: string) => readFileSync(new URL(`../../src/features/experiments/core/golden/${name}`, import.meta.url), 'utf8');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-test('a question becomes a plot, a point opens its run, and edits survive Back and a reload', async ({ page }) => {
+test('a question becomes a plot, a point opens its run, and edits survive Back and a reload, and are kept in Teach', async ({ page }) => {
   await page.goto('./#leader-crash');
   await click(page, 'Tools');
   await click(page, 'Run many times');
@@ -43,6 +43,11 @@ test('a question becomes a plot, a point opens its run, and edits survive Back a
   await expect(editor).toContainText('scenario: Mine');
   await click(page, 'Run');
   await expect(page.getByRole('alert').filter({ hasText: 'Violated in' })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: 'The experiment has finished. The median of t is' })).toBeAttached();
+  await page.goto('./?lang=en#teach');
+  await page.getByRole('button', { name: /^Mine/ }).click();
+  await expect(editor).toContainText('brokenRules: M06');
+  await expect(page.getByText('Saved in Teach.')).toBeVisible();
 });
 
 test('a link gives the numbers of the command, asks if it is large, and can be embedded', async ({ page }) => {

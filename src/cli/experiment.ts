@@ -3,6 +3,7 @@ import { accessSync, constants, existsSync, statSync, writeFileSync } from 'node
 import { availableParallelism } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { parametersOf } from '#features/experiments/core/address.ts';
+import { assumptionsOf } from '#features/experiments/core/assumptions.ts';
 import { BUILT_IN, builtInNamed } from '#features/experiments/core/built-in.ts';
 import { type OpenExperiment, openExperiment } from '#features/experiments/core/open.ts';
 import { excerptOf } from '#features/experiments/core/replay.ts';
@@ -208,6 +209,7 @@ async function textOutput(open: OpenExperiment, result: ExperimentResult, report
   const lines = [open.file.title, `${result.violations > 0 ? '✗' : '✓'} ${reports[0]?.verdict}`];
   for (const each of result.incidents)
     lines.push(`${isFailure(each, result.trialCount) ? '✗' : '!'} ${incidentText(TEXT, each)}`, `  ${await runLink(open, each.first)}`);
+  lines.push('', assumptionsOf(open.file, TEXT.experiments), ...(open.builtIn?.paperPercentiles ? [TEXT.experiments.calibration] : []));
   for (const { axisTitle, table, comparison } of reports)
     lines.push('', axisTitle, ...aligned(table), ...(comparison.length > 0 ? ['', ...aligned(comparison)] : []));
   const { measure } = reports[0] as Report;

@@ -56,7 +56,7 @@ export interface LessonOffer {
 
 /** A piece of the author's work, in the list of Teach. */
 export interface AuthoredItem {
-  readonly kind: 'lesson' | 'challenge' | 'lecture' | 'assignment';
+  readonly kind: 'lesson' | 'challenge' | 'lecture' | 'assignment' | 'experiment';
   readonly id: string;
   readonly title: string;
   /** Its date or its size. */
@@ -74,12 +74,17 @@ export interface DialogProps {
   readonly part: string | undefined;
 }
 
+export interface ExperimentPicture extends Picture {
+  /** The plot in words. The first row is the table's header. */
+  readonly figures?: { readonly title: string; readonly summary: string; readonly rows: readonly (readonly string[])[] };
+}
+
 /** What a lecture needs to show experiments. `experiment` is the id of a built-in one, or the text of a file. */
 export interface ExperimentSlides {
   /** Fills its parent. */
   readonly Slide: ComponentType<{ readonly experiment: string }>;
   /** Waits for all runs. Rejects with a sentence for the user. */
-  readonly svgOf: (experiment: string, language: keyof Label) => Promise<Picture>;
+  readonly svgOf: (experiment: string, language: keyof Label) => Promise<ExperimentPicture>;
   readonly builtIns: (language: keyof Label) => readonly { readonly id: string; readonly title: string; readonly description: string }[];
   /** Returns undefined for an invalid experiment. */
   readonly describe: (experiment: string, language: keyof Label) => { readonly title: string; readonly description: string } | undefined;

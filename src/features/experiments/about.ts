@@ -5,6 +5,8 @@ const load = (): Promise<typeof import('./ui/entry.ts')> => import('./ui/entry.t
 
 export const EXPERIMENTS = {
   id: 'experiments',
+  authored: async () => (await import('./ui/saved.ts')).authoredExperiments,
+  work: async () => [(await import('./ui/saved.ts')).SAVED_EXPERIMENT],
   screens: [
     {
       // core/address.ts lists the parameters.

@@ -10,19 +10,21 @@ import { isLarge, openExperiment } from './core/open.ts';
 import {
   COMPARABLE,
   comparableIn,
-  numbersIn,
   QUESTIONS,
   questionSource,
+  unitOf,
   valueIn,
   withComparison,
   withoutComparison,
   withRunsLine,
 } from './core/questions.ts';
+import { valuesIn } from './core/value-list.ts';
 import { EXPERIMENTS_EN } from './text/en.ts';
 import { EXPERIMENTS_ZH } from './text/zh.ts';
 import { FILE_PALETTE } from './view/marks.ts';
 import { plotOf, plotPicture } from './view/plot.ts';
 import { Report, resultCsv } from './view/report.ts';
+import { seriesBox, seriesLine } from './view/series.ts';
 
 const golden = (name) => readFileSync(new URL(`core/golden/${name}`, import.meta.url), 'utf8');
 const STYLE = { width: 900, height: 500, font: 14, palette: FILE_PALETTE, isLogarithmic: false };
@@ -61,7 +63,7 @@ test('in Figure 16, only the two nodes with long logs win, and edited text loses
   const winners = result.trials.map((trial) => leaderOf(runScenarioFile(fileOfTrial(open.file, trial), WITH_PROGRAMS).frames.at(-1)).id);
   expect(new Set(winners)).toEqual(new Set([2, 3]));
   expect(comparison.map((row) => row[2])).toEqual(['Paper', '35', '152']);
-  expect(reportOf(open.source.replace('latency: 7ms', 'latency: 1ms'), 1).comparison).toEqual([]);
+  expect(reportOf(open.source.replace('latency: 2ms', 'latency: 1ms'), 1).comparison).toEqual([]);
 });
 
 test('PreVote prevents the disruption, and no commit waits for a slow follower', () => {
@@ -79,18 +81,18 @@ test.each(['calm-election', 'paper-figure-7', 'etcd-bootstrap', 'two-regions', '
         2,
       );
       expect([result.incidents, open.hasKnownSteps], question).toEqual([[], true]);
-      expect(measure.variants[0].median.value).toBeGreaterThan(0);
+      expect(Math.sign(measure.variants[0].median.value)).toBe(question === 'needless' ? 0 : 1);
     }
   },
 );
 
 test.each(comparableIn(NEW_CLUSTER))('the menu compares values of %s', (option) => {
   const source = questionSource('crash', NEW_CLUSTER, EXPERIMENTS_EN);
-  const values = numbersIn(COMPARABLE[option]);
+  const values = valuesIn(COMPARABLE[option], unitOf(option));
   const compared = withComparison(source, NEW_CLUSTER, option, values ?? [], EXPERIMENTS_EN);
   const clusters = openExperiment(compared).file.experiment.variants.map(({ cluster }) => cluster);
   expect(clusters.map((cluster) => (values ? valueIn(cluster, option) : Boolean(cluster[option])))).toEqual(values ?? [false, true]);
-  expect(withoutComparison(compared)).toBe(source);
+  expect(withoutComparison(compared, EXPERIMENTS_EN)).toBe(source);
 });
 
 test('a menu keeps the other lines of a hand-written text', () => {
@@ -104,4 +106,43 @@ test.each(['time', 'term'])('a click on any point of the plot of %s selects its 
   expect(points[0].map(runAt)).toEqual(Array.from({ length: 20 }, (_, rank) => [0, rank]));
   expect(marks.map(({ text }) => text)).toContain('unfinished');
   expect(plotPicture(report).svg).toContain('&#60;a&#62; &#38; b');
+});
+
+test.each([
+  ['10, 100, 1,500', 'ms', [10, 100, 1_500]],
+  ['1s, 2 S; 500µs,', 'ms', [1_000, 2_000, 0.5]],
+  ['50,100,150', 'ms', [50, 100, 150]],
+  ['１０，100，1.1秒', 'ms', [10, 100, 1_100]],
+  ['0 0.5 20 %', 'percent', [0, 0.5, 20]],
+  ...['1,500', '10,100,1,500', '10, 100,150', '0,5; 1,5', '10, 1 500', '1 000', '1, 2, 5 s', '5%', '1e3', '-1', ''].map((list) => [
+    list,
+    'ms',
+    undefined,
+  ]),
+  ['3ms', 'count', undefined],
+])('the form reads “%s” in %s as %j', (list, unit, values) => {
+  expect(valuesIn(list, unit)).toEqual(values);
+});
+
+const compared = (id, option, values) =>
+  reportOf(withComparison(openExperiment(id).source, NEW_CLUSTER, option, values, EXPERIMENTS_EN), 1);
+
+test('another comparison replaces a title that names the old one, and keeps the faults of the first variant', () => {
+  expect(compared('commit-latency', 'flushLatency', [1]).open.file.title).toBe('Committing a write');
+  const { open, axisTitle } = compared('slow-follower', 'flushLatency', [1]);
+  expect([open.source, axisTitle]).toEqual([expect.stringContaining('\n  link leader'), 'Time to commit (ms)']);
+});
+
+test('a picture names the compared option and the shared settings', () => {
+  const text = plotPicture(compared('commit-latency', 'loss', [0, 5])).svg.replace(/<[^>]*>|\n/g, '');
+  expect(text).toMatch(/With message loss 5%.*Compared: message loss\. .*latency 8–14 ms, timeout 150–300 ms.*TCP/);
+});
+
+test.each(['time', 'term'])('the variants in a plot of %s differ without colour', (quantity) => {
+  const draw =
+    quantity === 'time'
+      ? (variant, palette) => seriesLine('', variant, palette, 2)
+      : (variant, palette) => seriesBox({ left: 0, top: 0, right: 40, bottom: 40 }, variant, palette, 14);
+  const drawn = Array.from({ length: 24 }, (_, variant) => JSON.stringify(draw(variant, { ...FILE_PALETTE, series: [] })));
+  expect(new Set(drawn).size).toBe(24);
 });

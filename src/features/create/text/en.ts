@@ -18,7 +18,7 @@ export const CREATE_EN = {
   drafts: {
     title: 'Your work',
     startNew: 'Start something new',
-    kinds: { lesson: 'Lesson', challenge: 'Challenge', lecture: 'Lecture', assignment: 'Assignment' },
+    kinds: { lesson: 'Lesson', challenge: 'Challenge', lecture: 'Lecture', assignment: 'Assignment', experiment: 'Experiment' },
     remove: (title: string) => `Delete “${title}”`,
     unsaved: 'Not saved',
     copy: 'Copy',

@@ -20,7 +20,7 @@ export const CREATE_ZH: CreateWords = {
   drafts: {
     title: '我的作品',
     startNew: '新建',
-    kinds: { lesson: '课程', challenge: '挑战', lecture: '讲座', assignment: '作业' },
+    kinds: { lesson: '课程', challenge: '挑战', lecture: '讲座', assignment: '作业', experiment: '实验' },
     remove: (title) => `删除“${title}”`,
     unsaved: '未保存',
     copy: '副本',

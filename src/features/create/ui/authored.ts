@@ -1,17 +1,12 @@
 /** The author's lessons, challenges and lectures, for the list in Teach. */
 import { navigate } from '#page/route.ts';
+import { titleOf } from '#page/work/drafts.ts';
 import { workStore } from '#page/work/store.ts';
 import type { AuthoredItem } from '#ui/feature.ts';
 import type { Language } from '#view/text';
 import { CREATE_WORDS } from '../text/index.ts';
 import { LECTURE, LECTURE_PREFIX } from './lecture/lecture.ts';
 import { drafts, openDraft } from './open-draft.ts';
-
-/** Reads the title without the parser, because a draft may have errors. */
-export function titleOf(source: string): string {
-  const [, title = ''] = /^\s*title: *(.*)/im.exec(source) ?? /^\s*scenario: *(.*)/im.exec(source) ?? [];
-  return title.replace(/^"(.*)"$/, '$1').replaceAll('\\"', '"');
-}
 
 export function authoredWork(language: Language): readonly AuthoredItem[] {
   const { create: words } = CREATE_WORDS[language];

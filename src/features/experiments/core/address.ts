@@ -6,6 +6,7 @@
  *   measure=2&axis=log          the plot: the position of its measure, from 1, and its axis
  *   point=3-223                 the selected run: the position of its variant, from 1, and its seed
  *   draft=v1/<payload>          edited text that has not been run yet
+ *   saved=<id>                  the copy in this browser that edits are stored in
  *   mode=edit, mode=present     the editor or the slide
  */
 import { EXPERIMENT_LIMITS, type ExperimentFile, packExperiment, type RunId, unpackExperiment } from '#scenario';

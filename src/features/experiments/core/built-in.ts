@@ -4,7 +4,7 @@ import { splitVoteProbability } from './formulas.ts';
 
 export type BuiltInId = keyof typeof EXPERIMENT_WORDS.en.experiments.builtIn;
 
-/** A figure from section 9.3 of the Raft paper, in milliseconds. */
+/** A figure from section 9.3 of the Raft paper or chapter 9 of the dissertation, in milliseconds. */
 export interface Published {
   readonly variant: string;
   readonly statistic: 'median' | 'mean' | 'longest';
@@ -16,8 +16,12 @@ export interface BuiltIn {
   readonly id: BuiltInId;
   readonly source: string;
   readonly isLogarithmic?: true;
-  /** These two refer to the first measure. */
+  /** Names the title that it gets when something else is compared. */
+  readonly subject?: keyof typeof EXPERIMENT_WORDS.en.experiments.question;
+  /** The following refer to the first measure. */
   readonly published?: readonly Published[];
+  /** By variant: the median and the 90th percentile of Ongaro and Ousterhout's trials, in milliseconds. */
+  readonly paperPercentiles?: readonly (readonly [median: number, p90: number])[];
   /** The predicted probability of a split vote, by variant. */
   readonly splitVotes?: readonly number[];
 }
@@ -27,9 +31,9 @@ function figure16(runs: number, variants: readonly string[], longestWait: number
 cluster:
   algorithm: paper
   heartbeatTick: 75
-  # A round trip takes about 15 ms, the paper's broadcast time.
-  latency: 7ms
-  jitter: 1ms
+  # The LAN of Ongaro's simulator, chosen because it matches the paper's data.
+  latency: 2ms
+  jitter: 3ms
 logs:
   1: 1 1; leader
   2: 1 1
@@ -70,16 +74,42 @@ steps:
   when leader: measure terms = term
   measure elected = time`;
 
-function commitLatency(fault: string): string {
+function commitLatency(fault = '', lastVariant = ''): string {
   return `runs: 500
 compare:
-  ${SIZES.map((size) => `"${size} nodes": voters ${size}`).join('\n  ')}
+  ${SIZES.map((size) => `"${size} nodes": voters ${size}`).join('\n  ')}${lastVariant}
 steps:
-  when agreed: let before = commit${fault}
-  after 0ms to 50ms: put x = 1 at leader
+  when agreed: wait${fault}
+  after 0ms to $heartbeat: wait
+  when established leader: let index = nodes[leader].last + 1
+  let written = establishedTerm
+  put x = 1 at leader
   let start = time
-  when commit > before: measure latency = time - start`;
+  when commit >= index: fail "${EXPERIMENT_WORDS.en.experiments.lostWrite}" if committedTerm(index) > written
+  measure latency = time - start`;
 }
+
+const HEALTHY = '3 healthy nodes';
+const SLOW_FOLLOWER = commitLatency(
+  `\n  only ${SIZES.map((size) => `"${size} nodes"`).join(', ')}: link leader <-> follower latency 50ms`,
+  `\n  "${HEALTHY}": voters 3`,
+);
+
+const FAILURES = ['0 failed nodes', '1 failed node', '2 failed nodes'] as const;
+const WAN_ELECTIONS = `cluster:
+  algorithm: paper
+  electionTick: 300
+  heartbeatTick: 150
+  latency: 30ms
+  jitter: 10ms
+runs: 2000
+compare:
+  ${FAILURES.map((label) => `"${label}":`).join('\n  ')}
+steps:
+  only "${FAILURES[1]}", "${FAILURES[2]}": crash 5
+  only "${FAILURES[2]}": crash 4
+  when leader: measure elected = time
+  measure terms = term`;
 
 const PRE_VOTE = `runs: 300
 compare:
@@ -106,7 +136,16 @@ function builtIn(id: BuiltInId, body: string, labels: Readonly<Record<string, st
 export const BUILT_IN: readonly BuiltIn[] = [
   {
     ...builtIn('figure-16-top', figure16(200, SPREADS, 75)),
+    subject: 'crash',
     isLogarithmic: true,
+    paperPercentiles: [
+      [40_656, 84_062],
+      [1_198, 3_132],
+      [287, 606],
+      [141, 291],
+      [146, 193],
+      [171, 244],
+    ],
     published: [
       { variant: '150–150 ms', statistic: 'median', value: 10_000, isLowerBound: true },
       { variant: '150–155 ms', statistic: 'median', value: 287 },
@@ -115,15 +154,32 @@ export const BUILT_IN: readonly BuiltIn[] = [
   },
   {
     ...builtIn('figure-16-bottom', figure16(1_000, TIMEOUTS, 300)),
+    subject: 'crash',
+    paperPercentiles: [
+      [30, 52],
+      [43, 73],
+      [67, 96],
+      [120, 165],
+      [171, 244],
+    ],
     published: [
       { variant: '12–24 ms', statistic: 'mean', value: 35 },
       { variant: '12–24 ms', statistic: 'longest', value: 152 },
     ],
   },
-  { ...builtIn('split-votes', SPLIT_VOTES), splitVotes: LATENCIES.map((ms) => splitVoteProbability(5, 4, ms / SPREAD)) },
-  builtIn('commit-latency', commitLatency(''), SIZE_LABELS),
-  builtIn('slow-follower', commitLatency('\n  link leader <-> follower latency 50ms'), SIZE_LABELS),
-  builtIn('pre-vote', PRE_VOTE, { 'PreVote off': `PreVote ${ZH.off}`, 'PreVote on': `PreVote ${ZH.on}` }),
+  {
+    ...builtIn('split-votes', SPLIT_VOTES),
+    subject: 'election',
+    splitVotes: LATENCIES.map((ms) => splitVoteProbability(5, 4, ms / SPREAD)),
+  },
+  {
+    ...builtIn('wan-elections', WAN_ELECTIONS, Object.fromEntries(FAILURES.map((label, count) => [label, `${count} 个故障节点`]))),
+    subject: 'election',
+    published: [430, 470, 630].map((value, count) => ({ variant: FAILURES[count] ?? '', statistic: 'mean', value })),
+  },
+  { ...builtIn('commit-latency', commitLatency(), SIZE_LABELS), subject: 'write' },
+  builtIn('slow-follower', SLOW_FOLLOWER, { ...SIZE_LABELS, [HEALTHY]: '3 个正常节点' }),
+  { ...builtIn('pre-vote', PRE_VOTE, { 'PreVote off': `PreVote ${ZH.off}`, 'PreVote on': `PreVote ${ZH.on}` }), subject: 'rejoin' },
 ];
 
 export function builtInNamed(id: string | undefined): BuiltIn | undefined {

@@ -3,9 +3,9 @@ import { type ExperimentFile, type FileProblem, readExperiment, withRuns } from 
 import { NEW_CLUSTER } from '#sim';
 import { EXPERIMENTS_EN } from '../text/en.ts';
 import { BUILT_IN, type BuiltIn, builtInNamed } from './built-in.ts';
-import { QUESTIONS, questionSource, withRunsLine } from './questions.ts';
+import { QUESTIONS, type Question, questionSource, withRunsLine } from './questions.ts';
 
-export type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, RunId, Sample } from '#scenario';
+export type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, Outcome, RunId, Sample } from '#scenario';
 
 export interface OpenExperiment {
   readonly source: string;
@@ -14,6 +14,7 @@ export interface OpenExperiment {
   readonly builtIn: BuiltIn | undefined;
   /** The steps are those of a built-in experiment or question, so the meaning of each measure is known. */
   readonly hasKnownSteps: boolean;
+  readonly question: Question | undefined;
 }
 
 export interface InvalidExperiment {
@@ -21,17 +22,18 @@ export interface InvalidExperiment {
   readonly problems: readonly FileProblem[];
 }
 
-/** Returns the steps of a text that Flotilla wrote, without their times and keys. */
+/** Returns the steps of a text that Flotilla wrote, without their keys, quoted texts and times, except for a time over which it counts. */
 function stepsIn(source: string): string | undefined {
   return /^steps:\n(.*?)(?:^zh:|(?!.))/ms
     .exec(source)?.[1]
-    ?.replace(/[\d.]+m?s\b|(?<=put )\S+/g, '')
+    ?.replace(/[\d.]+m?s\b(?!: measure elections)|(?<=put )\S+|"[^"]*"/g, '')
     .trim();
 }
 
 const KNOWN_STEPS = [
   ...BUILT_IN.map(({ source }) => source),
   ...QUESTIONS.map((each) => questionSource(each, NEW_CLUSTER, EXPERIMENTS_EN)),
+  ...BUILT_IN.map(({ source }) => source.replace(/only [^:]*: (link)/, '$1')),
 ].map(stepsIn);
 
 /** `experiment` is the id of a built-in experiment, or a text. Throws a RangeError if `runs` is invalid. */
@@ -42,7 +44,8 @@ export function openExperiment(experiment: string, runs?: number): OpenExperimen
   const file = withRuns(read.file, runs);
   const source = runs === undefined ? written : withRunsLine(written, runs);
   const builtIn = BUILT_IN.find((each) => each.source.replace(/^runs: \d+/m, `runs: ${file.experiment.runs}`) === source);
-  return { source, file, builtIn, hasKnownSteps: KNOWN_STEPS.includes(stepsIn(source)) };
+  const known = KNOWN_STEPS.indexOf(stepsIn(source));
+  return { source, file, builtIn, hasKnownSteps: known >= 0, question: QUESTIONS[known - BUILT_IN.length] };
 }
 
 /** The work above which a link asks before it starts, in short runs of five nodes. */
@@ -51,15 +54,15 @@ const LARGE = 10_000;
 const SHORT_RUN = 50;
 
 /** Estimates the work from the number of runs, the size of the clusters, and the steps with their fixed waits. */
-export function isLarge({ experiment, steps }: ExperimentFile): boolean {
-  const waited = steps.reduce((sum, { moment }) => {
-    if (moment.type === 'at') return Math.max(sum, moment.time);
-    return sum + ('upTo' in moment ? (moment.upTo ?? 0) : 'micros' in moment ? moment.micros : 0);
-  }, 0);
-  const work = experiment.variants.reduce((sum, { cluster }) => {
+export function isLarge({ experiment, steps: common }: ExperimentFile): boolean {
+  const work = experiment.variants.reduce((total, { cluster, steps = common }) => {
+    const waited = steps.reduce((sum, { moment }) => {
+      if (moment.type === 'at') return Math.max(sum, moment.time);
+      return sum + ('upTo' in moment ? (moment.upTo ?? 0) : 'micros' in moment ? moment.micros : 0);
+    }, 0);
     const size = Math.max(1, (cluster.voters + cluster.learners) / 5);
     const length = Math.max(1, (waited / (cluster.tick * cluster.heartbeatTick) + steps.length) / SHORT_RUN);
-    return sum + size * size * length * Math.max(1, cluster.regions.length) * (cluster.etcd ? 4 : 1);
+    return total + size * size * length * Math.max(1, cluster.regions.length) * (cluster.etcd ? 4 : 1);
   }, 0);
   return work * experiment.runs > LARGE;
 }

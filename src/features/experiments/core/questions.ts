@@ -1,43 +1,54 @@
 /** Writes and edits the text of an experiment, for users who choose from menus. */
-import { tidyLine, writeOptions, writeTime } from '#scenario';
+import { readExperiment, tidyLine, writeOptions } from '#scenario';
 import type { ClusterSetup } from '#sim';
 import type { ExperimentWords } from '../text/en.ts';
+import { BUILT_IN } from './built-in.ts';
+import type { Unit } from './value-list.ts';
 
-export const QUESTIONS = ['election', 'crash', 'write'] as const;
+export const QUESTIONS = ['election', 'crash', 'write', 'needless'] as const;
 export type Question = (typeof QUESTIONS)[number];
 
-const RUNS = 400;
+/** A run that counts needless elections is many times longer than the others. */
+const RUNS = { election: 400, crash: 400, write: 400, needless: 100 };
 
-function stepsOf(question: Question, { tick, heartbeatTick, regions }: ClusterSetup): readonly string[] {
+function stepsOf(question: Question, { regions }: ClusterSetup, words: ExperimentWords): readonly string[] {
   // The crash or the write comes at any time between two heartbeats.
-  const wait = `after 0ms to ${writeTime(tick * heartbeatTick)}`;
-  if (question === 'election') return ['when leader: measure elected = time', 'measure terms = term'];
-  if (question === 'crash') {
-    const crash = [
-      'when established: wait',
-      `${wait}: wait`,
-      'when established: let before = nodes[leader].term',
-      'crash leader',
-      'let start = time',
-    ];
-    return [...crash, 'when nodes[leader].term > before: measure downtime = time - start', 'measure terms = term - before'];
+  const wait = 'after 0ms to $heartbeat: wait';
+  switch (question) {
+    case 'election':
+      return ['when leader: measure elected = time', 'measure terms = term'];
+    case 'crash':
+      return [
+        'when established: wait',
+        wait,
+        'when established leader: let before = establishedTerm',
+        'crash leader',
+        'let start = time',
+        'when establishedTerm > before: measure downtime = time - start',
+        'measure terms = establishedTerm - before',
+      ];
+    case 'write':
+      return [
+        'when agreed: wait',
+        wait,
+        'when established leader: let index = nodes[leader].last + 1',
+        'let written = establishedTerm',
+        // Conditions refer to the first region, which has the lowest keys.
+        `put ${regions.length > 0 ? '0' : 'x'} = 1 at leader`,
+        'let start = time',
+        `when commit >= index: fail "${words.lostWrite}" if committedTerm(index) > written`,
+        'measure latency = time - start',
+      ];
+    case 'needless':
+      return ['when established leader: let before = establishedTerm', 'after 10s: measure elections = term - before'];
   }
-  // Conditions refer to the first region, which has the lowest keys.
-  const write = `put ${regions.length > 0 ? '0' : 'x'} = 1 at leader`;
-  return [
-    'when agreed: wait',
-    `${wait}: wait`,
-    'when established: let before = nodes[leader].last',
-    write,
-    'let start = time',
-    'when commit > before: measure latency = time - start',
-  ];
 }
 
 /** The cluster keeps its options, but starts by itself with empty logs and random timeouts. It must not run a user's program. */
 export function questionSource(question: Question, cluster: ClusterSetup, words: ExperimentWords): string {
-  const options = writeOptions({ ...cluster, firstTimeouts: [], manualStart: false }, false);
-  const lines = [...section('cluster', options), `runs: ${RUNS}`, ...section('steps', stepsOf(question, cluster))];
+  // Presets and links turn ticksWaitForDisk off only to keep their stored runs. A retry would be a second entry.
+  const options = writeOptions({ ...cluster, firstTimeouts: [], manualStart: false, ticksWaitForDisk: true, clientRetries: 0 }, false);
+  const lines = [...section('cluster', options), `runs: ${RUNS[question]}`, ...section('steps', stepsOf(question, cluster, words))];
   return `scenario: ${words.question[question]}\n${lines.join('\n')}\n`;
 }
 
@@ -87,13 +98,8 @@ export function comparableIn({ algorithm, given, etcd, regions }: ClusterSetup):
   return (Object.keys(COMPARABLE) as Comparable[]).filter((option) => !lacking.includes(option));
 }
 
-/** Returns the numbers of a list such as `5, 10 ms`, or undefined if it has none or has anything else. */
-export function numbersIn(list: string): readonly number[] | undefined {
-  const words = list
-    .normalize('NFKC')
-    .replace(/(?<=\d)\s*(?:ms|%)/g, ' ')
-    .match(/[^\s,;、]+/g);
-  return words?.every((word) => /^\d+(?:\.\d+)?$/.test(word)) ? words.map(Number) : undefined;
+export function unitOf(option: Comparable): Unit {
+  return option === 'voters' ? 'count' : option === 'loss' ? 'percent' : 'ms';
 }
 
 /** Returns the value of a numeric option in the unit of the menu. */
@@ -126,8 +132,24 @@ function variantLine(option: Comparable, value: number, cluster: ClusterSetup, w
   }
 }
 
-export function withoutComparison(source: string): string {
-  return withKey(source, 'compare', []);
+/** Returns true if a line of a file depends on the variant's label or parameters. */
+export function isVariantStep(line: string): boolean {
+  return /^\s*(?:- +)?only\s+"|\$(?!heartbeat\b)/.test(tidyLine(line));
+}
+
+/** Removes the variants, and keeps the steps of the first. A built-in title that names the comparison is replaced. */
+export function withoutComparison(source: string, words: ExperimentWords): string {
+  const read = readExperiment(source);
+  if (!read.ok) return source;
+  const lines = source.split(/\r\n|\r|\n/).flatMap((line, index) => {
+    const stepAt = ({ steps }: Partial<typeof read.file>): string | undefined => steps?.find((step) => step.line === index + 1)?.text;
+    if (!isVariantStep(line) || !read.file.experiment.variants.some(stepAt)) return [line];
+    const text = stepAt(read.file);
+    return text === undefined ? [] : [line.slice(0, line.search(/\S/)) + text];
+  });
+  const plain = withKey(lines.join('\n'), 'compare', []);
+  const subject = BUILT_IN.find((each) => each.source.startsWith(`scenario: ${read.file.title}\n`))?.subject;
+  return subject === undefined ? plain : withKey(plain, 'scenario', [`scenario: ${words.question[subject]}`]);
 }
 
 /** Replaces the variants of a valid experiment. `cluster` is its cluster without any variant. The result may be invalid. */
@@ -143,5 +165,5 @@ export function withComparison(
       ? ['"etcd": algorithm etcd', `"${words.paper}": algorithm paper`]
       : (['off', 'on'] as const).map((state) => `"${words.option[option]} ${words[state]}": ${option} ${state}`);
   const lines = COMPARABLE[option] === '' ? switched : values.map((value) => variantLine(option, value, cluster, words));
-  return withKey(source, 'compare', section('compare', lines));
+  return withKey(withoutComparison(source, words), 'compare', section('compare', lines));
 }

@@ -1,29 +1,50 @@
 /** English: experiments. */
 const runs = (count: number): string => (count === 1 ? '1 run' : `${count.toLocaleString('en')} runs`);
 
+/** Leaves names such as PreVote as they are. */
+const lowered = (name: string): string => (/^.[^A-Z]*$/.test(name) ? name.toLowerCase() : name);
+
 export const EXPERIMENTS_EN = {
   label: 'Experiment',
   askTitle: 'Ask about the open cluster',
   askAbout: (nodes: number): string => `Each run starts the laboratory’s ${nodes}-node cluster again, with empty logs and another seed.`,
   ownProgram:
     'The open cluster runs edited code, which experiments cannot run. These questions use the paper’s unchanged algorithm instead.',
-  question: { election: 'The first election', crash: 'Replacing a crashed leader', write: 'Committing a write' },
+  question: {
+    election: 'The first election',
+    crash: 'Replacing a crashed leader',
+    write: 'Committing a write',
+    needless: 'Needless elections',
+    rejoin: 'A node returns',
+  },
+  questionAbout: {
+    election: 'The time from the start until a node wins an election.',
+    crash: 'The time from the crash until a new leader has committed an entry or, with the paper’s algorithm, a majority follows it.',
+    write: 'The time until the write’s own entry is committed. A write that is lost counts as failed.',
+    needless: 'The new terms in 10 s in which no node fails. They come when the timeout is too short for the network or the disks.',
+  },
+  lostWrite: 'The write is lost: a later leader commits another entry in its place.',
   builtInTitle: 'Built-in experiments',
   builtIn: {
     'figure-16-top': {
       title: 'Figure 16: random election timeouts',
       description:
-        'The leader of five nodes crashes. Without randomness, the vote splits again and again, and there is still no leader after 10 s. A range of 5 ms ends the splits, and one of 50 ms makes them brief.',
+        'The leader of five nodes crashes. Without randomness, the vote splits again and again, and most clusters have no leader after 10 s. A range of 5 ms helps greatly, and one of 50 ms makes splits rare.',
     },
     'figure-16-bottom': {
       title: 'Figure 16: shorter election timeouts',
       description:
-        'The leader of five nodes crashes, and shorter timeouts detect that sooner. Near the round trip of 15 ms, however, nodes time out before an election can finish, so in this model 12–24 ms is no better than 25–50 ms.',
+        'The leader of five nodes crashes, and shorter timeouts detect that sooner. As in the paper, 12–24 ms is the fastest. Still shorter timeouts risk needless elections, so the paper recommends 150–300 ms.',
     },
     'split-votes': {
       title: 'Split votes and latency',
       description:
         'Four of five nodes hold an election with timeouts of 150–250 ms. The longer a RequestVote travels, the more nodes become candidates before it arrives, and each split vote costs another term. The dissertation’s formula predicts how often.',
+    },
+    'wan-elections': {
+      title: 'Elections in a WAN with failed nodes',
+      description:
+        'Five nodes across a continent hold an election, as in chapter 9 of Ongaro’s dissertation. With two failed nodes, a candidate needs every remaining vote, so votes split more often.',
     },
     'commit-latency': {
       title: 'Commit latency and cluster size',
@@ -33,7 +54,7 @@ export const EXPERIMENTS_EN = {
     'slow-follower': {
       title: 'Commit latency with one slow follower',
       description:
-        'A round trip to one follower takes over 100 ms, but no commit waits for it, because the other nodes are a majority. Three nodes vary the most: their leader now depends on a single follower.',
+        'A round trip to one follower takes over 100 ms, but no commit waits for it, because the other nodes are a majority. Three nodes vary the most: their leader now depends on a single follower. The healthy cluster has no slow follower.',
     },
     'pre-vote': {
       title: 'A node returns, with and without PreVote',
@@ -45,6 +66,14 @@ export const EXPERIMENTS_EN = {
     downtime: {
       title: 'Time without a leader',
       median: (value: string): string => `Half of the clusters have a new leader within ${value}.`,
+    },
+    outage: {
+      title: 'Time without a working leader',
+      median: (value: string): string => `Half of the clusters have a working leader again within ${value}.`,
+    },
+    elections: {
+      title: 'Needless elections in 10 s',
+      median: (value: string): string => `The median number of needless elections in 10 s is ${value}.`,
     },
     elected: {
       title: 'Time until the first leader',
@@ -58,6 +87,31 @@ export const EXPERIMENTS_EN = {
   medianIs: (name: string, value: string): string => `The median of ${name} is ${value}.`,
   splitShare: (share: string): string => `The first vote splits in ${share} of the runs.`,
   mostlyUnfinished: 'More than half of the runs do not finish.',
+  noneBegun: 'The measurement begins in no run.',
+  outcome: { waiting: 'still waiting', failed: 'failed', neverBegun: 'never begun' },
+  neverBegun: (count: number): string => `The plot leaves out ${runs(count)} in which the measurement never began.`,
+  finished: 'The experiment has finished.',
+  setting: {
+    etcd: 'etcd’s core',
+    paper: 'the paper’s algorithm',
+    latency: 'one-way latency',
+    timeout: 'timeout',
+    heartbeat: 'heartbeat',
+    sync: 'disk sync',
+    loss: 'loss',
+    steps: 'Faults',
+  },
+  assumptions: (varied: readonly string[], shared: readonly string[]): string =>
+    (varied.length === 0 ? '' : `Compared: ${varied.map(lowered).join(', ')}. `) +
+    (shared.length === 0 ? '' : `Initial settings: ${shared.join(', ')}.`),
+  optionValue: (option: string, value: string): string => `${lowered(option)} ${value}`,
+  lossIsFinal: 'A lost message is dropped, whereas TCP would resend a lost packet.',
+  firstVariantSteps: 'A new comparison takes the steps of the first variant.',
+  paperMarks: 'Paper: median and 90% (Ongaro and Ousterhout)',
+  dissertation: 'Dissertation',
+  kept: 'Saved in Teach.',
+  notKept: 'Not saved in this browser.',
+  copy: 'copy',
   withVariant: (label: string, sentence: string): string => `With ${label}, ${sentence.charAt(0).toLowerCase()}${sentence.slice(1)}`,
   curveHint: 'Each step of a curve is one run. Click anywhere on a curve to see that run.',
   barHint: 'Each bar is the share of runs with that value. Click a bar to see one of them.',
@@ -82,7 +136,7 @@ export const EXPERIMENTS_EN = {
   ours: 'Flotilla',
   splitVotes: 'Split votes',
   published: 'Published figures (ms)',
-  modelDiffers: 'The paper measured real machines. This model has no disk time or scheduling noise, so its numbers differ.',
+  calibration: 'We chose this latency by comparing models with the paper’s data: a calibration, not a prediction.',
   details: 'Details',
   measure: 'Measure',
   compare: 'Compare',
@@ -90,10 +144,12 @@ export const EXPERIMENTS_EN = {
   variant: 'Variant',
   allRuns: 'All runs',
   chosen: (name: string, value: string): string => `${name}: ${value}`,
-  values: 'Values',
-  percentages: 'Values (%)',
-  times: 'Values (ms)',
-  badValues: 'Write single numbers in the unit of the label, with commas between them.',
+  values: { count: 'Values', percent: 'Values (%)', ms: 'Values (ms)' },
+  badValues: {
+    count: 'Write numbers with a comma and a space between them, as in “3, 5, 7”.',
+    percent: 'Write percentages with a comma and a space between them, as in “0, 0.5, 20%”.',
+    ms: 'Write times with a comma and a space between them, as in “500us, 1500ms, 2s”. Leave out commas within a number, and give each its own unit.',
+  },
   heartbeatFollows: 'Each value is the shortest timeout. The heartbeat interval changes in proportion.',
   runsEach: (count: number): string => `${runs(count)} each`,
   logarithmic: 'Log axis',
@@ -122,7 +178,11 @@ export const EXPERIMENTS_EN = {
   rank: (title: string, value: string, percent: number): string =>
     `${title}: ${value}${percent > 0 ? `, more than in ${percent}% of these runs` : ''}.`,
   scrollDiagram: 'Scroll sideways to see the rest of the run.',
-  runUnfinished: 'This run does not reach the measure.',
+  runUnfinished: {
+    waiting: 'This run is still waiting when it ends.',
+    failed: 'This run fails.',
+    neverBegun: 'In this run, the measurement never begins.',
+  },
   step: 'Step through this run',
   copyLink: 'Copy link',
   copyEmbed: 'Copy embed code',

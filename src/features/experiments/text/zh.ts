@@ -6,23 +6,35 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   askTitle: '研究当前集群',
   askAbout: (nodes) => `每次运行都以实验室中集群的选项、空日志和不同的种子启动 ${nodes} 个节点。`,
   ownProgram: '当前集群运行的是修改过的代码，实验无法运行它。以下问题改用论文中未经修改的算法。',
-  question: { election: '第一次选举', crash: '替换崩溃的领导者', write: '提交一次写入' },
+  question: { election: '第一次选举', crash: '替换崩溃的领导者', write: '提交一次写入', needless: '不必要的选举', rejoin: '节点重新加入' },
+  questionAbout: {
+    election: '从启动到有节点赢得选举的时间。',
+    crash: '从崩溃到新领导者提交一个条目的时间；使用论文的算法时，到多数派跟随它为止。',
+    write: '到这次写入自己的条目被提交的时间。丢失的写入计为失败。',
+    needless: '没有节点故障的 10 秒内新增的任期数。超时相对于网络或磁盘过短时就会出现。',
+  },
+  lostWrite: '写入丢失：之后的领导者在它的位置提交了另一个条目。',
   builtInTitle: '内置实验',
   builtIn: {
     'figure-16-top': {
       title: '图 16：随机的选举超时',
       description:
-        '五个节点的领导者崩溃。没有随机性时，选票一再被瓜分，10 秒后仍没有领导者。5 ms 的随机范围就能结束瓜分，50 ms 则能让它很快结束。',
+        '五个节点的领导者崩溃。没有随机性时，选票一再被瓜分，多数集群 10 秒后仍没有领导者。5 ms 的随机范围就大有帮助，50 ms 则让瓜分很少发生。',
     },
     'figure-16-bottom': {
       title: '图 16：更短的选举超时',
       description:
-        '五个节点的领导者崩溃，超时越短，发现得越早。但超时接近 15 ms 的往返时间后，选举还没完成节点就再次超时，因此在本模型中 12–24 ms 并不优于 25–50 ms。',
+        '五个节点的领导者崩溃，超时越短，发现得越早。与论文一样，12–24 ms 最快。更短的超时可能引发不必要的选举，因此论文推荐 150–300 ms。',
     },
     'split-votes': {
       title: '选票瓜分与延迟',
       description:
         '五个节点中的四个进行选举，超时为 150–250 ms。RequestVote 在途时间越长，在它到达前成为候选人的节点就越多，而每次选票瓜分都要多用一个任期。博士论文中的公式预测了它的频率。',
+    },
+    'wan-elections': {
+      title: '广域网中有节点故障时的选举',
+      description:
+        '横跨大陆的五个节点进行选举，与 Ongaro 博士论文第 9 章相同。两个节点故障时，候选人需要其余的每一票，因此选票更常被瓜分。',
     },
     'commit-latency': {
       title: '提交延迟与集群规模',
@@ -32,7 +44,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
     'slow-follower': {
       title: '有一个慢跟随者时的提交延迟',
       description:
-        '到一个跟随者的往返时间超过 100 ms，但提交不必等它，因为其余节点已构成多数派。三个节点时波动最大：领导者只能依靠一个跟随者。',
+        '到一个跟随者的往返时间超过 100 ms，但提交不必等它，因为其余节点已构成多数派。三个节点时波动最大：领导者只能依靠一个跟随者。正常的集群没有慢跟随者。',
     },
     'pre-vote': {
       title: '节点重新加入：有无 PreVote',
@@ -42,6 +54,8 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   },
   known: {
     downtime: { title: '没有领导者的时间', median: (value) => `一半的集群在 ${value} 内选出新领导者。` },
+    outage: { title: '没有可用领导者的时间', median: (value) => `一半的集群在 ${value} 内重新拥有可用的领导者。` },
+    elections: { title: '10 秒内不必要的选举次数', median: (value) => `10 秒内不必要的选举次数的中位数为 ${value}。` },
     elected: { title: '选出首个领导者的时间', median: (value) => `一半的集群在 ${value} 内选出领导者。` },
     latency: { title: '提交耗时', median: (value) => `一半的写入在 ${value} 内提交。` },
     disruption: { title: '没有领导者的时间', median: (value) => `没有领导者的时间的中位数为 ${value}。` },
@@ -51,6 +65,30 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   medianIs: (name, value) => `${name} 的中位数为 ${value}。`,
   splitShare: (share) => `${share} 的运行在首轮出现选票瓜分。`,
   mostlyUnfinished: '超过一半的运行没有完成。',
+  noneBegun: '没有一次运行开始测量。',
+  outcome: { waiting: '仍在等待', failed: '失败', neverBegun: '未开始' },
+  neverBegun: (count) => `图中不含未开始测量的 ${count} 次运行。`,
+  finished: '实验已完成。',
+  setting: {
+    etcd: 'etcd 的核心',
+    paper: '论文的算法',
+    latency: '单向延迟',
+    timeout: '超时',
+    heartbeat: '心跳',
+    sync: '磁盘同步',
+    loss: '丢失率',
+    steps: '故障',
+  },
+  assumptions: (varied, shared) =>
+    (varied.length === 0 ? '' : `比较：${varied.join('、')}。`) + (shared.length === 0 ? '' : `初始设置：${shared.join('，')}。`),
+  optionValue: (option, value) => `${option} ${value}`,
+  lossIsFinal: '丢失的消息被直接丢弃，而 TCP 会重传丢失的数据包。',
+  firstVariantSteps: '新的比较使用第一个变体的步骤。',
+  paperMarks: '论文：中位数和 90%（Ongaro 与 Ousterhout）',
+  dissertation: '博士论文',
+  kept: '已保存到“教学”。',
+  notKept: '未能保存到此浏览器。',
+  copy: '副本',
   withVariant: (label, sentence) => `${label}：${sentence}`,
   curveHint: '曲线的每一级台阶是一次运行。点击曲线上任意位置即可查看那次运行。',
   barHint: '每根柱表示取该值的运行所占的比例。点击柱即可查看其中一次。',
@@ -75,7 +113,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   ours: 'Flotilla',
   splitVotes: '选票瓜分',
   published: '已发表的数据 (ms)',
-  modelDiffers: '论文测量的是真实机器。本模型没有磁盘耗时和调度噪声，因此数值不同。',
+  calibration: '该延迟是将多个模型与论文数据比较后选定的：两者吻合是校准的结果，不是预测。',
   details: '详情',
   measure: '指标',
   compare: '比较',
@@ -83,10 +121,12 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   variant: '变体',
   allRuns: '全部运行',
   chosen: (name, value) => `${name}：${value}`,
-  values: '取值',
-  percentages: '取值 (%)',
-  times: '取值 (ms)',
-  badValues: '请按标签所示的单位输入数值，并用逗号分隔。',
+  values: { count: '取值', percent: '取值 (%)', ms: '取值 (ms)' },
+  badValues: {
+    count: '请输入数值，用逗号加空格分隔，例如“3, 5, 7”。',
+    percent: '请输入百分比，用逗号加空格分隔，例如“0, 0.5, 20%”。',
+    ms: '请输入时间，用逗号加空格分隔，例如“500us, 1500ms, 2s”。数值内不要加逗号，每个值各带单位。',
+  },
   heartbeatFollows: '每个值是最短的超时。心跳间隔按比例变化。',
   runsEach: (count) => `各运行 ${count} 次`,
   logarithmic: '对数轴',
@@ -113,7 +153,7 @@ export const EXPERIMENTS_ZH: ExperimentWords = {
   runTitle: (seed, label) => (label === '' ? `种子 ${seed}` : `种子 ${seed}，${label}`),
   rank: (title, value, percent) => `${title}：${value}${percent > 0 ? `，高于其中 ${percent}% 的运行` : ''}。`,
   scrollDiagram: '横向滚动可查看这次运行的其余部分。',
-  runUnfinished: '这次运行没有到达该指标。',
+  runUnfinished: { waiting: '这次运行结束时仍在等待。', failed: '这次运行失败。', neverBegun: '这次运行没有开始测量。' },
   step: '单步查看这次运行',
   copyLink: '复制链接',
   copyEmbed: '复制嵌入代码',

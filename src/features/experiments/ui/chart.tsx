@@ -5,7 +5,7 @@ import type { RunId } from '#scenario';
 import { useBox } from '#ui/controls/use-box.ts';
 import { useWords } from '#ui/feature-text.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
-import { colourOf, FILE_PALETTE, type Palette } from '../view/marks.ts';
+import { colourOf, FILE_PALETTE, type Mark, type Palette } from '../view/marks.ts';
 import { plotOf } from '../view/plot.ts';
 import styles from './experiments.module.css';
 import type { PlotState } from './plot-state.ts';
@@ -17,6 +17,10 @@ export const PAGE_PALETTE: Palette = {
   ground: 'var(--surface)',
   series: FILE_PALETTE.series.map((colour, index) => `var(--series-${index}, ${colour})`),
 };
+
+export function Marks({ marks }: { readonly marks: readonly Mark[] }): ReactNode {
+  return marks.map(({ tag, attributes, text }, key) => createElement(tag, { ...attributes, key }, text));
+}
 
 interface ChartProps extends PlotState {
   /** Absent on a slide, whose plot takes no input and has large text. */
@@ -60,14 +64,14 @@ export function Chart({ report, isLogarithmic, selected, onSelect, onEnter }: Ch
     'aria-valuemin': 0,
     'aria-valuemax': samples.length,
     'aria-valuenow': rank + 1,
-    'aria-valuetext': rank < 0 ? words.keys : `${report.labels[variant]} ${report.runText(variant, samples[rank]?.value ?? null)}`,
+    'aria-valuetext': rank < 0 ? words.keys : `${report.labels[variant]} ${report.runText(variant, samples[rank] ?? { value: null })}`,
     onClick,
     onKeyDown,
   };
   return (
     <div ref={box} className={styles.chart} role="img" aria-label={report.axisTitle} {...slider}>
       <svg width={width} height={height} fontSize={font} aria-hidden="true">
-        {plot?.marks.map(({ tag, attributes, text }, key) => createElement(tag, { ...attributes, key }, text))}
+        <Marks marks={plot?.marks ?? []} />
         {cx !== undefined && (
           <circle cx={cx} cy={cy} r={font / 2} fill="var(--surface)" stroke={colourOf(PAGE_PALETTE, variant)} strokeWidth={3} />
         )}

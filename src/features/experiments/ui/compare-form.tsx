@@ -7,7 +7,17 @@ import { Button } from '#ui/controls/button.tsx';
 import { useCloseMenu } from '#ui/controls/menu.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { fileProblemText } from '#view/export';
-import { COMPARABLE, type Comparable, comparableIn, numbersIn, valueIn, withComparison, withoutComparison } from '../core/questions.ts';
+import {
+  COMPARABLE,
+  type Comparable,
+  comparableIn,
+  isVariantStep,
+  unitOf,
+  valueIn,
+  withComparison,
+  withoutComparison,
+} from '../core/questions.ts';
+import { valuesIn } from '../core/value-list.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import styles from './experiments.module.css';
 
@@ -32,7 +42,7 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
   const text = useWords(EXPERIMENT_WORDS);
   const words = text.experiments;
   const closeMenu = useCloseMenu();
-  const base = useMemo(() => readExperiment(withoutComparison(source)), [source]);
+  const base = useMemo(() => readExperiment(withoutComparison(source, words)), [source, words]);
   const cluster = base.ok ? base.file.cluster : (clusters[0] as ClusterSetup);
   const options = comparableIn(cluster);
   const [option, setOption] = useState(options.find((each) => each === compared));
@@ -45,9 +55,9 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
     setError('');
   };
   const submit = (open: CompareFormProps['onRun']): void => {
-    const values = hasValues ? numbersIn(list) : [];
-    if (values === undefined) return setError(words.badValues);
-    const changed = option === undefined ? withoutComparison(source) : withComparison(source, cluster, option, values, words);
+    const values = hasValues ? valuesIn(list, unitOf(option)) : [];
+    if (values === undefined) return setError(words.badValues[unitOf(option ?? 'voters')]);
+    const changed = option === undefined ? withoutComparison(source, words) : withComparison(source, cluster, option, values, words);
     const read = readExperiment(changed);
     const [problem] = read.ok ? [] : read.problems;
     if (problem !== undefined)
@@ -70,7 +80,7 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
       </label>
       {hasValues && (
         <label>
-          {option === 'voters' ? words.values : option === 'loss' ? words.percentages : words.times}
+          {words.values[unitOf(option)]}
           <input
             value={list}
             aria-invalid={error !== ''}
@@ -83,7 +93,7 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
           />
         </label>
       )}
-      {option === 'electionTick' && <p className={styles.note}>{words.heartbeatFollows}</p>}
+      <Notes option={option} source={source} />
       {error !== '' && (
         <p role="alert" className={styles.error}>
           {error}
@@ -96,5 +106,16 @@ export function CompareForm({ source, clusters, compared, typed, onRun, onEdit }
         {onEdit && <Button onClick={() => submit(onEdit)}>{words.edit}</Button>}
       </div>
     </div>
+  );
+}
+
+function Notes({ option, source }: { readonly option: Comparable | undefined; readonly source: string }): ReactNode {
+  const { experiments: words } = useWords(EXPERIMENT_WORDS);
+  return (
+    <>
+      {option === 'electionTick' && <p className={styles.note}>{words.heartbeatFollows}</p>}
+      {option === 'loss' && <p className={styles.note}>{words.lossIsFinal}</p>}
+      {source.split('\n').some(isVariantStep) && <p className={styles.note}>{words.firstVariantSteps}</p>}
+    </>
   );
 }

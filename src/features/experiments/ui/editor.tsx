@@ -1,7 +1,8 @@
-/** The text of an experiment. Every edit goes into the address, so it survives a reload and Back. */
+/** The text of an experiment. Every edit goes into the work store, and into the address for a reload and Back. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { currentRoute, setRouteParameters, useRoute } from '#page/route.ts';
+import { useWorkStore } from '#page/work/store.ts';
 import { packExperiment, readExperiment, unpackExperiment } from '#scenario';
 import { Button } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
@@ -11,6 +12,7 @@ import { fileProblemText } from '#view/export';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
 import styles from './experiments.module.css';
 import { launch, pick } from './launch.ts';
+import { savedExperiments, saveEdit } from './saved.ts';
 import { Problem } from './status.tsx';
 
 /** The least milliseconds between two writes. Safari allows 100 changes of the address in 30 seconds. */
@@ -21,20 +23,36 @@ function textOf(draft: string | undefined, source: string): string {
   return unpacked.ok ? unpacked.value : source;
 }
 
+function save(before: string, after: string): void {
+  if (before === after) return;
+  const { saved } = currentRoute().parameters;
+  const id = saveEdit(saved, before, after);
+  if (id !== saved) setRouteParameters({ saved: id });
+}
+
+function SavedState({ id, source }: { readonly id: string | undefined; readonly source: string }): ReactNode {
+  const { experiments: words } = useWords(EXPERIMENT_WORDS);
+  useWorkStore();
+  if (id === undefined || savedExperiments.read(id)?.source !== source) return null;
+  return savedExperiments.isSaved(id) ? words.kept : words.notKept;
+}
+
 /** `source` is the text that the plot shows. */
 export function Editor({ source }: { readonly source: string }): ReactNode {
   const text = useWords(EXPERIMENT_WORDS);
   const { parameters } = useRoute();
   const { draft } = parameters;
   const [value, setValue] = useState(() => textOf(draft, source));
-  const stored = useRef({ draft, source, edits: 0, writtenAt: 0 });
+  const stored = useRef({ draft, source, value, edits: 0, writtenAt: 0 });
   // Follows Back, Forward and the menus, but not this editor's own writes.
   useEffect(() => {
     if (draft === stored.current.draft && source === stored.current.source) return;
-    Object.assign(stored.current, { draft, source });
+    Object.assign(stored.current, { draft, source, value: textOf(draft, source) });
     setValue(textOf(draft, source));
   }, [draft, source]);
   const store = async (edited: string): Promise<void> => {
+    save(stored.current.value, edited);
+    stored.current.value = edited;
     const edit = ++stored.current.edits;
     await new Promise((resolve) => setTimeout(resolve, stored.current.writtenAt + WRITE_INTERVAL - performance.now()));
     const packed = edited === source ? undefined : await packExperiment(edited);
@@ -60,11 +78,13 @@ export function Editor({ source }: { readonly source: string }): ReactNode {
         <Button
           kind="strong"
           disabled={problems.length > 0}
-          onClick={() => void launch(value, { ...pick(parameters, 'measure', 'axis'), mode: 'edit' })}
+          onClick={() => void launch(value, { ...pick(parameters, 'measure', 'axis', 'saved'), mode: 'edit' })}
         >
           {text.experiments.run}
         </Button>
-        <span className={styles.note}>{value !== source && text.experiments.notRun}</span>
+        <span className={styles.note}>
+          <SavedState id={parameters.saved} source={value} /> {value !== source && text.experiments.notRun}
+        </span>
         <span className={styles.end}>
           <ManualLink page="experiments">{text.experiments.details}</ManualLink>
         </span>

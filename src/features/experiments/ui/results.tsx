@@ -14,7 +14,7 @@ import { Chart } from './chart.tsx';
 import styles from './experiments.module.css';
 import type { PlotState } from './plot-state.ts';
 import { SelectedRun, useReplay } from './selected-run.tsx';
-import { Incidents, Progress } from './status.tsx';
+import { Completion, Incidents, Progress } from './status.tsx';
 import { Comparison, Figures } from './tables.tsx';
 
 interface ResultsProps {
@@ -58,10 +58,12 @@ export function Results({ state, onChange, onStep, menus, actions, editor }: Res
         </div>
         <Incidents report={report} kind="violations" onSelect={select} />
         <Progress job={job} />
+        <Completion job={job} report={report} />
         <Chart {...state} onSelect={select} onEnter={step} />
         <div className={styles.caption}>
           <p className={styles.headline}>{report.headline(selected?.variant)}</p>
           <p>{describe(report.open, language).description}</p>
+          <p className={styles.note}>{report.assumptions}</p>
           <p className={styles.pointerHint}>{hasBars ? words.barHint : words.curveHint}</p>
           <p className={styles.keyHint}>{words.keys}</p>
         </div>

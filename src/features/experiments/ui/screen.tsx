@@ -21,6 +21,7 @@ import styles from './experiments.module.css';
 import { launch, pick } from './launch.ts';
 import { type PlotState, usePlotState } from './plot-state.ts';
 import { Results } from './results.tsx';
+import { savedExperiments } from './saved.ts';
 import { ShareDialog } from './share.tsx';
 import { SlideBody } from './slide.tsx';
 import { Start } from './start.tsx';
@@ -102,7 +103,13 @@ function Menus({ report }: { readonly report: Report }): ReactNode {
   const { words, open, labels } = report;
   const { runs, variants } = open.file.experiment;
   const { parameters } = useRoute();
-  const run = (source: string): void => void launch(source, pick(parameters, 'measure', 'axis', 'mode', 'draft'));
+  const run = (source: string): void => void launch(source, pick(parameters, 'measure', 'axis', 'mode', 'draft', 'saved'));
+  // A new comparison is not stored, because it would replace variants that the user wrote.
+  const setRuns = (count: number): void => {
+    const [{ saved = '' }, source] = [parameters, withRunsLine(open.source, count)];
+    if (savedExperiments.read(saved)?.source === open.source) savedExperiments.write(saved, source);
+    run(source);
+  };
   return (
     <>
       <Menu title={words.compare} face={words.chosen(words.compare, labels[0] === '' ? words.nothing : report.variantsTitle)} hasArrow>
@@ -110,7 +117,7 @@ function Menus({ report }: { readonly report: Report }): ReactNode {
       </Menu>
       <Menu title={words.runsEach(runs)} face={words.runsEach(runs)} hasArrow>
         {RUN_COUNTS.map((count) => (
-          <MenuItem key={count} title={words.runsEach(count)} onClick={() => run(withRunsLine(open.source, count))} />
+          <MenuItem key={count} title={words.runsEach(count)} onClick={() => setRuns(count)} />
         ))}
       </Menu>
     </>

@@ -1,7 +1,7 @@
 /** The run of the selected point, which is played again with its frames. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
-import { type ExperimentFile, type FileRun, fileOfTrial, loadRunOptions, playScenarioFile, type RunId } from '#scenario';
+import { type ExperimentFile, type FileRun, fileOfTrial, loadRunOptions, outcomeOf, playScenarioFile, type RunId } from '#scenario';
 import { Part } from '#session';
 import { Button } from '#ui/controls/button.tsx';
 import { useBox } from '#ui/controls/use-box.ts';
@@ -9,6 +9,7 @@ import { useWords } from '#ui/feature-text.ts';
 import { features } from '#ui/installed-features.ts';
 import { inPieces } from '#ui/kit/files.ts';
 import { Shapes } from '#ui/kit/pictures.ts';
+import { fileTroubleText } from '#view/export';
 import { spaceTimeDrawing, spaceTimeScene } from '#view/space-time';
 import { excerptOf } from '../core/replay.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
@@ -42,19 +43,22 @@ interface SelectedRunProps {
 }
 
 export function SelectedRun({ report, id, run, reveals, onStep }: SelectedRunProps): ReactNode {
-  const { experiments: words, screen } = useWords(EXPERIMENT_WORDS);
+  const text = useWords(EXPERIMENT_WORDS);
+  const { experiments: words, screen } = text;
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     if (reveals && run !== undefined) section.current?.scrollIntoView({ block: 'nearest' });
   }, [reveals, run]);
   const { name } = report.measure;
   const value = run?.measures?.find((each) => each.name === name && each.isReached)?.value ?? null;
+  const outcome = run === undefined ? 'finished' : outcomeOf(run, name);
   const violation = run?.frames.at(-1)?.violations[0];
   return (
     <section ref={section} className={styles.run}>
       <h2>{words.runTitle(id.seed, report.labels[id.variant] ?? '')}</h2>
       {violation && <p className={styles.error}>{screen.top.violated(screen.property[violation.property])}</p>}
-      <p>{run === undefined ? '…' : report.runText(id.variant, value)}</p>
+      <p>{run === undefined ? '…' : report.runText(id.variant, { value, ...(outcome !== 'finished' && { outcome }) })}</p>
+      {run?.trouble && value === null && <p>{fileTroubleText(text, run.trouble)}</p>}
       {run === undefined ? <div className={styles.diagram} /> : <Diagram key={name} run={run} measure={name} />}
       <Button kind="strong" disabled={run === undefined} onClick={onStep}>
         {words.step}

@@ -9,13 +9,13 @@ import { experimentAt, parametersOf } from '../core/address.ts';
 import { BUILT_IN } from '../core/built-in.ts';
 import { type OpenExperiment, openExperiment } from '../core/open.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
-import { type PlotPicture, plotPicture } from '../view/plot.ts';
+import { plotPicture } from '../view/plot.ts';
 import { describe, Report } from '../view/report.ts';
 import { Chart } from './chart.tsx';
 import styles from './experiments.module.css';
 import { type JobState, jobOf } from './job.ts';
 import { type PlotState, usePlotState } from './plot-state.ts';
-import { Incidents, Problem, Progress, Verdict } from './status.tsx';
+import { Completion, Incidents, Problem, Progress, Verdict } from './status.tsx';
 
 export function SlideBody({ state, children }: { readonly state: PlotState; readonly children?: ReactNode }): ReactNode {
   const { report, job, selected } = state;
@@ -29,7 +29,9 @@ export function SlideBody({ state, children }: { readonly state: PlotState; read
       <Incidents report={report} kind="violations" />
       <Chart {...state} />
       <Progress job={job} />
+      <Completion job={job} report={report} />
       <p className={styles.headline}>{report.headline(selected?.variant)}</p>
+      <p className={styles.assumptions}>{report.assumptions}</p>
     </div>
   );
 }
@@ -46,7 +48,7 @@ function Slide({ experiment }: { readonly experiment: string }): ReactNode {
   return <div className={styles.slide}>{isId ? <p>{words.link.later}</p> : <Problem problems={open.problems} />}</div>;
 }
 
-async function svgOf(experiment: string, language: Language): Promise<PlotPicture> {
+async function svgOf(experiment: string, language: Language): ReturnType<ExperimentSlides['svgOf']> {
   const words = EXPERIMENT_WORDS[language].experiments;
   const open = openExperiment(experiment);
   if (!('file' in open)) throw new Error(words.invalid);
@@ -63,7 +65,11 @@ async function svgOf(experiment: string, language: Language): Promise<PlotPictur
   });
   leave();
   if (error !== undefined) throw new Error(words.failed(error));
-  return plotPicture(new Report(open, result, language));
+  const report = new Report(open, result, language);
+  return {
+    ...plotPicture(report),
+    figures: { title: report.axisTitle, summary: `${report.headline()} ${report.assumptions}`, rows: report.table },
+  };
 }
 
 export const SLIDES: ExperimentSlides = {

@@ -48,6 +48,7 @@ export function Start({ problem }: { readonly problem: LinkProblem | undefined }
               </label>
             ))}
           </div>
+          <p className={styles.note}>{words.questionAbout[question]}</p>
           <CompareForm
             source={questionSource(question, cluster, words)}
             clusters={[cluster]}

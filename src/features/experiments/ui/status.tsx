@@ -32,6 +32,15 @@ export function Progress({ job }: { readonly job: Job }): ReactNode {
   );
 }
 
+/** Tells a screen reader that the last run has ended, with the result. */
+export function Completion({ job, report }: { readonly job: Job; readonly report: Report }): ReactNode {
+  return (
+    <p role="status" className="hidden-text">
+      {report.result.trialCount === job.total && `${report.words.finished} ${report.headline()}`}
+    </p>
+  );
+}
+
 export function Verdict({ report: { result, verdict } }: { readonly report: Report }): ReactNode {
   return (
     <span className={styles.verdict} data-safe={result.violations === 0}>

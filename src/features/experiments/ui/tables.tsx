@@ -6,9 +6,10 @@ import { TextButton } from '#ui/controls/button.tsx';
 import { ManualLink } from '#ui/controls/manual-link.tsx';
 import { useWords } from '#ui/feature-text.ts';
 import { EXPERIMENT_WORDS } from '../text/index.ts';
-import { colourOf } from '../view/marks.ts';
+import { barValues } from '../view/bars.ts';
 import { type Report, STATISTICS } from '../view/report.ts';
-import { PAGE_PALETTE } from './chart.tsx';
+import { seriesBox, seriesLine } from '../view/series.ts';
+import { Marks, PAGE_PALETTE } from './chart.tsx';
 import styles from './experiments.module.css';
 
 function Head({ cells = [] }: { readonly cells: readonly string[] | undefined }): ReactNode {
@@ -25,14 +26,30 @@ function Head({ cells = [] }: { readonly cells: readonly string[] | undefined })
   );
 }
 
-/** The percentiles among unfinished runs have the same lower bound, so they share one cell. */
-function cellsOf(distribution: Distribution): readonly { readonly name: (typeof STATISTICS)[number]; readonly span: number }[] {
-  const first = STATISTICS.findIndex((name) => distribution[name]?.value === null);
-  const shown = first < 0 ? STATISTICS : STATISTICS.slice(0, first + 1);
-  return shown.map((name, index) => ({ name, span: index === first ? STATISTICS.length - first : 1 }));
+/** Percentiles among unfinished runs share one cell if they read the same. */
+function cellsOf(
+  report: Report,
+  distribution: Distribution,
+): readonly { readonly name: (typeof STATISTICS)[number]; readonly span: number }[] {
+  const keys = STATISTICS.map((name) => (distribution[name]?.value === null ? report.cell(distribution[name]) : name));
+  return STATISTICS.flatMap((name, index) =>
+    keys[index - 1] === keys[index] ? [] : [{ name, span: keys.filter((key) => key === keys[index]).length }],
+  );
+}
+
+function Swatch({ variant, isBar }: { readonly variant: number; readonly isBar: boolean }): ReactNode {
+  const marks = isBar
+    ? seriesBox({ left: 0, right: 24, top: 0, bottom: 12 }, variant, PAGE_PALETTE, 14)
+    : [seriesLine('M0 7H24', variant, PAGE_PALETTE, 2)];
+  return (
+    <svg className={styles.swatch} width={24} height={12} aria-hidden="true">
+      <Marks marks={marks} />
+    </svg>
+  );
 }
 
 export function Figures({ report, onSelect }: { readonly report: Report; readonly onSelect: (run: RunId) => void }): ReactNode {
+  const hasBars = barValues(report.measure) !== undefined;
   const link = (variant: number, sample: Sample | undefined, shown: string): ReactNode =>
     sample === undefined ? shown : <TextButton onClick={() => onSelect({ variant, seed: sample.seed })}>{shown}</TextButton>;
   return (
@@ -43,15 +60,23 @@ export function Figures({ report, onSelect }: { readonly report: Report; readonl
         {report.measure.variants.map((each, variant) => (
           <tr key={each.variant}>
             <th scope="row">
-              <span className={styles.swatch} style={{ background: colourOf(PAGE_PALETTE, variant) }} />
+              <Swatch variant={variant} isBar={hasBars} />
               {report.labels[variant] || report.words.allRuns}
             </th>
-            {cellsOf(each).map(({ name, span }) => (
+            {cellsOf(report, each).map(({ name, span }) => (
               <td key={name} colSpan={span}>
                 {link(variant, each[name], report.cell(each[name]))}
               </td>
             ))}
-            <td>{link(variant, each.samples[each.samples.length - each.unfinished], `${each.unfinished}`)}</td>
+            {report.outcomes.map((outcome) => (
+              <td key={outcome}>
+                {link(
+                  variant,
+                  each.samples.find((sample) => sample.outcome === outcome),
+                  `${each[outcome]}`,
+                )}
+              </td>
+            ))}
           </tr>
         ))}
       </tbody>
@@ -77,12 +102,7 @@ export function Comparison({ report }: { readonly report: Report }): ReactNode {
           ))}
         </tbody>
       </table>
-      {report.reference?.published && (
-        <>
-          <p className={styles.note}>{words.modelDiffers}</p>
-          <ManualLink page="experiments">{words.details}</ManualLink>
-        </>
-      )}
+      {report.reference?.published && <ManualLink page="experiments">{words.details}</ManualLink>}
     </div>
   );
 }

@@ -16,14 +16,15 @@ import {
   textMark,
   textWidth,
 } from './marks.ts';
-import type { Report } from './report.ts';
+import { plottedSamples, type Report } from './report.ts';
+import { seriesBox } from './series.ts';
 
 const MOST_VALUES = 20;
 
 /** Returns the value of each group of bars, with null for unfinished runs. Returns undefined for times, and for too many values. */
 export function barValues({ isTime, variants }: MeasureSummary): readonly (number | null)[] | undefined {
   if (isTime) return undefined;
-  const found = new Set(variants.flatMap(({ samples }) => samples.map(({ value }) => value)));
+  const found = new Set(variants.flatMap(plottedSamples).map(({ value }) => value));
   const hasUnfinished = found.delete(null);
   if (found.size > MOST_VALUES) return undefined;
   const values = [...found].map(Number).sort((a, b) => a - b);
@@ -39,15 +40,15 @@ function legend({ labels, reference, words }: Report, style: PlotStyle): readonl
   let [x, y] = [left, 1.2 * font];
   const marks = [...labels, ...(reference?.splitVotes ? [words.formula] : [])].flatMap((whole, variant) => {
     if (whole === '') return [];
-    const label = shortened(whole, font, right - left - font);
-    const width = textWidth(label, font) + font;
+    const label = shortened(whole, font, right - left - 1.5 * font);
+    const width = textWidth(label, font) + 1.5 * font;
     if (x > left && x + width > right) [x, y] = [left, y + 1.3 * font];
     const isFormula = variant === labels.length;
-    const [colour, half] = isFormula ? [palette.ink, font / 14] : [colourOf(palette, variant), 0.35 * font];
-    const swatch = boxMark({ left: x, right: x + 0.7 * font, top: y - 0.35 * font - half, bottom: y - 0.35 * font + half }, colour);
-    const name = textMark(label, [x + font, y], colour, { textAnchor: 'start', fontWeight: 600 });
+    const [colour, half] = isFormula ? [palette.ink, font / 14] : [colourOf(palette, variant), 0.5 * font];
+    const box = { left: x, right: x + 1.2 * font, top: y - 0.35 * font - half, bottom: y - 0.35 * font + half };
+    const name = textMark(label, [x + 1.5 * font, y], colour, { textAnchor: 'start', fontWeight: 600 });
     x += width + font;
-    return [swatch, name];
+    return [...(isFormula ? [boxMark(box, colour)] : seriesBox(box, variant, palette, font)), name];
   });
   return [marks, y + font];
 }
@@ -61,7 +62,7 @@ export function barPlot(report: Report, values: readonly (number | null)[], styl
   const y = scaleLinear([0, 1], [area.bottom, legendEnd]);
   const width = x.bandwidth() / variants.length;
   const leftOf = (value: number | null, variant: number): number => (x(`${value}`) ?? 0) + variant * width;
-  const bars = variants.flatMap(({ samples }, variant) =>
+  const bars = variants.map(plottedSamples).flatMap((samples, variant) =>
     [...group(range(samples.length), (rank) => samples[rank]?.value ?? null)].map(([value, ranks]) => {
       const left = leftOf(value, variant);
       // A single run among thousands stays visible.
@@ -77,13 +78,13 @@ export function barPlot(report: Report, values: readonly (number | null)[], styl
         : [lineMark(`M${leftOf(value, variant) - 0.05 * width} ${level}h${width}`, palette.ink, font / 7)];
     }),
   );
-  const ticks = values.map((value) => [leftOf(value, variants.length / 2), `${value ?? report.words.unfinished}`] as const);
+  const ticks = values.map((value) => [leftOf(value, variants.length / 2), `${value ?? report.unfinishedTitle}`] as const);
   const pointsOf = ({ ranks, left, right, top, bottom }: (typeof bars)[number]): readonly Point[] =>
     ranks.map((_, index) => [(left + right) / 2, bottom + ((top - bottom) * (index + 0.5)) / ranks.length]);
   return {
     marks: [
       ...axisMarks(style, y, ticks, report.axisTitle),
-      ...bars.map((bar) => boxMark(bar, colourOf(palette, bar.variant))),
+      ...bars.flatMap((bar) => seriesBox(bar, bar.variant, palette, font)),
       ...predictions,
       ...legendMarks,
     ],

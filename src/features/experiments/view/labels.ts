@@ -22,8 +22,13 @@ function overlap(a: Area, b: Area): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-/** `traces` has the points along each curve, from the bottom up. */
-export function labelMarks(labels: readonly string[], traces: readonly (readonly Point[])[], style: PlotStyle): readonly Mark[] {
+/** `traces` has the points along each curve, from the bottom up. No label stands at a height in `reserved`. */
+export function labelMarks(
+  labels: readonly string[],
+  traces: readonly (readonly Point[])[],
+  style: PlotStyle,
+  reserved: readonly number[] = [],
+): readonly Mark[] {
   const { font, palette } = style;
   const area = areaOf(style);
   const rows = HEIGHTS.map((share) => {
@@ -36,7 +41,7 @@ export function labelMarks(labels: readonly string[], traces: readonly (readonly
     const width = textWidth(label, font);
     const candidates = rows.flatMap(({ share, y, occupied }) => {
       const x = traces[variant]?.find((point) => point[1] <= y)?.[0];
-      if (x === undefined) return [];
+      if (x === undefined || reserved.some((height) => Math.abs(height - y) < font)) return [];
       return GAPS.flatMap((gap) => [gap, -gap]).map((gap) => {
         const edge = x + gap * font;
         const left = gap > 0 ? edge : edge - width;

@@ -17,7 +17,7 @@ export interface PlotPicture {
 }
 
 /** Pixels. */
-const [WIDTH, HEADER, PLOT, LINE, MARGIN, FONT] = [960, 64, 480, 24, 16, 16];
+const [WIDTH, HEADER, PLOT, LINE, MARGIN, FONT, NOTE_FONT] = [960, 64, 480, 24, 16, 16, 15];
 const VIOLATION = '#b00020';
 
 function escaped(text: string): string {
@@ -35,22 +35,36 @@ function caption(text: string, y: number, size: number, fill: string, fontWeight
   return textMark(text, [MARGIN, y], fill, { textAnchor: 'start', fontSize, fontWeight });
 }
 
-/** Returns the plot under its title and safety verdict, followed by its headline and any published figures. */
+/** Breaks a text into lines that fit the picture. */
+function wrapped(text: string, font: number): readonly string[] {
+  const lines = [''];
+  for (const word of text.split(/(?<=[，。、]|[^\d] )/)) {
+    if (textWidth(lines.at(-1) + word, font) > WIDTH - 2 * MARGIN) lines.push(word);
+    else lines[lines.length - 1] += word;
+  }
+  return lines;
+}
+
+/** Returns the plot under its title and safety verdict, followed by its headline, its assumptions and any published figures. */
 export function plotPicture(report: Report, isLogarithmic: boolean = report.open.builtIn?.isLogarithmic === true): PlotPicture {
   const { ink, muted, ground } = FILE_PALETTE;
   const { title } = describe(report.open, report.language);
   const { marks } = plotOf(report, { width: WIDTH, height: PLOT, font: FONT, palette: FILE_PALETTE, isLogarithmic });
+  const notes = wrapped(report.assumptions, NOTE_FONT);
   const cells = report.comparison.flatMap((row, line) =>
     row.map((cell, column) =>
-      textMark(cell, [MARGIN + 220 * column, HEADER + PLOT + (line + 2.3) * LINE], line === 0 ? muted : ink, { textAnchor: 'start' }),
+      textMark(cell, [MARGIN + 220 * column, HEADER + PLOT + (notes.length + line + 2.3) * LINE], line === 0 ? muted : ink, {
+        textAnchor: 'start',
+      }),
     ),
   );
   const captions = [
     caption(title, 30, 20, ink, 600),
     caption(report.verdict, 54, FONT, report.result.violations > 0 ? VIOLATION : muted),
     caption(report.headline(), HEADER + PLOT + LINE, 18, ink, 600),
+    ...notes.map((note, line) => caption(note, HEADER + PLOT + (line + 2) * LINE, NOTE_FONT, muted)),
   ];
-  const height = HEADER + PLOT + (report.comparison.length + 2) * LINE;
+  const height = HEADER + PLOT + (notes.length + report.comparison.length + 2) * LINE;
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" font-family="Inter, Helvetica, Arial, sans-serif" font-size="${FONT}">`,
     `<title>${escaped(title)}</title><rect width="${WIDTH}" height="${height}" fill="${ground}"/>`,

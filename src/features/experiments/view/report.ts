@@ -2,11 +2,14 @@
 import { format } from 'd3';
 import { csvRow, fileTroubleText, fileWarningText } from '#view/export';
 import type { Language } from '#view/text';
+import { assumptionsOf } from '../core/assumptions.ts';
 import type { Distribution, ExperimentResult, IncidentSummary, MeasureSummary, OpenExperiment, Sample } from '../core/open.ts';
 import type { ExperimentWords } from '../text/en.ts';
 import { EXPERIMENT_WORDS, type ExperimentText } from '../text/index.ts';
 
 export const STATISTICS = ['median', 'p99', 'longest'] as const;
+
+const UNFINISHED = ['waiting', 'failed', 'neverBegun'] as const;
 
 const percent = format('.1%');
 
@@ -51,6 +54,7 @@ export class Report {
   }
 
   #known(name: string): ExperimentWords['known']['terms'] | undefined {
+    if (this.open.question === 'crash' && name === 'downtime') return this.words.known.outage;
     return this.open.hasKnownSteps ? entryOf(this.words.known, name) : undefined;
   }
 
@@ -65,11 +69,33 @@ export class Report {
   /** The option that every variant sets first, if there is one. */
   get comparedOption(): string | undefined {
     const [first, ...others] = new Set(this.open.file.experiment.variants.flatMap(({ options }) => options.slice(0, 1)));
-    return others.length === 0 ? first : undefined;
+    return others.length === 0 && !first?.startsWith('$') ? first : undefined;
   }
 
   get variantsTitle(): string {
     return entryOf(this.words.option, this.comparedOption ?? '') ?? this.comparedOption ?? this.words.variant;
+  }
+
+  /** The note under the plot: the compared options, the settings, and the limits of the model. */
+  get assumptions(): string {
+    const { open, words } = this;
+    const neverBegun = this.measure.variants.reduce((sum, each) => sum + each.neverBegun, 0);
+    return [
+      assumptionsOf(open.file, words),
+      ...(open.builtIn?.paperPercentiles ? [words.calibration] : []),
+      ...(open.file.experiment.variants.some(({ cluster }) => cluster.loss > 0) ? [words.lossIsFinal] : []),
+      ...(neverBegun > 0 ? [words.neverBegun(neverBegun)] : []),
+    ].join(this.language === 'zh' ? '' : ' ');
+  }
+
+  /** The ways in which runs have ended without a value. Each has a column in the table. */
+  get outcomes(): readonly (typeof UNFINISHED)[number][] {
+    return UNFINISHED.filter((outcome) => this.measure.variants.some((each) => each[outcome] > 0));
+  }
+
+  /** The name of the place beyond the axis. */
+  get unfinishedTitle(): string {
+    return this.outcomes.includes('waiting') ? this.words.unfinished : this.words.outcome.failed;
   }
 
   get verdict(): string {
@@ -84,18 +110,23 @@ export class Report {
   cell(sample: Sample | undefined): string {
     if (sample === undefined) return '–';
     if (sample.value !== null) return figureText(sample.value);
-    return sample.moreThan === undefined ? this.words.unfinished : this.words.moreThan(format(',')(Math.floor(sample.moreThan)));
+    return sample.moreThan === undefined
+      ? this.words.outcome[sample.outcome ?? 'waiting']
+      : this.words.moreThan(format(',')(Math.floor(sample.moreThan)));
   }
 
   /** The table with its header row. */
   get table(): readonly (readonly string[])[] {
-    const { words, labels } = this;
+    const { words, labels, outcomes } = this;
     const rows = this.measure.variants.map((each, index) => [
       labels[index] || words.allRuns,
       ...STATISTICS.map((name) => this.cell(each[name])),
-      `${each.unfinished}`,
+      ...outcomes.map((outcome) => `${each[outcome]}`),
     ]);
-    return [[this.variantsTitle, ...STATISTICS.map((name) => words.statistic[name]), words.unfinished], ...rows];
+    return [
+      [this.variantsTitle, ...STATISTICS.map((name) => words.statistic[name]), ...outcomes.map((outcome) => words.outcome[outcome])],
+      ...rows,
+    ];
   }
 
   /** Our figures beside the paper's or the formula's, with a header row. Empty if there are none. */
@@ -107,11 +138,18 @@ export class Report {
       return [[words.splitVotes, words.ours, words.formula], ...rows];
     }
     const rows = reference?.published?.map(({ variant, statistic, value, isLowerBound }) => {
-      const own = variants.find((each) => each.variant === variant)?.[statistic] ?? undefined;
+      const index = variants.findIndex((each) => each.variant === variant);
+      const own = variants[index]?.[statistic] ?? undefined;
       const published = isLowerBound ? words.moreThan(figureText(value)) : figureText(value);
-      return [`${variant}, ${words.statistic[statistic]}`, typeof own === 'number' ? figureText(own) : this.cell(own), published];
+      return [
+        `${this.labels[index]}, ${words.statistic[statistic]}`,
+        typeof own === 'number' ? figureText(own) : this.cell(own),
+        published,
+      ];
     });
-    return rows === undefined ? [] : [[words.published, words.ours, words.paper], ...rows];
+    return rows === undefined
+      ? []
+      : [[words.published, words.ours, reference?.paperPercentiles ? words.paper : words.dissertation], ...rows];
   }
 
   /** One sentence about a variant, by default the last. Empty before its first run. */
@@ -119,19 +157,23 @@ export class Report {
     const [distribution, label] = [this.measure.variants[variant], this.labels[variant]];
     if (distribution?.median === undefined) return '';
     const sentence = this.reference?.splitVotes ? this.words.splitShare(splitShare(distribution)) : this.#medianText(distribution.median);
+    const option = entryOf(this.words.option, this.comparedOption ?? '');
+    // A label such as "40%" says nothing without its option.
+    if (option && label && /^[\d.–]+ ?(?:m?s|%)$/.test(label))
+      return this.words.withVariant(this.words.optionValue(option, label), sentence);
     return label ? this.words.withVariant(label, sentence) : sentence;
   }
 
-  #medianText({ value }: Sample): string {
-    if (value === null) return this.words.mostlyUnfinished;
+  #medianText({ value, outcome }: Sample): string {
+    if (value === null) return outcome === 'neverBegun' ? this.words.noneBegun : this.words.mostlyUnfinished;
     const shown = this.#withUnit(figureText(value));
     return this.#known(this.measure.name)?.median(shown) ?? this.words.medianIs(this.measure.name, shown);
   }
 
   /** Gives a run's exact value and its rank. */
-  runText(variant: number, value: number | null): string {
-    if (value === null) return this.words.runUnfinished;
-    const samples = this.measure.variants[variant]?.samples ?? [];
+  runText(variant: number, { value, outcome = 'waiting' }: Omit<Sample, 'seed'>): string {
+    if (value === null) return this.words.runUnfinished[outcome];
+    const samples = plottedSamples(this.measure.variants[variant]);
     const smaller = samples.filter((each) => each.value !== null && each.value < value).length;
     return this.words.rank(
       this.titleOf(this.measure.name),
@@ -139,6 +181,11 @@ export class Report {
       Math.floor((1_000 * smaller) / (samples.length || 1)) / 10,
     );
   }
+}
+
+/** Returns the runs whose measurement began. */
+export function plottedSamples(distribution: Distribution | undefined): readonly Sample[] {
+  return distribution?.samples.slice(0, -distribution.neverBegun || undefined) ?? [];
 }
 
 function splitShare({ samples }: Distribution): string {

@@ -1,11 +1,11 @@
 /** Turns a lecture into a deck, and opens its parts. Position 0 is the title slide. */
 import { currentRoute, navigate, type RouteParameters } from '#page/route.ts';
+import { titleOf } from '#page/work/drafts.ts';
 import { courseFile, ownLessonId, presetWords, readScenarioFile, saidIn } from '#scenario';
 import { leaveLesson, type OpenLesson, openLessonSource } from '#ui/kit/lesson.ts';
 import { present } from '#ui/kit/screens.ts';
 import type { Deck, DeckPart, DeckPlace } from '#ui/kit/slides.ts';
 import type { CreateText } from '../../text/index.ts';
-import { titleOf } from '../authored.ts';
 import { type Lecture, type Part, sourceOf } from './lecture.ts';
 
 export interface LectureDeck extends Deck {

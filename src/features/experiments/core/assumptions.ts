@@ -1,0 +1,41 @@
+/** The settings with which an experiment's clusters start, as one line under its plot. */
+import { type ExperimentFile, writeOptions } from '#scenario';
+import type { ClusterSetup } from '#sim';
+import type { ExperimentWords } from '../text/en.ts';
+
+/** The options that `settingsOf` describes in words. Any other is named as in a file, unless it has its default. */
+const DESCRIBED = /^(?:algorithm|voters|latency|jitter|electionTick|electionSpread|heartbeatTick|flushLatency|flushJitter|loss):/;
+
+function span(from: number, width = 0): string {
+  return `${from / 1_000}${width === 0 ? '' : `–${(from + width) / 1_000}`} ms`;
+}
+
+/** Returns the text of each setting by its option. */
+function settingsOf(cluster: ClusterSetup, { setting, nodes }: ExperimentWords): ReadonlyMap<string, string> {
+  const { tick, electionTick, electionSpread = electionTick, algorithm } = cluster;
+  const others = writeOptions(cluster, false).filter((line) => !DESCRIBED.test(line));
+  return new Map([
+    ['algorithm', algorithm === undefined ? setting.etcd : setting.paper],
+    ['voters', nodes(`${cluster.voters}`)],
+    ['latency', `${setting.latency} ${span(cluster.latency, cluster.jitter)}`],
+    ['electionTick', `${setting.timeout} ${span(electionTick * tick, electionSpread * tick)}`],
+    ['heartbeatTick', `${setting.heartbeat} ${span(cluster.heartbeatTick * tick)}`],
+    ['flushLatency', `${setting.sync} ${algorithm === undefined ? span(cluster.flushLatency, cluster.flushJitter) : span(0)}`],
+    ['loss', `${setting.loss} ${cluster.loss / 10}%`],
+    ...others.map((line) => [line.slice(0, line.indexOf(':')), line.replace(':', '')] as const),
+  ]);
+}
+
+/** Names what differs between the variants, and then what they share. */
+export function assumptionsOf({ experiment: { variants } }: ExperimentFile, words: ExperimentWords): string {
+  const all = variants.map(({ cluster }) => settingsOf(cluster, words));
+  const names = new Map(Object.entries(words.option));
+  const [shared, varied]: [string[], string[]] = [[], []];
+  for (const [option, text] of new Map(all.flatMap((each) => [...each]))) {
+    if (all.every((each) => each.get(option) === text)) shared.push(text);
+    else varied.push(names.get(option) ?? option);
+  }
+  varied.push(...new Set(variants.flatMap(({ parameters }) => [...parameters.keys()].map((name) => name.slice(1)))));
+  if (new Set(variants.map(({ steps }) => steps?.map(({ line }) => line).join())).size > 1) varied.push(words.setting.steps);
+  return words.assumptions(varied, shared);
+}

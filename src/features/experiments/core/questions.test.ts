@@ -1,0 +1,79 @@
+/** Replays the runs of each question, and checks from the nodes' logs and roles that the measured thing happened. */
+import { describe, expect, test } from 'vitest';
+import { fileOfTrial, runScenarioFile } from '#scenario';
+import { DEFAULT_SETUP, entryAt } from '#sim';
+import { experimentOf } from '#testkit/scenario/experiment/experiment';
+import { WITH_PROGRAMS } from '#testkit/scenario/programs';
+import { EXPERIMENTS_EN } from '../text/en.ts';
+import { questionSource, withComparison } from './questions.ts';
+
+function ask(question, option, values, runs, cluster = DEFAULT_SETUP) {
+  return experimentOf(withComparison(questionSource(question, cluster, EXPERIMENTS_EN), cluster, option, values, EXPERIMENTS_EN), runs);
+}
+
+const leads = (node) => node.health === 'up' && node.state === 'StateLeader';
+const committed = (node) => Array.from({ length: node.commit }, (_, at) => entryAt(node.log, at + 1));
+const hasCommittedWrite = ({ nodes }) => nodes.some((node) => committed(node).some((entry) => entry?.data?.length > 0));
+const millis = (from, to) => (to.time - from.time) / 1_000;
+
+describe.each([
+  ['etcd', 'loss', 40],
+  ['etcd', 'flushLatency', 100],
+  ['etcd', 'latency', 100],
+  ['paper', 'loss', 30],
+])('%s with %s %i', (algorithm, option, setting) => {
+  function replays(question, runs) {
+    const { file, result } = ask(question, option, [setting], runs, { ...DEFAULT_SETUP, ...(algorithm === 'paper' && { algorithm }) });
+    expect(result.measures[0].variants[0].finished).toBeGreaterThan(runs / 2);
+    return result.trials.map((trial) => {
+      const { frames, measures } = runScenarioFile(fileOfTrial(file, trial), WITH_PROGRAMS);
+      return { frames, value: trial.values[0], start: frames[measures[0].from] };
+    });
+  }
+
+  test('the first election ends with the first leader', () => {
+    for (const { frames, value } of replays('election', 8)) expect(value).toBe(frames.find(({ nodes }) => nodes.some(leads)).time / 1_000);
+  });
+
+  test('an outage lasts from the crash of a leader until a later one works', () => {
+    const works = (node, _, nodes) =>
+      algorithm === 'paper'
+        ? nodes.filter(({ lead, term }) => lead === node.id && term === node.term).length >= 3
+        : committed(node).at(-1)?.term === node.term;
+    for (const { frames, value, start } of replays('crash', 8)) {
+      const old = frames[start.number - 1].nodes[start.event.node - 1];
+      const end = frames.slice(start.number).find(({ nodes }) => nodes.filter(works).some((node) => leads(node) && node.term > old.term));
+      expect([start.event.command.type, leads(old), value]).toEqual(['crash', true, millis(start, end)]);
+    }
+  });
+
+  test('a write has a value exactly if its entry is committed', () => {
+    for (const { frames, value, start } of replays('write', 16)) {
+      const end = frames.find(hasCommittedWrite);
+      expect(value).toBe(end === undefined ? null : millis(start, end));
+    }
+  });
+
+  test('needless elections are the later terms with a candidate, while all nodes run', () => {
+    for (const { frames, value, start } of replays('needless', 2)) {
+      const first = Math.max(...start.nodes.filter(leads).map(({ term }) => term));
+      const terms = frames.flatMap(({ facts }) =>
+        facts.flatMap(({ type, term }) => (type === 'BecameCandidate' && term > first ? [term] : [])),
+      );
+      expect([value, frames.at(-1).nodes.every(({ health }) => health === 'up')]).toEqual([new Set(terms).size, true]);
+    }
+  });
+});
+
+test('a lost write counts as failed, with its reason', () => {
+  const { measures, incidents } = ask('write', 'loss', [40], 40).result;
+  expect(incidents).toMatchObject([{ code: 'failed', found: EXPERIMENTS_EN.lostWrite, runs: measures[0].variants[0].failed }]);
+});
+
+test('the crash is spread over the heartbeat interval of each variant, whose ticks wait for the disk', () => {
+  const { variants } = ask('crash', 'electionTick', [150, 5_000], 1).file.experiment;
+  expect(variants.map(({ steps, cluster }) => [steps[1].moment.upTo, cluster.ticksWaitForDisk])).toEqual([
+    [50_000, true],
+    [1_666_000, true],
+  ]);
+});
